@@ -78,7 +78,7 @@ tools: ## Fetch or build the programs of a control plane, unless they are in the
 
 # Which suites to run, as a regular expression for their folders, such as ONLY=forgejo.
 ONLY ?=
-# Runs the suites of groups, but not those that passed with the same inputs: docs/testing.md.
+# Runs the suites of groups, but not those that passed with the same inputs: contributing/testing.md.
 RUN_TESTS = $(GO) run ./test/suites/cmd -go '$(GO)' -only '$(ONLY)'
 
 .PHONY: unit
@@ -157,6 +157,6 @@ publish: ## Build the same and push it to REGISTRY.
 	$(GO) run ./package/cmd/build --registry '$(REGISTRY)' --version '$(VERSION)' push
 
 .PHONY: bench
-bench: ## Measure what docs/performance.md reports. BENCHFLAGS=--help tells what can be set.
+bench: ## Measure what docs/reference/performance.md reports. BENCHFLAGS=--help tells what can be set.
 	$(GO) run ./test/bench $(BENCHFLAGS)
 	$(GO) run ./test/docs/tables

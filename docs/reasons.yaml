@@ -1,4 +1,4 @@
-# What each reason of apis/v1alpha1/conditions.go means, by its value, and what to do about it. docs/troubleshooting.md is
+# What each reason of apis/v1alpha1/conditions.go means, by its value, and what to do about it. docs/use/troubleshooting.md is
 # made of it: make generate.
 UnknownContext:
   conditions: [Placed]

@@ -76,10 +76,10 @@ type metric struct {
 	labels []string
 }
 
-// served are the metrics of our own, as docs/metrics.md has them, which is generated from the sources.
+// served are the metrics of our own, as docs/reference/metrics.md has them, which is generated from the sources.
 func served(t *testing.T) map[string]metric {
 	t.Helper()
-	b, err := os.ReadFile("../../docs/metrics.md")
+	b, err := os.ReadFile("../../docs/reference/metrics.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -92,7 +92,7 @@ func served(t *testing.T) map[string]metric {
 		all[row[1]] = metric{kind: row[2], labels: labels}
 	}
 	if len(all) < 10 {
-		t.Fatalf("found %d metrics in docs/metrics.md", len(all))
+		t.Fatalf("found %d metrics in docs/reference/metrics.md", len(all))
 	}
 	return all
 }
@@ -185,7 +185,7 @@ func TestWhatIsRegisteredIsTold(t *testing.T) {
 }
 
 func TestAlertsSayWhatTheyAreAbout(t *testing.T) {
-	page, err := os.ReadFile("../../docs/metrics.md")
+	page, err := os.ReadFile("../../docs/reference/metrics.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -200,7 +200,7 @@ func TestAlertsSayWhatTheyAreAbout(t *testing.T) {
 			t.Errorf("alert %s: for %q, want some minutes: %v", a.Alert, a.For, err)
 		}
 		if row := fmt.Sprintf("| `%s` | `%s` for %s |", a.Alert, a.Expr, a.For); !strings.Contains(string(page), row) {
-			t.Errorf("docs/metrics.md has no row that begins with\n%s", row)
+			t.Errorf("docs/reference/metrics.md has no row that begins with\n%s", row)
 		}
 	}
 }

@@ -51,7 +51,7 @@ type site struct {
 }
 
 // TestConfigurationAloneInstallsThePlatform on a bare Crossplane that has what the chart installs: with all that it depends
-// on, run as the chart says. Then all of it is removed again, in the order that docs/install.md gives, and installed once
+// on, run as the chart says. Then all of it is removed again, in the order that docs/operate/install.md gives, and installed once
 // more as if from where releases are, by rewriting images. From there the commands of that page remove it, and those for kustomize
 // do and undo what the chart does.
 // The pods are KWOK's: they are scheduled and said to run, and nothing runs in them.
@@ -95,7 +95,7 @@ func TestConfigurationAloneInstallsThePlatform(t *testing.T) { //nolint:tparalle
 		s.checkFunctionIsCalled(t)
 		s.checkProcesses(t)
 	})
-	page := filepath.Join("..", "..", "docs", "install.md")
+	page := filepath.Join("..", "..", "docs", "operate", "install.md")
 	isKustomize := func(command string) bool {
 		return strings.Contains(command, " -k cluster/install") && !strings.Contains(command, "monitoring")
 	}

@@ -88,7 +88,7 @@ func TestHealthOfWhatIsBeingDeleted(t *testing.T) {
 	}
 	for name, a := range check(t, asked, wants) {
 		if a.Shown == nil || *a.Shown != (health{progressing, "Pending deletion"}) {
-			t.Errorf("%s: Argo CD now shows %+v of what is being deleted; docs/argocd.md says that it does not ask", name, a.Shown)
+			t.Errorf("%s: Argo CD now shows %+v of what is being deleted; docs/operate/argocd.md says that it does not ask", name, a.Shown)
 		}
 	}
 }

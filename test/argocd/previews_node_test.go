@@ -27,7 +27,7 @@ import (
 // The environments of the two pull requests. Their Applications and namespaces have acme- in front.
 const firstPreview, secondPreview = "shop-pr-1", "shop-pr-2"
 
-// TestEachPullRequestHasAnEnvironment follows docs/previews.md. Each step builds on those before.
+// TestEachPullRequestHasAnEnvironment follows docs/use/previews.md. Each step builds on those before.
 func TestEachPullRequestHasAnEnvironment(t *testing.T) {
 	p := newPreviews(t)
 	for _, step := range []struct {

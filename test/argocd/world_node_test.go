@@ -130,7 +130,7 @@ func (p *previews) startApplicationSets(t *testing.T) {
 	})
 }
 
-// addShop makes the private repository, and the Secrets that docs/previews.md asks for.
+// addShop makes the private repository, and the Secrets that docs/use/previews.md asks for.
 func (p *previews) addShop(t *testing.T) {
 	t.Helper()
 	g := p.gitea

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestDrill loses a control plane with one environment on it and another on a context, and follows docs/recovery.md on a new one.
+// TestDrill loses a control plane with one environment on it and another on a context, and follows docs/operate/recovery.md on a new one.
 func TestDrill(t *testing.T) {
 	w := newWorld(t, "before")
 	near := w.newEnvironment(t, "drill")

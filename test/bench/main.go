@@ -1,5 +1,5 @@
 // Command bench measures the platform against its goals, on a local control plane of its own, and writes what it measured
-// to docs/benchmarks.json. `go run ./test/docs/tables` makes docs/performance.md of it.
+// to docs/benchmarks.json. `go run ./test/docs/tables` makes docs/reference/performance.md of it.
 //
 // Outside is what a bare Go loop takes for the same namespaces and Helm installs, in the same run. Nodes and pods are
 // KWOK's, so that neither waits for images or containers.

@@ -37,7 +37,7 @@ func examples(t *testing.T) []string {
 			}
 		}
 	}
-	for _, path := range append(glob(t, "docs/*.md"), filepath.Join(top, "README.md")) {
+	for _, path := range append(glob(t, "docs/*/*.md"), filepath.Join(top, "README.md")) {
 		all = append(all, inPage(t, path)...)
 	}
 	return all

@@ -48,10 +48,11 @@ func TestConsole(t *testing.T) {
 	if _, err := suite.ApplyClaims(t.Context(), filepath.Join(top, "cluster", "examples"), harness.Within); err != nil {
 		t.Fatal(err)
 	}
-	pages, err := filepath.Glob(filepath.Join(top, "docs", "*.md"))
+	pages, err := filepath.Glob(filepath.Join(top, "docs", "*", "*.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
+	slices.SortStableFunc(pages, func(a, b string) int { return strings.Compare(filepath.Base(a), filepath.Base(b)) })
 	slices.SortStableFunc(pages, func(a, b string) int { return last(a) - last(b) })
 	ran := 0
 	for _, path := range append([]string{filepath.Join(top, "README.md")}, pages...) {

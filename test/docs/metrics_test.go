@@ -7,7 +7,7 @@ import (
 	"github.com/steading-dev/steading/cluster/local/platform"
 )
 
-// TestMetricsAreDocumented compares what the processes serve of our own with docs/metrics.md. That nothing else is in there
+// TestMetricsAreDocumented compares what the processes serve of our own with docs/reference/metrics.md. That nothing else is in there
 // is for the generator to see to.
 func TestMetricsAreDocumented(t *testing.T) {
 	// What nothing was asked for serves nothing yet.

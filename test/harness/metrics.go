@@ -12,10 +12,10 @@ import (
 
 var family = regexp.MustCompile(`^# TYPE (steading_\S+) (\S+)`)
 
-// WantMetricsDocumented expects docs/metrics.md to list every metric of ours that the components serve.
+// WantMetricsDocumented expects docs/reference/metrics.md to list every metric of ours that the components serve.
 func (s *Suite) WantMetricsDocumented(t *testing.T, components ...string) {
 	t.Helper()
-	raw, err := os.ReadFile("../../docs/metrics.md")
+	raw, err := os.ReadFile("../../docs/reference/metrics.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -25,7 +25,7 @@ func (s *Suite) WantMetricsDocumented(t *testing.T, components ...string) {
 			served++
 			row := regexp.MustCompile("(?m)^\\| `" + name + "` \\| [a-z]+ \\| " + kind + " \\|")
 			if !row.Match(raw) {
-				t.Errorf("%s serves %s, a %s, which docs/metrics.md does not have", component, name, kind)
+				t.Errorf("%s serves %s, a %s, which docs/reference/metrics.md does not have", component, name, kind)
 			}
 		}
 		if served == 0 {

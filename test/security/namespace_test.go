@@ -21,7 +21,7 @@ import (
 // manifestBlock is a manifest in a document.
 var manifestBlock = regexp.MustCompile("(?s)```yaml\n(.*?)```")
 
-// TestNamespaceIsHeldInAsDocumented: what is in an environment's namespace is what docs/isolation.md says, no more and no
+// TestNamespaceIsHeldInAsDocumented: what is in an environment's namespace is what docs/operate/isolation.md says, no more and no
 // less, and the API server acts upon it.
 func TestNamespaceIsHeldInAsDocumented(t *testing.T) {
 	suite.NewTenant(t, "bound", steading.TenantSpec{Docker: steading.DockerAllowed})
@@ -43,7 +43,7 @@ func TestNamespaceIsHeldInAsDocumented(t *testing.T) {
 // wantDocumented expects the manifests of the document, and no other of Steading's of their kinds.
 func wantDocumented(t *testing.T, namespace string) {
 	t.Helper()
-	doc, err := os.ReadFile("../../docs/isolation.md")
+	doc, err := os.ReadFile("../../docs/operate/isolation.md")
 	if err != nil {
 		t.Fatal(err)
 	}

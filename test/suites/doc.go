@@ -5,5 +5,5 @@
 // (inotify) reports every file there that any process opens: the compiler, a shell, kubectl or the test itself. Nobody keeps a
 // list of inputs, and an edit during a run changes neither the run nor its record.
 //
-// The record of a pass holds a hash of each [input]. docs/testing.md says what counts and what does not.
+// The record of a pass holds a hash of each [input]. contributing/testing.md says what counts and what does not.
 package suites

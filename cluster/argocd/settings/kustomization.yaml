@@ -1,5 +1,5 @@
 # What Argo CD has to know of Steading, as keys of its ConfigMap argocd-cm. It leaves all other keys alone. The tracking method,
-# the exclusions and the health of Applications are for all Applications: docs/argocd.md says how to keep your own.
+# the exclusions and the health of Applications are for all Applications: docs/operate/argocd.md says how to keep your own.
 #   kubectl apply --server-side -k cluster/argocd/settings
 # Kinds are named one by one, because Argo CD counts a missing object against an Application's health only if its kind has a
 # check of its own, and asks wildcards in no order.

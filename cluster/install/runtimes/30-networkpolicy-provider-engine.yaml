@@ -1,5 +1,5 @@
 # The provider is asked for its metrics and health. It calls the API server and docker hosts wherever they are, but no metadata
-# service of a cloud. docs/isolation.md says why the open networks are listed one by one.
+# service of a cloud. docs/operate/isolation.md says why the open networks are listed one by one.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -41,7 +41,7 @@ func (p *Platform) startReal(ctx context.Context) error {
 	return p.teachCollector(ctx)
 }
 
-// installPackages as docs/install.md says: the chart of cluster/install, then the Configuration, and at last what the operator
+// installPackages as docs/operate/install.md says: the chart of cluster/install, then the Configuration, and at last what the operator
 // decides. It may be called again: packages of a higher version roll out.
 func (p *Platform) installPackages(ctx context.Context) error {
 	if same, err := p.sameAsPublished(ctx); err != nil || same {

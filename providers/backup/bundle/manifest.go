@@ -1,5 +1,5 @@
 // Package bundle writes and reads the backup of one environment: age files, and a signed manifest that pins them.
-// docs/bundles.md describes the format.
+// docs/reference/bundles.md describes the format.
 //
 // Artifacts are written first, with [Encrypt] or [PutArtifact]. [Seal] completes the bundle. [Open] checks the manifest, and
 // [Bundle.Verify] reads everything back.

@@ -1,5 +1,5 @@
 // Package recipe dumps and restores the data of a component, with the programs and the variables of the component's own container.
-// docs/recipes.md says what each recipe covers.
+// docs/use/recipes.md says what each recipe covers.
 package recipe
 
 import (

@@ -93,7 +93,7 @@ func (r Recovery) create(ctx context.Context, o *unstructured.Unstructured) (out
 
 func compare(wanted, existing *unstructured.Unstructured) (outcome string, _ error) {
 	if uid := wanted.GetAnnotations()[names.AnnotationAdoptFrom]; uid != "" && existing.GetAnnotations()[names.AnnotationAdoptFrom] != uid {
-		return "", fmt.Errorf("it exists without the annotation %s: %s, and so adopts nothing; see docs/recovery.md", names.AnnotationAdoptFrom, uid)
+		return "", fmt.Errorf("it exists without the annotation %s: %s, and so adopts nothing; see docs/operate/recovery.md", names.AnnotationAdoptFrom, uid)
 	}
 	if !reflect.DeepEqual(wanted.Object["data"], existing.Object["data"]) {
 		return "exists with other data than the kit's, and is left so", nil

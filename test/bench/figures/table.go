@@ -20,7 +20,7 @@ const (
 	goalSpawn    = 0.3  // seconds, p95
 )
 
-// Markdown writes the tables of docs/performance.md.
+// Markdown writes the tables of docs/reference/performance.md.
 func (r *Run) Markdown(w io.Writer) error {
 	t := &strings.Builder{}
 	r.goals(t)

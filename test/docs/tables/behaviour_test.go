@@ -13,18 +13,18 @@ import (
 	"testing"
 )
 
-// items that docs/behaviour.md has to have a verdict on: the source design's acceptance list, placement table and image
+// items that contributing/behaviour.md has to have a verdict on: the source design's acceptance list, placement table and image
 // table; of runner pools the rules, the acceptance list and others' reports, by number. An item may be split, by letters.
 var items = map[string]int{"": 17, "P": 5, "I": 6, "R": 20, "A": 18, "B": 27}
 
-// row of docs/behaviour.md.
+// row of contributing/behaviour.md.
 type row struct{ id, asks, verdict, how string }
 
 var cell = regexp.MustCompile(`^\| ([PIRAB]?\d+[a-z]?) \|(.*)\|(.*)\|(.*)\|$`)
 
 func behaviour(t *testing.T) (rows []row) {
 	t.Helper()
-	raw, err := os.ReadFile(filepath.Join(top, "docs", "behaviour.md"))
+	raw, err := os.ReadFile(filepath.Join(top, "contributing", "behaviour.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -32,7 +32,7 @@ func behaviour(t *testing.T) (rows []row) {
 		if m := cell.FindStringSubmatch(line); m != nil {
 			rows = append(rows, row{m[1], strings.TrimSpace(m[2]), strings.TrimSpace(m[3]), strings.TrimSpace(m[4])})
 		} else if strings.HasPrefix(line, "| ") && !strings.HasPrefix(line, "| item") && !strings.HasPrefix(line, "| row") {
-			t.Errorf("docs/behaviour.md: not a row: %s", line)
+			t.Errorf("contributing/behaviour.md: not a row: %s", line)
 		}
 	}
 	return rows

@@ -41,9 +41,9 @@ func fail(err error) {
 // tables by the page that they are in. A page has one.
 var tables = map[string]func(top string) (string, error){
 	"README.md":               figuresTable((*figures.Run).Headlines),
-	"docs/troubleshooting.md": reasonsTable,
-	"docs/metrics.md":         metricsTable,
-	"docs/performance.md":     figuresTable((*figures.Run).Markdown),
+	"docs/use/troubleshooting.md": reasonsTable,
+	"docs/reference/metrics.md":         metricsTable,
+	"docs/reference/performance.md":     figuresTable((*figures.Run).Markdown),
 }
 
 // pages with their tables as they should be.

@@ -145,7 +145,7 @@ func TestReplaceWantsItsMarks(t *testing.T) {
 	}
 }
 
-// TestEveryVerdictIsExplained: docs/runners.md has a row for each reason that a runner may end for, and no other.
+// TestEveryVerdictIsExplained: docs/use/runners.md has a row for each reason that a runner may end for, and no other.
 func TestEveryVerdictIsExplained(t *testing.T) {
 	crd := extv1.CustomResourceDefinition{}
 	raw, err := os.ReadFile(filepath.Join(top, "package/provider-forgejo/crds/forgejo.steading.dev_runnerinstances.yaml"))
@@ -159,7 +159,7 @@ func TestEveryVerdictIsExplained(t *testing.T) {
 	for _, e := range crd.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["status"].Properties["atProvider"].Properties["reason"].Enum {
 		want = append(want, strings.Trim(string(e.Raw), `"`))
 	}
-	page, err := os.ReadFile(filepath.Join(top, "docs", "runners.md"))
+	page, err := os.ReadFile(filepath.Join(top, "docs", "use", "runners.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -170,6 +170,6 @@ func TestEveryVerdictIsExplained(t *testing.T) {
 	slices.Sort(want)
 	slices.Sort(have)
 	if diff := cmp.Diff(want, have); diff != "" || len(want) == 0 {
-		t.Errorf("verdicts, -of the definition, +of docs/runners.md:\n%s", diff)
+		t.Errorf("verdicts, -of the definition, +of docs/use/runners.md:\n%s", diff)
 	}
 }

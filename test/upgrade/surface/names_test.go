@@ -29,8 +29,7 @@ func TestMakeKeepsItsTargetsAndVariables(t *testing.T) {
 
 // The page is generated from the code, and other suites compare it with what the processes serve.
 func TestMetricsKeepTheirNamesTypesAndLabels(t *testing.T) {
-	const page = "docs/metrics.md"
-	wantKept(t, "^\\| `steading_([^|]*\\|){4}", read(t, oldTree, page), read(t, thisTree, page))
+	wantKept(t, "^\\| `steading_([^|]*\\|){4}", read(t, oldTree, "docs/metrics.md"), read(t, thisTree, "docs/reference/metrics.md"))
 }
 
 func TestProgramsKeepTheirFlagsAndDefaults(t *testing.T) {

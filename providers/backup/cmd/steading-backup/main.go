@@ -1,4 +1,4 @@
-// Command steading-backup is the operator's tool for keys, for bundles as files, and for a lost control plane: docs/recovery.md.
+// Command steading-backup is the operator's tool for keys, for bundles as files, and for a lost control plane: docs/operate/recovery.md.
 package main
 
 import (

@@ -93,7 +93,7 @@ func (c component) breakOff(t *testing.T, b *bundle.Bundle) {
 	}
 }
 
-// byHand pipes the artifact from Debian's age into a shell's command, as docs/bundles.md does.
+// byHand pipes the artifact from Debian's age into a shell's command, as docs/reference/bundles.md does.
 func (c component) byHand(t *testing.T, b *bundle.Bundle, command string) string {
 	t.Helper()
 	databases.Install(t, map[string]string{"/usr/bin/age": "age"})

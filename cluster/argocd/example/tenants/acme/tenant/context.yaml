@@ -1,5 +1,5 @@
 # A cluster that acme's environments run on. Its credential is ciphertext to the platform, which is no use to anybody else:
-# docs/contexts.md says how it is made.
+# docs/use/contexts.md says how it is made.
 apiVersion: steading.dev/v1alpha1
 kind: Context
 metadata:
