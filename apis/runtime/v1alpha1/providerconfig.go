@@ -111,7 +111,7 @@ type IssuerReference struct {
 
 // A ComponentRepository is a path in an OCI registry whose charts all tenants may use.
 type ComponentRepository struct {
-	// Prefix of the repository, without scheme: ghcr.io/steading-dev/charts.
+	// Prefix of the repository, without scheme: ghcr.io/steading-dev/components.
 	// +kubebuilder:validation:MinLength=1
 	Prefix string `json:"prefix"`
 }

@@ -115,7 +115,7 @@ spec:
                     whose charts all tenants may use.
                   properties:
                     prefix:
-                      description: 'Prefix of the repository, without scheme: ghcr.io/steading-dev/charts.'
+                      description: 'Prefix of the repository, without scheme: ghcr.io/steading-dev/components.'
                       minLength: 1
                       type: string
                   required:
