@@ -11,15 +11,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// addons are what every cluster has besides Kubernetes' own processes.
+// addons are the manifests of CoreDNS, the volume provisioner and the network policy controller.
 //
 //go:embed addons/*.yaml
 var addons embed.FS
 
-// addonTimeout is how long an addon may take until it runs.
 const addonTimeout = 3 * time.Minute
 
-// applyAddons and wait until they run.
+// applyAddons applies the addons and waits for their rollout.
 func (p *Plane) applyAddons(ctx context.Context) error {
 	p.progress("starting CoreDNS, the provisioner of volumes and what enforces network policies")
 	all, err := p.readAddons()
@@ -32,7 +31,7 @@ func (p *Plane) applyAddons(ctx context.Context) error {
 	return p.waitRolledOut(ctx, all...)
 }
 
-// readAddons with what they are told of the plane filled in.
+// readAddons parses the addons with their placeholders filled in.
 func (p *Plane) readAddons() ([]*unstructured.Unstructured, error) {
 	files, err := addons.ReadDir("addons")
 	if err != nil {
@@ -53,7 +52,7 @@ func (p *Plane) readAddons() ([]*unstructured.Unstructured, error) {
 	return all, nil
 }
 
-// waitRolledOut waits until the Deployments and DaemonSets among objects run as they are written.
+// waitRolledOut waits for the rollout of the Deployments and DaemonSets among objects.
 func (p *Plane) waitRolledOut(ctx context.Context, objects ...*unstructured.Unstructured) error {
 	for _, o := range objects {
 		if o.GetKind() != "Deployment" && o.GetKind() != "DaemonSet" {
@@ -69,7 +68,7 @@ func (p *Plane) waitRolledOut(ctx context.Context, objects ...*unstructured.Unst
 	return nil
 }
 
-// rolledOut is nil if all pods are there, and ready.
+// rolledOut returns nil once all pods of the workload are ready.
 func (p *Plane) rolledOut(ctx context.Context, kind string, key client.ObjectKey) error {
 	if kind == "DaemonSet" {
 		d := &appsv1.DaemonSet{}

@@ -22,7 +22,6 @@ import (
 )
 
 const (
-	// fieldOwner of what a plane applies.
 	fieldOwner = client.FieldOwner("steading-local")
 	// serveTimeout is how long a new kind may take until it is served.
 	serveTimeout = 2 * time.Minute
@@ -48,8 +47,7 @@ func (p *Plane) Apply(ctx context.Context, objects ...*unstructured.Unstructured
 	return p.waitEstablished(ctx, fresh...)
 }
 
-// ApplyFiles applies the objects in YAML files, and in the YAML files of
-// folders and what is below them, in the order of their names.
+// ApplyFiles applies YAML files. It reads folders recursively, in lexical order.
 func (p *Plane) ApplyFiles(ctx context.Context, paths ...string) error {
 	for _, path := range paths {
 		files, err := yamlFiles(path)
@@ -69,13 +67,12 @@ func (p *Plane) ApplyFiles(ctx context.Context, paths ...string) error {
 	return nil
 }
 
-// applyOne retries while the API server does not know the object's kind or
-// namespace yet, though they have just been made.
+// applyOne retries while the API server does not yet know a kind or namespace that was just created.
 func (p *Plane) applyOne(ctx context.Context, o *unstructured.Unstructured) error {
 	ctx, cancel := context.WithTimeout(ctx, serveTimeout)
 	defer cancel()
 	for {
-		// A copy: the answer of the server is written into what is applied.
+		// Apply overwrites its argument with the response, so it gets a copy.
 		err := p.client.Apply(ctx, client.ApplyConfigurationFromUnstructured(o.DeepCopy()), fieldOwner, client.ForceOwnership)
 		if err == nil || !meta.IsNoMatchError(err) && !kerrors.IsNotFound(err) {
 			return err
@@ -106,8 +103,7 @@ func (p *Plane) waitEstablished(ctx context.Context, crds ...string) error {
 	return nil
 }
 
-// waitFor polls until done. If that takes too long the error is what stood in
-// the way last.
+// waitFor polls done until it succeeds. On timeout, the error includes done's last error.
 func (p *Plane) waitFor(ctx context.Context, within time.Duration, done func(context.Context) (bool, error)) error {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
@@ -128,8 +124,7 @@ func (p *Plane) waitFor(ctx context.Context, within time.Duration, done func(con
 	}
 }
 
-// yamlFiles is the file itself, or all YAML files below a folder. Kustomize's
-// own files are no manifests.
+// yamlFiles returns the YAML files at or below path, except for testdata and kustomization.yaml.
 func yamlFiles(path string) ([]string, error) {
 	var files []string
 	err := filepath.WalkDir(path, func(f string, d fs.DirEntry, err error) error {

@@ -49,7 +49,6 @@ func newAuthority(name string) (*authority, error) {
 	return &authority{cert: cert, key: key, pem: pemBlock("CERTIFICATE", der)}, nil
 }
 
-// parseAuthority reads an authority somebody else made.
 func parseAuthority(p pair) (*authority, error) {
 	c, _ := pem.Decode(p.cert)
 	k, _ := pem.Decode(p.key)
@@ -95,9 +94,8 @@ func (a *authority) client(user string, groups ...string) (pair, error) {
 	return a.sign(t)
 }
 
-// server issues a certificate of something that listens on 127.0.0.1, and is
-// also called by these names and addresses. Servers call each other with it too,
-// as etcd does.
+// server issues a serving certificate for localhost and the given hosts. It is also valid for client authentication, which etcd
+// needs.
 func (a *authority) server(name string, hosts ...string) (pair, error) {
 	t, err := template(pkix.Name{CommonName: name})
 	if err != nil {
@@ -130,7 +128,7 @@ func (a *authority) sign(t *x509.Certificate) (pair, error) {
 	return pair{cert: pemBlock("CERTIFICATE", der), key: p}, err
 }
 
-// template of a certificate that is valid for ten years: planes do not rotate.
+// template is valid for ten years, because planes do not rotate certificates.
 func template(subject pkix.Name) (*x509.Certificate, error) {
 	serial, err := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 127))
 	return &x509.Certificate{
@@ -150,7 +148,7 @@ func pemBlock(kind string, der []byte) []byte {
 	return pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: der})
 }
 
-// write the pair and the authority's certificate as the files of a TLS Secret.
+// write stores the pair and the CA certificate under the file names of a TLS Secret.
 func (p pair) write(dir string, ca []byte) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err

@@ -14,17 +14,17 @@ import (
 
 const (
 	cgroupRoot = "/sys/fs/cgroup"
-	// How long the kernel may take to be done with processes that were killed.
+	// cgroupsTimeout is how long killed processes may take to leave their cgroup.
 	cgroupsTimeout = 10 * time.Second
 )
 
-// cgroupOf the pods of the plane in a folder, below the root of every hierarchy.
+// cgroupOf names the parent cgroup of a plane's pods after the plane's folder.
 func cgroupOf(dir string) string {
 	sum := sha256.Sum256([]byte(dir))
 	return "steading-" + hex.EncodeToString(sum[:])[:12]
 }
 
-// hierarchies of cgroups: one of version 2, or one for each controller of version 1 with that of version 2 beside them.
+// hierarchies returns the cgroup mount points: the single one of cgroup v2, or all those of a v1 or hybrid system.
 func hierarchies() ([]string, error) {
 	if exists(filepath.Join(cgroupRoot, "cgroup.controllers")) {
 		return []string{cgroupRoot}, nil
@@ -39,7 +39,7 @@ func hierarchies() ([]string, error) {
 	return found, nil
 }
 
-// makeCgroups for the pods of the plane in a folder, which the kubelet expects.
+// makeCgroups creates the parent cgroup of the pods, which the kubelet expects to exist.
 func makeCgroups(dir string) error {
 	all, err := hierarchies()
 	if err != nil {
@@ -53,8 +53,8 @@ func makeCgroups(dir string) error {
 	return nil
 }
 
-// RemoveCgroups that the plane in a folder has left, if it had a node whose processes ended. The plane does so itself when it
-// is stopped, and cannot when it is killed.
+// RemoveCgroups removes the cgroups of the plane in dir, whose processes must have ended. [Plane.Stop] does this too, but a
+// killed plane leaves them behind.
 func RemoveCgroups(dir string) error {
 	all, err := hierarchies()
 	if err != nil {
@@ -76,7 +76,7 @@ func RemoveCgroups(dir string) error {
 	return nil
 }
 
-// removeCgroup with those below it. Their files go with them, and cannot be removed.
+// removeCgroup removes a cgroup and its children. It removes only directories, because cgroup files cannot be unlinked.
 func removeCgroup(path string) error {
 	var dirs []string
 	err := filepath.WalkDir(path, func(p string, d fs.DirEntry, err error) error {

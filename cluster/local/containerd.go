@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 )
 
-// containerdConfig keeps all that containerd writes in the node's folder, or where it ends with the node's namespaces.
+// containerdConfig keeps containerd's files in the node's folder, or on mounts that disappear with the node's namespaces.
 const containerdConfig = `version = 2
 root = "${INSIDE}/containerd/root"
 state = "/run/containerd-state"
@@ -48,8 +48,8 @@ const registryConfig = `server = "http://${REGISTRY}"
   capabilities = ["pull", "resolve"]
 `
 
-// networkConfig gives each pod a wire of its own to the node, which routes: so it sees all packets between pods, and can
-// enforce policies on them.
+// networkConfig gives each pod its own veth pair. The node then routes all packets between pods, so it can enforce network
+// policies.
 const networkConfig = `{
   "cniVersion": "0.4.0",
   "name": "steading",
@@ -96,7 +96,7 @@ func (p *Plane) startContainerd(ctx context.Context) error {
 	return p.Supervisor.Start(ctx, c)
 }
 
-// shortPath of a socket, by a descriptor of its folder until done: the kernel allows some hundred bytes only.
+// shortPath returns an alias of a socket's path, valid until done is called. Socket paths are limited to about 100 bytes.
 func shortPath(socket string) (path string, done func(), err error) {
 	d, err := os.Open(filepath.Dir(socket))
 	if err != nil {

@@ -16,9 +16,8 @@ import (
 	"k8s.io/client-go/tools/clientcmd/api"
 )
 
-// auditPolicy logs what ServiceAccounts ask for, so that their power can be
-// compared with what they use. Those of Kubernetes' own controllers are none of
-// our business, and loud.
+// auditPolicy logs the requests of ServiceAccounts, so that tests can compare granted rights with used ones. It skips Kubernetes'
+// own controllers, which are noisy.
 const auditPolicy = `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
@@ -28,8 +27,7 @@ rules:
 - {level: None}
 `
 
-// maxPortAttempts is how often a component is tried on other ports when
-// somebody else took the ones that were free a moment before.
+// maxPortAttempts limits the attempts to start a component whose port another process has just taken.
 const maxPortAttempts = 5
 
 // startEtcd starts the store and returns its address. Clients need a
@@ -91,7 +89,7 @@ func (p *Plane) startAPIServer(ctx context.Context, etcd string) error {
 	return p.writeUserKubeconfig("admin", p.Kubeconfig())
 }
 
-// forNode are the arguments of kube-apiserver that depend on what the node is.
+// forNode returns the kube-apiserver flags that differ between a simulated and a real node.
 func (p *Plane) forNode() []string {
 	if p.subnet == nil {
 		return []string{
@@ -108,8 +106,7 @@ func (p *Plane) forNode() []string {
 	}
 }
 
-// startControllerManager starts what collects garbage, empties namespaces and
-// runs the workload controllers, each as its own ServiceAccount.
+// startControllerManager runs each controller under its own ServiceAccount.
 func (p *Plane) startControllerManager(ctx context.Context) error {
 	config := p.file("kube-controller-manager.kubeconfig")
 	if err := p.writeUserKubeconfig("kube-controller-manager", config); err != nil {
@@ -153,8 +150,7 @@ func (p *Plane) startScheduler(ctx context.Context) error {
 	})
 }
 
-// startOnFreePorts starts a component on ports which nobody listens on, and on
-// others if somebody was faster.
+// startOnFreePorts starts a component on n free ports. It retries with others if another process binds one first.
 func (p *Plane) startOnFreePorts(ctx context.Context, n int, component func(ports []int) Component) error {
 	var err error
 	for range maxPortAttempts {
@@ -171,7 +167,7 @@ func (p *Plane) startOnFreePorts(ctx context.Context, n int, component func(port
 	return err
 }
 
-// users of the control plane, and the groups that give them their power.
+// users are the subjects of the plane's client certificates.
 var users = map[string]struct {
 	name   string
 	groups []string
@@ -183,7 +179,7 @@ var users = map[string]struct {
 	"kubelet-client":          {name: "steading-local:kube-apiserver"},
 }
 
-// makeCertificates makes the plane's authority and everybody's certificate.
+// makeCertificates creates the plane's CA, its client and server certificates, and the ServiceAccount signing key.
 func (p *Plane) makeCertificates() error {
 	ca, err := newAuthority("steading-local-" + p.name)
 	if err != nil {
@@ -234,7 +230,7 @@ func (p *Plane) writeUserKubeconfig(user, path string) error {
 	return writeKubeconfig(path, p.name, p.server, p.ca.pem, api.AuthInfo{ClientCertificateData: c, ClientKeyData: k})
 }
 
-// healthy asks a health endpoint with the certificate of a user.
+// healthy returns a probe that requests url with a user's client certificate.
 func (p *Plane) healthy(url, as string) func(context.Context) error {
 	certPath, keyPath, _ := p.tls(as)
 	return func(ctx context.Context) error {

@@ -21,7 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// CrossplaneNamespace is where Crossplane keeps what is its own.
+// CrossplaneNamespace is where Crossplane is installed.
 const CrossplaneNamespace = "crossplane-system"
 
 // Names that Crossplane's chart gives, or its code expects.
@@ -34,14 +34,13 @@ const (
 	crossplaneServer   = "crossplane-tls-server"
 )
 
-// maxReconcileRate is how many things Crossplane reconciles at once, and a second. Its default of 100 is more than an API server
-// of two cores answers: what it reads then is old, claims are written back and forth by it, and a burst of environments asks
-// several times as much of the API server and takes as many times as long.
+// maxReconcileRate limits Crossplane's concurrent reconciles and its reconciles a second. The default of 100 overloads an API
+// server on two cores: Crossplane then reads stale objects and rewrites claims, so a burst of environments takes several times
+// the requests and the time.
 const maxReconcileRate = "--max-reconcile-rate=20"
 
-// startCrossplane runs Crossplane's two processes with the identities and
-// exactly the roles of its own chart. Packages with a runtime are left to us:
-// see ConnectFunction and ConnectProvider.
+// startCrossplane runs Crossplane's core and RBAC manager with the ServiceAccounts and roles of its chart. The caller runs
+// functions and providers: see ConnectFunction and ConnectProvider.
 func (p *Plane) startCrossplane(ctx context.Context, args []string) error {
 	p.progress("starting crossplane")
 	objects, err := renderCrossplaneRBAC(p.tools.Asset(Crossplane, "cluster/charts/crossplane"))
@@ -52,7 +51,7 @@ func (p *Plane) startCrossplane(ctx context.Context, args []string) error {
 	if err := p.Apply(ctx, append([]*unstructured.Unstructured{ns}, objects...)...); err != nil {
 		return err
 	}
-	// Before `core init`, which applies the same, but fails unless they are served.
+	// `core init` applies these CRDs too, but fails unless they are already served.
 	if err := p.ApplyFiles(ctx, p.tools.Asset(Crossplane, "cluster/crds")); err != nil {
 		return err
 	}
@@ -98,8 +97,7 @@ func (p *Plane) startCrossplaneCore(ctx context.Context, args []string) error {
 	return p.startOnFreePorts(ctx, 2, func(port []int) Component {
 		return Component{
 			Name: "crossplane", Path: p.tools.Path(Crossplane),
-			// Realtime compositions are on by default, and so are the defaults of
-			// the circuit breaker: what a plane shows has to hold for a user's cluster.
+			// Realtime compositions and the circuit breaker keep their defaults, so that the plane behaves like a user's cluster.
 			Args: append([]string{
 				"core", "start", "--namespace=" + CrossplaneNamespace, "--service-account=" + crossplaneAccount,
 				"--enable-webhooks=false", maxReconcileRate, "--package-runtime=External", "--xpkg-cache-dir=" + p.file("crossplane/xpkg"),
@@ -127,9 +125,8 @@ func (p *Plane) startRBACManager(ctx context.Context) error {
 	})
 }
 
-// memoryForTime trades memory, of which a developer's machine has more, for the
-// time the garbage collector takes from everybody else on few cores: a quarter
-// of what the API server needs by default.
+// memoryForTime trades memory for CPU, which is scarcer on a developer's machine. By default, garbage collection takes a quarter
+// of the API server's CPU time.
 var memoryForTime = []string{"GOGC=300"}
 
 // dumpSecret writes the keys of one of Crossplane's Secrets as files.
@@ -159,8 +156,7 @@ func (p *Plane) waitAggregated(ctx context.Context) error {
 	return nil
 }
 
-// renderCrossplaneRBAC renders Crossplane's chart and keeps its identities and
-// their power.
+// renderCrossplaneRBAC returns the ServiceAccounts, ClusterRoles and bindings of Crossplane's chart.
 func renderCrossplaneRBAC(dir string) ([]*unstructured.Unstructured, error) {
 	chart, err := loader.LoadDir(dir)
 	if err != nil {
@@ -179,7 +175,7 @@ func renderCrossplaneRBAC(dir string) ([]*unstructured.Unstructured, error) {
 	var kept []*unstructured.Unstructured
 	for _, name := range slices.Sorted(maps.Keys(rendered)) {
 		if !strings.HasSuffix(name, ".yaml") {
-			continue // Notes for a person.
+			continue // NOTES.txt
 		}
 		objects, err := parseObjects([]byte(rendered[name]))
 		if err != nil {

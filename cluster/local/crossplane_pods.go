@@ -14,7 +14,8 @@ import (
 // crossplaneTimeout is how long Crossplane's pods may take to be ready.
 const crossplaneTimeout = 5 * time.Minute
 
-// installCrossplane as its users do: by its chart, with the RBAC manager. The chart's version is that of a development build.
+// installCrossplane installs Crossplane from its chart, as users do. It overrides the chart's version, which is a placeholder in
+// the source.
 func (p *Plane) installCrossplane(ctx context.Context, args []string) error {
 	p.progress("installing crossplane by its chart")
 	c, err := loader.LoadDir(p.tools.Asset(Crossplane, "cluster/charts/crossplane"))
@@ -22,7 +23,7 @@ func (p *Plane) installCrossplane(ctx context.Context, args []string) error {
 		return fmt.Errorf("cannot load the chart of crossplane: %w", err)
 	}
 	c.Metadata.Version, c.Metadata.AppVersion = toolchain.CrossplaneVersion[1:], toolchain.CrossplaneVersion[1:]
-	// The limits of CPU are the chart's for clusters with more than one thing to do.
+	// The chart's default CPU limits are meant for a shared cluster.
 	limits := map[string]any{"limits": map[string]any{"cpu": "2"}, "requests": map[string]any{"cpu": "50m"}}
 	values := map[string]any{
 		"image": map[string]any{"repository": p.images[Crossplane], "ignoreTag": true},

@@ -1,21 +1,15 @@
-// Package local runs real Kubernetes control planes on one Linux machine with
-// nothing installed but Go.
+// Package local runs real Kubernetes control planes on one Linux machine and needs only Go.
 //
-// A Plane is etcd, kube-apiserver, kube-controller-manager, kube-scheduler and
-// KWOK (which plays nodes, pods and volumes), and, when asked for, Crossplane
-// with its RBAC manager. Package toolchain fetches or builds them, once, into
-// the user's cache folder. They run as children of the
-// calling process: when that process ends, however it ends, so do they.
+// A Plane is etcd, kube-apiserver, kube-controller-manager, kube-scheduler, KWOK (which simulates nodes, pods and volumes) and
+// optionally Crossplane with its RBAC manager. Package toolchain fetches or builds them once into the user's cache folder. They
+// run as children of the calling process and die with it, even if it is killed.
 //
-// In place of KWOK a plane may have a real node, as root on Debian 12: containerd,
-// kubelet and kube-proxy in namespaces of their own, with CoreDNS, a provisioner
-// of volumes, what enforces network policies, and Crossplane as pods. It listens
-// on a wire between the machine and the node instead of 127.0.0.1.
+// As root on Debian 12, a plane can have a real node instead of KWOK. containerd, kubelet and kube-proxy then run in their own
+// Linux namespaces. CoreDNS, a volume provisioner, a network policy controller and Crossplane run as pods. The API server listens
+// on a veth pair between the machine and the node instead of 127.0.0.1.
 //
-// Any number of planes may run at once. Each listens on free ports of
-// 127.0.0.1 only and keeps all it writes below one directory. Every component
-// that is not part of Kubernetes itself runs with a token of its own
-// ServiceAccount, bound to the roles its own project ships.
+// Any number of planes may run at once. Each picks free ports and writes below one folder. Every component that is not part of
+// Kubernetes runs under its own ServiceAccount, with the roles that its project ships.
 //
-// The package knows nothing of Steading; cluster/local/platform does.
+// Package platform installs Steading on a plane. This package knows nothing of it.
 package local

@@ -36,7 +36,7 @@ type DockerHost struct {
 	Address, Endpoint string
 	// Credentials for Endpoint: ca.crt, tls.crt and tls.key.
 	Credentials map[string][]byte
-	// Socket is the daemon as somebody on the host reaches it: unix://path.
+	// Socket is the daemon's local address, unix://path.
 	Socket string
 	// Registry that the daemon can pull from.
 	Registry *Registry

@@ -12,7 +12,7 @@ import (
 // ModuleDir is the folder of Steading's module.
 func ModuleDir(ctx context.Context) (string, error) { return toolchain.ModuleDir(ctx) }
 
-// CacheDir is a folder of ours in the user's cache folder; it is made if need be.
+// CacheDir returns a subfolder of Steading's user cache, and creates it if needed.
 func CacheDir(name string) (string, error) { return toolchain.CacheDir(name) }
 
 // Lock takes an exclusive lock on a file until unlock, or until this process ends. Waiting, if not nil, is called once if somebody
@@ -26,7 +26,6 @@ func exists(path string) bool {
 	return err == nil
 }
 
-// tail is the last lines of a text.
 func tail(text string, lines int) string {
 	all := strings.Split(strings.TrimSpace(text), "\n")
 	return strings.Join(all[max(0, len(all)-lines):], "\n")

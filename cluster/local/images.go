@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/package/build"
 )
 
-// folders that a tool's image has besides the tool: where it is, and the asset that goes there.
+// imageFolders maps paths in a tool's image to the assets that are copied there.
 var imageFolders = map[Tool]map[string]string{
 	Crossplane: {"/crds": "cluster/crds", "/webhookconfigurations": "cluster/webhookconfigurations"},
 }

@@ -25,7 +25,7 @@ func writeKubeconfig(path, name string, server string, ca []byte, user api.AuthI
 	return writePrivate(path, b)
 }
 
-// writePrivate replaces a file in one step; only its owner may read it.
+// writePrivate replaces a file atomically, with mode 0600.
 func writePrivate(path string, content []byte) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
@@ -37,8 +37,7 @@ func writePrivate(path string, content []byte) error {
 	return os.Rename(tmp, path)
 }
 
-// unlimited turns client-side rate limiting off: the server's own priority and
-// fairness is the limit that a plane's users are meant to meet.
+// unlimited turns client-side rate limiting off, which leaves it to the server's API Priority and Fairness.
 func unlimited(c *rest.Config) *rest.Config {
 	c.QPS = -1
 	return c

@@ -9,8 +9,8 @@ import (
 	"k8s.io/client-go/tools/clientcmd/api"
 )
 
-// kubeletConfig leaves the machine's own settings alone, and evicts nobody for what the machine lacks: what fills its disk and
-// memory is rarely a pod.
+// kubeletConfig leaves the machine's settings alone. Eviction is off, because pods are rarely what fills a developer's disk or
+// memory.
 const kubeletConfig = `apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
 authentication:
@@ -41,7 +41,7 @@ evictionHard:
   imagefs.inodesFree: "0%"
 `
 
-// kubeletAccess lets the API server ask the kubelet for logs, and have it run commands and forward ports.
+// kubeletAccess lets the API server call the kubelet for logs, exec and port forwarding.
 const kubeletAccess = `apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: {name: "steading-local:kubelet"}
@@ -83,7 +83,7 @@ func (p *Plane) startKubelet(ctx context.Context) error {
 	return p.Supervisor.Start(ctx, c)
 }
 
-// nodeKubeconfig writes the kubeconfig of a user, where the node finds it.
+// nodeKubeconfig writes a user's kubeconfig into the node's folder.
 func (p *Plane) nodeKubeconfig(file, user string, groups ...string) error {
 	c, err := p.ca.client(user, groups...)
 	if err != nil {
@@ -93,7 +93,7 @@ func (p *Plane) nodeKubeconfig(file, user string, groups ...string) error {
 	return writeKubeconfig(p.nodeFile(file+".kubeconfig"), p.name, p.server, p.ca.pem, auth)
 }
 
-// onNodeProgram is the path of a tool on the node. What is in the user's cache folder may be out of its sight.
+// onNodeProgram copies a tool to the node and returns its path there. The node's mounts may hide the user's cache folder.
 func (p *Plane) onNodeProgram(tool Tool) (string, error) {
 	b, err := os.ReadFile(p.tools.Path(tool))
 	if err != nil {

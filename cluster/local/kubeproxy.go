@@ -5,7 +5,7 @@ import (
 	"net/http"
 )
 
-// kubeProxyConfig leaves the machine's connection tracking alone: its sizes are not the node's to set.
+// kubeProxyConfig leaves the conntrack settings alone, because they belong to the machine.
 const kubeProxyConfig = `apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration
 mode: iptables
@@ -17,7 +17,7 @@ healthzBindAddress: ${NODE_ADDRESS}:10256
 metricsBindAddress: 127.0.0.1:10249
 `
 
-// startKubeProxy starts what makes Services reachable, on the node and from the machine.
+// startKubeProxy makes Services reachable from the node and from the machine.
 func (p *Plane) startKubeProxy(ctx context.Context) error {
 	if err := p.settings("kube-proxy.yaml", kubeProxyConfig); err != nil {
 		return err

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// NodeName is the plane's only node, real or played by KWOK. Every pod that fits runs on it.
+// NodeName names the plane's only node, real or simulated.
 const NodeName = "node-0"
 
 // fakeNode is big enough for what benchmarks put on a plane.
@@ -34,8 +34,7 @@ status:
   allocatable: *all
 `
 
-// startKWOK starts what plays nodes, pods and volumes as ServiceAccount
-// kube-system/kwok-controller under the roles of KWOK's own manifests.
+// startKWOK starts the simulator of nodes, pods and volumes, with the ServiceAccount and roles of its own manifests.
 func (p *Plane) startKWOK(ctx context.Context) error {
 	p.progress("starting kwok")
 	manifests := []string{
@@ -90,13 +89,14 @@ func (p *Plane) startKWOK(ctx context.Context) error {
 	return p.remindKWOK(ctx)
 }
 
-// remind is how long KWOK may take to make the node ready before it is reminded of its stages.
+// remind is the interval between calls of remindKWOK while the node is not ready.
 const remind = 5 * time.Second
 
-// remindKWOK of its stages, by changing one. It keeps what it makes of their list by the list's resource version, which it
-// learns a moment after it sees the first of them, and it looks again only when one changes: so it may know none or some of
-// those that are there when it starts (KWOK 0.8.0, pkg/config/resources: dynamic.go and cache.go). The mark does not carry our name:
-// what does is looked for when nothing of ours may be left.
+// remindKWOK makes KWOK reload its stages by annotating one. KWOK caches them by their list's resource version, which it learns
+// just after the first stage arrives, and reloads only on a change. It can therefore miss stages that exist when it starts (KWOK
+// 0.8.0, pkg/config/resources: dynamic.go and cache.go).
+//
+// The annotation avoids the word steading, which the uninstall tests search for.
 func (p *Plane) remindKWOK(ctx context.Context) error {
 	stage := &unstructured.Unstructured{}
 	stage.SetGroupVersionKind(schema.GroupVersionKind{Group: "kwok.x-k8s.io", Version: "v1alpha1", Kind: "Stage"})
@@ -108,7 +108,7 @@ func (p *Plane) remindKWOK(ctx context.Context) error {
 	return nil
 }
 
-// waitNodeReady waits until the node is, and does something each time that it is not.
+// waitNodeReady waits for the node's Ready condition, and calls meanwhile on each poll.
 func (p *Plane) waitNodeReady(ctx context.Context, meanwhile func(context.Context) error) error {
 	node := &corev1.Node{}
 	err := p.waitFor(ctx, time.Minute, func(ctx context.Context) (bool, error) {

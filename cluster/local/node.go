@@ -17,23 +17,22 @@ import (
 type Node string
 
 const (
-	// NodeKWOK is played by KWOK: no container runs, and nothing is needed for it.
+	// NodeKWOK simulates pods. It runs no containers and has no requirements.
 	NodeKWOK Node = "kwok"
-	// NodeContainerd is this machine, in namespaces of its own: containerd runs the pods. It needs root, and Debian 12 or
-	// what it has.
+	// NodeContainerd runs real containers in separate Linux namespaces. It needs root, and Debian 12 or the same programs.
 	NodeContainerd Node = "containerd"
 )
 
-// nodeTimeout is for a node whose tools are built: it pulls what it runs from a registry on the same machine.
+// nodeTimeout limits the start of a real node. It excludes building tools, and images come from a local registry.
 const nodeTimeout = 10 * time.Minute
 
-// inside is where the node finds its folder, in its own mount namespace.
+// inside is the mount point of the node's folder in the node's mount namespace.
 const inside = "/mnt"
 
 //go:embed namespaces.sh
 var namespaces []byte
 
-// startReal starts a plane with a real node, which Crossplane runs on like everything else.
+// startReal starts a plane with a real node, where Crossplane runs as pods.
 func (p *Plane) startReal(ctx context.Context, o Options) error {
 	if err := CanRunNode(ctx, p.progress); err != nil {
 		return err
@@ -66,11 +65,11 @@ func (p *Plane) startReal(ctx context.Context, o Options) error {
 	return p.installCrossplane(ctx, o.CrossplaneArgs)
 }
 
-// nodeFile is the path of a file of the node, on the machine.
+// nodeFile returns the path of a node's file as the machine sees it.
 func (p *Plane) nodeFile(path string) string { return p.file("node/" + path) }
 
-// startNamespaces starts what holds the node's namespaces, and the registry that machine, node and pods reach by the same
-// name: the machine's address on the wire to the node.
+// startNamespaces starts the process that holds the node's namespaces, and the registry. The registry listens on the machine's
+// end of the veth pair, so the machine, the node and pods all use one address for it.
 func (p *Plane) startNamespaces(ctx context.Context) error {
 	p.progress("making the node's namespaces")
 	var err error
@@ -106,7 +105,7 @@ func (p *Plane) startNamespaces(ctx context.Context) error {
 	return err
 }
 
-// startNode starts what makes a node of the namespaces, and waits until it is ready.
+// startNode starts containerd, kubelet and kube-proxy, waits for the node, and applies the addons.
 func (p *Plane) startNode(ctx context.Context) error {
 	p.progress("starting containerd, kubelet and kube-proxy")
 	if err := p.startContainerd(ctx); err != nil {
@@ -135,7 +134,7 @@ func (p *Plane) settings(file, content string) error {
 	return nil
 }
 
-// filled is a text with what the plane's things are called.
+// filled replaces the ${...} placeholders in text.
 func (p *Plane) filled(text string) string {
 	return strings.NewReplacer(
 		"${INSIDE}", inside, "${REGISTRY}", p.registryHost(), "${CNI_PLUGINS}", cniPlugins, "${CGROUP}", cgroupOf(p.dir),
@@ -151,7 +150,7 @@ func (p *Plane) registryHost() string {
 	return p.registry.Host()
 }
 
-// endNode removes what the node's processes cannot take with them.
+// endNode releases the node's subnet, cgroups and registry.
 func (p *Plane) endNode() error {
 	if p.subnet == nil {
 		return nil

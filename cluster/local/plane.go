@@ -25,7 +25,7 @@ import (
 	"github.com/steading-dev/steading/cluster/local/toolchain"
 )
 
-// startTimeout is for a plane whose tools are built, on a busy machine.
+// startTimeout limits the start of a plane on a busy machine. It excludes building tools.
 const startTimeout = 3 * time.Minute
 
 // Options of a plane.
@@ -37,24 +37,20 @@ type Options struct {
 	Dir string
 	// Node says what runs the pods. Default NodeKWOK.
 	Node Node
-	// Address of this machine that the API server listens on. Default 127.0.0.1; a
-	// plane with a real node listens where the node finds it, whatever is said here.
+	// Address is where the API server listens. Default 127.0.0.1. A plane with a real node ignores it.
 	Address string
-	// Crossplane is installed in the plane too: as processes of the machine, which
-	// leave packages with a runtime to whoever asked for the plane, or on a real
-	// node as its own chart does it.
+	// Crossplane installs Crossplane too. With KWOK it runs as local processes, and the caller runs functions and providers. On a
+	// real node it is installed from its chart.
 	Crossplane bool
-	// CrossplaneArgs follow the arguments that the plane gives to Crossplane's
-	// core, so that they win.
+	// CrossplaneArgs are appended to the arguments of Crossplane's core, and override them.
 	CrossplaneArgs []string
 	// FixedPorts allows Crossplane's release binary, which listens on port 8080. Only
 	// one of a machine's planes can run it.
 	FixedPorts bool
 	// Progress gets a line for every step that takes time. Optional.
 	Progress func(string)
-	// Front gives the address and authority at which a ServiceAccount's process
-	// finds the API server, which is at server and verified by ca. Tests put
-	// proxies there. Nil: what it is given.
+	// Front lets tests put a proxy between a ServiceAccount's process and the API server. It gets the real URL and CA, and
+	// returns those for the kubeconfig. Optional.
 	Front func(namespace, account, server string, ca []byte) (string, []byte, error)
 }
 
@@ -80,7 +76,7 @@ type Plane struct {
 	runtimes *runtimes
 	front    func(namespace, account, server string, ca []byte) (string, []byte, error)
 
-	// Of a plane with a real node only.
+	// Set only with a real node.
 	subnet   *subnet
 	registry *Registry
 	images   map[Tool]string
@@ -155,7 +151,7 @@ func (p *Plane) start(ctx context.Context, o Options) error {
 	return p.together(func() error { return p.startWorkload(ctx) }, func() error { return p.startCrossplane(ctx, o.CrossplaneArgs) })
 }
 
-// startKubernetes starts the API and gives us clients for it.
+// startKubernetes starts etcd and the API server, and creates the clients.
 func (p *Plane) startKubernetes(ctx context.Context) error {
 	p.progress("starting etcd and kube-apiserver")
 	if err := p.makeCertificates(); err != nil {
@@ -173,7 +169,7 @@ func (p *Plane) startKubernetes(ctx context.Context) error {
 		return fmt.Errorf("cannot read the admin's kubeconfig: %w", err)
 	}
 	p.config = unlimited(config)
-	// Crossplane warns of every legacy XRD; a person sees that from kubectl.
+	// Every request for a legacy XRD draws a warning, which users already see in kubectl.
 	p.config.WarningHandlerWithContext = rest.NoWarnings{}
 	if p.client, err = client.New(p.config, client.Options{Scheme: scheme}); err != nil {
 		return fmt.Errorf("cannot make a client: %w", err)
@@ -188,7 +184,6 @@ func (p *Plane) startWorkload(ctx context.Context) error {
 	return p.together(func() error { return p.startControllers(ctx) }, func() error { return p.startKWOK(ctx) })
 }
 
-// startControllers starts the controllers and the scheduler.
 func (p *Plane) startControllers(ctx context.Context) error {
 	p.progress("starting kube-controller-manager and kube-scheduler")
 	err := p.together(func() error { return p.startControllerManager(ctx) }, func() error { return p.startScheduler(ctx) })
@@ -198,8 +193,7 @@ func (p *Plane) startControllers(ctx context.Context) error {
 	return p.waitControllers(ctx)
 }
 
-// waitControllers waits until the controllers have begun: the first thing to be
-// seen of them is the ServiceAccount without which no pod is admitted.
+// waitControllers waits for the default ServiceAccount. It shows that the controllers run, and no pod is admitted without it.
 func (p *Plane) waitControllers(ctx context.Context) error {
 	account := client.ObjectKey{Namespace: "default", Name: "default"}
 	err := p.waitFor(ctx, time.Minute, func(ctx context.Context) (bool, error) {
@@ -224,16 +218,16 @@ func (p *Plane) Stop() error {
 	return err
 }
 
-// abandon a plane that did not start. Its logs are kept for whoever looks.
+// abandon stops a plane that failed to start, and keeps its logs.
 func (p *Plane) abandon() error {
 	p.ownsDir = false
 	return p.Stop()
 }
 
-// Config is the administrator's.
+// Config returns a copy of the administrator's client config.
 func (p *Plane) Config() *rest.Config { return rest.CopyConfig(p.config) }
 
-// ConfigFor is the config of a user with a client certificate of its own.
+// ConfigFor issues a client certificate for a user and returns a config with it.
 func (p *Plane) ConfigFor(user string, groups ...string) (*rest.Config, error) {
 	c, err := p.ca.client(user, groups...)
 	if err != nil {
@@ -251,18 +245,17 @@ func (p *Plane) Client() client.Client { return p.client }
 // Kubeconfig is the path of the administrator's kubeconfig.
 func (p *Plane) Kubeconfig() string { return p.file("admin.kubeconfig") }
 
-// AuditLog is the path of the log of what ServiceAccounts outside kube-system
-// asked the API server for, one JSON event a line.
+// AuditLog returns the path of the audit log: one JSON line for each request of a ServiceAccount outside kube-system.
 func (p *Plane) AuditLog() string { return p.file("audit/audit.log") }
 
-// CA is the PEM certificate of the authority that signed the API server's.
+// CA returns the API server's CA certificate as PEM.
 func (p *Plane) CA() []byte { return p.ca.pem }
 
 // Address of this machine that the API server listens on. Pods of a real node
 // reach the machine by it.
 func (p *Plane) Address() string { return p.host }
 
-// Registry is what a real node pulls from. A plane without one has none.
+// Registry returns the registry that a real node pulls from, or nil with KWOK.
 func (p *Plane) Registry() *Registry { return p.registry }
 
 // Dir is where the plane keeps everything.
@@ -285,7 +278,7 @@ func (p *Plane) together(steps ...func() error) error {
 	return errors.Join(errs...)
 }
 
-// work runs something until the plane ends, whatever becomes of ctx.
+// work runs f in the background until the plane stops. Cancelling ctx does not stop it.
 func (p *Plane) work(ctx context.Context, f func(context.Context)) {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	p.workers.Go(func() {
@@ -302,7 +295,7 @@ var scheme = func() *runtime.Scheme {
 	s := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, apiextensionsv1.AddToScheme, xpextensionsv1.AddToScheme, xppkgv1.AddToScheme, xppkgv1beta1.AddToScheme} {
 		if err := add(s); err != nil {
-			panic(err) // Two kinds of one name: a mistake of ours.
+			panic(err) // A programming error: two kinds share a name.
 		}
 	}
 	return s

@@ -34,7 +34,6 @@ func newPorts() (*ports, error) {
 	return &ports{dir: dir}, err
 }
 
-// reserve a port that nobody listens on.
 func (p *ports) reserve() (int, error) {
 	for range 1000 {
 		port := firstPort + rand.IntN(lastPort-firstPort+1) //nolint:gosec // No secret.
@@ -57,7 +56,6 @@ func (p *ports) reserve() (int, error) {
 	return 0, errors.New("cannot reserve a port: none between 20000 and 32767 is free")
 }
 
-// release all reservations.
 func (p *ports) release() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -68,7 +66,7 @@ func (p *ports) release() {
 }
 
 func bindable(port int) bool {
-	// All addresses: some of the programs cannot be told to bind one only.
+	// Check all addresses, because some programs cannot bind just one.
 	l, err := net.Listen("tcp", ":"+strconv.Itoa(port)) //nolint:noctx // Returns at once, and is closed at once.
 	if err != nil {
 		return false

@@ -13,9 +13,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/registry"
 )
 
-// A Registry is an OCI registry in this process, on a free port of 127.0.0.1, or
-// of the address that a real node knows the machine by. Crossplane, Helm and
-// go-containerregistry speak plain HTTP to these addresses.
+// A Registry is an in-process OCI registry. It listens on 127.0.0.1, or on the machine's end of the veth pair to a real node.
+// Crossplane, Helm and go-containerregistry use plain HTTP for these addresses.
 type Registry struct {
 	server *http.Server
 	host   string

@@ -15,10 +15,10 @@ import (
 	"github.com/steading-dev/steading/cluster/local/internal/flock"
 )
 
-// cniPlugins is where Debian has them.
+// cniPlugins is where Debian installs the CNI plugins.
 const cniPlugins = "/usr/lib/cni"
 
-// A need is a program, and the package of Debian that has it.
+// A need is a program and the Debian package that provides it.
 type need struct{ program, debian string }
 
 // nodeNeeds are the programs of a real node that are not built from Go modules, by Debian's package.
@@ -34,8 +34,7 @@ var nodeNeeds = []need{
 	{"/usr/sbin/ip", "iproute2"},
 }
 
-// CanRunNode returns why this machine cannot run a real node, and how it could; nil if it can, having installed what was
-// missing.
+// CanRunNode installs the packages that a real node needs. If this machine cannot run one, the error says why and what to do.
 func CanRunNode(ctx context.Context, progress func(string)) error {
 	if runtime.GOOS != "linux" {
 		return errors.New("cannot run a real node: it needs Linux")
@@ -46,7 +45,7 @@ func CanRunNode(ctx context.Context, progress func(string)) error {
 	return provide(ctx, progress, "a real node", nodeNeeds)
 }
 
-// provide installs what is missing. Processes take turns, since apt-get fails beside another.
+// provide installs the missing packages. It takes a lock, because concurrent runs of apt-get fail.
 func provide(ctx context.Context, progress func(string), what string, needs []need) error {
 	dir, err := CacheDir("apt")
 	if err != nil {
@@ -73,7 +72,6 @@ func provide(ctx context.Context, progress func(string), what string, needs []ne
 	return nil
 }
 
-// missingPackages of Debian.
 func missingPackages(needs []need) []string {
 	var missing []string
 	for _, n := range needs {
@@ -84,13 +82,13 @@ func missingPackages(needs []need) []string {
 	return missing
 }
 
-// isDebian12 by /etc/os-release.
+// isDebian12 takes the content of /etc/os-release.
 func isDebian12(release string) bool {
 	lines := strings.Split(release, "\n")
 	return slices.Contains(lines, "ID=debian") && slices.Contains(lines, `VERSION_ID="12"`)
 }
 
-// aptInstall packages. The daemon that containerd's brings along is not started: the node has its own.
+// aptInstall installs packages without starting their daemons: the node runs its own containerd.
 func aptInstall(ctx context.Context, packages []string) error {
 	policy, err := keepStopped()
 	if err != nil {
@@ -107,8 +105,8 @@ func aptInstall(ctx context.Context, packages []string) error {
 	return nil
 }
 
-// keepStopped has Debian start no daemon that it installs, unless the machine has a policy of its own, until the function that
-// it returns is called.
+// keepStopped keeps Debian from starting newly installed daemons until the returned function is called. It leaves an existing
+// policy-rc.d alone.
 func keepStopped() (func(), error) {
 	const path = "/usr/sbin/policy-rc.d"
 	if exists(path) {

@@ -19,14 +19,13 @@ import (
 // healthyTimeout is how long Crossplane may take to install a package.
 const healthyTimeout = 4 * time.Minute
 
-// runtimes tells Crossplane where the processes are that stand for the pods of
-// its packages. With external runtimes it leaves that to somebody else, for
-// every revision anew.
+// runtimes points package revisions at the local processes that replace their pods. With --package-runtime=External, Crossplane
+// expects somebody else to do that for each revision.
 type runtimes struct {
 	plane *Plane
 
 	mu           sync.Mutex
-	endpoints    map[string]string // of packages by name; a provider has none
+	endpoints    map[string]string // by package name; empty for a provider
 	certificates map[string]string // folders by name of the package
 	watching     bool
 }
@@ -35,10 +34,8 @@ func newRuntimes(p *Plane) *runtimes {
 	return &runtimes{plane: p, endpoints: map[string]string{}, certificates: map[string]string{}}
 }
 
-// PackageCertificates is the folder with the files tls.crt, tls.key and ca.crt
-// which the process of a function or provider serves with on 127.0.0.1. The
-// certificate is signed by Crossplane's own authority; Crossplane finds it in a
-// Secret of its namespace.
+// PackageCertificates returns a folder with tls.crt, tls.key and ca.crt for a function or provider that serves on 127.0.0.1. The
+// certificate is signed by Crossplane's CA, and is also stored in the Secret where Crossplane expects it.
 func (p *Plane) PackageCertificates(ctx context.Context, pkg string) (string, error) {
 	p.runtimes.mu.Lock()
 	defer p.runtimes.mu.Unlock()
@@ -53,15 +50,12 @@ func (p *Plane) PackageCertificates(ctx context.Context, pkg string) (string, er
 	return dir, nil
 }
 
-// ConnectFunction makes Crossplane call an installed function at an address of
-// this machine, now and for every revision to come, and waits until Crossplane
-// finds the function healthy.
+// ConnectFunction points all current and future revisions of a function at a local address, and waits until it is healthy.
 func (p *Plane) ConnectFunction(ctx context.Context, function, address string) error {
 	return p.connectPackage(ctx, &xppkgv1.Function{}, function, "dns:///"+address)
 }
 
-// ConnectProvider makes Crossplane take an installed provider for running, now
-// and for every revision to come, and waits until Crossplane finds it healthy.
+// ConnectProvider marks all current and future revisions of a provider as running, and waits until it is healthy.
 func (p *Plane) ConnectProvider(ctx context.Context, provider string) error {
 	return p.connectPackage(ctx, &xppkgv1.Provider{}, provider, "")
 }
@@ -129,7 +123,7 @@ func (p *Plane) WaitPackage(ctx context.Context, pkg xppkgv1.Package, name, sour
 	return nil
 }
 
-// connect all revisions that are there, and see to those that come.
+// connect patches the existing revisions and starts watching for new ones.
 func (r *runtimes) connect(ctx context.Context) error {
 	if err := r.connectAll(ctx); err != nil {
 		return err
@@ -144,8 +138,7 @@ func (r *runtimes) connect(ctx context.Context) error {
 	return nil
 }
 
-// follow revisions until the plane ends. A watch that breaks, as it does when
-// the API server restarts, is begun again after a look at all of them.
+// follow watches revisions until the plane stops. It restarts a broken watch, which replays all existing revisions.
 func (r *runtimes) follow(ctx context.Context, list client.ObjectList) {
 	for ctx.Err() == nil {
 		if err := r.watch(ctx, list); err != nil && ctx.Err() == nil {
@@ -207,7 +200,7 @@ func (r *runtimes) connectAll(ctx context.Context) error {
 	return nil
 }
 
-// connectOne does what Crossplane does for a runtime of its own, once it runs.
+// connectOne updates a revision as Crossplane would once the package's pod runs.
 func (r *runtimes) connectOne(ctx context.Context, rev xppkgv1.PackageRevisionWithRuntime) error {
 	pkg := rev.GetLabels()[xppkgv1.LabelParentPackage]
 	r.mu.Lock()
@@ -228,8 +221,7 @@ func (r *runtimes) connectOne(ctx context.Context, rev xppkgv1.PackageRevisionWi
 	return nil
 }
 
-// patch what differs. Conditions are a list, so that somebody else's would be
-// lost without the lock.
+// patch writes only what differs. It uses optimistic locking, because a merge patch replaces the whole list of conditions.
 func (r *runtimes) patch(ctx context.Context, rev xppkgv1.PackageRevisionWithRuntime, secret *string, endpoint string) error {
 	lock := client.MergeFromWithOptimisticLock{}
 	if !ptr.Equal(rev.GetTLSServerSecretName(), secret) {

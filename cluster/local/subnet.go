@@ -14,14 +14,14 @@ import (
 	"github.com/steading-dev/steading/cluster/local/internal/flock"
 )
 
-// Networks of nodes are 10.N.0.0/16, N from the first of these to the last.
+// A node's network is 10.N.0.0/16, with N in this range.
 const (
 	firstSubnet = 180
 	lastSubnet  = 249
 )
 
-// A subnet is the network of one node: on a wire to the machine, for its pods and for its services. Planes of other processes
-// have others; it is free again when this process ends.
+// A subnet holds the addresses of one node's veth pair, pods and Services. A file lock reserves it until it is released or this
+// process ends.
 type subnet struct {
 	n    int
 	held *os.File
@@ -60,24 +60,23 @@ func (s *subnet) address(third, fourth int) string {
 	return fmt.Sprintf("10.%d.%d.%d", s.n, third, fourth)
 }
 
-// all that belongs to the node.
 func (s *subnet) all() string { return s.address(0, 0) + "/16" }
 
-// machine is the machine's address on the wire to the node, and node is the node's.
+// machine and node are the addresses of the two ends of the veth pair.
 func (s *subnet) machine() string { return s.address(255, 1) }
 func (s *subnet) node() string    { return s.address(255, 2) }
 
 func (s *subnet) pods() string     { return s.address(0, 0) + "/20" }
 func (s *subnet) services() string { return s.address(128, 0) + "/20" }
 
-// api is the Service kubernetes, which gets the first address, and dns is where pods ask for names.
+// api is the address of the Service kubernetes, always the first. dns is that of CoreDNS.
 func (s *subnet) api() string { return s.address(128, 1) }
 func (s *subnet) dns() string { return s.address(128, 10) }
 
-// link is the name of the wire's end on the machine.
+// link names the machine's end of the veth pair.
 func (s *subnet) link() string { return "steading" + strconv.Itoa(s.n) }
 
-// up is nil once the machine has its address on the wire.
+// up returns nil once the machine's end of the veth pair has its address.
 func (s *subnet) up(context.Context) error {
 	i, err := net.InterfaceByName(s.link())
 	if err != nil {
@@ -95,7 +94,8 @@ func (s *subnet) up(context.Context) error {
 	return fmt.Errorf("interface %s has no address yet", s.link())
 }
 
-// overlaps a route other than the default one and that of a node that just ended.
+// overlaps reports whether a route conflicts with the subnet. It ignores the default route, and one left by a node that just
+// ended.
 func (s *subnet) overlaps(routes []route) bool {
 	ours := netip.MustParsePrefix(s.all())
 	for _, r := range routes {
@@ -106,14 +106,13 @@ func (s *subnet) overlaps(routes []route) bool {
 	return false
 }
 
-// A route of this machine.
 type route struct {
 	link string
 	to   netip.Prefix
 }
 
-// readRoutes reads what the kernel says: interface, destination, gateway, flags, three counters and the mask, numbers in
-// hexadecimal, the last byte first.
+// readRoutes parses /proc/net/route. The columns are interface, destination, gateway, flags, three counters and mask. Addresses
+// are little-endian hexadecimal.
 func readRoutes(path string) ([]route, error) {
 	b, err := os.ReadFile(path) //nolint:gosec // The kernel's.
 	if err != nil {

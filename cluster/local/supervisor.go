@@ -30,19 +30,16 @@ const (
 type Component struct {
 	// Name of the component, unique in its supervisor. Its log is <name>.log.
 	Name string
-	// Path of the program, and what it is started with. It does not inherit
-	// this process's environment, but for PATH, HOME and TMPDIR.
+	// Path, Args, Env and Dir are as in exec.Cmd, but only PATH, HOME and TMPDIR are inherited.
 	Path string
 	Args []string
 	Env  []string
 	Dir  string
-	// Ready returns nil once the component does its work. It is polled after
-	// each start. Absent: ready when started.
+	// Ready is the readiness probe, polled after each start. If it is nil, the component is ready at once.
 	Ready func(ctx context.Context) error
 }
 
-// A Supervisor runs components, restarts those that crash, and ends them all
-// when it is closed or when its process ends, be it by SIGKILL.
+// A Supervisor runs components and restarts those that crash. They end when it is closed or its process dies, even by SIGKILL.
 type Supervisor struct {
 	logs  string
 	spawn chan func()
@@ -64,9 +61,8 @@ func NewSupervisor(logs string) (*Supervisor, error) {
 	return s, nil
 }
 
-// timerSlack is how much later than asked for a child's timers may fire. The runtime of a busy Go program wakes a thread every 20 µs to
-// look whether another is stuck. With the kernel's default of 50 µs the programs of a platform do that thousands of times a second,
-// which takes an eighth of two cores.
+// timerSlack is how late a child's timers may fire. The runtime of a busy Go program wakes its monitor thread every 20 µs. With
+// the kernel's default slack of 50 µs, that costs a platform an eighth of two cores.
 const timerSlack = 5 * time.Millisecond
 
 // spawner starts all children. The kernel sends a child its parent-death signal
@@ -74,7 +70,7 @@ const timerSlack = 5 * time.Millisecond
 // the supervisor does. Children inherit its timer slack as well.
 func (s *Supervisor) spawner() {
 	runtime.LockOSThread()
-	_ = unix.Prctl(unix.PR_SET_TIMERSLACK, uintptr(timerSlack), 0, 0, 0) // Without it they are slower, and no worse.
+	_ = unix.Prctl(unix.PR_SET_TIMERSLACK, uintptr(timerSlack), 0, 0, 0) // Only an optimization.
 	for {
 		select {
 		case start := <-s.spawn:
@@ -85,8 +81,7 @@ func (s *Supervisor) spawner() {
 	}
 }
 
-// Start a component and wait until it is ready. One that ends before it ever
-// was ready is not started again: the error quotes its log.
+// Start starts a component and waits until it is ready. If it exits first, it is not restarted and the error quotes its log.
 func (s *Supervisor) Start(ctx context.Context, c Component) error {
 	s.mu.Lock()
 	if s.closed {
@@ -215,10 +210,10 @@ func (s *Supervisor) forget(ch *child) {
 	s.children = slices.DeleteFunc(s.children, func(o *child) bool { return o == ch })
 }
 
-// errNotRunning is a component that somebody stopped, or is about to start.
+// errNotRunning means that a component is stopped or waits for a restart.
 var errNotRunning = errors.New("it does not run")
 
-// child is a component and the processes that embody it one after the other.
+// child is a component and its current process.
 type child struct {
 	Component
 	supervisor *Supervisor
@@ -229,14 +224,14 @@ type child struct {
 	done    chan struct{} // closed when restarting has ended
 }
 
-// process is one life of a component.
+// process is one run of a component.
 type process struct {
 	cmd    *exec.Cmd
 	exited chan struct{}
 	err    error // once exited
 }
 
-// start the first process, wait until it is ready, then keep one running.
+// start launches the component, waits until it is ready, and from then on restarts it when it exits.
 func (c *child) start(ctx context.Context) error {
 	c.mu.Lock()
 	if c.quit != nil {
@@ -292,7 +287,7 @@ func (c *child) keepRunning(p *process, quit <-chan struct{}, done chan<- struct
 	}
 }
 
-// relaunch starts the next process, or none if it cannot, or may no longer.
+// relaunch starts the next process. It returns nil if that fails or quit is closed.
 func (c *child) relaunch(quit <-chan struct{}) *process {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -333,13 +328,13 @@ func (c *child) launch() (*process, error) {
 	p := &process{cmd: cmd, exited: make(chan struct{})}
 	go func() {
 		p.err = cmd.Wait()
-		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // What it may have left.
+		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // Kills leftover children.
 		close(p.exited)
 	}()
 	return p, nil
 }
 
-// becomesReady waits until this very process is ready.
+// becomesReady waits until p is ready, and fails if p exits first.
 func (c *child) becomesReady(ctx context.Context, p *process) error {
 	var last error
 	for {
@@ -436,7 +431,7 @@ func (c *child) ended(p *process, backoff time.Duration) {
 	_, _ = fmt.Fprintf(log, "--- ended (%v), starts again in %s\n", exitError(p.err), backoff)
 }
 
-// end the process group and wait until it is gone.
+// end signals the process group and waits for the process to exit. It sends SIGKILL after the grace period.
 func (p *process) end(sig syscall.Signal, grace time.Duration) {
 	select {
 	case <-p.exited:

@@ -73,7 +73,7 @@ func (t *tokens) issue(ctx context.Context, sa client.ObjectKey) error {
 	return nil
 }
 
-// keepFresh renews what is half expired; what fails is tried again in a minute.
+// keepFresh renews tokens at half their lifetime, and retries failures every minute.
 func (t *tokens) keepFresh(ctx context.Context) {
 	for {
 		select {

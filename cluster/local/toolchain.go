@@ -37,7 +37,7 @@ const (
 	NetworkPolicies   = toolchain.NetworkPolicies
 )
 
-// AllTools lists every tool of a plane, and NodeTools what a real node takes besides.
+// AllTools lists the tools of every plane, and NodeTools the extra ones of a real node.
 var (
 	AllTools  = toolchain.AllTools
 	NodeTools = toolchain.NodeTools

@@ -9,7 +9,7 @@ import (
 	"helm.sh/helm/v3/pkg/registry"
 )
 
-// PushChart of one template to a repository of a registry that is spoken to by plain HTTP.
+// PushChart pushes a chart with one template to a plain HTTP registry.
 func PushChart(t *testing.T, repository, name, version, template string) {
 	t.Helper()
 	path, err := chartutil.Save(&chart.Chart{

@@ -29,7 +29,7 @@ func Environment(tenant, name string) *steading.Environment {
 	}
 }
 
-// NewTenant makes a tenant and waits until it takes environments. It is removed with all it has when the test is over.
+// NewTenant creates a tenant and waits until it is ready. The test's cleanup deletes it.
 func (s *Suite) NewTenant(t *testing.T, name string, spec steading.TenantSpec) *steading.Tenant {
 	t.Helper()
 	if spec.DeletionPolicy == "" {
@@ -49,7 +49,7 @@ func (s *Suite) NewTenant(t *testing.T, name string, spec steading.TenantSpec) *
 	return x
 }
 
-// WaitFor waits until an environment is as check wants it, and returns it.
+// WaitFor reloads an environment until check passes, and returns it.
 func (s *Suite) WaitFor(t *testing.T, e *steading.Environment, what string, check func(*steading.Environment) bool) *steading.Environment {
 	t.Helper()
 	Eventually(t, "environment "+e.Name+" "+what, func(ctx context.Context) error {
@@ -64,7 +64,7 @@ func (s *Suite) WaitFor(t *testing.T, e *steading.Environment, what string, chec
 	return e
 }
 
-// Ready reports whether Crossplane finds the environment ready as it is written now.
+// Ready reports whether the environment is ready at its current generation.
 func Ready(e *steading.Environment) bool {
 	c := e.Status.GetCondition("Ready")
 	return c.Status == corev1.ConditionTrue && c.ObservedGeneration == e.Generation

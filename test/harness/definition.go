@@ -8,7 +8,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Definition of a kind of claims that takes anything, for a plane without Crossplane whose processes only read the claims'
+// Definition returns a schemaless CRD for a kind of claim. It serves planes without Crossplane, where providers only read claims'
 // metadata and report on them.
 func Definition(kind string) *unstructured.Unstructured {
 	singular := strings.ToLower(kind)

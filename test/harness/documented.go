@@ -14,8 +14,7 @@ import (
 	"helm.sh/helm/v3/pkg/cli"
 )
 
-// Documented are the commands that a page tells its reader to run: those in blocks called sh between a heading and the next of its
-// level or above. They are told, not shown: what they print is not in the page.
+// Documented returns the commands in the sh blocks of a page's section, subsections included. Such blocks hold no output.
 func Documented(t *testing.T, page, heading string) []string {
 	t.Helper()
 	raw, err := os.ReadFile(page) //nolint:gosec // A page of ours.
@@ -53,7 +52,7 @@ func documented(page, heading string) (commands []string) {
 	return commands
 }
 
-// A Reader does on a cluster what the documents say, as its administrator.
+// A Reader runs commands from the docs as a cluster's administrator.
 type Reader struct {
 	// Top of the source tree, where commands are run.
 	Top string
@@ -63,10 +62,10 @@ type Reader struct {
 	Kubeconfig string
 }
 
-// patience is how long a command may take that waits for what it deletes.
+// patience limits one command. It is long enough for a delete that waits.
 const patience = 5 * time.Minute
 
-// Run commands one after the other. What is asked of Helm its library does, as its program would.
+// Run runs the commands in order. Helm commands go through Helm's library.
 func (r Reader) Run(t *testing.T, commands ...string) {
 	t.Helper()
 	for _, c := range commands {
@@ -91,7 +90,7 @@ func (r Reader) run(ctx context.Context, command string) (string, error) {
 	return string(out), err
 }
 
-// helm uninstall RELEASE --namespace NAMESPACE, and nothing else.
+// helm supports only "uninstall RELEASE --namespace NAMESPACE".
 func (r Reader) helm(args []string) error {
 	if len(args) != 4 || args[0] != "uninstall" || args[2] != "--namespace" {
 		return fmt.Errorf("do not know how to do %q with Helm's library", args)

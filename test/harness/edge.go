@@ -30,8 +30,8 @@ func (s *Suite) EdgeClient(t *testing.T) client.Client {
 	return c
 }
 
-// EdgeToken makes an account on the edge that may do everything there, and returns a token of it. It goes with the edge: a context
-// that is deleted at the end of a test still needs it, and one that cannot be left would hold up whatever waits for all of them.
+// EdgeToken creates a cluster-admin ServiceAccount on the edge and returns its token. The account outlives the test: without it,
+// the deletion of the test's Context would block, and so would everything that waits for it.
 func (s *Suite) EdgeToken(t *testing.T, account string) string {
 	t.Helper()
 	edge := s.EdgeClient(t)
@@ -66,7 +66,7 @@ func BySecret(name string) steading.ContextCredentials {
 	return steading.ContextCredentials{SecretRef: &steading.LocalSecretReference{Name: name}}
 }
 
-// EdgeContext is a Context claim that stands for the edge and takes five environments.
+// EdgeContext returns a Context claim for the edge, with room for five environments.
 func (s *Suite) EdgeContext(tenant, name string, with steading.ContextCredentials) *steading.Context {
 	return &steading.Context{
 		ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(tenant), Name: name},
@@ -74,7 +74,7 @@ func (s *Suite) EdgeContext(tenant, name string, with steading.ContextCredential
 	}
 }
 
-// WaitContext waits until a context is as check wants it.
+// WaitContext reloads a Context until check passes.
 func (s *Suite) WaitContext(t *testing.T, c *steading.Context, what string, check func(*steading.Context) bool) {
 	t.Helper()
 	Eventually(t, "context "+c.Name+" "+what, func(ctx context.Context) error {
@@ -88,26 +88,26 @@ func (s *Suite) WaitContext(t *testing.T, c *steading.Context, what string, chec
 	})
 }
 
-// ContextRunning reports whether a context takes environments, and guards them.
+// ContextRunning reports whether a Context is running and ready, with status.guarded true.
 func ContextRunning(c *steading.Context) bool {
 	ready := c.Status.GetCondition("Ready")
 	return c.Status.Phase == steading.ContextRunning && ready.Status == corev1.ConditionTrue && c.Status.Guarded != nil && *c.Status.Guarded
 }
 
-// Reached is the reason why a context is reached, or not.
+// Reached returns the reason of a Context's Reachable condition.
 func Reached(c *steading.Context) xpv2.ConditionReason {
 	return c.Status.GetCondition(steading.ConditionReachable).Reason
 }
 
-// ContextSays reports whether a context is reached for that reason, or not, and its message says that.
+// ContextSays returns a check that Reachable has the reason, and that the status message contains message.
 func ContextSays(reason xpv2.ConditionReason, message string) func(*steading.Context) bool {
 	return func(c *steading.Context) bool {
 		return Reached(c) == reason && strings.Contains(c.Status.Message, message)
 	}
 }
 
-// WantNotGuardedFor expects that the edge's guard, if others still count on it, does not name a context (<tenant>-<context>)
-// any more.
+// WantNotGuardedFor expects our shared ClusterRoles on the edge to be gone, or to list only other Contexts as users. The Context
+// is given as <tenant>-<context>.
 func (s *Suite) WantNotGuardedFor(t *testing.T, context string) {
 	t.Helper()
 	roles := &rbacv1.ClusterRoleList{}

@@ -19,17 +19,17 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// fewestKinds is how many kinds a plane has at the least, so that a listing that failed does not look like nothing left.
+// fewestKinds is a lower bound on a plane's kinds. It keeps failed lists from passing as an empty cluster.
 const fewestKinds = 30
 
-// CompositeUID is the identity of an environment: what is made for it carries this in a label.
+// CompositeUID returns the UID that labels everything created for an environment.
 func (s *Suite) CompositeUID(t *testing.T, tenant, environment string) string {
 	t.Helper()
 	p := Get(t, s, &runtimev1.Placement{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: names.Environment(tenant, environment)}})
 	return p.Labels[names.LabelComposite]
 }
 
-// WantNothingOwned lists every kind of a cluster and expects nothing with the identity but usage events.
+// WantNothingOwned expects that no object of any kind is labelled with the composite's UID, except usage events.
 func WantNothingOwned(t *testing.T, cfg *rest.Config, uid string) {
 	t.Helper()
 	if uid == "" {
@@ -43,14 +43,14 @@ func WantNothingOwned(t *testing.T, cfg *rest.Config, uid string) {
 	}
 }
 
-// ourNames are in the names, labels and annotations of all that is ours and of nothing else.
+// ourNames are the substrings that mark an object as Steading's.
 var ourNames = []string{"steading", names.ProviderRuntime, names.ProviderForgejo, names.ProviderEngine, names.ProviderBackup}
 
-// testNode begins the names of what a local control plane brings along, as its provisioner of volumes.
+// testNode prefixes the names of a local plane's own objects, such as those of its volume provisioner.
 const testNode = "steading-local:"
 
-// WantNothingOfOurs lists every kind of a cluster until there is nothing of ours in it: no kind of ours, and no object with a name
-// of ours, or one that is given, in its name, its namespace, or its labels and annotations. Events pass by themselves.
+// WantNothingOfOurs waits until no object has one of our names, or a given one, in its API group, namespace, name, labels or
+// annotations. It ignores Events, which expire.
 func WantNothingOfOurs(t *testing.T, cfg *rest.Config, given ...string) {
 	t.Helper()
 	Eventually(t, "nothing is left", func(ctx context.Context) error {
@@ -61,7 +61,7 @@ func WantNothingOfOurs(t *testing.T, cfg *rest.Config, given ...string) {
 			}
 		}
 		if ctx.Err() != nil {
-			return ctx.Err() // What it listed is not all.
+			return ctx.Err() // The list is incomplete.
 		}
 		if len(left) > 0 {
 			return fmt.Errorf("left behind:\n%s", strings.Join(left, "\n"))
@@ -80,7 +80,6 @@ func (o object) String() string {
 	return strings.TrimSpace(fmt.Sprintf("%s.%s %s/%s", o.kind, o.group, o.Namespace, o.Name))
 }
 
-// mentions any of the words.
 func (o object) mentions(words []string) bool {
 	said := []string{o.group, o.Namespace, o.Name}
 	for _, m := range []map[string]string{o.Labels, o.Annotations} {
@@ -93,7 +92,7 @@ func (o object) mentions(words []string) bool {
 	})
 }
 
-// everything in a cluster that can be listed.
+// everything lists the objects of every listable kind.
 func everything(ctx context.Context, t *testing.T, cfg *rest.Config, o metav1.ListOptions) (all []object) {
 	t.Helper()
 	cfg = rest.CopyConfig(cfg)
@@ -136,8 +135,8 @@ func everything(ctx context.Context, t *testing.T, cfg *rest.Config, o metav1.Li
 	return all
 }
 
-// WantUsage waits until exactly these transitions are recorded for an identity, each as often as it is named. A claim may read
-// ready for a moment longer than it is: Crossplane writes its status before its conditions.
+// WantUsage waits until a composite's usage events are exactly the given transitions, in any order. It has to wait because a
+// claim's Ready can be stale for a moment: Crossplane writes status fields before conditions.
 func (s *Suite) WantUsage(t *testing.T, uid string, want ...runtimev1.Transition) {
 	t.Helper()
 	wanted := map[runtimev1.Transition]int{}
@@ -162,7 +161,7 @@ func (s *Suite) WantUsage(t *testing.T, uid string, want ...runtimev1.Transition
 	})
 }
 
-// ContextUID is the identity of a context.
+// ContextUID returns the UID of a Context's composite.
 func (s *Suite) ContextUID(t *testing.T, tenant, context string) string {
 	t.Helper()
 	c := Get(t, s, &runtimev1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: names.Context(tenant, context)}})

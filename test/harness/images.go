@@ -21,7 +21,7 @@ func Compile(t *testing.T, command string) string {
 	return file
 }
 
-// PushImage of a program to the platform's registry, under a name below ours.
+// PushImage pushes a program's image to the platform's registry as steading-dev/name:tag.
 func (s *Suite) PushImage(t *testing.T, p build.Program, name, tag string) build.Artifact {
 	t.Helper()
 	below := path.Join(s.Registry.Host(), "steading-dev")

@@ -34,7 +34,7 @@ func (s *Suite) WantMetricsDocumented(t *testing.T, components ...string) {
 	}
 }
 
-// Families of metrics of our own that a component serves, and their types.
+// Families returns the types of the steading_ metrics that a component serves, by name.
 func (s *Suite) Families(t *testing.T, component string) map[string]string {
 	t.Helper()
 	args, err := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", s.Plane.Supervisor.Pid(component)))

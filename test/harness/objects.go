@@ -30,7 +30,7 @@ func Eventually(t *testing.T, what string, check func(ctx context.Context) error
 			return
 		}
 		if last == nil || ctx.Err() == nil {
-			last = err // Not that time was up while it was looked at.
+			last = err // The timeout must not replace the real failure.
 		}
 		select {
 		case <-ctx.Done():
@@ -79,7 +79,7 @@ func (s *Suite) WantGone(t *testing.T, o client.Object) {
 	})
 }
 
-// Reload reads an object anew. What is no longer there does not stay, as it would if it were read over what was read before.
+// Reload clears an object and reads it again. Decoding over the old value would keep fields that were removed.
 func (s *Suite) Reload(ctx context.Context, o client.Object) error {
 	key := client.ObjectKeyFromObject(o)
 	reflect.ValueOf(o).Elem().SetZero()
@@ -97,8 +97,8 @@ func Get[T client.Object](t *testing.T, s *Suite, o T) T {
 	return o
 }
 
-// Change edits an object until the API server takes it. It sends what was edited and no more: a claim has fields that our
-// types do not know, such as that which binds it to its composite, and to send it without would have it bound anew.
+// Change edits an object and retries until the API server accepts it. It sends a patch, because an update would drop the fields
+// that our types lack, such as a claim's reference to its composite.
 func Change[T client.Object](t *testing.T, s *Suite, o T, edit func(T)) {
 	t.Helper()
 	Eventually(t, "change "+o.GetName(), func(ctx context.Context) error {

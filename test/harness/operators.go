@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/edgeoperators"
 )
 
-// StartOperators runs external-dns and cert-manager on the control plane until the test is over. Their kinds stay.
+// StartOperators runs the fakes of external-dns and cert-manager until the test ends. Their CRDs stay installed.
 func (s *Suite) StartOperators(t *testing.T) (*edgeoperators.DNS, *edgeoperators.CertManager) {
 	t.Helper()
 	s.Define(t, edgeoperators.DNSModule, edgeoperators.CertificateModule)
@@ -34,7 +34,7 @@ func (s *Suite) StartOperators(t *testing.T) (*edgeoperators.DNS, *edgeoperators
 	return dns, certs
 }
 
-// Define an operator's kinds on the control plane. They stay.
+// Define installs the modules' CRDs on the control plane, and does not remove them.
 func (s *Suite) Define(t *testing.T, modules ...edgeoperators.Module) {
 	t.Helper()
 	for _, m := range modules {
@@ -67,7 +67,7 @@ func (s *Suite) Configure(t *testing.T, edit func(*runtimev1.ProviderConfigSpec)
 	})
 	t.Cleanup(func() {
 		ctx := context.Background()
-		// Its status is written meanwhile.
+		// Retry, because status writes cause conflicts.
 		for range 10 {
 			if err := s.Admin.Get(ctx, client.ObjectKeyFromObject(c), c); err != nil {
 				t.Error(err)

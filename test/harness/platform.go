@@ -1,5 +1,5 @@
-// Package harness is what the suites that drive a whole platform share: one platform a test binary, an administrator's
-// client, claims to apply and conditions to wait for.
+// Package harness supports the suites that test a whole platform. It starts one platform for each test binary, and provides an
+// administrator's client, claims to apply and conditions to wait for.
 package harness
 
 import (
@@ -26,11 +26,10 @@ import (
 	"github.com/steading-dev/steading/cluster/local/platform"
 )
 
-// startup is how long a platform may take to start, its tools not being built yet.
+// startup limits a platform's start, including the build of its tools.
 const startup = 30 * time.Minute
 
-// parallel is how many tests run at a time unless the command line says otherwise: they wait for the platform most of the
-// time, however few cores there are.
+// parallel is the default of -test.parallel. Tests mostly wait for the platform, so it may exceed the number of cores.
 const parallel = "8"
 
 // Suite is the platform that all tests of a test binary share. Each test has tenants of its own.
@@ -41,13 +40,12 @@ type Suite struct {
 	Admin client.Client
 }
 
-// Main runs the tests of m on a platform that is started with o, and ends it. Without a platform, under -short, it says
-// that the suite is skipped.
+// Main starts a platform, runs the tests, stops the platform and exits. With -short it skips the suite and says so.
 func (s *Suite) Main(m *testing.M, o platform.Options) { os.Exit(s.Run(m, o)) }
 
 // Run is Main for a suite that cleans up afterwards. It returns the exit code.
 func (s *Suite) Run(m *testing.M, o platform.Options) int {
-	_ = flag.Set("test.parallel", parallel) // What the command line says comes after.
+	_ = flag.Set("test.parallel", parallel) // The command line overrides it.
 	flag.Parse()
 	if testing.Short() {
 		fmt.Printf("suite %s is skipped: it starts a platform, and -short is set\n", o.Name)
@@ -73,7 +71,7 @@ func (s *Suite) Run(m *testing.M, o platform.Options) int {
 	return m.Run()
 }
 
-// NoPolling are the provider's arguments that leave everything to its watches, deletion that is held up too.
+// NoPolling returns provider flags that delay polls and deletion retries by an hour, so that tests depend on watches alone.
 func NoPolling() []string {
 	return []string{"--poll-interval=1h", "--poll-interval-not-ready=1h", "--deletion-backoff=1h", "--max-deletion-backoff=1h"}
 }

@@ -13,7 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// AgeIdentity gives the platform one to which ciphertext is made, until the test is over.
+// AgeIdentity gives the platform an age identity until the test ends.
 func (s *Suite) AgeIdentity(t *testing.T) *age.X25519Identity {
 	t.Helper()
 	id, err := age.GenerateX25519Identity()
@@ -27,7 +27,7 @@ func (s *Suite) AgeIdentity(t *testing.T) *age.X25519Identity {
 	return id
 }
 
-// ForEdge is what a token of the edge is sealed for: a tenant's context.
+// ForEdge returns the plaintext that binds an edge token to a tenant's Context.
 func (s *Suite) ForEdge(t *testing.T, tenant, context, token string) seal.Plaintext {
 	t.Helper()
 	hash, err := seal.CASHA256(s.Edge.CA())
@@ -37,7 +37,7 @@ func (s *Suite) ForEdge(t *testing.T, tenant, context, token string) seal.Plaint
 	return seal.Plaintext{Binding: seal.Binding{Tenant: tenant, Context: context, Server: s.Edge.Config().Host, CASHA256: hash}, Token: token}
 }
 
-// Sealed is a context's credential by ciphertext.
+// Sealed encrypts p and returns it as a Context's credentials.
 func Sealed(t *testing.T, to *age.X25519Identity, p seal.Plaintext) steading.ContextCredentials {
 	t.Helper()
 	b := &bytes.Buffer{}

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/test/versions"
 )
 
-// Settled returns the resource versions that are read once nothing was written for a while.
+// Settled waits until the resource versions from read stay unchanged for the quiet period, and returns them.
 func Settled(t *testing.T, quiet time.Duration, read func() map[string]string) map[string]string {
 	t.Helper()
 	before, since := read(), time.Now()

@@ -23,7 +23,7 @@ import (
 // privateCA is the ConfigMap with the CA of registries.
 const privateCA = "private-ca"
 
-// installChart of what packages cannot carry, from the registry.
+// installChart installs the chart of cluster/install, which holds the objects that Crossplane packages cannot carry.
 func (p *Platform) installChart(ctx context.Context, a build.Artifact) error {
 	p.say("installing cluster/install by its chart")
 	c, err := pullChart(a.Tagged())
@@ -49,7 +49,7 @@ func (p *Platform) installChart(ctx context.Context, a build.Artifact) error {
 	return nil
 }
 
-// chartValues are those that the options ask for.
+// chartValues derives the chart's values from the options, and creates the ConfigMap that they refer to.
 func (p *Platform) chartValues(ctx context.Context) (map[string]any, error) {
 	if len(p.options.RegistryCA) == 0 {
 		return map[string]any{}, nil
@@ -89,7 +89,7 @@ func (p *Platform) runWith(ctx context.Context, process string, args []string) e
 		return err
 	}
 	config := &xppkgv1beta1.DeploymentRuntimeConfig{ObjectMeta: metav1.ObjectMeta{Name: process}}
-	if err := p.Plane.Client().Patch(ctx, config, client.RawPatch(types.JSONPatchType, patch)); client.IgnoreNotFound(err) != nil { // An older release has fewer.
+	if err := p.Plane.Client().Patch(ctx, config, client.RawPatch(types.JSONPatchType, patch)); client.IgnoreNotFound(err) != nil { // An older release has fewer providers.
 		return fmt.Errorf("cannot give %s its arguments: %w", process, err)
 	}
 	return nil

@@ -29,17 +29,15 @@ const (
 	reasonNotApplied = "NotApplied"
 )
 
-// A Claim is the state of a claim as a person cares for it.
+// A Claim summarizes a claim's status for display.
 type Claim struct {
 	GVK       schema.GroupVersionKind `json:"gvk"`
 	Namespace string                  `json:"namespace"`
 	Name      string                  `json:"name"`
 	Phase     string                  `json:"phase"`
-	// Ready means that Crossplane found the claim ready as it is written now:
-	// the condition's observedGeneration is the claim's generation.
+	// Ready is true if the Ready condition is true for the claim's current generation.
 	Ready bool `json:"ready"`
-	// Reason and Message are those of the condition that says most about why it
-	// is not ready.
+	// Reason and Message come from the condition that best explains why the claim is not ready.
 	Reason  string    `json:"reason,omitempty"`
 	Message string    `json:"message,omitempty"`
 	Created time.Time `json:"created"`
@@ -49,10 +47,9 @@ func (c Claim) String() string {
 	return fmt.Sprintf("%s %s/%s", c.GVK.Kind, c.Namespace, c.Name)
 }
 
-// ApplyClaims applies claims, and what they need, from a YAML file or the YAML
-// files of a folder, in the order of the files' names, with what they say about
-// the edge filled in, and waits until all claims are ready. It returns their last states. If one is refused, or if not all are
-// ready within the time given, the error names each and why.
+// ApplyClaims applies a YAML file, or a folder's YAML files in lexical order, with the ${EDGE_...} placeholders filled in. It
+// waits until all claims are ready and returns their last states. The error names each claim that was refused or is not ready in
+// time, and why.
 func (p *Platform) ApplyClaims(ctx context.Context, path string, within time.Duration) ([]Claim, error) {
 	p.say("applying " + path)
 	todo, err := objectsOf(path)
@@ -84,14 +81,13 @@ func (p *Platform) ApplyClaims(ctx context.Context, path string, within time.Dur
 	}
 }
 
-// refused tells whether an object was refused for good. That the namespace of a
-// tenant's claims is not found, or that its quota was not counted yet, passes.
+// refused reports whether an error is permanent. A missing tenant namespace and a quota that is not yet computed are transient.
 func refused(err error) bool {
 	uncounted := err != nil && strings.Contains(err.Error(), "status unknown for quota")
 	return kerrors.IsInvalid(err) || kerrors.IsBadRequest(err) || kerrors.IsForbidden(err) && !uncounted
 }
 
-// applyNext applies objects until one fails, and returns it and what follows.
+// applyNext applies objects until one fails, and returns those that are not applied yet.
 func (p *Platform) applyNext(ctx context.Context, todo []*unstructured.Unstructured) ([]*unstructured.Unstructured, error) {
 	for i, o := range todo {
 		err := p.Plane.Client().Apply(ctx, client.ApplyConfigurationFromUnstructured(o.DeepCopy()), client.FieldOwner("steading-local"), client.ForceOwnership)
@@ -132,8 +128,7 @@ func claimOf(o *unstructured.Unstructured) Claim {
 	return Claim{GVK: o.GroupVersionKind(), Namespace: o.GetNamespace(), Name: o.GetName()}
 }
 
-// states of claims, read anew; of one that cannot be read, why. Obstacle is what
-// keeps claims from being applied.
+// states rereads the claims. A missing claim gets obstacle, the last apply error, as its message.
 func (p *Platform) states(ctx context.Context, claims []Claim, obstacle error) []Claim {
 	if ctx.Err() != nil {
 		return claims
@@ -161,7 +156,7 @@ func (p *Platform) states(ctx context.Context, claims []Claim, obstacle error) [
 	return states
 }
 
-// AllClaims are the states of all claims of the kinds that are offered.
+// AllClaims returns the state of every claim of every kind.
 func (p *Platform) AllClaims(ctx context.Context) ([]Claim, error) {
 	xrds := &xpextensionsv1.CompositeResourceDefinitionList{}
 	if err := p.Plane.Client().List(ctx, xrds); err != nil {
@@ -202,7 +197,7 @@ func (p *Platform) waitOffered(ctx context.Context) error {
 	}
 }
 
-// notOffered says which XRD is not yet, and why.
+// notOffered describes the first XRD whose claim is not served yet, or returns "".
 func (p *Platform) notOffered(ctx context.Context) (string, error) {
 	xrds := &xpextensionsv1.CompositeResourceDefinitionList{}
 	if err := p.Plane.Client().List(ctx, xrds); err != nil {
@@ -217,8 +212,7 @@ func (p *Platform) notOffered(ctx context.Context) (string, error) {
 	return "", nil
 }
 
-// sayChanges tells of each claim that is there and whose state has changed since it was last told, and what keeps the rest
-// from being applied.
+// sayChanges prints the claim states and the apply error that changed since the last call.
 func (p *Platform) sayChanges(claims []Claim, obstacle error, said map[string]string) {
 	if obstacle != nil && said[""] != obstacle.Error() {
 		said[""] = obstacle.Error()
@@ -236,7 +230,6 @@ func (p *Platform) sayChanges(claims []Claim, obstacle error, said map[string]st
 	}
 }
 
-// describe a claim's state in a line.
 func (c Claim) describe() string {
 	if c.Ready {
 		return strings.TrimSpace(c.Phase + " ready")
@@ -280,8 +273,8 @@ func stateOf(u *unstructured.Unstructured) Claim {
 	return c
 }
 
-// worstOf is the condition that says most about why a claim is not ready: one of
-// ours is closer to the cause than Crossplane's, but for Synced.
+// worstOf picks the condition that best explains why a claim is not ready: a failing Synced, else the first of ours that is not
+// true, else Ready.
 func worstOf(conditions []metav1.Condition, ready metav1.Condition) metav1.Condition {
 	worst := ready
 	for _, c := range conditions {
@@ -302,7 +295,7 @@ func conditionsOf(u *unstructured.Unstructured) []metav1.Condition {
 			Conditions []metav1.Condition `json:"conditions"`
 		} `json:"status"`
 	}{}
-	// What cannot be read is treated like what is not there yet.
+	// A malformed status counts as empty.
 	_ = runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, &status)
 	return status.Status.Conditions
 }

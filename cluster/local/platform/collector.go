@@ -7,10 +7,8 @@ import (
 
 const controllerManager = "kube-controller-manager"
 
-// teachCollector has the garbage collector know the kinds that were just
-// installed. It looks for new kinds every 30 seconds, and until it knows a kind
-// it neither waits for its objects nor deletes them: claims deleted in that time
-// would go before what was made for them. It knows all when it starts.
+// teachCollector restarts the garbage collector, so that it discovers the new kinds now and not within 30 seconds. It neither
+// waits for nor deletes objects of unknown kinds, so a claim deleted in that time would go before its resources.
 func (p *Platform) teachCollector(ctx context.Context) error {
 	if err := p.Plane.Supervisor.Stop(controllerManager); err != nil {
 		return fmt.Errorf("cannot restart %s: %w", controllerManager, err)

@@ -1,7 +1,6 @@
-// Package platform runs Steading on control planes of package local: packages
-// built from this source tree in a registry of its own, cluster/install applied,
-// function and provider as processes of the host.
+// Package platform runs Steading on a control plane of package local. It builds the packages from this source tree, pushes them
+// to a local registry and installs them. The function and the providers run as local processes with KWOK, and as pods on a real
+// node.
 //
-// The command cluster/local/cmd/steading-local keeps one running for a person;
-// acceptance tests and benchmarks start their own in process.
+// The command steading-local keeps a platform running in the background. Tests and benchmarks start their own in process.
 package platform

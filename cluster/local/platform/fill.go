@@ -13,15 +13,14 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// edgeAdmin is the user of the edge that the examples' credential stands for.
+// edgeAdmin is the user as which the examples connect to the edge.
 const edgeAdmin = "edge-admin"
 
-// placeholder of a value that is only known once the edge runs.
+// placeholder matches the variables whose values are known only once the edge runs.
 var placeholder = regexp.MustCompile(`\$\{EDGE_[A-Z]+\}`)
 
-// fill in what objects say about the edge: ${EDGE_ADDRESS} of its API server,
-// ${EDGE_CA}, and the client certificate ${EDGE_CERTIFICATE} with its
-// ${EDGE_KEY}, these three in base64.
+// fill replaces placeholders in objects: ${EDGE_ADDRESS} with the address of the edge's API server, and ${EDGE_CA},
+// ${EDGE_CERTIFICATE} and ${EDGE_KEY} with its CA and client credentials in base64.
 func (p *Platform) fill(ctx context.Context, objects []*unstructured.Unstructured) error {
 	var values map[string]string
 	for _, o := range objects {
@@ -46,8 +45,7 @@ func (p *Platform) fill(ctx context.Context, objects []*unstructured.Unstructure
 	return nil
 }
 
-// edgeValues lets the examples' user do everything on the edge, and returns how
-// to be him.
+// edgeValues binds edgeAdmin to cluster-admin on the edge, and returns the placeholders' values.
 func (p *Platform) edgeValues(ctx context.Context) (map[string]string, error) {
 	err := p.Edge.Client().Create(ctx, &rbacv1.ClusterRoleBinding{
 		ObjectMeta: metav1.ObjectMeta{Name: edgeAdmin},
@@ -70,8 +68,7 @@ func (p *Platform) edgeValues(ctx context.Context) (map[string]string, error) {
 	}, nil
 }
 
-// replaced is a value in which every string went through with. Maps and slices
-// are changed in place.
+// replaced applies with to every string in value. It changes maps and slices in place.
 func replaced(value any, with func(string) string) any {
 	switch v := value.(type) {
 	case string:

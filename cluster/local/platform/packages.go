@@ -8,10 +8,10 @@ import (
 	"github.com/steading-dev/steading/package/build"
 )
 
-// packageVersion of what is built from a working tree: newer than all released.
+// packageVersion is the version of a working tree's packages. It is higher than any release.
 const packageVersion = "v0.999.0"
 
-// repository in the registry below which everything is.
+// repository is the path prefix of all artifacts in the registry.
 const repository = "steading-dev"
 
 // pushed are references to what the registry holds.
@@ -20,7 +20,7 @@ type pushed struct {
 	chartRepository, chartVersion string
 	components                    string // prefix of the charts of components
 	image                         string // without tag
-	plain                         bool   // of a release whose claims name no images
+	plain                         bool   // an older release, without spec.allowedImages
 }
 
 // publish builds the packages, the charts and the canonical image, and pushes

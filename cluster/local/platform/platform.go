@@ -19,21 +19,20 @@ import (
 	"github.com/steading-dev/steading/package/build"
 )
 
-// Names of the components that a Platform adds to its control plane. They can
-// be killed, stopped and resumed by these names: Plane.Supervisor. Crossplane's
-// are "crossplane" and "crossplane-rbac-manager".
+// Names of the components that a Platform adds to Plane.Supervisor, which can kill, stop and resume them. Crossplane's are
+// "crossplane" and "crossplane-rbac-manager".
 const (
 	Function = "function-steading"
 	Provider = names.ProviderRuntime
-	// RunnersProvider is the one of runner pools.
+	// RunnersProvider manages runner pools.
 	RunnersProvider = names.ProviderForgejo
-	// EngineProvider is the one of docker hosts. No claim needs its kinds, so with KWOK it is installed only if asked for.
+	// EngineProvider manages machines. With KWOK it is installed only on request.
 	EngineProvider = names.ProviderEngine
-	// BackupProvider is the one of exports and restores. With KWOK it too is installed only if asked for.
+	// BackupProvider manages exports and restores. With KWOK it is installed only on request.
 	BackupProvider = names.ProviderBackup
 )
 
-// providers by their names, each with the package of its program.
+// providers maps each provider to its main package.
 var providers = map[string]string{
 	Provider:        "./providers/runtime/cmd",
 	RunnersProvider: "./providers/forgejo/cmd",
@@ -51,9 +50,8 @@ type Options struct {
 	// Dir holds everything the platform writes; it must be empty or absent.
 	// Default: a temporary folder, which Stop removes.
 	Dir string
-	// Node says what runs the pods of the control plane; the edge's are always
-	// KWOK's. On a real node Crossplane and our packages run as pods, installed as
-	// their users do. Default [local.NodeKWOK].
+	// Node says what runs the control plane's pods; the edge always uses KWOK. On a real node, Crossplane and our packages run as
+	// pods and are installed the way users install them. Default [local.NodeKWOK].
 	Node local.Node
 	// Source is the folder of the module that is installed. Default: the one that the
 	// working folder is in.
@@ -67,8 +65,7 @@ type Options struct {
 	Backups bool
 	// Edge starts a second control plane, a cluster for tenants to register.
 	Edge bool
-	// FunctionArgs and ProviderArgs, of every provider, follow the arguments the
-	// platform gives, so that they win.
+	// FunctionArgs and ProviderArgs are appended to the arguments of the function and of every provider, and override them.
 	FunctionArgs, ProviderArgs []string
 	// CrossplaneArgs follow the arguments of Crossplane's core.
 	CrossplaneArgs []string
@@ -80,16 +77,15 @@ type Options struct {
 	// RunnerImage holds forgejo-runner, for runner pools that name none. Default:
 	// Forgejo's own, which KWOK does not pull.
 	RunnerImage string
-	// RegistryCA is trusted by provider-runtime, besides the public ones, when it
-	// reads charts: certificates, PEM. On a real node only. Optional.
+	// RegistryCA holds extra PEM certificates that provider-runtime trusts when it pulls charts. Optional, and only for a real
+	// node.
 	RegistryCA []byte
 	// FixedPorts allows Crossplane's release binary, which listens on port 8080. Only
 	// one of a machine's planes can run it.
 	FixedPorts bool
 	// Progress gets a line for every step that takes time. Optional.
 	Progress func(string)
-	// Front of the control plane's API server for a ServiceAccount's process; see
-	// [local.Options]. Optional.
+	// Front puts a proxy before the control plane's API server; see [local.Options]. Optional.
 	Front func(namespace, account, server string, ca []byte) (string, []byte, error)
 }
 
@@ -109,15 +105,15 @@ type Platform struct {
 	dir     string
 	ownsDir bool
 	options Options
-	began   atomic.Pointer[time.Time] // When what is being done began.
+	began   atomic.Pointer[time.Time] // start of the current Start or Install
 	say     func(string)
 
 	tools    *local.Toolchain
-	mu       sync.Mutex // of what follows
+	mu       sync.Mutex // protects the fields below
 	launched map[string]launch
 	listens  map[string][2]string
 
-	// On a real node only: what was published last, and how often that was.
+	// With a real node only: the artifacts published last, and their patch version.
 	published *build.Artifacts
 	serial    int
 }
@@ -130,7 +126,7 @@ func Start(ctx context.Context, o Options) (*Platform, error) {
 		return nil, err
 	}
 	if err := p.start(ctx); err != nil {
-		p.ownsDir = false // Its logs are kept for whoever looks.
+		p.ownsDir = false // Keep the logs.
 		return nil, errors.Join(fmt.Errorf("cannot start platform %q: %w", p.name, err), p.Stop())
 	}
 	return p, nil
@@ -173,7 +169,7 @@ func newPlatform(ctx context.Context, o Options) (*Platform, error) {
 	return p, nil
 }
 
-// progress puts before each line the time since the start, or since the last [Platform.Install].
+// progress prefixes each line with the time since the start, or since the last [Platform.Install].
 func (p *Platform) progress(to func(string)) func(string) {
 	var mu sync.Mutex
 	return func(line string) {
@@ -211,7 +207,6 @@ func (p *Platform) start(ctx context.Context) error {
 	return p.teachCollector(ctx)
 }
 
-// startPlanes starts the control plane and, if asked for, the edge.
 func (p *Platform) startPlanes(ctx context.Context) error {
 	plane := func() (err error) {
 		p.Plane, err = local.Start(ctx, local.Options{Name: p.name, Dir: filepath.Join(p.dir, "plane"), Crossplane: true, FixedPorts: p.options.FixedPorts, Progress: p.say, Front: p.options.Front, CrossplaneArgs: p.options.CrossplaneArgs})
@@ -230,13 +225,12 @@ func (p *Platform) startEdge(ctx context.Context, address string) (err error) {
 	return err
 }
 
-// built is what is made from the source tree.
 type built struct {
 	programs programs
 	pushed   pushed
 }
 
-// build programs and packages; the packages go to the registry.
+// build compiles the programs and pushes the packages to the registry.
 func (p *Platform) build(ctx context.Context) (b built, err error) {
 	if b.programs, err = p.buildPrograms(ctx); err != nil {
 		return b, err
@@ -245,8 +239,7 @@ func (p *Platform) build(ctx context.Context) (b built, err error) {
 	return b, err
 }
 
-// Install what this source tree holds, or bring what runs up to it: programs,
-// packages, manifests, processes. It may be called again at any time.
+// Install builds the source tree and updates the running platform to it. It may be called at any time.
 func (p *Platform) Install(ctx context.Context) error {
 	p.began.Store(new(time.Now()))
 	if p.real() {
@@ -282,8 +275,7 @@ func (p *Platform) install(ctx context.Context, b built) error {
 	return nil
 }
 
-// manifests are the file itself, or the YAML files of a folder, but not of
-// folders below it.
+// manifests returns path if it is a file, or else the YAML files directly in it.
 func manifests(path string) ([]string, error) {
 	info, err := os.Stat(path)
 	if err != nil {
@@ -323,7 +315,7 @@ func (p *Platform) Stop() error {
 	if p.Store != nil {
 		p.Store.Stop()
 	}
-	if p.Registry != nil && !p.real() { // A real node's ends with its plane.
+	if p.Registry != nil && !p.real() { // With a real node, the plane owns the registry.
 		err = errors.Join(err, p.Registry.Stop())
 	}
 	if p.ownsDir {

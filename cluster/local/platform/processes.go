@@ -45,8 +45,7 @@ func (p *Platform) runFunction(ctx context.Context, b built) error {
 	return p.Plane.ConnectFunction(ctx, Function, address)
 }
 
-// runProviders installs the providers' packages, and so their kinds, tells them what
-// the operator decides, and starts them.
+// runProviders installs, configures and starts the providers concurrently.
 func (p *Platform) runProviders(ctx context.Context, b built) error {
 	var steps []func() error
 	for name := range providers {
@@ -93,7 +92,7 @@ func (p *Platform) runProvider(ctx context.Context, b built, name string) error 
 	})
 }
 
-// run a component, or restart the one that runs if there is anything new.
+// run starts a component. It restarts a running one only if its program, arguments or environment changed.
 func (p *Platform) run(ctx context.Context, c local.Component) error {
 	info, err := os.Stat(c.Path)
 	if err != nil {
@@ -127,7 +126,7 @@ type launch struct {
 	built     time.Time
 }
 
-// addresses are two on which a component may listen; it keeps them.
+// addresses reserves two listen addresses for a component. Later calls return the same two.
 func (p *Platform) addresses(component string) (first, second string, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -146,7 +145,7 @@ func (p *Platform) addresses(component string) (first, second string, err error)
 	return a[0], a[1], nil
 }
 
-// installPackage asks Crossplane to install a package. Its runtime is ours.
+// installPackage asks Crossplane to install a package. The platform runs its process.
 func (p *Platform) installPackage(ctx context.Context, kind, name, ref string) error {
 	return p.Plane.Apply(ctx, &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "pkg.crossplane.io/v1",
@@ -156,12 +155,12 @@ func (p *Platform) installPackage(ctx context.Context, kind, name, ref string) e
 	}})
 }
 
-// providerConfigs are what the operator decides, by provider.
+// providerConfigs returns the default ClusterProviderConfigs by provider.
 func (p *Platform) providerConfigs(pushed pushed) map[string]*unstructured.Unstructured {
 	return map[string]*unstructured.Unstructured{Provider: p.runtimeConfig(pushed), RunnersProvider: p.runnersConfig()}
 }
 
-// runnersConfig lets Forgejo be on this machine, by plain HTTP.
+// runnersConfig allows a Forgejo server on this machine, over plain HTTP.
 func (p *Platform) runnersConfig() *unstructured.Unstructured {
 	return &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": forgejov1.GroupVersion.String(),
@@ -171,8 +170,8 @@ func (p *Platform) runnersConfig() *unstructured.Unstructured {
 	}}
 }
 
-// runtimeConfig names the chart and the image that were just pushed. The edge is at an address of this machine, where no
-// context may be unless that is said, if it is the loopback address.
+// runtimeConfig names the chart and the image that were just pushed. It allows the edge's address, because Contexts may not use
+// loopback addresses by default.
 func (p *Platform) runtimeConfig(pushed pushed) *unstructured.Unstructured {
 	allowed := []any{}
 	if p.options.Edge {
@@ -196,7 +195,7 @@ func (p *Platform) runtimeConfig(pushed pushed) *unstructured.Unstructured {
 	return config
 }
 
-// ready asks a readiness endpoint.
+// ready returns a probe that expects status 200 from url.
 func ready(url string) func(context.Context) error {
 	return func(ctx context.Context) error {
 		req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)

@@ -38,8 +38,8 @@ func (p *Platform) buildPrograms(ctx context.Context) (programs, error) {
 	return built, nil
 }
 
-// buildProgram builds into the user's cache folder, where an unchanged program
-// is not linked again, and copies from there: what runs must not be replaced.
+// buildProgram builds into the user's cache folder, so that an unchanged program is not linked again. It returns a copy, so that
+// another build cannot replace a running program.
 func (p *Platform) buildProgram(ctx context.Context, name, pkg string) (string, error) {
 	cache, err := local.CacheDir("bin")
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/package/build"
 )
 
-// PublishPackages of this source tree under a version higher than all before.
+// PublishPackages builds the source tree and pushes it under the next version.
 func (p *Platform) PublishPackages(ctx context.Context) (*build.Artifacts, error) {
 	p.serial++
 	p.say("building packages, charts and image, " + p.version())
@@ -23,7 +23,7 @@ func (p *Platform) PublishPackages(ctx context.Context) (*build.Artifacts, error
 // Published is what was published last.
 func (p *Platform) Published() *build.Artifacts { return p.published }
 
-// sameAsPublished is whether this source tree makes what was published last, to the byte.
+// sameAsPublished reports whether the source tree builds to the digests that were published last.
 func (p *Platform) sameAsPublished(ctx context.Context) (bool, error) {
 	if p.published == nil {
 		return false, nil
@@ -43,7 +43,7 @@ func (p *Platform) sameAsPublished(ctx context.Context) (bool, error) {
 	return slices.Equal(pinned(now), pinned(p.published)), nil
 }
 
-// version of the packages that were published last: newer than all that were released.
+// version returns the version published last, which is higher than any release.
 func (p *Platform) version() string { return fmt.Sprintf("v0.999.%d", p.serial) }
 
 func (p *Platform) buildOptions() build.Options {

@@ -13,7 +13,7 @@ import (
 // real is whether a real node runs the pods.
 func (p *Platform) real() bool { return p.options.Node == local.NodeContainerd }
 
-// startReal starts a plane with a real node, the edge beside it, and installs ourselves as users do.
+// startReal starts a plane with a real node and the optional edge, and installs Steading the way users do.
 func (p *Platform) startReal(ctx context.Context) error {
 	var err error
 	if p.tools, err = toolchain.Get(ctx, toolchain.Options{FixedPorts: p.options.FixedPorts, Progress: p.say}, slices.Concat(local.AllTools, local.NodeTools)...); err != nil {
@@ -54,7 +54,7 @@ func (p *Platform) installPackages(ctx context.Context) error {
 	return p.InstallRelease(ctx, a)
 }
 
-// InstallRelease installs the chart and the packages of a version, over what is installed or not.
+// InstallRelease installs a version's chart and packages, or upgrades to them.
 func (p *Platform) InstallRelease(ctx context.Context, a *build.Artifacts) error {
 	if err := p.installChart(ctx, a.Install); err != nil {
 		return err
@@ -62,7 +62,7 @@ func (p *Platform) InstallRelease(ctx context.Context, a *build.Artifacts) error
 	return p.InstallVersion(ctx, a)
 }
 
-// PublishSource publishes another source tree as [Platform.PublishPackages] does, and goes on with that one.
+// PublishSource switches the platform to another source tree and calls [Platform.PublishPackages].
 func (p *Platform) PublishSource(ctx context.Context, dir string) (*build.Artifacts, error) {
 	p.source = dir
 	return p.PublishPackages(ctx)

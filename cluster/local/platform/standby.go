@@ -8,13 +8,12 @@ import (
 	"github.com/steading-dev/steading/cluster/local"
 )
 
-// StartStandby starts one more process of the provider, as the same account and with the same arguments but those given, and
-// waits until it is ready. Like the replicas of a deployment the two share a lease, each under an identity of its own. It is
-// killed, stopped and resumed by its name.
+// StartStandby starts another replica of provider-runtime, with args appended, and waits until it is ready. The replicas share a
+// ServiceAccount and compete for one lease. The supervisor knows the new one by name.
 func (p *Platform) StartStandby(ctx context.Context, name string, args ...string) error {
 	p.mu.Lock()
 	first, runs := p.launched[Provider]
-	delete(p.launched, name) // One that was stopped starts again.
+	delete(p.launched, name) // Makes run restart a stopped standby.
 	p.mu.Unlock()
 	if !runs {
 		return fmt.Errorf("cannot start %s: %s was not started yet", name, Provider)
@@ -27,7 +26,7 @@ func (p *Platform) StartStandby(ctx context.Context, name string, args ...string
 	defer cancel()
 	return p.run(ctx, local.Component{
 		Name: name, Path: first.path,
-		// The last of an argument counts.
+		// The last occurrence of a flag wins.
 		Args:  slices.Concat(first.args, []string{"--health-address=" + health, "--metrics-address=" + metrics}, args),
 		Env:   first.env,
 		Ready: ready("http://" + health + "/readyz"),

@@ -13,11 +13,11 @@ import (
 	"github.com/steading-dev/steading/package/build"
 )
 
-// Configuration is the package that everything else comes with.
+// Configuration names the package that pulls in the others as dependencies.
 const Configuration = "configuration-steading"
 
-// InstallVersion installs published packages by applying their Configuration, or upgrades what is installed to them, and waits
-// until they are healthy. A version that has no package of a provider leaves alone what is installed of it.
+// InstallVersion installs or upgrades the packages through their Configuration, and waits until they are healthy. An installed
+// provider that the version lacks is left alone.
 func (p *Platform) InstallVersion(ctx context.Context, a *build.Artifacts) error {
 	p.say("installing " + a.Packages[Configuration].Tagged())
 	ours := &unstructured.Unstructured{Object: map[string]any{
@@ -61,7 +61,7 @@ func (p *Platform) InstallVersion(ctx context.Context, a *build.Artifacts) error
 	return nil
 }
 
-// upgrade a package that Crossplane has installed as a dependency before, which it leaves alone.
+// upgrade updates a package that was installed as a dependency, because Crossplane does not.
 func (p *Platform) upgrade(ctx context.Context, pkg xppkgv1.Package, to build.Artifact) error {
 	key := client.ObjectKey{Name: Installed(to)}
 	err := p.Plane.Client().Get(ctx, key, pkg)
@@ -80,7 +80,7 @@ func Installed(a build.Artifact) string {
 	return strings.ReplaceAll(path.Join(repository, path.Base(a.Repository)), "/", "-")
 }
 
-// pushedAs is where things are that are not packages.
+// pushedAs returns the references to the charts and the image in a.
 func (p *Platform) pushedAs(a *build.Artifacts) pushed {
 	return pushed{
 		chartRepository: a.Chart.Repository, chartVersion: a.Chart.Tags[0], image: a.Image.Repository,

@@ -23,7 +23,7 @@ type Options struct {
 	Dir string
 	// Address to listen on. Port 0 is a free one. The default is 127.0.0.1:0.
 	Address string
-	// Progress is optional, and hears of the server's first build.
+	// Progress gets progress lines while the server is first built. Optional.
 	Progress func(string)
 }
 

@@ -40,7 +40,7 @@ func (c *Cache) buildFolders(tools []Tool) (map[Tool]string, error) {
 	return dirs, nil
 }
 
-// build those of the tools that their folders lack.
+// build compiles the tools that are not cached yet.
 func (c *Cache) build(ctx context.Context, tools []Tool, dirs map[Tool]string) error {
 	flags, err := c.compilerFlags(ctx)
 	if err != nil {
@@ -107,7 +107,7 @@ func (c *Cache) copyAssets(ctx context.Context, r recipe, to string) error {
 	if len(r.assets) == 0 {
 		return nil
 	}
-	// A prebuilt program has not brought its module.
+	// The module of a prebuilt program has not been downloaded yet.
 	if _, err := runGo(ctx, c.moduleDir(r), nil, "mod", "download", r.source); err != nil {
 		return err
 	}

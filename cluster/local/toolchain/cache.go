@@ -13,7 +13,7 @@ import (
 
 // Options of a Cache.
 type Options struct {
-	// Releases lets the cache ask the release sites although the user has not chosen them, except with CI=true. Tests leave it false.
+	// Releases enables downloads from release sites by default, unless CI=true. Tests leave it false.
 	Releases bool
 	// FixedPorts allows programs that always listen on the same port. Only one platform of a machine can run those.
 	FixedPorts bool

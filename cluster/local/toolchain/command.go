@@ -30,7 +30,7 @@ func runGo(ctx context.Context, dir string, defaults []string, args ...string) (
 	return out, nil
 }
 
-// output runs a command and returns what it prints. An error has the last lines of its standard error, which watchers get as well.
+// output runs a command and returns its stdout. Stderr is copied to watchers, and its last lines go into the error.
 func output(cmd *exec.Cmd, watchers ...io.Writer) (string, error) {
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, io.MultiWriter(append(watchers, &stderr)...)

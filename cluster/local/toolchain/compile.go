@@ -13,9 +13,9 @@ import (
 var (
 	// The Makefile and the platform compile with -trimpath too, so all share Go's build cache.
 	commonFlags = []string{"-trimpath", "-buildvcs=false"}
-	// Go fetches as many modules at a time as it believes to have cores.
+	// GOMAXPROCS also limits how many modules Go downloads at a time.
 	fetchDefaults = []string{"GOMAXPROCS=16"}
-	// Compiler and linker collect garbage less often. That changes nothing of what they write.
+	// The compiler and the linker collect garbage less often. Their output is the same.
 	compileDefaults = []string{"GOGC=400", "GOMEMLIMIT=2GiB"}
 )
 
@@ -27,8 +27,8 @@ func (c *Cache) Compile(ctx context.Context, packages ...string) error {
 	return nil
 }
 
-// compile fetches the modules of packages at once, and compiles when it is its turn. It does not link: that keeps only one core
-// busy, so the next turn need not wait for it.
+// compile downloads modules at once, then compiles under the lock. Linking uses only one core, so it happens later, outside the
+// lock.
 func (c *Cache) compile(ctx context.Context, name, dir string, flags []string, packages ...string) error {
 	list := goCommand(ctx, dir, fetchDefaults, slices.Concat([]string{"list", "-deps"}, commonFlags, packages)...)
 	if _, err := c.count(name, "fetching modules", list); err != nil {

@@ -11,8 +11,8 @@ import (
 	"runtime"
 )
 
-// installFactor is how many times longer than a site's first answer an installer may take. Only the installer knows where its
-// channel is, and micromamba waits for a silent one beyond its own timeout. The other programs compile meanwhile.
+// installFactor times Cache.patience is the timeout of a conda installer. We cannot probe its channel, whose address only it
+// knows, and micromamba overruns its own timeout on a silent one. Other programs compile meanwhile.
 const installFactor = 180
 
 // fetchConda puts conda-forge's programs of the project into dir.
@@ -28,7 +28,7 @@ func (c *Cache) fetchConda(ctx context.Context, p project, dir string) error {
 	return nil
 }
 
-// installConda keeps the programs of an environment and removes the rest. They need nothing else of it.
+// installConda creates a conda environment, moves the programs into dir and removes the rest, which they do not need.
 func (c *Cache) installConda(ctx context.Context, p project, dir string) error {
 	installer, err := findInstaller()
 	if err != nil {
@@ -57,7 +57,7 @@ func (c *Cache) installConda(ctx context.Context, p project, dir string) error {
 	return os.RemoveAll(prefix)
 }
 
-// findInstaller also looks where the installers' shell functions point: often those are all that a shell knows of them.
+// findInstaller also tries MAMBA_EXE and CONDA_EXE, because the installers are often shell functions and not on PATH.
 func findInstaller() (string, error) {
 	for _, name := range []string{"micromamba", "mamba", os.Getenv("MAMBA_EXE"), "conda", os.Getenv("CONDA_EXE")} {
 		if path, err := exec.LookPath(name); err == nil {

@@ -14,7 +14,8 @@ import (
 )
 
 const (
-	// stallFactor is how many times longer a site may pause once it has answered. Giving up costs minutes of compiling.
+	// stallFactor times Cache.patience is how long a started download may stall. It is generous, because giving up costs minutes
+	// of compiling.
 	stallFactor = 20
 	// maxDownload keeps a wrong server from filling the disk.
 	maxDownload = 1 << 30
@@ -22,11 +23,11 @@ const (
 
 var errSilent = errors.New("the site does not answer")
 
-// download writes what a release site, or the mirror, has at an address into a file.
+// download fetches address from its release site, or from the mirror, into file.
 func (c *Cache) download(ctx context.Context, name, address, file string) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	_, _ = x509.SystemCertPool() // Go loads it once. On a busy machine that must not count as the site's silence.
+	_, _ = x509.SystemCertPool() // Loading it is slow on a busy machine, so do it before the timer starts.
 	silence := time.AfterFunc(c.patience, func() { cancel(errSilent) })
 	defer silence.Stop()
 	answered := func() { silence.Reset(stallFactor * c.patience) }
@@ -38,10 +39,10 @@ func (c *Cache) download(ctx context.Context, name, address, file string) error 
 	if err != nil {
 		return err
 	}
-	// Else Go unpacks an archive that a server labels as compressed, and its checksum is another.
+	// Otherwise Go decompresses an archive served with Content-Encoding, which changes its checksum.
 	req.Header.Set("Accept-Encoding", "identity")
 	c.say(name, "downloading %s", req.URL.Redacted())
-	// A connection of its own: the handshake is the first answer.
+	// Use a new connection, so that the TLS handshake counts as the first answer.
 	client := &http.Client{Transport: &http.Transport{Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true}}
 	resp, err := client.Do(req)
 	if err != nil {

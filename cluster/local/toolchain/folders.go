@@ -22,7 +22,7 @@ func ModuleDir(ctx context.Context) (string, error) {
 	return out, nil
 }
 
-// CacheDir is a folder of ours in the user's cache folder; it is made if need be.
+// CacheDir returns a subfolder of Steading's user cache, and creates it if needed.
 func CacheDir(name string) (string, error) {
 	base, err := os.UserCacheDir()
 	if err != nil {

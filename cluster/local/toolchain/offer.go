@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// An offer is a project's tools as one source has them prebuilt.
+// An offer is a project's prebuilt tools from one source.
 type offer struct {
 	source   Source
 	dir      string // in the cache

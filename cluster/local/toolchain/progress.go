@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// reportInterval is the longest that a step works without a word.
+// reportInterval is the time between two progress lines of a step.
 const reportInterval = 10 * time.Second
 
 func (c *Cache) say(name, format string, args ...any) {
@@ -18,7 +18,7 @@ func (c *Cache) say(name, format string, args ...any) {
 	c.options.Progress(name + ": " + fmt.Sprintf(format, args...))
 }
 
-// report says the state of a step at intervals, until stop.
+// report prints a step's state at intervals until stop is called.
 func (c *Cache) report(name string, state func() string) (stop func()) {
 	done := make(chan struct{})
 	var reporter sync.WaitGroup

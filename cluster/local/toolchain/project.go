@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// A project is tools that come from one source together. Sources differ in versions, and a kubelet must not be newer than its API
-// server.
+// A project is a set of tools that must come from the same source. Sources differ in versions, and a kubelet must not be newer
+// than its API server.
 type project struct {
 	name  string
 	tools []Tool
@@ -64,7 +64,7 @@ func projectOf(tool Tool) project {
 	return project{name: string(tool), tools: []Tool{tool}}
 }
 
-// files are the addresses by which pins.txt knows what a source has of the project.
+// files returns the keys in pins.txt of the project's files from a source.
 func (p project) files(source Source, arch string) []string {
 	var files []string
 	if source == Release && p.release != "" {

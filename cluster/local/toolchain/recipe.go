@@ -14,8 +14,8 @@ const (
 const kubernetesLDFlags = "-X k8s.io/component-base/version.gitVersion=" + kubernetesVersion +
 	" -X k8s.io/component-base/version.gitMajor=1 -X k8s.io/component-base/version.gitMinor=35"
 
-// recipe says how a tool is built. The linker flags carry the versions that the
-// programs would otherwise report wrongly; Crossplane refuses packages without.
+// recipe says how a tool is built. The linker flags set the version that it reports; Crossplane refuses packages if its own is
+// unset.
 type recipe struct {
 	module  string // folder below cluster/local/tools
 	source  string // path of the module that holds the assets
@@ -32,8 +32,8 @@ var recipes = map[Tool]recipe{
 	Kubectl:           {module: "kubernetes", command: "k8s.io/kubernetes/cmd/kubectl", ldflags: kubernetesLDFlags},
 	KWOK: {module: "kwok", source: "sigs.k8s.io/kwok", command: "sigs.k8s.io/kwok/cmd/kwok",
 		assets: []string{"kustomize/crd/bases", "kustomize/rbac", "kustomize/stage"}},
-	// The RBAC manager has no flag for its metrics address: on a fixed port
-	// only one plane could run, so the default is linked to "0", disabled.
+	// The RBAC manager has no flag for its metrics address, and a fixed port would allow only one plane. The linker sets the
+	// default to "0", which disables metrics.
 	Crossplane: {module: "crossplane", source: "github.com/crossplane/crossplane/v2", command: "github.com/crossplane/crossplane/v2/cmd/crossplane",
 		ldflags: "-X github.com/crossplane/crossplane-runtime/v2/pkg/version.version=" + CrossplaneVersion + " -X sigs.k8s.io/controller-runtime/pkg/metrics/server.DefaultBindAddress=0",
 		assets:  []string{"cluster/crds", "cluster/webhookconfigurations", "cluster/charts/crossplane"}},

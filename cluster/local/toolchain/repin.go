@@ -12,7 +12,6 @@ import (
 	"slices"
 )
 
-// architectures that have pins.
 var architectures = []string{"amd64", "arm64"}
 
 // Repin rewrites pins.txt: it fetches the files that have no pin, and drops the pins of files that are no longer used. It never
@@ -33,7 +32,7 @@ func (c *Cache) Repin(ctx context.Context) error {
 	return errors.Join(append(errs, os.WriteFile(file, []byte(next.String()), 0o600))...)
 }
 
-// repin adds to next the pins of what a source has of a project.
+// repin adds the pins of a project's files from one source to next.
 func (c *Cache) repin(ctx context.Context, next pins, p project, source Source, arch string) error {
 	var missing []string
 	for _, address := range p.files(source, arch) {

@@ -28,9 +28,9 @@ const (
 
 // settings are the user's choices, with defaults.
 type settings struct {
-	allowed []Source // Their programs are used if the cache has them.
-	asked   []Source // They are asked for what the cache lacks.
-	site    string   // What stands before the address of a release.
+	allowed []Source // sources whose cached programs may be used
+	asked   []Source // sources to fetch missing programs from
+	site    string   // URL prefix of release addresses
 }
 
 func readSettings(releases bool) (settings, error) {

@@ -3,8 +3,7 @@ package toolchain
 // A Tool is a program of another project that a plane or a test runs.
 type Tool string
 
-// The tools of a plane. Kubectl is not run by it, but is what a person wants
-// next to it.
+// The tools of planes and tests. Kubectl is there for users; a plane does not run it.
 const (
 	Etcd              Tool = "etcd"
 	KubeAPIServer     Tool = "kube-apiserver"
@@ -18,9 +17,8 @@ const (
 	ExternalSecrets Tool = "external-secrets"
 	// Crank is Crossplane's command line tool, with which tests look at a plane.
 	Crank Tool = "crank"
-	// ArgoCD is all of Argo CD's processes: which one it is, the name says that it
-	// is called by. It calls Kustomize and keeps what it knows in ArgoCDRedis.
-	// ArgoCDHealth asks Argo CD's own code about objects. No plane runs them.
+	// ArgoCD is one binary that picks its role from the name it is called by. It runs Kustomize and caches in ArgoCDRedis.
+	// ArgoCDHealth evaluates health checks with Argo CD's own code. Only tests run them.
 	ArgoCD       Tool = "argocd"
 	ArgoCDHealth Tool = "argocd-health"
 	ArgoCDRedis  Tool = "argocd-redis"
@@ -29,7 +27,7 @@ const (
 	Gitea Tool = "gitea"
 	// S3 is the Versity gateway, an S3 server that keeps its objects in a folder.
 	S3 Tool = "s3"
-	// OpenFGA is a server of rights, for the test of its recipe.
+	// OpenFGA is an authorization server, for the test of its backup recipe.
 	OpenFGA Tool = "openfga"
 )
 
@@ -46,5 +44,5 @@ const (
 // AllTools lists every tool of a plane.
 var AllTools = []Tool{Etcd, KubeAPIServer, ControllerManager, Scheduler, Kubectl, KWOK, Crossplane}
 
-// NodeTools lists what a real node takes besides.
+// NodeTools lists the extra tools of a real node.
 var NodeTools = []Tool{Kubelet, KubeProxy, Pause, CoreDNS, Provisioner, NetworkPolicies}

@@ -70,7 +70,7 @@ var openNetworks = sync.OnceValue(func() []string {
 	return append(without(netip.MustParsePrefix("0.0.0.0/0"), closed), without(netip.MustParsePrefix("::/0"), closed)...)
 })
 
-// without returns the fewest CIDRs that cover a network but for the closed ones in it.
+// without returns the fewest CIDRs that cover network minus the closed prefixes.
 func without(network netip.Prefix, closed []netip.Prefix) []string {
 	if slices.ContainsFunc(closed, func(c netip.Prefix) bool { return c.Bits() <= network.Bits() && c.Overlaps(network) }) {
 		return nil

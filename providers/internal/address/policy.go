@@ -1,4 +1,4 @@
-// Package address says which network addresses a server that a tenant names may have.
+// Package address restricts the network addresses that tenants can reach, through a provider or from their pods.
 package address
 
 import (
@@ -13,21 +13,21 @@ import (
 	"time"
 )
 
-// A Policy says which addresses a server may be at that a tenant names. It is asked when a connection is made, about the address
-// that is connected to: a name that resolves to something else the second time is no way round it.
+// A Policy restricts the addresses of servers that tenants name. It checks the resolved address of each connection, so DNS
+// rebinding cannot bypass it.
 type Policy struct {
-	// What is at the addresses, in a word: context.
+	// What names the kind of claim in messages, such as "context".
 	What string
-	// Setting of the claim with the server's address, and the operator's of what is allowed, for messages: spec.server and
-	// spec.allowedTargets.
+	// Setting and AllowedBy name fields in messages: the claim's address (spec.server) and the operator's allowlist
+	// (spec.allowedTargets).
 	Setting, AllowedBy string
-	// Allowed addresses, whatever else is said about them.
+	// Allowed networks are exempt from the restrictions.
 	Allowed []netip.Prefix
 	// ControlPlane are the addresses of the control plane's own API server.
 	ControlPlane []netip.Addr
 }
 
-// ParseAllowed reads the operator's list of CIDRs, which is in this field of the ClusterProviderConfig.
+// ParseAllowed parses the operator's CIDRs. Errors name field as their place in the ClusterProviderConfig.
 func ParseAllowed(field string, cidrs []string) ([]netip.Prefix, error) {
 	var ps []netip.Prefix
 	for _, c := range cidrs {
@@ -40,7 +40,7 @@ func ParseAllowed(field string, cidrs []string) ([]netip.Prefix, error) {
 	return ps, nil
 }
 
-// metadataServices are those of clouds that are not at a link-local address: AWS by IPv6, Alibaba Cloud, Azure.
+// metadataServices are the cloud metadata addresses that are not link-local: AWS over IPv6, Alibaba Cloud and Azure.
 var metadataServices = []netip.Addr{
 	netip.MustParseAddr("fd00:ec2::254"), netip.MustParseAddr("100.100.100.200"), netip.MustParseAddr("168.63.129.16"),
 }
@@ -51,7 +51,7 @@ var translated = netip.MustParsePrefix("64:ff9b::/96")
 // thisNetwork is treated by some systems like the loopback address.
 var thisNetwork = netip.MustParsePrefix("0.0.0.0/8")
 
-// Check returns an [RefusedError] for an address that is refused.
+// Check returns a [RefusedError] if the policy forbids the address.
 func (p Policy) Check(a netip.Addr) error {
 	a = a.Unmap().WithZone("")
 	if translated.Contains(a) {
@@ -69,7 +69,7 @@ func (p Policy) Check(a netip.Addr) error {
 	return nil
 }
 
-// special says what makes an address one that no server may be at, empty if nothing does.
+// special returns why an address is forbidden by default, or "".
 func (p Policy) special(a netip.Addr) string {
 	switch {
 	case a.IsLoopback():
@@ -106,11 +106,11 @@ func (p Policy) Dialer(timeout time.Duration) *net.Dialer {
 // Key identifies what the policy allows.
 func (p Policy) Key() string { return fmt.Sprint(p.Allowed, p.ControlPlane) }
 
-// A RefusedError says that a server is at an address that none may be at.
+// A RefusedError means that a server's address is forbidden.
 type RefusedError struct {
-	// Address that the server's name stands for.
+	// Address is what the server's name resolved to.
 	Address netip.Addr
-	// What it is.
+	// What describes it, such as "a loopback address".
 	What string
 
 	policy Policy
@@ -121,7 +121,7 @@ func (e *RefusedError) Error() string {
 		e.Address, e.What, e.policy.What, e.policy.Setting, e.policy.AllowedBy)
 }
 
-// Of a server, by its URL or its host and port, all its addresses, sorted.
+// Of resolves a URL or host:port to its sorted addresses.
 func Of(ctx context.Context, server string) ([]netip.Addr, error) {
 	host := server
 	if u, err := url.Parse(server); err == nil && u.Host != "" {

@@ -11,19 +11,19 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 )
 
-// boundless are amounts that take memory and time without end: 1e999999999 is written in eleven characters, and is compared as
-// a number of a billion digits; 1e-999999999 is read as one.
+// boundless matches quantities that would exhaust memory and time. Comparing 1e999999999, or parsing 1e-999999999, builds a
+// number of a billion digits.
 var boundless = regexp.MustCompile(`^[-+]?[0-9.]+[eE][-+]?[0-9]{3,}$|^[-+]?[0-9.]{65,}`)
 
-// fields are those of Kubernetes' and KubeVirt's objects that hold an amount, or several by name.
+// fields names the fields of Kubernetes and KubeVirt objects that hold a quantity or a map of quantities.
 var fields = map[string]bool{
 	"limits": true, "requests": true, "overhead": true, "capacity": true, "hard": true, "sizeLimit": true, "divisor": true,
 	"default": true, "defaultRequest": true, "max": true, "min": true, "maxLimitRequestRatio": true,
 	"target": true, "guest": true, "maxGuest": true,
 }
 
-// Check refuses an object in which an amount is so large or so small that to count with it would stall this process.
-// It takes an object as JSON has it, and has to be asked before the object is read as its type: reading can be what stalls.
+// Check refuses an object with a quantity so large or small that arithmetic on it would stall the process. It takes decoded JSON.
+// Call it before converting to a typed object, because the conversion itself can stall.
 func Check(obj any) error { return check("", obj, false) }
 
 func check(path string, v any, amount bool) error {
@@ -48,8 +48,7 @@ func check(path string, v any, amount bool) error {
 	return nil
 }
 
-// Invalid is where in an object the first string is that should be an amount and is none, by its path, empty if there is
-// none. What an object of a type is read with says that there is one, and not where.
+// Invalid returns the path of the first malformed quantity in obj, or "". The typed decoder's error does not give the path.
 func Invalid(obj any) string { return invalid("", obj, false) }
 
 func invalid(path string, v any, amount bool) string {

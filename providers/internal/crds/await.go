@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Times of waiting for kinds.
+// Await polls and logs at these intervals.
 const (
 	kindsEvery = 250 * time.Millisecond
 	kindsSaid  = 10 * time.Second
@@ -29,9 +29,9 @@ type Discovery interface {
 	ServerResourcesForGroupVersion(groupVersion string) (*metav1.APIResourceList, error)
 }
 
-// Await waits until the API server serves all the kinds, and logs now and then what it waits for. A provider is
-// started beside the packages that bring the kinds it watches, its own and those of the claims; a controller that is
-// started before its kinds are there looks for them every ten seconds only, and ends the process after two minutes.
+// Await waits until the API server serves all the kinds, and periodically logs the missing ones. A provider can start before its
+// CRDs and those of the claims are installed. Without Await, its controllers would retry only every ten seconds and end the
+// process after two minutes.
 func Await(ctx context.Context, d Discovery, l logging.Logger, kinds ...schema.GroupVersionKind) error {
 	var missing []string
 	sometimes := rate.Sometimes{Interval: kindsSaid}
@@ -48,7 +48,7 @@ func Await(ctx context.Context, d Discovery, l logging.Logger, kinds ...schema.G
 	return errors.Wrapf(err, "cannot wait any longer for the API server to serve %s", strings.Join(missing, ", "))
 }
 
-// KindsOf lists the kinds of objects in a scheme, of some groups and versions.
+// KindsOf lists a scheme's object kinds in the given group versions.
 func KindsOf(s *runtime.Scheme, gvs ...schema.GroupVersion) []schema.GroupVersionKind {
 	var kinds []schema.GroupVersionKind
 	for _, gv := range gvs {

@@ -36,7 +36,7 @@ const (
 	starting = time.Second
 )
 
-// configKinds matter to every controller: a field that is dropped there is an operator's decision.
+// configKinds are checked for every controller, because a field dropped from a config is a lost operator setting.
 var configKinds = []string{"ProviderConfig", "ClusterProviderConfig", "ProviderConfigUsage"}
 
 // Options of a [Monitor].
@@ -49,10 +49,8 @@ type Options struct {
 	Written map[string][]string
 	// Reader reads CRDs, uncached.
 	Reader client.Reader
-	// Clock to wait by.
-	Clock clock.Clock
-	// Log to.
-	Log logging.Logger
+	Clock  clock.Clock
+	Log    logging.Logger
 }
 
 // A Monitor keeps checking the CRDs of one provider. It runs on every replica, so a new leader has the results already.
@@ -71,7 +69,7 @@ func NewMonitor(o Options) *Monitor {
 	return &Monitor{o: o, changed: make(chan struct{}, 1), checked: make(chan struct{}), wrong: map[string]definitions.Finding{}}
 }
 
-// Setup has the manager run the monitor, and tell it of changed CRDs.
+// Setup adds the monitor to the manager and watches CRDs.
 func (m *Monitor) Setup(mgr manager.Manager) error {
 	crd := &metav1.PartialObjectMetadata{}
 	crd.SetGroupVersionKind(extv1.SchemeGroupVersion.WithKind("CustomResourceDefinition"))
@@ -87,7 +85,7 @@ func (m *Monitor) Setup(mgr manager.Manager) error {
 	return mgr.Add(m)
 }
 
-// Verdict judges the definitions of what the controller of a kind writes. It waits for the first check.
+// Verdict reports whether the CRDs that a kind's controller needs are current. It waits for the first check.
 func (m *Monitor) Verdict(ctx context.Context, kind string) (definitions.Verdict, error) {
 	select {
 	case <-m.checked:
@@ -105,7 +103,7 @@ func (m *Monitor) Verdict(ctx context.Context, kind string) (definitions.Verdict
 	return definitions.Judge(m.o.Provider, found...), nil
 }
 
-// Changes returns a source that enqueues what all returns whenever a verdict may have changed.
+// Changes returns a source that calls all and enqueues the result whenever a verdict may have changed.
 func (m *Monitor) Changes(all handler.MapFunc) source.Source {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -131,7 +129,7 @@ func (m *Monitor) Start(ctx context.Context) error {
 	return nil
 }
 
-// Check reads all CRDs once, and returns when to do so again. The finding on a CRD that cannot be read stays as it was.
+// Check reads all CRDs and returns the delay until the next check. An unreadable CRD keeps its previous finding.
 func (m *Monitor) Check(ctx context.Context) time.Duration {
 	next, answered := usual, true
 	for _, k := range definitions.All() {

@@ -21,10 +21,10 @@ import (
 
 var externalSecretKind = schema.GroupKind{Group: "external-secrets.io", Kind: "ExternalSecret"}
 
-// externalSecretVersions that are understood, the best first.
+// externalSecretVersions are the supported API versions, in order of preference.
 var externalSecretVersions = []string{"v1", "v1beta1"}
 
-// mapping of ExternalSecrets as the cluster serves them.
+// mapping finds the preferred ExternalSecret version that the cluster serves.
 func (s Source) mapping() (*meta.RESTMapping, error) {
 	for _, v := range externalSecretVersions {
 		m, err := s.Mapper.RESTMapping(externalSecretKind, v)
@@ -39,7 +39,8 @@ func (s Source) mapping() (*meta.RESTMapping, error) {
 		"the External Secrets operator is not installed on the control plane: ask the operator of the platform for it, or use spec.credentials.secretRef or age")
 }
 
-// externalSecret that fetches a context's credential. Its Secret carries no label of ours: it is the tenant's.
+// externalSecret builds the ExternalSecret for a Context's credential. The resulting Secret belongs to the tenant, so it is not
+// stamped as ours.
 func externalSecret(c Context, m *meta.RESTMapping) *unstructured.Unstructured {
 	ref := c.Credentials.ExternalSecret
 	u := &unstructured.Unstructured{Object: map[string]any{
@@ -62,7 +63,7 @@ func externalSecret(c Context, m *meta.RESTMapping) *unstructured.Unstructured {
 	return u
 }
 
-// request what the claim wants fetched, by server-side apply.
+// request creates or updates the Context's ExternalSecret.
 func (s Source) request(ctx context.Context, c Context, m *meta.RESTMapping) error {
 	want := externalSecret(c, m)
 	have, err := s.externalSecret(ctx, c, m)
@@ -80,7 +81,7 @@ func (s Source) request(ctx context.Context, c Context, m *meta.RESTMapping) err
 	return keep.Apply(ctx, s.Client, want, s.Provider)
 }
 
-// externalSecret that exists, nil if there is none.
+// externalSecret reads the Context's ExternalSecret. It returns nil if there is none.
 func (s Source) externalSecret(ctx context.Context, c Context, m *meta.RESTMapping) (*unstructured.Unstructured, error) {
 	u := &unstructured.Unstructured{}
 	u.SetGroupVersionKind(m.GroupVersionKind)
@@ -92,7 +93,7 @@ func (s Source) externalSecret(ctx context.Context, c Context, m *meta.RESTMappi
 	return u, errors.Wrapf(err, "cannot read ExternalSecret %s", key)
 }
 
-// fetched reports a problem unless the operator says that the credential is there.
+// fetched returns nil once the ExternalSecret is ready.
 func (s Source) fetched(ctx context.Context, c Context) error {
 	m, err := s.mapping()
 	if err != nil {
@@ -133,7 +134,7 @@ func (s Source) Unrequest(ctx context.Context, c Context) error {
 	}
 	have, err := s.externalSecret(ctx, c, m)
 	if kerrors.IsForbidden(err) {
-		// The right to read it goes with the namespace.
+		// The provider's RoleBinding is deleted with the namespace.
 		return nil
 	}
 	if err != nil || have == nil || kit.Ours(have, c.Identity, "") != nil {

@@ -15,8 +15,7 @@ import (
 )
 
 const (
-	// keepFinalizer keeps a credential as long as something of the context may have to be deleted with it, whoever deletes
-	// the Secret.
+	// keepFinalizer protects the Secret while the credential may still be needed to delete the Context's resources.
 	keepFinalizer = "runtime.steading.dev/context-credential"
 	// AnnotationSource says where the credential came from.
 	AnnotationSource = "steading.dev/credential-source"
@@ -54,8 +53,8 @@ func (k Keeper) Read(ctx context.Context, c Context) (*corev1.Secret, error) {
 	return s, nil
 }
 
-// Keep an offer that worked, in place of before, which may be nil. A Secret that is being deleted is made anew, unless its owner
-// goes too.
+// Keep stores a credential that worked, replacing before, which may be nil. It recreates a Secret that is being deleted, unless
+// the owner is being deleted too.
 func (k Keeper) Keep(ctx context.Context, c Context, before *corev1.Secret, of Offer) error {
 	s := &corev1.Secret{Type: k.Type, Data: of.Data, ObjectMeta: metav1.ObjectMeta{
 		Namespace:   c.Kept().Namespace,
@@ -81,7 +80,7 @@ func (k Keeper) Keep(ctx context.Context, c Context, before *corev1.Secret, of O
 	return errors.Wrap(k.Client.Create(ctx, s), "cannot keep the credential")
 }
 
-// Forget the credential for good.
+// Forget deletes the kept Secret and removes its finalizer.
 func (k Keeper) Forget(ctx context.Context, s *corev1.Secret) error {
 	if s.DeletionTimestamp == nil {
 		err := k.Client.Delete(ctx, s, client.Preconditions{UID: &s.UID})
@@ -92,7 +91,7 @@ func (k Keeper) Forget(ctx context.Context, s *corev1.Secret) error {
 	return k.release(ctx, s)
 }
 
-// release a Secret that is being deleted.
+// release removes keepFinalizer.
 func (k Keeper) release(ctx context.Context, s *corev1.Secret) error {
 	now := &corev1.Secret{}
 	if err := k.Reader.Get(ctx, client.ObjectKeyFromObject(s), now); err != nil {

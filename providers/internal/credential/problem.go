@@ -6,7 +6,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 )
 
-// An UnreachedError is why a context is not reached: a reason of the Reachable condition, and what to do.
+// An UnreachedError explains why a Context is unreachable. It becomes the Reachable condition.
 type UnreachedError struct {
 	Reason  xpv2.ConditionReason
 	Message string
@@ -14,7 +14,7 @@ type UnreachedError struct {
 
 func (p *UnreachedError) Error() string { return p.Message }
 
-// ConditionReason of it.
+// ConditionReason returns the reason for the Reachable condition.
 func (p *UnreachedError) ConditionReason() xpv2.ConditionReason { return p.Reason }
 
 // Problem returns an UnreachedError.

@@ -24,10 +24,10 @@ import (
 	"github.com/steading-dev/steading/providers/internal/referred"
 )
 
-// keyIdentity of the Secret that holds the platform's age identities.
+// keyIdentity is the Secret key that holds the platform's age identities.
 const keyIdentity = "identity.txt"
 
-// A Context is a claim as its managed resource has it.
+// A Context holds the fields of a Context claim, as copied into its managed resource.
 type Context struct {
 	// Owner is that managed resource.
 	Owner       client.Object
@@ -42,13 +42,13 @@ type Context struct {
 type Offer struct {
 	// Data by the keys of a Secret.
 	Data map[string][]byte
-	// From names its place in a message, and Version names that place and its version in a status.
+	// From names the credential's origin for messages. Version adds the origin's version, for the status.
 	From, Version string
 }
 
 // A Source reads credentials. The provider needs the right to read Secrets in the claim's namespace, except for ciphertext.
 type Source struct {
-	// Provider by name.
+	// Provider is the provider's name.
 	Provider string
 	Client   client.Client
 	// Reader does not cache.
@@ -133,7 +133,7 @@ func (s Source) open(ctx context.Context, c Context) (Offer, error) {
 	return Offer{Data: decodePEM(plain.Data()), From: from, Version: fmt.Sprintf("age ciphertext of the claim, generation %d", c.Owner.GetGeneration())}, nil
 }
 
-// identities that ciphertext may have been made to.
+// identities reads the platform's age private keys.
 func (s Source) identities(ctx context.Context) ([]age.Identity, error) {
 	secret := &corev1.Secret{}
 	key := client.ObjectKey{Namespace: names.SystemNamespace, Name: names.AgeIdentity}

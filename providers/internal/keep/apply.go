@@ -12,10 +12,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Apply makes an object that is ours as it should be, whoever changed it: a server-side apply, by force, of all but its
-// status. What others have added beside it, as another rule of a network policy or another limit of a quota, is taken out;
-// only their labels, annotations and the like stay. The object says its own kind. An object with a UID is changed only if it
-// is that one still.
+// Apply force-applies one of our objects, except for its status. It then removes what other field managers added outside the
+// metadata, such as an extra network policy rule or quota limit. The object's apiVersion and kind must be set. Its UID, if set,
+// is a precondition.
 func Apply(ctx context.Context, c client.Client, obj client.Object, owner string) error {
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(obj)
 	if err != nil {
@@ -42,8 +41,8 @@ type operation struct {
 	Value any    `json:"value"`
 }
 
-// strangers is the patch that takes out what others than the owner's applies have set in the sections that are wanted, nil
-// if there is nothing of theirs. An apply leaves what it never set.
+// strangers returns a JSON patch that resets each wanted top-level section in which another manager owns fields, or nil.
+// Server-side apply alone would leave those fields.
 func strangers(have, wanted *unstructured.Unstructured, owner string) ([]byte, error) {
 	theirs := map[string]bool{}
 	for _, m := range have.GetManagedFields() {

@@ -12,8 +12,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Differs reports whether an update of have is needed to make it as wanted. A typed want has to spell out the API server's
-// defaults. Of an unstructured one the spec is compared with [Within].
+// Differs reports whether have needs an update to match want. A typed want must spell out the API server's defaults. For an
+// unstructured want, the spec is compared with [Within].
 func Differs(want, have client.Object) bool {
 	if !contains(have.GetLabels(), want.GetLabels()) || !contains(have.GetAnnotations(), want.GetAnnotations()) {
 		return true
@@ -79,8 +79,8 @@ func immutable(want, have client.Object) bool {
 	}
 }
 
-// Within reports whether have is want, but for fields that the API server or an operator defaulted. A nil in want says that
-// there has to be nothing. An empty list or map may be missing.
+// Within reports whether have matches want, ignoring extra fields such as defaults. A nil in want requires the field to be
+// absent. An empty list or map matches an absent one.
 func Within(want, have any) bool {
 	switch w := want.(type) {
 	case map[string]any:

@@ -9,8 +9,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 )
 
-// Drifted passes the events of what was made outside that may call for repair: it was deleted, or something other than
-// its status changed. Of what is being deleted every change passes, since its status then says what holds it up.
+// Drifted passes the events that may call for a repair: a deletion, or a change outside the status. It passes every update of a
+// terminating object, whose status says what blocks the deletion.
 func Drifted() predicate.Predicate {
 	return predicate.Funcs{
 		CreateFunc: func(event.CreateEvent) bool { return false },

@@ -2,9 +2,8 @@ package kit
 
 import "time"
 
-// A Backoff spaces out the tries of a deletion that is held up: the first after First, then twice as long each time, never
-// longer than Max, for ever. It has no memory: the tries are at fixed times after the deletion began, so that neither a
-// restart nor a watch that wakes the controller in between moves them.
+// A Backoff schedules the retries of a blocked deletion. The delay starts at First and doubles up to Max. The times are computed
+// from the start of the deletion, so restarts and extra reconciles do not shift them.
 type Backoff struct {
 	// First wait. Zero: 5 minutes.
 	First time.Duration
@@ -12,7 +11,7 @@ type Backoff struct {
 	Max time.Duration
 }
 
-// Next is how long after now the next try of a deletion is due that began at since.
+// Next returns the delay until the next retry of a deletion that began at since.
 func (b Backoff) Next(since, now time.Time) time.Duration {
 	wait, longest := b.First, b.Max
 	if wait <= 0 {
@@ -24,7 +23,7 @@ func (b Backoff) Next(since, now time.Time) time.Duration {
 	due := since.Add(min(wait, longest))
 	for !due.After(now) {
 		if wait >= longest {
-			// From here on the steps are even.
+			// From here on the delay is constant.
 			return longest - now.Sub(due)%longest
 		}
 		wait = min(2*wait, longest)

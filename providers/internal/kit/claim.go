@@ -23,11 +23,10 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Claim is what a person wrote, and reads the outcome from.
+// A Claim identifies the claim that a managed resource serves.
 type Claim struct {
 	// Kind of the claim in group steading.dev/v1alpha1.
 	Kind string
-	// ClaimReference as a managed resource has it.
 	v1alpha1.ClaimReference
 }
 
@@ -57,24 +56,24 @@ func (c Claim) key() types.NamespacedName {
 	return types.NamespacedName{Namespace: c.Namespace, Name: c.Name}
 }
 
-// A ClaimReporter tells on a claim what becomes of it.
+// A ClaimReporter writes events and deletion progress to claims.
 //
-// While a claim lives, its status comes from its composition function and a provider only adds events. Functions do not
-// run while a composite is being deleted; then, and only then, a provider writes the claim's phase and its condition
-// DeletionBlocked itself, and takes away what nobody keeps true any more.
+// Normally the composition function writes a claim's status, and providers only add events. Functions do not run while a
+// composite is being deleted. Only then does a provider write the phase and the condition DeletionBlocked, and remove status that
+// would go stale.
 type ClaimReporter struct {
 	client client.Client
 	reader client.Reader
 	record record.EventRecorder
 }
 
-// NewClaimReporter returns a reporter that writes status with c, reads claims uncached with r, and records events with
-// rec, whose correlator counts equal events together and bounds how many one claim gets.
+// NewClaimReporter returns a reporter that writes status with c and reads claims with r, which must not cache. It relies on rec
+// to merge equal events and to limit their rate.
 func NewClaimReporter(c client.Client, r client.Reader, rec record.EventRecorder) *ClaimReporter {
 	return &ClaimReporter{client: c, reader: r, record: rec}
 }
 
-// Metadata of the claim, nil when it is gone.
+// Metadata returns the claim's metadata, or nil if the claim is gone.
 func (r *ClaimReporter) Metadata(ctx context.Context, c Claim) (*metav1.PartialObjectMetadata, error) {
 	m := Metadata(c.gvk())
 	if err := r.reader.Get(ctx, c.key(), m); err != nil {
@@ -83,8 +82,8 @@ func (r *ClaimReporter) Metadata(ctx context.Context, c Claim) (*metav1.PartialO
 	return m, nil
 }
 
-// AdoptFrom is the composite UID that an operator lets the claim's resources take over from, empty when there is none.
-// It is asked for only once something was found that is not ours.
+// AdoptFrom returns the UID of the composite whose resources an operator lets the claim adopt, or "". Call it only after finding
+// an object that is not ours.
 func (r *ClaimReporter) AdoptFrom(ctx context.Context, c Claim) (string, error) {
 	m, err := r.Metadata(ctx, c)
 	if m == nil {
@@ -93,7 +92,7 @@ func (r *ClaimReporter) AdoptFrom(ctx context.Context, c Claim) (string, error) 
 	return m.GetAnnotations()[names.AnnotationAdoptFrom], nil
 }
 
-// Abandoned reports whether an operator gave up the target of the composite with this UID, for good.
+// Abandoned reports whether an operator has annotated the claim to abandon this composite's external resources.
 func (r *ClaimReporter) Abandoned(ctx context.Context, c Claim, composite types.UID) (bool, error) {
 	m, err := r.Metadata(ctx, c)
 	if m == nil {
@@ -102,7 +101,7 @@ func (r *ClaimReporter) Abandoned(ctx context.Context, c Claim, composite types.
 	return composite != "" && m.GetAnnotations()[names.AnnotationAbandon] == string(composite), nil
 }
 
-// Ours is [Ours] for something that exists, after looking for the operator's leave to adopt it when it is needed.
+// Ours calls [Ours], and reads the claim's adopt-from annotation only if the identity does not match.
 func (r *ClaimReporter) Ours(ctx context.Context, obj client.Object, id v1alpha1.Identity, c Claim) error {
 	if Ours(obj, id, "") == nil {
 		return nil
@@ -114,7 +113,7 @@ func (r *ClaimReporter) Ours(ctx context.Context, obj client.Object, id v1alpha1
 	return Ours(obj, id, adopt)
 }
 
-// Event records an event on the claim, if it exists. Events are a courtesy: failing to record one fails nothing.
+// Event records an event on the claim, if it exists. Failures are ignored.
 func (r *ClaimReporter) Event(ctx context.Context, c Claim, e event.Event) {
 	m, err := r.Metadata(ctx, c)
 	if err != nil || m == nil {
@@ -127,14 +126,13 @@ func (r *ClaimReporter) event(m client.Object, e event.Event) {
 	r.record.AnnotatedEventf(m, e.Annotations, string(e.Type), string(e.Reason), "%s", CleanMessage(e.Message))
 }
 
-// Blocked says on a claim that is being deleted what holds its deletion up: in phase DeletionBlocked, in the condition
-// of that name, and in an event when it was not said before. On a claim that lives only the event is recorded, as when a
-// managed resource was deleted on its own.
+// Blocked sets the phase and the condition DeletionBlocked on a deleted claim, and records an event if the condition changed. A
+// claim that is not being deleted gets only the event, as when a managed resource was deleted on its own.
 func (r *ClaimReporter) Blocked(ctx context.Context, c Claim, reason xpv2.ConditionReason, message string) error {
 	return r.blocked(ctx, c, reason, message, func(*claimStatus) bool { return true })
 }
 
-// blocked says it if the claim is to say it.
+// blocked is Blocked, but does nothing unless speaks returns true for the claim's current status.
 func (r *ClaimReporter) blocked(ctx context.Context, c Claim, reason xpv2.ConditionReason, message string, speaks func(*claimStatus) bool) error {
 	message = CleanMessage(message)
 	said := false
@@ -146,14 +144,14 @@ func (r *ClaimReporter) blocked(ctx context.Context, c Claim, reason xpv2.Condit
 	return nil
 }
 
-// DeletionBlocked is Blocked, said on the claim's managed resource too.
+// DeletionBlocked is like Blocked, and also sets the condition on the managed resource.
 func (r *ClaimReporter) DeletionBlocked(ctx context.Context, mg resource.Managed, c Claim, reason xpv2.ConditionReason, message string) error {
 	MarkDeletionBlocked(mg, reason, message)
 	return r.Blocked(ctx, c, reason, message)
 }
 
-// HeldUp is DeletionBlocked for what blocks several of a claim's managed resources alike: each says what is not possible yet, and why.
-// Of all that have the same reason the first speaks on the claim, and keeps true what it said.
+// HeldUp is DeletionBlocked for a cause that blocks several managed resources of one claim. The message is "what: why". The first
+// resource to report a reason owns the claim's message and keeps it current, so they do not overwrite each other.
 func (r *ClaimReporter) HeldUp(ctx context.Context, mg resource.Managed, c Claim, reason xpv2.ConditionReason, what, why string) error {
 	what += ": "
 	MarkDeletionBlocked(mg, reason, what+why)
@@ -163,7 +161,7 @@ func (r *ClaimReporter) HeldUp(ctx context.Context, mg resource.Managed, c Claim
 	})
 }
 
-// Leaving says on a claim that is being deleted that it is, unless it was said to be blocked already.
+// Leaving sets a deleted claim's phase to Deleting, unless it is DeletionBlocked.
 func (r *ClaimReporter) Leaving(ctx context.Context, c Claim) error {
 	_, err := r.update(ctx, c, func(s *claimStatus) {
 		if s.phase != phaseDeletionBlocked {
@@ -173,21 +171,20 @@ func (r *ClaimReporter) Leaving(ctx context.Context, c Claim) error {
 	return err
 }
 
-// Deleting says on a claim that is being deleted that deletion goes on: phase Deleting, and no condition
-// DeletionBlocked.
+// Deleting sets a deleted claim's phase to Deleting and removes the condition DeletionBlocked.
 func (r *ClaimReporter) Deleting(ctx context.Context, c Claim) error {
 	return r.WaitingFor(ctx, c, "")
 }
 
-// WaitingFor is Deleting, with a message that names what has to go first. That is being deleted itself, and says on its own claim
-// what blocks it, if anything does.
+// WaitingFor is Deleting with a message that names the dependents. They are being deleted too, and report any blocker on their
+// own claims.
 func (r *ClaimReporter) WaitingFor(ctx context.Context, c Claim, message string) error {
 	_, err := r.update(ctx, c, func(s *claimStatus) { s.deleting(CleanMessage(message)) })
 	return err
 }
 
-// judged says on a claim that is being deleted whether the definitions of what deletes it are current. While they are not, its
-// deletion is blocked by that, unless something else was said to block it: of all that is held one speaks.
+// judged sets DefinitionsCurrent on a deleted claim. Outdated CRDs also set DeletionBlocked, unless another blocker is already
+// reported.
 func (r *ClaimReporter) judged(ctx context.Context, c Claim, v definitions.Verdict) error {
 	said := false
 	claim, err := r.update(ctx, c, func(s *claimStatus) { said = s.judged(v) })

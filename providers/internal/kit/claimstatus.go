@@ -24,14 +24,14 @@ type claimStatus struct {
 	changed bool
 }
 
-// The phases of all claims agree in these two.
+// All kinds of claims share these two phases.
 const (
 	phaseDeleting        = string(steading.EnvironmentDeleting)
 	phaseDeletionBlocked = string(steading.EnvironmentDeletionBlocked)
 )
 
-// What the functions of claims say of what runs. While a claim is being deleted nobody does, and what was true before would stand
-// beside a phase that belies it.
+// Only the composition function updates these fields and conditions. It does not run for a deleted claim, so they are removed
+// before they contradict the phase.
 var (
 	passingFields = []string{
 		"power", "schedule", "image", "hostname", "address", "ports", "components", "environments", "usage", "guarded",
@@ -52,7 +52,7 @@ func statusOf(u *unstructured.Unstructured) (*claimStatus, error) {
 	return s, errors.Wrap(resource.Ignore(fieldpath.IsNotFound, err), "cannot read status.conditions")
 }
 
-// blocked reports whether this was not said before.
+// blocked sets DeletionBlocked and reports whether the condition changed.
 func (s *claimStatus) blocked(reason xpv2.ConditionReason, message string) bool {
 	want := condition(steading.ConditionDeletionBlocked, corev1.ConditionTrue, reason, message)
 	have := s.GetCondition(want.Type)
@@ -67,7 +67,7 @@ func (s *claimStatus) blocked(reason xpv2.ConditionReason, message string) bool 
 	return !have.Equal(want)
 }
 
-// judged reports whether it says now, and did not before, that definitions are not current.
+// judged applies a verdict on the CRDs. It returns true if it newly reported them as not current.
 func (s *claimStatus) judged(v definitions.Verdict) bool {
 	said := s.GetCondition(steading.ConditionDefinitionsCurrent).Status == corev1.ConditionFalse
 	blocks := s.GetCondition(steading.ConditionDeletionBlocked)
@@ -90,7 +90,7 @@ func (s *claimStatus) judged(v definitions.Verdict) bool {
 func (s *claimStatus) deleting(message string) {
 	kept := slices.DeleteFunc(s.Conditions, func(c xpv2.Condition) bool { return c.Type == steading.ConditionDeletionBlocked })
 	s.changed = s.phase != phaseDeleting || s.message != message || len(kept) != len(s.Conditions)
-	// What was said before is not what it waits for now.
+	// Even an empty message replaces the old one, which is stale.
 	s.Conditions, s.phase, s.message = kept, phaseDeleting, message
 }
 

@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// longest message that reaches a condition, in bytes.
+// longest is the length in bytes at which a condition's message is cut.
 const longest = 1024
 
-// varying is what differs between two runs of the same failure, and what stands for it.
+// varying lists the patterns that differ between two occurrences of one failure, and their replacements.
 var varying = []struct {
 	what *regexp.Regexp
 	with string
@@ -22,16 +22,15 @@ var varying = []struct {
 	{regexp.MustCompile(`(?i)(request[-_ ]?id"?[:= ]+)"?[-\w]+"?`), "$1<id>"},
 }
 
-// uid, with the annotation of ours that it is the value of, if any: that is for the reader to write.
+// uid matches a UID and any Steading annotation key before it. A UID after such a key is kept, because the user has to copy it.
 var uid = regexp.MustCompile(`(?:steading\.dev/[-a-z]+: )?[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}`)
 
-// lineBreak with the white space around it. kubectl's columns end at the first one.
+// lineBreak matches a newline and the space around it. kubectl cuts a column at the first newline.
 var lineBreak = regexp.MustCompile(`\s*\n\s*`)
 
-// Clean takes out of an error's message what changes from run to run: UIDs, resource versions, ephemeral ports, times,
-// addresses in memory. A condition that carries it then changes only when its cause does. It is one line, so that the
-// columns of kubectl show all of it. The error keeps its identity
-// for [errors.Is] and [errors.As]. An error of [Ours] is left alone: the UID that it names is what the reader needs.
+// Clean strips the varying parts from an error's message: UIDs, resource versions, ephemeral ports, times and memory addresses. A
+// condition with that message then changes only when its cause does. The result is one line, for kubectl's columns, and wraps
+// err. A [NotOursError] is returned unchanged, because the user needs its UID.
 func Clean(err error) error {
 	if err == nil || stderrors.As(err, new(*NotOursError)) {
 		return err
@@ -43,7 +42,7 @@ func Clean(err error) error {
 	return &cleaned{msg: msg, err: err}
 }
 
-// CleanMessage is Clean for text that is no error.
+// CleanMessage is [Clean] for a string.
 func CleanMessage(msg string) string {
 	msg = uid.ReplaceAllStringFunc(msg, func(found string) string {
 		if strings.Contains(found, ": ") {

@@ -14,20 +14,20 @@ func IsReady(c resource.Conditioned) bool {
 	return c.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue
 }
 
-// MarkReady says that the managed resource is ready as its present generation asks for.
+// MarkReady sets Ready to true for the current generation.
 func MarkReady(mg resource.Managed) { mark(mg, xpv2.Available()) }
 
-// MarkNotReady says why the managed resource is not ready.
+// MarkNotReady sets Ready to false for the current generation.
 func MarkNotReady(mg resource.Managed, reason xpv2.ConditionReason, message string) {
 	mark(mg, condition(xpv2.TypeReady, corev1.ConditionFalse, reason, message))
 }
 
-// MarkDeletionBlocked says what the deletion of the managed resource waits for that will not go away by itself.
+// MarkDeletionBlocked sets DeletionBlocked to true. Use it for blockers that will not go away by themselves.
 func MarkDeletionBlocked(mg resource.Managed, reason xpv2.ConditionReason, message string) {
 	mark(mg, condition(steading.ConditionDeletionBlocked, corev1.ConditionTrue, reason, CleanMessage(message)))
 }
 
-// MarkDeletionGoesOn says that nothing holds the deletion of the managed resource up any more. It reports whether something did.
+// MarkDeletionGoesOn sets DeletionBlocked to false if it was true, and reports whether it was.
 func MarkDeletionGoesOn(mg resource.Managed) bool {
 	if mg.GetCondition(steading.ConditionDeletionBlocked).Status != corev1.ConditionTrue {
 		return false

@@ -17,8 +17,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 )
 
-// First and last delay after a failed reconcile. Crossplane's own start at a second, which every write conflict would
-// then cost an environment on its way to being ready.
+// Bounds of the backoff after a failed reconcile. Crossplane's starts at a second, which each write conflict would add to an
+// environment's start.
 const (
 	firstRetry = 100 * time.Millisecond
 	lastRetry  = time.Minute

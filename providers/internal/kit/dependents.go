@@ -16,14 +16,14 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Dependents are the managed resources that another one waits for before it is deleted: a Boundary's are the Releases of its
-// environment, a Home's all that its tenant has.
+// Dependents are the managed resources that must be gone before another is deleted. A Boundary waits for its environment's
+// Releases, and a Home for everything of its tenant.
 type Dependents struct {
-	// Reader that does not cache: a dependent that was made a moment ago counts.
+	// Reader must not cache, or it could miss a new dependent.
 	Reader client.Reader
 	// Kinds to wait for. A kind that the API server does not serve has no objects.
 	Kinds []schema.GroupVersionKind
-	// ByClaim names the dependents by the claims that they serve, as people who may not read steading-system know them.
+	// ByClaim names dependents after their claims, for users who cannot read steading-system.
 	ByClaim bool
 }
 
@@ -36,9 +36,9 @@ func (d Dependents) Standing(ctx context.Context, label, value string) (Standing
 	return slices.Compact(s), err
 }
 
-// StandingBefore lists the dependents as Standing does, without those that were made after the deletion of what waits had begun
-// and are not being deleted themselves. If that is deleted alone, its composite makes each deleted dependent anew at once, and the
-// new one depends on what is made in its place. Times have whole seconds; what is of the same second counts as after.
+// StandingBefore is like Standing, but skips dependents that were created after waiting was deleted, unless they are being
+// deleted too. When waiting is deleted on its own, the composite recreates each deleted dependent, and the new one depends on
+// waiting's replacement. Timestamps have whole seconds; the same second counts as after.
 func (d Dependents) StandingBefore(ctx context.Context, waiting metav1.Object, label, value string) (Standing, error) {
 	var s Standing
 	err := d.each(ctx, label, value, func(what string, o *metav1.PartialObjectMetadata) {
@@ -52,8 +52,7 @@ func (d Dependents) StandingBefore(ctx context.Context, waiting metav1.Object, l
 	return s, err
 }
 
-// StandingBy lists the dependents as Standing does, for each value of another of their labels: all that stand of a tenant,
-// by composite.
+// StandingBy is like Standing, but groups the dependents by the value of another label, such as the composite.
 func (d Dependents) StandingBy(ctx context.Context, label, value, by string) (map[string]Standing, error) {
 	all := map[string]Standing{}
 	err := d.each(ctx, label, value, func(what string, o *metav1.PartialObjectMetadata) {
@@ -97,7 +96,7 @@ func (d Dependents) name(kind string, o metav1.Object) string {
 	return kind + " " + o.GetName()
 }
 
-// Standing are objects that are to go first.
+// Standing names the dependents that still exist.
 type Standing []string
 
 // String names at most three of them.

@@ -18,7 +18,7 @@ import (
 type State int
 
 const (
-	// Unknown means that it cannot be told yet. Observe also returns it with an error.
+	// Unknown means that the state cannot be determined yet. Observe also returns it with an error.
 	Unknown State = iota
 	// Missing means that nothing exists outside.
 	Missing

@@ -20,8 +20,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/keep"
 )
 
-// A gate stands before every reconciler. It limits the provider's rate of reconciles, and stops them while a CRD of what the
-// reconciler writes is missing or older than this build: the API server would silently drop the fields that it does not know.
+// A gate wraps every reconciler. It limits the provider's reconcile rate. It also pauses reconciles while a CRD that they write
+// is missing or older than this build, because the API server would silently drop unknown fields.
 type gate[T client.Object] struct {
 	Controller[T]
 	o      Options
@@ -60,7 +60,7 @@ func (g gate[T]) Reconcile(ctx context.Context, req reconcile.Request) (reconcil
 	}
 }
 
-// objects returns what a request stands for.
+// objects returns the requested object, or with ByTenant all of the tenant's.
 func (g gate[T]) objects(ctx context.Context, req reconcile.Request) ([]T, error) {
 	if g.ByTenant {
 		return list[T](ctx, g.client, g.kind, client.InNamespace(req.Namespace), client.MatchingLabels{names.LabelTenant: req.Name})
@@ -82,7 +82,8 @@ func (g gate[T]) report(ctx context.Context, obj T, v definitions.Verdict) (wrot
 	if !v.Holds() && have.Status != corev1.ConditionFalse {
 		return false, nil
 	}
-	// No function runs for a deleted claim. It is told first, since the object's condition records that the job is done.
+	// No function runs for a deleted claim, so update it here. Do that first, because the object's condition marks the report as
+	// done.
 	if g.Claim != nil && g.Claim(obj).Name != "" && meta.WasDeleted(obj) {
 		if err := g.o.Claims.judged(ctx, g.Claim(obj), v); err != nil {
 			return false, err

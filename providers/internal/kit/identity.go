@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/keep"
 )
 
-// Stamp puts an identity on an object that is made outside, as labels to select by and as annotations to hold against
-// labels that somebody changed.
+// Stamp marks an object that a controller creates with its owner's identity. The labels serve selectors, and the annotations keep
+// the identity if somebody changes the labels.
 func Stamp(obj client.Object, id v1alpha1.Identity) {
 	obj.SetLabels(labels.Merge(obj.GetLabels(), Labels(id)))
 	obj.SetAnnotations(labels.Merge(obj.GetAnnotations(), stampOf(id)))
@@ -52,9 +52,9 @@ func IdentityOf(obj client.Object) (v1alpha1.Identity, bool) {
 	return id, id.UID != ""
 }
 
-// Ours returns nil when an object that exists outside carries the identity, or one that the operator let it take over:
-// adoptFrom is the value of the claim's steading.dev/adopt-from annotation. Otherwise it returns a [NotOursError]; the
-// object is then neither changed nor deleted.
+// Ours returns nil if an existing object carries the identity, or one that it may adopt. adoptFrom is the claim's
+// steading.dev/adopt-from annotation. Otherwise it returns a [NotOursError], and the caller must neither change nor delete the
+// object.
 func Ours(obj client.Object, id v1alpha1.Identity, adoptFrom string) error {
 	found, ok := IdentityOf(obj)
 	if ok && found == id {
@@ -70,7 +70,7 @@ func Ours(obj client.Object, id v1alpha1.Identity, adoptFrom string) error {
 	return e
 }
 
-// A NotOursError says that something has the name of what should be made, but is not ours.
+// A NotOursError means that an object with the wanted name exists, but has another owner.
 type NotOursError struct {
 	// What was found, by kind and name.
 	What string

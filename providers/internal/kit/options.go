@@ -17,20 +17,17 @@ import (
 
 // Options are what a provider hands to the Setup of each controller.
 type Options struct {
-	// Log to.
 	Log logging.Logger
 	// Poll says when to reconcile an object that nothing enqueued.
 	Poll Poll
 	// Deletion says when to retry a deletion that is blocked.
 	Deletion Backoff
-	// MaxReconciles at a time, for each controller.
+	// MaxReconciles limits each controller's concurrent reconciles.
 	MaxReconciles int
 	// APIServerPorts are for the network policies that controllers write.
 	APIServerPorts []uint16
-	// Clock that the controllers go by.
-	Clock clock.WithTicker
-	// Claims to report to.
-	Claims *ClaimReporter
+	Clock          clock.WithTicker
+	Claims         *ClaimReporter
 	// Record records events on managed resources.
 	Record event.Recorder
 

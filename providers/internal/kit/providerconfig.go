@@ -131,7 +131,7 @@ func (c configs) countUsages(ctx context.Context, config client.Object) (n int64
 	return n, err
 }
 
-// release lets a deleted config go, or says in its status who keeps it.
+// release removes a deleted config's finalizer, or reports its remaining users in its status.
 func (c configs) release(ctx context.Context, config resource.ProviderConfig) (reconcile.Result, error) {
 	users, err := c.users(ctx, client.ObjectKeyFromObject(config))
 	if err != nil {

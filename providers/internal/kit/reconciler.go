@@ -24,7 +24,7 @@ import (
 const (
 	// externalTimeout bounds all calls of an [External] in one reconcile. Status is written even when it has run out.
 	externalTimeout = time.Minute
-	// cacheLag is how long a reconcile waits at a time for the cache to show its predecessor's write.
+	// cacheLag is the requeue delay while the cache is behind the previous reconcile's write.
 	cacheLag = 10 * time.Millisecond
 )
 
@@ -152,7 +152,7 @@ func (r *reconciler[T]) run(ctx context.Context, mg T) (_ reconcile.Result, writ
 			return r.failed(mg, "update", err)
 		}
 		r.timings.drifted(mg)
-		if wasReady { // The steps towards being ready are not worth a request each.
+		if wasReady { // Before it is ready, updates are routine and not worth an event.
 			r.o.Record.Event(mg, event.Normal("UpdatedExternalResource", "Successfully requested update of external resource"))
 		}
 	}
@@ -210,7 +210,7 @@ func (r *reconciler[T]) synced(mg T, e External[T], usual reconcile.Result) reco
 	return usual
 }
 
-// failed ends a reconcile with the error in Synced. A conflict is only retried, unless it refused a change outside.
+// failed puts the error into Synced and retries. A conflict is retried silently, except in the update and delete steps.
 func (r *reconciler[T]) failed(mg T, step string, err error) (_ reconcile.Result, write bool) {
 	err = Clean(err)
 	r.o.Log.Debug("Cannot "+step, "object", keep.Describe(mg), "error", err)

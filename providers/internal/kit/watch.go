@@ -20,7 +20,7 @@ import (
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// Watch enqueues what to returns for each event of a kind that passes all predicates.
+// Watch maps each event of a kind to requests, if it passes all predicates.
 func Watch(mgr manager.Manager, kind client.Object, to handler.MapFunc, when ...predicate.Predicate) source.Source {
 	return source.Kind(mgr.GetCache(), kind, handler.EnqueueRequestsFromMapFunc(to), when...)
 }

@@ -8,10 +8,10 @@ import (
 	"k8s.io/pod-security-admission/policy"
 )
 
-// BesideClaims names the volumes that come straight from a node or a storage server, whatever the cluster gives to claims. Pod
-// Security refuses them at the level restricted; baseline refuses only those of the node. Empty: there are none.
+// BesideClaims describes the volumes that bypass PersistentVolumeClaims to mount a node's path or a storage server, or returns
+// "". It uses the Pod Security level restricted, because baseline forbids only hostPath.
 func BesideClaims(volumes []corev1.Volume) string {
-	// One without a type is an emptyDir.
+	// A volume without a source defaults to emptyDir.
 	typed := slices.DeleteFunc(slices.Clone(volumes), func(v corev1.Volume) bool { return v.VolumeSource == corev1.VolumeSource{} })
 	return policy.CheckRestrictedVolumes().Versions[0].CheckPod(&metav1.ObjectMeta{}, &corev1.PodSpec{Volumes: typed}).ForbiddenDetail
 }

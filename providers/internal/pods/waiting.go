@@ -1,4 +1,4 @@
-// Package pods says what pods wait for, in the words of whoever makes them wait and the same each time.
+// Package pods checks pods against the Pod Security Standards, and explains in stable messages why a container does not start.
 package pods
 
 import (
@@ -10,19 +10,19 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// pullReasons are the kubelet's for a container that waits for its image.
+// pullReasons are the kubelet's waiting reasons for a failed image pull.
 var pullReasons = []string{"ImagePullBackOff", "ErrImagePull", "InvalidImageName", "ErrImageNeverPull", "ImageInspectError", "RegistryUnavailable"}
 
-// NotPulled reports whether a container waits for an image that cannot be pulled as things are. [PullFailure] says why.
+// NotPulled reports whether a container's image pull is failing. [PullFailure] says why.
 func NotPulled(c corev1.ContainerStatus) bool {
 	return c.State.Waiting != nil && slices.Contains(pullReasons, c.State.Waiting.Reason)
 }
 
-// pullSteps are what the kubelet and containerd wrap the cause of a failed pull in: the calls that passed it on, each with the
-// image's name again.
+// pullSteps matches the prefixes that the kubelet and containerd wrap around a pull error, which repeat the image's name.
 var pullSteps = regexp.MustCompile(`rpc error: code = \w+ desc = |[Ff]ailed to (pull and unpack image|pull image|resolve reference|resolve image) "[^"]*": `)
 
-// PullFailure says why an image is not pulled by a container that waits for it; the same whether the kubelet just failed or waits to try again, which it does in turns.
+// PullFailure explains a waiting container's failed pull. The message stays the same while the kubelet alternates between
+// ErrImagePull and ImagePullBackOff.
 func PullFailure(c corev1.ContainerStatus) string {
 	msg := c.State.Waiting.Message
 	if _, cause, ok := strings.Cut(msg, ": ErrImagePull: "); ok {
@@ -35,8 +35,7 @@ func PullFailure(c corev1.ContainerStatus) string {
 	return fmt.Sprintf("container %s: cannot pull image %s: %s", c.Name, c.Image, msg)
 }
 
-// Crash says why a container that waits to be started again crashed: how it ended last, not how often, nor for how long the
-// kubelet waits.
+// Crash explains why a waiting container last exited. It omits the restart count and the backoff, which keep changing.
 func Crash(c corev1.ContainerStatus) string {
 	t := c.LastTerminationState.Terminated
 	if c.State.Waiting.Reason != "CrashLoopBackOff" || t == nil {

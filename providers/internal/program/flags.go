@@ -38,7 +38,7 @@ func (f Flags) Logger(w io.Writer, name string) logging.Logger {
 	zl := zap.New(zap.UseDevMode(f.Debug), zap.WriteTo(w)).WithName(name)
 	theirs := zl
 	if !f.Debug {
-		// Errors only: what they say besides is for those who debug them.
+		// The libraries' other messages only help to debug them.
 		theirs = zap.New(zap.WriteTo(w), zap.Level(zapcore.ErrorLevel)).WithName(name)
 	}
 	log.SetLogger(theirs)

@@ -11,15 +11,15 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 )
 
-// Health of a provider's process, told at /healthz and /readyz. It is served from the first moment on and not by the manager, which
-// cannot be made while the API server is away: a kubelet would take a provider that waits for one that hangs, and start it
-// later each time, so that it came back minutes after the API server did.
+// Health serves /healthz and /readyz from the start of the process. The manager cannot do that, because creating it needs the API
+// server. During an outage the kubelet would restart the waiting provider with a growing backoff, and delay its recovery by
+// minutes.
 type Health struct {
 	ready  atomic.Bool
 	server *http.Server
 }
 
-// ServeHealth at an address, host:port, until it is closed. At 0 nothing is served.
+// ServeHealth listens on host:port until Close. The address "0" disables it.
 func ServeHealth(ctx context.Context, address string, l logging.Logger) (*Health, error) {
 	h := &Health{server: &http.Server{ReadHeaderTimeout: 5 * time.Second}}
 	if address == "0" {
@@ -47,7 +47,7 @@ func ServeHealth(ctx context.Context, address string, l logging.Logger) (*Health
 	return h, nil
 }
 
-// Ready is told from now on.
+// Ready makes /readyz succeed.
 func (h *Health) Ready() { h.ready.Store(true) }
 
 // Close the server.

@@ -47,8 +47,8 @@ type Provider struct {
 	Setup func(mgr manager.Manager, o kit.Options) error
 }
 
-// Run the provider against the API server that KUBECONFIG or the cluster around it names, until ctx is done. It waits until its
-// kinds and those of the claims are served, and is healthy meanwhile.
+// Run runs the provider until ctx is done, with KUBECONFIG or the in-cluster config. It first waits for its own kinds and those
+// of the claims, and passes liveness probes meanwhile.
 func (p Provider) Run(ctx context.Context, f Flags, l logging.Logger) error {
 	keepHeapSmall()
 	health, err := ServeHealth(ctx, f.HealthAddress, l)
@@ -79,7 +79,7 @@ func (p Provider) Run(ctx context.Context, f Flags, l logging.Logger) error {
 	return errors.Wrap(mgr.Start(ctx), "cannot run the controllers")
 }
 
-// Manager returns a manager with all that the provider runs, to be started.
+// Manager returns an unstarted manager with the provider's controllers.
 func (p Provider) Manager(cfg *rest.Config, f Flags, l logging.Logger) (manager.Manager, error) {
 	s, err := p.Scheme()
 	if err != nil {

@@ -1,5 +1,5 @@
-// Package referred is how the provider reads what a claim refers to in its tenant's namespace, and is told when it changes:
-// by a right that it gives itself there for as long as the claim refers to something, and by a watch of each object.
+// Package referred lets a provider read and watch the objects that a claim refers to in its tenant's namespace. The provider
+// binds itself to a role there only while the claim refers to something.
 package referred
 
 import (
@@ -21,16 +21,14 @@ var (
 	ConfigMaps = schema.GroupVersionResource{Version: "v1", Resource: "configmaps"}
 )
 
-// A Subject is one object of a tenant's that a managed resource depends on.
+// A Subject is a tenant's object that a managed resource depends on.
 type Subject struct {
-	// Resource it is one of.
 	Resource schema.GroupVersionResource
-	// Key is its namespace and name.
-	Key client.ObjectKey
+	Key      client.ObjectKey
 }
 
-// Watches wake a managed resource when what its claim refers to changes. Each object is watched by its own name, metadata
-// only: who watches all Secrets of a namespace would hold all of them. They are added to the manager, which ends them.
+// Watches enqueue a managed resource when an object that its claim refers to changes. Each object is watched by name and as
+// metadata only, so the provider does not cache a namespace's Secrets. Add Watches to the manager, which stops them.
 type Watches struct {
 	client metadata.Interface
 	wake   func(name string)
@@ -40,7 +38,7 @@ type Watches struct {
 	byName map[string]map[Subject]context.CancelFunc
 }
 
-// NewWatches returns watches by c, of nothing yet, that wake managed resources by name.
+// NewWatches returns an empty set of watches. The callback enqueues a managed resource by name.
 func NewWatches(c metadata.Interface, wake func(name string)) *Watches {
 	return &Watches{client: c, wake: wake, byName: map[string]map[Subject]context.CancelFunc{}}
 }
@@ -52,7 +50,7 @@ func (w *Watches) Empty() bool {
 	return len(w.byName) == 0
 }
 
-// Of these subjects, and of no others, has the managed resource told.
+// Of sets the subjects that are watched for a managed resource, and stops its other watches.
 func (w *Watches) Of(ctx context.Context, name string, subjects ...Subject) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -63,7 +61,7 @@ func (w *Watches) Of(ctx context.Context, name string, subjects ...Subject) {
 	want := make(map[Subject]context.CancelFunc, len(subjects))
 	for _, s := range subjects {
 		if want[s] != nil {
-			continue // It is named twice, for two of its keys.
+			continue // The claim refers to two keys of one object.
 		}
 		if cancel, ok := have[s]; ok {
 			want[s] = cancel
@@ -90,7 +88,7 @@ func (w *Watches) start(ctx context.Context, name string, s Subject) context.Can
 	}
 	informer := metadatainformer.NewFilteredMetadataInformer(w.client, s.Resource, s.Key.Namespace, 0, cache.Indexers{}, only).Informer()
 	wake := func() { w.wake(name) }
-	// The only error is that the informer has ended, and it has not begun.
+	// This fails only on a stopped informer.
 	_, _ = informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
 		AddFunc:    func(any) { wake() },
 		UpdateFunc: func(any, any) { wake() },

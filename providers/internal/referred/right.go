@@ -18,11 +18,11 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// The API server takes a moment until it knows of a right that was just given.
+// The API server's authorizer takes a moment to see a new RoleBinding.
 const tries, between = 20, 50 * time.Millisecond
 
-// Right binds a provider to a ClusterRole in the namespace of a claim. Its account has its name, in steading-system, or in
-// Crossplane's namespace where Crossplane runs it as a package.
+// Right returns a RoleBinding of a provider to a ClusterRole in a claim's namespace. The provider's ServiceAccount is in
+// steading-system, or in Crossplane's namespace when it runs as a package, so both are bound.
 func Right(provider, namespace, name, role string, id v1alpha1.Identity) *rbacv1.RoleBinding {
 	b := &rbacv1.RoleBinding{
 		TypeMeta:   metav1.TypeMeta{APIVersion: rbacv1.SchemeGroupVersion.String(), Kind: "RoleBinding"},
@@ -37,21 +37,19 @@ func Right(provider, namespace, name, role string, id v1alpha1.Identity) *rbacv1
 	return b
 }
 
-// Rights are given and taken back.
+// Rights creates and deletes a provider's own RoleBindings.
 type Rights struct {
-	// Provider whose rights they are, by name.
+	// Provider is the provider's name.
 	Provider string
-	// Client to write with.
-	Client client.Client
+	Client   client.Client
 	// Reader of RoleBindings. It may be a cache.
 	Reader client.Reader
-	// Uncached reads what a right lets be read.
+	// Uncached probes whether a new binding has taken effect.
 	Uncached client.Reader
-	// Claims that are reported to.
-	Claims *kit.ClaimReporter
+	Claims   *kit.ClaimReporter
 }
 
-// Give a right to the provider, if it does not have it, and wait until the API server knows of it.
+// Give creates or repairs the binding, and waits until it takes effect.
 func (r Rights) Give(ctx context.Context, want *rbacv1.RoleBinding, id v1alpha1.Identity, claim kit.Claim) error {
 	changes, err := keep.Diff(ctx, r.Reader, want)
 	if err != nil || len(changes) == 0 {
@@ -78,7 +76,7 @@ func AwaitRight(ctx context.Context, r client.Reader, key client.ObjectKey, obj 
 	}) == nil
 }
 
-// Take a right back. One that is not there, or in a namespace where the provider may do nothing any more, is no error.
+// Take deletes the binding. It ignores NotFound, and Forbidden from a namespace where the provider has already lost its rights.
 func (r Rights) Take(ctx context.Context, right *rbacv1.RoleBinding) error {
 	err := r.Client.Delete(ctx, right)
 	if client.IgnoreNotFound(err) != nil && !kerrors.IsForbidden(err) {

@@ -1,4 +1,4 @@
-// Package window tells when recurring windows of time are open.
+// Package window computes when recurring time windows are open.
 package window
 
 import (
@@ -35,7 +35,7 @@ func Parse(w steading.Window) (Window, error) {
 // Next is the first start after t, in the window's time zone. It is zero if there is none within five years.
 func (w Window) Next(t time.Time) time.Time { return w.start.Next(t.In(w.zone)) }
 
-// Open reports whether the window is open at t, and until when at least.
+// Open reports whether the window is open at t, and the earliest time at which it can close.
 func (w Window) Open(t time.Time) (until time.Time, open bool) {
 	started := w.Next(t.Add(-w.length))
 	if started.IsZero() || started.After(t) {

@@ -1,5 +1,5 @@
-// Package try has the words in which suites write down what somebody attempts on a cluster. What is attempted is a function
-// of a client, which says who attempts it and whether it is done in earnest.
+// Package try describes API requests for table tests. The client that a request is run with decides the user, and whether it is a
+// dry run.
 package try
 
 import (
@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// A Deed is what is attempted.
+// A Deed is a request to attempt.
 type Deed = func(context.Context, client.Client) error
 
 // Create an object from YAML.
@@ -51,7 +51,7 @@ func Change(id, patch string) Deed {
 	}
 }
 
-// ChangeStatus is Change of the subresource.
+// ChangeStatus is Change for the status subresource.
 func ChangeStatus(id, patch string) Deed {
 	return func(ctx context.Context, c client.Client) error {
 		b, err := yaml.YAMLToJSON([]byte(patch))
@@ -62,7 +62,7 @@ func ChangeStatus(id, patch string) Deed {
 	}
 }
 
-// Replace an object by what edit makes of it, as kubectl replace and typed clients do.
+// Replace reads, edits and updates an object, as kubectl replace and typed clients do.
 func Replace(id string, edit func(*unstructured.Unstructured)) Deed {
 	return func(ctx context.Context, c client.Client) error {
 		o := Object(id)
@@ -79,7 +79,7 @@ func Remove(id string) Deed {
 	return func(ctx context.Context, c client.Client) error { return c.Delete(ctx, Object(id)) }
 }
 
-// Read an object. What is not there was not refused.
+// Read gets an object. NotFound counts as success, because the request was allowed.
 func Read(id string) Deed {
 	return func(ctx context.Context, c client.Client) error {
 		o := Object(id)
@@ -97,7 +97,7 @@ func List(id string) Deed {
 	}
 }
 
-// Token of a ServiceAccount, "namespace/name".
+// Token requests a token for a ServiceAccount, "namespace/name".
 func Token(id string) Deed {
 	return func(ctx context.Context, c client.Client) error {
 		namespace, name, _ := strings.Cut(id, "/")
@@ -106,7 +106,7 @@ func Token(id string) Deed {
 	}
 }
 
-// Object by its id, "Kind.group/version namespace/name", or "Kind.group/version name" of one that is in no namespace.
+// Object returns an empty object for "Kind.group/version namespace/name", or "Kind.group/version name" if it is cluster-scoped.
 func Object(id string) *unstructured.Unstructured {
 	kind, key, _ := strings.Cut(id, " ")
 	namespace, name, namespaced := strings.Cut(key, "/")

@@ -1,5 +1,5 @@
-// Command steading-local runs Steading on this machine, with nothing installed
-// but Go. What it starts outlives it, until it is told to end it.
+// Command steading-local runs Steading on this machine and needs only Go. The platform runs in the background until the down
+// command stops it.
 package main
 
 import (
@@ -39,7 +39,6 @@ func main() {
 	k.FatalIfErrorf(k.Run(s))
 }
 
-// state is where the platform of that name lives.
 func (c *cli) state() (*state, error) {
 	dir := c.StateDir
 	if dir == "" {

@@ -28,8 +28,8 @@ const (
 	supervisorStop = 30 * time.Second
 )
 
-// state is the folder of a platform, and the way to the supervisor that runs it.
-// Only the supervisor holds the lock; a folder whose lock is free is a leftover.
+// state is a platform's folder and the client of its supervisor. The supervisor holds the folder's lock, so an unlocked folder is
+// a leftover.
 type state struct{ name, dir string }
 
 func newState(name, dir string) (*state, error) {
@@ -41,17 +41,16 @@ func (s *state) lock() string { return filepath.Join(s.dir, "steading-local.lock
 func (s *state) pid() string  { return filepath.Join(s.dir, "supervisor.pid") }
 func (s *state) log() string  { return filepath.Join(s.dir, "supervisor.log") }
 
-// isDefault reports whether this is the platform of make up, of which a user has one.
+// isDefault reports whether this is the user's default platform, the one that make up starts.
 func (s *state) isDefault() bool {
 	planes, err := local.CacheDir("planes")
 	return err == nil && s.dir == filepath.Join(planes, "steading")
 }
 
-// errNotRunning is what commands say that need a platform.
 var errNotRunning = errors.New("it does not run; `make up` starts it")
 
-// socket is the path of the supervisor's socket. The kernel allows such paths
-// some hundred bytes only, so the folder is named by a descriptor.
+// socket returns a path to the supervisor's socket. It goes through a descriptor of the folder, because socket paths are limited
+// to about 100 bytes.
 func (s *state) socket() (path string, done func(), err error) {
 	d, err := os.Open(s.dir)
 	if err != nil {
@@ -107,8 +106,7 @@ func (s *state) ensureSupervisor(ctx context.Context, edge bool, node string) er
 	return nil
 }
 
-// clear the leftovers of a supervisor that is gone. A folder which is not ours
-// is left alone.
+// clear removes what a dead supervisor left behind. It refuses a folder that holds something else.
 func (s *state) clear(ctx context.Context) error {
 	entries, err := os.ReadDir(s.dir)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
@@ -204,7 +202,6 @@ func (s *state) down(ctx context.Context) (ran bool, err error) {
 	return ran, s.remove()
 }
 
-// remove what a platform that ended has left.
 func (s *state) remove() error {
 	return errors.Join(local.RemoveCgroups(s.plane()), os.RemoveAll(s.dir))
 }
@@ -213,7 +210,7 @@ func (s *state) remove() error {
 func (s *state) platform() string { return filepath.Join(s.dir, "platform") }
 func (s *state) plane() string    { return filepath.Join(s.platform(), "plane") }
 
-// kill a supervisor that does not end. Its children end with it.
+// kill sends SIGKILL to the supervisor. Its children die with it.
 func (s *state) kill() error {
 	b, err := os.ReadFile(s.pid())
 	if err != nil {
@@ -235,8 +232,7 @@ func (s *state) answers(ctx context.Context) bool {
 	return s.call(ctx, http.MethodGet, "/alive", nil, func(message) error { return nil }) == nil
 }
 
-// call the supervisor; each message of its answer goes to handle. An answer that
-// breaks off is an error.
+// call sends a request to the supervisor and passes each message of the response to handle. A truncated response is an error.
 func (s *state) call(ctx context.Context, method, path string, body []byte, handle func(message) error) error {
 	c := &http.Client{Transport: &http.Transport{
 		DisableKeepAlives: true,

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/cluster/local/toolchain"
 )
 
-// message is a line of a supervisor's answer, JSON.
+// message is one JSON line of a supervisor's response.
 type message struct {
 	Line   string  `json:"line,omitempty"`
 	Report *report `json:"report,omitempty"`
@@ -32,7 +32,7 @@ type upRequest struct {
 	Timeout  time.Duration `json:"timeout"`
 }
 
-// report is what a person wants to know of a platform.
+// report is what the up and status commands print.
 type report struct {
 	Kubeconfig string           `json:"kubeconfig"`
 	Edge       string           `json:"edge,omitempty"`
@@ -52,7 +52,7 @@ type superviseCommand struct {
 	Node string `default:"kwok" help:"What runs the pods."`
 }
 
-// Run the platform until told to end it.
+// Run serves the platform until the down command or a signal stops it.
 func (c *superviseCommand) Run(ctx context.Context, s *state) error {
 	locking, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
@@ -102,7 +102,7 @@ func (s *supervisor) serve(ctx context.Context) error {
 	server := &http.Server{Handler: mux, ReadHeaderTimeout: 10 * time.Second}
 	go func() { _ = server.Serve(l) }()
 	<-ctx.Done()
-	s.busy.Lock() // Whatever is under way sees that ctx is done.
+	s.busy.Lock() // Waits for a running install, which ctx has cancelled.
 	defer s.busy.Unlock()
 	err = s.stop()
 	return errors.Join(err, server.Close())
@@ -121,8 +121,7 @@ func (s *supervisor) running() *platform.Platform {
 	return s.platform
 }
 
-// up starts the platform, or installs what is new, and applies the examples. The
-// work goes on when the caller leaves.
+// up starts or updates the platform and applies the examples. It continues if the client disconnects.
 func (s *supervisor) up(ctx context.Context, w http.ResponseWriter, r *http.Request) {
 	var req upRequest
 	if err := json.NewDecoder(r.Body).Decode(&req); err != nil {
@@ -152,7 +151,7 @@ func (s *supervisor) up(ctx context.Context, w http.ResponseWriter, r *http.Requ
 	}
 }
 
-// install returns the last message of an answer.
+// install does the work of up and returns the response's final message.
 func (s *supervisor) install(ctx context.Context, req upRequest) message {
 	s.busy.Lock()
 	defer s.busy.Unlock()
@@ -217,7 +216,7 @@ func reportOn(p *platform.Platform) *report {
 	return r
 }
 
-// tell all who listen, and the log.
+// tell sends a progress line to the log and to all connected clients.
 func (s *supervisor) tell(line string) {
 	fmt.Println(line)
 	s.mu.Lock()

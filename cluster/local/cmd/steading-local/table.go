@@ -41,7 +41,6 @@ func printComponents(w io.Writer, components []component) {
 	_ = t.Flush()
 }
 
-// printAccess says how a person gets at the platform.
 func printAccess(w io.Writer, r *report) {
 	line(w, "export KUBECONFIG="+r.Kubeconfig)
 	if r.Edge != "" {
@@ -50,7 +49,7 @@ func printAccess(w io.Writer, r *report) {
 	line(w, "kubectl of the same version: "+r.Kubectl)
 }
 
-// line of a table. Nobody is left to tell when a terminal cannot be written to.
+// line writes a table row. It ignores errors, since there is nowhere to report them.
 func line(w io.Writer, cells ...string) {
 	_, _ = io.WriteString(w, strings.Join(cells, "\t")+"\n")
 }

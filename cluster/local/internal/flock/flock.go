@@ -33,11 +33,11 @@ func Lock(ctx context.Context, path string, waiting func()) (unlock func(), err 
 	}
 }
 
-// ErrLocked is a lock that somebody else holds.
+// ErrLocked means that another process holds the lock.
 var ErrLocked = errors.New("another process holds it")
 
-// Try does not wait. The lock file stays: removing it would let two
-// processes lock two files.
+// Try takes the lock without waiting. Closing the file releases it. The file is never removed: two processes could then lock
+// different files of the same name.
 func Try(path string) (*os.File, error) {
 	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600) //nolint:gosec // What the caller names.
 	if err != nil {

@@ -1,7 +1,6 @@
 //go:build tools
 
-// Package tools pins what runs as pods on a real node, besides Crossplane: CoreDNS, with the plugins that a cluster needs, a
-// provisioner of volumes, and what enforces network policies.
+// Package tools pins the addons of a real node: CoreDNS, a volume provisioner and a network policy controller.
 package tools
 
 import (

@@ -1,6 +1,6 @@
 //go:build tools
 
-// Package tools pins Argo CD, and what it calls to build kustomizations.
+// Package tools pins Argo CD and Kustomize.
 package tools
 
 import (

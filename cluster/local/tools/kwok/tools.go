@@ -1,6 +1,6 @@
 //go:build tools
 
-// Package tools pins the KWOK that plays a local plane's nodes.
+// Package tools pins KWOK, which simulates a local plane's node.
 package tools
 
 import _ "sigs.k8s.io/kwok/cmd/kwok"
