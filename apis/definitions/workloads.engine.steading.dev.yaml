@@ -258,6 +258,8 @@ schema:
       properties:
         atProvider:
           properties:
+            adoptedUID:
+              type: string
             exitCode:
               type: integer
             granted:
@@ -273,6 +275,8 @@ schema:
               type: string
             outOfMemory:
               type: boolean
+            pinnedImage:
+              type: string
             ports:
               items:
                 properties:

@@ -17,6 +17,8 @@ import (
 // +kubebuilder:printcolumn:name="READY",type="string",JSONPath=".status.conditions[?(@.type=='Ready')].status"
 // +kubebuilder:printcolumn:name="SYNCED",type="string",JSONPath=".status.conditions[?(@.type=='Synced')].status"
 // +kubebuilder:printcolumn:name="REASON",type="string",JSONPath=".status.conditions[?(@.type=='Ready')].reason"
+// +kubebuilder:printcolumn:name="AVAILABILITY",type="string",JSONPath=".spec.forProvider.availability"
+// +kubebuilder:printcolumn:name="WORKLOADS",type="integer",JSONPath=".status.atProvider.usage.workloads"
 // +kubebuilder:printcolumn:name="ENDPOINT",type="string",JSONPath=".spec.forProvider.endpoint"
 // +kubebuilder:printcolumn:name="CPUS",type="integer",JSONPath=".status.atProvider.cpus"
 // +kubebuilder:printcolumn:name="MEMORY",type="string",JSONPath=".status.atProvider.memory"

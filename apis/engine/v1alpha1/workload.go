@@ -208,6 +208,13 @@ type WorkloadObservation struct {
 	// Image that the container was created from.
 	// +optional
 	Image string `json:"image,omitempty"`
+	// PinnedImage is an environment's image with the digest that its node first had for it. Later containers use that digest,
+	// until the spec names another image.
+	// +optional
+	PinnedImage string `json:"pinnedImage,omitempty"`
+	// AdoptedUID is the UID of the earlier Workload whose container and volumes an environment has adopted.
+	// +optional
+	AdoptedUID string `json:"adoptedUID,omitempty"`
 	// Resources that it is limited to.
 	// +optional
 	Resources *Resources `json:"resources,omitempty"`

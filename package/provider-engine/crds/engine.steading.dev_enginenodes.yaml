@@ -29,6 +29,12 @@ spec:
     - jsonPath: .status.conditions[?(@.type=='Ready')].reason
       name: REASON
       type: string
+    - jsonPath: .spec.forProvider.availability
+      name: AVAILABILITY
+      type: string
+    - jsonPath: .status.atProvider.usage.workloads
+      name: WORKLOADS
+      type: integer
     - jsonPath: .spec.forProvider.endpoint
       name: ENDPOINT
       type: string

@@ -587,6 +587,10 @@ spec:
               atProvider:
                 description: AtProvider is what was seen when the node last answered.
                 properties:
+                  adoptedUID:
+                    description: AdoptedUID is the UID of the earlier Workload whose
+                      container and volumes an environment has adopted.
+                    type: string
                   exitCode:
                     description: ExitCode of a workload that has Exited. It is -1
                       if the container was lost.
@@ -626,6 +630,11 @@ spec:
                     description: OutOfMemory says that the kernel killed a workload
                       that has Exited.
                     type: boolean
+                  pinnedImage:
+                    description: |-
+                      PinnedImage is an environment's image with the digest that its node first had for it. Later containers use that digest,
+                      until the spec names another image.
+                    type: string
                   ports:
                     description: Ports that it is reached at while it runs.
                     items:
