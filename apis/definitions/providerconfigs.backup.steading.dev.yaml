@@ -31,6 +31,11 @@ schema:
             unitEndpoint:
               maxLength: 2048
               type: string
+            unitNetworks:
+              items:
+                type: string
+              maxItems: 64
+              type: array
             virtualHosted:
               type: boolean
           type: object

@@ -123,6 +123,10 @@ schema:
                       type: string
                   type: object
               type: object
+            storeNetworks:
+              items:
+                type: string
+              type: array
             storePort:
               type: integer
             unitImage:

@@ -49,6 +49,13 @@ type Destination struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^https?://[^/@ ]+/?$')",message="write a URL without path or password, such as https://s3.example.com"
 	// +optional
 	UnitEndpoint string `json:"unitEndpoint,omitempty"`
+	// UnitNetworks are the CIDRs of the server. In an isolated environment, the pod that copies data reaches only these.
+	// Default: it reaches the server's port at any address.
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:Format=cidr
+	// +optional
+	UnitNetworks []string `json:"unitNetworks,omitempty"`
 	// Region of the bucket.
 	// +optional
 	Region string `json:"region,omitempty"`

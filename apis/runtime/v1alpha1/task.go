@@ -62,6 +62,10 @@ type TaskParameters struct {
 	UnitImage string `json:"unitImage,omitempty"`
 	// StorePort is the TCP port of the S3 server, which steps may reach from an isolated environment.
 	StorePort int32 `json:"storePort"`
+	// StoreNetworks are the CIDRs in which they may reach that port. Default: all.
+	// +listType=atomic
+	// +optional
+	StoreNetworks []string `json:"storeNetworks,omitempty"`
 	// Declared are the stores that the claim declares, by component. They replace those of its chart.
 	// +optional
 	Declared map[string][]steading.Store `json:"declared,omitempty"`

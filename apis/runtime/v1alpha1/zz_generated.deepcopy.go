@@ -2013,6 +2013,11 @@ func (in *TaskParameters) DeepCopyInto(out *TaskParameters) {
 	out.Identity = in.Identity
 	out.Claim = in.Claim
 	in.RenewedUntil.DeepCopyInto(&out.RenewedUntil)
+	if in.StoreNetworks != nil {
+		in, out := &in.StoreNetworks, &out.StoreNetworks
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.Declared != nil {
 		in, out := &in.Declared, &out.Declared
 		*out = make(map[string][]apisv1alpha1.Store, len(*in))

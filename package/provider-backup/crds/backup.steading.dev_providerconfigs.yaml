@@ -99,6 +99,16 @@ spec:
                     x-kubernetes-validations:
                     - message: write a URL without path or password, such as https://s3.example.com
                       rule: self.matches('^https?://[^/@ ]+/?$')
+                  unitNetworks:
+                    description: |-
+                      UnitNetworks are the CIDRs of the server. In an isolated environment, the pod that copies data reaches only these.
+                      Default: it reaches the server's port at any address.
+                    items:
+                      format: cidr
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
                   virtualHosted:
                     description: VirtualHosted puts the bucket's name into the host
                       instead of the path. Default false.

@@ -265,6 +265,13 @@ spec:
                     required:
                     - id
                     type: object
+                  storeNetworks:
+                    description: 'StoreNetworks are the CIDRs in which they may reach
+                      that port. Default: all.'
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
                   storePort:
                     description: StorePort is the TCP port of the S3 server, which
                       steps may reach from an isolated environment.
