@@ -61,6 +61,7 @@ rules:
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
   resourceNames:
+  - accessrequests.runtime.steading.dev
   - boundaries.runtime.steading.dev
   - clusterproviderconfigs.runtime.steading.dev
   - clusters.runtime.steading.dev

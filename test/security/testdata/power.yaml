@@ -1761,6 +1761,7 @@
   group: apiextensions.k8s.io
   in: all namespaces
   names:
+  - accessrequests.runtime.steading.dev
   - boundaries.runtime.steading.dev
   - clusterproviderconfigs.runtime.steading.dev
   - clusters.runtime.steading.dev

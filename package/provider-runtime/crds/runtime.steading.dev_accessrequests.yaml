@@ -1,0 +1,124 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.20.0
+  name: accessrequests.runtime.steading.dev
+spec:
+  group: runtime.steading.dev
+  names:
+    kind: AccessRequest
+    listKind: AccessRequestList
+    plural: accessrequests
+    singular: accessrequest
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.environment
+      name: ENVIRONMENT
+      type: string
+    - jsonPath: .spec.type
+      name: TYPE
+      type: string
+    - jsonPath: .status.refusal
+      name: REFUSAL
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: AGE
+      type: date
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          An AccessRequest asks for a way into an environment of its namespace. kubectl steading creates it. The provider answers it once,
+          and deletes it after five minutes.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: AccessRequestSpec is what is asked for. It cannot be changed.
+            properties:
+              environment:
+                description: Environment by name.
+                maxLength: 63
+                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                type: string
+              recipient:
+                description: Recipient is the age public key to which the token is
+                  encrypted.
+                maxLength: 62
+                type: string
+              type:
+                description: Type is Token for a token of the environment's namespace,
+                  or Relay for a connection through a provider.
+                enum:
+                - Token
+                - Relay
+                type: string
+            required:
+            - environment
+            - type
+            type: object
+            x-kubernetes-validations:
+            - message: 'spec cannot be changed: create another AccessRequest'
+              rule: self == oldSelf
+            - message: set recipient for type Token, and only for that
+              rule: has(self.recipient) == (self.type == 'Token')
+          status:
+            description: AccessRequestStatus has exactly one field once the request
+              is answered.
+            properties:
+              refusal:
+                description: Refusal says why there is no access, and what to do.
+                type: string
+              relay:
+                description: Relay answers a request of type Relay. It is an API group
+                  that is served while the request exists.
+                type: string
+              token:
+                description: Token answers a request of type Token.
+                properties:
+                  caBundle:
+                    description: CABundle verifies that server, in PEM.
+                    type: string
+                  ciphertext:
+                    description: Ciphertext is the bearer token, encrypted with age.
+                    format: byte
+                    type: string
+                  expiresAt:
+                    description: ExpiresAt is when the token ends, unless the environment
+                      is deleted before.
+                    format: date-time
+                    type: string
+                  server:
+                    description: Server is the URL of the Context's API server. Absent
+                      on the platform's own cluster.
+                    type: string
+                required:
+                - ciphertext
+                - expiresAt
+                type: object
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
