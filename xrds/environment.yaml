@@ -1086,6 +1086,32 @@ spec:
                 - memory
                 - storage
                 type: object
+              stages:
+                description: Stages say how long each step of the first start took.
+                  Admission appears when it ends, the others once the runtime serves.
+                items:
+                  description: A Stage is a finished step of an environment's first
+                    start.
+                  properties:
+                    endedAt:
+                      description: EndedAt is when its provider saw it end.
+                      format: date-time
+                      type: string
+                    name:
+                      description: Name is admission, namespace, runtime or component/<name>.
+                        The runtime and the components start side by side.
+                      type: string
+                    startedAt:
+                      description: StartedAt is when the stage began.
+                      format: date-time
+                      type: string
+                  required:
+                  - endedAt
+                  - name
+                  - startedAt
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
             type: object
         required:
         - spec

@@ -117,6 +117,8 @@ schema:
               items:
                 type: string
               type: array
+            firstReadyAt:
+              type: string
             namespace:
               type: string
             quota:

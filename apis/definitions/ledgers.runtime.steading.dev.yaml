@@ -123,6 +123,8 @@ schema:
                 type: boolean
               dryRun:
                 type: boolean
+              planFor:
+                type: string
               schedule:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true

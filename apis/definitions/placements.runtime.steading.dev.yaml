@@ -53,6 +53,8 @@ schema:
                   type: boolean
                 dryRun:
                   type: boolean
+                planFor:
+                  type: string
                 schedule:
                   type: object
                   x-kubernetes-preserve-unknown-fields: true
@@ -164,6 +166,8 @@ schema:
                 zone:
                   type: string
               type: object
+            firstDeployedAt:
+              type: string
             grant:
               properties:
                 caps:
@@ -249,6 +253,8 @@ schema:
                       type: object
                   type: object
               type: object
+            placedAt:
+              type: string
             plan:
               items:
                 type: string

@@ -252,6 +252,8 @@ schema:
               type: object
             failedRequest:
               type: string
+            firstDeployedAt:
+              type: string
             image:
               properties:
                 choice:

@@ -418,6 +418,17 @@ schema:
             memory: {}
             storage: {}
           type: object
+        stages:
+          items:
+            properties:
+              endedAt:
+                type: string
+              name:
+                type: string
+              startedAt:
+                type: string
+            type: object
+          type: array
       type: object
   type: object
 version: v1alpha1

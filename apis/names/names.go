@@ -59,6 +59,8 @@ const (
 	AnnotationHostSuffix = "steading.dev/host-suffix"
 	// AnnotationAwakeUntil on an Environment keeps hours and idleness from stopping it until a time, in RFC 3339.
 	AnnotationAwakeUntil = "steading.dev/awake-until"
+	// AnnotationPlanFor on a new Environment in state Planned names the environment that its plan is for.
+	AnnotationPlanFor = "steading.dev/plan-for"
 	// AnnotationAdoptFrom on a claim lets its composite take over what carries the UID it names. Operators only.
 	AnnotationAdoptFrom = "steading.dev/adopt-from"
 	// AnnotationAbandon on a claim gives up a target that is gone for good. Its value is the composite's UID.

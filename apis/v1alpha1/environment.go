@@ -358,6 +358,21 @@ type EnvironmentStatus struct {
 	// +optional
 	// +listType=atomic
 	Plan []string `json:"plan,omitempty"`
+
+	// Stages say how long each step of the first start took. Admission appears when it ends, the others once the runtime serves.
+	// +optional
+	// +listType=atomic
+	Stages []Stage `json:"stages,omitempty"`
+}
+
+// A Stage is a finished step of an environment's first start.
+type Stage struct {
+	// Name is admission, namespace, runtime or component/<name>. The runtime and the components start side by side.
+	Name string `json:"name"`
+	// StartedAt is when the stage began.
+	StartedAt metav1.Time `json:"startedAt"`
+	// EndedAt is when its provider saw it end.
+	EndedAt metav1.Time `json:"endedAt"`
 }
 
 // ComponentStatus is what is true of a component.

@@ -1,6 +1,7 @@
 package environment
 
 import (
+	"fmt"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -34,6 +35,9 @@ func (s *stages) emitPlacement(out *compose.Output) error {
 		DryRun:     spec.State == steading.StatePlanned,
 	}
 	request.ClusterOnly = s.clusterOnly()
+	if request.DryRun {
+		request.PlanFor = fmt.Sprintf("%.42s", s.env.Annotations[names.AnnotationPlanFor])
+	}
 	if spec.ContextRef != nil {
 		request.Context = spec.ContextRef.Name
 	}

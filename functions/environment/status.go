@@ -194,6 +194,7 @@ func (s *stages) status(out compose.Output) steading.EnvironmentStatus {
 	st.Components = s.componentStatuses(out)
 	if s.placement != nil {
 		st.Plan = s.placement.Status.AtProvider.Plan
+		st.Stages = s.times()
 	}
 	if g := s.grant(); g != nil && g.Context != "" {
 		st.Context = &steading.PlacedContext{Name: g.Context, Reason: g.Reason}

@@ -128,6 +128,9 @@ type BoundaryObservation struct {
 	// +optional
 	// +listType=atomic
 	Blockers []string `json:"blockers,omitempty"`
+	// FirstReadyAt is when the namespace was first ready.
+	// +optional
+	FirstReadyAt *metav1.Time `json:"firstReadyAt,omitempty"`
 }
 
 // A CountedQuota is a quota that the cluster enforces: it admits nothing more that does not fit.

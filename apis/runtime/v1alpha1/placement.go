@@ -92,6 +92,9 @@ type Request struct {
 	// DryRun decides without granting. The decision is in status.atProvider.plan.
 	// +optional
 	DryRun bool `json:"dryRun,omitempty"`
+	// PlanFor names the environment of the same tenant that a dry run decides for. Default: this one.
+	// +optional
+	PlanFor string `json:"planFor,omitempty"`
 }
 
 // A ComponentRequest is the part of a component's spec that admission decides on.
@@ -192,6 +195,12 @@ type PlacementObservation struct {
 	// Exposure of the granted context. Absent when it has no ingress or no zone.
 	// +optional
 	Exposure *Exposure `json:"exposure,omitempty"`
+	// PlacedAt is when a context was granted.
+	// +optional
+	PlacedAt *metav1.Time `json:"placedAt,omitempty"`
+	// FirstDeployedAt is when the environment first served on its machine.
+	// +optional
+	FirstDeployedAt *metav1.Time `json:"firstDeployedAt,omitempty"`
 }
 
 // A Grant is what an environment may have. Each field is kept until another value is granted: nothing that was granted is

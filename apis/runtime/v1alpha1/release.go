@@ -165,6 +165,9 @@ type ReleaseObservation struct {
 	// FailedRequest is a digest of the request that failed and was rolled back; the same request is not tried again.
 	// +optional
 	FailedRequest string `json:"failedRequest,omitempty"`
+	// FirstDeployedAt is when the release first served.
+	// +optional
+	FirstDeployedAt *metav1.Time `json:"firstDeployedAt,omitempty"`
 }
 
 // Deployed is what serves.

@@ -332,6 +332,10 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  firstReadyAt:
+                    description: FirstReadyAt is when the namespace was first ready.
+                    format: date-time
+                    type: string
                   namespace:
                     description: Namespace that was made.
                     type: string

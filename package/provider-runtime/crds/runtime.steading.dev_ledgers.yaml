@@ -331,6 +331,10 @@ spec:
                       description: DryRun decides without granting. The decision is
                         in status.atProvider.plan.
                       type: boolean
+                    planFor:
+                      description: 'PlanFor names the environment of the same tenant
+                        that a dry run decides for. Default: this one.'
+                      type: string
                     schedule:
                       description: |-
                         Schedule of the claim. It is left out in a Ledger.

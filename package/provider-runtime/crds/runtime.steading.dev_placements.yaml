@@ -157,6 +157,10 @@ spec:
                         description: DryRun decides without granting. The decision
                           is in status.atProvider.plan.
                         type: boolean
+                      planFor:
+                        description: 'PlanFor names the environment of the same tenant
+                          that a dry run decides for. Default: this one.'
+                        type: string
                       schedule:
                         description: |-
                           Schedule of the claim. It is left out in a Ledger.
@@ -449,6 +453,11 @@ spec:
                     - ingress
                     - zone
                     type: object
+                  firstDeployedAt:
+                    description: FirstDeployedAt is when the environment first served
+                      on its machine.
+                    format: date-time
+                    type: string
                   grant:
                     description: Grant that holds. A refusal leaves it as it was.
                     properties:
@@ -682,6 +691,10 @@ spec:
                         - share
                         type: object
                     type: object
+                  placedAt:
+                    description: PlacedAt is when a context was granted.
+                    format: date-time
+                    type: string
                   plan:
                     description: Plan says, for a dry run, what would happen, in order.
                     items:

@@ -670,6 +670,10 @@ spec:
                     description: FailedRequest is a digest of the request that failed
                       and was rolled back; the same request is not tried again.
                     type: string
+                  firstDeployedAt:
+                    description: FirstDeployedAt is when the release first served.
+                    format: date-time
+                    type: string
                   image:
                     description: Image chosen for the version asked for.
                     properties:

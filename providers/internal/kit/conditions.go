@@ -5,6 +5,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/clock"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
@@ -44,3 +45,6 @@ func mark(mg resource.Managed, c xpv2.Condition) {
 func condition(t xpv2.ConditionType, s corev1.ConditionStatus, reason xpv2.ConditionReason, message string) xpv2.Condition {
 	return xpv2.Condition{Type: t, Status: s, Reason: reason, Message: message, LastTransitionTime: metav1.Now()}
 }
+
+// Now is the clock's time in whole seconds, as the API server stores it in a status.
+func Now(c clock.PassiveClock) *metav1.Time { return new(metav1.NewTime(c.Now()).Rfc3339Copy()) }

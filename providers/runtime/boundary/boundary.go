@@ -64,7 +64,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Boundary) (kit.Stat
 		return kit.Unknown, err
 	}
 	if ns == nil {
-		mg.Status.AtProvider = v1alpha1.BoundaryObservation{}
+		mg.Status.AtProvider = v1alpha1.BoundaryObservation{FirstReadyAt: mg.Status.AtProvider.FirstReadyAt}
 		mg.SetConditions(xpv2.Creating().WithObservedGeneration(mg.GetGeneration()))
 		return kit.Differs, nil
 	}
@@ -178,6 +178,9 @@ func (e *external) markReady(ctx context.Context, mg *v1alpha1.Boundary, r clien
 	if !counted && !kit.IsReady(mg) {
 		mg.SetConditions(xpv2.Creating().WithObservedGeneration(mg.GetGeneration()))
 		return nil
+	}
+	if o := &mg.Status.AtProvider; o.FirstReadyAt == nil && !kit.IsReady(mg) {
+		o.FirstReadyAt = kit.Now(e.o.Clock)
 	}
 	kit.MarkReady(mg)
 	return nil

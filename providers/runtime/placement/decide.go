@@ -28,7 +28,7 @@ func Decide(s State) []Decision {
 			decisions[i].Undecided = true
 			continue
 		}
-		v := t.judge(a)
+		v := t.judge(s.subject(a, func(j int) *Holding { return decisions[j].Held }))
 		switch {
 		case v.undecided && a.Request.DryRun:
 			decisions[i].Undecided = true

@@ -148,16 +148,24 @@ func (p *pass) applicants(ctx context.Context) error {
 			Held:        held[pl.UID],
 		}
 		p.observe(&a, pl, releases[fp.Identity.UID])
-		switch {
-		case !a.pending() && !a.Request.DryRun:
-		case p.state.onMachine(a):
-			a.Image, a.ImageProblem = p.image(a)
-		default:
-			a.Components = p.candidates(a)
-		}
 		p.state.Applicants = append(p.state.Applicants, a)
 	}
+	p.resolveRequests()
 	return nil
+}
+
+// resolveRequests looks up the image or the charts of each applicant that will be decided on.
+func (p *pass) resolveRequests() {
+	all := p.state.Applicants
+	for i := range all {
+		switch a := p.state.subject(all[i], func(j int) *Holding { return all[j].Held }); {
+		case !a.pending() && !a.Request.DryRun:
+		case p.state.onMachine(a):
+			all[i].Image, all[i].ImageProblem = p.image(a)
+		default:
+			all[i].Components = p.candidates(a)
+		}
+	}
 }
 
 // claims gives the time at which each of the tenant's environments was claimed. Only the claims' metadata is cached, and

@@ -76,6 +76,9 @@ func (p *pass) mark(pl *v1alpha1.Placement, d Decision) {
 	if !expired(pl) {
 		o.Schedule = d.Schedule
 	}
+	if d.Held != nil && d.Held.Grant.Context != "" && (o.Grant == nil || o.Grant.Context == "") {
+		o.PlacedAt = kit.Now(p.clock)
+	}
 	o.Grant = nil
 	if d.Held != nil {
 		o.Grant = d.Held.Grant.DeepCopy()

@@ -77,6 +77,9 @@ func (p *pass) recordServed(ctx context.Context, pl *v1alpha1.Placement) error {
 			return err
 		}
 	}
+	if o.Deployed == nil {
+		o.FirstDeployedAt = kit.Now(p.clock)
+	}
 	o.Deployed = &now
 	return nil
 }

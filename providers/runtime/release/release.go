@@ -294,6 +294,9 @@ func (e *external) served(ctx context.Context, mg *v1alpha1.Release, last record
 			return err
 		}
 	}
+	if st.Deployed == nil {
+		st.FirstDeployedAt = kit.Now(e.o.Clock)
+	}
 	if st.Deployed == nil && p.Component == nil {
 		e.readyAtLast(ctx, p)
 	}
