@@ -45,11 +45,12 @@ func (c *cluster) testPower(t *testing.T) {
 				"update clusterproviderconfigs.runtime.steading.dev -/default", "create clusterproviderconfigs.forgejo.steading.dev -/*", "delete runnerinstances.forgejo.steading.dev steading-system/x",
 				"patch xenvironments.steading.dev -/dev-x", "patch boundaries.runtime.steading.dev steading-system/acme-dev", "delete usageevents.runtime.steading.dev steading-system/x",
 				"create secrets steading-system/*", "list secrets steading-system/*", "patch configmaps steading-system/steading-reserved-names", "list namespaces -/*", "list events tenant-acme/*",
+				"list pods acme-dev/*", "watch resourcequotas acme-dev/*",
 			},
 			not: []string{
 				"create namespaces -/*", "patch namespaces -/acme-ci", "delete namespaces -/tenant-acme", "create rolebindings.rbac.authorization.k8s.io acme-ci/*", "create clusterrolebindings.rbac.authorization.k8s.io -/*",
 				"get secrets tenant-acme/x", "get secrets acme-dev/x", "list secrets crossplane-system/*", "list secrets steading-edge/*", "create serviceaccounts/token steading-system/provider-runtime",
-				"create pods steading-system/*", "list pods acme-dev/*", "get pods/log acme-ci/x", "delete validatingadmissionpolicybindings.admissionregistration.k8s.io -/refuse-foreign-hosts.steading.dev",
+				"create pods steading-system/*", "create pods/exec acme-dev/x", "get pods/log acme-ci/x", "delete validatingadmissionpolicybindings.admissionregistration.k8s.io -/refuse-foreign-hosts.steading.dev",
 				"patch deploymentruntimeconfigs.pkg.crossplane.io -/provider-runtime", "impersonate groups -/acme-admins", "impersonate users -/admin",
 			},
 		},

@@ -10,8 +10,9 @@ rules:
 - apiGroups: [steading.dev, backup.steading.dev, engine.steading.dev, forgejo.steading.dev, runtime.steading.dev]
   resources: ["*"]
   verbs: [create, delete, deletecollection, get, list, patch, update, watch]
+# kubectl steading status shows the pods and the quota of an environment.
 - apiGroups: [""]
-  resources: [events, namespaces]
+  resources: [events, namespaces, pods, resourcequotas]
   verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

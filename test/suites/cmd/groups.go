@@ -19,7 +19,7 @@ const (
 
 // platforms are the suites that start whole platforms, the longest first.
 var platforms = []string{
-	"test/acceptance", "test/faults", "test/security", "test/backups", "test/docs", "test/runners", "test/crossplane",
+	"test/acceptance", "test/faults", "test/security", "test/backups", "test/docs", "test/runners", "test/kubectl", "test/crossplane",
 	"cluster/install", "cluster/local/cmd/steading-local",
 }
 

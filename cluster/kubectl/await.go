@@ -1,0 +1,50 @@
+package kubectl
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/steading-dev/steading/cluster/kubectl/caller"
+	"github.com/steading-dev/steading/cluster/kubectl/chain"
+)
+
+// withTimeout takes zero for no limit.
+func withTimeout(ctx context.Context, timeout time.Duration) (context.Context, context.CancelFunc) {
+	if timeout <= 0 {
+		return context.WithCancel(ctx)
+	}
+	return context.WithTimeout(ctx, timeout)
+}
+
+// await follows a claim until done, and returns its last chain. Each step gets a line on standard error.
+func await(cmd *cobra.Command, c *caller.Caller, claim caller.Claim, timeout time.Duration, done func(*chain.Chain) bool) (*chain.Chain, error) {
+	ctx, cancel := withTimeout(cmd.Context(), timeout)
+	defer cancel()
+	var last *chain.Chain
+	began := time.Now()
+	err := chain.Follow(ctx, c, caller.RefOf(claim), func(now *chain.Chain) bool {
+		if last == nil || progress(now) != progress(last) {
+			s := newScreen(cmd.ErrOrStderr())
+			s.block(cut, rows{{fmt.Sprintf("%5s", s.age(began)), progress(now)}})
+			_ = s.flush() // The command goes on without its progress.
+		}
+		last = now
+		return done(now)
+	})
+	if err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		err = fmt.Errorf("timed out after %s; the platform keeps trying: kubectl steading why %s", timeout, argumentFor(chain.Summarize(claim)))
+	}
+	return last, err
+}
+
+func progress(c *chain.Chain) string {
+	line := marks[c.State] + " " + c.Phase
+	if c.Cause != nil && c.Cause.Reason != "" {
+		line += ": " + c.Cause.Message
+	}
+	return line
+}

@@ -1,0 +1,83 @@
+// Package caller gives the commands of kubectl steading the kubeconfig and the rights of the person who runs them, and finds
+// claims by name. It uses neither discovery nor generated clients, which keeps the program small and its requests few.
+package caller
+
+import (
+	"errors"
+	"fmt"
+	"sync"
+
+	"github.com/spf13/pflag"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/runtime/serializer"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
+)
+
+// A Caller is the person who runs a command. It reads the kubeconfig on first use, and is safe for concurrent use.
+type Caller struct {
+	rules         clientcmd.ClientConfigLoadingRules
+	overrides     clientcmd.ConfigOverrides
+	allNamespaces bool
+
+	config func() (*rest.Config, error)
+	client func() (*rest.RESTClient, error)
+}
+
+// New adds kubectl's flags to a set, and returns the caller that they describe.
+func New(flags *pflag.FlagSet) *Caller {
+	c := &Caller{rules: *clientcmd.NewDefaultClientConfigLoadingRules()}
+	c.config = sync.OnceValues(func() (*rest.Config, error) { return c.Kubeconfig().ClientConfig() })
+	c.client = sync.OnceValues(c.connect)
+
+	flags.StringVar(&c.rules.ExplicitPath, "kubeconfig", "", "Path to the kubeconfig file")
+	flags.BoolVarP(&c.allNamespaces, "all-namespaces", "A", false, "Look in all your tenants, whichever namespace the kubeconfig names")
+	kubectl := clientcmd.RecommendedConfigOverrideFlags("")
+	kubectl.ClusterOverrideFlags.APIServer.ShortName = "s"
+	clientcmd.BindOverrideFlags(&c.overrides, flags, kubectl)
+	return c
+}
+
+// For returns a caller without a kubeconfig. The namespace may be empty.
+func For(cfg *rest.Config, namespace string) *Caller {
+	c := &Caller{config: func() (*rest.Config, error) { return cfg, nil }}
+	c.client = sync.OnceValues(c.connect)
+	c.overrides.Context.Namespace = namespace
+	return c
+}
+
+// Kubeconfig is the caller's, with the flags applied.
+func (c *Caller) Kubeconfig() clientcmd.ClientConfig {
+	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(&c.rules, &c.overrides)
+}
+
+// Config returns a copy of the caller's connection settings, without a rate limit.
+func (c *Caller) Config() (*rest.Config, error) {
+	cfg, err := c.config()
+	if clientcmd.IsEmptyConfig(err) {
+		return nil, errors.New("no cluster is configured: set KUBECONFIG, or pass --kubeconfig")
+	}
+	if err != nil {
+		return nil, fmt.Errorf("cannot use the kubeconfig: %w", err)
+	}
+	cfg = rest.CopyConfig(cfg)
+	cfg.QPS, cfg.UserAgent = -1, "kubectl-steading"
+	return cfg, nil
+}
+
+// REST returns a JSON client for absolute paths of the API server.
+func (c *Caller) REST() (*rest.RESTClient, error) { return c.client() }
+
+func (c *Caller) connect() (*rest.RESTClient, error) {
+	cfg, err := c.Config()
+	if err != nil {
+		return nil, err
+	}
+	scheme := runtime.NewScheme()
+	cfg.GroupVersion = &schema.GroupVersion{Version: "v1"}
+	metav1.AddToGroupVersion(scheme, *cfg.GroupVersion)
+	cfg.ContentType, cfg.NegotiatedSerializer = runtime.ContentTypeJSON, serializer.NewCodecFactory(scheme).WithoutConversion()
+	return rest.RESTClientFor(cfg)
+}

@@ -1,0 +1,60 @@
+package caller
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+)
+
+// completionTimeout keeps a cluster that does not answer from freezing the shell.
+const completionTimeout = 10 * time.Second
+
+// CompleteEnvironment completes the first argument with the names of environments.
+func (c *Caller) CompleteEnvironment(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+	if len(args) > 0 {
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	}
+	return c.Complete(cmd.Context(), "", typed, Environments), cobra.ShellCompDirectiveNoFileComp
+}
+
+// CompleteClaim completes the first argument with the names of claims of all kinds, or of the kind that was typed.
+func (c *Caller) CompleteClaim(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+	if len(args) > 0 {
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	}
+	word, rest, cut := strings.Cut(typed, "/")
+	if resource, ok := kindOf(word); ok && cut {
+		return c.Complete(cmd.Context(), word+"/", rest, resource), cobra.ShellCompDirectiveNoFileComp
+	}
+	return c.Complete(cmd.Context(), "", typed, kinds...), cobra.ShellCompDirectiveNoFileComp
+}
+
+// Complete offers names after a prefix: bare where they are unique, else as TENANT/NAME. A shell cannot show errors, so it returns none.
+func (c *Caller) Complete(ctx context.Context, prefix, typed string, resources ...schema.GroupVersionResource) []string {
+	ctx, cancel := context.WithTimeout(ctx, completionTimeout)
+	defer cancel()
+	scope, _ := c.Scope(ctx)
+	var offers []string
+	for _, resource := range resources {
+		claims, _ := c.Claims(ctx, scope, resource, "")
+		count := map[string]int{}
+		for _, claim := range claims {
+			count[claim.GetName()]++
+		}
+		for _, claim := range claims {
+			name := claim.GetName()
+			if resource != Tenants && (count[name] > 1 || !strings.HasPrefix(name, typed)) {
+				name = TenantOf(claim) + "/" + name
+			}
+			if strings.HasPrefix(name, typed) {
+				offers = append(offers, prefix+name)
+			}
+		}
+	}
+	slices.Sort(offers)
+	return slices.Compact(offers)
+}

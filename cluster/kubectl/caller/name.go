@@ -1,0 +1,109 @@
+package caller
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// A Name is a claim as people write it: [KIND/][TENANT/]NAME. Resource and Tenant may be empty.
+type Name struct {
+	Resource     schema.GroupVersionResource
+	Tenant, Name string
+}
+
+var kindWords = map[string]schema.GroupVersionResource{
+	"environment": Environments, "env": Environments, "runnerpool": RunnerPools, "pool": RunnerPools, "context": Contexts, "tenant": Tenants,
+}
+
+// kindOf also takes plurals, and kinds as kubectl prints them.
+func kindOf(word string) (schema.GroupVersionResource, bool) {
+	resource, ok := kindWords[strings.TrimSuffix(strings.TrimSuffix(strings.ToLower(word), "."+steading.Group), "s")]
+	return resource, ok
+}
+
+func isLabel(text string) bool { return len(validation.IsDNS1123Label(text)) == 0 }
+
+// ParseName reads a name. A first part that could be a kind or a tenant is a kind.
+func ParseName(text string) (Name, error) {
+	var n Name
+	parts := strings.Split(text, "/")
+	if resource, ok := kindOf(parts[0]); ok && len(parts) > 1 {
+		n.Resource, parts = resource, parts[1:]
+	}
+	if len(parts) > 2 || slices.ContainsFunc(parts, func(p string) bool { return !isLabel(p) }) {
+		return Name{}, fmt.Errorf("%q is not a name: write NAME or TENANT/NAME in lower-case letters, digits and hyphens", text)
+	}
+	n.Name = parts[len(parts)-1]
+	if len(parts) == 2 || n.Resource == Tenants {
+		n.Tenant = parts[0]
+	}
+	return n, nil
+}
+
+// ParseEnvironment reads the name of an environment.
+func ParseEnvironment(text string) (Name, error) {
+	n, err := ParseName(text)
+	if err == nil && !n.Resource.Empty() && n.Resource != Environments {
+		err = fmt.Errorf("this command is for environments, and %s is none", text)
+	}
+	n.Resource = Environments
+	return n, err
+}
+
+// A NotFoundError says that the caller has no claim of a name.
+type NotFoundError struct{ Name Name }
+
+func (e *NotFoundError) Error() string {
+	kind, where := "environment, pool, context or tenant", ""
+	if !e.Name.Resource.Empty() {
+		kind = strings.TrimSuffix(e.Name.Resource.Resource, "s")
+	}
+	if e.Name.Tenant != "" && e.Name.Resource != Tenants {
+		where = " in tenant " + e.Name.Tenant
+	}
+	return fmt.Sprintf("%s %q not found%s: kubectl steading status -A lists yours", kind, e.Name.Name, where)
+}
+
+// Find the claim that a name stands for. Without a kind, environments come first, then pools, contexts and tenants.
+func (c *Caller) Find(ctx context.Context, n Name) (Claim, error) {
+	scope, err := c.ScopeOf(ctx, n.Tenant)
+	if err != nil {
+		return nil, err
+	}
+	candidates := kinds
+	if !n.Resource.Empty() {
+		candidates = []schema.GroupVersionResource{n.Resource}
+	}
+	for i, resource := range candidates {
+		switch found, err := c.Claims(ctx, scope, resource, n.Name); {
+		case i > 0 && kerrors.IsForbidden(err): // A custom role may allow environments only.
+		case err != nil:
+			return nil, err
+		case len(found) == 1:
+			return found[0], nil
+		case len(found) > 1:
+			return nil, fmt.Errorf("%d tenants have %s called %s: name the tenant, as in %s/%[3]s or %[5]s/%[3]s",
+				len(found), resource.Resource, n.Name, TenantOf(found[0]), TenantOf(found[1]))
+		}
+	}
+	return nil, &NotFoundError{n}
+}
+
+// Environment finds an environment by NAME or TENANT/NAME.
+func (c *Caller) Environment(ctx context.Context, name string) (*steading.Environment, error) {
+	n, err := ParseEnvironment(name)
+	if err != nil {
+		return nil, err
+	}
+	claim, err := c.Find(ctx, n)
+	e, _ := claim.(*steading.Environment)
+	return e, err
+}

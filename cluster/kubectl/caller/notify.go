@@ -1,0 +1,41 @@
+package caller
+
+import (
+	"context"
+	"encoding/json"
+	"net/http"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
+)
+
+const reconnectAfter = 2 * time.Second
+
+// Notify watches a Ref until the context ends, and sends to changed whenever its objects may have changed. It never blocks on the
+// channel. Where the watch fails, it sends at each attempt, so the receiver polls and finds the error by its own read.
+func (c *Caller) Notify(ctx context.Context, ref Ref, changed chan<- struct{}) {
+	if ref.Name != "" {
+		ref.Name, ref.Fields = "", "metadata.name="+ref.Name
+	}
+	send := func() {
+		select {
+		case changed <- struct{}{}:
+		default:
+		}
+	}
+	wait.UntilWithContext(ctx, func(ctx context.Context) {
+		r, err := c.request(http.MethodGet, ref)
+		if err != nil {
+			return
+		}
+		stream, err := r.Param("watch", "true").Param("resourceVersion", "0").Stream(ctx)
+		send() // A new watch does not report what was deleted before it.
+		if err != nil {
+			return
+		}
+		defer stream.Close() //nolint:errcheck // It was only read.
+		for events := json.NewDecoder(stream); events.Decode(&struct{}{}) == nil; {
+			send()
+		}
+	}, reconnectAfter)
+}

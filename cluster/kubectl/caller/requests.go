@@ -1,0 +1,138 @@
+package caller
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"path"
+
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/rest"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// Resources that several commands read.
+var (
+	Environments = steading.GroupVersion.WithResource("environments")
+	RunnerPools  = steading.GroupVersion.WithResource("runnerpools")
+	Contexts     = steading.GroupVersion.WithResource("contexts")
+	Tenants      = steading.GroupVersion.WithResource("tenants")
+	Pods         = corev1.SchemeGroupVersion.WithResource("pods")
+	Events       = corev1.SchemeGroupVersion.WithResource("events")
+	Quotas       = corev1.SchemeGroupVersion.WithResource("resourcequotas")
+)
+
+// A Ref names one object, or without a name all that its selectors match.
+type Ref struct {
+	Resource        schema.GroupVersionResource
+	Namespace, Name string
+	// Labels and Fields are selectors.
+	Labels, Fields string
+	// DryRun has the API server check a write without storing it.
+	DryRun bool
+}
+
+// Path on the API server, without the selectors.
+func (r Ref) Path() string {
+	root, namespace := "/api", ""
+	if r.Resource.Group != "" {
+		root = "/apis/" + r.Resource.Group
+	}
+	if r.Namespace != "" {
+		namespace = "namespaces/" + r.Namespace
+	}
+	return path.Join(root, r.Resource.Version, namespace, r.Resource.Resource, r.Name)
+}
+
+// Get reads one object.
+func Get[T any](ctx context.Context, c *Caller, ref Ref) (*T, error) {
+	object := new(T)
+	if err := c.do(ctx, http.MethodGet, ref, nil, object); err != nil {
+		return nil, err
+	}
+	return object, nil
+}
+
+// List reads the objects that a Ref selects.
+func List[T any](ctx context.Context, c *Caller, ref Ref) ([]T, error) {
+	var list struct {
+		Items []T `json:"items"`
+	}
+	err := c.do(ctx, http.MethodGet, ref, nil, &list)
+	if kerrors.IsNotFound(err) {
+		err = fmt.Errorf("this cluster has no %s: install Steading, or choose the platform's cluster with --context: %w", ref.Resource.GroupResource(), err)
+	}
+	return list.Items, err
+}
+
+// Create sends an object, and decodes the answer into it.
+func (c *Caller) Create(ctx context.Context, ref Ref, object any) error {
+	ref.Name = ""
+	return c.do(ctx, http.MethodPost, ref, object, object)
+}
+
+// Patch sends a JSON merge patch.
+func (c *Caller) Patch(ctx context.Context, ref Ref, patch any) error {
+	return c.do(ctx, http.MethodPatch, ref, patch, nil)
+}
+
+// Delete one object. It may be gone already.
+func (c *Caller) Delete(ctx context.Context, ref Ref) error {
+	if ref.Name == "" { // The API server would delete all of them.
+		return fmt.Errorf("cannot delete %s without a name", ref.Resource.Resource)
+	}
+	if err := c.do(ctx, http.MethodDelete, ref, nil, nil); !kerrors.IsNotFound(err) {
+		return err
+	}
+	return nil
+}
+
+func (c *Caller) request(method string, ref Ref) (*rest.Request, error) {
+	client, err := c.REST()
+	if err != nil {
+		return nil, err
+	}
+	r := client.Verb(method).AbsPath(ref.Path())
+	if ref.Labels != "" {
+		r.Param("labelSelector", ref.Labels)
+	}
+	if ref.Fields != "" {
+		r.Param("fieldSelector", ref.Fields)
+	}
+	if ref.DryRun {
+		r.Param("dryRun", metav1.DryRunAll)
+	}
+	return r, nil
+}
+
+func (c *Caller) do(ctx context.Context, method string, ref Ref, body, answer any) error {
+	r, err := c.request(method, ref)
+	if err != nil {
+		return err
+	}
+	if body != nil {
+		raw, err := json.Marshal(body)
+		if err != nil {
+			return err
+		}
+		contentType := runtime.ContentTypeJSON
+		if method == http.MethodPatch {
+			contentType = string(types.MergePatchType)
+		}
+		// An older platform has to refuse a field that it does not know, not drop it.
+		r.Body(raw).SetHeader("Content-Type", contentType).Param("fieldValidation", metav1.FieldValidationStrict)
+	}
+	result := r.Do(ctx)
+	raw, err := result.Raw()
+	if err != nil || answer == nil {
+		return result.Error() // Unlike err, it has the API server's message.
+	}
+	return json.Unmarshal(raw, answer)
+}

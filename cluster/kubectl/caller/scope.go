@@ -1,0 +1,106 @@
+package caller
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	authorizationv1 "k8s.io/api/authorization/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// A Scope is the tenants that a command looks at.
+type Scope struct {
+	// All is true if the caller may list the claims of every tenant, and has named none.
+	All bool
+	// Namespaces of the tenants, otherwise.
+	Namespaces []string
+}
+
+// Refs are what has to be listed or watched to see a kind of claim in the scope.
+func (s Scope) Refs(resource schema.GroupVersionResource) []Ref {
+	if s.All {
+		return []Ref{{Resource: resource}}
+	}
+	var refs []Ref
+	for _, namespace := range s.Namespaces {
+		ref := Ref{Resource: resource, Namespace: namespace}
+		if tenant, _ := names.TenantOf(namespace); resource == Tenants {
+			// Owners may read their Tenant by name only.
+			ref.Namespace, ref.Fields = names.SystemNamespace, "metadata.name="+tenant
+		}
+		refs = append(refs, ref)
+	}
+	return refs
+}
+
+// Scope is the tenant whose namespace -n or the kubeconfig names, or else all that the caller may see.
+func (c *Caller) Scope(ctx context.Context) (Scope, error) {
+	namespace := c.flaggedNamespace()
+	if namespace == "" && !c.allNamespaces {
+		namespace, _, _ = c.Kubeconfig().Namespace() // The first request reports a bad kubeconfig.
+	}
+	if _, ok := names.TenantOf(namespace); ok && isLabel(namespace) {
+		return Scope{Namespaces: []string{namespace}}, nil
+	}
+	if c.flaggedNamespace() != "" {
+		return Scope{}, fmt.Errorf("namespace %q is not a tenant's: write -n tenant-NAME, or leave -n out", namespace)
+	}
+	if all, err := c.seesAll(ctx); all || err != nil {
+		return Scope{All: all}, err
+	}
+	return c.owned(ctx)
+}
+
+// ScopeOf is the scope of one tenant, or [Caller.Scope] if the tenant is empty.
+func (c *Caller) ScopeOf(ctx context.Context, tenant string) (Scope, error) {
+	if tenant == "" {
+		return c.Scope(ctx)
+	}
+	namespace := names.TenantNamespace(tenant)
+	if flagged := c.flaggedNamespace(); flagged != "" && flagged != namespace {
+		return Scope{}, fmt.Errorf("tenant %s is not in namespace %q: leave -n out", tenant, flagged)
+	}
+	return Scope{Namespaces: []string{namespace}}, nil
+}
+
+// flaggedNamespace is the value of -n. All Tenants live in steading-system, so that one narrows nothing down.
+func (c *Caller) flaggedNamespace() string {
+	if namespace := c.overrides.Context.Namespace; namespace != names.SystemNamespace && !c.allNamespaces {
+		return namespace
+	}
+	return ""
+}
+
+func (c *Caller) seesAll(ctx context.Context) (bool, error) {
+	review := &authorizationv1.SelfSubjectAccessReview{}
+	review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{Verb: "list", Group: steading.Group, Resource: Environments.Resource}
+	err := c.Create(ctx, Ref{Resource: authorizationv1.SchemeGroupVersion.WithResource("selfsubjectaccessreviews")}, review)
+	return review.Status.Allowed, err
+}
+
+// owned finds the caller's tenants in the caller's rules, since owners may list neither Tenants nor namespaces.
+func (c *Caller) owned(ctx context.Context) (Scope, error) {
+	review := &authorizationv1.SelfSubjectRulesReview{}
+	review.Spec.Namespace = names.SystemNamespace
+	if err := c.Create(ctx, Ref{Resource: authorizationv1.SchemeGroupVersion.WithResource("selfsubjectrulesreviews")}, review); err != nil {
+		return Scope{}, err
+	}
+	var namespaces []string
+	for _, rule := range review.Status.ResourceRules {
+		if slices.Contains(rule.APIGroups, steading.Group) && slices.Contains(rule.Resources, Tenants.Resource) {
+			for _, tenant := range rule.ResourceNames {
+				namespaces = append(namespaces, names.TenantNamespace(tenant))
+			}
+		}
+	}
+	if len(namespaces) == 0 {
+		return Scope{}, errors.New("you own no tenant on this cluster: ask an operator to add you to a Tenant's spec.owners, or name one with -n tenant-NAME")
+	}
+	slices.Sort(namespaces)
+	return Scope{Namespaces: slices.Compact(namespaces)}, nil
+}

@@ -1,0 +1,77 @@
+package chain
+
+import (
+	"cmp"
+	"slices"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// causeOf takes the cause from the claim's conditions, so that owners and operators read the same. A broken part takes its place
+// where the claim has not heard of it.
+func causeOf(s Summary, conditions []Part, root Part) *Cause {
+	culprit := worstCondition(s, conditions)
+	if culprit.State.Urgency() == 0 && s.State.Urgency() == 0 {
+		return nil
+	}
+	path := pathTo(root, culprit.Reason)
+	if end := path[len(path)-1]; culprit.State != Broken && end.State == Broken && len(path) > 1 {
+		culprit = end
+	}
+	help := helpFor(culprit.Reason)
+	cause := &Cause{
+		State: cmp.Or(culprit.State, s.State), Reason: culprit.Reason, Advice: help.Do, Path: path,
+		Message: cmp.Or(culprit.Message, s.Message, help.Means, "the platform is working on it"),
+	}
+	switch xpv2.ConditionReason(cause.Reason) {
+	case steading.ReasonContainerCrashing:
+		cause.Advice = "Read its log: kubectl steading logs " + s.Tenant + "/" + s.Name
+	case steading.ReasonPendingDecision:
+		cause.Advice = "If this lasts, have an operator check that the function and the providers run."
+	default:
+	}
+	return cause
+}
+
+// worstCondition is the first of the most urgent conditions, or zero. Minor ones count only on a claim that is otherwise fine.
+func worstCondition(s Summary, conditions []Part) Part {
+	var worst Part
+	for _, c := range conditions {
+		switch {
+		case slices.Contains(consequences, xpv2.ConditionReason(c.Reason)):
+		case slices.Contains(minor, xpv2.ConditionType(c.Name)) && s.State != Good:
+		case c.State.Urgency() > worst.State.Urgency():
+			worst = c
+		}
+	}
+	return worst
+}
+
+// pathTo descends to the part that gives the reason, and on through the most urgent parts.
+func pathTo(p Part, reason string) []Part {
+	children := p.Parts
+	p.Parts = nil
+	if len(children) > 0 {
+		next := slices.MaxFunc(children, func(a, b Part) int { return suspicion(a, reason) - suspicion(b, reason) })
+		if suspicion(next, reason) > 0 {
+			return append([]Part{p}, pathTo(next, reason)...)
+		}
+	}
+	return []Part{p}
+}
+
+func suspicion(p Part, reason string) int {
+	most := p.State.Urgency()
+	switch {
+	case most > 0 && reason != "" && p.Reason == reason:
+		return most + Broken.Urgency()
+	case p.Kind == "Edge", p.Kind == KindCondition && slices.Contains(minor, xpv2.ConditionType(p.Name)):
+		return 0 // These hold nothing else up.
+	}
+	for _, child := range p.Parts {
+		most = max(most, suspicion(child, reason))
+	}
+	return most
+}

@@ -1,0 +1,75 @@
+package chain
+
+import (
+	"slices"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// Reasons of false conditions that are no fault. Every other reason is one.
+var (
+	unwanted = []xpv2.ConditionReason{
+		steading.ReasonNotExposed, steading.ReasonRecord, steading.ReasonPlanned, steading.ReasonExpired, steading.ReasonSuspended,
+	}
+	// consequences only point to another condition.
+	consequences = []xpv2.ConditionReason{
+		steading.ReasonWaitingForPlacement, steading.ReasonWaitingForBoundary, steading.ReasonNotAdmitted, steading.ReasonWaitingForQueue,
+	}
+	progressing = []xpv2.ConditionReason{
+		"", "Waiting", "Pulling", "Updating", xpv2.ReasonCreating, xpv2.ReasonDeleting, steading.ReasonPendingDecision,
+		steading.ReasonRollingOut, steading.ReasonExposing, steading.ReasonIssuing, steading.ReasonCredentialPending,
+		steading.ReasonRestoring, steading.ReasonInUse, steading.ReasonHeld, steading.ReasonDefinitionsNotReady,
+	}
+)
+
+// minor conditions may be false on a claim that does its job.
+var minor = []xpv2.ConditionType{
+	steading.ConditionExposed, steading.ConditionCertificateReady, steading.ConditionScheduled, steading.ConditionVariablesCurrent,
+	steading.ConditionRepositoryCurrent, steading.ConditionGuarded, steading.ConditionBackedUp,
+}
+
+// inverted conditions are a problem when they are true.
+var inverted = map[xpv2.ConditionType]State{steading.ConditionDeletionBlocked: Broken, steading.ConditionPaused: Waiting}
+
+// StateOf a condition.
+func StateOf(c xpv2.Condition) State {
+	holds := c.Status == corev1.ConditionTrue
+	switch state, isInverted := inverted[c.Type]; {
+	case isInverted && holds:
+		return state
+	case isInverted, slices.Contains(unwanted, c.Reason):
+		return Off
+	case holds:
+		return Good
+	case slices.Contains(progressing, c.Reason), slices.Contains(consequences, c.Reason):
+		return Waiting
+	default:
+		return Broken
+	}
+}
+
+func breaksClaim(c xpv2.Condition) bool {
+	return StateOf(c) == Broken && c.Type != xpv2.TypeReady && !slices.Contains(minor, c.Type)
+}
+
+// conditionParts are the conditions that tell more than the phase. Those of a deleted claim are outdated, except for its blocker.
+func conditionParts(status xpv2.ConditionedStatus, deleted bool) []Part {
+	var parts []Part
+	for _, c := range status.Conditions {
+		state := StateOf(c)
+		switch {
+		case c.Type == xpv2.TypeReady, c.Type == xpv2.TypeSynced && state == Good, state == Off && c.Message == "":
+		case deleted && c.Type != steading.ConditionDeletionBlocked:
+		default:
+			parts = append(parts, Part{Kind: KindCondition, Name: string(c.Type), State: state, Reason: string(c.Reason), Message: c.Message})
+		}
+	}
+	return parts
+}
+
+var componentStates = map[steading.ComponentState]State{
+	steading.ComponentRunning: Good, steading.ComponentStopped: Off, steading.ComponentFailed: Broken, steading.ComponentRolledBack: Broken,
+}

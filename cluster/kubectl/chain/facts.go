@@ -1,0 +1,108 @@
+package chain
+
+import (
+	"fmt"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// fact adds a fact, unless it is empty.
+func (c *Chain) fact(name string, values ...string) {
+	if value := strings.Join(values, ", "); value != "" {
+		c.Facts = append(c.Facts, Fact{name, value})
+	}
+}
+
+func date(t *metav1.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return t.Local().Format("2006-01-02 15:04 MST")
+}
+
+func (c *Chain) environmentFacts(e *steading.Environment) {
+	s := e.Status
+	c.fact("Namespace", s.Namespace)
+	if s.Image != nil {
+		c.fact("Image", s.Image.Ref)
+	}
+	if s.Image == nil || !strings.HasSuffix(s.Image.Ref, ":"+s.DeployedVersion) {
+		c.fact("Version", s.DeployedVersion)
+	}
+	if s.Caps != nil {
+		c.fact("Size", s.Caps.CPU.String()+" CPU", s.Caps.Memory.String()+" memory", s.Caps.Storage.String()+" storage")
+	}
+	if r := e.Spec.Repository; r != nil {
+		c.fact("Repository", strings.TrimSpace(r.URL+" "+r.Ref))
+	}
+	c.fact("Host", s.Hostname)
+	var ports []string
+	for _, p := range s.Ports {
+		ports = append(ports, p.Name+" at "+p.Address)
+	}
+	if len(ports) == 0 && e.Spec.Runtime != nil {
+		for _, p := range e.Spec.Runtime.Ports {
+			ports = append(ports, fmt.Sprintf("%s %d", p.Name, p.Port))
+		}
+	}
+	c.fact("Ports", ports...)
+	if s.Schedule != nil {
+		c.fact("Idle stop", string(s.Schedule.StopAfterIdle))
+		c.fact("Expires", date(s.Schedule.ExpiresAt))
+	}
+	for _, step := range s.Plan {
+		c.fact("Plan", step)
+	}
+}
+
+func (c *Chain) poolFacts(p *steading.RunnerPool) {
+	s := p.Status
+	c.fact("Server", p.Spec.Forgejo.URL)
+	c.fact("Labels", p.Spec.Labels...)
+	c.fact("Namespace", p.Spec.JobNamespace)
+	c.fact("Queue", fmt.Sprintf("%d waiting", s.Waiting))
+	c.fact("Runners", fmt.Sprintf("%d active, %d available, at least %d", s.Active, s.Available, s.Minimum))
+	c.fact("Next try", date(s.NextTryTime))
+	for _, reason := range s.Reasons {
+		c.fact("Decision", reason)
+	}
+	for _, r := range s.Recent {
+		c.fact("Ended", strings.TrimSuffix(fmt.Sprintf("%s %s %s: %s", date(&r.Time), r.Name, r.Reason, r.Message), ": "))
+	}
+	c.Quota = []Use{countUse("runners", s.Live, p.Spec.MaxRunners)}
+}
+
+// Target says which cluster or machine a Context registers.
+func Target(x *steading.Context) string {
+	if x.Spec.Machine != nil {
+		return "machine " + x.Spec.Machine.Endpoint
+	}
+	return "cluster " + x.Spec.Server
+}
+
+func (c *Chain) contextFacts(x *steading.Context) {
+	c.fact("Target", Target(x))
+	c.fact("Version", x.Status.Version)
+	c.fact("Zone", x.Spec.Zone)
+	if use := x.Status.Environments; use != nil {
+		c.Quota = []Use{countUse("environments", use.Used, use.Used+use.Free)}
+	}
+}
+
+func (c *Chain) tenantFacts(t *steading.Tenant) {
+	c.fact("Name", t.Spec.DisplayName)
+	c.fact("Namespace", t.Status.Namespace)
+	var owners []string
+	for _, o := range t.Spec.Owners {
+		owners = append(owners, o.Kind+" "+o.Name)
+	}
+	c.fact("Owners", owners...)
+	if b := t.Status.Backup; b != nil {
+		c.fact("Last backup", date(b.LastSuccess))
+		c.fact("Next backup", date(b.Next))
+	}
+	c.Quota = TenantQuota(t)
+}

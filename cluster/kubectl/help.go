@@ -1,0 +1,42 @@
+package kubectl
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+)
+
+// shortenHelp moves kubectl's many flags from each command's help to the command options, as kubectl does.
+func shortenHelp(root *cobra.Command) {
+	root.SetUsageTemplate(strings.NewReplacer(
+		"{{if .HasAvailableLocalFlags}}", "{{if and .HasParent .HasAvailableLocalFlags}}",
+		"{{if .HasAvailableInheritedFlags}}", "{{if false}}",
+	).Replace(root.UsageTemplate()) + "\nUse \"kubectl steading options\" for kubectl's flags, such as -n and --context.\n")
+	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { return usageError(cmd, err.Error()) })
+}
+
+func optionsCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:     "options",
+		Short:   "List the flags that all commands take",
+		Example: "  kubectl steading options",
+		Args:    cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			_, err := fmt.Fprint(cmd.OutOrStdout(), cmd.InheritedFlags().FlagUsages())
+			return err
+		},
+	}
+}
+
+func usageError(cmd *cobra.Command, problem string) error {
+	return fmt.Errorf("%s\nSee '%s --help' for examples", problem, cmd.CommandPath())
+}
+
+// oneName accepts exactly one argument.
+func oneName(cmd *cobra.Command, args []string) error {
+	if len(args) != 1 {
+		return usageError(cmd, "give one name, as NAME or TENANT/NAME")
+	}
+	return nil
+}

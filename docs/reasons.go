@@ -1,0 +1,9 @@
+// Package docs embeds the part of the manual that programs show.
+package docs
+
+import _ "embed"
+
+// Reasons is reasons.yaml: what each reason of a condition means, and what to do about it.
+//
+//go:embed reasons.yaml
+var Reasons []byte

@@ -1,0 +1,121 @@
+package harness
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+
+	"k8s.io/client-go/tools/clientcmd"
+	"k8s.io/client-go/tools/clientcmd/api"
+
+	"github.com/steading-dev/steading/cluster/local"
+)
+
+// A PluginUser runs kubectl steading with a kubeconfig of their own.
+type PluginUser struct {
+	Kubeconfig string
+	// Program is the path of kubectl-steading.
+	Program string
+}
+
+// plugins has, for the path of each plane's plugin, the function that builds it once.
+var plugins sync.Map
+
+// NewPluginUser logs a user in to a plane. The files go with the plane's folder.
+func NewPluginUser(ctx context.Context, p *local.Plane, name string, groups ...string) (PluginUser, error) {
+	u := PluginUser{Program: filepath.Join(p.Dir(), "plugin", "kubectl-steading")}
+	build, _ := plugins.LoadOrStore(u.Program, sync.OnceValue(func() error { return buildPlugin(ctx, u.Program) }))
+	if err := build.(func() error)(); err != nil { //nolint:forcetypeassert // Stored above.
+		return u, err
+	}
+	cfg, err := p.ConfigFor(name, groups...)
+	if err != nil {
+		return u, err
+	}
+	u.Kubeconfig = filepath.Join(p.Dir(), "plugin", rand.Text()+".kubeconfig")
+	return u, clientcmd.WriteToFile(api.Config{
+		Clusters:       map[string]*api.Cluster{"platform": {Server: cfg.Host, CertificateAuthorityData: p.CA()}},
+		AuthInfos:      map[string]*api.AuthInfo{name: {ClientCertificateData: cfg.CertData, ClientKeyData: cfg.KeyData}},
+		Contexts:       map[string]*api.Context{"platform": {Cluster: "platform", AuthInfo: name}},
+		CurrentContext: "platform",
+	}, u.Kubeconfig)
+}
+
+func buildPlugin(ctx context.Context, file string) error {
+	const main = "github.com/steading-dev/steading/cluster/cmd/kubectl-steading"
+	b := exec.CommandContext(ctx, "go", "build", "-trimpath", "-ldflags=-s -w", "-o", file, main) //nolint:gosec // A command of ours.
+	b.Env = append(b.Environ(), "CGO_ENABLED=0")
+	if out, err := b.CombinedOutput(); err != nil {
+		return fmt.Errorf("cannot build the plugin: %w: %s", err, out)
+	}
+	return nil
+}
+
+// PluginUser logs a user in to the platform.
+func (s *Suite) PluginUser(t *testing.T, name string, groups ...string) PluginUser {
+	t.Helper()
+	u, err := NewPluginUser(t.Context(), s.Plane, name, groups...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return u
+}
+
+// Command is kubectl steading with arguments, not yet started.
+func (u PluginUser) Command(ctx context.Context, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, u.Program, args...) //nolint:gosec // A command of ours.
+	cmd.Env = append(cmd.Environ(), "KUBECONFIG="+u.Kubeconfig)
+	return cmd
+}
+
+// Run returns the standard output of a command that has to succeed.
+func (u PluginUser) Run(t *testing.T, args ...string) string {
+	t.Helper()
+	stdout, stderr, code := u.run(t, args)
+	if code != 0 {
+		t.Fatalf("kubectl steading %s: exit code %d\n%s%s", strings.Join(args, " "), code, stdout, stderr)
+	}
+	return stdout
+}
+
+// Try returns all output of a command, and its exit code.
+func (u PluginUser) Try(t *testing.T, args ...string) (output string, code int) {
+	t.Helper()
+	stdout, stderr, code := u.run(t, args)
+	return stdout + stderr, code
+}
+
+// Want runs a command line, split at spaces, and expects an exit code and phrases in its output. Runs of spaces count as one.
+func (u PluginUser) Want(t *testing.T, line string, code int, phrases ...string) string {
+	t.Helper()
+	output, got := u.Try(t, strings.Fields(line)...)
+	t.Logf("$ kubectl steading %s\n%s", line, output)
+	if got != code {
+		t.Errorf("%s: exit code %d, want %d", line, got, code)
+	}
+	for _, phrase := range phrases {
+		if !strings.Contains(strings.Join(strings.Fields(output), " "), phrase) {
+			t.Errorf("%s: the output lacks %q", line, phrase)
+		}
+	}
+	return output
+}
+
+func (u PluginUser) run(t *testing.T, args []string) (stdout, stderr string, code int) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), Within)
+	defer cancel()
+	var out, said strings.Builder
+	cmd := u.Command(ctx, args...)
+	cmd.Stdout, cmd.Stderr = &out, &said
+	if err := cmd.Run(); err != nil && !errors.As(err, new(*exec.ExitError)) {
+		t.Fatal(err)
+	}
+	return out.String(), said.String(), cmd.ProcessState.ExitCode()
+}

@@ -1,0 +1,34 @@
+package kubectl
+
+import (
+	"testing"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/test/harness"
+)
+
+var suite harness.Suite
+
+func TestMain(m *testing.M) {
+	suite.Main(m, platform.Options{
+		Name: "kubectl", Edge: true, ProviderArgs: harness.NoPolling(),
+		Providers: []string{platform.Provider, platform.RunnersProvider, platform.EngineProvider},
+		// The tests change claims faster than Crossplane's circuit breaker allows.
+		CrossplaneArgs: []string{"--circuit-breaker-burst=10000"},
+	})
+}
+
+// newTenant creates a tenant, and returns its owner, the user <name>-owner.
+func newTenant(t *testing.T, name string, spec steading.TenantSpec) harness.PluginUser {
+	t.Helper()
+	spec.Owners = append(spec.Owners, steading.Subject{Kind: "User", Name: name + "-owner"})
+	suite.NewTenant(t, name, spec)
+	return suite.PluginUser(t, name+"-owner")
+}
+
+// operator has the rights of the group steading:operators, and no more.
+func operator(t *testing.T) harness.PluginUser {
+	t.Helper()
+	return suite.PluginUser(t, "operator", "steading:operators")
+}
