@@ -6,9 +6,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// ObjectMeta is the metadata of a managed resource: in the system namespace, labelled with the identity it serves, with the
-// finalizer that its controller would add first thing. Being made with it saves each a write, and its composite an event of
-// those that Crossplane's circuit breaker counts.
+// ObjectMeta returns the metadata of a managed resource. It includes the finalizer, which saves the controller a write and the
+// composite an event that would count towards Crossplane's circuit breaker.
 func ObjectMeta(name string, id runtimev1.Identity) metav1.ObjectMeta {
 	labels := map[string]string{names.LabelTenant: id.Tenant, names.LabelComposite: string(id.UID)}
 	if id.Environment != "" {

@@ -1,4 +1,3 @@
-// Package compose is what every composer works with: the observed composite and its children going in, the desired
-// status, children and conditions coming out. It knows nothing of gRPC and does no I/O; package serve adapts it to
-// Crossplane's function protocol.
+// Package compose defines a composer's input (the observed composite and its children) and output (the desired status, children and
+// conditions). It does no I/O; package serve adapts it to Crossplane's function protocol.
 package compose

@@ -9,7 +9,7 @@ import (
 
 // A Composer makes the desired state of one kind of composite. It is pure: the same Input gives the same Output.
 type Composer interface {
-	// Compose returns what is desired. An error leaves everything as it was: it becomes a fatal result.
+	// Compose returns the desired state. An error becomes a fatal result, and Crossplane changes nothing.
 	Compose(in Input) (Output, error)
 }
 
@@ -19,11 +19,10 @@ type ComposerFunc func(in Input) (Output, error)
 // Compose calls f.
 func (f ComposerFunc) Compose(in Input) (Output, error) { return f(in) }
 
-// Input is what was observed.
+// Input is the observed state.
 type Input struct {
-	// Composite as it was observed.
 	Composite *unstructured.Unstructured
-	// Children that exist and are controlled by the composite, by the name they were composed under.
+	// Children are the existing composed resources, by composition resource name.
 	Children map[string]*unstructured.Unstructured
 }
 

@@ -8,8 +8,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// Keep is the desired form of an observed child that is to stay as it is: its name, our labels and what it was asked
-// for, without what the API server and its controller added.
+// Keep returns a desired object that leaves an observed child unchanged. It omits the fields that the API server and the child's
+// controller added.
 func Keep(observed client.Object) (client.Object, error) {
 	raw, err := runtime.DefaultUnstructuredConverter.ToUnstructured(observed)
 	if err != nil {
@@ -31,7 +31,7 @@ func Keep(observed client.Object) (client.Object, error) {
 		out.Object["spec"] = raw["spec"] // It is a claim: no provider would remove a finalizer.
 		return out, nil
 	}
-	// Crossplane takes away what it once applied and is not desired any more.
+	// Crossplane removes a field that it applied earlier unless the field is still desired.
 	out.SetFinalizers([]string{names.Finalizer})
 	if p, ok, _ := unstructured.NestedMap(raw, "spec", "forProvider"); ok {
 		_ = unstructured.SetNestedMap(out.Object, p, "spec", "forProvider")

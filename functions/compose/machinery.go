@@ -9,20 +9,20 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// Machinery is what Crossplane keeps on a composite. Nothing else reads those fields, so that a kind can become a
-// namespaced composite, which has no claim, by a change here alone.
+// Machinery holds the fields that Crossplane sets on a composite. Only this file reads them, so a move to namespaced composites, which
+// have no claim, affects no other code.
 type Machinery struct {
 	// UID of the composite.
 	UID types.UID
-	// Namespace and Name of what the user wrote.
+	// Namespace and Name of the claim, or of a namespaced composite.
 	Namespace, Name string
 }
 
-// responsive is Crossplane's condition for whether a composite hears of what it watches.
+// responsive is the condition that reports the state of Crossplane's circuit breaker.
 const responsive = "Responsive"
 
-// Unresponsive reports whether Crossplane's circuit breaker is open for a composite: it had more events than one a second
-// for a while, and hears of hardly any until the breaker closes.
+// Unresponsive reports whether Crossplane's circuit breaker is open for a composite. The breaker opens at a sustained rate above one
+// event per second, and drops most events until it closes.
 func Unresponsive(xr *unstructured.Unstructured) bool {
 	conditions, _, _ := unstructured.NestedSlice(xr.Object, "status", "conditions")
 	for _, c := range conditions {

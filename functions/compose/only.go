@@ -1,7 +1,6 @@
 package compose
 
-// Only starts the output of a composite that has one child and is ready when that child is. It also returns the child as it was
-// observed, nil if it does not exist yet.
+// Only starts the output of a composite whose readiness depends on a single child. It also returns the observed child, or nil.
 func Only[T any, P interface {
 	*T
 	Conditioned

@@ -7,19 +7,18 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// How long until Crossplane calls again when nothing changes. Watches do the work; these are the rescue when an event
-// was dropped.
+// The TTLs set when Crossplane calls the function again if no watch fires. They recover from dropped events.
 const (
 	TTLNotReady = 20 * time.Second
 	TTLReady    = 7 * time.Minute
-	// TTLUnresponsive holds while Crossplane's circuit breaker drops the composite's events, for five minutes after it
-	// opened. Runs that a TTL asks for pass it, so that a change is taken up after this time at the latest.
+	// TTLUnresponsive applies during the five minutes that the circuit breaker is open. Reconciles caused by a TTL bypass the breaker,
+	// so this bounds the delay of a change.
 	TTLUnresponsive = 5 * time.Second
 )
 
-// Output is what is desired.
+// Output is the desired state.
 type Output struct {
-	// Status of the composite, a pointer to a typed status, whole: what is left out is removed.
+	// Status points to the composite's complete typed status. Omitted fields are removed.
 	Status any
 	// Children by name. A child that exists and is not here is deleted.
 	Children map[string]Child
@@ -27,8 +26,7 @@ type Output struct {
 	Conditions []xpv2.Condition
 	// Events for the claim.
 	Events []Event
-	// Ready is whether the composite is ready.
-	Ready bool
+	Ready  bool
 }
 
 // Add puts a child into the output.
@@ -41,9 +39,8 @@ func (o *Output) Add(name string, c Child) {
 
 // A Child is a desired composed resource.
 type Child struct {
-	// Object as it should be.
 	Object client.Object
-	// Ready is whether the observed child is what Object asks for and ready.
+	// Ready is true if the observed child is ready and matches Object.
 	Ready bool
 }
 
@@ -51,18 +48,16 @@ type Child struct {
 type Event struct {
 	// Warning is whether the event needs a person's attention.
 	Warning bool
-	// Reason in a word.
-	Reason string
-	// Message in a sentence.
+	Reason  string
 	Message string
 }
 
-// True is a condition that holds.
+// True returns a condition with status True.
 func True(t xpv2.ConditionType, reason xpv2.ConditionReason, message string) xpv2.Condition {
 	return xpv2.Condition{Type: t, Status: "True", Reason: reason, Message: message}
 }
 
-// False is a condition that does not hold.
+// False returns a condition with status False.
 func False(t xpv2.ConditionType, reason xpv2.ConditionReason, message string) xpv2.Condition {
 	return xpv2.Condition{Type: t, Status: "False", Reason: reason, Message: message}
 }

@@ -20,15 +20,13 @@ type Conditioned interface {
 	GetCondition(t xpv2.ConditionType) xpv2.Condition
 }
 
-// IsReady reports whether an observed managed resource is ready for what it is asked for now: the condition is of its
-// present generation.
+// IsReady reports whether a managed resource is Ready at its current generation.
 func IsReady(mr Conditioned) bool {
 	c := mr.GetCondition(xpv2.TypeReady)
 	return c.Status == "True" && (c.ObservedGeneration == 0 || c.ObservedGeneration >= mr.GetGeneration())
 }
 
-// Satisfied reports whether the observed child is ready and its spec is what desired asks for, so that a spec that was
-// changed in this very call does not count as ready.
+// Satisfied reports whether the observed child is ready and already has the desired spec.
 func Satisfied(in Input, name string, observed Conditioned, desired client.Object) (bool, error) {
 	if !IsReady(observed) {
 		return false, nil
@@ -60,16 +58,16 @@ func contains(have, want any) bool {
 	return true
 }
 
-// sameJSON reports whether two values are written alike. A whole number from 2^53 on is a float64 where it was observed, and an
-// int64 where it was read from raw JSON.
+// sameJSON compares two values by their JSON encoding. Integers from 2^53 up are float64 in observed objects, but int64 when decoded
+// from raw JSON.
 func sameJSON(a, b any) bool {
 	x, errX := json.Marshal(a)
 	y, errY := json.Marshal(b)
 	return errX == nil && errY == nil && bytes.Equal(x, y)
 }
 
-// NotReady is a condition that does not hold because a managed resource is not ready, in that resource's own words. An
-// error of its reconciler comes before the reason it gives for not being ready, unless that reason is of this very error.
+// NotReady returns a False condition with the managed resource's reason and message. A reconcile error takes precedence over the Ready
+// condition, unless Ready describes the same error.
 func NotReady(t xpv2.ConditionType, mr Conditioned) xpv2.Condition {
 	ready := mr.GetCondition(xpv2.TypeReady)
 	says := ready.Status == "False" && ready.Reason != ""
@@ -85,8 +83,8 @@ func NotReady(t xpv2.ConditionType, mr Conditioned) xpv2.Condition {
 	return False(t, ready.Reason, ready.Message)
 }
 
-// Failure is what the last look at a managed resource failed of, and whether it did. In which of its steps a reconciler failed is
-// of no use to people, so that what Crossplane's runtime begins such a message with is left out.
+// Failure returns the Synced condition and whether the last reconcile failed. It strips prefixes such as "observe failed: ", which
+// mean nothing to users.
 func Failure(mr Conditioned) (synced xpv2.Condition, failed bool) {
 	synced = mr.GetCondition(xpv2.TypeSynced)
 	for _, step := range []string{"connect", "observe", "create", "update", "delete"} {
@@ -98,8 +96,8 @@ func Failure(mr Conditioned) (synced xpv2.Condition, failed bool) {
 	return synced, synced.Status == "False"
 }
 
-// Lacking is the event for the condition that a claim's message is of: it does not hold, and somebody has to see to it. Nil when it
-// is only that nothing was decided yet.
+// Lacking returns a warning event for the False condition that has this message. It returns nil if there is none, or if a decision is
+// merely pending.
 func Lacking(message string, cs []xpv2.Condition) *Event {
 	for _, c := range cs {
 		if c.Status == "False" && c.Message != "" && c.Message == message && c.Reason != steading.ReasonPendingDecision {

@@ -6,8 +6,7 @@ import (
 	"strings"
 )
 
-// Waiting is the message of a claim whose conditions give no reason for the wait: it names the children that are not ready.
-// It is empty only if the composite is ready.
+// Waiting returns a fallback status message that names the unready children. It is empty only if the composite is ready.
 func (o *Output) Waiting() string {
 	if o.Ready {
 		return ""

@@ -1,5 +1,4 @@
-// Package context composes an XContext: a Cluster, which keeps the credential of a tenant's target cluster, watches it
-// and guards it, or an EngineNode for a machine.
+// Package context composes an XContext into a Cluster or, for a machine, an EngineNode.
 package context
 
 import (
@@ -35,7 +34,7 @@ func Compose(in compose.Input) (compose.Output, error) {
 	if err != nil {
 		return compose.Output{}, err
 	}
-	// A cluster that is reached by its previous credential only is not what the claim asks for.
+	// The claim is not ready while only its previous credential works.
 	out.Ready = out.Ready && observed.GetCondition(xpv2.TypeSynced).Status != "False"
 	out.Conditions = conditions(observed)
 	status := statusOf(xr.Spec, observed, out.Conditions)
@@ -47,7 +46,6 @@ func Compose(in compose.Input) (compose.Output, error) {
 	return out, nil
 }
 
-// desiredCluster is the Cluster as the claim wants it.
 func desiredCluster(m compose.Machinery, tenant string, spec steading.ContextSpec) *runtimev1.Cluster {
 	id := runtimev1.Identity{Tenant: tenant, UID: m.UID}
 	return &runtimev1.Cluster{
@@ -81,7 +79,7 @@ func places(spec steading.ContextSpec) int32 {
 	return *spec.MaxEnvironments
 }
 
-// conditions say whether the cluster is reached and guarded.
+// conditions returns Reachable and Guarded.
 func conditions(c *runtimev1.Cluster) []xpv2.Condition {
 	if c == nil {
 		return []xpv2.Condition{compose.False(steading.ConditionReachable, steading.ReasonPendingDecision, "the cluster has not been tried yet")}
@@ -101,10 +99,10 @@ func conditions(c *runtimev1.Cluster) []xpv2.Condition {
 	return []xpv2.Condition{reachable, guarded}
 }
 
-// runs reports whether the cluster is reached, be it by the last good credential only.
+// runs reports whether the cluster is reachable, possibly only with the last good credential.
 func runs(c compose.Conditioned) bool { return c.GetCondition(xpv2.TypeReady).Status == "True" }
 
-// refused says what is wrong with what the claim says now, empty when nothing is.
+// refused returns the error of the last reconcile, such as a rejected new credential, or "".
 func refused(c compose.Conditioned) string {
 	if s, failed := compose.Failure(c); failed {
 		return s.Message
@@ -112,7 +110,6 @@ func refused(c compose.Conditioned) string {
 	return ""
 }
 
-// statusOf is the context's status, from what is seen of its Cluster.
 func statusOf(spec steading.ContextSpec, c *runtimev1.Cluster, cs []xpv2.Condition) steading.ContextStatus {
 	s := steading.ContextStatus{Phase: steading.ContextPending}
 	for _, cond := range cs {
@@ -132,7 +129,7 @@ func statusOf(spec steading.ContextSpec, c *runtimev1.Cluster, cs []xpv2.Conditi
 	return s
 }
 
-// phaseOf a context. Lost is whether it answered before, and does not now.
+// phaseOf returns a Context's phase. Lost means that it used to be reachable and no longer is.
 func phaseOf(spec steading.ContextSpec, c compose.Conditioned, lost bool) steading.ContextPhase {
 	switch {
 	case runs(c) && spec.Drain:
@@ -146,8 +143,8 @@ func phaseOf(spec steading.ContextSpec, c compose.Conditioned, lost bool) steadi
 	}
 }
 
-// transition is the event for a change of phase, and for a cluster that answers and is not guarded, or is again. What is wrong with
-// a credential is told by who tries it.
+// transition returns the event for a change of phase, or of a running Context's message. The provider emits the events about
+// credentials.
 func transition(noun string, before, now steading.ContextStatus, cs []xpv2.Condition) *compose.Event {
 	same := before.Phase == now.Phase
 	switch {

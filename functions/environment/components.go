@@ -19,7 +19,7 @@ const componentPrefix = "component-"
 
 func childOf(component string) string { return componentPrefix + component }
 
-// observeComponents decodes the Releases of the components that there are, by the components' names.
+// observeComponents decodes the existing component Releases, by component name.
 func observeComponents(in compose.Input) (map[string]*runtimev1.Release, error) {
 	found := map[string]*runtimev1.Release{}
 	for child := range in.Children {
@@ -36,7 +36,6 @@ func observeComponents(in compose.Input) (map[string]*runtimev1.Release, error) 
 	return found, nil
 }
 
-// requestComponents is what admission is asked for.
 func requestComponents(cs []steading.Component) []runtimev1.ComponentRequest {
 	var out []runtimev1.ComponentRequest
 	for _, c := range cs {
@@ -49,8 +48,8 @@ func requestOf(c steading.Component) runtimev1.ComponentRequest {
 	return runtimev1.ComponentRequest{Name: c.Name, Chart: c.Chart, Version: c.Version, Values: c.Values, MoreValues: len(c.ValuesFrom) > 0}
 }
 
-// emitComponents deploys the components that were granted, and keeps those that are there. One
-// that the claim does not name any more is given up, unless the claim only plans.
+// emitComponents adds a Release for each granted component and keeps existing ones. A component that was removed from the claim is
+// uninstalled, unless the state is Planned.
 func (s *stages) emitComponents(out *compose.Output) error {
 	if s.env.Spec.State == steading.StatePlanned {
 		for _, name := range slices.Sorted(maps.Keys(s.components)) {
@@ -72,7 +71,7 @@ func (s *stages) emitComponent(out *compose.Output, c steading.Component) error 
 	g, observed := s.grant(), s.components[c.Name]
 	granted := g.Component(c.Name)
 	if granted == nil || !requestOf(c).GrantedBy(*granted) || g.Context == "" || g.Caps == nil {
-		// What runs is not touched by what was not admitted.
+		// A change that was not admitted must not affect the running component.
 		return s.keep(out, childOf(c.Name), observed)
 	}
 	if observed == nil && out.Children[boundary].Object == nil {
@@ -88,7 +87,7 @@ func (s *stages) emitComponent(out *compose.Output, c steading.Component) error 
 	return s.add(out, childOf(c.Name), desired, observed, servesComponent(observed, p))
 }
 
-// servesComponent reports whether what is deployed is what is asked for.
+// servesComponent reports whether the requested chart version and power state are deployed.
 func servesComponent(observed *runtimev1.Release, p runtimev1.ReleaseParameters) bool {
 	if observed == nil {
 		return false
@@ -97,8 +96,8 @@ func servesComponent(observed *runtimev1.Release, p runtimev1.ReleaseParameters)
 	return o.State == runtimev1.ReleaseDeployed && o.Deployed != nil && o.Deployed.Version == p.Chart.Version && o.Deployed.Power == p.Power
 }
 
-// componentsDeployed says whether all components are rolled out, and of the first that is not, why. A composite that never
-// had a component does not have the condition; Crossplane would keep the last one of a composite that had.
+// componentsDeployed returns the condition ComponentsDeployed, which explains the first unready component. A composite that never had
+// components does not get it. After the last one is removed it is set to True, because Crossplane never removes a condition.
 func (s *stages) componentsDeployed(out compose.Output) []xpv2.Condition {
 	const t = steading.ConditionComponentsDeployed
 	if len(s.env.Spec.Components) == 0 {
@@ -128,7 +127,7 @@ func (s *stages) componentNotReady(out compose.Output, c steading.Component) xpv
 	case out.Children[boundary].Object == nil:
 		return compose.False(t, steading.ReasonWaitingForBoundary, "")
 	default:
-		// What it will say first, so that nothing has to be said twice.
+		// Anticipate the Release's first status, which saves an update.
 		return compose.False(t, steading.ReasonRollingOut, installing)
 	}
 	n := notDeployed(t, r)
@@ -140,7 +139,7 @@ func (s *stages) componentNotReady(out compose.Output, c steading.Component) xpv
 	return n
 }
 
-// componentStatuses are in the order of the spec; those that are being uninstalled follow.
+// componentStatuses lists the components in spec order, followed by those being uninstalled.
 func (s *stages) componentStatuses(out compose.Output) []steading.ComponentStatus {
 	var all []steading.ComponentStatus
 	claimed := map[string]bool{}
@@ -196,7 +195,7 @@ func componentState(o runtimev1.ReleaseObservation, ready bool) steading.Compone
 	}
 }
 
-// componentEvents tell of the components that have come to another state.
+// componentEvents returns events for the components whose state changed.
 func (s *stages) componentEvents(now []steading.ComponentStatus) []compose.Event {
 	before := map[string]steading.ComponentState{}
 	for _, c := range s.env.Status.Components {

@@ -1,10 +1,10 @@
-// Package environment composes an XEnvironment: a Placement asks admission for a place and a size, a Boundary makes the
-// namespace, a Release deploys the runtime into it and another each component, an Edge makes it reachable. On a machine
-// one Workload takes the place of all but the Placement.
+// Package environment composes an XEnvironment. A Placement requests a context and a size from admission, a Boundary creates the
+// namespace, Releases deploy the runtime and each component, and an Edge exposes them. On a machine, one Workload replaces all but the
+// Placement.
 //
-// A stage is emitted when the one before it is ready, or when it is already there: what an environment has is never
-// taken from it because something else is not ready, could not be read, or was refused. Releases are emitted together with the
-// Boundary that they wait for, which saves the composite a round.
+// A stage is emitted once its prerequisites are met, or if it already exists. An environment thus never loses a resource because
+// another is unready, unreadable or refused. Releases are emitted together with the Boundary that they wait for, which saves a
+// reconcile.
 package environment
 
 import (
@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// Names of the children. They are their identity: to rename one is to delete and make it anew.
+// Crossplane identifies children by these names. Renaming one deletes and recreates the resource.
 const (
 	placement = "placement"
 	boundary  = "boundary"
@@ -24,7 +24,7 @@ const (
 	workload  = "workload"
 )
 
-// Compose makes an environment's stages as far as they can be made.
+// Compose emits every stage of an environment whose prerequisites are met.
 func Compose(in compose.Input) (compose.Output, error) {
 	s, err := observe(in)
 	if err != nil {
@@ -66,7 +66,7 @@ func Compose(in compose.Input) (compose.Output, error) {
 	return out, nil
 }
 
-// stages is an environment as it was observed.
+// stages holds an observed environment and its children.
 type stages struct {
 	in    compose.Input
 	id    runtimev1.Identity
@@ -133,7 +133,7 @@ func (s *stages) hasPlace() bool {
 	return g != nil && g.Context != ""
 }
 
-// refusal says why what is asked for now was not granted, or is nil.
+// refusal returns why admission refused the request, or nil.
 func (s *stages) refusal() *runtimev1.Refusal {
 	if s.placement == nil {
 		return nil
@@ -141,7 +141,7 @@ func (s *stages) refusal() *runtimev1.Refusal {
 	return s.placement.Status.AtProvider.Refusal
 }
 
-// deploys reports whether the environment is one that gets deployed, rather than a record.
+// deploys reports whether the environment is deployed or only recorded.
 func (s *stages) deploys() bool {
 	if s.env.Spec.Type != steading.TypeRuntime {
 		return false
@@ -150,8 +150,8 @@ func (s *stages) deploys() bool {
 	return s.version() != "" || (g != nil && g.Version != "")
 }
 
-// complete reports whether every stage that the environment should have is there and ready. An Edge is not asked: an
-// environment that cannot be reached from outside runs all the same, and its conditions say so.
+// complete reports whether all required stages are ready. The Edge is not required: an unexposed environment still runs, and its
+// conditions report the problem.
 func (s *stages) complete(out compose.Output) bool {
 	want := []string{placement}
 	if s.deploys() && s.env.Spec.State != steading.StatePlanned {

@@ -15,7 +15,7 @@ import (
 // onMachine reports whether the environment was placed on a machine.
 func (s *stages) onMachine() bool { return s.workload != nil || s.grant().OnMachine() }
 
-// clusterOnly names the settings that admission does not see otherwise and has to refuse on a machine.
+// clusterOnly lists the claim's settings that admission must refuse on a machine and cannot see elsewhere in the request.
 func (s *stages) clusterOnly() []string {
 	spec := s.env.Spec
 	if spec.ContextRef == nil && !s.onMachine() {
@@ -69,7 +69,7 @@ func (s *stages) composeOnMachine(out compose.Output) (compose.Output, error) {
 	return out, nil
 }
 
-// workloadDeployed says whether the Workload is as it is asked for, in its provider's words.
+// workloadDeployed derives the condition Deployed from the Workload.
 func (s *stages) workloadDeployed(out compose.Output) xpv2.Condition {
 	switch {
 	case out.Children[workload].Ready && s.power() == steading.PowerStopped:
@@ -111,7 +111,6 @@ func (s *stages) portsExposed() xpv2.Condition {
 	}
 }
 
-// addresses of the exposed ports.
 func (s *stages) addresses() []steading.PortAddress {
 	if s.workload == nil {
 		return nil

@@ -2,8 +2,8 @@ package environment
 
 import steading "github.com/steading-dev/steading/apis/v1alpha1"
 
-// network of the Boundary, nil unless it is isolated. It needs no grant, so it holds even while the claim is refused. A plan
-// changes nothing.
+// network returns the Boundary's network settings, or nil unless it is isolated. Isolation needs no grant, so it applies even while
+// the claim is refused. A plan changes nothing.
 func (s *stages) network() *steading.Network {
 	if s.env.Spec.State == steading.StatePlanned && s.boundary != nil {
 		return s.boundary.Spec.ForProvider.Network

@@ -21,7 +21,6 @@ func (s *stages) restores() bool {
 	return s.env.Spec.From != nil && !s.onMachine() && (s.origin != nil || unfinished || s.boundary == nil && s.env.Spec.State != steading.StatePlanned)
 }
 
-// restore is how far the Origin is.
 func (s *stages) restore() backupv1.Progress {
 	if s.origin == nil {
 		return backupv1.Progress{}
@@ -49,7 +48,7 @@ func (s *stages) emitOrigin(out *compose.Output) error {
 	return s.add(out, origin, desired, s.origin, true)
 }
 
-// withoutBundle completes an output that has the Origin alone, and the Placement of an earlier plan.
+// withoutBundle completes the output while no bundle is accepted. It keeps the Placement of an earlier plan, if any.
 func (s *stages) withoutBundle(out compose.Output) (compose.Output, error) {
 	err := s.keep(&out, placement, s.placement)
 	out.Conditions = s.restored()
@@ -83,7 +82,7 @@ func (s *stages) restorePhase() steading.EnvironmentPhase {
 	return steading.EnvironmentProvisioning
 }
 
-// pause says what holds the environment, if anything does.
+// pause returns why the environment is paused, or "".
 func (s *stages) pause() string {
 	if s.release == nil || s.awaitsData() {
 		return ""
@@ -91,7 +90,7 @@ func (s *stages) pause() string {
 	return s.release.Status.AtProvider.Paused
 }
 
-// paused is the same as a condition. A claim that was never paused does not get it.
+// paused returns the condition Paused. A claim that was never paused does not get it.
 func (s *stages) paused() []xpv2.Condition {
 	switch {
 	case s.pause() != "":

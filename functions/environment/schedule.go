@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// requestSchedule passes what the claim says about time to admission, which has a clock. It is nil if the claim says nothing.
+// requestSchedule passes the claim's schedule to admission, because the function has no clock. It returns nil if the claim has none.
 func (s *stages) requestSchedule() *runtimev1.ScheduleRequest {
 	spec := s.env.Spec
 	awake := fmt.Sprintf("%.64s", s.env.Annotations[names.AnnotationAwakeUntil])
@@ -35,13 +35,13 @@ func (s *stages) schedule() *steading.ScheduleStatus {
 // givenBack reports whether others may be using the environment's CPU and memory.
 func (s *stages) givenBack() bool { return s.grant() != nil && s.grant().GivenBack }
 
-// givesBack reports whether the tenant's policy is to free them while it is stopped.
+// givesBack reports whether the tenant's policy frees the CPU and memory of stopped environments.
 func (s *stages) givesBack() bool {
 	t := s.placement.Status.AtProvider.Tenant
 	return t != nil && t.WhileStopped == steading.StoppedGiveBack
 }
 
-// power that the environment should be in: what the claim asks for, unless admission keeps it stopped.
+// power returns the claim's power state, unless admission or a pending restore keeps the environment stopped.
 func (s *stages) power() steading.Power {
 	if s.schedule().Stops() || s.givenBack() || s.awaitsData() {
 		return steading.PowerStopped
@@ -70,7 +70,7 @@ func (s *stages) followsSchedule() bool {
 	return s.schedule() != nil && was.Status == "True" && was.ObservedGeneration == s.env.Generation && s.refusal() == nil
 }
 
-// scheduled says why hours or idleness cannot be followed.
+// scheduled returns the condition Scheduled, which is False if hours or stopAfterIdle cannot be honoured.
 func (s *stages) scheduled() []xpv2.Condition {
 	reason, problem := steading.ReasonScheduleRefused, ""
 	switch schedule := s.schedule(); {
@@ -115,8 +115,8 @@ func (s *stages) scheduleEvents() []compose.Event {
 	return es
 }
 
-// expired completes an output that has the Placement alone, so that Crossplane deletes everything else. The claim is ready: it is
-// as it was asked to be.
+// expired completes the output without the later stages, so that Crossplane deletes them. The claim is ready, because the expiry was
+// intended.
 func (s *stages) expired(out compose.Output) compose.Output {
 	s.release = nil
 	out.Ready = true

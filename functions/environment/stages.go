@@ -20,7 +20,7 @@ func (s *stages) meta() metav1.ObjectMeta {
 	return compose.ObjectMeta(names.Environment(s.id.Tenant, s.id.Environment), s.id)
 }
 
-// emitPlacement asks for what the claim says. It is always there.
+// emitPlacement adds the Placement, which passes the claim's request to admission.
 func (s *stages) emitPlacement(out *compose.Output) error {
 	spec := s.env.Spec
 	request := runtimev1.Request{
@@ -49,7 +49,7 @@ func (s *stages) emitPlacement(out *compose.Output) error {
 	return s.add(out, placement, desired, s.placement, s.refusal() == nil)
 }
 
-// emitBoundary makes the namespace once there is a place for it, and keeps it.
+// emitBoundary adds the Boundary once a context is granted, and keeps an existing one.
 func (s *stages) emitBoundary(out *compose.Output) error {
 	g := s.grant()
 	if g == nil || g.Context == "" || g.Caps == nil {
@@ -77,8 +77,8 @@ func (s *stages) emitBoundary(out *compose.Output) error {
 	return s.add(out, boundary, desired, s.boundary, true)
 }
 
-// emitRelease deploys what was granted, and keeps it. It is made together with the Boundary, whose namespace it waits for:
-// waiting here instead would cost the composite one more round.
+// emitRelease adds the runtime's Release as granted, and keeps an existing one. The Release itself waits for the Boundary; waiting
+// here would cost another reconcile.
 func (s *stages) emitRelease(out *compose.Output) error {
 	g := s.grant()
 	if g == nil || g.Context == "" || g.Caps == nil || g.Version == "" || g.Chart == nil {
@@ -99,7 +99,7 @@ func (s *stages) emitRelease(out *compose.Output) error {
 	return s.add(out, release, desired, s.release, s.serves(p))
 }
 
-// releaseOf a chart by that name, where the environment was granted its place. The grant has one, and caps.
+// releaseOf returns the parameters that all of the environment's Releases share. The grant must have a context and caps.
 func (s *stages) releaseOf(g runtimev1.Grant, name string, chart runtimev1.Chart) runtimev1.ReleaseParameters {
 	return runtimev1.ReleaseParameters{
 		Identity:    s.id,
@@ -114,8 +114,8 @@ func (s *stages) releaseOf(g runtimev1.Grant, name string, chart runtimev1.Chart
 	}
 }
 
-// emitEdge exposes services once the runtime is asked for, where the context can expose any. It is given up when the
-// claim no longer wants it, and left as it is while the claim only plans.
+// emitEdge adds the Edge together with the Release, if the context can expose services. The Edge is dropped when the claim exposes
+// nothing, and unchanged while the state is Planned.
 func (s *stages) emitEdge(out *compose.Output) error {
 	if !s.exposes() {
 		return nil
@@ -149,7 +149,7 @@ func (s *stages) emitEdge(out *compose.Output) error {
 	return s.add(out, edge, desired, s.edge, true)
 }
 
-// exposes reports whether the claim wants anything exposed. What is exposed stays so while the claim only plans.
+// exposes reports whether the claim exposes any service. State Planned keeps an existing Edge.
 func (s *stages) exposes() bool {
 	if s.env.Spec.State == steading.StatePlanned && s.edge != nil {
 		return true
@@ -158,7 +158,7 @@ func (s *stages) exposes() bool {
 	return s.env.Spec.Type == steading.TypeRuntime && (x.Enabled == nil || *x.Enabled) && len(s.services()) > 0
 }
 
-// claimedPower is what the claim asks for. Planning changes nothing about what runs.
+// claimedPower returns the power state that the claim requests. State Planned keeps the current one.
 func (s *stages) claimedPower() steading.Power {
 	switch s.env.Spec.State {
 	case steading.StateStopped:
@@ -175,8 +175,7 @@ func (s *stages) claimedPower() steading.Power {
 	return steading.PowerRunning
 }
 
-// serves reports whether what is deployed is what is asked for, size included, rather than what was before or was rolled
-// back to.
+// serves reports whether the requested version, power state and size are deployed.
 func (s *stages) serves(p runtimev1.ReleaseParameters) bool {
 	if s.release == nil {
 		return false
@@ -185,8 +184,8 @@ func (s *stages) serves(p runtimev1.ReleaseParameters) bool {
 	return o.State == runtimev1.ReleaseDeployed && o.Deployed != nil && o.Deployed.Version == p.Version && o.Deployed.Power == p.Power && o.Deployed.Caps.Equal(p.Caps)
 }
 
-// add emits a child and works out whether it is ready for what it is asked for now, which it is only if the child's own
-// answer is good. Observed is nil, typed, when there is none.
+// add emits a child. The child is ready if good is true and the observed object is ready with the desired spec. Observed is a typed
+// nil if the child does not exist.
 func (s *stages) add(out *compose.Output, name string, desired, observed compose.Conditioned, good bool) error {
 	ready := false
 	if _, exists := s.in.Children[name]; exists && good {
@@ -199,7 +198,7 @@ func (s *stages) add(out *compose.Output, name string, desired, observed compose
 	return nil
 }
 
-// keep emits a child as it was observed, when what it should be cannot be told.
+// keep emits an existing child unchanged. It is used when the desired state is unknown.
 func (s *stages) keep(out *compose.Output, name string, observed compose.Conditioned) error {
 	if _, exists := s.in.Children[name]; !exists {
 		return nil

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// conditions say how far the environment has come, stage by stage.
+// conditions returns the conditions of all stages, in order.
 func (s *stages) conditions(out compose.Output) []xpv2.Condition {
 	cs := []xpv2.Condition{s.admitted()}
 	if !s.deploys() {
@@ -27,7 +27,8 @@ func (s *stages) conditions(out compose.Output) []xpv2.Condition {
 	return append(cs, s.exposed(), s.certified())
 }
 
-// withdrawn takes back what was said of an environment before it expired or became a record. Crossplane would keep it for ever.
+// withdrawn sets the stages' conditions to False once the environment has expired or is only recorded. Crossplane never removes a
+// condition.
 func (s *stages) withdrawn(reason xpv2.ConditionReason) []xpv2.Condition {
 	var cs []xpv2.Condition
 	for _, t := range []xpv2.ConditionType{
@@ -41,12 +42,11 @@ func (s *stages) withdrawn(reason xpv2.ConditionReason) []xpv2.Condition {
 	return cs
 }
 
-// decided reports whether admission's answer is about what the claim asks for now.
+// decided reports whether admission has decided on the Placement's current generation.
 func (s *stages) decided() bool {
 	return s.placement != nil && s.placement.Status.AtProvider.DecidedGeneration >= s.placement.GetGeneration()
 }
 
-// admitted says whether the tenant's quota has room for what is asked for now.
 func (s *stages) admitted() xpv2.Condition {
 	r, g := s.refusal(), s.grant()
 	switch {
@@ -55,7 +55,7 @@ func (s *stages) admitted() xpv2.Condition {
 	case s.env.Spec.State == steading.StatePlanned && g == nil:
 		return compose.False(steading.ConditionAdmitted, steading.ReasonPlanned, "state is Planned: nothing is admitted, see status.plan")
 	case r != nil:
-		// Placed says why; there is nothing to admit without a place.
+		// The condition Placed carries the message.
 		return compose.False(steading.ConditionAdmitted, steading.ReasonWaitingForPlacement, "")
 	case g == nil, !s.decided():
 		return compose.False(steading.ConditionAdmitted, steading.ReasonPendingDecision, "admission has not decided yet")
@@ -64,7 +64,6 @@ func (s *stages) admitted() xpv2.Condition {
 	}
 }
 
-// placed says whether a context was chosen, and which.
 func (s *stages) placed() xpv2.Condition {
 	r, g := s.refusal(), s.grant()
 	switch {
@@ -81,7 +80,7 @@ func (s *stages) placed() xpv2.Condition {
 	}
 }
 
-// bounded says whether the namespace stands.
+// bounded returns the condition BoundaryReady.
 func (s *stages) bounded(out compose.Output) xpv2.Condition {
 	switch {
 	case out.Children[boundary].Ready:
@@ -89,14 +88,13 @@ func (s *stages) bounded(out compose.Output) xpv2.Condition {
 	case out.Children[boundary].Object == nil:
 		return compose.False(steading.ConditionBoundaryReady, steading.ReasonWaitingForPlacement, "")
 	case s.boundary == nil:
-		// What it will say first, so that nothing has to be said twice.
+		// Anticipate the Boundary's first status, which saves an update.
 		return compose.False(steading.ConditionBoundaryReady, xpv2.ReasonCreating, "")
 	default:
 		return compose.NotReady(steading.ConditionBoundaryReady, s.boundary)
 	}
 }
 
-// deployed says whether the runtime is rolled out as it is asked for, in the words of the pod, its controller or Helm.
 func (s *stages) deployed(out compose.Output) xpv2.Condition {
 	switch {
 	case out.Children[release].Object == nil:
@@ -110,8 +108,8 @@ func (s *stages) deployed(out compose.Output) xpv2.Condition {
 	}
 }
 
-// deploying is the condition of a Release that does not serve what is asked for. One that says nothing yet, as it does of what it
-// expects to be done with in a moment, is being installed.
+// deploying returns the condition Deployed for an unready Release. A Release without a status counts as installing: the provider
+// reports no progress on quick installs.
 func (s *stages) deploying() xpv2.Condition {
 	if s.release != nil {
 		if c := notDeployed(steading.ConditionDeployed, s.release); c.Message != "" || c.Reason != steading.ReasonRollingOut {
@@ -125,7 +123,7 @@ func (s *stages) deploying() xpv2.Condition {
 	return compose.False(steading.ConditionDeployed, steading.ReasonRollingOut, "installing version "+version)
 }
 
-// notDeployed is a condition that does not hold because a Release is not deployed as it is asked for.
+// notDeployed returns a False condition with the Release's reason and message.
 func notDeployed(t xpv2.ConditionType, r *runtimev1.Release) xpv2.Condition {
 	if o := r.Status.AtProvider; o.Reason != "" {
 		return because(t, r, o.Reason, o.Message)
@@ -137,7 +135,6 @@ func notDeployed(t xpv2.ConditionType, r *runtimev1.Release) xpv2.Condition {
 	return c
 }
 
-// exposed says whether the services have their names and routes.
 func (s *stages) exposed() xpv2.Condition {
 	switch {
 	case !s.exposes():
@@ -153,7 +150,7 @@ func (s *stages) exposed() xpv2.Condition {
 	}
 }
 
-// certified says whether the services have their certificate.
+// certified returns the condition CertificateReady.
 func (s *stages) certified() xpv2.Condition {
 	if s.edge == nil {
 		return compose.False(steading.ConditionCertificateReady, steading.ReasonNotExposed, "")
@@ -173,8 +170,7 @@ func verdict(t xpv2.ConditionType, e *runtimev1.Edge, v runtimev1.Verdict, good 
 	}
 }
 
-// because is a condition that does not hold for the reason that a managed resource gives. What is on its way waits for the
-// resource's reconciler, whose error then says why it is not done.
+// because returns a False condition. If the reason means "in progress" and the last reconcile failed, its error replaces the message.
 func because(t xpv2.ConditionType, mr compose.Conditioned, reason, message string) xpv2.Condition {
 	if synced, failed := compose.Failure(mr); failed && synced.Message != "" && onItsWay[reason] {
 		message = synced.Message
@@ -184,7 +180,6 @@ func because(t xpv2.ConditionType, mr compose.Conditioned, reason, message strin
 
 var onItsWay = map[string]bool{string(steading.ReasonExposing): true, string(steading.ReasonIssuing): true, string(steading.ReasonRollingOut): true}
 
-// status sums up what is true of the environment.
 func (s *stages) status(out compose.Output) steading.EnvironmentStatus {
 	st := steading.EnvironmentStatus{Phase: s.phase(out), Message: cmp.Or(s.pause(), firstProblem(out.Conditions))}
 	st.Schedule = s.schedule()
@@ -221,7 +216,7 @@ func (s *stages) status(out compose.Output) steading.EnvironmentStatus {
 	return st
 }
 
-// unseen says why it is not known whether what runs still does, as when its cluster does not answer.
+// unseen explains why the status may be stale, for example because the cluster is unreachable.
 func (s *stages) unseen() string {
 	if s.release == nil {
 		return ""
@@ -232,7 +227,6 @@ func (s *stages) unseen() string {
 	return ""
 }
 
-// phase is the environment in a word.
 func (s *stages) phase(out compose.Output) steading.EnvironmentPhase {
 	switch {
 	case s.release == nil && s.env.Spec.State == steading.StatePlanned:
@@ -260,7 +254,7 @@ func (s *stages) phase(out compose.Output) steading.EnvironmentPhase {
 	}
 }
 
-// firstProblem is the message of the first condition that does not hold and says why, other than for not being asked for.
+// firstProblem returns the first message of a False condition, ignoring NotExposed.
 func firstProblem(cs []xpv2.Condition) string {
 	for _, c := range cs {
 		if c.Status == "False" && c.Message != "" && c.Reason != steading.ReasonNotExposed {
@@ -270,7 +264,7 @@ func firstProblem(cs []xpv2.Condition) string {
 	return ""
 }
 
-// events are what happened between the last run and this one, for the claim.
+// events returns the claim's events for the changes since its previous status.
 func (s *stages) events(now steading.EnvironmentStatus, cs []xpv2.Condition) []compose.Event {
 	es := s.scheduleEvents()
 	before := s.env.Status
@@ -291,7 +285,7 @@ func (s *stages) events(now steading.EnvironmentStatus, cs []xpv2.Condition) []c
 	return append(es, s.componentEvents(now.Components)...)
 }
 
-// phaseEvent is the event for having come into a phase.
+// phaseEvent returns the event for entering a phase.
 func (s *stages) phaseEvent(now steading.EnvironmentStatus) (compose.Event, bool) {
 	switch now.Phase {
 	case steading.EnvironmentRegistered:

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// These are as in the runtime chart.
+// These values match the runtime chart.
 const (
 	defaultHome = "/home/steading"
 	defaultUser = "65532:65532"
@@ -117,7 +117,7 @@ func (s *stages) variables(r steading.Runtime, version string) []enginev1.EnvVar
 	return all
 }
 
-// published returns the ports that expose.services names, in its order, and the names that are no port.
+// published returns the ports that expose.services names, in its order, and the entries that match no port.
 func (s *stages) published() (ports []steading.Port, unknown []string) {
 	if !s.exposes() {
 		return nil, nil

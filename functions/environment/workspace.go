@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// version that the claim asks for: its own, or else the tag of its image, or the beginning of that image's digest.
+// version returns spec.version, or else the image's tag, a prefix of its digest, or "latest".
 func (s *stages) version() string {
 	spec := s.env.Spec
 	if spec.Version != "" || spec.Runtime == nil || spec.Runtime.Image == "" {
@@ -51,7 +51,7 @@ func (s *stages) workspaceDigest() string {
 	return hex.EncodeToString(sum[:16])
 }
 
-// requestWorkspace is what admission is asked for, or nil.
+// requestWorkspace returns the workspace request for admission, or nil.
 func (s *stages) requestWorkspace() *runtimev1.WorkspaceRequest {
 	request := &runtimev1.WorkspaceRequest{Digest: s.workspaceDigest()}
 	if request.Digest == "" {
@@ -66,7 +66,7 @@ func (s *stages) requestWorkspace() *runtimev1.WorkspaceRequest {
 	return request
 }
 
-// workspace that was granted, which may be none. It is not known if the claim has changed since: the grant has only a digest.
+// workspace returns the granted workspace, or nil. The grant holds only a digest, so known is false if the claim has changed since.
 func (s *stages) workspace() (w *runtimev1.Workspace, known bool) {
 	switch g := s.grant(); {
 	case g == nil:
@@ -80,8 +80,8 @@ func (s *stages) workspace() (w *runtimev1.Workspace, known bool) {
 	}
 }
 
-// shape a Release by the granted workspace. While that is not known, the Release keeps what it has and only its power and
-// exposure follow the claim. Shape reports false if there is nothing to keep.
+// shape sets the granted workspace on a Release. While the workspace is unknown, the Release keeps its parameters except for power,
+// idle time and exposure. It returns false if there is no Release to keep.
 func (s *stages) shape(p *runtimev1.ReleaseParameters) bool {
 	w, known := s.workspace()
 	switch {
@@ -103,7 +103,7 @@ func (s *stages) shape(p *runtimev1.ReleaseParameters) bool {
 	return true
 }
 
-// runtime that is deployed, or else the one that is asked for. It is zero for the default image as it comes.
+// runtime returns the deployed runtime, or else the requested one. The zero value means the unmodified default image.
 func (s *stages) runtime() steading.Runtime {
 	w, known := s.workspace()
 	if !known {
@@ -118,7 +118,7 @@ func (s *stages) runtime() steading.Runtime {
 	return *w.Runtime
 }
 
-// services to expose. The schema's default leads nowhere in an ordinary image, and stands for its first port there.
+// services returns the services to expose. If a custom image has no port "mcp", that default means its first port.
 func (s *stages) services() []string {
 	const mcp = "mcp"
 	services, r := s.env.Spec.Expose.Services, s.runtime()
@@ -150,7 +150,7 @@ func (s *stages) exposedPorts() []string {
 	return exposed
 }
 
-// seen is what the provider saw of the workspace.
+// seen returns the provider's observation of the workspace.
 func (s *stages) seen() runtimev1.WorkspaceObservation {
 	if s.onMachine() {
 		return runtimev1.WorkspaceObservation{Unmeasured: "use is not measured on a machine"}
@@ -161,7 +161,7 @@ func (s *stages) seen() runtimev1.WorkspaceObservation {
 	return *s.release.Status.AtProvider.Workspace
 }
 
-// workspaceConditions say where a runtime that serves is behind its claim. They do not hold readiness back.
+// workspaceConditions reports changes of the claim that the running workspace has not picked up. They do not affect readiness.
 func (s *stages) workspaceConditions() []xpv2.Condition {
 	seen, waiting := s.seen(), ""
 	switch {

@@ -43,7 +43,6 @@ func Compose(in compose.Input) (compose.Output, error) {
 	return out, nil
 }
 
-// desiredRunner is the Runner as the claim wants it.
 func desiredRunner(m compose.Machinery, tenant string, spec steading.RunnerPoolSpec) *forgejov1.Runner {
 	id := runtimev1.Identity{Tenant: tenant, UID: m.UID}
 	return &forgejov1.Runner{
@@ -57,7 +56,7 @@ func desiredRunner(m compose.Machinery, tenant string, spec steading.RunnerPoolS
 	}
 }
 
-// conditions are the Runner's own of the queue and of the runners. That it is suspended is not told when it is not to be any more.
+// conditions copies QueueWatched and RunnersMade from the Runner. It hides a stale Suspended after the pool is resumed.
 func conditions(spec steading.RunnerPoolSpec, r *forgejov1.Runner) []xpv2.Condition {
 	const undecided = "no runners were decided on yet"
 	made := condition(r, steading.ConditionRunnersMade, undecided)
@@ -84,7 +83,6 @@ func condition(r *forgejov1.Runner, t xpv2.ConditionType, before string) xpv2.Co
 	}
 }
 
-// statusOf is the pool's status, from what is seen of its Runner.
 func statusOf(spec steading.RunnerPoolSpec, r *forgejov1.Runner, cs []xpv2.Condition) steading.RunnerPoolStatus {
 	s := steading.RunnerPoolStatus{Phase: phaseOf(spec, cs[0], cs[1])}
 	if r != nil {
@@ -96,7 +94,7 @@ func statusOf(spec steading.RunnerPoolSpec, r *forgejov1.Runner, cs []xpv2.Condi
 	return s
 }
 
-// message of all faults, so that who mends one does not meet the next only then. Without any it is what the pool waits for.
+// message joins all faults, so that the user can fix them together. Without faults it returns what the pool is waiting for.
 func message(cs []xpv2.Condition) string {
 	var all []string
 	for _, c := range faults(cs) {
@@ -115,14 +113,13 @@ func message(cs []xpv2.Condition) string {
 	return ""
 }
 
-// faults are the conditions that do not hold and do not pass by themselves.
+// faults returns the False conditions that are more than normal waiting.
 func faults(cs []xpv2.Condition) []xpv2.Condition {
 	return slices.DeleteFunc(slices.Clone(cs), func(c xpv2.Condition) bool {
 		return c.Status != "False" || c.Message == "" || c.Reason == steading.ReasonPendingDecision || c.Reason == steading.ReasonWaitingForQueue
 	})
 }
 
-// phaseOf sums the conditions up.
 func phaseOf(spec steading.RunnerPoolSpec, watched, made xpv2.Condition) steading.RunnerPoolPhase {
 	switch {
 	case spec.Suspend && made.Reason == steading.ReasonSuspended:
@@ -140,7 +137,7 @@ func phaseOf(spec steading.RunnerPoolSpec, watched, made xpv2.Condition) steadin
 	}
 }
 
-// transition is the event for a change of phase, and for what keeps a pool from its work until somebody sees to it.
+// transition returns the event for a change of phase, or for a new fault of a pending pool.
 func transition(before, now steading.RunnerPoolStatus, cs []xpv2.Condition) *compose.Event {
 	if before.Phase == now.Phase && (now.Phase != steading.RunnerPoolPending || before.Message == now.Message) {
 		return nil

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// fromStruct turns a protobuf struct into an object with JSON's types as Kubernetes has them: whole numbers are int64.
+// fromStruct converts a protobuf struct to unstructured content, in which whole numbers are int64.
 func fromStruct(s *structpb.Struct) map[string]any {
 	m := make(map[string]any, len(s.GetFields()))
 	for k, v := range s.GetFields() {

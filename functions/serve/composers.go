@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/functions/tenant"
 )
 
-// Composers are all composers of Steading, by the kind of composite they compose.
+// Composers returns Steading's composers by composite kind.
 func Composers() map[schema.GroupVersionKind]compose.Composer {
 	return map[schema.GroupVersionKind]compose.Composer{
 		steading.GroupVersion.WithKind(steading.XTenantKind):      compose.ComposerFunc(tenant.Compose),

@@ -22,19 +22,19 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// software is what definitions are compared for.
+// software names this program in messages about outdated CRDs.
 const software = "function-steading"
 
-// How long a verdict on definitions holds: five minutes, or thirty seconds while something is wrong.
+// The result of a CRD check is cached for these times. The shorter one applies after a mismatch.
 const (
 	verdictHolds      = 5 * time.Minute
 	verdictWrongHolds = 30 * time.Second
 )
 
-// contextAsked is the key in the context of a call that says that definitions were asked for by the call before.
+// contextAsked is set in the function context when the previous call requested the CRDs.
 const contextAsked = "steading.dev/definitions-asked"
 
-// written are the kinds that are written for a composite, by its kind: itself and its claim, and what is composed.
+// written maps a composite's kind to the kinds whose CRDs must be current: its own, its claim's and its children's.
 var written = map[schema.GroupVersionKind][]definitions.Kind{
 	steading.GroupVersion.WithKind(steading.XTenantKind): append(
 		definitions.Of(steading.GroupVersion, steading.XTenantKind, steading.TenantKind),
@@ -56,13 +56,13 @@ var written = map[schema.GroupVersionKind][]definitions.Kind{
 		definitions.Of(runtimev1.GroupVersion, runtimev1.PlacementKind), definitions.Of(enginev1.GroupVersion, enginev1.WorkloadKind)),
 }
 
-// Composites on machines have verdicts of their own, so that all others work without provider-engine.
+// Composites on machines are checked separately, so that all others work without provider-engine.
 var (
 	machineContext     = enginev1.GroupVersion.WithKind(enginev1.EngineNodeKind)
 	machineEnvironment = enginev1.GroupVersion.WithKind(enginev1.WorkloadKind)
 )
 
-// variantOf a composite is its key in written.
+// variantOf returns a composite's key in written.
 func variantOf(in compose.Input) schema.GroupVersionKind {
 	if _, ok, _ := unstructured.NestedFieldNoCopy(in.Composite.Object, "spec", "machine"); ok {
 		return machineContext
@@ -75,12 +75,12 @@ func variantOf(in compose.Input) schema.GroupVersionKind {
 	return in.Composite.GroupVersionKind()
 }
 
-// served knows whether what an API server serves is what this build writes. A function does not talk to one: it asks Crossplane
-// for the CustomResourceDefinitions, in the answer to a call, and is called again with them. Crossplane watches what the answer to
-// a composite asks for, so that what is held is composed again as soon as a definition changes.
+// served checks that the installed CRDs match this build. A function has no API client, so it requests the CRDs as required resources,
+// and Crossplane calls it again with them. Crossplane also watches required resources, so a held composite is reconciled as soon as a
+// CRD changes.
 //
-// Crossplane would show schemas too, for less. But it caches those, and when one is looked at in the second before the API server
-// publishes a change, it goes on to show the old one for up to an hour.
+// Required schemas would be cheaper. But if Crossplane reads a schema just before the API server publishes a change, it caches the old
+// one for up to an hour.
 type served struct {
 	clock clock.PassiveClock
 
@@ -88,7 +88,6 @@ type served struct {
 	verdicts map[schema.GroupVersionKind]dated
 }
 
-// A dated verdict.
 type dated struct {
 	definitions.Verdict
 	at time.Time
@@ -98,21 +97,21 @@ func newServed(c clock.PassiveClock) *served {
 	return &served{clock: c, verdicts: map[schema.GroupVersionKind]dated{}}
 }
 
-// A view is what Crossplane shows, and should show, of definitions.
+// A view is the result of the CRD check for one call.
 type view struct {
 	definitions.Verdict
-	// asks is what Crossplane is to show.
+	// asks are the CRDs to request from Crossplane.
 	asks *fnv1.Requirements
-	// first is whether there is no verdict before it has.
+	// first is true if the verdict has to wait for those CRDs.
 	first bool
 }
 
-// view of the definitions of what is written for a composite of a kind. Marked is whether the composite says that they are not
-// current, as another replica may have found: this one then looks again soon.
+// view checks the CRDs for a composite kind. Marked means that the composite reports outdated CRDs, perhaps found by another replica;
+// the cached result then expires sooner.
 func (s *served) view(kind schema.GroupVersionKind, req *fnv1.RunFunctionRequest, marked bool) view {
 	kinds := written[kind]
 	if len(kinds) == 0 || !slices.Contains(req.GetMeta().GetCapabilities(), fnv1.Capability_CAPABILITY_REQUIRED_RESOURCES) {
-		return view{} // Nobody can tell.
+		return view{} // The CRDs cannot be checked.
 	}
 	found, shown := shownIn(req, kinds)
 	_, asked := sdk.GetContextKey(req, contextAsked)
@@ -121,11 +120,11 @@ func (s *served) view(kind schema.GroupVersionKind, req *fnv1.RunFunctionRequest
 		v := judge(found)
 		s.keep(kind, v)
 		if v.Holds() || asked {
-			// To ask for the same again says that nothing more is needed. Another replica may have asked: what this one
-			// remembers must not make it answer otherwise.
+			// Repeating the requirements signals that nothing more is needed. Another replica may have sent them, so the response must
+			// not depend on this replica's cache.
 			return view{Verdict: v, asks: ask(kinds)}
 		}
-		// Crossplane shows what the last answer to this composite asked for, and need not any more.
+		// Crossplane sent the CRDs because an earlier reconcile required them. They are no longer needed.
 		return view{}
 	case s.known(kind, marked):
 		return view{}
@@ -134,8 +133,7 @@ func (s *served) view(kind schema.GroupVersionKind, req *fnv1.RunFunctionRequest
 	}
 }
 
-// judge what was found. Without the definition of the composite, which exists, it was not found on an API server: somebody
-// renders.
+// judge evaluates the findings. If even the composite's own CRD is absent, the caller is rendering offline, and the check passes.
 func judge(found []definitions.Finding) definitions.Verdict {
 	if found[0].Absent {
 		return definitions.Verdict{}
@@ -143,7 +141,7 @@ func judge(found []definitions.Finding) definitions.Verdict {
 	return definitions.Judge(software, found...)
 }
 
-// known is whether all was well a moment ago.
+// known reports whether a recent check passed.
 func (s *served) known(kind schema.GroupVersionKind, marked bool) bool {
 	holds := verdictHolds
 	if marked {
@@ -161,7 +159,7 @@ func (s *served) keep(kind schema.GroupVersionKind, v definitions.Verdict) {
 	s.verdicts[kind] = dated{v, s.clock.Now()}
 }
 
-// ask for the definitions of kinds.
+// ask returns the requirements for the CRDs of kinds.
 func ask(kinds []definitions.Kind) *fnv1.Requirements {
 	r := &fnv1.Requirements{Resources: make(map[string]*fnv1.ResourceSelector, len(kinds))}
 	for _, k := range kinds {
@@ -173,7 +171,7 @@ func ask(kinds []definitions.Kind) *fnv1.Requirements {
 	return r
 }
 
-// shownIn a request is what is found of kinds, if it has their definitions.
+// shownIn compares kinds with the CRDs in a request. It returns false unless Crossplane looked up all of them.
 func shownIn(req *fnv1.RunFunctionRequest, kinds []definitions.Kind) ([]definitions.Finding, bool) {
 	var found []definitions.Finding
 	for _, k := range kinds {
@@ -193,7 +191,6 @@ func shownIn(req *fnv1.RunFunctionRequest, kinds []definitions.Kind) ([]definiti
 	return found, true
 }
 
-// decode what Crossplane shows.
 func decode(shown *structpb.Struct, to any) error {
 	raw, err := shown.MarshalJSON()
 	if err != nil {

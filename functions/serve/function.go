@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// Function is the composition function: one composer a kind of composite.
+// Function is the composition function. It has one composer per composite kind.
 type Function struct {
 	fnv1.UnimplementedFunctionRunnerServiceServer
 
@@ -36,7 +36,7 @@ func NewFunction(composers map[schema.GroupVersionKind]compose.Composer, m *Metr
 	return &Function{composers: composers, metrics: m, served: newServed(clock.RealClock{})}
 }
 
-// RunFunction composes one composite. What the composer cannot do is a fatal result, which leaves everything as it was.
+// RunFunction composes one composite. A composer's error becomes a fatal result, and Crossplane changes nothing.
 func (f *Function) RunFunction(ctx context.Context, req *fnv1.RunFunctionRequest) (*fnv1.RunFunctionResponse, error) {
 	start := time.Now()
 	xr := &unstructured.Unstructured{Object: fromStruct(req.GetObserved().GetComposite().GetResource())}
@@ -59,7 +59,7 @@ func (f *Function) RunFunction(ctx context.Context, req *fnv1.RunFunctionRequest
 	return rsp, ctxError(ctx)
 }
 
-// ctxError is why nobody waits for the answer any more.
+// ctxError returns the context's error as a gRPC status.
 func ctxError(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return status.FromContextError(err).Err()
@@ -67,8 +67,8 @@ func ctxError(ctx context.Context) error {
 	return nil
 }
 
-// compose runs the composer, or keeps all as it is while definitions hold it, and writes the output into rsp. It returns ready,
-// progressing, held or fatal.
+// compose runs the composer and writes its output into rsp. While the CRDs are outdated, all children stay unchanged. It returns the
+// metric's outcome: ready, progressing, held or fatal.
 func (f *Function) compose(composer compose.Composer, in compose.Input, v definitions.Verdict, rsp *fnv1.RunFunctionResponse) string {
 	if v.Holds() {
 		composer = held(composer, v.Message)
@@ -92,8 +92,8 @@ func (f *Function) compose(composer compose.Composer, in compose.Input, v defini
 	}
 }
 
-// fatal fails the composite and has its claim told why. Crossplane keeps what is fatal from claims, whose owners may not read
-// composites.
+// fatal fails the composite and sends a warning to its claim. Crossplane reports fatal results only on composites, which tenants may
+// not read.
 func fatal(rsp *fnv1.RunFunctionResponse, err error) {
 	response.Warning(rsp, err).TargetCompositeAndClaim()
 	response.Fatal(rsp, err)

@@ -14,12 +14,12 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// machinery of a composite's status is Crossplane's to write.
+// machinery lists the status fields that Crossplane writes.
 var machinery = []string{"conditions", "claimConditionTypes", "connectionDetails", "lastHandledReconcileAt"}
 
-// held is a composer that leaves all as it is. What c would compose tells only what is ready: if all that is asked for now is there
-// already. Crossplane's own condition does not tell, since it may name a generation that came while an older one was composed.
-// A claim that is not ready and has no message gets why as its message.
+// held returns a composer that keeps the status and all children unchanged. It runs c only to compute readiness: Crossplane's own
+// Ready condition may carry a newer generation than the one it was computed for. An unready claim without a message gets why as its
+// message.
 func held(c compose.Composer, why string) compose.Composer {
 	return compose.ComposerFunc(func(in compose.Input) (compose.Output, error) {
 		st, _, err := unstructured.NestedMap(in.Composite.Object, "status")
@@ -64,9 +64,8 @@ func conditionOf(u *unstructured.Unstructured, t xpv2.ConditionType) xpv2.Condit
 	return xpv2.Condition{Type: t}
 }
 
-// say whether the definitions are current of what is written for a composite, by the function or, as its children say, by their
-// provider. Where nothing ever was wrong nothing is said. What once was said is said again when Crossplane has lost it: it calls all
-// conditions unknown after a call that failed.
+// say sets the condition DefinitionsCurrent from the function's verdict or its children's. A composite that never had a mismatch does
+// not get it. It is set again after a failed call, which makes Crossplane reset all conditions to Unknown.
 func say(in compose.Input, v definitions.Verdict, out *compose.Output) {
 	if !v.Holds() {
 		v = verdictOfChildren(in)
@@ -81,7 +80,7 @@ func say(in compose.Input, v definitions.Verdict, out *compose.Output) {
 	}
 }
 
-// verdictOfChildren is the first that holds one up.
+// verdictOfChildren returns the first CRD mismatch that a child reports.
 func verdictOfChildren(in compose.Input) definitions.Verdict {
 	for _, name := range slices.Sorted(maps.Keys(in.Children)) {
 		if c := conditionOf(in.Children[name], steading.ConditionDefinitionsCurrent); c.Status == "False" {

@@ -47,11 +47,10 @@ type Options struct {
 	TLSDir string
 	// Insecure serves without TLS when TLSDir is empty. For tests and rendering on one machine only.
 	Insecure bool
-	// Log for what a person should know.
-	Log *slog.Logger
+	Log      *slog.Logger
 	// Registry whose metrics are served.
 	Registry *prometheus.Registry
-	// Started is called with the address that is listened on, once it is. May be nil.
+	// Started is called with the address of the listener. May be nil.
 	Started func(addr net.Addr)
 }
 
@@ -97,14 +96,14 @@ func Serve(ctx context.Context, fn fnv1.FunctionRunnerServiceServer, o Options) 
 	}
 }
 
-// stop lets calls in flight finish, but not for ever.
+// stop waits up to stopGrace for calls in flight.
 func stop(srv *grpc.Server) {
 	t := time.AfterFunc(stopGrace, srv.Stop)
 	defer t.Stop()
 	srv.GracefulStop()
 }
 
-// transport is how clients are authenticated.
+// transport returns the server's options for mutual TLS.
 func transport(o Options) ([]grpc.ServerOption, error) {
 	if o.TLSDir == "" {
 		if !o.Insecure {

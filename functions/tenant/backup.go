@@ -19,7 +19,7 @@ import (
 // backup names the child that follows spec.backup.
 const backup = "backup"
 
-// emitBackup adds the BackupSchedule, and what it reports. The tenant is ready whatever becomes of its backups.
+// emitBackup adds the BackupSchedule and copies its status. Backups do not affect the tenant's readiness.
 func emitBackup(in compose.Input, m compose.Machinery, xr *steading.Tenant, out *compose.Output, status *steading.TenantStatus) error {
 	const t = steading.ConditionBackedUp
 	if xr.Spec.Backup == nil {

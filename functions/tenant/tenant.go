@@ -48,7 +48,6 @@ func Compose(in compose.Input) (compose.Output, error) {
 	return out, err
 }
 
-// desiredHome is the Home as the claim wants it.
 func desiredHome(m compose.Machinery, spec steading.TenantSpec) *runtimev1.Home {
 	id := runtimev1.Identity{Tenant: m.Name, UID: m.UID}
 	return &runtimev1.Home{
@@ -63,7 +62,6 @@ func desiredHome(m compose.Machinery, spec steading.TenantSpec) *runtimev1.Home 
 	}
 }
 
-// statusOf is the tenant's status, from what is seen of its Home.
 func statusOf(h *runtimev1.Home, ready bool) steading.TenantStatus {
 	s := steading.TenantStatus{Phase: steading.TenantPending}
 	if ready {
@@ -78,7 +76,6 @@ func statusOf(h *runtimev1.Home, ready bool) steading.TenantStatus {
 	return s
 }
 
-// homeReady says whether the tenant's namespace stands, and if not why.
 func homeReady(h *runtimev1.Home, ready bool) xpv2.Condition {
 	switch {
 	case ready:
@@ -90,7 +87,7 @@ func homeReady(h *runtimev1.Home, ready bool) xpv2.Condition {
 	}
 }
 
-// transition is the event for a change of phase, or for a namespace that is another's: that waits for an operator.
+// transition returns the event for becoming ready, or for a foreign namespace, which an operator must resolve.
 func transition(before, now steading.TenantStatus, stands xpv2.Condition) *compose.Event {
 	switch {
 	case stands.Reason == steading.ReasonForeignNamespace && before.Message != now.Message:

@@ -1,4 +1,4 @@
-// Package composetest makes what composers are tested with: composites and children as Crossplane hands them over.
+// Package composetest builds inputs for tests of composers.
 package composetest
 
 import (
@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// Object as Crossplane hands it over.
+// Object converts o to the unstructured form that Crossplane passes to a function.
 func Object(t *testing.T, o any) *unstructured.Unstructured {
 	t.Helper()
 	m, err := runtime.DefaultUnstructuredConverter.ToUnstructured(o)
@@ -21,7 +21,7 @@ func Object(t *testing.T, o any) *unstructured.Unstructured {
 	return &unstructured.Unstructured{Object: m}
 }
 
-// Composite of a kind, with the spec and status of a claim, and bound to it in a namespace and by a name.
+// Composite returns a composite that has the claim's spec and status and is bound to the claim namespace/name.
 func Composite(t *testing.T, kind string, claim any, namespace, name string) *unstructured.Unstructured {
 	t.Helper()
 	u := Object(t, claim)
@@ -35,8 +35,8 @@ func Composite(t *testing.T, kind string, claim any, namespace, name string) *un
 	return u
 }
 
-// Observed is the input of a composite whose one child, of type T, is what the composer makes at first and edit then makes
-// of it. Nothing is observed yet where edit is nil.
+// Observed returns an input with one observed child: the composer's first output, modified by edit. If edit is nil, the input has no
+// children.
 func Observed[T any](t *testing.T, composer compose.ComposerFunc, composite *unstructured.Unstructured, child string, edit func(*T)) compose.Input {
 	t.Helper()
 	in := compose.Input{Composite: composite, Children: map[string]*unstructured.Unstructured{}}

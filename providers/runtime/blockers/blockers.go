@@ -1,4 +1,4 @@
-// Package blockers finds what holds up the deletion of a namespace, in its own words and by the names of what is left.
+// Package blockers finds the conditions and objects that block the deletion of a namespace.
 package blockers
 
 import (
@@ -15,11 +15,10 @@ import (
 	"k8s.io/client-go/metadata"
 )
 
-// mostObjects that are named among what holds up a deletion.
+// mostObjects limits how many remaining objects a finding names.
 const mostObjects = 3
 
-// Patience is how long content may take to go before it is called a blocker. Pods stop within thirty seconds unless they
-// ask for longer.
+// Patience is how long a deletion may take before it counts as blocked. It equals the default grace period of pods.
 const Patience = 30 * time.Second
 
 // transient finalizers are Kubernetes' own, and go away by themselves.
@@ -28,7 +27,7 @@ var transient = []string{
 	"service.kubernetes.io/load-balancer-cleanup",
 }
 
-// The words of the namespace controller.
+// These patterns parse the namespace controller's condition messages.
 var (
 	remainingKinds      = regexp.MustCompile(`([a-z0-9-]+)\.([a-z0-9.-]*) has \d+ resource instances`)
 	remainingFinalizers = regexp.MustCompile(`([^\s,:]+) in \d+ resource instances`)
@@ -43,18 +42,18 @@ type ResourceMapper interface {
 type Finding struct {
 	// Lines are the namespace's conditions, verbatim, and objects with their finalizers.
 	Lines []string
-	// Blocked is whether this will not go away by itself.
+	// Blocked is true if a foreign finalizer remains or Patience has run out.
 	Blocked bool
-	// Settled is when it has to be looked at again even if nothing changes, zero if never.
+	// Settled is the time until Patience runs out, or zero if no recheck is needed.
 	Settled time.Duration
 }
 
-// Message of a finding in one sentence.
+// Message formats the finding as one sentence.
 func (f Finding) Message(namespace string) string {
 	return fmt.Sprintf("namespace %s cannot be deleted yet: %s", namespace, strings.Join(f.Lines, "; "))
 }
 
-// Find out what holds up the deletion of a namespace that is being deleted.
+// Find reports what blocks a terminating namespace.
 func Find(ctx context.Context, ns *corev1.Namespace, m metadata.Interface, mapper ResourceMapper, now time.Time) Finding {
 	var f Finding
 	foreign, waiting := false, false
@@ -115,8 +114,7 @@ func hasForeign(finalizers []string) bool {
 	return slices.ContainsFunc(finalizers, func(f string) bool { return !slices.Contains(transient, f) })
 }
 
-// objectsLeft names what is left of the kinds: first what has finalizers. Kinds that may not be listed are left out; the
-// conditions name them.
+// objectsLeft names the remaining objects, those with finalizers first. It skips kinds that it cannot list; the conditions name those.
 func objectsLeft(ctx context.Context, namespace string, kinds []schema.GroupVersionResource, m metadata.Interface, mapper ResourceMapper) []string {
 	var held, free []string
 	for _, kind := range kinds {

@@ -25,10 +25,9 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
-// fieldManager of what a Boundary applies.
 const fieldManager = "steading-runtime"
 
-// external is one Boundary's cluster.
+// external holds the state of one reconcile of a Boundary.
 type external struct {
 	kit.Requeue
 	o kit.Options
@@ -37,21 +36,21 @@ type external struct {
 	dependents kit.Dependents
 	hasTask    bool
 
-	// The cluster's.
+	// Clients of the environment's cluster.
 	client   client.Client
 	cache    client.Reader
 	metadata metadata.Interface
 	mapper   blockers.ResourceMapper
 
-	// Seen by Observe, for what follows it in the same pass.
+	// Observe sets these for Apply and Delete.
 	namespace *corev1.Namespace
 	pull      *corev1.Secret
 	todo      []keep.Change
 	waiting   bool
 }
 
-// Observe compares the namespace and what is in it with what they should be. A Boundary always exists, until it is deleted:
-// making it is repairing what is missing, and telling them apart would cost every environment two more writes.
+// Observe compares the namespace and its contents with the desired state. A missing namespace counts as Differs, because Missing would
+// cost every environment two more writes.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.Boundary) (kit.State, error) {
 	if e.justMade(ctx, mg) {
 		return kit.Current, nil
@@ -69,7 +68,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Boundary) (kit.Stat
 		return kit.Differs, nil
 	}
 	if refused, err := e.refused(ctx, mg, ns); refused || err != nil {
-		// Not ours, or about to go: nothing to do until that changes, which is watched.
+		// The namespace is foreign or terminating. A watch reports when that changes.
 		return kit.Current, err
 	}
 	e.namespace = ns
@@ -80,8 +79,8 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Boundary) (kit.Stat
 // fresh is how long a new namespace takes to fill. Meanwhile each new object changes the quota's status, and enqueues the Boundary.
 const fresh = 2 * time.Minute
 
-// justMade reports whether a new Boundary is ready, and the cache shows everything as it was made. The API server need not be
-// asked then. That does not hold with a pull Secret, which is not cached.
+// justMade reports whether a new Boundary is ready and the cache shows no drift, in which case Observe needs no API request. It is
+// false with a pull Secret, which is not cached.
 func (e *external) justMade(ctx context.Context, mg *v1alpha1.Boundary) bool {
 	p, q := mg.Spec.ForProvider, mg.Status.AtProvider.Quota
 	young := mg.Generation == 1 && !crossplane.WasDeleted(mg) && e.o.Clock.Since(mg.CreationTimestamp.Time) < fresh
@@ -106,7 +105,7 @@ func (e *external) find(ctx context.Context, name string) (*corev1.Namespace, er
 	return ns, errors.Wrapf(err, "cannot read namespace %s", name)
 }
 
-// refused says why a namespace that exists cannot be used.
+// refused reports whether an existing namespace is unusable, and sets the reason on Ready.
 func (e *external) refused(ctx context.Context, mg *v1alpha1.Boundary, ns *corev1.Namespace) (bool, error) {
 	p := mg.Spec.ForProvider
 	err := e.o.Claims.Ours(ctx, ns, p.Identity, kit.EnvironmentClaim(p.Claim))
@@ -158,13 +157,14 @@ func (e *external) observeContents(ctx context.Context, mg *v1alpha1.Boundary) (
 	}
 	from := e.cache
 	if c := mg.Status.AtProvider.Quota; c == nil || c.Generation != mg.GetGeneration() {
-		// The cache may have what there was before the caps changed, and changed back.
+		// If the caps changed and changed back, a stale cached quota would look current.
 		from = e.client
 	}
 	return kit.Current, e.markReady(ctx, mg, from)
 }
 
-// markReady once the quota is counted: until then it refuses all that it limits. Its being counted wakes us.
+// markReady sets Ready once the quota controller has filled in the quota's status. Until then the quota rejects everything that it
+// limits. The status update enqueues the Boundary.
 func (e *external) markReady(ctx context.Context, mg *v1alpha1.Boundary, r client.Reader) error {
 	mg.Status.AtProvider.Namespace = mg.Spec.ForProvider.Namespace
 	q := &corev1.ResourceQuota{}
@@ -186,8 +186,7 @@ func (e *external) markReady(ctx context.Context, mg *v1alpha1.Boundary, r clien
 	return nil
 }
 
-// beyond is what is in use of those resources of which more is in use than the quota has, nil if there is none. A quota that
-// is lowered takes nothing away.
+// beyond returns the usage of the resources that exceed the quota, or nil. Lowering a quota evicts nothing.
 func beyond(q *corev1.ResourceQuota) *steading.Resources {
 	use, found := steading.MustResources("0", "0", "0"), false
 	for name, to := range map[corev1.ResourceName]*resource.Quantity{
@@ -219,11 +218,10 @@ func (e *external) sourceOfPullSecret(ctx context.Context, p v1alpha1.BoundaryPa
 	return s, nil
 }
 
-// diff returns what differs from what should be.
 func (e *external) diff(ctx context.Context, p v1alpha1.BoundaryParameters) ([]keep.Change, error) {
 	var todo []keep.Change
 	if ns := namespace(p); keep.Differs(ns, e.namespace) {
-		ns.UID = e.namespace.UID // The one that was observed, not one that has replaced it since.
+		ns.UID = e.namespace.UID // Do not modify a namespace that has replaced the observed one.
 		todo = append(todo, keep.Change{Want: ns, Have: e.namespace})
 	}
 	for _, want := range append(contents(p, e.pull, e.o.APIServerPorts), forOpenShift(p, e.namespace)...) {
@@ -238,7 +236,7 @@ func (e *external) diff(ctx context.Context, p v1alpha1.BoundaryParameters) ([]k
 	return append(todo, surplus...), err
 }
 
-// readerOf an object is the cache, but for Secrets, which are not watched.
+// readerOf returns the cache, except for Secrets, which are not watched.
 func (e *external) readerOf(obj client.Object) client.Reader {
 	if _, secret := obj.(*corev1.Secret); secret {
 		return e.client
@@ -246,7 +244,7 @@ func (e *external) readerOf(obj client.Object) client.Reader {
 	return e.cache
 }
 
-// surplus is what was wanted once: the owners' binding of a tenant without owners, the pull Secret of one without registry.
+// surplus returns deletions for the owners' RoleBinding and the pull Secret if they are no longer wanted.
 func (e *external) surplus(ctx context.Context, p v1alpha1.BoundaryParameters) ([]keep.Change, error) {
 	var gone []client.Object
 	if len(p.Owners) == 0 {
@@ -276,14 +274,14 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Boundary) error {
 	if err := e.make(ctx, mg.Spec.ForProvider); err != nil {
 		return err
 	}
-	// Most often it stands by now, which is told at once. The cache is no witness yet.
+	// The quota is usually counted by now. Read it uncached, because the cache lags.
 	return e.markReady(ctx, mg, e.client)
 }
 
-// make the namespace, which must not exist, and what is in it.
+// make creates the namespace and its contents.
 func (e *external) make(ctx context.Context, p v1alpha1.BoundaryParameters) error {
 	ns := namespace(p)
-	// Not applied: that would take over a namespace that somebody made since it was looked for.
+	// Server-side apply would adopt a namespace that somebody else created since Observe.
 	if err := e.client.Create(ctx, ns, client.FieldOwner(fieldManager)); err != nil {
 		return errors.Wrapf(err, "cannot create namespace %s", p.Namespace)
 	}
@@ -303,19 +301,19 @@ func (e *external) repair(ctx context.Context, p v1alpha1.BoundaryParameters) er
 	return keep.Force(ctx, e.client, fieldManager, todo...)
 }
 
-// Delete asks for the namespace to be deleted, once everything that goes first is gone.
+// Delete deletes the namespace once its Releases are gone.
 func (e *external) Delete(ctx context.Context, mg *v1alpha1.Boundary) error {
 	ns := e.namespace
 	if ns == nil || ns.DeletionTimestamp != nil {
 		return nil
 	}
 	if e.waiting {
-		// Until the release is gone it needs the account that it is uninstalled with.
+		// Releases need the deployer account to uninstall.
 		return e.repair(ctx, mg.Spec.ForProvider)
 	}
 	err := e.remove(ctx, ns)
 	if err != nil {
-		// Observe goes on from there.
+		// Observe retries when it finds this condition.
 		kit.MarkDeletionBlocked(mg, target.ReasonOf(err), err.Error())
 	}
 	return err

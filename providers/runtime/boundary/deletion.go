@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
-// observeDeletion finds out how far the deletion has come. The Boundary goes only when the server says that the namespace
-// is gone, or was never ours.
+// observeDeletion tracks the namespace's deletion. It returns Missing only if the namespace is confirmed gone, is foreign, or was
+// abandoned.
 func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Boundary, ns *corev1.Namespace, err error) (kit.State, error) {
 	p := mg.Spec.ForProvider
 	claim := kit.EnvironmentClaim(p.Claim)
@@ -38,7 +38,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Boundary, n
 	}
 	e.namespace = ns
 	if mg.GetCondition(xpv2.TypeReady).Reason != xpv2.ReasonDeleting {
-		// The first look. What is in the namespace may take its time to go.
+		// Report the deletion on its first reconcile, because it may take long.
 		if err := e.o.Claims.Leaving(ctx, claim); err != nil {
 			return kit.Current, err
 		}
@@ -59,7 +59,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Boundary, n
 	return kit.Current, e.o.Claims.DeletionBlocked(ctx, mg, claim, steading.ReasonNamespaceBlocked, f.Message(ns.Name))
 }
 
-// wait for what goes first.
+// wait sets e.waiting while the environment still has Releases.
 func (e *external) wait(ctx context.Context, mg *v1alpha1.Boundary) error {
 	p := mg.Spec.ForProvider
 	standing, err := e.dependents.StandingBefore(ctx, mg, names.LabelComposite, string(p.Identity.UID))
@@ -69,10 +69,10 @@ func (e *external) wait(ctx context.Context, mg *v1alpha1.Boundary) error {
 	e.waiting = len(standing) > 0
 	if e.waiting {
 		mg.Status.AtProvider.Blockers = []string{"waiting for " + standing.String()}
-		// Their deletion wakes us.
+		// This is a fallback: a Release's deletion enqueues the Boundary.
 		e.RequeueAfter(e.o.Deletion.Next(mg.GetDeletionTimestamp().Time, e.o.Clock.Now()))
 		if e.pull, err = e.sourceOfPullSecret(ctx, p); err != nil {
-			// It may be gone already, and is not what uninstalling needs.
+			// The Secret may be gone already, and uninstalling does not need it.
 			e.pull = nil
 		}
 		return nil
@@ -81,7 +81,7 @@ func (e *external) wait(ctx context.Context, mg *v1alpha1.Boundary) error {
 	return nil
 }
 
-// removeAgain what was not deleted before. A cluster that refuses it holds the deletion up as one that is not reached does.
+// removeAgain retries a failed deletion. A refusal is treated like an unreachable cluster.
 func (e *external) removeAgain(ctx context.Context, mg *v1alpha1.Boundary, ns *corev1.Namespace) (kit.State, error) {
 	if err := e.remove(ctx, ns); err != nil {
 		return e.unreachable(ctx, mg, err)
@@ -90,7 +90,7 @@ func (e *external) removeAgain(ctx context.Context, mg *v1alpha1.Boundary, ns *c
 	return kit.Current, nil
 }
 
-// lookAgain when nothing that is watched will change, but what it means does.
+// lookAgain requeues the Boundary, because a slow deletion becomes a blocked one without any watch event.
 func (e *external) lookAgain(f blockers.Finding) {
 	after := e.o.Poll.After(false)
 	if f.Settled > 0 {
@@ -99,7 +99,7 @@ func (e *external) lookAgain(f blockers.Finding) {
 	e.RequeueAfter(after)
 }
 
-// goesOn says that nothing holds the deletion up any more.
+// goesOn clears DeletionBlocked and updates the claim.
 func (e *external) goesOn(ctx context.Context, mg *v1alpha1.Boundary) error {
 	if !kit.MarkDeletionGoesOn(mg) {
 		return nil
@@ -107,7 +107,7 @@ func (e *external) goesOn(ctx context.Context, mg *v1alpha1.Boundary) error {
 	return e.o.Claims.Deleting(ctx, claimOf(mg))
 }
 
-// unreachable holds up the deletion until the cluster is reached, or an operator gives it up.
+// unreachable blocks the deletion until the cluster is reachable or an operator abandons it.
 func (e *external) unreachable(ctx context.Context, mg *v1alpha1.Boundary, err error) (kit.State, error) {
 	p := mg.Spec.ForProvider
 	claim := kit.EnvironmentClaim(p.Claim)

@@ -1,7 +1,6 @@
-// Package boundary makes an environment's namespace and what holds it in, keeps both as they should be, and takes them
-// down again.
+// Package boundary manages an environment's namespace with its quotas, limits, network policies and RBAC.
 //
-// What it makes is applied with server-side apply as field manager steading-runtime, compared with what is watched, and
-// repaired when it drifts. A namespace without our identity is refused. Deletion waits for the environment's Release,
-// deletes the namespace, waits until it is confirmed gone, and says until then what holds it up.
+// It applies them server-side as field manager steading-runtime, and repairs drift. It refuses a namespace that lacks the
+// environment's identity. On deletion it waits for the environment's Releases, deletes the namespace, and reports blockers until the
+// namespace is confirmed gone.
 package boundary

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// ClusterRoles that are bound in an environment's namespace. They are installed beside the provider, and on registered
-// clusters by Cluster. The provider may bind them, and needs none of their power itself.
+// These ClusterRoles are bound in an environment's namespace. They are installed with the provider, and by the Cluster controller on
+// registered clusters. The provider may bind them without holding their permissions.
 const (
 	deployerRole = names.EnvironmentDeployerRole
 	ownerRole    = names.EnvironmentOwnerRole
@@ -36,8 +36,8 @@ const (
 	podSecurityWarn    = "pod-security.kubernetes.io/warn"
 )
 
-// namespace of the environment. Pods are held to baseline, and told about restricted; only the privileged docker sidecar,
-// which the operator allows by tenant, needs more.
+// namespace returns the desired namespace. Pod Security enforces baseline and warns at restricted. Only the docker sidecar, which the
+// operator allows per tenant, needs privileged.
 func namespace(p v1alpha1.BoundaryParameters) *corev1.Namespace {
 	ns := &corev1.Namespace{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Namespace"},
@@ -52,7 +52,7 @@ func namespace(p v1alpha1.BoundaryParameters) *corev1.Namespace {
 	return ns
 }
 
-// contents of the namespace, in the order in which they are made: what limits comes before what may act.
+// contents returns the namespace's objects in creation order: restrictions before permissions.
 func contents(p v1alpha1.BoundaryParameters, pull *corev1.Secret, ports address.APIServerPorts) []client.Object {
 	objs := []client.Object{quota(p), priority(p), limits(p), ingress(p), egress(p, ports), deployer(p), deployerBinding(p)}
 	if len(p.Owners) > 0 {
@@ -71,8 +71,7 @@ func meta(p v1alpha1.BoundaryParameters, name string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: p.Namespace, Name: name}
 }
 
-// quota holds the sums in the namespace to the caps. Beside them it allows no Service that opens a port outside of the
-// cluster's ingress, whose hosts are checked.
+// quota enforces the caps. It also forbids NodePort and LoadBalancer Services, which would bypass the host checks on ingress.
 func quota(p v1alpha1.BoundaryParameters) *corev1.ResourceQuota {
 	return &corev1.ResourceQuota{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ResourceQuota"},
@@ -88,7 +87,7 @@ func quota(p v1alpha1.BoundaryParameters) *corev1.ResourceQuota {
 	}
 }
 
-// priority refuses pods for which the cluster would evict those of others.
+// priority forbids the system priority classes, whose pods could preempt those of other tenants.
 func priority(p v1alpha1.BoundaryParameters) *corev1.ResourceQuota {
 	return &corev1.ResourceQuota{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ResourceQuota"},
@@ -104,7 +103,7 @@ func priority(p v1alpha1.BoundaryParameters) *corev1.ResourceQuota {
 	}
 }
 
-// limits size the containers that say nothing, and refuse those that say that they have no limit.
+// limits sets default container limits. Its minimum rejects a limit of zero, which would mean unlimited.
 func limits(p v1alpha1.BoundaryParameters) *corev1.LimitRange {
 	cpu, mem := v1alpha1.DefaultLimits(p.Caps)
 	least := v1alpha1.LeastLimits()
@@ -126,7 +125,7 @@ func limits(p v1alpha1.BoundaryParameters) *corev1.LimitRange {
 	}
 }
 
-// ingress lets in only what comes from the namespace itself. Charts open ports of their own pods to others.
+// ingress allows traffic from the same namespace only. Charts add policies to open their own ports.
 func ingress(p v1alpha1.BoundaryParameters) *networkingv1.NetworkPolicy {
 	return &networkingv1.NetworkPolicy{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"},
@@ -141,7 +140,7 @@ func ingress(p v1alpha1.BoundaryParameters) *networkingv1.NetworkPolicy {
 	}
 }
 
-// egress lets pods reach everything but addresses where clouds give their nodes' credentials away, unless they are isolated.
+// egress allows all destinations except cloud metadata addresses. An isolated environment gets an allow list instead.
 func egress(p v1alpha1.BoundaryParameters, ports address.APIServerPorts) *networkingv1.NetworkPolicy {
 	rules := address.Egress(ports...)
 	if p.Network != nil && p.Network.Isolated {
@@ -158,7 +157,7 @@ func egress(p v1alpha1.BoundaryParameters, ports address.APIServerPorts) *networ
 	}
 }
 
-// deployer is the account as which Helm acts. Its token is asked for when it is needed and mounted nowhere.
+// deployer returns the ServiceAccount that Helm acts as. Its tokens are requested on demand and never mounted.
 func deployer(p v1alpha1.BoundaryParameters) *corev1.ServiceAccount {
 	return &corev1.ServiceAccount{
 		TypeMeta:                     metav1.TypeMeta{APIVersion: "v1", Kind: "ServiceAccount"},

@@ -32,7 +32,7 @@ func tasks(mgr manager.Manager) source.Source {
 	return kit.Watch(mgr, &v1alpha1.Task{}, kit.ToEnvironment, predicate.Funcs{UpdateFunc: ends.UpdateFunc})
 }
 
-// makeRoom raises the quota by a Task's pod. Room that was always there would be taken by charts.
+// makeRoom raises the quota by one Task pod while a Task runs. Charts would use up permanent headroom.
 func (e *external) makeRoom(obj client.Object) {
 	q, ok := obj.(*corev1.ResourceQuota)
 	if !ok || !e.hasTask || q.Name != names.Quota {

@@ -39,7 +39,7 @@ func Setup(mgr ctrl.Manager, o kit.Options, targets *target.Targets) error {
 	return kit.Managed[*v1alpha1.Boundary]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: target.ByTenant(clusterOf)}.Setup(mgr, o)
 }
 
-// boundaryOf is the Boundary whose namespace an object is, or is in: they have the same name. What charts make concerns none.
+// boundaryOf maps a namespace, or one of Steading's objects in it, to the Boundary of the same name. It ignores the objects of charts.
 func boundaryOf(_ string, obj client.Object) []reconcile.Request {
 	if obj.GetNamespace() != "" && !names.OfSteading(obj.GetName()) {
 		return nil
@@ -54,8 +54,8 @@ type connector struct {
 	targets *target.Targets
 }
 
-// Connect reaches the cluster of the Boundary's context. While it is being deleted, not reaching it is the external
-// client's to tell.
+// Connect returns a client for the Boundary's cluster. During deletion it leaves connection errors to Observe, which reports them as
+// blockers.
 func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Boundary) (kit.External[*v1alpha1.Boundary], error) {
 	e := &external{o: c.o, system: c.system, dependents: kit.Dependents{
 		Reader: c.system,
@@ -73,13 +73,13 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Boundary) (kit.Ext
 	return e, err
 }
 
-// unreached is a cluster that is not known yet, or that the deletion of a Boundary cannot reach.
+// unreached handles a Boundary whose cluster is not registered yet, or is unreachable during deletion.
 type unreached struct {
 	*external
 	err error
 }
 
-// Observe says that nothing is known.
+// Observe waits for the cluster, or reports that it blocks the deletion.
 func (u unreached) Observe(ctx context.Context, mg *v1alpha1.Boundary) (kit.State, error) {
 	if errors.Is(u.err, target.ErrNotYet) {
 		return kit.Unknown, nil
@@ -87,10 +87,8 @@ func (u unreached) Observe(ctx context.Context, mg *v1alpha1.Boundary) (kit.Stat
 	return u.unreachable(ctx, mg, u.err)
 }
 
-// clusterOf a Boundary, by the name that it is known under.
 func clusterOf(mg *v1alpha1.Boundary) string {
 	return target.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }
 
-// claimOf a Boundary.
 func claimOf(mg *v1alpha1.Boundary) kit.Claim { return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim) }

@@ -21,24 +21,24 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
-// external is one look at a Cluster.
+// external holds the state of one reconcile of a Cluster.
 type external struct {
 	kit.Requeue
 	*connector
 	policy address.Policy
 
-	// Seen by Observe, for what follows it in the same pass.
+	// Observe sets these for Apply and Delete.
 	kept   *kept
-	seen   state  // by the line to what is kept, once for the whole look
-	proof  *offer // proved, and to be kept
+	seen   state  // of the stored endpoint, read once per reconcile
+	proof  *offer // verified, and to be stored
 	guard  guard
 	stale  []*unstructured.Unstructured
 	faults faults
-	unread error // why it is not known what the claim offers to a Cluster that is being deleted
+	unread error // from reading the claim's credential during deletion
 }
 
-// Observe what is kept, what the claim offers, and what the lines to the two see. The Cluster exists once a credential was
-// proved; until then there is nothing to make, and it is said why.
+// Observe compares the stored endpoint with the claim's, using their monitors' results. Until a first credential is verified, it only
+// reports why the Cluster is not ready.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.Cluster) (kit.State, error) {
 	var err error
 	if e.kept, err = e.readKept(ctx, mg); err != nil {
@@ -61,7 +61,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Cluster) (kit.State
 	}
 	e.mark(mg)
 	if !kit.Stamped(e.kept.secret, mg.Spec.ForProvider.Identity) || e.kept.cluster == "" && e.seen.cluster != "" {
-		// It was adopted, and is kept as ours, or was kept before it was known of which cluster.
+		// Store the Secret again: it was adopted and needs our identity, or it lacks the cluster's UID.
 		e.kept.cluster = cmp.Or(e.kept.cluster, e.seen.cluster)
 		e.proof = &e.kept.offer
 		return kit.Differs, nil
@@ -73,7 +73,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Cluster) (kit.State
 	return e.outcome(ctx, mg, wrong)
 }
 
-// use what is kept, whatever the claim offers.
+// use monitors the stored endpoint and registers it for the other controllers.
 func (e *external) use(ctx context.Context, mg *v1alpha1.Cluster) error {
 	if e.kept == nil {
 		return nil
@@ -91,7 +91,7 @@ func (e *external) use(ctx context.Context, mg *v1alpha1.Cluster) error {
 	return nil
 }
 
-// explain to all who use the context why it is not reached, if it is not.
+// explain passes the reason for an outage on to the other controllers.
 func (e *external) explain(mg *v1alpha1.Cluster) {
 	var why target.Cause
 	if p := e.seen.problem; p != nil {
@@ -100,7 +100,7 @@ func (e *external) explain(mg *v1alpha1.Cluster) {
 	e.targets.Explain(clusterOf(mg), why)
 }
 
-// offered is what the claim offers, once it may be read.
+// offered obtains access to the claim's credential and reads it.
 func (e *external) offered(ctx context.Context, mg *v1alpha1.Cluster) (*offer, error) {
 	if err := e.prepare(ctx, mg); err != nil {
 		return nil, err
@@ -112,7 +112,7 @@ func (e *external) offered(ctx context.Context, mg *v1alpha1.Cluster) (*offer, e
 	return &of, nil
 }
 
-// split an error into what is wrong with the offer, and any other.
+// split separates an UnreachedError from any other error.
 func split(err error) (*UnreachedError, error) {
 	var p *UnreachedError
 	if errors.As(err, &p) {
@@ -121,7 +121,7 @@ func split(err error) (*UnreachedError, error) {
 	return nil, err
 }
 
-// hold lines to what is kept and what is offered.
+// hold monitors the stored and the offered endpoint, and stops the Cluster's other monitors.
 func (e *external) hold(ctx context.Context, mg *v1alpha1.Cluster, of *offer) {
 	var endpoints []Endpoint
 	if e.kept != nil {
@@ -133,7 +133,7 @@ func (e *external) hold(ctx context.Context, mg *v1alpha1.Cluster, of *offer) {
 	e.lines.hold(ctx, mg.Name, endpoints...)
 }
 
-// observeFirst is Observe before any credential was proved.
+// observeFirst is Observe for a Cluster that has no stored credential yet.
 func (e *external) observeFirst(ctx context.Context, mg *v1alpha1.Cluster, of *offer, wrong *UnreachedError) (kit.State, error) {
 	if of == nil {
 		e.notReached(ctx, mg, wrong)
@@ -154,14 +154,14 @@ func (e *external) observeFirst(ctx context.Context, mg *v1alpha1.Cluster, of *o
 	return kit.Missing, nil
 }
 
-// try what is offered, by the line to it.
+// try returns the monitor's result for an offer, and records the cluster's UID in the offer.
 func (e *external) try(mg *v1alpha1.Cluster, of *offer) state {
 	s := e.lines.to(mg.Name, of.endpoint).state()
 	of.cluster = s.cluster
 	return s
 }
 
-// judge the offer beside what is kept. It returns what is wrong with it.
+// judge sets e.proof if the offer should replace the stored endpoint. It returns the offer's problem, if any.
 func (e *external) judge(ctx context.Context, mg *v1alpha1.Cluster, of *offer, wrong *UnreachedError) (*UnreachedError, error) {
 	if of == nil {
 		return wrong, nil
@@ -174,7 +174,7 @@ func (e *external) judge(ctx context.Context, mg *v1alpha1.Cluster, of *offer, w
 		}
 	case of.endpoint.reaches(e.kept.endpoint):
 		if e.kept.secret.DeletionTimestamp != nil {
-			e.proof = of // It is made anew.
+			e.proof = of // Recreate the Secret.
 		}
 		err := e.observeGuard(ctx, mg)
 		e.retryGuard()
@@ -186,7 +186,7 @@ func (e *external) judge(ctx context.Context, mg *v1alpha1.Cluster, of *offer, w
 	return s.problem, nil
 }
 
-// refuseMove to another server or cluster while environments are on the one that is kept.
+// refuseMove rejects a change of server or cluster while environments are on the current one.
 func (e *external) refuseMove(ctx context.Context, mg *v1alpha1.Cluster, of *offer) (*UnreachedError, error) {
 	standing, err := e.dependents(ctx, mg)
 	if err != nil || len(standing.names) == 0 {
@@ -202,7 +202,7 @@ func (e *external) refuseMove(ctx context.Context, mg *v1alpha1.Cluster, of *off
 		e.kept.endpoint.Server, slices.Compact(on)), nil
 }
 
-// outcome of a look at a Cluster that has a credential.
+// outcome returns Observe's result for a Cluster that has a stored credential.
 func (e *external) outcome(ctx context.Context, mg *v1alpha1.Cluster, wrong *UnreachedError) (kit.State, error) {
 	if wrong == nil {
 		return kit.CurrentIf(e.proof == nil && len(e.stale) == 0), nil
@@ -214,7 +214,7 @@ func (e *external) outcome(ctx context.Context, mg *v1alpha1.Cluster, wrong *Unr
 	return kit.Unknown, err
 }
 
-// describe in status what the line to the kept endpoint sees. Before it has seen anything, nothing changes.
+// describe copies the stored endpoint's last probe result, if any, into the status.
 func (e *external) describe(mg *v1alpha1.Cluster) {
 	o := &mg.Status.AtProvider
 	o.Credential = e.kept.source
@@ -226,7 +226,7 @@ func (e *external) describe(mg *v1alpha1.Cluster) {
 	}
 }
 
-// mark the Cluster ready while its kept endpoint is reached, and may be watched.
+// mark sets Ready if the stored endpoint is reachable and the cluster is within the watch limits.
 func (e *external) mark(mg *v1alpha1.Cluster) {
 	s, over := e.seen, e.excess(mg)
 	mg.Status.AtProvider.Reachable = mg.Status.AtProvider.Reachable && over == nil
@@ -241,12 +241,12 @@ func (e *external) mark(mg *v1alpha1.Cluster) {
 	}
 }
 
-// excess is what keeps the cluster from being watched though it answers, nil if nothing does.
+// excess returns the watch limit that the cluster exceeds, or nil.
 func (e *external) excess(mg *v1alpha1.Cluster) *target.ExcessError {
 	return e.targets.Excess(clusterOf(mg))
 }
 
-// notReached says why no credential was proved yet, on the claim too when that is new.
+// notReached reports why no credential works yet. A new reason also becomes an event on the claim.
 func (e *external) notReached(ctx context.Context, mg *v1alpha1.Cluster, p *UnreachedError) {
 	before := mg.GetCondition(xpv2.TypeReady)
 	kit.MarkNotReady(mg, p.Reason, p.Message)
@@ -256,7 +256,7 @@ func (e *external) notReached(ctx context.Context, mg *v1alpha1.Cluster, p *Unre
 	}
 }
 
-// observeGuard looks whether the guard stands on the target, when that answers.
+// observeGuard compares the roles and admission policies on a reachable cluster with the desired ones.
 func (e *external) observeGuard(ctx context.Context, mg *v1alpha1.Cluster) error {
 	if !e.seen.up() {
 		return nil
@@ -273,13 +273,13 @@ func (e *external) observeGuard(ctx context.Context, mg *v1alpha1.Cluster) error
 		l.doubt()
 	}
 	if len(e.stale) > 0 {
-		return nil // Apply installs it, and tells.
+		return nil // Apply installs them and sets the status.
 	}
 	return e.tellGuard(mg)
 }
 
-// tellGuard says whether the policies are installed. Without them the cluster is used all the same: it is the tenant's. Without the
-// roles it cannot be, which is an error.
+// tellGuard records whether the admission policies are installed. The cluster is the tenant's own, so it may be used without them.
+// Missing roles are an error, because nothing can be deployed.
 func (e *external) tellGuard(mg *v1alpha1.Cluster) error {
 	o := &mg.Status.AtProvider
 	o.Guarded, o.GuardMessage = true, ""
@@ -289,7 +289,7 @@ func (e *external) tellGuard(mg *v1alpha1.Cluster) error {
 	return errors.Wrap(e.faults.roles, "nothing can be deployed on the cluster")
 }
 
-// Apply keeps a credential that was proved, or repairs the guard.
+// Apply stores a verified credential, or repairs the roles and policies.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.Cluster) error {
 	if e.kept == nil {
 		return e.keepProof(ctx, mg)
@@ -300,7 +300,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Cluster) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	if e.guard.install(ctx, e.stale, &e.faults) {
-		// Another context on the same cluster was faster. What it wrote is built on.
+		// Another Context on the same cluster wrote first. Retry on top of its change.
 		e.RequeueNow()
 		return nil
 	}
@@ -308,18 +308,18 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Cluster) error {
 	return e.tellGuard(mg)
 }
 
-// retryGuard soon if policies could not be read or installed, unless the credential may not.
+// retryGuard requeues after a failure to read or install policies, unless they are forbidden or not served.
 func (e *external) retryGuard() {
 	if _, never := refused(e.faults.policies); e.faults.policies != nil && !never {
 		e.RequeueAfter(soon)
 	}
 }
 
-// renew what is kept by what was proved.
+// renew replaces the stored endpoint with the verified one.
 func (e *external) renew(ctx context.Context, mg *v1alpha1.Cluster) error {
 	e.RequeueNow()
 	if !e.kept.moves(e.proof) {
-		e.proof.cluster = cmp.Or(e.proof.cluster, e.kept.cluster) // The new credential may not be able to tell.
+		e.proof.cluster = cmp.Or(e.proof.cluster, e.kept.cluster) // The new credential may be unable to read the UID.
 	} else if err := e.removeGuard(ctx, mg); kerrors.IsConflict(err) {
 		return err
 	} else if err != nil {

@@ -20,13 +20,13 @@ const (
 	keyKey   = corev1.TLSPrivateKeyKey
 )
 
-// A Credential is a bearer token, or a client certificate with its key. It prints as neither.
+// A Credential is a bearer token, or a client certificate with its key. Printing it reveals no secret.
 type Credential struct {
 	token     string
 	cert, key []byte
 }
 
-// String says what kind of credential it is, and nothing about it.
+// String returns only the type of the credential.
 func (c Credential) String() string {
 	if c.token != "" {
 		return "token"
@@ -71,7 +71,7 @@ func credentialOf(data map[string][]byte) (Credential, error) {
 	return Credential{}, problem(steading.ReasonCredentialMissing, "it has neither the key %s nor the keys %s and %s%s", keyToken, keyCert, keyKey, found(data))
 }
 
-// NewToken is a credential that is a bearer token.
+// NewToken validates a bearer token and returns it as a Credential.
 func NewToken(token string) (Credential, error) {
 	token = strings.TrimPrefix(strings.TrimSpace(token), "Bearer ")
 	if joined := strings.Join(strings.Fields(token), ""); joined != token && pasted.StillBase64(joined) {
@@ -87,16 +87,16 @@ func printable(token string) bool {
 	return token != "" && !strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r > '~' })
 }
 
-// NewClientCertificate is a credential that is a client certificate, PEM, with the key that belongs to it.
+// NewClientCertificate validates a PEM certificate and key and returns them as a Credential.
 func NewClientCertificate(cert, key []byte) (Credential, error) {
 	if _, err := tls.X509KeyPair(cert, key); err != nil {
-		// crypto/tls names what is wrong and quotes neither certificate nor key.
+		// Errors of crypto/tls quote neither the certificate nor the key.
 		return Credential{}, problem(steading.ReasonCredentialMissing, "%s and %s are not a certificate and its key: %s", keyCert, keyKey, err)
 	}
 	return Credential{cert: cert, key: key}, nil
 }
 
-// kubeconfigIn is the key under which a kubeconfig is, empty if there is none.
+// kubeconfigIn returns the first key that holds a kubeconfig, or "".
 func kubeconfigIn(data map[string][]byte) string {
 	for _, k := range sortedKeys(data) {
 		if strings.Contains(strings.ToLower(k), "kubeconfig") || bytes.Contains(data[k], []byte("current-context")) && bytes.Contains(data[k], []byte("clusters")) {

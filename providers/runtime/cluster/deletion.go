@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
-// observeLeaving reports whether there is anything left to wait for or to delete. What is on the context needs it to the
-// end, so the kept credential stays in use.
+// observeLeaving is Observe during deletion. The stored credential stays in use, because the environments need it for their own
+// deletion.
 func (e *external) observeLeaving(ctx context.Context, mg *v1alpha1.Cluster) (kit.State, error) {
 	if e.kept != nil {
 		if err := e.use(ctx, mg); err != nil {
@@ -43,8 +43,7 @@ func (e *external) observeLeaving(ctx context.Context, mg *v1alpha1.Cluster) (ki
 	return kit.Missing, nil
 }
 
-// observeRenewal looks whether the claim offers another credential for the kept server, which may be the only one that the deletion
-// can end with. An offer that cannot be read or used changes nothing.
+// observeRenewal accepts a new working credential for the same cluster, since the deletion may be unable to finish with the old one.
 func (e *external) observeRenewal(ctx context.Context, mg *v1alpha1.Cluster) {
 	of, err := e.offered(ctx, mg)
 	_, e.unread = split(err)
@@ -57,7 +56,7 @@ func (e *external) observeRenewal(ctx context.Context, mg *v1alpha1.Cluster) {
 	}
 }
 
-// Delete waits for what is on the context, then takes the guard from the target, and then what was made here.
+// Delete waits for the context's environments, removes the roles and policies from the cluster, and cleans up the control plane.
 func (e *external) Delete(ctx context.Context, mg *v1alpha1.Cluster) error {
 	if e.proof != nil {
 		return e.renew(ctx, mg)
@@ -83,8 +82,8 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.Cluster) error {
 	return e.clear(ctx, mg)
 }
 
-// repairGuard as long as environments are deleted: it lets only the credential's user do so, who is another when it was renewed. What
-// fails here is said where it matters, by them.
+// repairGuard keeps the policies current while environments remain. Only the credential's user may delete their namespaces, and a
+// renewal may change that user. Errors are dropped, because the environments report the consequences.
 func (e *external) repairGuard(ctx context.Context, mg *v1alpha1.Cluster) {
 	if e.observeGuard(ctx, mg) != nil {
 		return
@@ -94,7 +93,7 @@ func (e *external) repairGuard(ctx context.Context, mg *v1alpha1.Cluster) {
 	e.guard.install(ctx, e.stale, &e.faults)
 }
 
-// wait for what is on the context. It is blocked while somebody else has to act: what stands is not being deleted itself.
+// wait reports the remaining environments. The deletion counts as blocked if any of them is not being deleted.
 func (e *external) wait(ctx context.Context, mg *v1alpha1.Cluster, standing dependents) error {
 	if len(standing.staying) == 0 {
 		kit.MarkDeletionGoesOn(mg)
@@ -104,10 +103,10 @@ func (e *external) wait(ctx context.Context, mg *v1alpha1.Cluster, standing depe
 		"the context is kept while environments are on it: %s; delete them first", standing.staying))
 }
 
-// unguard takes the context out of the target's guard. It reports whether that is done, or was given up.
+// unguard withdraws the context from the cluster's roles and policies. It reports whether that is done or abandoned.
 func (e *external) unguard(ctx context.Context, mg *v1alpha1.Cluster) (bool, error) {
 	if !e.seen.tried {
-		return false, nil // The line wakes us.
+		return false, nil // The monitor enqueues the Cluster after its first probe.
 	}
 	err := e.removeGuard(ctx, mg)
 	if err == nil || kerrors.IsConflict(err) {
@@ -121,10 +120,9 @@ func (e *external) unguard(ctx context.Context, mg *v1alpha1.Cluster) (bool, err
 	if given || aerr != nil || e.seen.problem != nil {
 		return given, aerr
 	}
-	return false, err // Nothing wakes us when the cluster lets it be removed.
+	return false, err // Retry, because no watch fires when the removal becomes possible.
 }
 
-// removeGuard from the kept cluster.
 func (e *external) removeGuard(ctx context.Context, mg *v1alpha1.Cluster) error {
 	if e.seen.problem != nil {
 		return e.seen.problem
@@ -138,7 +136,7 @@ func (e *external) removeGuard(ctx context.Context, mg *v1alpha1.Cluster) error 
 	return g.remove(ctx)
 }
 
-// abandoned reports whether an operator gave up the target, which does not answer or does not let its guard be removed.
+// abandoned reports whether an operator has abandoned the cluster. If not, it marks the deletion as blocked.
 func (e *external) abandoned(ctx context.Context, mg *v1alpha1.Cluster, why error) (bool, error) {
 	f := mg.Spec.ForProvider
 	given, err := e.o.Claims.Abandoned(ctx, kit.ContextClaim(f.Claim), f.Identity.UID)
@@ -153,14 +151,14 @@ func (e *external) abandoned(ctx context.Context, mg *v1alpha1.Cluster, why erro
 		"what guards the cluster cannot be removed from it: %s. If that cannot be repaired, an operator sets the annotation %s: %s on the Context", why, names.AnnotationAbandon, f.Identity.UID))
 }
 
-// left says what may be left on the target.
+// left warns that roles and policies may remain on the cluster.
 func (e *external) left(ctx context.Context, mg *v1alpha1.Cluster, why string) {
 	e.o.Claims.Event(ctx, claimOf(mg), event.Warning("Abandoned", errors.Errorf(
 		"roles and admission policies with the label %s=%s may be left on %s: %s", names.LabelManagedBy, names.ManagedBy, e.kept.endpoint.Server, why)))
 }
 
-// clear what was made on the control plane. The right to read the tenant's Secrets goes before the credential, so that it is
-// looked for as long as that is there.
+// clear deletes the Cluster's objects on the control plane. The stored credential goes last, so that a failure of an earlier step is
+// retried.
 func (e *external) clear(ctx context.Context, mg *v1alpha1.Cluster) error {
 	p := mg.Spec.ForProvider
 	e.informed.Of(ctx, mg.Name)
@@ -190,11 +188,11 @@ func (e *external) mayRead(ctx context.Context, mg *v1alpha1.Cluster) (bool, err
 	if err != nil {
 		return false, errors.Wrap(err, "cannot look for the right to read the context's credential")
 	}
-	// In a namespace that goes, so does it.
+	// A binding that is already being deleted, as with its namespace, counts as gone.
 	return b.DeletionTimestamp == nil && kit.Ours(b, p.Identity, "") == nil, nil
 }
 
-// letGo of everything that is held for the Cluster in this process.
+// letGo releases the Cluster's monitors, watches and clients.
 func (e *external) letGo(ctx context.Context, mg *v1alpha1.Cluster) {
 	e.lines.drop(mg.Name)
 	e.informed.Of(ctx, mg.Name)
@@ -206,7 +204,7 @@ func (e *external) blocked(ctx context.Context, mg *v1alpha1.Cluster, reason xpv
 	return e.o.Claims.DeletionBlocked(ctx, mg, claimOf(mg), reason, message)
 }
 
-// goesOn says that nothing holds the deletion up any more.
+// goesOn clears DeletionBlocked and updates the claim.
 func (e *external) goesOn(ctx context.Context, mg *v1alpha1.Cluster) error {
 	kit.MarkDeletionGoesOn(mg)
 	return e.o.Claims.Deleting(ctx, claimOf(mg))

@@ -13,15 +13,15 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// dependents of a Cluster are the parts of environments that name its context.
+// dependents are the managed resources of the environments on a Cluster.
 type dependents struct {
-	// names of all of them.
+	// names lists the resources by kind and name.
 	names kit.Standing
-	// staying are the environments of those that are not being deleted, leaving those of the others.
+	// staying and leaving name their environments; leaving ones are being deleted.
 	staying, leaving kit.Standing
 }
 
-// dependents that exist, read uncached.
+// dependents lists the Cluster's dependents, uncached.
 func (e *external) dependents(ctx context.Context, mg *v1alpha1.Cluster) (dependents, error) {
 	p := mg.Spec.ForProvider
 	var found dependents
@@ -55,7 +55,6 @@ func (d *dependents) add(o client.Object, context string) {
 	*to = append(*to, o.GetLabels()[names.LabelEnvironment])
 }
 
-// contextOf is the context that an object is on, and what the object is.
 func contextOf(o client.Object) (context, kind string) {
 	switch o := o.(type) {
 	case *v1alpha1.Placement:

@@ -20,28 +20,27 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
-// Times after which a cluster counts as not answering.
+// A cluster counts as unreachable after these timeouts.
 const (
 	dialTimeout    = 10 * time.Second
 	requestTimeout = 10 * time.Second
-	// A connection that is silent for so long is pinged, and given up when the ping is not answered.
+	// An idle connection is pinged after silence, and closed if no reply comes within pingTimeout.
 	silence     = 5 * time.Second
 	pingTimeout = 5 * time.Second
 )
 
-// An Endpoint is all that it takes to reach a cluster.
+// An Endpoint holds everything needed to connect to a cluster.
 type Endpoint struct {
 	// Server is https://host:port.
 	Server string
 	// CA is the only authority that the server's certificate may come from, PEM.
-	CA []byte
-	// Credential to show.
+	CA         []byte
 	Credential Credential
-	// Policy of addresses.
+	// Policy restricts the addresses that may be dialled.
 	Policy address.Policy
 }
 
-// NewEndpoint returns the endpoint, or what is wrong with its parts.
+// NewEndpoint validates the server and the CA and returns an Endpoint.
 func NewEndpoint(server string, ca []byte, c Credential, p address.Policy) (Endpoint, error) {
 	e := Endpoint{Server: seal.NormalServer(server), CA: ca, Credential: c, Policy: p}
 	u, err := url.Parse(e.Server)
@@ -59,7 +58,7 @@ func NewEndpoint(server string, ca []byte, c Credential, p address.Policy) (Endp
 	return e, nil
 }
 
-// roots are the certificates of a CA bundle, all of which must be certificates.
+// roots parses a CA bundle. It rejects PEM blocks other than certificates.
 func roots(bundle []byte) (*x509.CertPool, error) {
 	pool, n := x509.NewCertPool(), 0
 	for block, rest := pem.Decode(bundle); block != nil; block, rest = pem.Decode(rest) {
@@ -79,12 +78,12 @@ func roots(bundle []byte) (*x509.CertPool, error) {
 	return pool, nil
 }
 
-// reaches reports whether both reach the same server with the same credential.
+// reaches reports whether both endpoints have the same server, CA and credential.
 func (e Endpoint) reaches(o Endpoint) bool {
 	return e.Server == o.Server && bytes.Equal(e.CA, o.CA) && e.Credential.equal(o.Credential)
 }
 
-// key tells endpoints apart without telling what is in them.
+// key returns a hash that identifies the endpoint without revealing its credential.
 func (e Endpoint) key() string {
 	h := sha256.New()
 	for _, part := range [][]byte{[]byte(e.Server), e.CA, []byte(e.Credential.token), e.Credential.cert, e.Credential.key, []byte(e.Policy.Key())} {
@@ -94,7 +93,7 @@ func (e Endpoint) key() string {
 	return hex.EncodeToString(h.Sum(nil))
 }
 
-// Config is how clients of Kubernetes reach the endpoint. It has no timeout, so that they can watch.
+// Config returns the endpoint's REST config. It has no timeout, so that clients can watch.
 func (e Endpoint) Config() *rest.Config {
 	cfg := &rest.Config{
 		Host:        e.Server,
@@ -110,10 +109,10 @@ func (e Endpoint) Config() *rest.Config {
 	return cfg
 }
 
-// userAgent that targets see.
 const userAgent = "steading-provider-runtime"
 
-// client is one for the endpoint's own line: no timeout, since it watches, and a dead connection is noticed within seconds.
+// client returns the monitor's HTTP client. It has no overall timeout, because it watches; pings detect a dead connection within
+// seconds.
 func (e Endpoint) client() (*http.Client, error) {
 	pool, err := roots(e.CA)
 	if err != nil {

@@ -25,18 +25,18 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
-// The guard of a target are the same roles and policies that the platform's own cluster has. It is shared: each context that
-// counts on it says so in an annotation, with the user that its credential stands for, whom the policies let pass as they let
-// pass the provider on its own cluster. The last context to go takes the guard with it.
+// A registered cluster gets the same roles and admission policies as the platform's cluster; the condition Guarded reports on them.
+// All Contexts on a cluster share these objects. Each adds an annotation with its credential's user, whom the policies exempt as they
+// do the provider. The last Context to be deleted removes the objects.
 
-// A guard is the part of it that one context wants.
+// A guard manages those objects on behalf of one Context.
 type guard struct {
 	client  client.Client
 	context string // <tenant>-<context>
-	user    string // whom the target takes the credential for
+	user    string // the credential's user name
 }
 
-// newGuardClient knows the kinds of a guard, so that a target is not asked for all of its kinds.
+// newGuardClient returns a client with a static REST mapper, which avoids discovery.
 func newGuardClient(cfg *rest.Config) (client.Client, error) {
 	m := meta.NewDefaultRESTMapper(nil)
 	for _, k := range []schema.GroupVersionKind{
@@ -52,10 +52,10 @@ func newGuardClient(cfg *rest.Config) (client.Client, error) {
 	return client.New(cfg, client.Options{Scheme: runtime.NewScheme(), Mapper: m})
 }
 
-// faults are why the guard is not whole: the first of its roles, which environments are deployed with, and of its policies.
+// faults holds the first error among the roles and the first among the policies.
 type faults struct{ roles, policies error }
 
-// add what is wrong with an object, nil if nothing is.
+// add records an object's error, which may be nil.
 func (f *faults) add(of *unstructured.Unstructured, err error) {
 	first := &f.policies
 	if of.GetKind() == "ClusterRole" {
@@ -64,7 +64,7 @@ func (f *faults) add(of *unstructured.Unstructured, err error) {
 	*first = cmp.Or(*first, err)
 }
 
-// stale are the objects that are missing on the target or not as they should be, as they should be, but for those with a fault.
+// stale returns the desired form of each missing or outdated object. Objects that cannot be checked go into faults.
 func (g guard) stale(ctx context.Context) (stale []*unstructured.Unstructured, f faults) {
 	wanted, err := manifests()
 	if err != nil {
@@ -80,7 +80,7 @@ func (g guard) stale(ctx context.Context) (stale []*unstructured.Unstructured, f
 	return stale, f
 }
 
-// read what the target has of an object, nil if nothing.
+// read returns the cluster's copy of an object, or nil.
 func (g guard) read(ctx context.Context, want *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	have := &unstructured.Unstructured{}
 	have.SetGroupVersionKind(want.GroupVersionKind())
@@ -91,13 +91,13 @@ func (g guard) read(ctx context.Context, want *unstructured.Unstructured) (*unst
 	return have, errors.Wrapf(err, "cannot read %s %s", want.GetKind(), want.GetName())
 }
 
-// unserved reports whether it is the kind that was not found, and not the object.
+// unserved reports whether a NotFound error refers to the kind rather than the object.
 func unserved(err error) bool {
 	var s kerrors.APIStatus
 	return errors.As(err, &s) && (s.Status().Details == nil || s.Status().Details.Name == "")
 }
 
-// next is what the target's object has to become, nil if it is that already.
+// next returns the object to write, or nil if the cluster's copy is current.
 func (g guard) next(ctx context.Context, want *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	have, err := g.read(ctx, want)
 	if err != nil {
@@ -123,8 +123,7 @@ func (g guard) next(ctx context.Context, want *unstructured.Unstructured) (*unst
 	return next, nil
 }
 
-// foreign judges an object that somebody else installed, such as the operator of a Steading on the target itself. It does as
-// well, if it says the same.
+// foreign accepts an object that somebody else installed, such as a Steading on that cluster, if its content matches.
 func (g guard) foreign(have, want *unstructured.Unstructured) error {
 	for _, part := range []string{"spec", "rules"} {
 		if !keep.Within(want.Object[part], have.Object[part]) && !stillServes(have, want) {
@@ -134,13 +133,12 @@ func (g guard) foreign(have, want *unstructured.Unstructured) error {
 	return nil
 }
 
-// same reports whether the target's object holds all of the next one.
 func same(have, next *unstructured.Unstructured) bool {
 	return keep.Within(next.Object["spec"], have.Object["spec"]) && keep.Within(next.Object["rules"], have.Object["rules"]) &&
 		maps.Equal(have.GetLabels(), next.GetLabels()) && maps.Equal(have.GetAnnotations(), next.GetAnnotations())
 }
 
-// install what is stale, as far as the target lets us, and add to the faults. It reports whether somebody else was faster.
+// install writes the stale objects and records errors in f. It reports whether a concurrent write got there first.
 func (g guard) install(ctx context.Context, stale []*unstructured.Unstructured, f *faults) (overtaken bool) {
 	for _, u := range stale {
 		var err error
@@ -162,8 +160,8 @@ func (g guard) install(ctx context.Context, stale []*unstructured.Unstructured, 
 	return false
 }
 
-// remove the context from the guard, and the guard when that was the last one. Policies go first: without the others'
-// users they would hold up who is left. What cannot be removed is passed over, and the first error returned.
+// remove withdraws the context from each object, and deletes those that no other context uses. Policies go first, so that they cannot
+// block the rest. It continues after an error and returns the first one.
 func (g guard) remove(ctx context.Context) error {
 	wanted, err := manifests()
 	if err != nil {
@@ -200,7 +198,7 @@ func (g guard) withdraw(ctx context.Context, have *unstructured.Unstructured) er
 	return g.client.Update(ctx, have)
 }
 
-// usersOf are the users that contexts act as on the target, by context, as an object of the guard says.
+// usersOf reads each context's user from an object's annotations.
 func usersOf(u *unstructured.Unstructured) map[string]string {
 	users := map[string]string{}
 	for k, v := range u.GetAnnotations() {
@@ -219,7 +217,7 @@ func annotations(users map[string]string) map[string]string {
 	return a
 }
 
-// letPass writes into a policy whom it takes for Steading's provider.
+// letPass sets the users that a policy treats as Steading's provider.
 func letPass(u *unstructured.Unstructured, users map[string]string) error {
 	variables, found, err := unstructured.NestedSlice(u.Object, "spec", "variables")
 	if err != nil || !found {
@@ -233,7 +231,7 @@ func letPass(u *unstructured.Unstructured, users map[string]string) error {
 	return unstructured.SetNestedSlice(u.Object, variables, "spec", "variables")
 }
 
-// quoted are the users, each once and sorted, as literals of CEL.
+// quoted returns the distinct users as sorted CEL literals.
 func quoted(users map[string]string) []string {
 	var q []string
 	for _, u := range slices.Compact(slices.Sorted(maps.Values(users))) {
@@ -250,7 +248,7 @@ func merged(from ...map[string]string) map[string]string {
 	return all
 }
 
-// refused says why the guard is not installed, in the API server's own words, when the credential may not install it.
+// refused returns the API server's message if the request is forbidden or the kind is not served.
 func refused(err error) (string, bool) {
 	if kerrors.IsForbidden(err) || kerrors.IsNotFound(err) || meta.IsNoMatchError(err) {
 		return kit.CleanMessage(err.Error()), true
@@ -258,7 +256,6 @@ func refused(err error) (string, bool) {
 	return "", false
 }
 
-// guardOf is the guard that a Cluster wants on the target that a line is held to.
 func guardOf(mg *v1alpha1.Cluster, l *line) (guard, error) {
 	c, err := l.client()
 	if err != nil {

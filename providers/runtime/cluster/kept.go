@@ -15,34 +15,33 @@ import (
 	"github.com/steading-dev/steading/providers/internal/credential"
 )
 
-// secretType of kept credentials. The provider may write no others in steading-system.
+// secretType is the type of stored credentials. The provider may write no other Secrets in steading-system.
 const secretType corev1.SecretType = "steading.dev/context-credential" //nolint:gosec // The type of a Secret, not one.
 
-// Keys of the kept Secret, beside the credential's.
+// The stored Secret has these keys in addition to the credential's.
 const (
 	keyServer  = "server"
 	keyCA      = "ca.crt"
 	keyCluster = "cluster"
 )
 
-// kept is the last good offer to a Cluster, as it is kept in a Secret of steading-system.
+// kept is a Cluster's last working offer, stored in a Secret in steading-system.
 type kept struct {
 	secret *corev1.Secret
 	offer
 }
 
-// isOther reports whether a cluster that was seen is another than the kept one, as far as both are known.
+// isOther reports whether seen differs from the stored cluster UID. It is false if either is unknown.
 func (k *kept) isOther(seen types.UID) bool {
 	return k.cluster != "" && seen != "" && seen != k.cluster
 }
 
-// replaced is why a context is not reached whose cluster is another now.
 func (k *kept) replaced() *UnreachedError {
 	return problem(steading.ReasonWrongAnswer, "another cluster answers at %s than the one that the context was registered with", k.endpoint.Server)
 }
 
-// faithful is a transport to a kept cluster. That a namespace is not there counts only if that cluster says so: another may have taken
-// over its URL a moment ago, and environments would be taken for gone.
+// faithful verifies the cluster's UID whenever a namespace is not found. Another cluster may just have taken over the URL, and its 404
+// would make environments look deleted.
 type faithful struct {
 	http.RoundTripper
 	to kept
@@ -64,12 +63,12 @@ func (f faithful) RoundTrip(req *http.Request) (*http.Response, error) {
 	return res, nil
 }
 
-// moves reports whether an offer is of another server or cluster than the kept one.
+// moves reports whether an offer points to a different server or cluster.
 func (k *kept) moves(of *offer) bool {
 	return of.endpoint.Server != k.endpoint.Server || k.isOther(of.cluster)
 }
 
-// readKept returns what is kept for the Cluster, nil if nothing is.
+// readKept returns the Cluster's stored endpoint, or nil.
 func (e *external) readKept(ctx context.Context, mg *v1alpha1.Cluster) (*kept, error) {
 	s, err := e.keeper.Read(ctx, claimed(mg))
 	if s == nil {
@@ -80,7 +79,7 @@ func (e *external) readKept(ctx context.Context, mg *v1alpha1.Cluster) (*kept, e
 	return &kept{secret: s, offer: offer{endpoint: at, source: s.Annotations[credential.AnnotationSource], cluster: types.UID(s.Data[keyCluster])}}, nil
 }
 
-// keepProof in place of what was kept before.
+// keepProof stores the verified offer.
 func (e *external) keepProof(ctx context.Context, mg *v1alpha1.Cluster) error {
 	at := e.proof.endpoint
 	data := at.Credential.data()

@@ -14,11 +14,11 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// A state is what a line last saw of its endpoint.
+// A state is the result of a monitor's last probe.
 type state struct {
-	// tried is whether anything was seen yet.
+	// tried is false until the first probe ends.
 	tried bool
-	// problem is why the endpoint is not reached. Nil: it is.
+	// problem is nil if the endpoint is reachable.
 	problem *UnreachedError
 	answer
 }
@@ -32,21 +32,20 @@ func (s state) same(o state) bool {
 	return s.problem == nil || *s.problem == *o.problem
 }
 
-// pace says how often a line tries.
+// pace holds a monitor's probe intervals.
 type pace struct {
-	// first and most time between two tries of an endpoint that is not reached. Nobody else tries it.
+	// first and most bound the backoff for an unreachable endpoint, which only the monitor retries.
 	first, most time.Duration
-	// blind is how often an endpoint is tried that lets nothing be watched.
+	// blind applies if the credential may watch nothing.
 	blind time.Duration
-	// proof is how often an endpoint is tried beside a watch. An API server looks at a credential when a watch begins, and goes on
-	// serving it for up to an hour when that was revoked.
+	// proof applies during a watch. The API server authenticates a watch only at its start, and serves it for up to an hour after the
+	// credential is revoked.
 	proof time.Duration
 }
 
 var usual = pace{first: time.Second, most: 10 * time.Second, blind: 30 * time.Second, proof: 30 * time.Second}
 
-// A line is held to one endpoint: it proves it, and then watches it, so that it is noticed when the connection breaks, when
-// the server was upgraded and when the guard was changed.
+// A monitor probes one endpoint and then watches it, to detect broken connections, server upgrades and changed admission policies.
 type line struct {
 	endpoint Endpoint
 	pace     pace
@@ -59,14 +58,13 @@ type line struct {
 	kubers client.Client
 }
 
-// state that was last seen.
 func (l *line) state() state {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.seen
 }
 
-// client for objects at the endpoint, made once.
+// client returns the client for roles and policies, creating it on first use.
 func (l *line) client() (client.Client, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -81,7 +79,7 @@ func (l *line) client() (client.Client, error) {
 	return c, nil
 }
 
-// run until ctx is done.
+// run alternates between probing and watching until ctx is done.
 func (l *line) run(ctx context.Context) {
 	c, err := l.endpoint.client()
 	if err != nil {
@@ -89,7 +87,7 @@ func (l *line) run(ctx context.Context) {
 		return
 	}
 	defer c.CloseIdleConnections()
-	failed, ended := l.pace.first, l.pace.first // how long to wait
+	failed, ended := l.pace.first, l.pace.first // backoffs after a failed probe and after a short watch
 	for ctx.Err() == nil {
 		s := l.look(ctx, c)
 		if ctx.Err() != nil {
@@ -109,13 +107,13 @@ func (l *line) run(ctx context.Context) {
 			ended = l.pace.first
 			continue
 		}
-		// It ended early. A server that does so each time is not to be asked all the time.
+		// Back off from a server that keeps ending watches early.
 		pause(ctx, jittered(ended))
 		ended = min(2*ended, l.pace.blind)
 	}
 }
 
-// look at the endpoint. One that was up a moment ago is asked twice before it counts as down.
+// look probes the endpoint. One that was up must fail twice to count as down.
 func (l *line) look(ctx context.Context, c *http.Client) state {
 	a, err := l.endpoint.probe(ctx, c)
 	if err != nil && l.state().up() {
@@ -128,8 +126,7 @@ func (l *line) look(ctx context.Context, c *http.Client) state {
 	return state{tried: true, answer: a}
 }
 
-// saw notes what was seen, and wakes the controller when that is new. The version of a server that does not answer any more
-// is still the last one seen.
+// saw records a probe's result, and enqueues the Cluster if it changed. A failure keeps the last known answer.
 func (l *line) saw(s state) {
 	l.mu.Lock()
 	if s.problem != nil {
@@ -143,8 +140,8 @@ func (l *line) saw(s state) {
 	}
 }
 
-// What is watched, in order of preference: the guard policies, so that it is noticed when somebody changes them, or, where
-// they may not be watched, one namespace that every cluster has.
+// watched lists the watch requests in order of preference: the admission policies, to detect drift, or else a namespace that every
+// cluster has.
 var watched = []string{
 	"/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies?" + url.Values{
 		"watch": {"true"}, "allowWatchBookmarks": {"true"}, "labelSelector": {names.LabelManagedBy + "=" + names.ManagedBy}}.Encode(),
@@ -152,7 +149,7 @@ var watched = []string{
 		"watch": {"true"}, "allowWatchBookmarks": {"true"}, "fieldSelector": {"metadata.name=kube-system"}}.Encode(),
 }
 
-// doubt that the endpoint is reached, as something failed there: it is tried now.
+// doubt requests an immediate probe after a request to the endpoint failed.
 func (l *line) doubt() {
 	select {
 	case l.doubts <- struct{}{}:
@@ -160,7 +157,7 @@ func (l *line) doubt() {
 	}
 }
 
-// prove from time to time, and when there is a doubt, that the endpoint is reached, until ctx is done or it is not.
+// prove probes periodically and on request, until a probe fails or ctx is done.
 func (l *line) prove(ctx context.Context, c *http.Client) {
 	for {
 		t := time.NewTimer(jittered(l.pace.proof))
@@ -178,7 +175,7 @@ func (l *line) prove(ctx context.Context, c *http.Client) {
 	}
 }
 
-// watch returns when the connection breaks, the server ends it, or the endpoint proves not to be reached any more.
+// watch blocks until the watch ends or a probe fails.
 func (l *line) watch(ctx context.Context, c *http.Client) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -209,7 +206,7 @@ func (l *line) open(ctx context.Context, c *http.Client, path string) (*http.Res
 	return c.Do(req)
 }
 
-// read a stream of events to its end. What is in them does not matter: the controller looks for itself.
+// read drains a watch and, if guard is true, enqueues the Cluster on each event. The controller reads the objects itself.
 func (l *line) read(stream io.ReadCloser, guard bool) {
 	defer stream.Close() //nolint:errcheck // It has ended.
 	buf := make([]byte, 32<<10)
@@ -233,7 +230,7 @@ func pause(ctx context.Context, d time.Duration) {
 	}
 }
 
-// jittered by a tenth.
+// jittered varies d by up to 10%.
 func jittered(d time.Duration) time.Duration {
 	return d + time.Duration((rand.Float64()-0.5)*0.2*float64(d)) //nolint:gosec // Jitter is no secret.
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// lines are held for each Cluster to the endpoints that matter to it. They are added to the manager, which ends them.
+// monitors holds the monitors of all Clusters. The manager stops them on shutdown.
 type lines struct {
 	pace    pace
 	trigger kit.Trigger
@@ -21,7 +21,7 @@ func newLines(p pace) *lines {
 	return &lines{pace: p, byCluster: map[string]map[string]*line{}}
 }
 
-// hold lines to these endpoints for the Cluster, and to no others.
+// hold monitors exactly these endpoints for the Cluster.
 func (l *lines) hold(ctx context.Context, cluster string, endpoints ...Endpoint) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -49,7 +49,7 @@ func (l *lines) hold(ctx context.Context, cluster string, endpoints ...Endpoint)
 	l.byCluster[cluster] = want
 }
 
-// add a line to the endpoint beside those that are held.
+// add monitors one more endpoint for the Cluster.
 func (l *lines) add(ctx context.Context, cluster string, e Endpoint) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -62,7 +62,7 @@ func (l *lines) add(ctx context.Context, cluster string, e Endpoint) {
 	l.byCluster[cluster][e.key()] = l.start(ctx, cluster, e)
 }
 
-// start a line, which outlives the reconcile that asks for it.
+// start starts a monitor that outlives the calling reconcile.
 func (l *lines) start(ctx context.Context, cluster string, e Endpoint) *line {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	n := &line{endpoint: e, pace: l.pace, cancel: cancel, wake: func() { l.trigger.Enqueue(cluster) }, doubts: make(chan struct{}, 1)}
@@ -70,8 +70,7 @@ func (l *lines) start(ctx context.Context, cluster string, e Endpoint) *line {
 	return n
 }
 
-// to is the line that is held to the endpoint. After the lines have ended none is added, and a reconcile that still runs gets one
-// that has seen nothing.
+// to returns the endpoint's monitor. A reconcile that is still running after shutdown may get an idle one without a result.
 func (l *lines) to(cluster string, e Endpoint) *line {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -81,7 +80,7 @@ func (l *lines) to(cluster string, e Endpoint) *line {
 	return &line{endpoint: e}
 }
 
-// drop all lines of a Cluster.
+// drop stops a Cluster's monitors.
 func (l *lines) drop(cluster string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -91,7 +90,7 @@ func (l *lines) drop(cluster string) {
 	delete(l.byCluster, cluster)
 }
 
-// Start ends the lines when ctx is done.
+// Start waits until ctx is done and stops all monitors.
 func (l *lines) Start(ctx context.Context) error {
 	<-ctx.Done()
 	l.mu.Lock()

@@ -12,13 +12,13 @@ import (
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 )
 
-// guardManifests are those of cluster/install that clusters of contexts need too: the roles of environments' deployers and
-// owners, and the policies that keep what Steading makes there.
+// guardManifests are the parts of cluster/install that registered clusters need too: the deployer and owner roles, and the admission
+// policies that protect Steading's objects.
 //
 //go:embed zz_generated_guard.yaml
 var guardManifests []byte
 
-// manifests of a guard, in the order in which they are to be made. Who gets them changes copies only.
+// manifests returns the roles and policies in creation order. Callers must copy an object before changing it.
 func manifests() ([]*unstructured.Unstructured, error) {
 	all, err := parsed()
 	return slices.Clone(all), err

@@ -15,7 +15,7 @@ import (
 type offer struct {
 	endpoint Endpoint
 	source   string
-	// cluster that was seen there, as an [answer] has it.
+	// cluster is the UID that the probe found; see [answer].
 	cluster types.UID
 }
 
@@ -29,7 +29,7 @@ func claimed(mg *v1alpha1.Cluster) credential.Context {
 	}
 }
 
-// readOffer of the Cluster's claim. An error that is no [UnreachedError] is one of reading.
+// readOffer reads the claim's endpoint. An [UnreachedError] means that it is invalid, any other error that the read failed.
 func (e *external) readOffer(ctx context.Context, mg *v1alpha1.Cluster) (offer, error) {
 	p := mg.Spec.ForProvider
 	sealed := p.Credentials.Age != ""

@@ -11,8 +11,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/referred"
 )
 
-// prepare what the claim's credential is read by: the right to read it, the ExternalSecret that fetches it, and the watches
-// that tell when it changes. A credential in the claim itself needs none of it.
+// prepare sets up the RoleBinding, ExternalSecret and watches for the claim's credential. An inline credential needs none of them.
 func (e *external) prepare(ctx context.Context, mg *v1alpha1.Cluster) error {
 	p := mg.Spec.ForProvider
 	if p.Credentials.ExternalSecret == nil {
@@ -30,7 +29,7 @@ func (e *external) prepare(ctx context.Context, mg *v1alpha1.Cluster) error {
 	return err
 }
 
-// rights to read in a tenant's namespace: it is read for as long as a context is there, and nowhere else.
+// rights grants the provider read access to a tenant's namespace while a Context exists there.
 func (e *external) rights() referred.Rights {
 	return referred.Rights{Provider: names.ProviderRuntime, Client: e.client, Reader: e.reader, Uncached: e.reader, Claims: e.o.Claims}
 }

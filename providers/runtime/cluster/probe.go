@@ -27,21 +27,20 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
-// longestAnswer that is read, in bytes.
+// longestAnswer limits a response body, in bytes.
 const longestAnswer = 1 << 20
 
 const anonymous = "system:anonymous"
 
-// An answer is what a cluster says of itself and of who asks.
+// An answer is the result of a successful probe.
 type answer struct {
 	version string
 	user    string
-	// cluster is the UID of its namespace kube-system, which tells clusters apart that have had the same URL. Empty if the credential
-	// may not read it.
+	// cluster is the UID of kube-system, which distinguishes clusters that reuse a URL. It is empty if the credential may not read it.
 	cluster types.UID
 }
 
-// probe asks the API server who it takes the credential for, and its version.
+// probe fetches the credential's user name, and the cluster's version and UID.
 func (e Endpoint) probe(ctx context.Context, c *http.Client) (answer, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
@@ -72,7 +71,7 @@ func (e Endpoint) probe(ctx context.Context, c *http.Client) (answer, error) {
 	return answer{version: v.GitVersion, user: user, cluster: cluster}, err
 }
 
-// identify the cluster, if the credential may.
+// identify returns the UID of kube-system, or "" if the credential may not read it.
 func (e Endpoint) identify(ctx context.Context, c *http.Client) (types.UID, error) {
 	ns := &metav1.PartialObjectMetadata{}
 	err := e.ask(ctx, c, http.MethodGet, "/api/v1/namespaces/"+metav1.NamespaceSystem, nil, ns)
@@ -82,7 +81,6 @@ func (e Endpoint) identify(ctx context.Context, c *http.Client) (types.UID, erro
 	return ns.UID, nil
 }
 
-// request to the API server as the credential's owner.
 func (e Endpoint) request(ctx context.Context, method, path string, body []byte) (*http.Request, error) {
 	req, err := http.NewRequestWithContext(ctx, method, e.Server+path, bytes.NewReader(body))
 	if err != nil {
@@ -99,7 +97,7 @@ func (e Endpoint) request(ctx context.Context, method, path string, body []byte)
 	return req, nil
 }
 
-// ask for something and decode the answer into it.
+// ask sends a request and decodes the JSON response.
 func (e Endpoint) ask(ctx context.Context, c *http.Client, method, path string, body []byte, into any) error {
 	res, err := e.do(ctx, c, method, path, body)
 	if err != nil {
@@ -119,8 +117,8 @@ func (e Endpoint) ask(ctx context.Context, c *http.Client, method, path string, 
 	return nil
 }
 
-// do sends a request. When the server breaks off the connection it is sent again: a server that refuses a client certificate
-// says so and hangs up, and whether that is read before the request fails to be written is a matter of luck.
+// do sends a request, and retries if the connection is reset. A server that rejects a client certificate sends an alert and closes,
+// and reading that alert races with the failing write.
 func (e Endpoint) do(ctx context.Context, c *http.Client, method, path string, body []byte) (res *http.Response, err error) {
 	for range 5 {
 		req, rerr := e.request(ctx, method, path, body)
@@ -135,13 +133,13 @@ func (e Endpoint) do(ctx context.Context, c *http.Client, method, path string, b
 	return res, err
 }
 
-// brokenOff reports whether the connection was broken off before there was an answer. What HTTP/2 calls that is not exported.
+// brokenOff reports whether the connection closed before a response. The HTTP/2 error is unexported, so its text is matched.
 func brokenOff(err error) bool {
 	return errors.Is(err, syscall.EPIPE) || errors.Is(err, syscall.ECONNRESET) ||
 		(err != nil && strings.Contains(err.Error(), "http2: client conn could not be established"))
 }
 
-// judge an answer by its status and kind.
+// judge maps an unexpected status or content type to an UnreachedError.
 func (e Endpoint) judge(res *http.Response, body []byte) error {
 	said := struct {
 		Message string `json:"message"`
@@ -182,7 +180,7 @@ func kindOf(res *http.Response) string {
 	return t
 }
 
-// failed says why there was no answer, in words that do not change from one try to the next.
+// failed maps a transport error to an UnreachedError whose message is stable across retries.
 func (e Endpoint) failed(err error) error {
 	var (
 		known     *UnreachedError
@@ -221,7 +219,7 @@ func (e Endpoint) failed(err error) error {
 	return problem(steading.ReasonTargetUnreachable, "the API server does not answer: %s", kit.CleanMessage(err.Error()))
 }
 
-// unverified says why the server's certificate is not taken.
+// unverified explains why the server's certificate was rejected.
 func unverified(err error) string {
 	var (
 		host    x509.HostnameError

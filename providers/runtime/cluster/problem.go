@@ -9,14 +9,14 @@ import (
 	"github.com/steading-dev/steading/providers/internal/credential"
 )
 
-// An UnreachedError is why a cluster is not reached.
+// An UnreachedError explains why a cluster is unreachable.
 type UnreachedError = credential.UnreachedError
 
 func problem(reason xpv2.ConditionReason, format string, args ...any) *UnreachedError {
 	return credential.Problem(reason, format, args...)
 }
 
-// problemOf is the problem that an error is, or that the target is unreachable because of it.
+// problemOf converts any error to an UnreachedError, by default with reason TargetUnreachable.
 func problemOf(err error) *UnreachedError {
 	var p *UnreachedError
 	if errors.As(err, &p) {

@@ -9,13 +9,13 @@ import (
 	"github.com/steading-dev/steading/providers/internal/keep"
 )
 
-// stillServes reports whether a cluster has the deployer's role of the first release. A credential may be unable to add the later
-// rights, which only charts need that were refused then.
+// stillServes reports whether a cluster has the deployer role of the first release. A credential may be unable to add the newer
+// permissions, and charts that worked with that release do not need them.
 func stillServes(have, want *unstructured.Unstructured) bool {
 	return have != nil && want.GetName() == names.EnvironmentDeployerRole && keep.Within(releasedRules(want), have.Object["rules"])
 }
 
-// releasedRules are the role's without leases, writing events, and listing logs.
+// releasedRules returns the role's rules without leases, writing events, and listing logs.
 func releasedRules(role *unstructured.Unstructured) []any {
 	rules, _, _ := unstructured.NestedSlice(role.Object, "rules")
 	on := func(rule any, resource string) bool {

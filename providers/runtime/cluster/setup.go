@@ -22,14 +22,12 @@ import (
 )
 
 const (
-	// fieldOwner of what is applied.
 	fieldOwner = names.ProviderRuntime
-	// soon is when something is tried again that failed, and may work then though nothing tells.
+	// soon is the retry interval for failures whose end no watch reports.
 	soon = time.Minute
 )
 
-// Setup adds the controller of Clusters to the manager. It makes them known to targets, under the name that [target.NameOf]
-// gives them.
+// Setup adds the Cluster controller to the manager. It registers each cluster in targets under [target.NameOf].
 func Setup(mgr manager.Manager, o kit.Options, targets *target.Targets) error {
 	watcher, err := metadata.NewForConfig(mgr.GetConfig())
 	if err != nil {
@@ -42,7 +40,7 @@ func Setup(mgr manager.Manager, o kit.Options, targets *target.Targets) error {
 			return errors.Wrap(err, "cannot add the lines to clusters")
 		}
 	}
-	targets.OnExcess(held.trigger.Enqueue) // A Cluster is called as its context is among the targets.
+	targets.OnExcess(held.trigger.Enqueue) // A Cluster's name is also its key in targets.
 	c := &connector{
 		o:            o,
 		client:       mgr.GetClient(),
@@ -62,7 +60,6 @@ func Setup(mgr manager.Manager, o kit.Options, targets *target.Targets) error {
 	return kit.Managed[*v1alpha1.Cluster]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: target.ByTenant(clusterOf)}.Setup(mgr, o)
 }
 
-// connector makes an external client for each look at a Cluster.
 type connector struct {
 	o          kit.Options
 	client     client.Client
@@ -73,7 +70,7 @@ type connector struct {
 	informed   *referred.Watches
 	targets    *target.Targets
 	registered *registry
-	// controlPlane is the address of its API server.
+	// controlPlane is the address of the platform's API server.
 	controlPlane string
 }
 
@@ -99,7 +96,7 @@ func (c *connector) policy(ctx context.Context, mg *v1alpha1.Cluster) (address.P
 	return p, err
 }
 
-// offerTarget makes the kept endpoint the target of what is placed on the context, when it is not that yet.
+// offerTarget registers the stored endpoint for the other controllers, if it has changed.
 func (e *external) offerTarget(mg *v1alpha1.Cluster) error {
 	key := e.kept.endpoint.key() + string(e.kept.cluster)
 	if !e.registered.changes(mg.Name, key) {
@@ -114,7 +111,7 @@ func (e *external) offerTarget(mg *v1alpha1.Cluster) error {
 	return nil
 }
 
-// registry remembers which endpoint of a Cluster is its target.
+// registry remembers which endpoint was last registered for each Cluster.
 type registry struct {
 	mu   sync.Mutex
 	keys map[string]string
@@ -138,10 +135,8 @@ func (r *registry) forget(cluster string) {
 	delete(r.keys, cluster)
 }
 
-// clusterOf a Cluster is the name that it is known under among the targets.
 func clusterOf(mg *v1alpha1.Cluster) string {
 	return target.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }
 
-// claimOf a Cluster.
 func claimOf(mg *v1alpha1.Cluster) kit.Claim { return kit.ContextClaim(mg.Spec.ForProvider.Claim) }

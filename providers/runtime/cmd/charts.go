@@ -27,7 +27,8 @@ type charts struct {
 	render *render.Renderer
 }
 
-// resolve a chart's version to its digest, and render it to tell what it needs. The tenant is who waits for it, if any does.
+// resolve finds a chart version's digest and renders the chart to compute its resource needs. Rendering counts against the tenant,
+// which may be empty.
 func (c *charts) resolve(ctx context.Context, tenant string, s placement.ChartSource) (placement.ResolvedChart, error) {
 	if s.Image != (placement.ImageQuery{}) {
 		config, runtime := s.ImageParameters()
@@ -53,7 +54,7 @@ func (c *charts) resolve(ctx context.Context, tenant string, s placement.ChartSo
 	return c.runtimeOf(ctx, tenant, registry, s, r)
 }
 
-// runtimeOf tells what the runtime's chart needs.
+// runtimeOf computes the runtime chart's minimum size, with and without docker.
 func (c *charts) runtimeOf(ctx context.Context, tenant string, registry oci.Client, s placement.ChartSource, r placement.ResolvedChart) (placement.ResolvedChart, error) {
 	archive, err := registry.PullChart(ctx, s.Repository, r.Digest)
 	if err != nil {
@@ -76,7 +77,7 @@ func (c *charts) runtimeOf(ctx context.Context, tenant string, registry oci.Clie
 	return r, err
 }
 
-// plain reports whether a runtime chart knows no workspaces: it refuses their values, or makes nothing of them.
+// plain reports whether a runtime chart predates workspaces: it rejects or ignores their values.
 func (c *charts) plain(ctx context.Context, tenant string, archive []byte) (bool, error) {
 	probe := floor.Values(false)
 	probe["workspace"] = map[string]any{"enabled": true, "variables": map[string]any{"A": ""}}
@@ -91,8 +92,8 @@ func (c *charts) plain(ctx context.Context, tenant string, archive []byte) (bool
 	return !slices.ContainsFunc(objects, func(o *unstructured.Unstructured) bool { return o.GetKind() == "Secret" }), err
 }
 
-// componentOf tells what a component's chart needs with the values of its claim. Those that a Secret gives are not known
-// here, so that what the chart requires or its schema asks for may be missing.
+// componentOf computes a component's resource needs from the claim's values. Values from Secrets are unknown here, so required values
+// may be missing.
 func (c *charts) componentOf(ctx context.Context, tenant string, registry oci.Client, s placement.ChartSource, r placement.ResolvedChart) (placement.ResolvedChart, error) {
 	archive, err := registry.PullChart(ctx, s.Repository, r.Digest)
 	if err != nil {
@@ -111,7 +112,6 @@ func (c *charts) componentOf(ctx context.Context, tenant string, registry oci.Cl
 	return r, nil
 }
 
-// objects that a chart renders.
 func (c *charts) objects(ctx context.Context, tenant string, j render.Job) ([]*unstructured.Unstructured, error) {
 	j.Release, j.Namespace, j.Revision = floor.Release, floor.Namespace, 1
 	rendered, err := c.render.Render(ctx, tenant, j, nil)
@@ -125,7 +125,7 @@ func (c *charts) objects(ctx context.Context, tenant string, j render.Job) ([]*u
 	return rendered.Unstructured()
 }
 
-// registry that the chart is in.
+// registry returns a client for the chart's registry.
 func (c *charts) registry(ctx context.Context, s placement.ChartSource) (oci.Client, error) {
 	registry := oci.Client{Charts: c.pulled}
 	if s.Insecure != "" {

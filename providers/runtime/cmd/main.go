@@ -36,7 +36,7 @@ const name = names.ProviderRuntime
 
 func main() {
 	render.ServeIfAsked()
-	// Helm warns there of values that do not fit together, and quotes them. They may come from a Secret.
+	// Helm quotes conflicting values in the standard log, and they may come from a Secret.
 	log.SetOutput(io.Discard)
 	f := program.Flags{}
 	k := kong.Parse(&f, kong.Name(name), kong.Description("Makes Steading's tenants and environments true."), kong.UsageOnError())
@@ -59,7 +59,6 @@ func provider() program.Provider {
 	}
 }
 
-// setup all controllers.
 func setup(mgr manager.Manager, o kit.Options) error {
 	if err := home.Setup(mgr, o); err != nil {
 		return err

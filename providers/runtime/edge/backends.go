@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/keep"
 )
 
-// defaultPort is where a host leads unless the claim or the Service says otherwise.
+// defaultPort is the backend port unless the claim or the Service selects another.
 const defaultPort = 80
 
 var policyKind = networkingv1.SchemeGroupVersion.WithKind("NetworkPolicy")
@@ -31,8 +31,8 @@ type backend struct {
 	number int32
 }
 
-// lookAtBackends finds the port of each service, and opens it. A host that leads nowhere keeps its route, so that it stays the
-// environment's.
+// lookAtBackends finds each service's port and plans the network policies that open it. A host without a Service keeps its route, so
+// that nobody else can take it.
 func (e *external) lookAtBackends(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, services []v1alpha1.ExposedService, in *inside) ([]backend, error) {
 	all := &corev1.ServiceList{}
 	if err := pl.deployer.List(ctx, all, client.InNamespace(p.Namespace)); err != nil {
@@ -64,7 +64,7 @@ func (e *external) lookAtBackends(ctx context.Context, p v1alpha1.EdgeParameters
 	return backends, lookAtPolicies(ctx, p, pl, policies, in)
 }
 
-// find the Service and the port that an entry of the claim means. No port is guessed: it may be a database's.
+// find returns the Service and port for an exposed service. It never guesses a port, which might expose a database.
 func find(s v1alpha1.ExposedService, all []corev1.Service) (*corev1.Service, corev1.ServicePort, error) {
 	i := slices.IndexFunc(all, func(o corev1.Service) bool { return o.Name == s.Service })
 	if i < 0 {
@@ -102,7 +102,8 @@ func (e *external) installing(ctx context.Context, id v1alpha1.Identity) bool {
 	})
 }
 
-// opening lets the ingress controller, wherever it runs, reach one port of a Service's pods.
+// opening returns a network policy that opens one port of a Service's pods to all sources, since the ingress controller may run
+// anywhere.
 func opening(p v1alpha1.EdgeParameters, service string, pods map[string]string, port corev1.ServicePort) *networkingv1.NetworkPolicy {
 	policy := &networkingv1.NetworkPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: names.RouteOf(p.Identity.Tenant, service)},

@@ -19,22 +19,20 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// requestKind is how cert-manager asks an issuer.
 var requestKind = schema.GroupVersionKind{Group: "cert-manager.io", Version: "v1", Kind: "CertificateRequest"}
 
-// An issue is what was seen of an Edge's certificate on the control plane.
+// An issue is the observed state of an Edge's certificate on the control plane.
 type issue struct {
 	todo    []change
 	problem *problem
 	// source is the Secret with the certificate, nil while there is none.
 	source *corev1.Secret
-	// asked is whether the operator has certificates issued at all.
+	// asked is true if the operator has configured an issuer.
 	asked bool
 }
 
-// lookAtCertificate compares the certificate that is asked for with what should be, and says how far its issuer came.
-// When the operator no longer names an issuer, a certificate that there is stays: losing an issuer for a moment must not
-// cost a certificate, of which issuers give few. None is asked for where the domain is taken.
+// lookAtCertificate plans changes to the Certificate and reports the progress of issuance. An existing Certificate stays if the issuer
+// is unset, because issuers limit reissuing. None is requested for a domain that is taken.
 func (e *external) lookAtCertificate(ctx context.Context, mg *v1alpha1.Edge, taken *problem) (*issue, error) {
 	p := mg.Spec.ForProvider
 	is := &issue{}
@@ -98,7 +96,7 @@ func (e *external) compareCertificate(ctx context.Context, p v1alpha1.EdgeParame
 	}
 	switch {
 	case exists && !is.asked:
-		is.problem = nil // It is kept, and judged by what cert-manager says of it.
+		is.problem = nil // Keep the Certificate and report its status.
 	case is.problem != nil:
 		return nil
 	case !exists:
@@ -114,7 +112,7 @@ func (e *external) compareCertificate(ctx context.Context, p v1alpha1.EdgeParame
 	return err
 }
 
-// judge a certificate by what cert-manager says of it.
+// judge derives a problem from the Certificate's status, or nil once it is issued.
 func (e *external) judge(ctx context.Context, p v1alpha1.EdgeParameters, have *unstructured.Unstructured, issued bool) (*problem, error) {
 	var ready, ongoing condition
 	status, _, _ := unstructured.NestedMap(have.Object, "status")
@@ -149,7 +147,7 @@ func (e *external) judge(ctx context.Context, p v1alpha1.EdgeParameters, have *u
 	return &problem{steading.ReasonIssuing, message}, nil
 }
 
-// pending is what cert-manager says of its requests to the issuer, and of what the issuer wants proved.
+// pending returns the messages of the latest CertificateRequest and of the ACME challenges.
 func (e *external) pending(ctx context.Context, p v1alpha1.EdgeParameters) ([]string, error) {
 	var out []string
 	requests := &unstructured.UnstructuredList{}
@@ -182,7 +180,7 @@ func (e *external) pending(ctx context.Context, p v1alpha1.EdgeParameters) ([]st
 	return out, err
 }
 
-// challengesOf are those by which an issuer has control of a domain proved. They carry no identity, only the domain.
+// challengesOf lists a domain's ACME challenges. They carry no identity labels.
 func challengesOf(ctx context.Context, from client.Reader, domain string) ([]unstructured.Unstructured, error) {
 	l := &unstructured.UnstructuredList{}
 	l.SetGroupVersionKind(challengeKind)
@@ -215,7 +213,6 @@ func (c condition) words() string {
 	return c.reason
 }
 
-// conditionsOf reads what lies under the key conditions.
 func conditionsOf(status map[string]any) []condition {
 	raw, _ := status["conditions"].([]any)
 	out := make([]condition, 0, len(raw))

@@ -19,20 +19,18 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
-// A cleaner deletes what an Edge made. It goes by the identity that objects carry, so that it finds what an Edge of another
-// zone, or with other services, made before.
+// A cleaner deletes an Edge's objects. It selects them by identity, so it also finds those of an earlier zone or service list.
 type cleaner struct {
 	control client.Client
 	system  client.Reader // uncached
-	// reach of the environment's namespace. Nil: it was given up.
+	// reach is nil if the environment's cluster was abandoned.
 	reach reach
 }
 
-// leftovers are what is left of an Edge.
+// leftovers are the remaining objects of a deleted Edge.
 type leftovers struct {
-	// deletable objects, and as whom.
 	deletable []change
-	// what is left, sorted: objects with their finalizers, and what could not be looked at.
+	// words describes the remaining objects and any read errors, sorted.
 	words []string
 }
 
@@ -43,7 +41,7 @@ func (l *leftovers) add(as client.Client, obj client.Object) {
 	}
 }
 
-// say that an object is left which others delete, or which is being deleted.
+// say lists an object without scheduling its deletion.
 func (l *leftovers) say(obj client.Object) {
 	word := keep.Describe(obj)
 	if fs := obj.GetFinalizers(); len(fs) > 0 {
@@ -61,7 +59,7 @@ func (l *leftovers) String() string {
 	return fmt.Sprintf("%s and %d more", strings.Join(l.words[:most], "; "), len(l.words)-most)
 }
 
-// find what is left on both sides. What cannot be looked at is left as a whole; that is no error.
+// find lists the leftovers on the environment's cluster and on the control plane. A read error counts as a leftover.
 func (c *cleaner) find(ctx context.Context, r v1alpha1.EdgeRemainderSpec) *leftovers {
 	l := &leftovers{}
 	for _, err := range []error{c.findInside(ctx, r, l), c.findOutside(ctx, r, l)} {
@@ -73,8 +71,7 @@ func (c *cleaner) find(ctx context.Context, r v1alpha1.EdgeRemainderSpec) *lefto
 	return l
 }
 
-// findInside finds what is left in the environment's namespace. With the namespace all of it goes, and the Boundary waits for
-// that.
+// findInside lists the leftovers in the environment's namespace. It skips a terminating namespace, which the Boundary waits for.
 func (c *cleaner) findInside(ctx context.Context, r v1alpha1.EdgeRemainderSpec, l *leftovers) error {
 	if c.reach == nil {
 		return nil
@@ -87,7 +84,7 @@ func (c *cleaner) findInside(ctx context.Context, r v1alpha1.EdgeRemainderSpec, 
 		return nil
 	}
 	if id, _ := kit.IdentityOf(pl.namespace); id != r.Identity {
-		return nil // Somebody else's by now.
+		return nil // The namespace has a new owner.
 	}
 	if pl.deployer == nil {
 		return errors.Errorf("cannot look for routes in namespace %s: it has no account %s", r.Namespace, names.Deployer)
@@ -106,8 +103,8 @@ func (c *cleaner) findInside(ctx context.Context, r v1alpha1.EdgeRemainderSpec, 
 
 var secretKind = corev1.SchemeGroupVersion.WithKind("Secret")
 
-// findOutside finds what is left on the control plane. The certificate's Secret goes after the certificate, or cert-manager
-// would have it issued again; the challenges go by cert-manager's own hand, which takes their records out of the zone.
+// findOutside lists the leftovers on the control plane. The Secret is deleted after its Certificate, or cert-manager would reissue it.
+// Challenges are left to cert-manager, which also removes their DNS records.
 func (c *cleaner) findOutside(ctx context.Context, r v1alpha1.EdgeRemainderSpec, l *leftovers) error {
 	mine := client.MatchingLabels(kit.Labels(r.Identity))
 	certificates := 0
@@ -143,7 +140,7 @@ func (c *cleaner) findOutside(ctx context.Context, r v1alpha1.EdgeRemainderSpec,
 	})
 }
 
-// list what was made, metadata only. A kind that is not served has no objects.
+// list calls f with the metadata of each matching object. A kind that is not served has no objects.
 func list(ctx context.Context, from client.Reader, kind schema.GroupVersionKind, namespace string, which client.MatchingLabels, f func(client.Object)) error {
 	l := &metav1.PartialObjectMetadataList{}
 	l.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
@@ -161,7 +158,7 @@ func list(ctx context.Context, from client.Reader, kind schema.GroupVersionKind,
 	return nil
 }
 
-// remove what can be deleted. One that cannot does not keep the others.
+// remove deletes the deletable leftovers, continuing after errors.
 func (c *cleaner) remove(ctx context.Context, l *leftovers) error {
 	var errs []error
 	for _, d := range l.deletable {
@@ -170,7 +167,7 @@ func (c *cleaner) remove(ctx context.Context, l *leftovers) error {
 	return errors.Join(errs...)
 }
 
-// sweep deletes what there is, as far as it goes at once, and returns what is left.
+// sweep deletes as much as it can without waiting, and returns the rest.
 func (c *cleaner) sweep(ctx context.Context, r v1alpha1.EdgeRemainderSpec) (*leftovers, error) {
 	// Twice, since the certificate's Secret follows the certificate.
 	for range 2 {

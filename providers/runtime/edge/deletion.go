@@ -16,11 +16,11 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
-// patience is how long an Edge may take to go. The rest of its environment waits for it.
+// patience limits an Edge's deletion, which the rest of the environment waits for.
 const patience = time.Minute
 
-// observeDeletion says whether something is left and there is time to clean it up. When there is none, it is tried once
-// more, since nobody may have been there to try in time; then what is left goes to a remainder, and the Edge goes.
+// observeDeletion returns Differs while objects and time remain. After the deadline it sweeps once more, in case the provider was
+// down, and hands any leftovers to an EdgeRemainder.
 func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Edge) (kit.State, error) {
 	l := e.cleaner().find(ctx, remainderOf(mg))
 	if len(l.words) > 0 && e.timeLeft(mg) > 0 {
@@ -46,7 +46,7 @@ func (e *external) timeLeft(mg *v1alpha1.Edge) time.Duration {
 	return mg.DeletionTimestamp.Add(patience).Sub(e.o.Clock.Now())
 }
 
-// Delete what can be deleted, and look again when something may have gone, at the latest when time is up.
+// Delete deletes the Edge's objects and requeues to check on them.
 func (e *external) Delete(ctx context.Context, mg *v1alpha1.Edge) error {
 	l, err := e.cleaner().sweep(ctx, remainderOf(mg))
 	if err != nil {
@@ -64,14 +64,14 @@ func (e *external) cleaner() *cleaner {
 	return &cleaner{control: e.control, system: e.system, reach: e.reach}
 }
 
-// leave what is left to a remainder.
+// leave creates an EdgeRemainder for the leftovers.
 func (e *external) leave(ctx context.Context, mg *v1alpha1.Edge, l *leftovers) error {
 	p := mg.Spec.ForProvider
 	r := &v1alpha1.EdgeRemainder{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: names.SystemNamespace,
 			Name:      names.EdgeRemainder(p.Identity.Tenant, p.Identity.Environment, string(p.Identity.UID)),
-			// Its labels name the environment, but not the composite: nothing is to wait for it.
+			// The composite's label is omitted, so that no deletion waits for the remainder.
 			Labels: map[string]string{names.LabelTenant: p.Identity.Tenant, names.LabelEnvironment: p.Identity.Environment},
 		},
 		Spec: remainderOf(mg),

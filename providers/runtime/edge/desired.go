@@ -19,8 +19,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// Kinds that an Edge makes and looks at, other than Kubernetes' own. They are not imported: nothing of their projects runs
-// here.
+// These kinds are handled as unstructured objects, to avoid importing their projects.
 var (
 	dnsEndpointKind = schema.GroupVersionKind{Group: "externaldns.k8s.io", Version: "v1alpha1", Kind: "DNSEndpoint"}
 	certificateKind = schema.GroupVersionKind{Group: "cert-manager.io", Version: "v1", Kind: "Certificate"}
@@ -29,11 +28,11 @@ var (
 	httpRouteKind   = schema.GroupVersionKind{Group: "gateway.networking.k8s.io", Version: "v1", Kind: "HTTPRoute"}
 )
 
-// managedInside is the value of the label managed-by on what is made in the environment's namespace. The label's own value
-// is kept for what the environment's deployer may not write.
+// managedInside is the managed-by label of objects in the environment's namespace. The usual value is reserved for objects that the
+// deployer may not write.
 const managedInside = names.ManagedBy + "-edge"
 
-// ttl of the records, in seconds: how long an environment that has moved is looked for in the old place.
+// ttl of the DNS records, in seconds. It bounds how long clients use an environment's old address.
 const ttl = 60
 
 // name of the Edge's objects on the control plane.
@@ -89,8 +88,8 @@ func dnsEndpoint(p v1alpha1.EdgeParameters, services []v1alpha1.ExposedService) 
 	return u
 }
 
-// certificate is one for all services there are and will be: one that named each would be issued anew whenever a service
-// is added, and issuers count. It has no common name, which cannot be longer than 64 characters.
+// certificate returns a wildcard Certificate. Listing hosts would force a reissue for each new service, and issuers have rate limits.
+// The common name is omitted, because it is limited to 64 characters.
 func certificate(p v1alpha1.EdgeParameters, issuer v1alpha1.IssuerReference) *unstructured.Unstructured {
 	kind := issuer.Kind
 	if kind == "" {
@@ -124,8 +123,8 @@ func secretCopy(p v1alpha1.EdgeParameters, from *corev1.Secret) *corev1.Secret {
 	return s
 }
 
-// routes that lead to the services, encrypted where there is a certificate to do it with. A Gateway's listeners have
-// certificates of their own.
+// routes returns one Ingress, or an HTTPRoute per service. Encrypted affects only the Ingress: a Gateway's listeners have their own
+// certificates.
 func routes(p v1alpha1.EdgeParameters, services []backend, encrypted bool) ([]*unstructured.Unstructured, error) {
 	if len(services) == 0 {
 		return nil, nil

@@ -15,15 +15,15 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
-// settling is how long what was written may take to be seen.
+// settling is the delay between a write and the reconcile that checks it.
 const settling = time.Second
 
-// An installer knows which operators' kinds the control plane serves.
+// An installer reports whether the control plane serves a kind of cert-manager or external-dns.
 type installer interface {
 	Installed(ctx context.Context, kind schema.GroupVersionKind) (bool, error)
 }
 
-// external is one Edge's two sides.
+// external holds the state of one reconcile of an Edge.
 type external struct {
 	kit.Requeue
 	o         kit.Options
@@ -33,11 +33,11 @@ type external struct {
 	operators installer
 	reach     reach
 
-	// todo is what Observe found to differ, for Create and Apply.
+	// todo holds the changes that Observe planned for Apply.
 	todo []change
 }
 
-// Observe looks at both sides and tells the verdicts. An Edge always exists: what is not there differs from what should be.
+// Observe checks the control plane and the environment's cluster, and sets the verdicts. Missing objects count as Differs.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.Edge) (kit.State, error) {
 	if crossplane.WasDeleted(mg) {
 		return e.observeDeletion(ctx, mg)
@@ -95,12 +95,12 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Edge) (kit.State, e
 	return kit.CurrentIf(len(e.todo) == 0), nil
 }
 
-// ours asks whether something that exists is the environment's own.
+// ours returns an error unless the object belongs to the environment.
 func (e *external) ours(ctx context.Context, obj client.Object, p v1alpha1.EdgeParameters) error {
 	return e.o.Claims.Ours(ctx, obj, p.Identity, kit.EnvironmentClaim(p.Claim))
 }
 
-// Apply makes what Observe found to differ.
+// Apply makes the changes that Observe planned.
 func (e *external) Apply(ctx context.Context, _ *v1alpha1.Edge) error {
 	for _, c := range e.todo {
 		if err := c.make(ctx); err != nil {

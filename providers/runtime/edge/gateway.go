@@ -17,7 +17,7 @@ import (
 
 var gatewayKind = httpRouteKind.GroupVersion().WithKind("Gateway")
 
-// listeners are what is read of a Gateway.
+// listeners holds the fields of a Gateway that the controller reads.
 type listeners struct {
 	Spec struct {
 		Listeners []listener `json:"listeners"`
@@ -44,7 +44,8 @@ type secretReference struct {
 	Name      string `json:"name"`
 }
 
-// lookAtGateway says which host the Gateway has no certificate for. Its Secrets may not be read, so its listeners have to tell.
+// lookAtGateway reports the first host that the Gateway has no certificate for. It goes by the listeners, because it may not read
+// their Secrets.
 func lookAtGateway(ctx context.Context, p v1alpha1.EdgeParameters, pl *place) (*problem, error) {
 	ref := p.Exposure.Ingress.GatewayRef
 	u, _, err := keep.Find(ctx, pl.provider, newObject(gatewayKind, ref.Namespace, ref.Name))

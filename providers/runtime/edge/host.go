@@ -16,12 +16,11 @@ const (
 	longestLabel = 63
 )
 
-// suffixOf is what each host of the environment ends in.
 func suffixOf(p v1alpha1.EdgeParameters) string {
 	return names.HostSuffix(p.Identity.Tenant, p.Identity.Environment, p.Exposure.Zone)
 }
 
-// domainOf is what the environment's certificate is for, by an asterisk in front of it.
+// domainOf returns the domain of the environment's wildcard certificate.
 func domainOf(p v1alpha1.EdgeParameters) string {
 	return names.Domain(p.Identity.Tenant, p.Identity.Environment, p.Exposure.Zone)
 }
@@ -56,7 +55,7 @@ func refuseName(name, what string) string {
 	return ""
 }
 
-// covers reports whether a route's host takes what is sent to host: it is the same, or an asterisk that stands for it.
+// covers reports whether a route's host matches host, exactly or by wildcard.
 func covers(routed, host string) bool {
 	routed, host = strings.ToLower(strings.TrimSuffix(routed, ".")), strings.ToLower(strings.TrimSuffix(host, "."))
 	if tail, wild := strings.CutPrefix(routed, "*"); wild {

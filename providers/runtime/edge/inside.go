@@ -20,23 +20,23 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// An inside is what was seen of an Edge in the environment's namespace.
+// An inside is the observed state of an Edge in the environment's namespace.
 type inside struct {
 	todo []change
-	// problem with the place as a whole, or with a route.
+	// problem concerns the namespace or a route.
 	problem *problem
-	// missing names the Services and ports that do not exist. Awaited takes its place while they are being made.
+	// missing names the Services and ports that do not exist. While they are being created, awaited is set instead.
 	missing, awaited *problem
 	// hosts that are routed.
 	hosts []string
-	// copied is whether the routes have a certificate.
+	// copied is true if the certificate's Secret exists in the namespace.
 	copied bool
-	// uncopied is why they cannot have it.
+	// uncopied explains why that Secret cannot be written.
 	uncopied *problem
 }
 
-// lookInside compares what is in the environment's namespace with what should be. Source is the Secret of the certificate,
-// nil while there is none; a copy of one that was is kept.
+// lookInside plans the changes in the environment's namespace. Source is the certificate's Secret; if it is nil, an existing copy is
+// kept.
 func (e *external) lookInside(ctx context.Context, mg *v1alpha1.Edge, pl *place, services []v1alpha1.ExposedService, source *corev1.Secret) (*inside, error) {
 	p := mg.Spec.ForProvider
 	in := &inside{hosts: held(mg, services)}
@@ -46,7 +46,7 @@ func (e *external) lookInside(ctx context.Context, mg *v1alpha1.Edge, pl *place,
 	}
 	if suffix := suffixOf(p); pl.namespace.GetAnnotations()[names.AnnotationHostSuffix] != suffix {
 		in.todo = append(in.todo, annotate(pl, suffix))
-		// Until the API server has seen the annotation, its policy refuses routes.
+		// The admission policy rejects routes until it sees the annotation.
 		in.problem = exposing
 		return in, nil
 	}
@@ -60,8 +60,8 @@ func (e *external) lookInside(ctx context.Context, mg *v1alpha1.Edge, pl *place,
 	return in, e.lookAtRoutes(ctx, p, pl, backends, in)
 }
 
-// held are the hosts of the services that were routed when it was last looked. They stay so while something is in the way
-// of looking, or is repaired.
+// held returns the services' hosts that the status lists as routed. The Edge keeps them while its routes are unreadable or being
+// repaired.
 func held(mg *v1alpha1.Edge, services []v1alpha1.ExposedService) []string {
 	var hosts []string
 	for _, s := range services {
@@ -72,7 +72,7 @@ func held(mg *v1alpha1.Edge, services []v1alpha1.ExposedService) []string {
 	return hosts
 }
 
-// refusePlace says why nothing can be done in the namespace.
+// refusePlace returns why the namespace is unusable, or nil.
 func (e *external) refusePlace(ctx context.Context, p v1alpha1.EdgeParameters, pl *place) (*problem, error) {
 	if pl.namespace == nil {
 		return problemf(steading.ReasonExposing, "namespace %s does not stand yet", p.Namespace), nil
@@ -93,13 +93,13 @@ func (e *external) refusePlace(ctx context.Context, p v1alpha1.EdgeParameters, p
 	return nil, nil //nolint:nilnil // There is no problem.
 }
 
-// annotate the namespace with what its hosts end in; empty takes the annotation away.
+// annotate returns a patch that sets the namespace's host suffix, or removes it if suffix is empty.
 func annotate(pl *place, suffix string) change {
 	var value *string
 	if suffix != "" {
 		value = &suffix
 	}
-	// The UID, so that it is not another namespace of the same name that is annotated.
+	// The UID makes the patch fail if the namespace was replaced.
 	raw, _ := json.Marshal(map[string]any{"metadata": map[string]any{ //nolint:errchkjson // Strings cannot fail.
 		"uid": pl.namespace.UID, "annotations": map[string]*string{names.AnnotationHostSuffix: value},
 	}})
@@ -128,7 +128,7 @@ func (e *external) lookAtCopy(ctx context.Context, p v1alpha1.EdgeParameters, pl
 	case !exists:
 		in.todo = append(in.todo, change{as: pl.deployer, want: want})
 	case have.Type != want.Type:
-		// A Secret's type is for life.
+		// A Secret's type is immutable.
 		in.todo = append(in.todo, change{as: pl.deployer, have: have})
 	case keep.Differs(want, have):
 		in.todo, in.copied = append(in.todo, change{as: pl.deployer, want: want, have: have}), true
@@ -138,7 +138,7 @@ func (e *external) lookAtCopy(ctx context.Context, p v1alpha1.EdgeParameters, pl
 	return nil
 }
 
-// lookAtRoutes compares the routes. One that is right is not yet one that works: a Gateway may refuse it.
+// lookAtRoutes plans changes to the routes and records the routed hosts. A Gateway may reject even an up-to-date route.
 func (e *external) lookAtRoutes(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, services []backend, in *inside) error {
 	wanted, err := routes(p, services, in.copied)
 	if err != nil {
@@ -163,7 +163,7 @@ func (e *external) lookAtRoutes(ctx context.Context, p v1alpha1.EdgeParameters, 
 		}
 		in.problem = first(in.problem, pr)
 		for _, h := range routedBy(want) {
-			// A route that is repaired is not given up.
+			// A host stays reserved while its route is repaired.
 			if pr == nil || pr.reason == steading.ReasonExposing && slices.Contains(held, h) {
 				in.hosts = append(in.hosts, h)
 			}
@@ -177,7 +177,6 @@ func (e *external) lookAtRoutes(ctx context.Context, p v1alpha1.EdgeParameters, 
 	return nil
 }
 
-// lookAtRoute compares one route.
 func (e *external) lookAtRoute(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, want *unstructured.Unstructured, in *inside) (*problem, error) {
 	have, exists, err := keep.Find(ctx, pl.deployer, want)
 	if err != nil {
@@ -206,7 +205,7 @@ func (e *external) lookAtRoute(ctx context.Context, p v1alpha1.EdgeParameters, p
 	return nil, nil //nolint:nilnil // There is no problem.
 }
 
-// accepted asks whether the Gateway takes a route, and finds what it leads to.
+// accepted returns a problem if the Gateway has not processed the route, rejects it, or cannot resolve its backend.
 func accepted(route *unstructured.Unstructured, gateway steading.GatewayReference) *problem {
 	parents, _, _ := unstructured.NestedSlice(route.Object, "status", "parents")
 	seen := false
@@ -228,7 +227,7 @@ func accepted(route *unstructured.Unstructured, gateway steading.GatewayReferenc
 	return nil
 }
 
-// routedBy are the hosts of a route of ours.
+// routedBy returns the hosts of an Ingress or HTTPRoute.
 func routedBy(route *unstructured.Unstructured) []string {
 	if hosts, ok, _ := unstructured.NestedStringSlice(route.Object, "spec", "hostnames"); ok {
 		return hosts

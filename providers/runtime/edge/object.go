@@ -12,14 +12,14 @@ import (
 	"github.com/steading-dev/steading/providers/internal/keep"
 )
 
-// A change that is to be made, in the name of an account.
+// A change is a planned write, with the client that makes it.
 type change struct {
 	as client.Client
-	// want the object to be so; nil: to be gone.
+	// want is the desired object. Nil deletes it.
 	want client.Object
-	// have is what was found; nil: nothing.
+	// have is the existing object, or nil.
 	have client.Object
-	// patch of have, where only a part of it is ours.
+	// patch is applied to have if the Edge owns only a part of it.
 	patch client.Patch
 }
 
@@ -32,7 +32,7 @@ func (c change) make(ctx context.Context) error {
 	case c.have == nil:
 		err := c.as.Create(ctx, c.want)
 		if apimeta.IsNoMatchError(err) {
-			return nil // It is defined, and served in a moment.
+			return nil // The CRD exists and will be served shortly.
 		}
 		return errors.Wrapf(err, "cannot create %s", keep.Describe(c.want))
 	default:
@@ -40,8 +40,8 @@ func (c change) make(ctx context.Context) error {
 	}
 }
 
-// remove an object, unless another has taken its name since it was found. A certificate goes after all that cert-manager
-// made for it, down to the challenges, which leave records in the zone.
+// remove deletes an object unless it was replaced since it was read. A Certificate is deleted in the foreground, so that it outlasts
+// its challenges and their DNS records.
 func remove(ctx context.Context, as client.Client, obj client.Object) error {
 	if obj.GetObjectKind().GroupVersionKind() == certificateKind {
 		return keep.Delete(ctx, as, obj, client.PropagationPolicy(metav1.DeletePropagationForeground))

@@ -26,7 +26,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// definitions of the operators' kinds, by name.
+// definitions maps the CRD names of external-dns and cert-manager to their kinds.
 var definitions = map[string]schema.GroupVersionKind{
 	"dnsendpoints.externaldns.k8s.io":     dnsEndpointKind,
 	"certificates.cert-manager.io":        certificateKind,
@@ -36,17 +36,16 @@ var definitions = map[string]schema.GroupVersionKind{
 
 var definitionKind = schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"}
 
-// unserved is how long to wait for a kind to be served whose definition is new.
+// unserved is the retry interval for watching a kind whose CRD is new.
 const unserved = time.Second
 
-// operators watch for the kinds of the DNS and certificate operators to come and go, and while they are there for what
-// happens to their objects in steading-edge. A control plane without them is not an error, and needs no restart when it gets
-// them.
+// operators watches the CRDs of external-dns and cert-manager and, while they exist, their objects in steading-edge. Both are
+// optional, and installing them later needs no restart.
 type operators struct {
 	log logging.Logger
-	// definitions of kinds are read here, metadata only.
+	// definitions caches the metadata of CRDs.
 	definitions cache.Cache
-	// objects in steading-edge are watched here.
+	// objects caches namespace steading-edge.
 	objects cache.Cache
 
 	mu          sync.Mutex
@@ -76,7 +75,7 @@ func newOperators(mgr manager.Manager, o kit.Options) (*operators, error) {
 	return ops, errors.Wrap(mgr.Add(ops), "cannot add the watch of DNS and certificate operators")
 }
 
-// Installed reports whether an operator's kind is defined on the control plane.
+// Installed reports whether the kind's CRD exists on the control plane.
 func (o *operators) Installed(ctx context.Context, kind schema.GroupVersionKind) (bool, error) {
 	for name, k := range definitions {
 		if k != kind {
@@ -98,7 +97,7 @@ func newMetadata(kind schema.GroupVersionKind) *metav1.PartialObjectMetadata {
 	return m
 }
 
-// NeedLeaderElection is true: who does not reconcile need not watch.
+// NeedLeaderElection returns true, because only the leader reconciles.
 func (o *operators) NeedLeaderElection() bool { return true }
 
 // Start watches until ctx is done.
@@ -136,8 +135,7 @@ func (o *operators) defined(ctx context.Context, kind schema.GroupVersionKind, t
 	}
 }
 
-// observable is what is watched of a kind: its metadata, which say that something changed. Only of challenges more is
-// needed, since they name their domain nowhere else.
+// observable returns the object to watch for a kind. Metadata is enough, except for challenges, whose domain is only in their spec.
 func observable(kind schema.GroupVersionKind) client.Object {
 	if kind == challengeKind {
 		u := &unstructured.Unstructured{}
@@ -147,7 +145,7 @@ func observable(kind schema.GroupVersionKind) client.Object {
 	return newMetadata(kind)
 }
 
-// watch the objects of a kind until ctx is done. A kind is served only some time after it was defined.
+// watch watches a kind until ctx is done. It retries, because a new CRD is not served immediately.
 func (o *operators) watch(ctx context.Context, obj client.Object) {
 	for ctx.Err() == nil {
 		informer, err := o.objects.GetInformer(ctx, obj, cache.BlockUntilSynced(false))
@@ -166,11 +164,10 @@ func (o *operators) watch(ctx context.Context, obj client.Object) {
 		}
 	}
 	<-ctx.Done()
-	_ = o.objects.RemoveInformer(context.WithoutCancel(ctx), obj) // There is none, at worst.
+	_ = o.objects.RemoveInformer(context.WithoutCancel(ctx), obj) // The informer may never have started.
 }
 
-// Subscribe returns a source that wakes what mapped returns whenever something happens to an operator's kind, or to an
-// object of one in steading-edge.
+// Subscribe returns a source that enqueues the result of mapped for each event on the watched CRDs and objects.
 func (o *operators) Subscribe(mapped func(ctx context.Context, obj client.Object) []reconcile.Request) source.Source {
 	return source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 		o.mu.Lock()
@@ -193,8 +190,8 @@ func (o *operators) notify(obj client.Object) {
 	}
 }
 
-// environmentOf is the environment, as namespace and name of its Edge, that an object in steading-edge belongs to; false for
-// a definition, which concerns all.
+// environmentOf returns the name of the Edge that an object in steading-edge belongs to. It returns false for a CRD, which concerns
+// all Edges.
 func environmentOf(obj client.Object) (string, bool) {
 	if _, ok := definitions[obj.GetName()]; ok && obj.GetNamespace() == "" {
 		return "", false
@@ -208,7 +205,7 @@ func environmentOf(obj client.Object) (string, bool) {
 	return names.Environment(l[names.LabelTenant], l[names.LabelEnvironment]), true
 }
 
-// telling tells of every event, and whether the object is gone.
+// telling adapts a callback to an informer's event handler, skipping resyncs.
 func telling(tell func(obj client.Object, gone bool)) toolscache.ResourceEventHandler {
 	return toolscache.ResourceEventHandlerFuncs{
 		AddFunc: func(in any) {

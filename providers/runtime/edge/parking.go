@@ -14,11 +14,11 @@ import (
 // annotationPolicy on a DNSEndpoint is the operator's dnsPolicy. A cleanup needs it when the provider config may be gone.
 const annotationPolicy = "steading.dev/dns-policy"
 
-// nowhere are reserved targets by record type (RFC 5737, 6666 and 2606). An external-dns with the policy upsert-only deletes no
-// record. A name that is given up is parked there, or it would lead to whoever gets the ingress's address next.
+// nowhere maps record types to reserved targets (RFC 5737, 6666 and 2606). With the policy upsert-only, external-dns never deletes a
+// record. Unused names are parked on these targets, so that they do not point to the next owner of the ingress's address.
 var nowhere = map[any]string{"A": "192.0.2.1", "AAAA": "100::1", "CNAME": "gone.invalid"}
 
-// park adds to want the names that only have has, leading nowhere, until external-dns has seen them so.
+// park keeps removed names in want, with reserved targets, until external-dns has processed them.
 func park(want, have *unstructured.Unstructured) {
 	wanted := endpointsOf(want)
 	all := slices.Clone(wanted)

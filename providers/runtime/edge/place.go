@@ -14,22 +14,21 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
-// A place is an environment's namespace on its cluster.
+// A place is an environment's namespace, with clients for its cluster.
 type place struct {
-	// namespace, nil if there is none.
+	// namespace, is nil if it does not exist.
 	namespace *corev1.Namespace
 	// provider reads the cluster, and annotates the namespace.
 	provider client.Client
-	// deployer is the environment's own account. Nil: there is none.
+	// deployer acts as the environment's ServiceAccount. It is nil if that does not exist.
 	deployer client.Client
-	// refresh forgets what kinds the cluster serves.
+	// refresh invalidates the discovery cache.
 	refresh func()
 }
 
-// A reach finds the place of an environment on a cluster, which has the name that [target.NameOf] gives it. It fails with a [target.UnreachableError] when the cluster does not answer.
+// A reach looks up a namespace on the cluster named by [target.NameOf]. It returns a [target.UnreachableError] if the cluster is down.
 type reach func(ctx context.Context, cluster, namespace string) (*place, error)
 
-// reachBy reaches places by the provider's targets.
 func reachBy(targets *target.Targets) reach {
 	return func(ctx context.Context, cluster, namespace string) (*place, error) {
 		t, err := targets.Get(ctx, cluster)
@@ -47,7 +46,7 @@ func reachBy(targets *target.Targets) reach {
 	}
 }
 
-// deployer acts as the account of that name in the namespace; nil if there is none.
+// deployer returns a client for the namespace's deployer account, or nil if there is no such account.
 func deployer(ctx context.Context, t *target.Target, namespace string) (client.Client, error) {
 	cfg, err := t.Deployer(ctx, namespace)
 	if kerrors.IsNotFound(err) {

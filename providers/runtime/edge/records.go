@@ -15,11 +15,11 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// dnsGrace is how long external-dns may take for a change. By default it looks once a minute.
+// dnsGrace is how long external-dns may take for a change. Its default interval is one minute.
 const dnsGrace = 150 * time.Second
 
-// lookAtRecords compares the DNS records that are asked for with what should be, and says whether external-dns took them up.
-// Whether it got them into the zone it tells nobody but its log.
+// lookAtRecords plans changes to the DNSEndpoint and reports whether external-dns has read it. Only the log of external-dns shows
+// whether the records reached the zone.
 func (e *external) lookAtRecords(ctx context.Context, mg *v1alpha1.Edge, services []v1alpha1.ExposedService) ([]change, *problem, error) {
 	p := mg.Spec.ForProvider
 	installed, err := e.operators.Installed(ctx, dnsEndpointKind)
@@ -70,7 +70,7 @@ func (e *external) lookAtRecords(ctx context.Context, mg *v1alpha1.Edge, service
 	return nil, nil, nil
 }
 
-// takenUp reports whether external-dns has read a DNSEndpoint as it is now.
+// takenUp reports whether external-dns has observed the DNSEndpoint's current generation.
 func takenUp(u *unstructured.Unstructured) bool {
 	seen, _, _ := unstructured.NestedInt64(u.Object, "status", "observedGeneration")
 	return seen == u.GetGeneration()

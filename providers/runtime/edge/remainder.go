@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// A tidier retries what edges could not clean up, for ever.
+// A tidier reconciles EdgeRemainders. It retries their cleanup without a deadline.
 type tidier struct {
 	cleaner cleaner
 	cache   client.Reader
@@ -30,7 +30,7 @@ type tidier struct {
 	log     logging.Logger
 }
 
-// Reconcile one remainder.
+// Reconcile sweeps a remainder's leftovers, and deletes it when none remain.
 func (t *tidier) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	defer t.count(ctx)
 	r := &v1alpha1.EdgeRemainder{}
@@ -60,7 +60,7 @@ func (t *tidier) Reconcile(ctx context.Context, req reconcile.Request) (reconcil
 	return reconcile.Result{RequeueAfter: t.backoff.Next(r.CreationTimestamp.Time, t.clock.Now())}, t.report(ctx, r, l, failed)
 }
 
-// superseded reports whether the environment is exposed again: what is left is then its new Edge's.
+// superseded reports whether the environment has a new Edge, which then owns the leftovers.
 func (t *tidier) superseded(ctx context.Context, r *v1alpha1.EdgeRemainder) (bool, error) {
 	e := &v1alpha1.Edge{}
 	key := types.NamespacedName{Namespace: names.SystemNamespace, Name: names.Environment(r.Spec.Identity.Tenant, r.Spec.Identity.Environment)}
@@ -70,7 +70,7 @@ func (t *tidier) superseded(ctx context.Context, r *v1alpha1.EdgeRemainder) (boo
 	return e.Spec.ForProvider.Identity == r.Spec.Identity && e.DeletionTimestamp == nil, nil
 }
 
-// within what is still to be cleaned: not a cluster that was given up, or whose context is gone.
+// within returns the remainder's cleaner, which skips a cluster that was abandoned or whose Context is gone.
 func (t *tidier) within(ctx context.Context, r *v1alpha1.EdgeRemainder) (*cleaner, error) {
 	c := t.cleaner
 	abandoned, err := t.claims.Abandoned(ctx, kit.EnvironmentClaim(r.Spec.Claim), r.Spec.Identity.UID)
@@ -99,7 +99,7 @@ func withName(m *metav1.PartialObjectMetadata, name string) *metav1.PartialObjec
 	return m
 }
 
-// report what is left, when it is not what was left before.
+// report writes the leftovers to the status if they changed.
 func (t *tidier) report(ctx context.Context, r *v1alpha1.EdgeRemainder, l *leftovers, failed error) error {
 	left := l.words
 	if failed != nil {
@@ -124,7 +124,7 @@ func (t *tidier) end(ctx context.Context, r *v1alpha1.EdgeRemainder, really bool
 	return nil
 }
 
-// count the remainders, as the cache has them.
+// count updates the gauge of remainders from the cache.
 func (t *tidier) count(ctx context.Context) {
 	l := &v1alpha1.EdgeRemainderList{}
 	if err := t.cache.List(ctx, l, client.InNamespace(names.SystemNamespace)); err == nil {

@@ -37,7 +37,7 @@ func Setup(mgr manager.Manager, o kit.Options, targets *target.Targets) error {
 }
 
 func setupEdges(mgr manager.Manager, o kit.Options, targets *target.Targets, ops *operators) error {
-	// Connecting asks nothing of the environment's cluster: the verdicts tell if it is not reached.
+	// Connect does not contact the environment's cluster, so that Observe can report an outage in the verdicts.
 	connect := func(context.Context, *v1alpha1.Edge) (kit.External[*v1alpha1.Edge], error) {
 		return &external{o: o, control: mgr.GetClient(), system: mgr.GetAPIReader(), cache: mgr.GetCache(), operators: ops, reach: reachBy(targets)}, nil
 	}
@@ -52,7 +52,7 @@ func setupEdges(mgr manager.Manager, o kit.Options, targets *target.Targets, ops
 		targets.Subscribe(&networkingv1.Ingress{}, w.ingress),
 		targets.Subscribe(target.HTTPRoute(), w.route),
 	}
-	// An Edge that is not ready waits for others, which is watched and may take for ever. Each poll costs both clusters.
+	// Poll unready Edges slowly. They may wait indefinitely for objects that are watched anyway, and each poll loads two clusters.
 	o.Poll.NotReady = max(o.Poll.NotReady, time.Minute)
 	return kit.Managed[*v1alpha1.Edge]{Claim: claimOf, Connect: connect, Watches: watches, Share: target.ByTenant(clusterOf)}.Setup(mgr, o)
 }
@@ -72,7 +72,7 @@ func setupRemainders(mgr manager.Manager, o kit.Options, targets *target.Targets
 	return kit.Controller[*v1alpha1.EdgeRemainder]{Name: name, Watches: watches, Reconciler: t}.Setup(mgr, o)
 }
 
-// hostsChanged passes what may make a host free or taken.
+// hostsChanged selects the events that may free or take a host.
 func hostsChanged() predicate.Predicate {
 	return predicate.Funcs{
 		UpdateFunc: func(e event.UpdateEvent) bool {
@@ -83,7 +83,7 @@ func hostsChanged() predicate.Predicate {
 	}
 }
 
-// servicesMayChange passes the events of a Release after which it may have other Services. Services themselves are not watched.
+// servicesMayChange selects the Release events after which Services may differ. Services themselves are not watched.
 func servicesMayChange() predicate.Predicate {
 	return predicate.Funcs{
 		UpdateFunc: func(e event.UpdateEvent) bool {
@@ -94,7 +94,7 @@ func servicesMayChange() predicate.Predicate {
 	}
 }
 
-// A waker maps what happened to the edges and remainders that it concerns.
+// An enqueuer maps watch events to the Edges and remainders that they affect.
 type waker struct{ cache client.Reader }
 
 func requests(edges []v1alpha1.Edge) []reconcile.Request {
@@ -113,7 +113,7 @@ func (w waker) all(ctx context.Context, _ client.Object) []reconcile.Request {
 	return requests(l.Items)
 }
 
-// rivals of an Edge that has changed.
+// rivals enqueues the Edges that compete with a changed one.
 func (w waker) rivals(ctx context.Context, obj client.Object) []reconcile.Request {
 	e, ok := obj.(*v1alpha1.Edge)
 	if !ok {
@@ -154,7 +154,7 @@ func (w waker) route(_ string, obj client.Object) []reconcile.Request {
 	return kit.Requests(obj.GetNamespace())
 }
 
-// ingress wakes the Edge it is of, and those that want its hosts.
+// ingress enqueues the Edge of an Ingress's namespace, and the Edges that request its hosts.
 func (w waker) ingress(_ string, obj client.Object) []reconcile.Request {
 	out := kit.Requests(obj.GetNamespace())
 	i, ok := obj.(*networkingv1.Ingress)
@@ -197,10 +197,8 @@ func (w waker) remaindersOf(ctx context.Context, which func(*v1alpha1.EdgeRemain
 	return out
 }
 
-// clusterOf an Edge, by the name that it is known under.
 func clusterOf(mg *v1alpha1.Edge) string {
 	return target.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }
 
-// claimOf an Edge.
 func claimOf(mg *v1alpha1.Edge) kit.Claim { return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim) }

@@ -17,10 +17,10 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// hostIndex finds edges by the hosts they want, and by where their domains are.
+// hostIndex indexes Edges by host and domain.
 const hostIndex = "steading.dev/hosts"
 
-// indexed is what an Edge is found by: its hosts, .<domain>, and *.<parent> for each that its domain is below of.
+// indexed returns an Edge's index keys: its hosts, ".<domain>", and "*.<parent>" for each parent domain.
 func indexed(obj client.Object) []string {
 	e, ok := obj.(*v1alpha1.Edge)
 	if !ok {
@@ -29,8 +29,7 @@ func indexed(obj client.Object) []string {
 	return keys(e, ".", "*.")
 }
 
-// around is what finds the edges that may be in the way of one: those that want its hosts, and whose domains are below its own or
-// above it.
+// around returns the keys that find conflicting Edges: those with the same host, a subdomain or a parent domain.
 func around(e *v1alpha1.Edge) []string { return keys(e, "*.", ".") }
 
 func keys(e *v1alpha1.Edge, domain, parents string) []string {
@@ -42,7 +41,6 @@ func keys(e *v1alpha1.Edge, domain, parents string) []string {
 	return all
 }
 
-// hostsOf are the hosts that an Edge wants.
 func hostsOf(obj client.Object) []string {
 	e, ok := obj.(*v1alpha1.Edge)
 	if !ok {
@@ -55,7 +53,7 @@ func hostsOf(obj client.Object) []string {
 	return hosts
 }
 
-// sharing lists the edges that are indexed by any of the hosts, or of the keys that are around one, as the cache has them.
+// sharing lists the cached Edges that have any of the index keys.
 func sharing(ctx context.Context, cache client.Reader, hosts []string) ([]v1alpha1.Edge, error) {
 	var out []v1alpha1.Edge
 	for _, h := range hosts {
@@ -68,8 +66,8 @@ func sharing(ctx context.Context, cache client.Reader, hosts []string) ([]v1alph
 	return out, nil
 }
 
-// rivals are the other edges that want one of this one's hosts, or are nested with it. Before a host is routed they are read
-// uncached, since one made a moment ago counts.
+// rivals returns the other Edges with the same host or a nested domain. Until all hosts are routed it reads uncached, so as not to
+// miss a new Edge.
 func (e *external) rivals(ctx context.Context, mg *v1alpha1.Edge) ([]v1alpha1.Edge, error) {
 	hosts := hostsOf(mg)
 	var all []v1alpha1.Edge
@@ -90,14 +88,14 @@ func (e *external) rivals(ctx context.Context, mg *v1alpha1.Edge) ([]v1alpha1.Ed
 	}), nil
 }
 
-// routed reports whether all hosts of an Edge are.
+// routed reports whether the status lists all of the Edge's hosts.
 func routed(mg *v1alpha1.Edge) bool {
 	return !slices.ContainsFunc(mg.Spec.ForProvider.Services, func(s v1alpha1.ExposedService) bool {
 		return !slices.Contains(mg.Status.AtProvider.Hosts, s.Host)
 	})
 }
 
-// precedes reports whether a has the better right to a host: it routes it already, or it is older.
+// precedes reports whether a wins a host over b. The Edge that already routes it wins, otherwise the older one.
 func precedes(a, b *v1alpha1.Edge, host string) bool {
 	aRoutes, bRoutes := slices.Contains(a.Status.AtProvider.Hosts, host), slices.Contains(b.Status.AtProvider.Hosts, host)
 	if aRoutes != bRoutes {
@@ -106,15 +104,15 @@ func precedes(a, b *v1alpha1.Edge, host string) bool {
 	return older(a, b)
 }
 
-// nested reports whether the domain of one tenant's environment is below that of another's. What is served at a host may set
-// cookies for all hosts beside and below it.
+// nested reports whether two tenants' Edges have domains that contain one another. A host can set cookies for its siblings and their
+// subdomains.
 func nested(a, b *v1alpha1.Edge) bool {
 	one, other := domainOf(a.Spec.ForProvider), domainOf(b.Spec.ForProvider)
 	return a.Spec.ForProvider.Identity.Tenant != b.Spec.ForProvider.Identity.Tenant && (covers("*."+one, other) || covers("*."+other, one))
 }
 
-// outranks reports whether a has the better right to its domain than b, with which it is nested: the operator chose its zone, it
-// routes hosts there already, or it is older.
+// outranks reports whether a wins over b when their domains are nested. The order is: on the platform's cluster, whose zone the
+// operator chose; already routing; older.
 func outranks(a, b *v1alpha1.Edge) bool {
 	for _, right := range []func(*v1alpha1.Edge) bool{onPlatform, routesDomain} {
 		if right(a) != right(b) {
@@ -137,7 +135,7 @@ func older(a, b *v1alpha1.Edge) bool {
 	return a.UID < b.UID
 }
 
-// holder names the environment among the rivals that has the better right to a host; empty when none has.
+// holder names a rival environment that wins the host, or returns "".
 func holder(mg *v1alpha1.Edge, rivals []v1alpha1.Edge, host string) string {
 	for i := range rivals {
 		o := &rivals[i]
@@ -148,7 +146,7 @@ func holder(mg *v1alpha1.Edge, rivals []v1alpha1.Edge, host string) string {
 	return ""
 }
 
-// refuseDomain says why no host can be exposed in the environment's domain; nil when they can.
+// refuseDomain returns a problem if a rival with a nested domain outranks the Edge.
 func refuseDomain(mg *v1alpha1.Edge, rivals []v1alpha1.Edge) *problem {
 	for i := range rivals {
 		if o := &rivals[i]; nested(o, mg) && outranks(o, mg) {
@@ -164,23 +162,22 @@ func environmentOfEdge(e *v1alpha1.Edge) string {
 	return "environment " + id.Tenant + "/" + id.Environment
 }
 
-// A foreignRoute is one outside the environment's namespace.
+// A foreignRoute is a route outside the environment's namespace.
 type foreignRoute struct {
 	hosts []string
 	by    string
-	// environments is whether another environment's namespace has it.
+	// environments is true if the route belongs to another environment.
 	environments bool
 }
 
-// takes reports whether the route already has what is sent to a host. An asterisk that stands for it does when it is
-// another environment's; the operator's own gives way to a host that is named.
+// takes reports whether the route conflicts with a host. Only another environment's wildcard conflicts; the operator's yields to an
+// exact host.
 func (r foreignRoute) takes(host string) bool {
 	return slices.ContainsFunc(r.hosts, func(h string) bool {
 		return covers(h, host) && (r.environments || !strings.HasPrefix(h, "*"))
 	})
 }
 
-// foreignRoutes are the routes on the cluster in other namespaces than the environment's.
 func foreignRoutes(ctx context.Context, pl *place, p v1alpha1.EdgeParameters) ([]foreignRoute, error) {
 	var out []foreignRoute
 	add := func(obj client.Object, hosts []string) {
@@ -218,7 +215,7 @@ func foreignRoutes(ctx context.Context, pl *place, p v1alpha1.EdgeParameters) ([
 	return out, nil
 }
 
-// admit the services whose hosts fit and are nobody else's, and say what is wrong with the first that is not admitted.
+// admit returns the services whose hosts are valid and free, and the problem of the first refused one.
 func (e *external) admit(ctx context.Context, mg *v1alpha1.Edge, pl *place, rivals []v1alpha1.Edge) ([]v1alpha1.ExposedService, *problem, error) {
 	p := mg.Spec.ForProvider
 	var foreign []foreignRoute

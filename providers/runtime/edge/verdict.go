@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
-// A problem is why something does not stand.
+// A problem is the reason and message of a negative verdict.
 type problem struct {
 	reason  xpv2.ConditionReason
 	message string
@@ -28,18 +28,16 @@ func problemf(reason xpv2.ConditionReason, format string, args ...any) *problem 
 	return &problem{reason, fmt.Sprintf(format, args...)}
 }
 
-// Problems that pass. Each change of a status costs the environment's composite a run, so that what is on its way says no
-// more than that.
+// These transient problems have fixed messages, because each status change costs the composite a reconcile.
 var (
 	exposing = &problem{steading.ReasonExposing, "names and routes are being made"}
 	issuing  = &problem{steading.ReasonIssuing, "the certificate is being issued"}
 )
 
-// grace is how long others may take for what they do until it is said what they have not done.
+// grace is how long other controllers get before the status names what they have not done.
 const grace = 15 * time.Second
 
-// fresh reports whether an object was made so lately that nobody need have seen it, and has it looked at again when that
-// is over.
+// fresh reports whether an object is within its grace period, and requeues the Edge for the end of it.
 func (e *external) fresh(obj client.Object) bool {
 	return e.before(obj.GetCreationTimestamp().Add(grace))
 }
@@ -53,7 +51,7 @@ func (e *external) before(deadline time.Time) bool {
 	return left > 0
 }
 
-// first problem that there is, nil if there is none.
+// first returns the first non-nil problem.
 func first(ps ...*problem) *problem {
 	for _, p := range ps {
 		if p != nil {
@@ -63,7 +61,7 @@ func first(ps ...*problem) *problem {
 	return nil
 }
 
-// verdict is false for the problem, or true.
+// verdict converts a problem to a verdict. A nil problem is OK, with reason good.
 func (p *problem) verdict(good xpv2.ConditionReason) v1alpha1.Verdict {
 	if p == nil {
 		return v1alpha1.Verdict{OK: true, Reason: string(good)}
@@ -71,8 +69,8 @@ func (p *problem) verdict(good xpv2.ConditionReason) v1alpha1.Verdict {
 	return v1alpha1.Verdict{Reason: string(p.reason), Message: kit.CleanMessage(p.message)}
 }
 
-// asProblem tells what is wrong with the world from what is wrong with the provider: an object that is not ours, and a
-// cluster that does not answer, are for the claim's owner to read. Other errors stay errors, and are retried.
+// asProblem converts errors that the claim's owner should see into problems: a foreign object or an unreachable cluster. It returns
+// other errors for a retry.
 func asProblem(err error) (*problem, error) {
 	var foreign *kit.NotOursError
 	var unreachable *target.UnreachableError
@@ -90,7 +88,7 @@ func asProblem(err error) (*problem, error) {
 	}
 }
 
-// tell the verdicts: in the status, in the condition Ready, and where they are new in an event on the claim.
+// tell writes the verdicts to the status and the Ready condition, and emits an event on the claim when a reason changes.
 func (e *external) tell(ctx context.Context, mg *v1alpha1.Edge, now v1alpha1.EdgeObservation, certificates bool) {
 	before := mg.Status.AtProvider
 	mg.Status.AtProvider = now
@@ -125,7 +123,7 @@ func (e *external) tell(ctx context.Context, mg *v1alpha1.Edge, now v1alpha1.Edg
 	}
 }
 
-// transient reasons are part of the way, and not worth an event.
+// transient lists the reasons that get no warning event.
 var transient = map[string]bool{
 	string(steading.ReasonExposing): true, string(steading.ReasonIssuing): true, string(steading.ReasonNoCertificate): true,
 }

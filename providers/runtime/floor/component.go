@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/amounts"
 )
 
-// Needs of a component's chart, as the quota of a namespace counts them.
+// Needs are the resources of a component's chart, as a ResourceQuota counts them.
 type Needs struct {
 	// Pods that run at the same time.
 	Pods []Pods
@@ -31,38 +31,38 @@ type Needs struct {
 	Storage resource.Quantity
 }
 
-// Pods are a number of equal pods.
+// Pods describes a set of identical pods.
 type Pods struct {
 	Count int64
-	// Job is whether they run to an end.
+	// Job is true if they run to completion.
 	Job bool
 	// Containers that run at the same time.
 	Containers []Container
-	// Init containers, in the order in which they are started before them.
+	// Init containers, in start order.
 	Init []Init
-	// Whole is the limit of a pod as a whole, which counts instead of its containers'. Zero: it has none.
+	// Whole is the pod-level limit, which replaces the containers' sum. Zero: none.
 	Whole steading.Resources
-	// Overhead of running a pod at all.
+	// Overhead is the pod's spec.overhead.
 	Overhead steading.Resources
 }
 
-// A Container is what it is limited to. Where it has no limit it gets one by what it requests, or the namespace's default.
+// A Container holds a container's resources. A missing limit is derived from the request or the namespace's default.
 type Container struct {
 	Limits, Requests steading.Resources
 }
 
-// An Init is a container that is started before others: it ends before they are, or is a sidecar and goes on beside them.
+// An Init is an init container, or a sidecar that keeps running.
 type Init struct {
 	Container
 	Sidecar bool
 }
 
-// Within a namespace with these caps, which its default limits depend on, is what is needed.
+// Within returns the total needed in a namespace with these caps, which determine its default limits.
 func (n *Needs) Within(caps steading.Resources) steading.Resources {
 	return n.WithDefaultMemory(caps, nil)
 }
 
-// WithDefaultMemory is what is needed if the containers of Deployments and StatefulSets have a default limit of their own.
+// WithDefaultMemory is like Within, with own as the default memory limit in Deployments and StatefulSets.
 func (n *Needs) WithDefaultMemory(caps steading.Resources, own *resource.Quantity) steading.Resources {
 	sum := *steading.MustResources("0", "0", "0")
 	sum.Storage = n.Storage.DeepCopy()
@@ -85,8 +85,8 @@ func (n *Needs) WithDefaultMemory(caps steading.Resources, own *resource.Quantit
 	return sum
 }
 
-// limits of one pod, unless it is limited as a whole: the larger one of its containers together with the sidecars, and of each
-// init container with those sidecars that were started before it.
+// limits returns one pod's effective limits. Without pod-level limits, that is the maximum of the containers plus all sidecars, and of
+// each init container plus the sidecars started before it.
 func (p Pods) limits(cpu, memory resource.Quantity) steading.Resources {
 	zero := *steading.MustResources("0", "0", "0")
 	most, sidecars, together := zero, zero, zero
@@ -105,7 +105,7 @@ func (p Pods) limits(cpu, memory resource.Quantity) steading.Resources {
 	return Container{Limits: p.Whole}.limited(most.CPU, most.Memory).Add(p.Overhead)
 }
 
-// limited by these defaults, where it has no limit.
+// limited returns the container's limits with defaults filled in.
 func (c Container) limited(cpu, memory resource.Quantity) steading.Resources {
 	limits := c.Limits
 	for _, otherwise := range []steading.Resources{v1alpha1.LimitsOf(c.Requests), {CPU: cpu, Memory: memory}} {
@@ -119,7 +119,7 @@ func (c Container) limited(cpu, memory resource.Quantity) steading.Resources {
 	return limits
 }
 
-// OfComponent is what a component's chart needs, which rendered these objects with the values of its claim.
+// OfComponent computes a component's needs from its rendered objects.
 func OfComponent(objects []*unstructured.Unstructured) (Needs, error) {
 	t := tally{least: map[string]int64{}}
 	for _, add := range []func(*unstructured.Unstructured) error{t.scaler, t.add} {
@@ -132,7 +132,7 @@ func OfComponent(objects []*unstructured.Unstructured) (Needs, error) {
 	return t.Needs, nil
 }
 
-// each object of a list, or the object itself.
+// each calls f for each item of a List, or for the object itself.
 func each(o *unstructured.Unstructured, f func(*unstructured.Unstructured) error) error {
 	if o.GetKind() != "List" {
 		return f(o)
@@ -146,14 +146,14 @@ func each(o *unstructured.Unstructured, f func(*unstructured.Unstructured) error
 	})
 }
 
-// A tally of what objects need.
+// A tally accumulates the needs of objects.
 type tally struct {
 	Needs
-	// least replicas that an autoscaler keeps, by the kind and name of what it scales.
+	// least maps "kind/name" to its autoscaler's minReplicas.
 	least map[string]int64
 }
 
-// scaler keeps in mind what an autoscaler scales up at once.
+// scaler records a HorizontalPodAutoscaler's minReplicas.
 func (t *tally) scaler(o *unstructured.Unstructured) error {
 	if o.GetKind() != "HorizontalPodAutoscaler" {
 		return nil
@@ -164,7 +164,7 @@ func (t *tally) scaler(o *unstructured.Unstructured) error {
 	})
 }
 
-// replicas that run: an autoscaler leaves what has none as it is.
+// replicas returns the count after autoscaling. An autoscaler ignores a workload with zero replicas.
 func (t *tally) replicas(kind, name string, asked *int32) int64 {
 	replicas := int64(ptr.Deref(asked, 1))
 	if replicas > 0 {
@@ -173,7 +173,7 @@ func (t *tally) replicas(kind, name string, asked *int32) int64 {
 	return replicas
 }
 
-// add what an object needs. What an environment's charts may not make needs nothing: it is refused when it is deployed.
+// add counts an object. It skips kinds that charts may not create, which are refused at deployment.
 func (t *tally) add(o *unstructured.Unstructured) error {
 	switch o.GetKind() {
 	case "PersistentVolumeClaim":
@@ -211,8 +211,7 @@ func typed[T any](o *unstructured.Unstructured, f func(*T) error) error {
 	return f(to)
 }
 
-// deployment needs its replicas, and those that a rolling update starts before it stops others: without room for them it
-// could never be upgraded.
+// deployment counts the replicas plus the rolling update's surge, without which the Deployment could never be upgraded.
 func (t *tally) deployment(d *appsv1.Deployment) error {
 	count := t.replicas("Deployment", d.Name, d.Spec.Replicas)
 	if count > 0 && d.Spec.Strategy.Type != appsv1.RecreateDeploymentStrategyType {
@@ -275,7 +274,7 @@ func (t *tally) pods(to *[]Pods, p Pods, pod corev1.PodSpec) error {
 	return nil
 }
 
-// checkLeast refuses a container that the namespace would refuse, since it requests or is limited to less than the least.
+// checkLeast rejects requests and limits below the minimum of the namespace's LimitRange.
 func checkLeast(c corev1.Container) error {
 	for _, list := range []corev1.ResourceList{c.Resources.Requests, c.Resources.Limits} {
 		for _, least := range v1alpha1.LeastLimits().Amounts() {
@@ -288,7 +287,7 @@ func checkLeast(c corev1.Container) error {
 	return nil
 }
 
-// claims are as many equal volume claims.
+// claims adds the storage of count identical volume claims.
 func (t *tally) claims(count int64, c corev1.PersistentVolumeClaimSpec) {
 	storage := c.Resources.Requests.Storage().DeepCopy()
 	storage.Mul(count)

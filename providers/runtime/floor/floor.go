@@ -1,4 +1,4 @@
-// Package floor tells what the runtime chart, and the charts of components, need at least, by rendering them.
+// Package floor computes the minimum resources, or floor, of the runtime chart and of component charts.
 package floor
 
 import (
@@ -15,7 +15,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Of a runtime chart is the least that an environment's namespace must be allowed for the runtime to run in it.
+// Of returns the smallest quota in which a runtime chart can run.
 func Of(c *chart.Chart, docker bool) (steading.Resources, error) {
 	objects, err := Render(c, Release, Namespace, Values(docker))
 	if err != nil {
@@ -24,13 +24,13 @@ func Of(c *chart.Chart, docker bool) (steading.Resources, error) {
 	return Sum(objects)
 }
 
-// Release and Namespace that charts are told when they are rendered for what they need.
+// Release and Namespace are placeholders for rendering a chart to compute its floor.
 const (
 	Release   = "floor-devops"
 	Namespace = "floor-floor"
 )
 
-// Values that a runtime chart is rendered with for what it needs.
+// Values returns placeholder values for computing a runtime chart's floor.
 func Values(docker bool) map[string]any {
 	return map[string]any{
 		"tenant":      "floor",
@@ -41,9 +41,8 @@ func Values(docker bool) map[string]any {
 	}
 }
 
-// Sum of what rendered objects need of a namespace's quota, as the quota counts: limits of pods, each the larger
-// one of its containers together and its init containers in turn, and requests of volume claims. It knows Deployments
-// that are recreated, since that is what the runtime chart makes; for others it would have to count surges.
+// Sum adds up pod limits and volume requests as a ResourceQuota does. The only workload it supports is a Deployment with strategy
+// Recreate, which the runtime chart uses; it does not count surge.
 func Sum(objects []*unstructured.Unstructured) (steading.Resources, error) {
 	var sum steading.Resources
 	for _, o := range objects {

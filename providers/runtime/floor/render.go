@@ -17,7 +17,7 @@ import (
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 )
 
-// Render a chart the way helm template does, without a cluster. The objects are in the order of their files.
+// Render renders a chart without a cluster, like helm template. The objects are sorted by file name.
 func Render(c *chart.Chart, release, namespace string, values map[string]any) ([]*unstructured.Unstructured, error) {
 	opts := chartutil.ReleaseOptions{Name: release, Namespace: namespace, Revision: 1, IsInstall: true}
 	v, err := chartutil.ToRenderValues(c, values, opts, chartutil.DefaultCapabilities)
@@ -31,7 +31,6 @@ func Render(c *chart.Chart, release, namespace string, values map[string]any) ([
 	return objectsIn(c, manifests)
 }
 
-// objectsIn what a chart rendered, by the names of its files.
 func objectsIn(c *chart.Chart, manifests map[string]string) ([]*unstructured.Unstructured, error) {
 	var out []*unstructured.Unstructured
 	for _, name := range slices.Sorted(maps.Keys(manifests)) {

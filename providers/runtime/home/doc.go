@@ -1,8 +1,8 @@
-// Package home makes a tenant's namespace on the control plane: the owners' rights in it, the backstop quota and a network
-// policy that lets nothing in or out. It never takes over a namespace that it did not make.
+// Package home manages a tenant's namespace on the control plane, with the owners' RBAC, a backstop quota and a deny-all network
+// policy. It refuses a namespace that is not the tenant's.
 //
-// A Home that is deleted waits until nothing of its tenant stands any more. Then it deletes the namespace and waits until
-// that is gone, or leaves it as it is, as the tenant's deletion policy says.
+// A deleted Home waits until the tenant's other resources are gone. It then deletes or retains the namespace, according to the
+// tenant's deletion policy.
 //
-// Its status is shared with admission, which patches what is in use. The two write different fields.
+// Admission writes the usage fields of a Home's status; this package writes the rest.
 package home

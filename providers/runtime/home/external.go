@@ -22,14 +22,12 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/blockers"
 )
 
-// fieldOwner of what is applied.
 const fieldOwner = names.ProviderRuntime
 
-// recount is how long the API server may take to count what a quota is about. One that was made before it had learned of
-// the kind is looked at again after five minutes only, unless it is made anew.
+// recount is how long a new quota may go uncounted before it is recreated. If a quota is created before Kubernetes has discovered a
+// kind, the next count is five minutes later.
 const recount = 5 * time.Second
 
-// connector makes an external client for each look at a Home.
 type connector struct {
 	client     client.Client
 	reader     client.Reader // uncached
@@ -37,25 +35,25 @@ type connector struct {
 	dependents kit.Dependents
 	backoff    kit.Backoff
 	clock      clock.PassiveClock
-	// metadata and mapper name what is left in a namespace.
+	// metadata and mapper list the objects that remain in a terminating namespace.
 	metadata metadata.Interface
 	mapper   blockers.ResourceMapper
 }
 
-// Connect to the control plane's own cluster, which takes no credential of its own.
+// Connect needs no credential, because a Home lives on the control plane.
 func (c *connector) Connect(context.Context, *v1alpha1.Home) (kit.External[*v1alpha1.Home], error) {
 	return &external{connector: c}, nil
 }
 
-// external is one look at a Home's namespace.
+// external holds the state of one reconcile of a Home.
 type external struct {
 	kit.Requeue
 	*connector
-	ns   *corev1.Namespace // nil: there is none
-	todo []keep.Change     // in and beside it
+	ns   *corev1.Namespace // nil if it does not exist
+	todo []keep.Change     // planned by Observe
 }
 
-// Observe the namespace and all that belongs in it.
+// Observe compares the namespace and its objects with the desired state.
 func (e *external) Observe(ctx context.Context, h *v1alpha1.Home) (kit.State, error) {
 	if err := e.readNamespace(ctx, h.Spec.ForProvider.Namespace); err != nil {
 		return kit.Unknown, err
@@ -91,7 +89,7 @@ func (e *external) observeParts(ctx context.Context, h *v1alpha1.Home) (kit.Stat
 	return kit.CurrentIf(len(e.todo) == 0), err
 }
 
-// markReady once the quota counts claims. If that takes too long, it returns the changes that make the quota anew.
+// markReady sets Ready once the quota counts claims. If that takes too long, it returns changes that recreate the quota.
 func (e *external) markReady(ctx context.Context, h *v1alpha1.Home) ([]keep.Change, error) {
 	q, _, err := keep.Find(ctx, e.reader, quotaOf(h))
 	if err != nil {
@@ -122,7 +120,7 @@ func (e *external) readNamespace(ctx context.Context, name string) error {
 	return nil
 }
 
-// Apply makes or repairs the namespace and all that belongs in it. If somebody else has made the namespace meanwhile, it fails.
+// Apply creates or repairs the namespace and its objects. It fails if somebody else created the namespace since Observe.
 func (e *external) Apply(ctx context.Context, h *v1alpha1.Home) error {
 	ns := keep.Change{Want: namespaceOf(h)}
 	if e.ns == nil {

@@ -20,11 +20,11 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/blockers"
 )
 
-// claimKinds that a tenant's owners write, and that are deleted with it when the deletion policy says so. Those of kinds
-// that are not served do not exist.
+// claimKinds are the claims that the deletion policy Delete removes with a tenant. Kinds that are not served are skipped.
 var claimKinds = []string{steading.EnvironmentKind, steading.ContextKind, steading.RunnerPoolKind}
 
-// servedElsewhere are claims whose managed resources may be another provider's. Those are gone when the claim is.
+// servedElsewhere lists claims whose managed resources may belong to another provider. The Home waits for the claims themselves, which
+// outlast those resources.
 var servedElsewhere = []string{steading.ContextKind, steading.RunnerPoolKind}
 
 // observeLeaving reports whether there is anything left to wait for or to delete.
@@ -41,8 +41,8 @@ func (e *external) observeLeaving(ctx context.Context, h *v1alpha1.Home) (kit.St
 	return kit.Missing, nil
 }
 
-// Delete goes one step further each time it is called: first everything of the tenant goes, then the owners' right to
-// read the Tenant and, where the namespace stays, those in it; else the namespace goes. It is called again as soon as one of these is gone.
+// Delete advances in steps, enqueued by each dependent's deletion. It waits for the tenant's resources, revokes the owners'
+// permissions, and deletes or retains the namespace.
 func (e *external) Delete(ctx context.Context, h *v1alpha1.Home) error {
 	e.RequeueAfter(e.backoff.Next(h.DeletionTimestamp.Time, e.clock.Now()))
 	doomed, err := e.doomed(ctx, h)
@@ -66,7 +66,7 @@ func (e *external) Delete(ctx context.Context, h *v1alpha1.Home) error {
 	}
 	if !deletes(h) {
 		e.retained(ctx, h)
-		// Looked at once more at once: there is nothing left, so the Home goes.
+		// Nothing is left, so the next reconcile removes the finalizer.
 		e.RequeueNow()
 		return e.goesOn(ctx, h)
 	}
@@ -80,7 +80,7 @@ func deletes(h *v1alpha1.Home) bool {
 	return h.Spec.ForProvider.Settings.DeletionPolicy == steading.DeletionDelete
 }
 
-// doomed reports whether there is a namespace that is to be deleted with the Home: ours, where the policy says so.
+// doomed reports whether the namespace exists, is ours, and has the deletion policy Delete.
 func (e *external) doomed(ctx context.Context, h *v1alpha1.Home) (bool, error) {
 	if e.ns == nil || !deletes(h) {
 		return false, nil
@@ -92,8 +92,8 @@ func (e *external) doomed(ctx context.Context, h *v1alpha1.Home) (bool, error) {
 	return err == nil, err
 }
 
-// standing are the managed resources of the tenant that have to go first, and the claims that other providers serve.
-// A Workload goes before its Placement.
+// standing lists the managed resources and claims that must be gone first. Workloads are covered by their Placements, which outlast
+// them.
 func (e *external) standing(ctx context.Context, h *v1alpha1.Home) (kit.Standing, error) {
 	s, err := e.dependents.Standing(ctx, names.LabelTenant, h.Spec.ForProvider.Identity.Tenant)
 	if err != nil {
@@ -113,8 +113,8 @@ func (e *external) standing(ctx context.Context, h *v1alpha1.Home) (kit.Standing
 	return s, nil
 }
 
-// deleteClaims of the tenant that are not being deleted yet. Their namespace stays until what serves them is gone, so that
-// their events have a place, and what is still read there is there.
+// deleteClaims deletes the tenant's claims. The namespace outlives them, because their deletion still reads from it and writes events
+// to it.
 func (e *external) deleteClaims(ctx context.Context) error {
 	for _, kind := range claimKinds {
 		claims, err := e.claimsOf(ctx, kind, e.ns.Name)
@@ -133,7 +133,6 @@ func (e *external) deleteClaims(ctx context.Context) error {
 	return nil
 }
 
-// claimsOf a kind in the tenant's namespace.
 func (e *external) claimsOf(ctx context.Context, kind, namespace string) ([]metav1.PartialObjectMetadata, error) {
 	l := &metav1.PartialObjectMetadataList{}
 	l.SetGroupVersionKind(steading.GroupVersion.WithKind(kind + "List"))
@@ -144,8 +143,7 @@ func (e *external) claimsOf(ctx context.Context, kind, namespace string) ([]meta
 	return l.Items, errors.Wrapf(err, "cannot list the claims of kind %s in namespace %s", kind, namespace)
 }
 
-// waitFor says what stands. Where the tenant is to be retained nobody deletes it but its owners, so that deletion is
-// blocked; else it goes on.
+// waitFor reports the remaining dependents. With policy Retain the claim shows as blocked, because only the owners will delete them.
 func (e *external) waitFor(ctx context.Context, h *v1alpha1.Home, standing kit.Standing) error {
 	message := fmt.Sprintf("waiting for the deletion of %s", standing)
 	if deletes(h) {
@@ -156,7 +154,7 @@ func (e *external) waitFor(ctx context.Context, h *v1alpha1.Home, standing kit.S
 		fmt.Sprintf("; the deletion policy is Retain, so delete what the tenant has: kubectl delete environments,contexts,runnerpools --all -n %s", h.Spec.ForProvider.Namespace))
 }
 
-// deleteNamespace, and say what holds it up.
+// deleteNamespace, deletes the namespace and reports any blockers.
 func (e *external) deleteNamespace(ctx context.Context, h *v1alpha1.Home) error {
 	if e.ns.DeletionTimestamp == nil {
 		if err := keep.Delete(ctx, e.client, e.ns); err != nil {
@@ -183,7 +181,7 @@ func (e *external) goesOn(ctx context.Context, h *v1alpha1.Home) error {
 	return e.claims.Deleting(ctx, claimOf(h))
 }
 
-// retained says that the namespace stays.
+// retained emits the event that the namespace is kept.
 func (e *external) retained(ctx context.Context, h *v1alpha1.Home) {
 	if e.ns == nil {
 		return
@@ -192,7 +190,7 @@ func (e *external) retained(ctx context.Context, h *v1alpha1.Home) {
 		fmt.Sprintf("namespace %s and what is in it stay, as the deletion policy Retain says", e.ns.Name)))
 }
 
-// rightsLeft returns the deletions of those rights of the owners that go with the Home.
+// rightsLeft returns deletions for the objects of rightsOf that still exist.
 func (e *external) rightsLeft(ctx context.Context, h *v1alpha1.Home) ([]keep.Change, error) {
 	var left []keep.Change
 	for _, right := range rightsOf(h) {
@@ -207,7 +205,6 @@ func (e *external) rightsLeft(ctx context.Context, h *v1alpha1.Home) ([]keep.Cha
 	return left, nil
 }
 
-// withdraw the rights that go with the Home.
 func (e *external) withdraw(ctx context.Context, h *v1alpha1.Home) error {
 	left, err := e.rightsLeft(ctx, h)
 	if err != nil {

@@ -14,11 +14,11 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// backstop is how many more environments than the tenant's limit the namespace's quota lets in: refusals come from
-// admission, with numbers, and environments that are being deleted do not count there.
+// backstop is the quota's headroom over the tenant's environment limit. Admission should refuse first, because it explains why and
+// ignores environments that are being deleted.
 const backstop = 10
 
-// What the quota of a tenant's namespace counts. Owners write all of it, and it is kept where everybody's objects are.
+// The quota limits the objects that owners can create, because all tenants share the control plane's storage.
 const (
 	quotaOfEnvironments corev1.ResourceName = "count/environments.steading.dev"
 	quotaOfContexts     corev1.ResourceName = "count/contexts.steading.dev"
@@ -30,7 +30,7 @@ const (
 // denyAll names the NetworkPolicy of the tenant's namespace.
 const denyAll = "steading-deny-all"
 
-// partsOf a Home are the objects that it makes beside the namespace.
+// partsOf returns all of a Home's objects except the namespace.
 func partsOf(h *v1alpha1.Home) []client.Object {
 	p := h.Spec.ForProvider
 	at := metav1.ObjectMeta{Namespace: p.Namespace}
@@ -46,9 +46,8 @@ func partsOf(h *v1alpha1.Home) []client.Object {
 	return parts
 }
 
-// rightsOf are the parts that go with the Home though the namespace stays: who no longer owns a tenant has no rights in what it
-// leaves behind, nor reads what is in steading-system. A namespace that goes takes the owners' rights there with it: until it is
-// gone they can clear away what holds it up.
+// rightsOf returns the RBAC objects to delete with the Home, so that former owners keep no access. If the namespace is deleted too,
+// their binding in it stays until the end, so that they can remove blockers.
 func rightsOf(h *v1alpha1.Home) []client.Object {
 	parts := systemPartsOf(h)
 	if !deletes(h) {
@@ -57,7 +56,7 @@ func rightsOf(h *v1alpha1.Home) []client.Object {
 	return parts
 }
 
-// systemPartsOf are those in steading-system, which go with the Home even if the namespace stays.
+// systemPartsOf returns the Role and RoleBinding in steading-system that let owners read their Tenant.
 func systemPartsOf(h *v1alpha1.Home) []client.Object {
 	p := h.Spec.ForProvider
 	at := named(metav1.ObjectMeta{Namespace: names.SystemNamespace}, names.TenantReader(p.Identity.Tenant))
@@ -67,7 +66,7 @@ func systemPartsOf(h *v1alpha1.Home) []client.Object {
 	}
 }
 
-// ownersOf the tenant write claims in its namespace.
+// ownersOf returns the RoleBinding that lets owners write claims.
 func ownersOf(h *v1alpha1.Home) client.Object {
 	p := h.Spec.ForProvider
 	at := named(metav1.ObjectMeta{Namespace: p.Namespace}, names.Owners)
@@ -79,7 +78,6 @@ func named(m metav1.ObjectMeta, name string) metav1.ObjectMeta {
 	return m
 }
 
-// readTenant: owners read their own Tenant, with what they use of its quota.
 func readTenant(claim string) []rbacv1.PolicyRule {
 	return []rbacv1.PolicyRule{{
 		APIGroups:     []string{steading.Group},
@@ -128,8 +126,8 @@ func quotaOf(h *v1alpha1.Home) *corev1.ResourceQuota {
 	return q
 }
 
-// counts reports whether the API server knows how many claims there are of each kind. For half a minute after a cluster has
-// learned of a kind it does not, and refuses them all.
+// counts reports whether the quota has a count for each claim kind. For half a minute after a kind is installed it has none, and the
+// API server rejects those claims.
 func counts(q *corev1.ResourceQuota) bool {
 	for _, kind := range []corev1.ResourceName{quotaOfEnvironments, quotaOfContexts, quotaOfRunnerPools} {
 		if _, known := q.Status.Used[kind]; !known {
@@ -139,7 +137,7 @@ func counts(q *corev1.ResourceQuota) bool {
 	return true
 }
 
-// isolation: nothing runs in a tenant's namespace, and what did would reach nobody.
+// isolation: returns a deny-all policy, as a precaution: no pod should run in a tenant's namespace.
 func isolation(m metav1.ObjectMeta) client.Object {
 	return &networkingv1.NetworkPolicy{
 		TypeMeta:   typeMeta(networkingv1.SchemeGroupVersion.String(), "NetworkPolicy"),
@@ -151,10 +149,9 @@ func isolation(m metav1.ObjectMeta) client.Object {
 	}
 }
 
-// podSecurity of a tenant's namespace, where no pod has any business.
+// podSecurity is the strictest level, since no pod should run in a tenant's namespace.
 var podSecurity = map[string]string{"pod-security.kubernetes.io/enforce": "restricted"}
 
-// namespaceOf a Home.
 func namespaceOf(h *v1alpha1.Home) *corev1.Namespace {
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.Spec.ForProvider.Namespace, Labels: podSecurity}}
 	kit.Stamp(ns, h.Spec.ForProvider.Identity)

@@ -23,11 +23,11 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// Outside are kinds that a Home makes, for the manager's cache, of which what is in tenants' namespaces for an environment is
-// cached too: the rights to read what it refers to.
+// Outside lists the kinds that a Home creates and that are also cached for environments, whose RoleBindings give access to referenced
+// objects.
 func Outside() []client.Object { return []client.Object{&rbacv1.RoleBinding{}} }
 
-// OfTenants are the other kinds that a Home makes.
+// OfTenants lists the other kinds that a Home creates.
 func OfTenants() []client.Object {
 	return []client.Object{&corev1.Namespace{}, &corev1.ResourceQuota{}, &rbacv1.Role{}, &networkingv1.NetworkPolicy{}}
 }
@@ -74,7 +74,7 @@ func Setup(mgr manager.Manager, o kit.Options) error {
 	return kit.Managed[*v1alpha1.Home]{Claim: claimOf, Connect: c.Connect, Watches: watches}.Setup(mgr, o)
 }
 
-// ofTenant passes what belongs to a tenant as a whole, not to one of its environments.
+// ofTenant selects objects that belong to a tenant but to none of its environments.
 func ofTenant() predicate.Predicate {
 	return predicate.NewPredicateFuncs(func(o client.Object) bool {
 		_, environment := o.GetLabels()[names.LabelEnvironment]
@@ -82,12 +82,12 @@ func ofTenant() predicate.Predicate {
 	})
 }
 
-// startsToCount passes the moment from which a tenant's quota counts its environments.
+// startsToCount selects the update with which a quota begins to count claims.
 func startsToCount() predicate.Predicate {
 	return kit.Changed(func(before, now *corev1.ResourceQuota) bool { return counts(now) && !counts(before) })
 }
 
-// homeOfClaim is the Home of the tenant in whose namespace a claim is.
+// homeOfClaim maps a claim to the Home of its namespace.
 func homeOfClaim(_ context.Context, o client.Object) []reconcile.Request {
 	tenant, ok := names.TenantOf(o.GetNamespace())
 	if !ok {
@@ -96,5 +96,4 @@ func homeOfClaim(_ context.Context, o client.Object) []reconcile.Request {
 	return kit.Requests(names.Home(tenant))
 }
 
-// claimOf a Home.
 func claimOf(h *v1alpha1.Home) kit.Claim { return kit.TenantClaim(h.Spec.ForProvider.Claim) }

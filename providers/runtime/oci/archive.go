@@ -15,7 +15,7 @@ const (
 	maxEntries  = 4096
 )
 
-// checkArchive refuses what is not an archive, and one that unpacks to too much. It keeps nothing of what it unpacks.
+// checkArchive rejects an invalid or oversized archive without keeping its contents in memory.
 func checkArchive(archive []byte) error {
 	unzipped, err := gzip.NewReader(bytes.NewReader(archive))
 	if err != nil {
@@ -34,7 +34,7 @@ func checkArchive(archive []byte) error {
 		if err != nil {
 			return fmt.Errorf("it is not an archive: %w", err)
 		}
-		// Sparse files are larger than what is unpacked.
+		// A sparse file's size exceeds the bytes that it takes in the stream.
 		if size += h.Size; h.Size > maxUnpacked || size > maxUnpacked {
 			return fmt.Errorf("it unpacks to more than %d MiB: leave out what it does not need", maxUnpacked>>20)
 		}

@@ -59,8 +59,8 @@ func (c Client) resolve(ctx context.Context, repository, version string) (string
 	return m.digest.String(), nil
 }
 
-// PullChart returns the archive of the chart whose manifest has the digest, tar+gzip. It is of bounded size, unpacked too. It
-// is shared, and not to be changed.
+// PullChart returns the tar+gzip archive of the chart with this manifest digest. Its packed and unpacked sizes are bounded. The slice
+// is shared and must not be modified.
 func (c Client) PullChart(ctx context.Context, repository, digest string) ([]byte, error) {
 	archive, ok := c.Charts.get(digest)
 	if ok {
@@ -155,7 +155,7 @@ func (s *session) blob(ctx context.Context, repo name.Repository, layer v1.Descr
 	return archive, nil
 }
 
-// A ChartCache keeps the archives of the charts that were pulled last, by digest. A nil ChartCache keeps nothing.
+// A ChartCache is an LRU cache of chart archives by digest. A nil ChartCache stores nothing.
 type ChartCache struct {
 	mu       sync.Mutex
 	archives map[string][]byte

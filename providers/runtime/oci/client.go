@@ -17,9 +17,9 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
 
-// Limits of what a registry may answer.
+// Limits on a registry's responses.
 const (
-	// RequestTimeout bounds each question to a registry, authentication included.
+	// RequestTimeout bounds each registry operation, including authentication.
 	RequestTimeout = 10 * time.Second
 	// pullTimeout bounds the download of a chart.
 	pullTimeout = 50 * time.Second
@@ -32,13 +32,13 @@ const (
 type Client struct {
 	// Credentials by host. Nil: anonymous everywhere.
 	Credentials Credentials
-	// Insecure lists hosts, with port, that are spoken to by plain HTTP.
+	// Insecure lists the hosts, with port, that may use plain HTTP.
 	Insecure []string
-	// Charts keeps what was pulled. Nil: nothing is kept.
+	// Charts caches pulled charts. May be nil.
 	Charts *ChartCache
 	// Transport to the registries. Nil: one that gives up on dead hosts after five seconds.
 	Transport http.RoundTripper
-	// Timeout of each question. 0: RequestTimeout.
+	// Timeout of each operation. Zero means RequestTimeout.
 	Timeout time.Duration
 }
 
@@ -56,7 +56,7 @@ func (c Client) timeout() time.Duration {
 	return RequestTimeout
 }
 
-// repository parses a repository without scheme and tag. Only listed hosts may be spoken to by plain HTTP.
+// repository parses a repository name. Only hosts in Insecure may use plain HTTP.
 func (c Client) repository(repository string) (name.Repository, error) {
 	repository = strings.TrimPrefix(repository, "oci://")
 	repo, err := name.NewRepository(repository)
@@ -76,7 +76,7 @@ type manifest struct {
 	body      []byte
 }
 
-// acceptManifests is what is asked for: OCI and docker manifests of one image, and of many.
+// acceptManifests is the Accept header: OCI and Docker manifests and indexes.
 var acceptManifests = strings.Join([]string{
 	string(types.OCIImageIndex), string(types.OCIManifestSchema1),
 	string(types.DockerManifestList), string(types.DockerManifestSchema2),
@@ -116,14 +116,13 @@ func (s *session) manifest(ctx context.Context, repo name.Repository, reference 
 	return m, m.check(reference, res.Header.Get("Docker-Content-Digest"))
 }
 
-// ErrAbsent is a registry's own word that it has no such manifest.
+// ErrAbsent means that the registry itself reported the manifest as missing.
 var ErrAbsent = errors.New("the registry has no such version; push it, or correct repository and version")
 
 // ErrHidden is the [ErrAbsent] of a registry that answers the same for a missing repository and a private one.
 var ErrHidden = fmt.Errorf("%w; if the repository is private, check the pull secret's entry for it", ErrAbsent)
 
-// notFound is ErrAbsent if a registry said so. A web server's page says that something stands between us and the
-// registry.
+// notFound returns ErrAbsent only if a 404 came from the registry. A web page suggests a proxy in between.
 func (s *session) notFound(res *http.Response) error {
 	body, err := io.ReadAll(io.LimitReader(res.Body, 64<<10))
 	if err != nil {
@@ -152,7 +151,7 @@ func (s *session) notFound(res *http.Response) error {
 
 var errNonsense = errors.New("the registry's answer is not an image manifest")
 
-// check refuses what is not a manifest, or not the one asked for.
+// check verifies the manifest's format and digest.
 func (m *manifest) check(reference, header string) error {
 	if !m.mediaType.IsImage() && !m.mediaType.IsIndex() {
 		return fmt.Errorf("%w but %q", errNonsense, m.mediaType)

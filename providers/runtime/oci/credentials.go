@@ -27,7 +27,7 @@ func ParseCredentials(dockerconfigjson []byte) (Credentials, error) {
 		} `json:"auths"`
 	}
 	if err := json.Unmarshal(dockerconfigjson, &config); err != nil {
-		// The error would quote what it could not read.
+		// The JSON error could quote part of the secret.
 		return nil, errors.New("cannot read the registry credential: .dockerconfigjson is not JSON of the form {\"auths\": {\"<host>\": {...}}}")
 	}
 	c := Credentials{}
@@ -55,8 +55,8 @@ func (c Credentials) Over(base Credentials) Credentials {
 	return merged
 }
 
-// of returns the credentials to try for a repository in the kubelet's order, the longest path first. If no path matches, they
-// are all those of its host.
+// of returns the credentials to try for a repository, longest path first as the kubelet does. If no path matches, it returns all
+// credentials for the host.
 func (c Credentials) of(repo name.Repository) []authn.Authenticator {
 	var matching, others []authn.Authenticator
 	for _, key := range slices.Backward(slices.Sorted(maps.Keys(c))) {
@@ -82,7 +82,7 @@ func hostMatches(pattern, host string) bool {
 	return matches || pattern == host
 }
 
-// keyOf an entry is its host and path, without the version of the API that docker login writes.
+// keyOf returns an entry's host and path, without the /v1 or /v2 that docker login adds.
 func keyOf(server string) string {
 	if _, rest, ok := strings.Cut(server, "://"); ok {
 		server = rest

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// explain says what a registry's refusal means to the one who can do something about it.
+// explain turns a registry error into a message that the user can act on.
 func explain(err error) error {
 	if errors.Is(err, context.DeadlineExceeded) {
 		return errors.New("the registry does not answer in time")
@@ -33,7 +33,7 @@ func explain(err error) error {
 	}
 }
 
-// reason says why in words that are the same on every run.
+// reason describes an error in a way that is stable across retries.
 func reason(err error) string {
 	var network *net.OpError
 	var untrusted *tls.CertificateVerificationError
@@ -41,7 +41,7 @@ func reason(err error) string {
 	case errors.Is(err, context.DeadlineExceeded):
 		return "the registry does not answer in time"
 	case errors.As(err, &untrusted):
-		// Private addresses are tried by plain HTTP, too, which is refused. That is not what is wrong.
+		// This case comes before errPlainHTTP: private addresses fall back to plain HTTP, whose refusal would hide the cause.
 		return fmt.Sprintf("the registry's certificate cannot be verified: %s; a private CA is given to %s by the value caBundle of the install chart", untrusted.Err, names.ProviderRuntime)
 	case errors.Is(err, errPlainHTTP):
 		return errPlainHTTP.Error()
@@ -50,14 +50,14 @@ func reason(err error) string {
 	case status != 0:
 		return fmt.Sprintf("the registry answers %d %s", status, http.StatusText(status))
 	case errors.As(err, &network):
-		// Without the addresses, of which ours varies.
+		// Omit the addresses, because the local one varies.
 		return fmt.Sprintf("cannot reach the registry: %s: %s", network.Op, network.Err)
 	default:
 		return err.Error()
 	}
 }
 
-// statusOf is the HTTP status a registry refused with, 0 when it did not get as far.
+// statusOf returns an error's HTTP status, or 0 if there was no response.
 func statusOf(err error) int {
 	if errors.Is(err, ErrAbsent) {
 		return http.StatusNotFound

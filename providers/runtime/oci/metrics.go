@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 )
 
-// Operations as metrics tell them apart.
+// Values of the metric label "operation".
 const (
 	operationResolve = "resolve"
 	operationPull    = "pull"
@@ -26,7 +26,7 @@ func observe(operation string, err error) {
 	requests.WithLabelValues(operation, outcomeOf(err)).Inc()
 }
 
-// outcomeOf a question. That something is not there is an answer; that it may not be read is none.
+// outcomeOf returns the metric label "outcome".
 func outcomeOf(err error) string {
 	status := statusOf(err)
 	switch {

@@ -24,16 +24,15 @@ const (
 	Inconclusive Answer = "Inconclusive"
 )
 
-// A Finding is what a probe came to.
+// A Finding is the result of a probe.
 type Finding struct {
 	Answer Answer
-	// Message says how, in a sentence that holds nothing secret.
+	// Message explains the answer. It contains no secrets.
 	Message string
 }
 
-// Probe finds out whether image is published. Many registries answer a caller who may not see an image as if it were
-// absent, so absence is believed only of a caller who is seen to read the control image, on the same host and with the
-// same pull secret, and who either has a credential or needs none.
+// Probe checks whether image is published. Many registries answer "not found" for private images. Probe therefore returns Missing only
+// if the same pull secret can read the control image on the same host, and a credential was sent or none is required.
 func (c Client) Probe(ctx context.Context, control, image string) Finding {
 	f := c.probe(ctx, control, image)
 	requests.WithLabelValues(operationProbe, map[Answer]string{Present: "ok", Missing: "missing", Inconclusive: "error"}[f.Answer]).Inc()
@@ -69,7 +68,7 @@ func (c Client) probe(ctx context.Context, control, image string) Finding {
 	}
 }
 
-// ask reads an image's manifest and reports whether a not-found by this caller would mean anything.
+// ask reads an image's manifest. Proven is true if a credential was sent or none is required.
 func (c Client) ask(ctx context.Context, repo name.Repository, tag string) (proven bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout())
 	defer cancel()
@@ -81,7 +80,7 @@ func (c Client) ask(ctx context.Context, repo name.Repository, tag string) (prov
 	return proven, err
 }
 
-// Digest is what an image's tag stands for now. It is asked by HEAD, which Docker Hub does not count as a pull.
+// Digest resolves an image's tag. It uses HEAD, which Docker Hub does not count as a pull.
 func (c Client) Digest(ctx context.Context, image string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout())
 	defer cancel()

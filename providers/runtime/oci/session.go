@@ -18,12 +18,12 @@ type session struct {
 	http       *http.Client
 	base       string
 	host       string
-	credential bool // one was sent
-	open       bool // the registry asks for none
+	credential bool // a credential is sent
+	open       bool // the registry requires no authentication
 	tokens     bool // it has a token service
 }
 
-// read calls ask with each credential for the repository in turn, until one is let in.
+// read calls ask with each of the repository's credentials until one is accepted.
 func (c Client) read(ctx context.Context, repo name.Repository, limit int64, ask func(*session) error) error {
 	s, err := c.session(ctx, repo, limit)
 	if err != nil {
@@ -39,7 +39,7 @@ func (c Client) read(ctx context.Context, repo name.Repository, limit int64, ask
 		if !denied(err) && !errors.Is(err, ErrAbsent) {
 			return err
 		}
-		// An expired credential might have seen what is hidden from the others.
+		// Prefer "denied" to "absent": the rejected credential may be the only one that could see the repository.
 		if !denied(refusal) {
 			refusal = err
 		}
@@ -65,8 +65,8 @@ func (c Client) session(ctx context.Context, repo name.Repository, limit int64) 
 	return s, nil
 }
 
-// try one credential. A registry that accepts the caller and denies the repository may not have it: GHCR's token service says
-// 403 then, and Docker Hub gives a token that gets 401.
+// try calls ask with one credential. It returns ErrHidden if the caller is accepted but the repository is denied, since it may not
+// exist: GHCR's token service then answers 403, and Docker Hub issues a token that gets 401.
 func (s *session) try(ctx context.Context, repo name.Repository, auth authn.Authenticator, ask func(*session) error) error {
 	t, err := transport.NewWithContext(ctx, repo.Registry, auth, s.guard, []string{repo.Scope(transport.PullScope)})
 	if statusOf(err) == http.StatusForbidden && (!s.credential || s.logsIn(ctx, repo.Registry, auth)) {

@@ -22,8 +22,8 @@ var defaultTransport = func() http.RoundTripper {
 	return t
 }()
 
-// A guard is the last transport before the wire. It refuses plain HTTP to hosts that are not listed, drops credentials
-// on their way to a host that is not trusted, and bounds what a registry may answer.
+// A guard is the innermost transport. It refuses plain HTTP to unlisted hosts, strips credentials from requests to untrusted hosts,
+// and limits response sizes.
 type guard struct {
 	inner    http.RoundTripper
 	trusted  []string // the registry and its token service
@@ -71,7 +71,8 @@ func listed(hosts []string, host string) bool {
 	return slices.ContainsFunc(hosts, func(h string) bool { return hostOf(h) == hostOf(host) })
 }
 
-// checkRedirect follows to public names only: a registry must not be able to make the provider read from inside.
+// checkRedirect limits redirects and rejects those to another host's private IP address, so that a registry cannot aim the provider at
+// internal services. Host names are not resolved.
 func checkRedirect(req *http.Request, via []*http.Request) error {
 	if len(via) > maxRedirects {
 		return errors.New("the registry redirects too often")

@@ -12,7 +12,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// closed refuses while the tenant itself takes nothing.
+// closed refuses all requests while State.Closed is set.
 func (t *tally) closed() *v1alpha1.Refusal {
 	if t.Closed == "" {
 		return nil
@@ -20,7 +20,7 @@ func (t *tally) closed() *v1alpha1.Refusal {
 	return refuse(steading.ReasonTenantNotReady, "%s", t.Closed)
 }
 
-// limit holds back a new environment when the tenant has as many as it may. Those being deleted do not count.
+// limit refuses a new environment beyond maxEnvironments. Those being deleted do not count.
 func (t *tally) limit(a Applicant, v *verdict) *v1alpha1.Refusal {
 	if a.Held != nil {
 		return nil
@@ -49,7 +49,7 @@ func (t *tally) docker(a Applicant, v *verdict) *v1alpha1.Refusal {
 	return nil
 }
 
-// resources holds the size against the floor, the cap and the total, and each of those for cpu, memory and storage.
+// resources checks the requested size against the floor, the per-environment cap and the tenant's total.
 func (t *tally) resources(a Applicant, v *verdict) *v1alpha1.Refusal {
 	want := t.size(a.Request)
 	for _, rule := range []func(Applicant, steading.Resources) *v1alpha1.Refusal{t.floor, t.environmentCap, t.tenantTotal} {
@@ -67,7 +67,7 @@ func (t *tally) resources(a Applicant, v *verdict) *v1alpha1.Refusal {
 	return nil
 }
 
-// floor refuses what the containers and volumes of the runtime and the components do not fit in.
+// floor refuses a size that is too small for the runtime and the components.
 func (t *tally) floor(a Applicant, want steading.Resources) *v1alpha1.Refusal {
 	floor := t.runtimeFloor(a)
 	for _, c := range a.Components {
@@ -82,7 +82,7 @@ func (t *tally) floor(a Applicant, want steading.Resources) *v1alpha1.Refusal {
 	return nil
 }
 
-// needing says who needs the floor of a resource, and how much of it each where there are several.
+// needing breaks a resource's floor down by runtime and component, for a message.
 func (t *tally) needing(a Applicant, want steading.Resources, resource string) string {
 	runtime := "the runtime"
 	if a.Request.Docker {
@@ -100,7 +100,7 @@ func (t *tally) needing(a Applicant, want steading.Resources, resource string) s
 	return strings.Join(parts[:len(parts)-1], ", ") + " and " + parts[len(parts)-1] + " need"
 }
 
-// remedy for a size below the floor. A larger size is none if components put the floor above the tenant's cap.
+// remedy returns advice for a size below the floor. A larger size does not help if components push the floor above the tenant's cap.
 func (t *tally) remedy(a Applicant, name string, least resource.Quantity) string {
 	if most := amountOf(*t.Quota.PerEnvironment, name); least.Cmp(most) > 0 && most.Cmp(amountOf(t.runtimeFloor(a), name)) > 0 {
 		return fmt.Sprintf("an environment may have %s, so lower replicas, requests or limits in the components' values, or ask the operator to raise the Tenant's spec.quota.perEnvironment.%s", show(most), name)
@@ -120,8 +120,8 @@ func (t *tally) raise(a Applicant, name string) string {
 	return fmt.Sprintf("ask the operator to raise the Tenant's spec.quota.perEnvironment.%s", name)
 }
 
-// environmentCap refuses more than one environment may have. What an environment holds already it may keep, like
-// everywhere in Kubernetes: a cap that was lowered must not keep it from a new version.
+// environmentCap refuses a size above the per-environment cap. An environment may keep its current size, so that a lowered cap does
+// not block its upgrades.
 func (t *tally) environmentCap(a Applicant, want steading.Resources) *v1alpha1.Refusal {
 	most := t.Quota.PerEnvironment.Amounts()
 	held := held(a).Amounts()
@@ -135,9 +135,8 @@ func (t *tally) environmentCap(a Applicant, want steading.Resources) *v1alpha1.R
 	return nil
 }
 
-// tenantTotal refuses what the tenant's budget has no room for. Environments that are being deleted count. An environment
-// that asks for no more than it holds is not refused: that would keep a tenant over a budget that was lowered from new
-// versions, and from coming back under it.
+// tenantTotal refuses a size that would exceed the tenant's total, counting environments that are being deleted. Only growth is
+// refused, so that a tenant above a lowered total can still upgrade and shrink.
 func (t *tally) tenantTotal(a Applicant, want steading.Resources) *v1alpha1.Refusal {
 	others := t.others(a).Amounts()
 	budget := t.Quota.Total.Amounts()
@@ -159,7 +158,7 @@ func (t *tally) tenantTotal(a Applicant, want steading.Resources) *v1alpha1.Refu
 	return nil
 }
 
-// lower says how to ask for less of a resource. What an environment has it may keep, however full the budget is.
+// lower returns advice on requesting less of a resource.
 func (t *tally) lower(a Applicant, name string) string {
 	if has := amountOf(countedOf(a), name); !has.IsZero() {
 		return fmt.Sprintf("set spec.size.%s to the %s that it has or less", name, show(has))
@@ -170,7 +169,7 @@ func (t *tally) lower(a Applicant, name string) string {
 	return fmt.Sprintf("set spec.size.%s below the default of %s", name, show(amountOf(*t.Quota.PerEnvironment, name)))
 }
 
-// chart pins what is deployed.
+// chart pins the runtime's version and chart in the grant.
 func (t *tally) chart(a Applicant, v *verdict) *v1alpha1.Refusal {
 	if t.Chart == nil && t.ChartProblem == "" {
 		v.undecided = true
@@ -184,7 +183,7 @@ func (t *tally) chart(a Applicant, v *verdict) *v1alpha1.Refusal {
 	return nil
 }
 
-// others is what all but the applicant use.
+// others returns the tenant's usage without the applicant.
 func (t *tally) others(a Applicant) steading.Resources { return less(t.total, countedOf(a)) }
 
 func (t *tally) othersSized(a Applicant) int {
@@ -201,7 +200,7 @@ func (t *tally) beingDeleted(counting string) string {
 	return fmt.Sprintf(", %s %d being deleted", counting, t.leaving)
 }
 
-// notGivenBack says how much of a resource others had before they were made smaller, and may be using still.
+// notGivenBack describes how much of a resource is still reserved for other environments that were shrunk.
 func (t *tally) notGivenBack(a Applicant, name string) string {
 	q := amountOf(less(t.kept, a.Held.kept()), name)
 	if q.IsZero() {
@@ -210,7 +209,7 @@ func (t *tally) notGivenBack(a Applicant, name string) string {
 	return fmt.Sprintf(", counting %s that is still in use after a size was lowered", show(q))
 }
 
-// countedOf is what counts of the applicant in the total now.
+// countedOf returns the applicant's current part of the tenant's total.
 func countedOf(a Applicant) steading.Resources {
 	if a.Held == nil || a.Held.counts() == nil {
 		return *steading.MustResources("0", "0", "0")

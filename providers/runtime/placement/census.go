@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// countWithin is how long a count may take, so that whoever asks for metrics is not kept waiting.
+// countWithin bounds how long counting may delay a metrics scrape.
 const countWithin = 5 * time.Second
 
 var environments = prometheus.NewGaugeVec(prometheus.GaugeOpts{
@@ -27,16 +27,15 @@ var environments = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 	Help: "Environments by phase (Registered, Pending, Provisioning, Running, Failed, Expired, Deleting, DeletionBlocked). Only the provider that leads counts them.",
 }, []string{"phase"})
 
-// A census counts environments when it is asked, from the cache, and only while this provider leads: the others know
-// nothing, and would be added to it.
+// A census counts environments from the cache at each scrape. Only the leader reports, so that sums across replicas are correct.
 type census struct {
 	reader  client.Reader // cached
 	engines *engines
 	leads   atomic.Bool
-	mu      sync.Mutex // of the gauge, which is set and read in one
+	mu      sync.Mutex // makes setting and collecting the gauge atomic
 }
 
-// Start counting. A manager calls it when the provider has come to lead.
+// Start enables counting. The manager calls it after winning the leader election.
 func (c *census) Start(ctx context.Context) error {
 	c.leads.Store(true)
 	<-ctx.Done()
@@ -44,10 +43,10 @@ func (c *census) Start(ctx context.Context) error {
 	return nil
 }
 
-// Describe the gauge.
+// Describe implements prometheus.Collector.
 func (c *census) Describe(to chan<- *prometheus.Desc) { environments.Describe(to) }
 
-// Collect the gauge, counted anew. What cannot be counted now is left out.
+// Collect implements prometheus.Collector. It reports nothing if counting fails.
 func (c *census) Collect(to chan<- prometheus.Metric) {
 	if !c.leads.Load() {
 		return
@@ -66,7 +65,7 @@ func (c *census) Collect(to chan<- prometheus.Metric) {
 	environments.Collect(to)
 }
 
-// count environments by phase. Every phase is there, so that a series does not end when it comes to nothing.
+// count counts environments by phase. It includes zeros, so that no series disappears.
 func (c *census) count(ctx context.Context) (map[steading.EnvironmentPhase]int, error) {
 	placements, boundaries, releases := &v1alpha1.PlacementList{}, &v1alpha1.BoundaryList{}, &v1alpha1.ReleaseList{}
 	for _, l := range []client.ObjectList{placements, boundaries, releases} {
@@ -104,8 +103,7 @@ func (c *census) count(ctx context.Context) (map[steading.EnvironmentPhase]int, 
 	return counts, nil
 }
 
-// phaseOf an environment, as its claim says it, by its Placement, its Release or Workload if it has one, and whether its deletion is
-// held up.
+// phaseOf derives the phase that the claim shows from its managed resources. The Release and Workload may be nil.
 func phaseOf(p *v1alpha1.Placement, r *v1alpha1.Release, w *enginev1.Workload, blocked bool) steading.EnvironmentPhase {
 	request, grant := p.Spec.ForProvider.Request, p.Status.AtProvider.Grant
 	switch {

@@ -15,18 +15,18 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/floor"
 )
 
-// A ChartSource is where the chart of environments comes from, with what it takes to read it.
+// A ChartSource identifies a chart and how to access its registry.
 type ChartSource struct {
 	v1alpha1.ChartSource
 	// PullSecret in steading-system that can read the registry. Empty: anonymous.
 	PullSecret string
-	// Insecure is the host that is spoken to by plain HTTP, if it is the repository's.
+	// Insecure is the repository's host if it may use plain HTTP.
 	Insecure string
 	// Pinned is the digest that the version was resolved to before. Empty: the registry is asked for it.
 	Pinned string
 	// Values that a component's chart is rendered with, as JSON. Empty: it is the runtime's chart.
 	Values string
-	// Image is asked for in place of a chart, for a machine. Repository and Version are then those of the canonical image.
+	// Image selects an image for a machine instead of a chart. Repository and Version then name the canonical image.
 	Image ImageQuery
 }
 
@@ -34,66 +34,64 @@ type ChartSource struct {
 type ResolvedChart struct {
 	// Digest of the chart's manifest.
 	Digest string
-	// Image answers an [ImageQuery], alone.
+	// Image is the only field set in the answer to an [ImageQuery].
 	Image *steading.ChosenImage
 	// Floor is the least that the chart can run with, DockerFloor the same with the docker sidecar.
 	Floor, DockerFloor steading.Resources
-	// Plain is whether the runtime's chart knows no workspaces.
+	// Plain is true if the runtime chart does not support workspaces.
 	Plain bool
-	// Needs of a component's chart. NeedsProblem says why they cannot be told.
+	// Needs of a component's chart. NeedsProblem is set if they cannot be computed.
 	Needs        floor.Needs
 	NeedsProblem string
 }
 
 func (c ResolvedChart) known() bool { return c.Digest != "" || c.Image != nil }
 
-// Charts know the digest of a chart's version, and what it needs.
+// Charts resolves chart versions to digests and resource needs.
 type Charts interface {
-	// Resolve returns the chart at once, or why it is not known: [ErrAsking] while it is being asked for the first time.
-	// When that changes, the tenant is woken.
+	// Resolve never blocks. It returns [ErrAsking] during the first lookup, and enqueues the tenant when the result arrives.
 	Resolve(tenant string, source ChartSource) (ResolvedChart, error)
 }
 
-// ErrAsking says that the registry is being asked for a chart.
+// ErrAsking means that a chart's lookup is in progress.
 var ErrAsking = errors.New("the registry is being asked for the chart")
 
-// An AbsentError says that a registry was asked, and does not have the chart at that version.
+// An AbsentError means that the registry does not have the chart version.
 type AbsentError struct {
 	Err error
-	// Hidden is whether the registry would say the same of a private repository.
+	// Hidden is true if the repository may be private rather than missing.
 	Hidden bool
 }
 
-// Error is the registry's.
+// Error returns the registry's message.
 func (e *AbsentError) Error() string { return e.Err.Error() }
 
-// Unwrap gives the registry's.
+// Unwrap returns the registry's error.
 func (e *AbsentError) Unwrap() error { return e.Err }
 
-// ResolveFunc asks a registry for a chart's version, for a tenant that waits for it. Nobody does where the tenant is empty.
+// ResolveFunc looks a chart up for a tenant. The tenant is empty for a background refresh.
 type ResolveFunc func(ctx context.Context, tenant string, source ChartSource) (ResolvedChart, error)
 
-// Times of the resolver.
 const (
-	// chartAge is how long an answer is used before the registry is asked again, in the background.
+	// chartAge is the age at which a result is refreshed in the background.
 	chartAge = 10 * time.Minute
-	// firstChartRetry and lastChartRetry bound the wait between two questions to a registry that did not answer.
+	// firstChartRetry and lastChartRetry bound the backoff after a failed lookup.
 	firstChartRetry = time.Second
 	lastChartRetry  = 2 * time.Minute
-	// chartTimeout bounds one question.
+	// chartTimeout bounds one lookup.
 	chartTimeout = time.Minute
-	// chartIdle is how long a chart is kept that no tenant asked for: longer than tenants poll.
+	// chartIdle is how long an unused result is kept. It exceeds the poll interval.
 	chartIdle = 3 * time.Hour
-	// componentIdle is the same for a component's. It is asked for only while it is decided on, and there is one for all
-	// values that a tenant tries.
+	// componentIdle is chartIdle for components and images. They are needed only during admission, and each set of values adds an
+	// entry.
 	componentIdle = 15 * time.Minute
-	// questions at a time. A tenant may have half of them, so that nobody waits for a chart that is slow on purpose.
+	// lookups limits concurrency. One tenant may use half, so that deliberately slow charts cannot starve the others.
 	questions         = 8
 	questionsOfTenant = questions / 2
 )
 
-// A Resolver is the Charts that asks registries, a few questions at a time and in the background, so that admission never
-// waits for the network, nor for a chart that is rendered. It is a manager.Runnable.
+// A Resolver implements Charts with background lookups, so that admission never waits for a registry or for rendering. It is a
+// manager.Runnable.
 type Resolver struct {
 	ask   ResolveFunc
 	wake  func(tenant string)
@@ -102,21 +100,21 @@ type Resolver struct {
 
 	mu      sync.Mutex
 	answers map[ChartSource]*answer
-	// asking is how many questions are asked for a tenant, and put are those that wait for others of it.
+	// asking counts each tenant's running lookups; put holds its deferred ones.
 	asking map[string]int
 	put    map[string][]ChartSource
 }
 
-// answer of a registry, and the tenants that wait for it.
+// answer holds a lookup's result and the tenants that wait for it.
 type answer struct {
-	chart   ResolvedChart // no digest: err says why not
+	chart   ResolvedChart // zero while err is set
 	err     error
 	at      time.Time
 	asked   time.Time
 	waiting []string
 }
 
-// NewResolver returns a resolver that asks with ask and wakes tenants with wake.
+// NewResolver returns a Resolver that looks charts up with ask and then calls enqueue for the waiting tenants.
 func NewResolver(ask ResolveFunc, wake func(tenant string), c clock.WithTicker) *Resolver {
 	retries := workqueue.NewTypedItemExponentialFailureRateLimiter[ChartSource](firstChartRetry, lastChartRetry)
 	return &Resolver{
@@ -130,7 +128,7 @@ func NewResolver(ask ResolveFunc, wake func(tenant string), c clock.WithTicker) 
 	}
 }
 
-// Resolve returns what is known of the chart.
+// Resolve implements [Charts].
 func (r *Resolver) Resolve(tenant string, source ChartSource) (ResolvedChart, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -154,7 +152,7 @@ func (r *Resolver) Resolve(tenant string, source ChartSource) (ResolvedChart, er
 	return a.chart, nil
 }
 
-// Start asks until the context is done.
+// Start runs the workers until ctx is done.
 func (r *Resolver) Start(ctx context.Context) error {
 	go func() {
 		<-ctx.Done()
@@ -200,8 +198,8 @@ func (r *Resolver) next(ctx context.Context) bool {
 	return true
 }
 
-// begin to ask for the tenant that has waited longest, unless it has its share of questions: then its question is put off
-// until another of them has been answered.
+// begin charges a lookup to the tenant that has waited longest. If that tenant is at its limit, the lookup is deferred until one of
+// its others ends.
 func (r *Resolver) begin(source ChartSource) (tenant string, ok bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -228,7 +226,7 @@ func (r *Resolver) end(tenant string) {
 	delete(r.put, tenant)
 }
 
-// idle forgets a chart that no tenant wants any more, as after the operator named another.
+// idle evicts a chart if it is unused, and reports whether it did.
 func (r *Resolver) idle(source ChartSource) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -239,7 +237,7 @@ func (r *Resolver) idle(source ChartSource) bool {
 	return true
 }
 
-// unwanted reports whether nobody has asked for a chart for long. One that was forgotten is.
+// unwanted reports whether a chart has been unused for too long or is already evicted.
 func (r *Resolver) unwanted(source ChartSource) bool {
 	a, ok := r.answers[source]
 	idle := chartIdle
@@ -249,7 +247,7 @@ func (r *Resolver) unwanted(source ChartSource) bool {
 	return !ok || r.clock.Since(a.asked) > idle
 }
 
-// sweep forgets the charts that were answered and that nobody wants any more.
+// sweep evicts the unused resolved charts.
 func (r *Resolver) sweep() {
 	for source, a := range r.answers {
 		if a.chart.known() && r.unwanted(source) {
@@ -258,7 +256,7 @@ func (r *Resolver) sweep() {
 	}
 }
 
-// learn keeps an answer and returns the tenants to wake. A registry that fails after it answered changes nothing.
+// learn stores a result and returns the tenants to enqueue. A failed refresh keeps the previous result.
 func (r *Resolver) learn(source ChartSource, chart ResolvedChart, err error) []string {
 	r.mu.Lock()
 	defer r.mu.Unlock()

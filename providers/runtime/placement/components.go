@@ -14,11 +14,10 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/floor"
 )
 
-// maxValues is how many bytes of values a claim may give a component. More fits into what valuesFrom names.
+// maxValues limits a component's inline values, in bytes. Larger ones belong in valuesFrom.
 const maxValues = 32 << 10
 
-// candidates are the components that an applicant asks for. No registry is waited for: where one has to be asked, its
-// answer wakes the tenant.
+// candidates resolves an applicant's components without blocking. A pending lookup enqueues the tenant when it ends.
 func (p *pass) candidates(a Applicant) []Candidate {
 	if record(a.Request) {
 		return nil
@@ -34,8 +33,8 @@ func (p *pass) candidates(a Applicant) []Candidate {
 	return all
 }
 
-// candidate is a component in the first of the allowed repositories that has it. A registry that cannot say whether it does
-// is not passed over: what another has under the same name may be something else.
+// candidate finds a component in the first allowed repository that has it. A failing registry ends the search, because a later one may
+// hold a different chart of the same name.
 func (p *pass) candidate(r v1alpha1.ComponentRequest, pin *v1alpha1.Chart) Candidate {
 	c := Candidate{Request: r}
 	if n := len(r.CanonicalValues()); n > maxValues {
@@ -67,8 +66,7 @@ func (p *pass) candidate(r v1alpha1.ComponentRequest, pin *v1alpha1.Chart) Candi
 	return c
 }
 
-// componentSources are where a component's chart may come from, in order. A chart that was pinned stays where it is, as long
-// as the operator allows that.
+// componentSources returns the repositories to search, in order. A pinned chart keeps its repository while that is allowed.
 func (p *pass) componentSources(r v1alpha1.ComponentRequest, pin *v1alpha1.Chart) []ChartSource {
 	if p.config == nil {
 		return nil
@@ -102,7 +100,7 @@ func (c *Candidate) found(tenant string, s ChartSource, chart ResolvedChart) {
 	case chart.NeedsProblem == "":
 		c.Needs = &chart.Needs
 	case !c.Request.MoreValues:
-		// What is rendered for all tenants at once is told by the names that it would have here.
+		// The result is shared among tenants, so replace its placeholder release name.
 		problem := strings.ReplaceAll(chart.NeedsProblem, floor.Release, names.ComponentRelease(tenant, c.Request.Name))
 		c.refuse(steading.ReasonComponentRefused, "%s", kit.CleanMessage(problem))
 		return
@@ -114,7 +112,7 @@ func (c *Candidate) refuse(reason xpv2.ConditionReason, format string, args ...a
 	c.Refusal = refuse(reason, "component %s: %s", c.Request.Name, fmt.Sprintf(format, args...))
 }
 
-// within caps is what the component needs, as far as it can be told.
+// within returns the component's needs under caps, or zero if they are unknown.
 func (c *Candidate) within(caps steading.Resources) steading.Resources {
 	if c.Needs == nil {
 		return *steading.MustResources("0", "0", "0")

@@ -21,7 +21,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// readClusters of the tenant, uncached, after its Placements.
+// readClusters lists the tenant's Clusters, uncached. It runs after the Placements are read.
 func (p *pass) readClusters(ctx context.Context) error {
 	l := &v1alpha1.ClusterList{}
 	err := p.reader.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: p.tenant})
@@ -29,7 +29,7 @@ func (p *pass) readClusters(ctx context.Context) error {
 	return errors.Wrapf(err, "cannot list the clusters of tenant %s", p.tenant)
 }
 
-// contexts that environments may be placed on: the tenant's own, and the platform's cluster.
+// contexts returns the tenant's clusters and the platform's.
 func (p *pass) contexts(config *v1alpha1.ProviderConfigSpec) []Context {
 	all := make([]Context, 0, len(p.clusters)+1)
 	for i := range p.clusters {
@@ -38,7 +38,6 @@ func (p *pass) contexts(config *v1alpha1.ProviderConfigSpec) []Context {
 	return append(all, platformOf(config))
 }
 
-// contextOf is a Cluster as a place for environments.
 func contextOf(c *v1alpha1.Cluster) Context {
 	p := c.Spec.ForProvider
 	at := Context{Name: p.Context, Drain: p.Drain, Max: &p.MaxEnvironments, Problem: problemOf(c)}
@@ -48,13 +47,12 @@ func contextOf(c *v1alpha1.Cluster) Context {
 	return at
 }
 
-// machineOf is a Context's EngineNode as a place for environments.
 func machineOf(n *enginev1.EngineNode) Context {
 	c := n.Spec.ForProvider.Context
 	return Context{Name: c.Claim.Name, Drain: c.Drain, Max: &c.MaxEnvironments, Problem: problemOf(n)}
 }
 
-// problemOf says in a word why a context does not run. It is empty if it runs.
+// problemOf returns the reason why a context is not running, or "".
 func problemOf(mg resource.Managed) string {
 	switch ready := mg.GetCondition(xpv2.TypeReady); {
 	case meta.WasDeleted(mg):
@@ -76,7 +74,7 @@ func platformOf(config *v1alpha1.ProviderConfigSpec) Context {
 	return c
 }
 
-// exposure of the context that was granted, nil where nothing is exposed.
+// exposure returns the granted context's exposure settings, or nil.
 func (s *State) exposure(g *v1alpha1.Grant) *v1alpha1.Exposure {
 	if g == nil || g.Context == "" {
 		return nil
@@ -89,7 +87,7 @@ func (s *State) exposure(g *v1alpha1.Grant) *v1alpha1.Exposure {
 	return nil
 }
 
-// untold has the Clusters and EngineNodes whose status does not say how full they are. Environments that are being deleted count.
+// untold returns the current usage of each Cluster and EngineNode whose status is outdated. Environments that are being deleted count.
 func (p *pass) untold() map[client.Object]steading.ContextUse {
 	used := map[string]int32{}
 	for _, d := range p.decisions {
@@ -112,7 +110,7 @@ func (p *pass) untold() map[client.Object]steading.ContextUse {
 	return untold
 }
 
-// tellContexts how full they are.
+// tellContexts patches the usage into each context's status.
 func (p *pass) tellContexts(ctx context.Context, untold map[client.Object]steading.ContextUse) error {
 	for c, use := range untold {
 		patch, err := json.Marshal(map[string]any{"status": map[string]any{"atProvider": map[string]any{"environments": use}}})
@@ -126,7 +124,7 @@ func (p *pass) tellContexts(ctx context.Context, untold map[client.Object]steadi
 	return nil
 }
 
-// contextChanged passes what matters about a Cluster: what is asked of it, whether it runs, and whether it goes.
+// contextChanged selects changes to a Cluster's spec, readiness or deletion.
 func contextChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before, ok1 := e.ObjectOld.(*v1alpha1.Cluster)

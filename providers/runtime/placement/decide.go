@@ -10,9 +10,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Decide on all that is pending, oldest claim first, each with what was granted before it in mind. It returns one
-// decision an applicant, in the order of the applicants. Those that only ask for a plan are shown what would happen after
-// all others.
+// Decide decides all pending requests, oldest claim first; each grant counts against the later requests. Plans come last. It returns
+// one decision per applicant, in the applicants' order.
 func Decide(s State) []Decision {
 	t := tallyOf(s)
 	decisions := make([]Decision, len(s.Applicants))
@@ -47,16 +46,16 @@ func Decide(s State) []Decision {
 	return decisions
 }
 
-// tally is what is in use while the decisions are made.
+// tally tracks the tenant's usage while Decide runs.
 type tally struct {
 	State
 	// environments that count against the limit.
 	environments int
-	// leaving environments, which do not.
+	// leaving environments are being deleted and do not count against the limit.
 	leaving int
-	// places taken, by context.
+	// places counts environments by context.
 	places map[string]int
-	// sized environments and the sum of what counts of them, of which more is kept than was granted.
+	// sized counts the environments that have a size. Their usage is total, of which kept is reserved beyond their grants.
 	sized       int
 	total, kept steading.Resources
 }
@@ -99,7 +98,7 @@ func (t *tally) giveBack(h *Holding) {
 	}
 }
 
-// replace what the applicant held by something else.
+// replace swaps the applicant's current holding for h.
 func (t *tally) replace(a Applicant, h *Holding) {
 	if a.Held == nil {
 		t.environments++
@@ -109,8 +108,8 @@ func (t *tally) replace(a Applicant, h *Holding) {
 	t.take(h)
 }
 
-// granted is what is held with a new grant. Of what counted before, nothing is free before it is known not to be in use: a
-// quota that is lowered takes nothing away.
+// granted returns the holding for a new grant. The previous size stays reserved until it is known to be unused, because lowering a
+// quota evicts nothing.
 func (a Applicant) granted(g v1alpha1.Grant) *Holding {
 	h := &Holding{Grant: g, Request: a.Request}
 	if a.Held != nil {
@@ -120,8 +119,8 @@ func (a Applicant) granted(g v1alpha1.Grant) *Holding {
 	return h
 }
 
-// undecided is what is kept for an applicant that is not decided on yet: what it would be granted, and at least what it
-// holds, since it may be refused and keep that.
+// undecided returns the provisional holding of an applicant whose lookups are pending. It covers both the request and the current
+// grant, which a refusal would keep.
 func (a Applicant) undecided(g v1alpha1.Grant) *Holding {
 	if a.Held == nil {
 		return &Holding{Grant: g}
@@ -133,7 +132,7 @@ func (a Applicant) undecided(g v1alpha1.Grant) *Holding {
 	return a.granted(g)
 }
 
-// larger has more of each resource. Nil is nothing.
+// larger returns the maximum of each resource. Either argument may be nil.
 func larger(a, b *steading.Resources) *steading.Resources {
 	if a == nil || b == nil {
 		return cmp.Or(a, b)
@@ -171,8 +170,7 @@ func after(a, b bool) int {
 	}
 }
 
-// verdict on one applicant: a grant, or a refusal, and the steps that were taken to it. An undecided one is a grant but for
-// charts.
+// verdict is a grant or a refusal, with the steps that led to it. An undecided verdict is a grant that still lacks a chart or image.
 type verdict struct {
 	grant     v1alpha1.Grant
 	refusal   *v1alpha1.Refusal
@@ -180,7 +178,7 @@ type verdict struct {
 	steps     []string
 }
 
-// plan is the verdict as a person reads it before asking for it.
+// plan formats the verdict for status.plan.
 func (v *verdict) plan() []string {
 	if v.refusal != nil {
 		return append(v.steps, fmt.Sprintf("refuse (%s): %s", v.refusal.Reason, v.refusal.Message))
@@ -192,8 +190,7 @@ func (v *verdict) step(format string, args ...any) {
 	v.steps = append(v.steps, fmt.Sprintf(format, args...))
 }
 
-// judge goes through the rules in the order in which they are documented: the place, the limit, the docker sidecar, the
-// image and home, the components, the floor, the cap, the total, the runtime's share, the chart.
+// judge applies the admission rules in their documented order, and stops at the first refusal.
 func (t *tally) judge(a Applicant) verdict {
 	v := verdict{}
 	if v.refusal = t.closed(); v.refusal != nil {

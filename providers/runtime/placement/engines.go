@@ -32,7 +32,7 @@ type engines struct {
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// watch returns a source that never holds its controller up.
+// watch returns a source that does not block the controller's start.
 func (e *engines) watch(mgr manager.Manager, log logging.Logger) source.Source {
 	return source.Func(func(ctx context.Context, q queue) error {
 		go func() {
@@ -68,7 +68,7 @@ func (e *engines) start(ctx context.Context, mgr manager.Manager, q queue) error
 	)
 }
 
-// workloads of environments, by composite. They may be the cache's own objects, and must not be changed.
+// workloads lists environments' Workloads by composite UID. They may be the cache's own objects and must not be modified.
 func (e *engines) workloads(ctx context.Context, from client.Reader, of client.MatchingLabels) (map[types.UID]*enginev1.Workload, error) {
 	all, l := map[types.UID]*enginev1.Workload{}, &enginev1.WorkloadList{}
 	if !e.cached.Load() {

@@ -10,13 +10,13 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// An ImageQuery has the settings by which a runtime's image is chosen, in a form that can be a map's key.
+// An ImageQuery holds the settings that select a runtime's image. It is usable as a map key.
 type ImageQuery struct {
 	tenant, claimed, prefix, pullSecret, platformTenant string
 	operations                                          bool
 }
 
-// ImageParameters are the settings of an [ImageQuery], as the runtime would have them on a cluster.
+// ImageParameters converts the [ImageQuery] to the parameters that a Release would have.
 func (s ChartSource) ImageParameters() (v1alpha1.ProviderConfigSpec, v1alpha1.ReleaseParameters) {
 	q := s.Image
 	p := v1alpha1.ReleaseParameters{
@@ -40,7 +40,7 @@ func secretRef(name string) *steading.LocalSecretReference {
 
 // image returns what the applicant would run on a machine, or why that is not known. Both are empty while a registry is asked.
 func (p *pass) image(a Applicant) (_ *steading.ChosenImage, problem string) {
-	// A new size does not change whose default image runs.
+	// A resize must not switch between the tenant's image and the canonical one.
 	if h := a.Held; h != nil && h.Grant.OnMachine() && h.Grant.Version == a.Request.Version && h.Grant.Image.Choice != steading.ImageClaim && a.asked().Image == "" {
 		return h.Grant.Image, ""
 	}

@@ -15,8 +15,8 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// writeLedger writes what is held by the Placements that exist, if that changed. The write carries the resourceVersion
-// that was read: it fails when another writer granted something in between.
+// writeLedger stores the current grants if they changed. The write carries the resourceVersion that was read, so it fails after a
+// concurrent grant.
 func (p *pass) writeLedger(ctx context.Context) error {
 	entries := p.entries()
 	switch {
@@ -45,13 +45,12 @@ func (p *pass) createLedger(ctx context.Context, entries []v1alpha1.LedgerEntry)
 	return errors.Wrapf(p.client.Create(ctx, p.ledger), "cannot make the ledger of tenant %s", p.tenant)
 }
 
-// deleteLedger of a tenant that is gone.
 func (p *pass) deleteLedger(ctx context.Context) error {
 	err := p.client.Delete(ctx, p.ledger, client.Preconditions{UID: &p.ledger.UID, ResourceVersion: &p.ledger.ResourceVersion})
 	return errors.Wrapf(client.IgnoreNotFound(err), "cannot delete the ledger of tenant %s", p.tenant)
 }
 
-// entries of the ledger as it should be, sorted by Placement.
+// entries returns the desired Ledger entries, sorted by Placement.
 func (p *pass) entries() []v1alpha1.LedgerEntry {
 	name := make(map[types.UID]string, len(p.placements))
 	for i := range p.placements {
@@ -63,9 +62,9 @@ func (p *pass) entries() []v1alpha1.LedgerEntry {
 			continue
 		}
 		request := d.Held.Request
-		// Neither is decided on.
+		// Neither field is part of a grant.
 		request.Stopped, request.DryRun = false, false
-		// The grant tells which components and workspace were asked for, in less space.
+		// The grant already identifies the components and the workspace, in less space.
 		request.Components, request.Workspace, request.Schedule, request.ClusterOnly = nil, nil, nil, nil
 		entries = append(entries, v1alpha1.LedgerEntry{UID: d.UID, Placement: name[d.UID], Grant: d.Held.Grant, Reserved: d.Held.Reserved, Request: &request})
 	}

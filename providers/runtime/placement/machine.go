@@ -17,7 +17,7 @@ func (s *State) onMachine(a Applicant) bool {
 	return slices.ContainsFunc(s.Machines, func(c Context) bool { return c.Name == a.Request.Context })
 }
 
-// needsCluster refuses all settings at once that a machine cannot honour.
+// needsCluster refuses the settings that a machine does not support, naming all of them.
 func needsCluster(a Applicant, v *verdict) *v1alpha1.Refusal {
 	var fields []string
 	if len(a.Request.Components) > 0 {

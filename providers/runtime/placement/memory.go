@@ -42,7 +42,7 @@ func (t *tally) defaultMemory(a Applicant, v *verdict) *v1alpha1.Refusal {
 	return nil
 }
 
-// freeMemory is the bytes that neither the runtime nor a component needs. A runtime that need not restart keeps its share.
+// freeMemory returns the bytes that neither the runtime nor a component needs. A runtime that need not restart keeps its share.
 func (t *tally) freeMemory(a Applicant, g v1alpha1.Grant) int64 {
 	left := less(*g.Caps, t.sidecar(a))
 	for _, c := range a.Components {
@@ -66,7 +66,7 @@ func (c *Candidate) raise(g *v1alpha1.Grant, most, room int64) int64 {
 	return c.extra(*g, defaultMemories[i])
 }
 
-// extra is the bytes that the component needs with this default beyond what it needs with the namespace's.
+// extra returns how many more bytes the component needs with this default limit than with the namespace's.
 func (c *Candidate) extra(g v1alpha1.Grant, limit int64) int64 {
 	if c.Needs == nil {
 		return 0

@@ -124,7 +124,7 @@ func (t *tally) put(c Context, reason steading.PlacementReason, v *verdict) {
 
 func (t *tally) room(c Context) bool { return c.Max == nil || t.places[c.Name] < int(*c.Max) }
 
-// contexts are the tenant's own by name, and the platform's.
+// contexts returns the tenant's clusters, sorted by name, and the platform's.
 func (t *tally) contexts() (own []Context, platform *Context) {
 	for i, c := range t.Contexts {
 		if c.platform() {
@@ -160,7 +160,7 @@ func (t *tally) fillOf(cs []Context) string {
 	})
 }
 
-// list names at most five.
+// list formats up to five contexts for a message.
 func list(cs []Context, say func(Context) string) string {
 	const most = 5
 	var said []string

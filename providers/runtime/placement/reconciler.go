@@ -21,13 +21,13 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
-// tries at writing a Ledger that another writer changed, before the tenant is queued again.
+// tries limits the attempts after write conflicts before the tenant is requeued.
 const tries = 5
 
-// soon is when to look again after an object changed under the reconciler's hands.
+// soon is the requeue delay after a conflict.
 const soon = 100 * time.Millisecond
 
-// dependentKinds are those that a Placement waits for before it goes.
+// dependentKinds must be gone before a Placement's finalizer is removed.
 var dependentKinds = []schema.GroupVersionKind{
 	v1alpha1.GroupVersion.WithKind(v1alpha1.EdgeKind),
 	v1alpha1.GroupVersion.WithKind(v1alpha1.BoundaryKind),
@@ -49,8 +49,8 @@ type Reconciler struct {
 	engines    *engines
 }
 
-// Reconcile decides on what is pending, writes what was granted to the Ledger and then to the Placements, lets go those
-// whose environment is gone, and reports what is in use to the Home.
+// Reconcile decides pending requests and writes the grants to the Ledger, then to the Placements. It also finalizes deleted Placements
+// and reports usage to the Home.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	tenant := req.Name
 	start := r.clock.Now()
@@ -82,7 +82,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	return reconcile.Result{RequeueAfter: soon}, nil
 }
 
-// finish tells what stands in the ledger by now.
+// finish publishes the decisions after the Ledger is written, and schedules the next reconcile.
 func (r *Reconciler) finish(ctx context.Context, p *pass) (reconcile.Result, error) {
 	settled, err := p.writePlacements(ctx)
 	if err != nil {
@@ -111,7 +111,7 @@ func (r *Reconciler) finish(ctx context.Context, p *pass) (reconcile.Result, err
 // lost reports whether a write lost against another writer.
 func lost(err error) bool { return kerrors.IsConflict(err) || kerrors.IsAlreadyExists(err) }
 
-// pass is one look at a tenant and what came of it.
+// pass holds the state of one reconcile of a tenant.
 type pass struct {
 	*Reconciler
 	tenant     string
@@ -122,7 +122,8 @@ type pass struct {
 	nodes      []enginev1.EngineNode
 	workloads  map[types.UID]*enginev1.Workload // by composite
 	config     *v1alpha1.ProviderConfigSpec     // nil: there is none yet
-	// gone are the Placements, by index, whose environment is gone; standing is what the other deleted ones wait for.
+	// Both are keyed by index into placements: gone marks those whose environment is gone, and standing lists what the other deleted
+	// ones wait for.
 	gone      map[int]bool
 	standing  map[int]kit.Standing
 	state     State
@@ -131,8 +132,8 @@ type pass struct {
 	next time.Time
 }
 
-// read the tenant's Ledger, Placements, Clusters and Home, uncached. The Ledger comes first: a Placement that it names and
-// the list after it does not show is gone, not new.
+// read loads the tenant's Ledger, Placements, Clusters and Home, uncached. The Ledger is read first, so an entry without a listed
+// Placement always means a deleted one, never a new one.
 func (r *Reconciler) read(ctx context.Context, tenant string) (*pass, error) {
 	p := &pass{Reconciler: r, tenant: tenant, gone: map[int]bool{}, standing: map[int]kit.Standing{}}
 	key := client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Home(tenant)}
@@ -168,7 +169,6 @@ func (r *Reconciler) read(ctx context.Context, tenant string) (*pass, error) {
 	return p, nil
 }
 
-// decide readies what is needed, and decides.
 func (p *pass) decide(ctx context.Context) error {
 	if err := p.addFinalizers(ctx); err != nil {
 		return err

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// releases of the tenant by composite. They are the cache's own objects, and must not be changed.
+// releases lists the tenant's Releases by composite UID. They are the cache's own objects and must not be modified.
 func (p *pass) releases(ctx context.Context) (map[types.UID][]*v1alpha1.Release, error) {
 	l := &v1alpha1.ReleaseList{}
 	err := p.client.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: p.tenant}, client.UnsafeDisableDeepCopy)
@@ -27,7 +27,7 @@ func (p *pass) releases(ctx context.Context) (map[types.UID][]*v1alpha1.Release,
 	return all, errors.Wrapf(err, "cannot list the releases of tenant %s", p.tenant)
 }
 
-// observe adds to an applicant what its Releases report, and what its schedule makes of that.
+// observe copies the Releases' status into the applicant and evaluates its schedule.
 func (p *pass) observe(a *Applicant, pl *v1alpha1.Placement, releases []*v1alpha1.Release) {
 	t := timetable{
 		request: a.Request, policy: p.state.Policy, before: pl.Status.AtProvider.Schedule,
@@ -51,7 +51,7 @@ func (p *pass) observe(a *Applicant, pl *v1alpha1.Placement, releases []*v1alpha
 	}
 }
 
-// down reports whether a Release is scaled to zero, and is to stay so.
+// down reports whether both the spec and the status of a Release are stopped.
 func down(r *v1alpha1.Release) bool {
 	return r.Spec.ForProvider.Power == steading.PowerStopped && current(r)
 }
@@ -67,7 +67,7 @@ func current(r *v1alpha1.Release) bool {
 	return o.State == v1alpha1.ReleaseDeployed && o.Deployed != nil && o.Deployed.Power == r.Spec.ForProvider.Power
 }
 
-// cameToRest passes a Release that has stopped or become idle.
+// cameToRest selects a Release that has stopped or become idle.
 func cameToRest() predicate.Predicate {
 	p := kit.Changed(func(before, now *v1alpha1.Release) bool {
 		return down(now) && !down(before) || idle(now) && !idle(before)

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
-// reportEvery is how often at most a tenant's Home, and with it its composite and claim, is told what is in use.
+// reportEvery limits how often usage is written to a Home. Each write also updates the composite and the claim.
 const reportEvery = 5 * time.Second
 
 // recent is how many usage events a tenant sees.
@@ -35,7 +35,7 @@ func newReports(c clock.PassiveClock) *reports {
 	return &reports{clock: c, last: map[string]time.Time{}}
 }
 
-// wait is how long the next report of the tenant has to wait; 0 when it may be made, which counts it as made.
+// wait returns the time until the tenant's next report is allowed. If that is zero, it records a report.
 func (r *reports) wait(tenant string) time.Duration {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -53,8 +53,7 @@ func (r *reports) forget(tenant string) {
 	delete(r.last, tenant)
 }
 
-// report writes to the Home what is in use, and to the Clusters how full they are, if it changed. It returns how long that
-// has to wait, or 0.
+// report writes changed usage to the Home and the contexts. If it is rate limited, it returns the remaining delay.
 func (p *pass) report(ctx context.Context) (time.Duration, error) {
 	if p.home == nil {
 		p.reports.forget(p.tenant)
@@ -95,7 +94,7 @@ func reported(h *v1alpha1.Home) v1alpha1.HomeObservation {
 	return v1alpha1.HomeObservation{Environments: o.Environments, Usage: o.Usage, RecentUsageEvents: o.RecentUsageEvents}
 }
 
-// observation is what is in use now.
+// observation computes the tenant's current usage.
 func (p *pass) observation(ctx context.Context) (v1alpha1.HomeObservation, error) {
 	events, err := usage.Recent(ctx, p.client, p.tenant, recent)
 	if err != nil {

@@ -11,8 +11,8 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// release what is reserved for environments whose namespaces are known not to use it, and reserve what is in use of more than
-// was granted. Where their cluster does not say, as while it is not reached, all that is reserved stays so.
+// release sets each reservation to the usage that the Boundary reports above the grant. Without a current report, as during an outage,
+// the reservation stays.
 func (p *pass) release(ctx context.Context, held map[types.UID]*Holding) error {
 	boundaries, err := p.boundaries(ctx, p.client)
 	if err != nil {
@@ -21,7 +21,7 @@ func (p *pass) release(ctx context.Context, held map[types.UID]*Holding) error {
 	if !reservesAny(held, boundaries) {
 		return nil
 	}
-	// What the cache has may be older than the ledger.
+	// The cache may be older than the Ledger.
 	if boundaries, err = p.boundaries(ctx, p.reader); err != nil {
 		return err
 	}
@@ -35,8 +35,8 @@ func (p *pass) release(ctx context.Context, held map[types.UID]*Holding) error {
 	return nil
 }
 
-// reservedAnew reports whether more was reserved than before. A boundary that had the smaller caps all along, since they changed
-// back at once, wakes nobody.
+// reservedAnew reports whether this reconcile added a reservation. That needs a requeue: if a size was raised and lowered at once, the
+// Boundary never changed and causes no event.
 func (p *pass) reservedAnew() bool {
 	for i, d := range p.decisions {
 		before := p.state.Applicants[i].Held
@@ -47,7 +47,7 @@ func (p *pass) reservedAnew() bool {
 	return false
 }
 
-// boundaries of the tenant, by composite.
+// boundaries lists the tenant's Boundaries by composite UID.
 func (p *pass) boundaries(ctx context.Context, from client.Reader) (map[types.UID]*v1alpha1.Boundary, error) {
 	l := &v1alpha1.BoundaryList{}
 	err := from.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: p.tenant})
@@ -75,7 +75,7 @@ func reservesAny(held map[types.UID]*Holding, boundaries map[types.UID]*v1alpha1
 	return false
 }
 
-// countedWith reports whether the quota of an environment's namespace has what was granted.
+// countedWith reports whether the Boundary's quota status reflects the granted caps.
 func countedWith(b *v1alpha1.Boundary, g v1alpha1.Grant) bool {
 	q := b.Status.AtProvider.Quota
 	return q != nil && q.Generation == b.Generation && g.Caps != nil && g.Caps.Equal(b.Spec.ForProvider.Caps)

@@ -14,12 +14,12 @@ import (
 	"github.com/steading-dev/steading/providers/internal/window"
 )
 
-// notice is how long an expiry is announced at least.
+// notice is the minimum warning before an expiry.
 const notice = 24 * time.Hour
 
 const howToWake = "to start it now, set the annotation " + names.AnnotationAwakeUntil + " to the time until which you need it"
 
-// A timetable is all that decides whether one environment may run now.
+// A timetable holds the inputs that decide whether an environment may run now.
 type timetable struct {
 	request v1alpha1.Request
 	policy  steading.EnvironmentPolicy
@@ -32,14 +32,15 @@ type timetable struct {
 	created, now time.Time
 }
 
-// decide returns the schedule's status, nil if there is no schedule, and when to decide again, zero if time changes nothing.
+// decide returns the schedule's status and the time of its next change. The status is nil without a schedule, and the time is zero if
+// no change is due.
 func (t *timetable) decide() (*steading.ScheduleStatus, time.Time) {
 	s := t.before.DeepCopy()
 	var next time.Time
 	switch {
 	case s.Is(steading.ScheduleExpired):
 		return s, next
-	case !t.request.DryRun: // A plan changes nothing, and does not put off what was announced.
+	case !t.request.DryRun: // A plan changes nothing, not even an announced expiry.
 		s, next = t.power()
 	}
 	if s == nil || s.ExpiresAt == nil {
@@ -58,7 +59,7 @@ func (t *timetable) decide() (*steading.ScheduleStatus, time.Time) {
 	return s, earliest(next, end)
 }
 
-// schedule is the claim's, with the tenant's defaults and limits.
+// schedule returns the claim's schedule with the tenant's defaults and limits applied.
 func (t *timetable) schedule() v1alpha1.ScheduleRequest {
 	s, defaults := *cmp.Or(t.request.Schedule, &v1alpha1.ScheduleRequest{}), cmp.Or(t.policy.Defaults, &steading.Schedule{})
 	if len(s.Hours) == 0 {
@@ -111,7 +112,7 @@ func (t *timetable) power() (*steading.ScheduleStatus, time.Time) {
 	return s, next
 }
 
-// sleeps reports whether the environment is idle, or was and nothing has called for it since.
+// sleeps reports whether idleness stops the environment. It stays stopped until the request changes or its hours next begin.
 func (t *timetable) sleeps(hours []window.Window) bool {
 	switch {
 	case t.changed, t.request.Stopped:
@@ -123,7 +124,7 @@ func (t *timetable) sleeps(hours []window.Window) bool {
 	}
 }
 
-// expiry is when the environment ends, or nil. It comes nearer than a day from now only if that was announced already.
+// expiry returns when the environment expires, or nil. An expiry is never set or moved to less than a day from now.
 func (t *timetable) expiry(s v1alpha1.ScheduleRequest) *metav1.Time {
 	var due time.Time
 	if age := s.ExpireAfter.Duration(); age > 0 {
@@ -145,7 +146,7 @@ func (t *timetable) expiry(s v1alpha1.ScheduleRequest) *metav1.Time {
 	return &metav1.Time{Time: due.Truncate(time.Second)}
 }
 
-// parse what the API server cannot check.
+// parse validates the hours and the awake-until annotation, which the API server cannot check.
 func parse(s v1alpha1.ScheduleRequest, now time.Time) (hours []window.Window, awake time.Time, err error) {
 	for i, h := range s.Hours {
 		w, err := window.Parse(h)
@@ -165,7 +166,7 @@ func parse(s v1alpha1.ScheduleRequest, now time.Time) (hours []window.Window, aw
 	return hours, awake, nil
 }
 
-// since when a state holds that holds now.
+// since returns when the current state began.
 func since(before *steading.ScheduleStatus, state steading.ScheduleState, now time.Time) metav1.Time {
 	if before.Is(state) {
 		return before.Since
@@ -173,7 +174,7 @@ func since(before *steading.ScheduleStatus, state steading.ScheduleState, now ti
 	return metav1.NewTime(now.Truncate(time.Second))
 }
 
-// earliest of two times. A zero time never comes.
+// earliest returns the earlier time. Zero means never.
 func earliest(a, b time.Time) time.Time {
 	if a.IsZero() || !b.IsZero() && b.Before(a) {
 		return b

@@ -66,19 +66,19 @@ func newReconciler(c client.Client, uncached client.Reader, o kit.Options, chart
 	}
 }
 
-// standingChanged passes a Home whose namespace came to stand, or stands no more.
+// standingChanged selects a Home that gained or lost its namespace.
 func standingChanged() predicate.Predicate {
 	return kit.Changed(func(before, now *v1alpha1.Home) bool { return stands(before) != stands(now) })
 }
 
-// quotaCounted passes a Boundary whose quota was counted with other caps, or whose use came nearer to them.
+// quotaCounted selects a Boundary whose quota status changed.
 func quotaCounted() predicate.Predicate {
 	return kit.Changed(func(before, now *v1alpha1.Boundary) bool {
 		return !equality.Semantic.DeepEqual(before.Status.AtProvider.Quota, now.Status.AtProvider.Quota)
 	})
 }
 
-// created passes what is new, which of immutable objects is all that matters.
+// created drops updates and deletions, for immutable objects.
 func created() predicate.Predicate {
 	return predicate.Funcs{
 		UpdateFunc: func(event.UpdateEvent) bool { return false },
@@ -86,15 +86,13 @@ func created() predicate.Predicate {
 	}
 }
 
-// claim that a Placement serves.
 func claim(p *v1alpha1.Placement) kit.Claim { return kit.EnvironmentClaim(p.Spec.ForProvider.Claim) }
 
-// sourceOf the runtime's chart.
 func sourceOf(config *v1alpha1.ProviderConfigSpec) ChartSource {
 	return sourceIn(config, config.RuntimeChart)
 }
 
-// sourceIn is where a chart comes from, with what the operator says about its registry.
+// sourceIn adds the provider config's registry settings to a chart's location.
 func sourceIn(config *v1alpha1.ProviderConfigSpec, chart v1alpha1.ChartSource) ChartSource {
 	s := ChartSource{ChartSource: chart}
 	if ref := config.PullSecretRef; ref != nil {
@@ -106,7 +104,7 @@ func sourceIn(config *v1alpha1.ProviderConfigSpec, chart v1alpha1.ChartSource) C
 	return s
 }
 
-// host of a repository, with its port.
+// host returns a repository's host and port.
 func host(repository string) string {
 	h, _, _ := strings.Cut(repository, "/")
 	return h

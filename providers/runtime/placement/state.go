@@ -12,13 +12,13 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/floor"
 )
 
-// State is all that a decision about a tenant's environments depends on.
+// State is the input of [Decide] for one tenant.
 type State struct {
 	// Tenant by name.
 	Tenant string
 	// Closed says why nothing may be granted now, such as that the tenant is being deleted. Empty: open.
 	Closed string
-	// Unknown is whether it is not known yet if the tenant's namespace is its own. Nothing is decided until it is.
+	// Unknown is true until the tenant's ownership of its namespace is confirmed. Nothing is decided before that.
 	Unknown bool
 	// Quota of the tenant, with its defaults set.
 	Quota steading.Quota
@@ -36,12 +36,12 @@ type State struct {
 	Machines []Context
 	// MachineFloor is what the default image needs there. Nil: no more than any image.
 	MachineFloor *steading.Resources
-	// Chart that is deployed with what is granted now. Nil: not known, for ChartProblem.
+	// Chart is the runtime chart for new grants, or nil if it is unresolved.
 	Chart *v1alpha1.Chart
-	// ChartProblem says why the chart is not known. Empty without a Chart: the registry is being asked, and who needs the
-	// chart is decided on when it has answered.
+	// ChartProblem explains a nil Chart. If it is empty too, the lookup is in progress, and requests that need the chart stay
+	// undecided.
 	ChartProblem string
-	// PlainChart is whether the chart knows no workspaces.
+	// PlainChart is true if the chart does not support workspaces.
 	PlainChart bool
 	// Floor is the least that the chart can run with, with and without the docker sidecar.
 	Floor func(docker bool) steading.Resources
@@ -53,9 +53,9 @@ type State struct {
 type Context struct {
 	// Name of the context; the platform's own cluster is called [steading.PlatformContext].
 	Name string
-	// Problem says in a word why the context does not run. Empty: it runs.
+	// Problem is the reason why the context is not running, or empty.
 	Problem string
-	// Drain is whether the context keeps what it has and takes no more.
+	// Drain keeps existing environments but accepts no new ones.
 	Drain bool
 	// Exposure of the environments on it. Nil: they are not exposed.
 	Exposure *v1alpha1.Exposure
@@ -65,10 +65,10 @@ type Context struct {
 
 func (c Context) platform() bool { return c.Name == steading.PlatformContext }
 
-// open reports whether new environments may be placed here, room aside.
+// open reports whether the context accepts new environments, ignoring capacity.
 func (c Context) open() bool { return c.Problem == "" && !c.Drain }
 
-// An Applicant is an environment that asks for something, or holds something.
+// An Applicant is an environment with its request and its current grant.
 type Applicant struct {
 	// UID of the Placement.
 	UID types.UID
@@ -76,22 +76,22 @@ type Applicant struct {
 	Environment string
 	// Claimed is when its claim was made. The older is decided first.
 	Claimed time.Time
-	// Request it makes.
 	Request v1alpha1.Request
-	// Leaving is whether it is being deleted. It is not decided on; it counts in totals and capacity, not in the limit.
+	// Leaving is true if it is deleted or expired. It gets no new grant, and counts towards totals and capacity but not towards
+	// maxEnvironments.
 	Leaving bool
-	// Paused is whether an operator paused its Placement. It is not decided on; what it holds counts as before.
+	// Paused is true if an operator paused its Placement. It gets no new grant, and its current one still counts.
 	Paused bool
 	// Held is what it was granted. Nil: nothing.
 	Held *Holding
-	// Components that it asks for. They are looked for only when it is decided on.
+	// Components are resolved only for a pending request or a plan.
 	Components []Candidate
-	// Image that it would run on a machine. Nil: not known, for ImageProblem, or because a registry is being asked.
+	// Image is what it would run on a machine. It is nil during the lookup, or if ImageProblem is set.
 	Image        *steading.ChosenImage
 	ImageProblem string
 	// Schedule says whether it may run now. Nil: it always may.
 	Schedule *steading.ScheduleStatus
-	// Queued is since when it waits for room to start, or now if it did not wait so far.
+	// Queued is when it began to wait for quota to start, or now.
 	Queued metav1.Time
 	// Down is whether all its Releases are scaled to zero, or its Workload is stopped.
 	Down bool
@@ -99,13 +99,12 @@ type Applicant struct {
 	Seen v1alpha1.WorkspaceObservation
 }
 
-// A Candidate is a component that is asked for, as far as its chart is known.
+// A Candidate is a requested component with the result of its chart lookup.
 type Candidate struct {
-	// Request for it.
 	Request v1alpha1.ComponentRequest
-	// Chart to deploy. Nil: there is none, for Refusal, or the registries are being asked.
+	// Chart is nil during the lookup, or if Refusal is set.
 	Chart *v1alpha1.Chart
-	// Needs of the chart. Nil: they cannot be told, and are not counted.
+	// Needs is nil if the chart's needs are unknown. They are not counted then.
 	Needs *floor.Needs
 	// Refusal says why it cannot be deployed.
 	Refusal *v1alpha1.Refusal
@@ -115,11 +114,11 @@ type Candidate struct {
 type Holding struct {
 	Grant   v1alpha1.Grant
 	Request v1alpha1.Request
-	// Reserved counts in place of the grant's caps while more than those may be in use. Nil: the caps count.
+	// Reserved is counted instead of the grant's caps while more than those may be in use. May be nil.
 	Reserved *steading.Resources
 }
 
-// counts is what counts in the tenant's total. Nil: nothing.
+// counts returns the holding's part of the tenant's total, or nil.
 func (h *Holding) counts() *steading.Resources {
 	if h.Grant.GivenBack {
 		return &steading.Resources{Storage: h.full().Storage}
@@ -127,10 +126,10 @@ func (h *Holding) counts() *steading.Resources {
 	return h.full()
 }
 
-// full is what counts while nothing is given back.
+// full returns what the holding counts while the environment runs.
 func (h *Holding) full() *steading.Resources { return larger(h.Grant.Caps, h.Reserved) }
 
-// kept is how much more counts than was granted.
+// kept returns the reservation in excess of the grant.
 func (h *Holding) kept() steading.Resources {
 	if h == nil || h.Reserved == nil {
 		return *steading.MustResources("0", "0", "0")
@@ -138,7 +137,7 @@ func (h *Holding) kept() steading.Resources {
 	return less(*h.full(), *h.Grant.Caps)
 }
 
-// reserve what is more than the caps.
+// reserve sets the reservation to cover r, or clears it if the caps do.
 func (h *Holding) reserve(r *steading.Resources) {
 	h.Reserved = nil
 	if h.Grant.Caps == nil || r == nil {
@@ -155,13 +154,13 @@ type Decision struct {
 	UID types.UID
 	// Held is what it holds from now on. Nil: nothing.
 	Held *Holding
-	// Undecided is whether what it asks for now waits for an answer that is under way. What it was told before stands.
+	// Undecided is true while the decision waits for a lookup or for the Home. The previous status stays.
 	Undecided bool
-	// Refusal of what it asks for now. Nil: it holds what it asks for, only asks for a plan, or is undecided.
+	// Refusal is set if the current request was refused.
 	Refusal *v1alpha1.Refusal
-	// Plan is what would happen, in order, for one that only asks for a plan.
+	// Plan lists the steps of a dry run.
 	Plan []string
-	// Schedule is the applicant's.
+	// Schedule is copied from the applicant.
 	Schedule *steading.ScheduleStatus
 }
 
@@ -170,7 +169,7 @@ func record(r v1alpha1.Request) bool {
 	return r.Type != steading.TypeRuntime || r.Version == ""
 }
 
-// pending reports whether the applicant asks for something that its grant does not answer.
+// pending reports whether the request differs from the grant and needs a decision.
 func (a Applicant) pending() bool {
 	switch {
 	case a.Leaving, a.Paused:
@@ -178,7 +177,7 @@ func (a Applicant) pending() bool {
 	case a.Held == nil:
 		return true
 	case record(a.Request):
-		// What runs is not taken back because its version was left out.
+		// Removing the version must not take down a running environment.
 		return false
 	default:
 		return a.Request.Version != a.Held.Request.Version ||
@@ -191,7 +190,7 @@ func (a Applicant) pending() bool {
 	}
 }
 
-// granted reports whether the components that are asked for are those that were granted.
+// granted reports whether the requested components equal the granted ones.
 func granted(asked []v1alpha1.ComponentRequest, have []v1alpha1.GrantedComponent) bool {
 	if len(asked) != len(have) {
 		return false
@@ -204,10 +203,10 @@ func granted(asked []v1alpha1.ComponentRequest, have []v1alpha1.GrantedComponent
 	return true
 }
 
-// settled reports whether the environment was placed already: it was admitted with a version before.
+// settled reports whether the environment already has a context.
 func (a Applicant) settled() bool { return a.Held != nil && a.Held.Grant.Context != "" }
 
-// size is what the applicant asks for.
+// size returns the requested size, by default the per-environment cap.
 func (s *State) size(r v1alpha1.Request) steading.Resources {
 	if r.Size != nil {
 		return *r.Size

@@ -36,7 +36,7 @@ func (p *pass) readState(ctx context.Context) error {
 	return p.applicants(ctx)
 }
 
-// settings are the tenant's own.
+// settings copies the tenant's settings from its Home.
 func (p *pass) settings() {
 	settings := steading.TenantSpec{}
 	switch {
@@ -45,7 +45,7 @@ func (p *pass) settings() {
 	case meta.WasDeleted(p.home):
 		p.state.Closed = fmt.Sprintf("tenant %s is being deleted and takes nothing new", p.tenant)
 	case foreign(p.home):
-		// What is claimed there was claimed of another tenant of that name, as of one that is gone.
+		// Claims in that namespace may belong to an earlier tenant of the same name.
 		p.state.Closed = fmt.Sprintf("tenant %s has no namespace of its own: see the condition HomeReady of the Tenant", p.tenant)
 	default:
 		p.state.Unknown = !stands(p.home)
@@ -70,7 +70,7 @@ func stands(h *v1alpha1.Home) bool {
 	return h.Status.AtProvider.Namespace != "" && !foreign(h)
 }
 
-// foreign reports whether the namespace that the tenant should have is not its own.
+// foreign reports whether the tenant's namespace belongs to somebody else.
 func foreign(h *v1alpha1.Home) bool {
 	return h.GetCondition(xpv2.TypeReady).Reason == steading.ReasonForeignNamespace
 }
@@ -85,7 +85,7 @@ func (p *pass) readConfig(ctx context.Context) error {
 	return client.IgnoreNotFound(err)
 }
 
-// chart that is deployed with what is granted now, if it is known.
+// chart resolves the runtime chart for new grants.
 func (p *pass) chart() {
 	if p.config == nil {
 		p.state.ChartProblem = fmt.Sprintf("the operator has not applied the ClusterProviderConfig %s of group %s, which names the runtime's chart",
@@ -111,7 +111,7 @@ func (p *pass) chart() {
 	}
 }
 
-// applicants are all Placements but those whose environment is gone.
+// applicants builds an Applicant for each Placement whose environment is not gone.
 func (p *pass) applicants(ctx context.Context) error {
 	claimed, err := p.claims(ctx)
 	if err != nil {
@@ -168,8 +168,8 @@ func (p *pass) resolveRequests() {
 	}
 }
 
-// claims gives the time at which each of the tenant's environments was claimed. Only the claims' metadata is cached, and
-// only the order of decision depends on it.
+// claims returns the creation time of each Environment claim. Cached metadata is enough, because only the order of decisions depends
+// on it.
 func (p *pass) claims(ctx context.Context) (map[string]time.Time, error) {
 	undecided := slices.ContainsFunc(p.placements, func(pl v1alpha1.Placement) bool {
 		return pl.Status.AtProvider.DecidedGeneration != pl.Generation || pl.Status.AtProvider.Refusal != nil
@@ -189,8 +189,8 @@ func (p *pass) claims(ctx context.Context) (map[string]time.Time, error) {
 	return claimed, nil
 }
 
-// holdings are what stands in the ledger, by Placement. A grant that a Placement tells of was in the ledger before; where
-// it is not there now, the ledger was lost, and the grant is held all the same.
+// holdings returns the Ledger's grants by Placement UID. A grant that appears only in a Placement's status means that the Ledger was
+// lost; it still counts.
 func (p *pass) holdings() map[types.UID]*Holding {
 	held := map[types.UID]*Holding{}
 	for i := range p.placements {
@@ -211,7 +211,8 @@ func (p *pass) holdings() map[types.UID]*Holding {
 	return held
 }
 
-// recovered is a holding of which only the grant is known. What was decided on is asked for still, unless it was refused.
+// recovered rebuilds a holding from a Placement. It uses the current request if that was granted, and otherwise derives one from the
+// grant.
 func recovered(pl *v1alpha1.Placement, g v1alpha1.Grant) *Holding {
 	o := pl.Status.AtProvider
 	if o.DecidedGeneration == pl.Generation && o.Refusal == nil {

@@ -17,8 +17,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// writePlacements tells each Placement what was decided. It reports whether all could be told: one that changed in
-// between is decided on again.
+// writePlacements writes the decisions to the Placements. It returns false after a conflict, which calls for a new decision.
 func (p *pass) writePlacements(ctx context.Context) (settled bool, err error) {
 	decided := make(map[types.UID]Decision, len(p.decisions))
 	for _, d := range p.decisions {
@@ -68,7 +67,7 @@ func (p *pass) writePlacement(ctx context.Context, i int, d Decision) error {
 	return nil
 }
 
-// mark a Placement with what was decided.
+// mark copies a decision into a Placement's status.
 func (p *pass) mark(pl *v1alpha1.Placement, d Decision) {
 	o := &pl.Status.AtProvider
 	o.DecidedGeneration = pl.Generation

@@ -23,7 +23,7 @@ func (s *State) stopAndStart() {
 		switch a := &s.Applicants[i]; {
 		case !a.settled(), a.Leaving, a.Paused, a.Request.DryRun:
 		case a.stopped() && a.Down:
-			// A copy: the Ledger that was read shares its pointers, and is compared with the result.
+			// Work on a copy. The Ledger shares these pointers, and is later compared with the result.
 			g := a.Held.Grant.DeepCopy()
 			g.GivenBack = g.GivenBack || s.Policy.WhileStopped == steading.StoppedGiveBack
 			if w := g.Workspace; w != nil && w.NextShare != nil {
@@ -40,8 +40,8 @@ func (s *State) stopAndStart() {
 	s.start(starting)
 }
 
-// start gives CPU and memory back to the applicants in order. One without room holds up those behind it, unless it would not
-// even fit alone.
+// start regrants CPU and memory in queue order. An applicant that does not fit blocks those behind it, unless it exceeds the tenant's
+// whole total.
 func (s *State) start(queue []*Applicant) {
 	t, ahead := tallyOf(*s), ""
 	for _, a := range queue {
@@ -63,7 +63,7 @@ func (s *State) start(queue []*Applicant) {
 	}
 }
 
-// noRoom says why the budget has no room for a start, and who has it. It is empty if there is room.
+// noRoom explains why the tenant's total does not allow a start, or returns "".
 func (t *tally) noRoom(a Applicant) string {
 	for _, name := range []string{"cpu", "memory"} {
 		needs, budget, used := amountOf(*a.Held.full(), name), amountOf(*t.Quota.Total, name), amountOf(t.total, name)

@@ -21,7 +21,7 @@ import (
 // finalizer keeps a Placement until its environment is gone. It is the one that Crossplane's managed resources have.
 const finalizer = managed.FinalizerName
 
-// addFinalizers before anything is granted, so that nothing that holds a grant can go without being noticed.
+// addFinalizers runs before any grant, so that a Placement with a grant cannot disappear unnoticed.
 func (p *pass) addFinalizers(ctx context.Context) error {
 	for i := range p.placements {
 		pl := &p.placements[i]
@@ -40,7 +40,7 @@ func (p *pass) addFinalizers(ctx context.Context) error {
 	return nil
 }
 
-// tearDown finds the deleted or expired Placements whose environment is gone, and records that it is.
+// tearDown finds the deleted or expired Placements whose environment is gone, and records their usage events.
 func (p *pass) tearDown(ctx context.Context) error {
 	deleted := false
 	for i := range p.placements {
@@ -74,23 +74,23 @@ func (p *pass) tearDown(ctx context.Context) error {
 	return nil
 }
 
-// leaves reports whether a Placement is on its way out. One that is paused stays as it is until it is not paused any more.
+// leaves reports whether a Placement is deleted and not paused, or has expired and still has a grant.
 func leaves(pl *v1alpha1.Placement) bool {
 	return meta.WasDeleted(pl) && !meta.IsPaused(pl) || expired(pl) && pl.Status.AtProvider.Grant != nil
 }
 
-// expired reports whether a Placement was told that it has expired. It stays, and loses its grant once its environment is gone.
+// expired reports whether a Placement's status is Expired. The Placement stays, and loses its grant once its environment is gone.
 func expired(pl *v1alpha1.Placement) bool {
 	return pl.Status.AtProvider.Schedule.Is(steading.ScheduleExpired)
 }
 
-// recordDeleted records that an environment which ran at some time is gone.
+// recordDeleted records the usage event Deleted if the environment was ever provisioned.
 func (p *pass) recordDeleted(ctx context.Context, pl *v1alpha1.Placement) error {
 	if !controllerutil.ContainsFinalizer(pl, finalizer) {
 		return nil
 	}
 	id := pl.Spec.ForProvider.Identity
-	// What was granted last may never have served.
+	// Use the recorded values, because the last grant may never have been deployed.
 	ran, err := p.usage.Provisioned(ctx, id.UID)
 	if err != nil || ran == nil {
 		return err
@@ -101,7 +101,7 @@ func (p *pass) recordDeleted(ctx context.Context, pl *v1alpha1.Placement) error 
 	})
 }
 
-// letGo of a Placement whose environment is gone, after the ledger does not name it any more.
+// letGo removes a Placement's finalizer. Its Ledger entry must be gone first.
 func (p *pass) letGo(ctx context.Context, pl *v1alpha1.Placement) error {
 	if !controllerutil.RemoveFinalizer(pl, finalizer) {
 		return nil

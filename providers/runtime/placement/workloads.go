@@ -20,10 +20,10 @@ func reconciled(w *enginev1.Workload) bool {
 	return w != nil && w.GetCondition(xpv2.TypeReady).ObservedGeneration == w.Generation
 }
 
-// serves reports whether a Workload is as it is asked for.
+// serves reports whether a Workload is ready at its current generation.
 func serves(w *enginev1.Workload) bool { return reconciled(w) && kit.IsReady(w) }
 
-// halted reports whether a Workload is stopped, and is to stay so.
+// halted reports whether a Workload has stopped as its spec requests.
 func halted(w *enginev1.Workload) bool {
 	return serves(w) && w.Spec.ForProvider.Power() == steading.PowerStopped
 }
@@ -56,7 +56,7 @@ func (p *pass) releaseOnMachines(ctx context.Context, held map[types.UID]*Holdin
 	return nil
 }
 
-// recordServed records the usage events of a Workload that serves, and then notes it in the Placement's status.
+// recordServed records a ready Workload's usage events, and then notes the deployment in the Placement's status.
 func (p *pass) recordServed(ctx context.Context, pl *v1alpha1.Placement) error {
 	id, o := pl.Spec.ForProvider.Identity, &pl.Status.AtProvider
 	w := p.workloads[id.UID]

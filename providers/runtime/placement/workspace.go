@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// The least that any image is given.
+// These are the minimum resources of any image.
 const leastCPU, leastMemory = "50m", "64Mi"
 
 // asked is the workspace that the applicant asks for, zero if it asks for none.
@@ -27,18 +27,19 @@ func (a Applicant) heldWorkspace() *v1alpha1.GrantedWorkspace {
 	return a.Held.Grant.Workspace
 }
 
-// needsWorkspace reports whether the runtime is other than its chart has it. A workspace stays one, since its home may have grown.
+// needsWorkspace reports whether the runtime departs from its chart's defaults. Once granted, a workspace is permanent, because its
+// home may have grown.
 func (a Applicant) needsWorkspace() bool {
 	return a.Request.Workspace != nil || a.heldWorkspace() != nil || a.Schedule != nil && a.Schedule.StopAfterIdle != ""
 }
 
-// workspacePending reports whether the grant does not answer the workspace that is needed.
+// workspacePending reports whether the needed workspace differs from the granted one.
 func (a Applicant) workspacePending() bool {
 	w := a.heldWorkspace()
 	return a.needsWorkspace() && (w == nil || w.Digest != a.asked().Digest)
 }
 
-// workspace refuses an image that the operator does not allow, a smaller home, and a chart that knows neither.
+// workspace refuses a chart without workspace support, a disallowed image, and a smaller home.
 func (t *tally) workspace(a Applicant, v *verdict) *v1alpha1.Refusal {
 	if a.needsWorkspace() && t.PlainChart {
 		return refuse(steading.ReasonChartNotResolved,
@@ -73,7 +74,7 @@ func allowed(image string, places []string) bool {
 	return slices.ContainsFunc(places, func(p string) bool { return strings.HasPrefix(repository, strings.TrimSuffix(p, "/")+"/") })
 }
 
-// repositoryOf an image in full, as a node reads it: that of node:22 is docker.io/library/node.
+// repositoryOf returns an image's fully qualified repository, such as docker.io/library/node for node:22.
 func repositoryOf(image string) string {
 	const hub = "docker.io"
 	image, _, _ = strings.Cut(image, "@")
@@ -88,8 +89,8 @@ func repositoryOf(image string) string {
 	return registry + "/" + path
 }
 
-// homeOf is the size of the applicant's home, nil if it has none. What was seen counts first: a volume that failed to grow has
-// less than was granted, and the claim may go back to that.
+// homeOf returns the size of the applicant's home, or nil. The observed size takes precedence: if a volume failed to grow, the claim
+// may return to its real size.
 func (t *tally) homeOf(a Applicant) *resource.Quantity {
 	switch w := a.heldWorkspace(); {
 	case a.Seen.Home != nil:
@@ -155,8 +156,7 @@ func (a Applicant) sameRuntime(g v1alpha1.Grant) bool {
 	return !a.workspacePending() && was.Version == a.Request.Version && was.Docker == g.Docker && sameSize(was.Caps, g.Caps)
 }
 
-// withoutReserve is the CPU and memory that is left after a reserve for components: a tenth, or a quarter if the needs of one
-// cannot be told.
+// withoutReserve subtracts headroom for components from CPU and memory: a tenth, or a quarter if any component's needs are uncertain.
 func withoutReserve(left steading.Resources, components []Candidate) steading.Resources {
 	if len(components) == 0 {
 		return steading.Resources{CPU: left.CPU, Memory: left.Memory}

@@ -14,9 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// attempts are the records that tell what of the release may be on the cluster, oldest first: the revision that Helm calls
-// deployed, and all that was tried since, each of which may have made and changed whatever it names. Helm itself compares an
-// upgrade with the deployed revision alone, and takes down what the last one names alone; the rest it would leave.
+// attempts returns the deployed revision and all later attempts, oldest first. Any of them may have objects on the cluster. Helm alone
+// would orphan some: an upgrade compares only with the deployed revision, and an uninstall reads only the last.
 func (e *helmEngine) attempts() ([]*helm.Release, error) {
 	rs, err := e.cfg.Releases.History(e.name)
 	if err != nil {
@@ -47,12 +46,12 @@ func (e *helmEngine) attempts() ([]*helm.Release, error) {
 	return tried, nil
 }
 
-// comparedWith gives Helm's records as an upgrade is to see them: as if the deployed revision, which Helm compares with, were
-// all that was tried. The record itself stays as it is, since it is what is gone back to.
+// comparedWith returns a storage in which the deployed revision appears to include the objects of all failed attempts, so that an
+// upgrade cleans them up. The stored manifest is unchanged, because a rollback needs it.
 func (e *helmEngine) comparedWith(tried []*helm.Release) (*storage.Storage, error) {
 	from, failed := tried[0], tried[1:]
 	if from.Info.Status != helm.StatusDeployed {
-		// None ever was, and Helm compares with the last.
+		// Without a deployed revision, Helm compares with the last one.
 		return e.cfg.Releases, e.gather(tried)
 	}
 	if len(failed) == 0 {
@@ -68,8 +67,8 @@ func (e *helmEngine) comparedWith(tried []*helm.Release) (*storage.Storage, erro
 	return storage.Init(inDisguise{Driver: e.cfg.Releases.Driver, revision: from.Version, own: from.Manifest, shown: string(m)}), nil
 }
 
-// gather what all of these have in their manifests into that of the last, which failed or is taken down: Helm forgets the
-// others.
+// gather merges the revisions' manifests into the last one's record, because Helm forgets the others. That revision must be failed or
+// about to be uninstalled.
 func (e *helmEngine) gather(rs []*helm.Release) error {
 	if len(rs) < 2 {
 		return nil
@@ -83,7 +82,7 @@ func (e *helmEngine) gather(rs []*helm.Release) error {
 	return errors.Wrapf(e.cfg.Releases.Update(last), "cannot keep what there is of Helm release %s in its last record", e.name)
 }
 
-// together is one manifest of all the objects that records have in theirs.
+// together merges the manifests of several revisions.
 func together(rs ...*helm.Release) (manifest, error) {
 	type key struct {
 		schema.GroupKind
@@ -109,24 +108,24 @@ func together(rs ...*helm.Release) (manifest, error) {
 	return manifestOf(all)
 }
 
-// inDisguise is a store of records that shows one revision with another manifest than its own.
+// inDisguise is a storage driver that substitutes the manifest of one revision.
 type inDisguise struct {
 	driver.Driver
 	revision   int
 	own, shown string
 }
 
-// Query shows the revision with the other manifest.
+// Query returns the revision with the substitute manifest.
 func (d inDisguise) Query(labels map[string]string) ([]*helm.Release, error) {
 	rs, err := d.Driver.Query(labels)
 	out := slices.Clone(rs)
 	for i, r := range out {
 		out[i] = d.with(d.shown, r)
 	}
-	return out, err // Helm asks what kind of error it is: it is not wrapped.
+	return out, err // Not wrapped, because Helm inspects the error.
 }
 
-// Apply keeps the revision's own manifest.
+// Update stores the revision with its original manifest.
 func (d inDisguise) Update(key string, r *helm.Release) error {
 	return d.Driver.Update(key, d.with(d.own, r))
 }

@@ -15,13 +15,12 @@ import (
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 )
 
-// Bounds of Helm's records. Whoever may write Secrets in an environment's namespace can write what looks like one, and a
-// megabyte of it unpacks to a gigabyte.
+// These limits protect against forged Helm records. Anybody who can write Secrets in the namespace can create one, and a megabyte can
+// unpack to a gigabyte.
 const (
 	// maxRecordBytes is how large a record may be once unpacked: a manifest of 4 MiB, as JSON, with room to spare.
 	maxRecordBytes = 16 << 20
-	// maxRecords is how many Secrets may call themselves records of one release. Helm keeps [historyMax], and one more while it
-	// upgrades.
+	// maxRecords limits the records of one release. Helm keeps [historyMax], and one more during an upgrade.
 	maxRecords = 16
 )
 
@@ -30,13 +29,12 @@ func recordsIn(s corev1client.SecretInterface) *storage.Storage {
 	return storage.Init(driver.NewSecrets(boundedSecrets{s}))
 }
 
-// boundedSecrets are the Secrets that Helm keeps its records in. It refuses those that are too large or too many, before Helm
-// unpacks them.
+// boundedSecrets rejects too large or too many records before Helm unpacks them.
 type boundedSecrets struct {
 	corev1client.SecretInterface
 }
 
-// Get a record.
+// Get returns a record after checking its size.
 func (b boundedSecrets) Get(ctx context.Context, name string, o metav1.GetOptions) (*corev1.Secret, error) {
 	s, err := b.SecretInterface.Get(ctx, name, o)
 	if err != nil {
@@ -45,7 +43,7 @@ func (b boundedSecrets) Get(ctx context.Context, name string, o metav1.GetOption
 	return s, checkRecord(s)
 }
 
-// List records.
+// List returns the records after checking their number and sizes.
 func (b boundedSecrets) List(ctx context.Context, o metav1.ListOptions) (*corev1.SecretList, error) {
 	o.Limit = maxRecords
 	l, err := b.SecretInterface.List(ctx, o)
@@ -63,7 +61,7 @@ func (b boundedSecrets) List(ctx context.Context, o metav1.ListOptions) (*corev1
 	return l, nil
 }
 
-// checkRecord unpacks a record as Helm will, and keeps nothing of it.
+// checkRecord checks a record's unpacked size without keeping its contents.
 func checkRecord(s *corev1.Secret) error {
 	packed, err := base64.StdEncoding.DecodeString(string(s.Data["release"]))
 	if err != nil {

@@ -31,7 +31,7 @@ func (e *helmEngine) cleanUp() error {
 	return e.deleteAll(m, kindClaim, kindSecret)
 }
 
-// deleteHooks deletes what the hooks of these revisions have left. Helm leaves that to people, who may delete nothing here.
+// deleteHooks deletes the hook objects of these revisions. Helm leaves that to users, who lack the permission here.
 func (e *helmEngine) deleteHooks(revisions []*helm.Release) error {
 	var errs []error
 	for _, r := range revisions {
@@ -42,7 +42,8 @@ func (e *helmEngine) deleteHooks(revisions []*helm.Release) error {
 	return errors.Wrapf(errors.Join(errs...), "cannot delete the hooks of Helm release %s", e.name)
 }
 
-// deleteAll objects of a manifest that are the release's, but for some kinds and what the chart wants kept.
+// deleteAll deletes the manifest's objects that the release owns. It spares keptKinds, objects with Helm's keep policy, and
+// StatefulSets that would take their volumes along.
 func (e *helmEngine) deleteAll(m manifest, keptKinds ...string) error {
 	objs, err := render.Objects(m)
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// versionOf what is deployed: the runtime's, or that of the component's chart.
+// versionOf returns the runtime's version, or a component's chart version.
 func versionOf(p v1alpha1.ReleaseParameters) string {
 	if p.Component != nil {
 		return p.Chart.Version
@@ -21,8 +21,8 @@ func versionOf(p v1alpha1.ReleaseParameters) string {
 	return p.Version
 }
 
-// componentRequest is what makes a component's request: what the spec says, and which versions of the objects that values
-// come from. Not what is in them, which would show in the digest.
+// componentRequest is the input of a component's request digest. It holds the versions of the valuesFrom objects, not their contents,
+// which the digest could leak.
 type componentRequest struct {
 	UID       string          `json:"uid"`
 	Component string          `json:"component"`
@@ -44,7 +44,7 @@ func componentRequestOf(p v1alpha1.ReleaseParameters, from []string) componentRe
 	return r
 }
 
-// deployComponent with the values of the claim over those that it refers to.
+// deployComponent deploys a component. Inline values override those of valuesFrom.
 func (e *external) deployComponent(ctx context.Context, p v1alpha1.ReleaseParameters, want string) error {
 	merged, secret, err := e.values.read(ctx, p)
 	if err != nil {
@@ -69,7 +69,7 @@ func (e *external) deployComponent(ctx context.Context, p v1alpha1.ReleaseParame
 	}))
 }
 
-// stop scales what runs to zero and suspends what would be run. The runtime's chart does so itself.
+// stop scales a workload to zero or suspends a Job or CronJob. The runtime chart does that itself.
 func stop(obj *unstructured.Unstructured) error {
 	var err error
 	switch obj.GroupVersionKind().GroupKind().String() {

@@ -19,25 +19,25 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
-// A getter gives Helm the deployer's way to a target. Discovery is the target's own, which everybody may read.
+// A getter connects Helm to a cluster as the deployer. Discovery needs no permissions, so it is shared.
 type getter struct {
 	namespace string
 	config    *rest.Config
 	target    *target.Target
 }
 
-// ToRESTConfig is the deployer's.
+// ToRESTConfig returns the deployer's config.
 func (g getter) ToRESTConfig() (*rest.Config, error) { return rest.CopyConfig(g.config), nil }
 
-// ToDiscoveryClient is shared by all releases on the target.
+// ToDiscoveryClient returns the cluster's shared discovery client.
 func (g getter) ToDiscoveryClient() (discovery.CachedDiscoveryInterface, error) {
 	return g.target.Discovery, nil
 }
 
-// ToRESTMapper is shared by all releases on the target.
+// ToRESTMapper returns the cluster's shared REST mapper.
 func (g getter) ToRESTMapper() (meta.RESTMapper, error) { return g.target.Mapper, nil }
 
-// ToRawKubeConfigLoader says which namespace is meant where none is named.
+// ToRawKubeConfigLoader supplies the default namespace.
 func (g getter) ToRawKubeConfigLoader() clientcmd.ClientConfig {
 	return clientcmd.NewDefaultClientConfig(*clientcmdapi.NewConfig(), &clientcmd.ConfigOverrides{
 		Context: clientcmdapi.Context{Namespace: g.namespace},

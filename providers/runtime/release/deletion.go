@@ -18,11 +18,10 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
-// uninstallAttempts are made before a release is left to the deletion of its namespace, if that is due anyway.
+// uninstallAttempts is the number of failures after which a release is left to its namespace's deletion, if that is pending.
 const uninstallAttempts = 3
 
-// observeDeletion finds out how far the deletion has come. The Release goes when Helm keeps no record of it any more, or its
-// namespace is gone or going, with all in it.
+// observeDeletion tracks the uninstall. It returns Missing once Helm has no record of ours, or the namespace is gone or terminating.
 func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Release, ns *corev1.Namespace, err error) (kit.State, error) {
 	if err != nil {
 		return e.unreachable(ctx, mg, err)
@@ -53,7 +52,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Release, ns
 	}
 	if standing, err := e.dependents(ctx, mg); err != nil || len(standing) > 0 {
 		e.deleting(mg, "waiting for "+standing.String())
-		// Its deletion wakes us.
+		// This is a fallback: the Edge's deletion enqueues the Release.
 		e.RequeueAfter(e.o.Deletion.Next(mg.GetDeletionTimestamp().Time, e.o.Clock.Now()))
 		return kit.Current, err
 	}
@@ -65,8 +64,8 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Release, ns
 	return e.uninstallAgain(ctx, mg, op)
 }
 
-// dependents are the edges of the environment that still stand. They go first, so that no name points at a service that is
-// gone. A component may go while its environment stays, and its Edge with it.
+// dependents lists the environment's remaining Edges. They are deleted first, so that no host points at a deleted Service. Components
+// do not wait, because they can be removed while the Edge stays.
 func (e *external) dependents(ctx context.Context, mg *v1alpha1.Release) (kit.Standing, error) {
 	if mg.Spec.ForProvider.Component != nil {
 		return nil, nil
@@ -75,7 +74,8 @@ func (e *external) dependents(ctx context.Context, mg *v1alpha1.Release) (kit.St
 	return d.StandingBefore(ctx, mg, names.LabelComposite, string(mg.Spec.ForProvider.Identity.UID))
 }
 
-// uninstallAgain after it failed, but not at once and not for ever.
+// uninstallAgain retries a failed uninstall with backoff. After uninstallAttempts it defers to the namespace's deletion, or reports a
+// blocker.
 func (e *external) uninstallAgain(ctx context.Context, mg *v1alpha1.Release, op *operation) (kit.State, error) {
 	claim := claimOf(mg)
 	why := kit.CleanMessage(op.err.Error())
@@ -94,7 +94,7 @@ func (e *external) uninstallAgain(ctx context.Context, mg *v1alpha1.Release, op 
 	return kit.Current, e.o.Claims.DeletionBlocked(ctx, mg, claim, steading.ReasonDeployFailed, why)
 }
 
-// unread records of Helm's hold the deletion up like a cluster that is not reached, and count as attempts to uninstall it.
+// unread handles unreadable Helm records. They block the deletion like an unreachable cluster, and count as a failed uninstall.
 func (e *external) unread(ctx context.Context, mg *v1alpha1.Release, err error) (kit.State, error) {
 	op := e.operations.fail(keyOf(mg), uninstalling, err)
 	if left, err := e.leftToNamespace(ctx, mg, op); left || err != nil {
@@ -133,7 +133,7 @@ func (e *external) deleting(mg *v1alpha1.Release, why string) {
 	st.State, st.Reason, st.Message = v1alpha1.ReleaseDeleting, "", why
 }
 
-// forget what this process knew of a release that is gone.
+// forget drops a deleted Release's in-memory state, watches and read permissions.
 func (e *external) forget(ctx context.Context, mg *v1alpha1.Release) error {
 	e.operations.forget(keyOf(mg))
 	e.meters.forget(keyOf(mg))
@@ -146,7 +146,7 @@ func (e *external) forget(ctx context.Context, mg *v1alpha1.Release) error {
 	return e.o.Claims.Deleting(ctx, claimOf(mg))
 }
 
-// unreachable holds up the deletion until the cluster is reached, or an operator gives it up.
+// unreachable blocks the deletion until the cluster is reachable or an operator abandons it.
 func (e *external) unreachable(ctx context.Context, mg *v1alpha1.Release, err error) (kit.State, error) {
 	p := mg.Spec.ForProvider
 	what := fmt.Sprintf("release %s in namespace %s cannot be uninstalled yet", p.ReleaseName, p.Namespace)

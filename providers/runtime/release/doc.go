@@ -1,11 +1,10 @@
-// Package release deploys an environment's runtime with Helm, in process, as the environment's own deployer account.
+// Package release deploys an environment's runtime and components with the Helm SDK.
 //
-// A Release's reconciler only looks and decides: each pass sees the records Helm keeps, the workloads and the operation in
-// flight, and comes to a verdict (see verdict.go). What takes time runs in a goroutine of its own, at most one a release
-// (operations.go), and wakes the reconciler when it is done. What a process that died left half done is repaired by the
-// next.
+// A reconcile reads Helm's records, the workloads and any running operation, and decides what to do (verdict.go). Helm runs in the
+// background, one operation per release at a time, and enqueues the Release when it ends (operations.go). An operation that a crash
+// interrupted is repaired after the restart.
 //
-// Charts have no power of their own: Helm acts as steading-deployer, which is bound in one namespace, and what a chart
-// renders is checked and stamped before it is sent (review.go, stamp.go). Helm runs its hooks (hooks.go), with a client that
-// waits for them our way (kubeclient.go, hookwait.go).
+// Charts are untrusted. Helm acts as steading-deployer, which is bound in one namespace, and rendered objects are checked and labelled
+// before they are applied (review.go, stamp.go). Helm runs the hooks (hooks.go), but this package waits for them (kubeclient.go,
+// hookwait.go).
 package release

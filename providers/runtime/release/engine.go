@@ -30,26 +30,26 @@ func init() { kube.ManagedFieldsManager = "steading-helm" }
 // A helmEngine drives Helm for one release.
 type helmEngine struct {
 	cfg *action.Configuration
-	// renderer of charts, each in a process of its own.
+	// renderer runs each chart in a child process.
 	renderer *render.Renderer
-	// rest is what templates look things up with. Nil: nothing is found.
+	// rest serves the template function lookup. If it is nil, lookup finds nothing.
 	rest *rest.Config
 	name string
-	// live objects, to tell whose they are.
+	// live reads existing objects, to check their owner.
 	live live
-	// witness of the requests. May be nil.
+	// witness records transient request failures. May be nil.
 	witness *witness
-	// cluster is asked what the deployer may do. May be nil.
+	// cluster is used to check the deployer's permissions. May be nil.
 	cluster kubernetes.Interface
-	// wait is how the operation waits for hooks, and failedHook is the one that ended it.
+	// wait configures the wait for hooks. The error of a failed hook goes into failedHook.
 	wait       hookWait
 	failedHook error
-	// keepSecrets of hooks: a generated password has to stay the one that a volume was set up with.
+	// keepSecrets preserves the Secrets of hooks: a volume may have been initialized with a generated password.
 	keepSecrets bool
 	stamp
 }
 
-// A deployment is what is to be deployed.
+// A deployment is the input of an install or upgrade.
 type deployment struct {
 	// chart returns the chart's archive.
 	chart  func() ([]byte, error)
@@ -60,19 +60,18 @@ type deployment struct {
 	circumstances
 }
 
-// circumstances of a deployment, which the chart does not see.
+// circumstances are a deployment's inputs that the chart does not see.
 type circumstances struct {
 	// content of the request: see [contentOf].
 	content string
-	// served is whether the release ever did. It is then not cleaned up, even if Helm's records are lost.
+	// served is true if the release was ever ready. A failed install is then not cleaned up, even if Helm's records were lost.
 	served bool
 	wait   hookWait
 }
 
-// A prepared deployment has been rendered and checked. What was rendered is what is installed: a chart may render something
-// else each time.
+// A prepared deployment has been rendered and checked. Exactly that output is installed, because a second rendering could differ.
 type prepared struct {
-	// chart as Helm records it: without its templates, which nobody renders any more.
+	// chart is what Helm records. The original templates are omitted.
 	chart    *chart.Chart
 	manifest manifest
 	runHooks bool
@@ -82,7 +81,7 @@ type prepared struct {
 	description string
 }
 
-// deploy installs or upgrades, after repairing what an operation that died has left.
+// deploy installs or upgrades the release, after repairing any interrupted operation.
 func (e *helmEngine) deploy(ctx context.Context, d deployment) error {
 	from, err := e.origin()
 	if err != nil {
@@ -107,13 +106,13 @@ func (e *helmEngine) deploy(ctx context.Context, d deployment) error {
 		return errors.Wrapf(err, "cannot upgrade Helm release %s", e.name)
 	}
 	if !d.served && !errors.As(err, new(*lostError)) {
-		_ = e.cleanUp() // The install's error is the one to tell, and the next attempt cleans up again.
+		_ = e.cleanUp() // Report the install's error. The next attempt cleans up again.
 	}
 	return errors.Wrapf(err, "cannot install Helm release %s", e.name)
 }
 
-// install and upgrade take no context. Helm would abandon what it does rather than end it, and when a context ends just
-// after an upgrade did, Helm may still mark the upgrade failed. Each of its requests has a timeout of its own.
+// install and upgrade take no context. On cancellation Helm returns without stopping its work, and may mark a finished upgrade as
+// failed. Each request has its own timeout instead.
 func (e *helmEngine) install(p prepared) error {
 	in := action.NewInstall(e.cfg)
 	in.ReleaseName, in.Namespace = e.name, e.namespace
@@ -148,8 +147,8 @@ func (e *helmEngine) upgrade(p prepared) error {
 	return e.witness.judge(err)
 }
 
-// rollback deploys what an earlier revision did, object by object, and leaves nothing of what was tried since. It is an upgrade,
-// so that it goes through the same checks and its record tells what was rolled back.
+// rollback redeploys an earlier revision's objects and removes those of later attempts. It is implemented as an upgrade, so that the
+// same checks apply and the record can name the failed request.
 func (e *helmEngine) rollback(to int64, labels map[string]string, description string) error {
 	if _, err := e.repaired(); err != nil {
 		return err
@@ -180,7 +179,7 @@ func (e *helmEngine) rollback(to int64, labels map[string]string, description st
 	return errors.Wrapf(e.upgrade(p), "cannot upgrade Helm release %s", e.name)
 }
 
-// uninstall takes the release down, and nothing of another's. One that does not exist is down.
+// uninstall deletes the release, sparing objects that others own. A missing release is not an error.
 func (e *helmEngine) uninstall() error {
 	last, err := e.cfg.Releases.Last(e.name)
 	if errors.Is(err, driver.ErrReleaseNotFound) {
@@ -203,7 +202,7 @@ func (e *helmEngine) uninstall() error {
 	deadline := time.Now().Add(deleteHookTimeout)
 	e.wait = hookWait{progress: func(rollout) bool { return time.Now().Before(deadline) }}
 	if _, err = un.Run(e.name); err != nil && !un.DisableHooks {
-		// No chart can prevent its removal.
+		// Retry without hooks, so that a chart cannot prevent its own removal.
 		un.DisableHooks = true
 		_, err = un.Run(e.name)
 	}
@@ -213,7 +212,7 @@ func (e *helmEngine) uninstall() error {
 	return e.deleteHooks(tried)
 }
 
-// supersede revisions that Helm still calls deployed. Those that are gone are left out.
+// supersede marks revisions as superseded, skipping missing ones.
 func (e *helmEngine) supersede(revisions []int64) error {
 	for _, n := range revisions {
 		r, err := e.cfg.Releases.Get(e.name, int(n))
@@ -223,7 +222,7 @@ func (e *helmEngine) supersede(revisions []int64) error {
 		if err != nil {
 			return errors.Wrapf(err, "cannot read revision %d of Helm release %s", n, e.name)
 		}
-		// As Helm does it: the description goes on saying what was deployed.
+		// Keep the description, as Helm does.
 		r.Info.Status = helm.StatusSuperseded
 		if err := e.cfg.Releases.Update(r); err != nil {
 			return errors.Wrapf(err, "cannot mark revision %d of Helm release %s superseded", n, e.name)
@@ -242,8 +241,8 @@ func (e *helmEngine) imageOf(revision int64) (string, error) {
 	return image, nil
 }
 
-// repaired returns the last revision, nil if there is none, after undoing what an operation has left that nobody carries
-// on with. The caller knows that there is none of this process; the lease, that there is no other process.
+// repaired resolves an interrupted operation and returns the last revision, or nil. No other operation can be running: the caller
+// ensures that within this process, and the lease across processes.
 func (e *helmEngine) repaired() (*helm.Release, error) {
 	last, err := e.cfg.Releases.Last(e.name)
 	if errors.Is(err, driver.ErrReleaseNotFound) {
@@ -256,7 +255,7 @@ func (e *helmEngine) repaired() (*helm.Release, error) {
 	case status == helm.StatusUninstalling || status == helm.StatusUninstalled:
 		return nil, e.uninstall()
 	case status.IsPending():
-		// Its record is kept, of an install too: it alone tells what was made.
+		// Keep the record even of a first install, because nothing else lists the created objects.
 		last.SetStatus(helm.StatusFailed, "interrupted")
 		return last, errors.Wrapf(e.cfg.Releases.Update(last), "cannot mark an operation on Helm release %s that was interrupted", e.name)
 	default:
@@ -264,7 +263,7 @@ func (e *helmEngine) repaired() (*helm.Release, error) {
 	}
 }
 
-// prepare renders the chart without sending anything, and refuses what may not be deployed before Helm records it.
+// prepare renders and checks the chart, so that a refusal comes before Helm writes anything.
 func (e *helmEngine) prepare(ctx context.Context, d deployment, from origin) (prepared, error) {
 	r, err := e.render(ctx, d, from)
 	if err != nil {
@@ -286,12 +285,12 @@ func (e *helmEngine) prepare(ctx context.Context, d deployment, from origin) (pr
 	return p, err
 }
 
-// recorded is a chart as Helm records it.
+// recorded returns a chart that has only metadata.
 func recorded(name, version, appVersion string) *chart.Chart {
 	return &chart.Chart{Metadata: &chart.Metadata{APIVersion: chart.APIVersionV2, Name: name, Version: version, AppVersion: appVersion}}
 }
 
-// workload is the line with the kind of a Deployment or StatefulSet in what was stamped, whose YAML is written by us.
+// workload matches Deployments and StatefulSets in a manifest. A regexp is safe because this package serialized the YAML.
 var workload = regexp.MustCompile(`(?m)^kind: (Deployment|StatefulSet)$`)
 
 func (e *helmEngine) render(ctx context.Context, d deployment, from origin) (*render.Rendered, error) {
@@ -314,7 +313,7 @@ func (e *helmEngine) render(ctx context.Context, d deployment, from origin) (*re
 	return r, err
 }
 
-// set leaves out the labels that are to be dropped: a first revision has none to drop.
+// set drops the unset markers, which only an upgrade needs.
 func set(labels map[string]string) map[string]string {
 	out := map[string]string{}
 	for k, v := range labels {

@@ -21,7 +21,8 @@ import (
 // hooksDue is the labelHooks of a release that was installed stopped. Its install Jobs run when it starts.
 const hooksDue = "due"
 
-// contentOf a request is its digest without what Steading changes by itself. Hooks run once for each content.
+// contentOf returns a request's digest without the power state and default memory, which Steading changes by itself. Hooks run once
+// per content.
 func contentOf(p v1alpha1.ReleaseParameters, from []string) string {
 	p = *p.DeepCopy()
 	p.Power = ""
@@ -53,12 +54,12 @@ func (e *helmEngine) origin() (origin, error) {
 	return o, errors.Wrapf(err, "cannot read Helm release %s", e.name)
 }
 
-// installs reports whether the chart is to see an install. To Helm it may be an upgrade, as after an install that failed.
+// installs reports whether the chart is rendered as an install. Helm may still run an upgrade, as after a failed install.
 func (o origin) installs() bool {
 	return o.succeeded == nil || o.succeeded.Labels[labelHooks] == hooksDue
 }
 
-// repeats reports whether this goes on with an install that has begun: its retry, or its first start.
+// repeats reports whether the deployment continues an install, as its retry or its first start.
 func (o origin) repeats(content string) bool {
 	return o.last != nil && o.installs() && slices.Contains([]string{content, hooksDue}, o.last.Labels[labelHooks])
 }
@@ -100,7 +101,7 @@ func (p *prepared) addHooks(hooks []*unstructured.Unstructured, from origin, con
 	return nil
 }
 
-// addHook as a file that a template prints, so that nothing of a tenant's is run as a template in this process.
+// addHook adds a hook as a file that a fixed template prints, so that this process never executes a tenant's template.
 func (p *prepared) addHook(manifest []byte) {
 	name := fmt.Sprintf("hook-%04d.yaml", len(p.chart.Files))
 	p.chart.Files = append(p.chart.Files, &chart.File{Name: name, Data: manifest})
@@ -139,7 +140,7 @@ func (e *helmEngine) hook(obj *unstructured.Unstructured) error {
 	if err := s.object(obj); err != nil {
 		return err
 	}
-	// A Job that is deleted at once could not be seen to succeed.
+	// Keep a finished Job long enough to observe its result.
 	const leastTTL = int64(60)
 	if ttl, set, _ := unstructured.NestedInt64(obj.Object, "spec", "ttlSecondsAfterFinished"); set {
 		_ = unstructured.SetNestedField(obj.Object, max(ttl, leastTTL), "spec", "ttlSecondsAfterFinished") // It was just read.

@@ -30,13 +30,13 @@ const (
 // A hookError says that a hook ran and failed.
 type hookError struct{ error }
 
-// A hookWait says how hooks are waited for.
+// A hookWait configures the wait for hooks.
 type hookWait struct {
-	// timeout of a hook, and patience while its pod has no node. Zero: the defaults.
+	// timeout limits a hook, and patience the time that its pod may be unschedulable. Zero means the default.
 	timeout, patience time.Duration
 	// stuck is how long its pod may be refused, or lack its image. Zero: [RollbackAfter].
 	stuck time.Duration
-	// progress is told what is waited for, and reports whether to go on. May be nil.
+	// progress receives the hook's state and returns false to abort. May be nil.
 	progress func(rollout) bool
 }
 
@@ -55,11 +55,11 @@ type hookJob struct {
 	hookWait
 	cluster         kubernetes.Interface
 	namespace, name string
-	// pods that it had when it last had any, newest first.
+	// pods is the last non-empty list of the Job's pods, newest first.
 	pods []corev1.Pod
 }
 
-// await the Job's end. One that has failed stays for its logs; one that is given up is deleted.
+// await waits for the Job to end. A failed Job is kept for its logs; an aborted one is deleted.
 func (j *hookJob) await(ctx context.Context) error {
 	jobs := j.cluster.BatchV1().Jobs(j.namespace)
 	timeout, patience := cmp.Or(j.timeout, hookTimeout), cmp.Or(j.patience, schedulingPatience)
@@ -104,7 +104,7 @@ func (*hookJob) running() rollout {
 	return rollout{reason: steading.ReasonRollingOut, message: "waiting for it to end"}
 }
 
-// outcome of a Job. Only the words of an error depend on its pods, so they need not be readable.
+// outcome reports whether and how a Job ended. Pods only add detail to the error, so a failure to list them is ignored.
 func (j *hookJob) outcome(ctx context.Context, job *batchv1.Job) (ended bool, err error) {
 	l, err := j.cluster.CoreV1().Pods(j.namespace).List(ctx, metav1.ListOptions{LabelSelector: metav1.FormatLabelSelector(job.Spec.Selector)})
 	if err == nil && len(l.Items) > 0 {
@@ -123,7 +123,7 @@ func (j *hookJob) outcome(ctx context.Context, job *batchv1.Job) (ended bool, er
 	return false, nil
 }
 
-// look for what keeps a Job's pod from running. A container that exits is the Job's own to retry.
+// look finds what keeps a Job's pod from running. An exited container is no failure here, because the Job retries it.
 func (j *hookJob) look(ctx context.Context, job *batchv1.Job) rollout {
 	if len(j.pods) == 0 {
 		if events, err := readEvents(ctx, j.cluster, j.namespace, job.UID); err == nil && refusalIn(events, time.Time{}) != "" {
@@ -141,7 +141,7 @@ func (j *hookJob) look(ctx context.Context, job *batchv1.Job) rollout {
 	return j.running()
 }
 
-// lastWords of the newest container that failed or still runs, as the end of a sentence.
+// lastWords returns a message suffix with the output of the newest failed or running container.
 func (j *hookJob) lastWords(ctx context.Context) string {
 	for _, pod := range j.pods {
 		for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
@@ -157,7 +157,7 @@ func (j *hookJob) lastWords(ctx context.Context) string {
 	return ""
 }
 
-// logOf a container is its last lines. None is cut, since half a secret value would not be recognized and withheld.
+// logOf returns a container's last log lines. It never truncates a line, because a partial secret would escape redaction.
 func (j *hookJob) logOf(ctx context.Context, pod, container string) string {
 	const mostRead, mostShown = 16 << 10, 600
 	stream, err := j.cluster.CoreV1().Pods(j.namespace).GetLogs(pod, &corev1.PodLogOptions{Container: container, TailLines: new(int64(5))}).Stream(ctx)

@@ -36,8 +36,8 @@ func ImageOf(ctx context.Context, secrets client.Reader, config v1alpha1.Provide
 	return registries{secrets: secrets, config: config}.image(ctx, p)
 }
 
-// chooseImage for the version asked for: the tenant's own, unless it has no registry, or a credential that reads the
-// canonical image finds that the tenant's is not there.
+// chooseImage picks the tenant's own image. It falls back to the canonical one if the tenant has no registry or the image is confirmed
+// missing.
 func chooseImage(ctx context.Context, r prober, config v1alpha1.ProviderConfigSpec, p v1alpha1.ReleaseParameters) *steading.ChosenImage {
 	control := config.CanonicalImage + ":" + p.Version
 	if p.Registry == nil {
@@ -55,8 +55,8 @@ func chooseImage(ctx context.Context, r prober, config v1alpha1.ProviderConfigSp
 	}
 }
 
-// substitute the canonical image for one that is not published. That is right for a tenant that has none yet. For the
-// platform's own tenant it may hide that it runs under another name than its image is published under, which is said.
+// substitute falls back to the canonical image. For the platform's own tenant, it also reports an image published under the configured
+// platformTenant, since the fallback would hide that name mismatch.
 func substitute(ctx context.Context, r prober, declared, control string, p v1alpha1.ReleaseParameters) *steading.ChosenImage {
 	own := ownImage(p)
 	i := &steading.ChosenImage{
@@ -82,8 +82,8 @@ func image(p v1alpha1.ReleaseParameters, tenant string) string {
 	return names.RuntimeImage(p.Registry.Prefix, tenant) + ":" + p.Version
 }
 
-// stands reports whether an image that was chosen is still for the version and registry asked for. It is then kept, so
-// that stopping and starting, or a new size, never changes what runs.
+// stands reports whether a chosen image still matches the requested version and registry. It is then kept, so that a restart or resize
+// never changes the image.
 func stands(i *steading.ChosenImage, p v1alpha1.ReleaseParameters) bool {
 	switch {
 	case i == nil:

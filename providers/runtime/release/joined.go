@@ -10,10 +10,9 @@ import (
 	"k8s.io/client-go/kubernetes/scheme"
 )
 
-// joined is what Helm has to take an object for that may be as either of two manifests has it, or in between, so that the next
-// one comes out whole. It has every field that either has, so that each is removed which the next has not; and none with a
-// value that the next could share with it while the object on the cluster has the other, since Helm compares kinds that it does
-// not know with nothing else.
+// joined merges two versions of an object into the "old" side of Helm's patch, for when the live object may match either. The result
+// has the fields of both, so that the patch removes any that the next manifest lacks. Conflicting values become nil, so that the patch
+// always sets them: for custom kinds, Helm does not compare with the live object.
 func joined(a, b *unstructured.Unstructured) *unstructured.Unstructured {
 	if a.GroupVersionKind() != b.GroupVersionKind() {
 		return b
@@ -21,7 +20,7 @@ func joined(a, b *unstructured.Unstructured) *unstructured.Unstructured {
 	return &unstructured.Unstructured{Object: joinedMaps(a.Object, b.Object, fieldsOf(a))}
 }
 
-// fieldsOf a kind as strategic merge patches see them, which Helm makes for the kinds that it knows. Nil: it knows it not.
+// fieldsOf returns a kind's strategic merge metadata, or nil for a custom kind.
 func fieldsOf(obj *unstructured.Unstructured) strategicpatch.LookupPatchMeta {
 	typed, err := scheme.Scheme.New(obj.GroupVersionKind())
 	if err != nil {
@@ -44,7 +43,7 @@ func joinedMaps(a, b map[string]any, fields strategicpatch.LookupPatchMeta) map[
 	return out
 }
 
-// joinedValues of a field. Nil is a value that is in neither.
+// joinedValues merges one field. It returns nil if the values conflict.
 func joinedValues(a, b any, key string, fields strategicpatch.LookupPatchMeta) any {
 	mapA, isA := a.(map[string]any)
 	mapB, isB := b.(map[string]any)
@@ -62,7 +61,7 @@ func joinedValues(a, b any, key string, fields strategicpatch.LookupPatchMeta) a
 	return nil
 }
 
-// joinedLists of items that are told apart by a key, or by themselves if it is empty.
+// joinedLists merges two lists by the merge key id, or by value if the items are scalars.
 func joinedLists(a, b []any, id string, fields strategicpatch.LookupPatchMeta) []any {
 	idOf := func(item any) string {
 		if m, ok := item.(map[string]any); ok {
@@ -89,7 +88,7 @@ func joinedLists(a, b []any, id string, fields strategicpatch.LookupPatchMeta) [
 	return out
 }
 
-// fieldsIn a field.
+// fieldsIn returns the merge metadata of a nested struct.
 func fieldsIn(key string, fields strategicpatch.LookupPatchMeta) strategicpatch.LookupPatchMeta {
 	if fields == nil {
 		return nil
@@ -101,7 +100,7 @@ func fieldsIn(key string, fields strategicpatch.LookupPatchMeta) strategicpatch.
 	return in
 }
 
-// itemsIn a field that is a list which patches merge: what tells them apart, and their fields.
+// itemsIn returns the merge key and item metadata of a list, if its patch strategy is merge.
 func itemsIn(key string, fields strategicpatch.LookupPatchMeta) (string, strategicpatch.LookupPatchMeta, bool) {
 	if fields == nil {
 		return "", nil, false

@@ -17,11 +17,11 @@ const (
 	kindClaim = "PersistentVolumeClaim"
 )
 
-// A kubeClient is Helm's client, changed where it handles hooks and Jobs.
+// A kubeClient overrides how Helm's client handles hooks and Jobs.
 type kubeClient struct {
 	*kube.Client
 	engine *helmEngine
-	// await the end of a Job.
+	// await blocks until a Job ends.
 	await func(job string) error
 }
 
@@ -48,7 +48,7 @@ func (c kubeClient) keeps(hook *unstructured.Unstructured) bool {
 	return hook.GetKind() == kindClaim || hook.GetKind() == kindSecret && c.engine.keepSecrets
 }
 
-// Create replaces what an earlier run of a hook has left, whatever its delete policy: nobody else could delete it.
+// Create replaces a hook's object from an earlier run regardless of its delete policy, because users cannot delete it.
 func (c kubeClient) Create(l kube.ResourceList) (*kube.Result, error) {
 	hook := hookIn(l)
 	if hook == nil {
@@ -64,7 +64,7 @@ func (c kubeClient) Create(l kube.ResourceList) (*kube.Result, error) {
 	return c.Client.Create(l)
 }
 
-// Delete spares volumes, and what has a hook's name but belongs to another release.
+// Delete spares hook objects that are kept or that belong to another release.
 func (c kubeClient) Delete(l kube.ResourceList) (*kube.Result, []error) {
 	hook := hookIn(l)
 	if hook == nil {
@@ -81,8 +81,8 @@ func (c kubeClient) Delete(l kube.ResourceList) (*kube.Result, []error) {
 // WaitForDelete has nothing to do: Delete has waited.
 func (kubeClient) WaitForDelete(kube.ResourceList, time.Duration) error { return nil }
 
-// remove one object if it is the release's, and wait until it is gone. A Job's pods go first, so that no migration runs twice
-// at a time.
+// remove deletes an object that the release owns and waits until it is gone. A Job's pods are deleted first, so that two migrations
+// never overlap.
 func (c kubeClient) remove(one kube.ResourceList) error {
 	obj, _ := one[0].Object.(*unstructured.Unstructured)
 	if has, err := c.engine.has(obj); !has {

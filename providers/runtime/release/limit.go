@@ -11,8 +11,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// limit the containers of a pod that have no limit, and request more than the namespace's default limit may be. Many charts name no
-// limits, and with the default no such pod could be made. The component's own default for memory, if any, comes first.
+// limit adds missing limits to a pod's containers. Many charts set only requests, and the pod would be invalid if those exceeded the
+// namespace's default limit. If defaultMemory is set, it is the smallest memory limit added.
 func limit(pod map[string]any, defaultMemory *resource.Quantity) error {
 	if whole, _, _ := unstructured.NestedFieldNoCopy(pod, "spec", "resources", "limits", "memory"); whole != nil {
 		defaultMemory = nil
@@ -23,7 +23,7 @@ func limit(pod map[string]any, defaultMemory *resource.Quantity) error {
 		for _, c := range containers {
 			container, ok := c.(map[string]any)
 			if !ok {
-				continue // The API server says so.
+				continue // The API server reports the malformed entry.
 			}
 			if err := limitContainer(container, defaultMemory); err != nil {
 				return refuse("cannot limit a container to what it requests: %w", err)
@@ -55,7 +55,7 @@ func limitContainer(c map[string]any, defaultMemory *resource.Quantity) error {
 			return err
 		}
 		if l.Name == string(corev1.ResourceMemory) && memory.IsZero() {
-			// Kubernetes would request the whole limit of the node.
+			// Without a request, Kubernetes would reserve the whole limit on the node.
 			if err := setNested(c, "128Mi", "resources", "requests", l.Name); err != nil {
 				return err
 			}
@@ -64,7 +64,7 @@ func limitContainer(c map[string]any, defaultMemory *resource.Quantity) error {
 	return nil
 }
 
-// requested by a container of a resource. Zero: it requests none.
+// requested returns a container's request for a resource, or zero.
 func requested(c map[string]any, name corev1.ResourceName) (resource.Quantity, error) {
 	request, _, _ := unstructured.NestedFieldNoCopy(c, "resources", "requests", string(name))
 	if request == nil {

@@ -50,7 +50,7 @@ func (e *external) measure(ctx context.Context, mg *v1alpha1.Release, pod *corev
 	var err error
 	switch m.sample, err = e.helm.sample(ctx, pod); {
 	case err != nil:
-		// The cause differs from try to try, and status must not.
+		// The message is fixed, because the error varies between attempts and would churn the status.
 		m.problem = "use cannot be measured, since the provider cannot run a command in the runtime; see whether kubectl exec can"
 		if before.problem == "" {
 			e.o.Claims.Event(ctx, claimOf(mg), event.Warning("UseUnknown", err))

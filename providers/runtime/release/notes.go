@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// notes say what the owner of a release that serves would not expect. They change nothing, and read only caches of the clusters.
+// notes returns warnings about a deployed release for its status message. It reads the clusters only through caches.
 func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s sight) string {
 	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
 	if s.status.Deployed == nil || s.status.Deployed.Version != versionOf(p) {
@@ -44,7 +44,7 @@ func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s sight) str
 	return kit.CleanMessage(strings.Join(slices.DeleteFunc(distinct(all), func(note string) bool { return note == "" }), "; "))
 }
 
-// outOfMemory says what to set for a container that was last killed for memory. It is empty for any other.
+// outOfMemory returns advice for a container that was last OOM-killed, or "".
 func outOfMemory(pod corev1.Pod, c corev1.ContainerStatus) string {
 	if t := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated); t == nil || t.Reason != "OOMKilled" {
 		return ""

@@ -14,9 +14,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// exact returns the parameters with a component's whole numbers as its claim has them. Crossplane hands numbers to functions as
-// float64, so that those from 2^53 on reach a Release without their last digits. Nothing else is taken from the claim, which may not
-// have been admitted. Values that lost nothing stay the same bytes, and so keep their digest.
+// exact restores a component's large integers from its claim. Crossplane passes numbers to functions as float64, which rounds them
+// from 2^53 up. Nothing else is taken from the claim, which may not be admitted. Unaffected values keep their bytes and thus their
+// digest.
 func exact(ctx context.Context, claims client.Reader, p v1alpha1.ReleaseParameters) (v1alpha1.ReleaseParameters, error) {
 	if !mayBeRounded(p) {
 		return p, nil
@@ -43,12 +43,13 @@ func exact(ctx context.Context, claims client.Reader, p v1alpha1.ReleaseParamete
 	return p, errors.Wrap(err, "cannot write the values")
 }
 
-// readsClaim reports whether a Release takes digits from this claim. A change of those alone does not change the Release.
+// readsClaim reports whether a Release restores large integers from this claim. Editing only their last digits leaves the Release's
+// spec unchanged.
 func readsClaim(mg *v1alpha1.Release, claim client.Object) bool {
 	return componentOf(mg, claim) && mayBeRounded(mg.Spec.ForProvider)
 }
 
-// mayBeRounded reports whether a component has values that need its claim.
+// mayBeRounded reports whether a component's values contain an integer too large for a float64.
 func mayBeRounded(p v1alpha1.ReleaseParameters) bool {
 	r := restoration{}
 	r.restore(decoded(p.Values), nil)
@@ -92,7 +93,7 @@ func (r *restoration) restore(value, written any) any {
 	return written
 }
 
-// rounded is a number as a float64, and 0 for any other value.
+// rounded converts a number to float64. It returns 0 for other types.
 func rounded(value any) float64 {
 	if n, ok := value.(int64); ok {
 		return float64(n)

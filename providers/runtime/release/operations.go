@@ -19,16 +19,15 @@ const (
 	uninstalling = "uninstall"
 )
 
-// First and longest wait before an operation that failed is tried again. What a chart may not do it still may not later,
-// unless something else is looked up, so that is tried rarely.
+// A failed operation is retried with exponential backoff. A refused chart is retried rarely, because only a different lookup result
+// could change the outcome.
 const (
 	firstRetry   = 5 * time.Second
 	longestRetry = 5 * time.Minute
 	refusedRetry = 10 * time.Minute
 )
 
-// Operations are the Helm operations of this process: at most one a release, each in a goroutine of its own. They end
-// when the manager, to which they are added, does.
+// operations runs Helm operations in goroutines, one per release at a time. The manager cancels them on shutdown.
 type operations struct {
 	clock clock.Clock
 	wake  func(types.NamespacedName)
@@ -40,17 +39,17 @@ type operations struct {
 	last map[types.NamespacedName]*operation
 }
 
-// An operation is the last one of a release.
+// An operation is a release's running or most recent Helm operation.
 type operation struct {
 	kind     string
 	request  string
 	running  bool
 	err      error
-	attempts int // in a row, with this request
+	attempts int // consecutive, for this request
 	ended    time.Time
-	// image that was chosen, if one was.
+	// image is the chosen image, or nil.
 	image *steading.ChosenImage
-	// hook that it waits for, and whether it is to give that up.
+	// hook is the state of the awaited hook. Setting interrupted aborts that wait.
 	hook        rollout
 	interrupted bool
 }
@@ -79,7 +78,7 @@ func (o *operations) of(release types.NamespacedName) *operation {
 	return &c
 }
 
-// forget a release that is gone.
+// forget drops a release's operation unless it is running.
 func (o *operations) forget(release types.NamespacedName) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -88,7 +87,7 @@ func (o *operations) forget(release types.NamespacedName) {
 	}
 }
 
-// begin an operation, unless one is running.
+// begin starts an operation unless one is running.
 func (o *operations) begin(release types.NamespacedName, kind, request string, run func(context.Context) (*steading.ChosenImage, error)) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -111,7 +110,7 @@ func (o *operations) begin(release types.NamespacedName, kind, request string, r
 	}()
 }
 
-// progress notes which hook the running operation waits for, and reports whether it is to go on.
+// progress records the awaited hook's state. It returns false if the operation was interrupted.
 func (o *operations) progress(release types.NamespacedName, hook rollout) bool {
 	o.mu.Lock()
 	op := o.last[release]
@@ -124,7 +123,7 @@ func (o *operations) progress(release types.NamespacedName, hook rollout) bool {
 	return !interrupted
 }
 
-// interrupt the hooks of a running deployment.
+// interrupt aborts the hooks of a running deployment.
 func (o *operations) interrupt(release types.NamespacedName) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -133,8 +132,8 @@ func (o *operations) interrupt(release types.NamespacedName) {
 	}
 }
 
-// fail notes that an operation failed before it could begin, and returns a copy of it. Until it is to be tried again it is the
-// same attempt.
+// fail records an operation that failed before it started, and returns a copy. Failures within one backoff period count as one
+// attempt.
 func (o *operations) fail(release types.NamespacedName, kind string, err error) *operation {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -147,7 +146,7 @@ func (o *operations) fail(release types.NamespacedName, kind string, err error) 
 	return &c
 }
 
-// attemptsAt this that failed in a row, if it was the last that was done.
+// attemptsAt returns the number of consecutive failures of this kind and request.
 func (op *operation) attemptsAt(kind, request string) int {
 	if !op.failed(kind, request) {
 		return 0
@@ -161,7 +160,7 @@ func (o *operations) finish(_ types.NamespacedName, op *operation, image *steadi
 	op.running, op.image, op.err, op.ended = false, image, err, o.clock.Now()
 }
 
-// failed reports whether the operation was this one and did not work.
+// failed reports whether op has this kind and request, and ended with an error.
 func (op *operation) failed(kind, request string) bool {
 	return op != nil && !op.running && op.err != nil && op.kind == kind && op.request == request
 }
@@ -169,7 +168,7 @@ func (op *operation) failed(kind, request string) bool {
 // refused reports whether it failed because the chart may not be deployed.
 func (op *operation) refused() bool { return errors.As(op.err, new(*refusedError)) }
 
-// retry is how long after now it is to be tried again; at most zero when it is due.
+// retry returns the time until the next attempt, which is zero or negative once it is due.
 func (op *operation) retry(now time.Time) time.Duration {
 	wait := firstRetry
 	for range op.attempts - 1 {

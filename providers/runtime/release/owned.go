@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// A live func returns what there is on the cluster of a rendered object, nil if it is not there.
+// A live func returns the cluster's copy of a rendered object, or nil.
 type live func(obj *unstructured.Unstructured) (metav1.Object, error)
 
 // liveIn reads the metadata of objects, of the kinds that the mapper knows, until ctx is done.
@@ -23,7 +23,7 @@ func liveIn(ctx context.Context, m metadata.Interface, mapper meta.RESTMapper) l
 		gvk := obj.GroupVersionKind()
 		mapping, err := mapper.RESTMapping(gvk.GroupKind(), gvk.Version)
 		if meta.IsNoMatchError(err) {
-			return nil, nil // Nothing is left of a kind that is gone.
+			return nil, nil // A kind that is not served has no objects.
 		}
 		if err != nil {
 			return nil, errors.Wrapf(err, "cannot look up the kind of %s", describe(obj))
@@ -42,9 +42,8 @@ func (e *helmEngine) has(obj *unstructured.Unstructured) (bool, error) {
 	return err == nil && found != nil && found.GetAnnotations()[releaseNameAnnotation] == e.name, err
 }
 
-// disown takes out of a record what belongs to another release of the namespace. An operation that lost a race for a name
-// has that object in its record all the same, and Helm, which asks whose an object is only where its record has it not,
-// would change it with the next upgrade and delete it with the release.
+// disown removes other releases' objects from a record. An operation that lost a race for a name still lists that object. Helm checks
+// ownership only for unlisted objects, so it would later modify or delete this one.
 func (e *helmEngine) disown(r *helm.Release) error {
 	objs, err := render.Objects([]byte(r.Manifest))
 	if err != nil {

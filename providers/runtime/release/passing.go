@@ -7,11 +7,11 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 )
 
-// passingAttempts are made at a deployment that fails for a reason that passes, before it counts as failed.
+// passingAttempts is the number of attempts after which a transient error counts as a failure.
 const passingAttempts = 3
 
-// passing reports whether an operation failed for a reason that says nothing about what it was to deploy: a request or its
-// answer was lost, or the API server could not answer. It is tried again, where something else would be rolled back.
+// passing reports whether an operation failed because of the network or the API server, and has attempts left. It is then retried
+// instead of rolled back.
 func (o *operation) passing() bool {
 	if o == nil || o.running || o.err == nil || o.attempts >= passingAttempts {
 		return false

@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// paused reports whether a Task holds the environment. The Release then neither deploys nor judges the workloads that are at
-// zero. The Task waits for this in the status, so an operation that runs ends first.
+// paused reports whether a Task holds the environment. The Release then deploys nothing and ignores scaled-down workloads. The Task
+// waits for status.paused, which is set only after any running operation ends.
 func (e *external) paused(ctx context.Context, mg *v1alpha1.Release) (bool, error) {
 	id, t := mg.Spec.ForProvider.Identity, &v1alpha1.Task{}
 	err := e.boundaries.Get(ctx, client.ObjectKey{Namespace: mg.Namespace, Name: names.Environment(id.Tenant, id.Environment)}, t)
@@ -32,7 +32,7 @@ func (e *external) paused(ctx context.Context, mg *v1alpha1.Release) (bool, erro
 	return true, nil
 }
 
-// holdChanged passes the events at which a hold begins or ends.
+// holdChanged selects the events at which a hold begins or ends.
 func holdChanged() predicate.Predicate {
 	return predicate.Or(kit.Gone(), kit.Changed(func(before, now *v1alpha1.Task) bool {
 		return !before.Status.AtProvider.PausedAt.Equal(now.Status.AtProvider.PausedAt)

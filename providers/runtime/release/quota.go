@@ -12,16 +12,16 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// overQuota is how an API server says what the environment's own ResourceQuota refused. It lists only what there is too little of.
+// overQuota matches a rejection by the environment's ResourceQuota. The message lists only the exceeded resources.
 var overQuota = regexp.MustCompile(`exceeded quota: ` + names.Quota + `, requested: ([^ ]+), used: ([^ ]+), limited: `)
 
-// sizeOf are the fields of the claim that the quota's amounts come from.
+// sizeOf maps quota resources to the claim's fields that set them.
 var sizeOf = map[string]string{"pods": "spec.size.cpu", "limits.cpu": "spec.size.cpu", "limits.memory": "spec.size.memory", "requests.storage": "spec.size.storage"}
 
-// overPriority is how it says that a pod has a priority of the cluster's own.
+// overPriority appears in the rejection of a pod with a system priority class.
 const overPriority = "exceeded quota: " + names.PriorityQuota + ","
 
-// advised is a message with what would do, such as the size, where the environment's own quotas refused something.
+// advised appends a remedy, such as the required size, to a rejection by the environment's quotas.
 func advised(message string) string {
 	if strings.Contains(message, overPriority) {
 		return message + ": set another priorityClassName, or none; this one is for what the cluster itself cannot do without"
@@ -63,7 +63,7 @@ func advised(message string) string {
 	return message + ": raise " + strings.Join(sizes, " and ") + ", or have less run in the namespace"
 }
 
-// sum of two amounts. Zero: one of them came from a Secret, and is not there to be read.
+// sum adds two quantities. It returns zero if one is unparsable, as after redaction.
 func sum(a, b string) resource.Quantity {
 	x, err := resource.ParseQuantity(a)
 	if err != nil {

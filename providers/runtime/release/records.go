@@ -50,7 +50,7 @@ const (
 // historyMax revisions are kept.
 const historyMax = 3
 
-// A record is what a revision's labels tell of it.
+// A record is a Helm revision, as read from its Secret's labels.
 type record struct {
 	revision int64
 	status   helm.Status
@@ -62,7 +62,7 @@ type record struct {
 	leftOut  string
 	// power that it was deployed in. Empty for a runtime that an older provider deployed.
 	power steading.Power
-	// workloads that the revision has.
+	// workloads counts its Deployments and StatefulSets.
 	workloads int
 	identity  v1alpha1.Identity
 	created   time.Time
@@ -70,10 +70,10 @@ type record struct {
 
 func (r record) pending() bool { return r.status.IsPending() }
 
-// made is when the revision was, as status has it.
 func (r record) made() *metav1.Time { return &metav1.Time{Time: r.created} }
 
-// serves reports whether it is the revision of what serves, and not one of the same number before the release was installed anew.
+// serves reports whether this is the revision that d describes. It compares creation times too, because a reinstall reuses revision
+// numbers.
 func (r record) serves(d *v1alpha1.Deployed) bool {
 	return d != nil && d.Revision == r.revision && (d.Made == nil || d.Made.Time.Equal(r.created))
 }
@@ -96,7 +96,7 @@ func (h history) get(revision int64) *record {
 	return &h[i]
 }
 
-// good is the revision to roll back to from the last one: that which last served. Nil if it is not there any more.
+// good returns the last earlier revision that worked, or nil if its record is gone.
 func (h history) good(deployed *v1alpha1.Deployed) *record {
 	last := h.last()
 	if last == nil {
@@ -116,8 +116,7 @@ func (h history) good(deployed *v1alpha1.Deployed) *record {
 	return nil
 }
 
-// stale revisions are still called deployed though a later one is. Helm writes that they are superseded once, and goes on if
-// that fails.
+// stale returns the older revisions that are still marked deployed. Helm tries once to mark them superseded, and ignores a failure.
 func (h history) stale() []int64 {
 	last := h.last()
 	if last == nil || last.status != helm.StatusDeployed {

@@ -27,7 +27,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/use"
 )
 
-// external is one Release's cluster.
+// external holds the state of one reconcile of a Release.
 type external struct {
 	kit.Requeue
 	o             kit.Options
@@ -35,22 +35,22 @@ type external struct {
 	usage         usage.Log
 	meters        *meters
 	rollbackAfter time.Duration
-	// patience and hookTimeout are the operator's. Zero: the defaults.
+	// patience and hookTimeout come from the provider config. Zero means the default.
 	patience, hookTimeout time.Duration
 	// system reads the control plane, uncached.
 	system client.Reader
-	// boundaries, and the metadata of claims, are read from the cache: their changes wake us.
+	// boundaries, is the control plane's cache, for watched objects: Boundaries, Tasks and the metadata of claims.
 	boundaries client.Reader
 
-	// The cluster's.
+	// Clients of the environment's cluster.
 	client client.Reader // uncached
 	cache  client.Reader
 	helm   helmOf
 	source source
-	// values that a component's claim refers to, on the control plane.
+	// values reads the Secrets and ConfigMaps that the claim refers to.
 	values valuesSource
 
-	// judged by Observe, carried out by Apply.
+	// Observe sets these for Apply and Delete.
 	verdict       verdict
 	history       history
 	want          string
@@ -61,7 +61,7 @@ type external struct {
 	home     *resource.Quantity
 }
 
-// helmOf is what is done and asked on the release's cluster as the namespace's deployer.
+// helmOf accesses the release's cluster as the namespace's deployer.
 type helmOf interface {
 	history(ctx context.Context, p v1alpha1.ReleaseParameters) (history, error)
 	engine(ctx context.Context, p v1alpha1.ReleaseParameters) (*helmEngine, error)
@@ -73,8 +73,8 @@ func keyOf(mg *v1alpha1.Release) types.NamespacedName {
 	return types.NamespacedName{Namespace: mg.Namespace, Name: mg.Name}
 }
 
-// Observe comes to a verdict on the release. A Release always exists, until it is deleted: making it and changing it is one
-// and the same operation, and telling them apart would cost every environment two more writes.
+// Observe decides what to do and updates the status. A release that is not installed counts as Differs, because Missing would cost
+// every environment two more writes.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State, error) {
 	if crossplane.WasDeleted(mg) {
 		ns, err := e.namespace(ctx, mg.Spec.ForProvider.Namespace)
@@ -125,7 +125,7 @@ func (e *external) circumstancesOf(release types.NamespacedName, s sight) circum
 	}}
 }
 
-// namespace of the release, nil if there is none.
+// namespace returns the namespace, or nil if it does not exist.
 func (e *external) namespace(ctx context.Context, name string) (*corev1.Namespace, error) {
 	ns := &corev1.Namespace{}
 	err := e.client.Get(ctx, client.ObjectKey{Name: name}, ns)
@@ -135,7 +135,7 @@ func (e *external) namespace(ctx context.Context, name string) (*corev1.Namespac
 	return ns, errors.Wrapf(err, "cannot read namespace %s", name)
 }
 
-// look at everything that a verdict is made of.
+// look gathers the inputs of a verdict.
 func (e *external) look(ctx context.Context, mg *v1alpha1.Release) (sight, error) {
 	p, err := exact(ctx, e.system, mg.Spec.ForProvider)
 	if err != nil {
@@ -154,7 +154,7 @@ func (e *external) look(ctx context.Context, mg *v1alpha1.Release) (sight, error
 	}
 	s.starting = e.starting(ctx, s)
 	if s.starting > 0 || s.last != nil && s.last.running {
-		// An operation begins only in a usable namespace. Helm's records mean nothing before its end.
+		// Operations start only in a usable namespace, and Helm's records are unreliable while one runs.
 		s.usable = true
 		return s, nil
 	}
@@ -179,8 +179,8 @@ func (e *external) look(ctx context.Context, mg *v1alpha1.Release) (sight, error
 	return s, err
 }
 
-// usable reports whether the namespace can be deployed into. The first time that is when its Boundary says so: a namespace
-// whose quota is not counted yet refuses all that it limits.
+// usable reports whether the namespace can be deployed into. A first install also waits for the Boundary, because an uncounted quota
+// rejects everything that it limits.
 func (e *external) usable(ctx context.Context, mg *v1alpha1.Release) (bool, error) {
 	id := mg.Spec.ForProvider.Identity
 	if mg.Status.AtProvider.Deployed == nil {
@@ -203,8 +203,8 @@ func (e *external) ours(ctx context.Context, p v1alpha1.ReleaseParameters, last 
 	return e.o.Claims.Ours(ctx, found, p.Identity, kit.EnvironmentClaim(p.Claim))
 }
 
-// rollout of the last revision. Until it is known to serve, the server is asked: a cache may not have heard of it yet, and
-// still see the one before, which serves.
+// rollout returns the last revision's progress. It reads uncached until that revision has been ready once, because the cache may still
+// show the previous revision's ready workloads.
 func (e *external) rollout(ctx context.Context, mg *v1alpha1.Release, last record, now time.Time) (*rollout, error) {
 	power, from := mg.Spec.ForProvider.Power, []client.Reader{e.client}
 	if d := mg.Status.AtProvider.Deployed; d != nil {
@@ -231,7 +231,7 @@ func (e *external) rollout(ctx context.Context, mg *v1alpha1.Release, last recor
 		if !r.missing {
 			break
 		}
-		// That the cache knows of nothing does not mean that there is nothing.
+		// Confirm with the API server that the workloads are missing.
 	}
 	if !r.done && r.reason == steading.ReasonRollingOut {
 		r, err = e.starved(ctx, mg.Spec.ForProvider, w, last.created, r)
@@ -243,7 +243,7 @@ func (e *external) rollout(ctx context.Context, mg *v1alpha1.Release, last recor
 	return &r, err
 }
 
-// report the verdict in the Release's status.
+// report writes the verdict to the Release's status.
 func (e *external) report(ctx context.Context, mg *v1alpha1.Release, s sight, v verdict) error {
 	st := &mg.Status.AtProvider
 	if last := s.history.last(); last != nil {
@@ -270,7 +270,7 @@ func (e *external) report(ctx context.Context, mg *v1alpha1.Release, s sight, v 
 	return nil
 }
 
-// served notes what serves, and records as usage what has changed by that.
+// served records a completed rollout in the status and in usage events.
 func (e *external) served(ctx context.Context, mg *v1alpha1.Release, last record, v verdict) error {
 	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
 	now := v1alpha1.Deployed{Version: versionOf(p), Power: p.Power, Caps: p.Caps}
@@ -310,7 +310,7 @@ func (e *external) served(ctx context.Context, mg *v1alpha1.Release, last record
 	return nil
 }
 
-// rolledBackTo is what the last revision went back to: what served before, or what ran before that if it was a start that failed.
+// rolledBackTo returns the deployment that a rollback restored: the previous one or, after a failed start, the last one that ran.
 func rolledBackTo(st v1alpha1.ReleaseObservation, last record) *v1alpha1.Deployed {
 	if st.Ran != nil && last.power == st.Ran.Power {
 		return st.Ran
@@ -318,8 +318,7 @@ func rolledBackTo(st v1alpha1.ReleaseObservation, last record) *v1alpha1.Deploye
 	return st.Deployed
 }
 
-// readyAtLast measures how long an environment took from its claim until it serves for the first time. It is not measured
-// where the claim cannot be read.
+// readyAtLast records the time from the claim's creation to its first readiness, if the claim is readable.
 func (e *external) readyAtLast(ctx context.Context, p v1alpha1.ReleaseParameters) {
 	claim := kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
 	if e.boundaries.Get(ctx, client.ObjectKey{Namespace: p.Claim.Namespace, Name: p.Claim.Name}, claim) == nil {
@@ -327,7 +326,7 @@ func (e *external) readyAtLast(ctx context.Context, p v1alpha1.ReleaseParameters
 	}
 }
 
-// transitions of the environment. They are the runtime's.
+// transitions returns the usage transitions. Components have none.
 func (e *external) transitions(p v1alpha1.ReleaseParameters, before *v1alpha1.Deployed, now v1alpha1.Deployed) []v1alpha1.Transition {
 	if p.Component != nil {
 		return nil
@@ -335,7 +334,7 @@ func (e *external) transitions(p v1alpha1.ReleaseParameters, before *v1alpha1.De
 	return usage.Transitions(before, now)
 }
 
-// reportImage says which image was chosen for the version asked for: by the last operation, or else as Helm's record has it.
+// reportImage sets the status's image from the last operation, or else from Helm's record.
 func (e *external) reportImage(ctx context.Context, mg *v1alpha1.Release, s sight) error {
 	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
 	if p.Component != nil {
@@ -364,7 +363,7 @@ func (e *external) reportImage(ctx context.Context, mg *v1alpha1.Release, s sigh
 	return nil
 }
 
-// Apply begins the operation that the verdict asks for. It does not wait for it, unless nothing but Helm's records changes.
+// Apply starts the verdict's operation in the background. Only supersede, which just updates records, runs synchronously.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.Release) error {
 	p, want := *e.parameters.DeepCopy(), e.want
 	switch e.verdict.act {
@@ -392,7 +391,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Release) error {
 	return nil
 }
 
-// deploy what is asked for, with the image that was chosen for it before if that still stands.
+// deploy deploys the runtime. It reuses the previously chosen image if that still matches.
 func (e *external) deploy(ctx context.Context, p v1alpha1.ReleaseParameters, image *steading.ChosenImage) (*steading.ChosenImage, error) {
 	if e.settings.problem != nil {
 		return image, e.settings.problem
@@ -440,7 +439,7 @@ func (e *external) rollback(ctx context.Context, p v1alpha1.ReleaseParameters, w
 	delete(l, labelChoice)
 	delete(l, labelReason)
 	if err := h.rollback(to.revision, l, why); err != nil {
-		// The values of that revision are not known here.
+		// That revision's secret values are unknown here, so they cannot be redacted.
 		return &redactedError{msg: fmt.Sprintf("cannot go back to revision %d; Helm's error is withheld, since it may quote values", to.revision), err: err}
 	}
 	return nil

@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// digest of what is asked for, a component's with the versions of what its values come from. Two requests with one digest are one request: the second changes nothing. It is made of
-// what the spec says, not of what this version of the provider makes of it, so that a new provider redeploys nobody.
+// digest identifies a request; from lists the versions of referenced objects. An unchanged digest causes no deployment. It hashes the
+// spec rather than derived values, so that upgrading the provider redeploys nothing.
 func digest(p v1alpha1.ReleaseParameters, from ...string) string {
 	if p.Component != nil {
 		return digestOf(componentRequestOf(p, from))
@@ -59,7 +59,7 @@ func digest(p v1alpha1.ReleaseParameters, from ...string) string {
 func digestOf(request any) string {
 	raw, err := json.Marshal(request)
 	if err != nil {
-		// Only values that are not JSON. The API server takes none.
+		// Only invalid JSON in the values fails, and the API server rejects that.
 		raw = []byte(err.Error())
 	}
 	sum := sha256.Sum256(raw)
@@ -67,7 +67,7 @@ func digestOf(request any) string {
 	return hex.EncodeToString(sum[:16])
 }
 
-// values for the runtime chart.
+// values returns the runtime chart's values.
 func values(p v1alpha1.ReleaseParameters, image string) (map[string]any, error) {
 	derived := map[string]any{
 		"tenant":      p.Identity.Tenant,

@@ -18,10 +18,10 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// monitors are the kinds of the Prometheus operator that a chart works without.
+// monitors are the Prometheus Operator kinds that are skipped rather than refused.
 var monitors = []string{"PodMonitor", "Probe", "PrometheusRule", "ServiceMonitor"}
 
-// A review of what a chart renders finds all that is refused at once, before anything is made.
+// A review collects all refusals of a rendered chart before anything is created.
 type review struct {
 	// objects and hooks that passed, stamped.
 	objects, hooks []*unstructured.Unstructured
@@ -30,7 +30,7 @@ type review struct {
 	refusals []refusal
 }
 
-// A refusal is a reason, in words about the first object that it applies to.
+// A refusal groups the objects refused for one reason. Its message names the first.
 type refusal struct {
 	reason, words string
 	others        []string
@@ -60,7 +60,7 @@ func (e *helmEngine) review(ctx context.Context, rendered *render.Rendered) (*re
 	if r.hooks, err = r.sift(hooks, e.hook, permitted); err != nil || len(r.refusals) == 0 {
 		return r, err
 	}
-	// The cluster has the last word on these, so they refuse no chart by themselves.
+	// Predictions only add to an existing refusal, because the cluster may decide otherwise.
 	for _, obj := range slices.Concat(r.objects, r.hooks) {
 		if why := e.foresee(ctx, obj); why != "" {
 			r.refuse(describe(obj), fmt.Sprintf("the cluster would refuse %s: %s", describe(obj), why))
@@ -100,7 +100,7 @@ func (r *review) refuse(object, words string) {
 	r.refusals = append(r.refusals, refusal{reason: reason, words: words})
 }
 
-// err says each reason once, since a condition's message is short.
+// err lists each reason once, to fit into a condition's message.
 func (r *review) err() error {
 	all := make([]string, len(r.refusals))
 	for i, x := range r.refusals {
@@ -114,7 +114,7 @@ func (r *review) err() error {
 	return refuse("%s", strings.Join(all, ". Also, "))
 }
 
-// foresee what Pod Security or an admission policy will say of an object.
+// foresee predicts why Pod Security or an admission policy would reject an object, or returns "".
 func (e *helmEngine) foresee(ctx context.Context, obj *unstructured.Unstructured) string {
 	path := []string{"spec", "template"}
 	switch obj.GetKind() {

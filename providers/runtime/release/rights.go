@@ -18,8 +18,8 @@ import (
 // rights are what the deployer may do in its namespace. The API server enforces them; here they only explain a refusal early.
 type rights []authorizationv1.ResourceRule
 
-// rights asks the API server for them, since an operator may have added some. They are nil for the runtime: its chart is the
-// operator's, and each environment would pay for the request.
+// rights asks the API server for the deployer's permissions, which an operator may have extended. It returns nil for the runtime,
+// whose chart is trusted, to save a request per environment.
 func (e *helmEngine) rights(ctx context.Context) (rights, error) {
 	if e.component == "" || e.cluster == nil {
 		return nil, nil
@@ -29,7 +29,7 @@ func (e *helmEngine) rights(ctx context.Context) (rights, error) {
 	if err != nil {
 		return nil, errors.Wrap(err, "cannot ask what the deployer may do")
 	}
-	// It has just read Helm's records. An answer without that right is not the whole truth.
+	// The deployer has just listed Helm's Secrets, so a response without that permission is incomplete.
 	if r := rights(answer.Status.ResourceRules); r.allow("list", secrets.GroupResource()) {
 		return r, nil
 	}
@@ -70,11 +70,11 @@ func (e *helmEngine) permitted(ctx context.Context, r rights, obj *unstructured.
 	return nil
 }
 
-// lacking names the first few rights of a Role that are not among these. It stops early, since a rule's lists multiply.
+// lacking names the first few permissions of a Role that r lacks. It stops early, because the product of a rule's lists can be huge.
 func (r rights) lacking(obj *unstructured.Unstructured) (beyond []string) {
 	const most = 4
 	role := rbacv1.Role{}
-	_ = runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, &role) // The API server says what is malformed.
+	_ = runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, &role) // The API server reports a malformed Role.
 	for _, rule := range role.Rules {
 		wanted, resources := distinct(rule.Verbs), distinct(rule.Resources)
 		if len(wanted) == 0 {

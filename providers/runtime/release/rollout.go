@@ -25,21 +25,20 @@ import (
 	"github.com/steading-dev/steading/providers/internal/pods"
 )
 
-// releaseNameAnnotation is Helm's.
+// releaseNameAnnotation is how Helm marks the release that owns an object.
 const releaseNameAnnotation = "meta.helm.sh/release-name"
 
-// workloads of a release, as they are.
+// workloads holds a release's observed workloads.
 type workloads struct {
 	deployments  []appsv1.Deployment
 	statefulSets []appsv1.StatefulSet
 	replicaSets  []appsv1.ReplicaSet
 	pods         []corev1.Pod
-	// patience with a pod that has no node. Zero: [schedulingPatience].
+	// patience is how long a pod may be unschedulable. Zero means [schedulingPatience].
 	patience time.Duration
 }
 
-// readWorkloads of the release in its namespace. Pods are read only to explain a wait, to see that they have stopped, and
-// for a workspace.
+// readWorkloads lists a release's workloads. It lists pods only to explain a wait, to confirm a stop, or for a workspace.
 func readWorkloads(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters, power steading.Power) (workloads, error) {
 	var (
 		deployments  appsv1.DeploymentList
@@ -95,26 +94,25 @@ func (w workloads) owns(pod *corev1.Pod) bool {
 		slices.ContainsFunc(w.statefulSets, func(s appsv1.StatefulSet) bool { return metav1.IsControlledBy(pod, &s) })
 }
 
-// A rollout is how far the workloads have come.
+// A rollout is the progress of a release's workloads.
 type rollout struct {
-	// done: all are as they should be.
 	done bool
-	// pod is one that serves when they are, or nil.
+	// pod is a running pod of a finished rollout, or nil.
 	pod *corev1.Pod
-	// missing: some were deleted.
+	// missing: is true if workloads were deleted.
 	missing bool
-	// failing: they will not get there by themselves, as far as anyone can tell.
+	// failing: is true if the rollout is unlikely to finish without intervention.
 	failing bool
 	// reason and message when not done.
 	reason  xpv2.ConditionReason
 	message string
-	// settled is when to look again even if nothing changes. Zero: never.
+	// settled is the requeue delay, or zero.
 	settled time.Duration
-	// scheduled is when the last pod got its node. Time to fail in counts from then.
+	// scheduled is when the last waiting pod got a node. The rollback timer starts no earlier.
 	scheduled time.Time
 }
 
-// rolledOut finds out how far the workloads have come, in the words of the pod or controller that is in the way.
+// rolledOut computes the rollout's progress, with the message of the pod or controller that blocks it.
 func (w workloads) rolledOut(expected int, power steading.Power, now time.Time) (rollout, error) {
 	if n := len(w.deployments) + len(w.statefulSets); n < expected {
 		return rollout{missing: true, reason: steading.ReasonRollingOut, message: fmt.Sprintf("%d of %d workloads were deleted; they are made anew", expected-n, expected)}, nil
@@ -137,8 +135,8 @@ func (w workloads) rolledOut(expected int, power steading.Power, now time.Time) 
 	return rollout{reason: steading.ReasonRollingOut, message: waiting}, nil
 }
 
-// waiting is what is not done yet, empty when nothing. It does not say how far it is: every word of status that changes is
-// paid for all the way up to the claim.
+// waiting names the first unfinished workload, or returns "". It omits replica counts, because each status change causes writes up to
+// the claim.
 func (w workloads) waiting() (string, error) {
 	objs := make([]client.Object, 0, len(w.deployments)+len(w.statefulSets))
 	for i := range w.deployments {
@@ -165,7 +163,7 @@ func (w workloads) waiting() (string, error) {
 	return "", nil
 }
 
-// refusedPods were never made: over the quota, or against the namespace's Pod Security level.
+// refusedPods detects pods that admission rejected, for example by quota or Pod Security.
 func (w workloads) refusedPods(string, time.Time) (rollout, bool) {
 	for _, rs := range w.current() {
 		for _, c := range rs.Status.Conditions {
@@ -177,7 +175,7 @@ func (w workloads) refusedPods(string, time.Time) (rollout, bool) {
 	return rollout{}, false
 }
 
-// refusedPod is a rollout whose controller was told this when it wanted to make a pod.
+// refusedPod returns the failing rollout for a rejected pod.
 func refusedPod(message string) rollout {
 	r := rollout{failing: true, reason: steading.ReasonDeployFailed, message: advised(message)}
 	if strings.Contains(message, "exceeded quota") || strings.Contains(message, "failed quota") {
@@ -186,7 +184,7 @@ func refusedPod(message string) rollout {
 	return r
 }
 
-// current are the newest ReplicaSets of each Deployment: what the others say is past.
+// current returns each Deployment's newest ReplicaSet. The conditions of older ones are stale.
 func (w workloads) current() []appsv1.ReplicaSet {
 	var out []appsv1.ReplicaSet
 	for i := range w.deployments {
@@ -212,7 +210,7 @@ func revision(rs *appsv1.ReplicaSet) int64 {
 	return n
 }
 
-// upcoming pods are those that the rollout waits for: not those of an older ReplicaSet, nor those that stop.
+// upcoming returns the pods that are neither terminating nor part of an old ReplicaSet.
 func (w workloads) upcoming() []corev1.Pod {
 	current := w.current()
 	var out []corev1.Pod
@@ -229,7 +227,7 @@ func (w workloads) upcoming() []corev1.Pod {
 	return out
 }
 
-// serving is a pod that runs and is to stay, or nil.
+// serving returns a running pod of the current rollout, or nil.
 func (w workloads) serving() *corev1.Pod {
 	for _, pod := range w.upcoming() {
 		if pod.Status.Phase == corev1.PodRunning {
@@ -239,7 +237,7 @@ func (w workloads) serving() *corev1.Pod {
 	return nil
 }
 
-// crashReasons are the kubelet's for a container that waits because it did not run.
+// crashReasons are the kubelet's waiting reasons for a container that failed to run.
 var crashReasons = []string{"CrashLoopBackOff", "CreateContainerConfigError", "CreateContainerError", "RunContainerError", "StartError"}
 
 func (w workloads) failedPods(string, time.Time) (rollout, bool) {
@@ -259,7 +257,7 @@ func (w workloads) failedPods(string, time.Time) (rollout, bool) {
 	return rollout{}, false
 }
 
-// pastDeadline is the Deployment's own word that it gave up. The wait for a node does not count.
+// pastDeadline detects an exceeded progress deadline, not counting the wait for a node.
 func (w workloads) pastDeadline(waiting string, now time.Time) (rollout, bool) {
 	for _, d := range w.deployments {
 		for _, c := range d.Status.Conditions {

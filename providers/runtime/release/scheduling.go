@@ -19,9 +19,9 @@ import (
 const (
 	// schedulingPatience is the default of the operator's setting. The cluster autoscaler gives a new node 15 minutes.
 	schedulingPatience = 20 * time.Minute
-	// schedulingQuiet is how long the wait for a node is not mentioned: many pods wait a moment.
+	// schedulingQuiet is how long an unschedulable pod goes unreported, since brief waits are common.
 	schedulingQuiet = 3 * time.Second
-	// volumeQuiet takes the place of both for a pod that waits for a new volume, which no node would bring.
+	// volumeQuiet replaces both for a pod that waits for a volume, where a new node would not help.
 	volumeQuiet = time.Minute
 	// autoscalerAgain is how often the events of a waiting pod are read. They are not watched.
 	autoscalerAgain = 20 * time.Second
@@ -84,8 +84,8 @@ func (w workloads) unscheduledPods(waiting string, now time.Time) (rollout, bool
 
 var missingClaim = regexp.MustCompile(`persistentvolumeclaim "[^"]*" not found`)
 
-// askAutoscaler ends the wait for a node if an autoscaler says that none of its kinds of nodes fits. The nodes that exist cannot
-// tell: a larger one may come.
+// askAutoscaler fails the rollout early if an autoscaler reports that no node type fits. The existing nodes prove nothing, because a
+// larger one may be added.
 func (e *external) askAutoscaler(ctx context.Context, p v1alpha1.ReleaseParameters, pod *corev1.Pod, r rollout) (rollout, error) {
 	events, err := e.helm.events(ctx, p, pod.UID)
 	r.settled = min(r.settled, autoscalerAgain)
@@ -95,7 +95,7 @@ func (e *external) askAutoscaler(ctx context.Context, p v1alpha1.ReleaseParamete
 	return r, err
 }
 
-// Words in the events of the cluster autoscaler and of Karpenter.
+// These patterns match events of the cluster autoscaler and Karpenter.
 var (
 	misfit    = regexp.MustCompile(`Insufficient |didn't match|untolerated taint`)
 	temporary = regexp.MustCompile(`reached|backoff|not ready|exceed|offering`)

@@ -17,7 +17,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// maxSettings is how many bytes a workspace may take from Secrets and ConfigMaps. Helm's record, of 1 MiB, has them twice.
+// maxSettings limits the bytes that a workspace takes from Secrets and ConfigMaps. Helm's record is limited to 1 MiB and contains them
+// twice.
 const maxSettings = 256 << 10
 
 // settings are what a workspace takes from Secrets and ConfigMaps of its tenant.
@@ -28,7 +29,7 @@ type settings struct {
 	problem error
 }
 
-// A settingsVersion changes with the data of settings, and with nothing else: <variables>.<credential>. It is empty without any.
+// A settingsVersion is "<variables digest>.<credential digest>", or empty without settings.
 type settingsVersion string
 
 // variables is the part of the version whose change needs a restart. The credential is mounted, and needs none.
@@ -37,7 +38,7 @@ func (v settingsVersion) variables() string {
 	return variables
 }
 
-// from is the version as a request's digest takes it.
+// from returns the version as an argument for [digest].
 func (v settingsVersion) from() []string {
 	if v == "" {
 		return nil
@@ -101,8 +102,8 @@ func (r referredValues) readSettings(ctx context.Context, namespace string, vari
 	return settings{variables: variables, credential: credential, version: settingsVersion(first + "." + second)}, nil
 }
 
-// merged returns the keys of objects, a later one's over an earlier one's, and a digest of them. The objects' UIDs are its salt:
-// people see the digest who may not read the Secrets, and must not be able to guess a password by it.
+// merged returns the objects' merged data, later keys winning, and its digest. The digest is salted with the objects' UIDs, so that
+// people who see it cannot use it to guess a password.
 func (r referredValues) merged(ctx context.Context, namespace, field string, objects []steading.ValuesFrom) (map[string][]byte, string, error) {
 	all := map[string][]byte{}
 	var salt []types.UID

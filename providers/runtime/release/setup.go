@@ -29,8 +29,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
-// RollbackAfter is how long the rollout of an upgrade may fail before it is rolled back, unless Options say otherwise. A
-// registry that hiccups, or a crash while a neighbour starts, is over by then.
+// RollbackAfter is the default time for which an upgrade may fail before it is rolled back. It outlasts a brief registry outage, or
+// crashes while a dependency starts.
 const RollbackAfter = time.Minute
 
 // Options of the controller of Releases.
@@ -38,7 +38,7 @@ type Options struct {
 	kit.Options
 	// Targets to deploy to. They are added to the manager by the caller.
 	Targets *target.Targets
-	// Charts that were pulled. May be shared with who resolves them.
+	// Charts caches pulled charts. It may be shared with admission.
 	Charts *oci.ChartCache
 	// Render renders charts. May be shared likewise. Nil: a renderer with the default limits.
 	Render *render.Renderer
@@ -96,7 +96,7 @@ func Setup(mgr ctrl.Manager, o Options) error {
 	return kit.Managed[*v1alpha1.Release]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: target.ByTenant(clusterOf)}.Setup(mgr, o.Options)
 }
 
-// becameReady passes the events of a Boundary that may be deployed into from then on.
+// becameReady selects a Boundary that has become ready.
 func becameReady() predicate.Predicate {
 	ready := func(o client.Object) bool {
 		b, ok := o.(*v1alpha1.Boundary)
@@ -110,11 +110,11 @@ func becameReady() predicate.Predicate {
 	}
 }
 
-// A waker maps what happened on a target to the Releases that it concerns.
+// An enqueuer maps watch events to the Releases that they affect.
 type waker struct{ cache client.Reader }
 
-// object wakes the Release that an object is of: the component's whose name it carries, or else the runtime's, which has the
-// namespace's name. The namespace and the account that deploys into it concern all.
+// object enqueues the component named in an object's label, or else the runtime's Release, which is named like the namespace. The
+// namespace and the deployer account enqueue all of the environment's Releases.
 func (w waker) object(_ string, obj client.Object) []reconcile.Request {
 	namespace, l := obj.GetNamespace(), obj.GetLabels()
 	_, whole := obj.(*corev1.Namespace)
@@ -132,13 +132,13 @@ func (w waker) object(_ string, obj client.Object) []reconcile.Request {
 	return kit.Requests(namespace)
 }
 
-// boundary wakes all Releases of an environment.
+// boundary enqueues all Releases of an environment.
 func (w waker) boundary(ctx context.Context, o client.Object) []reconcile.Request {
 	l := o.GetLabels()
 	return kit.Requests(w.all(ctx, l[names.LabelTenant], l[names.LabelEnvironment])...)
 }
 
-// all Releases of an environment by name, the runtime's even if it is not known.
+// all returns the names of an environment's Releases, always including the runtime's.
 func (w waker) all(ctx context.Context, tenant, environment string) []string {
 	runtime := names.Environment(tenant, environment)
 	found := []string{runtime}
@@ -165,8 +165,8 @@ type connector struct {
 	tags       *cache.Expiring
 }
 
-// Connect reaches the cluster of the Release's context. While it is being deleted, not reaching it is the external
-// client's to tell.
+// Connect returns a client for the Release's cluster. During deletion it leaves connection errors to Observe, which reports them as
+// blockers.
 func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Release) (kit.External[*v1alpha1.Release], error) {
 	e := &external{
 		o: c.o.Options, operations: c.operations, rollbackAfter: c.o.RollbackAfter, system: c.system, boundaries: c.client,
@@ -181,7 +181,7 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Release) (kit.Exte
 	}
 	e.client, e.cache, e.helm = t.Client, t.Cache, helmOn{t, c.o.Render}
 	if crossplane.WasDeleted(mg) {
-		// Taking it down takes no config, which may be gone.
+		// Uninstalling does not need the provider config, which may be gone.
 		return e, nil
 	}
 	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, c.client, mg)
@@ -193,7 +193,7 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Release) (kit.Exte
 	return e, nil
 }
 
-// helmOn is Helm on a target.
+// helmOn implements helmOf for a cluster.
 type helmOn struct {
 	*target.Target
 	renderer *render.Renderer
@@ -207,13 +207,13 @@ func (h helmOn) engine(ctx context.Context, p v1alpha1.ReleaseParameters) (*helm
 	return connectHelm(ctx, h.Target, h.renderer, p)
 }
 
-// unreached is a cluster that is not known yet, or that the deletion of a Release cannot reach.
+// unreached handles a Release whose cluster is not registered yet, or is unreachable during deletion.
 type unreached struct {
 	*external
 	err error
 }
 
-// Observe says that nothing is known.
+// Observe waits for the cluster, or reports that it blocks the deletion.
 func (u unreached) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State, error) {
 	if errors.Is(u.err, target.ErrNotYet) {
 		return kit.Unknown, nil
@@ -221,10 +221,8 @@ func (u unreached) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State
 	return u.unreachable(ctx, mg, u.err)
 }
 
-// clusterOf a Release, by the name that it is known under.
 func clusterOf(mg *v1alpha1.Release) string {
 	return target.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }
 
-// claimOf a Release.
 func claimOf(mg *v1alpha1.Release) kit.Claim { return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim) }

@@ -15,17 +15,17 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/oci"
 )
 
-// A source has the charts and knows of the images.
+// A source pulls charts and resolves images.
 type source interface {
 	// chart returns a function that pulls the archive of the chart asked for.
 	chart(ctx context.Context, p v1alpha1.ReleaseParameters) func() ([]byte, error)
 	// image chooses the image for the version asked for.
 	image(ctx context.Context, p v1alpha1.ReleaseParameters) (*steading.ChosenImage, error)
-	// published is the digest that an image's tag stands for, empty if that is not known. Unless fresh, it may be minutes old.
+	// published returns the digest of an image's tag, or "" if unknown. Unless fresh is true, the result may be minutes old.
 	published(ctx context.Context, p v1alpha1.ReleaseParameters, image string, fresh bool) string
 }
 
-// registries are the source: OCI registries, with the platform's credential and the tenant's.
+// registries implements source with OCI registries.
 type registries struct {
 	secrets client.Reader // of steading-system, uncached
 	config  v1alpha1.ProviderConfigSpec
@@ -33,7 +33,7 @@ type registries struct {
 	tags    *cache.Expiring
 }
 
-// Puller returns a function that pulls the chart of a Release, with the credential that secrets has.
+// Puller returns a function that pulls a Release's chart. It reads the pull Secret through secrets.
 func Puller(secrets client.Reader, charts *oci.ChartCache) func(context.Context, v1alpha1.ProviderConfigSpec, v1alpha1.ReleaseParameters) ([]byte, error) {
 	return func(ctx context.Context, config v1alpha1.ProviderConfigSpec, p v1alpha1.ReleaseParameters) ([]byte, error) {
 		return registries{secrets: secrets, config: config, charts: charts}.chart(ctx, p)()
@@ -59,7 +59,7 @@ func (r registries) image(ctx context.Context, p v1alpha1.ReleaseParameters) (*s
 	return chooseImage(ctx, c, r.config, p), nil
 }
 
-// client has the tenant's own credential where it has one for the host: it is the one that pulls.
+// client prefers the tenant's credential for a host, because the kubelet pulls with that one.
 func (r registries) client(ctx context.Context, p v1alpha1.ReleaseParameters) (oci.Client, error) {
 	platform, err := r.credentials(ctx, r.config.PullSecretRef)
 	tenant := oci.Credentials{}
@@ -69,7 +69,7 @@ func (r registries) client(ctx context.Context, p v1alpha1.ReleaseParameters) (o
 	return oci.Client{Credentials: tenant.Over(platform), Insecure: r.config.InsecureRegistries}, err
 }
 
-// credentials in a Secret of steading-system. A Secret that is missing or unreadable is no credential.
+// credentials reads a pull Secret in steading-system. A missing or malformed Secret yields no credentials.
 func (r registries) credentials(ctx context.Context, ref *steading.LocalSecretReference) (oci.Credentials, error) {
 	if ref == nil {
 		return oci.Credentials{}, nil

@@ -29,17 +29,17 @@ type stamp struct {
 	component string
 	namespace string
 	mapper    meta.RESTMapper
-	// stopped scales to zero what is rendered.
+	// stopped scales the rendered workloads to zero.
 	stopped bool
-	// privileged is whether the namespace lets pods do what its nodes may do.
+	// privileged is true if the namespace allows privileged pods.
 	privileged bool
-	// home is the size that a workspace's home has. Nil: it has none.
+	// home is the current size of a workspace's home, or nil.
 	home *resource.Quantity
-	// memory is the limit of serving containers that set none. Nil: the namespace's.
+	// memory is the default limit in Deployments and StatefulSets. Nil leaves it to the namespace.
 	memory *resource.Quantity
 }
 
-// stampOf a release. The runtime's chart is told by its values that it is stopped; a component's is not told.
+// stampOf returns a release's stamp. It sets stopped only for components; the runtime chart has a value for that.
 func stampOf(p v1alpha1.ReleaseParameters, m meta.RESTMapper) stamp {
 	s := stamp{identity: p.Identity, namespace: p.Namespace, mapper: m, privileged: p.Docker}
 	if p.Component != nil {
@@ -48,7 +48,7 @@ func stampOf(p v1alpha1.ReleaseParameters, m meta.RESTMapper) stamp {
 	return s
 }
 
-// A refusedError says that a chart may not be deployed. Trying again is of no use.
+// A refusedError means that a chart is not allowed, so an immediate retry is pointless.
 type refusedError struct{ err error }
 
 func (e *refusedError) Error() string { return e.err.Error() }
@@ -56,7 +56,7 @@ func (e *refusedError) Unwrap() error { return e.err }
 
 func refuse(format string, args ...any) error { return &refusedError{fmt.Errorf(format, args...)} }
 
-// all objects that a chart rendered are checked and stamped, and written down for Helm.
+// all checks and stamps the objects, and returns their manifest.
 func (s stamp) all(objs []*unstructured.Unstructured) (manifest, error) {
 	for _, obj := range objs {
 		if err := s.object(obj); err != nil {
@@ -66,8 +66,8 @@ func (s stamp) all(objs []*unstructured.Unstructured) (manifest, error) {
 	return manifestOf(objs)
 }
 
-// A manifest is what is installed. It is the post-renderer of every Helm action: what Helm renders it passes over, since it
-// was rendered before. See package render.
+// A manifest is the YAML to install. As Helm's post-renderer it replaces Helm's own output, because package render has already
+// rendered the chart.
 type manifest []byte
 
 // Run gives Helm the manifest.
@@ -75,7 +75,6 @@ func (m manifest) Run(*bytes.Buffer) (*bytes.Buffer, error) {
 	return bytes.NewBuffer(bytes.Clone(m)), nil
 }
 
-// manifestOf objects, one document each.
 func manifestOf(objs []*unstructured.Unstructured) (manifest, error) {
 	out := &bytes.Buffer{}
 	for _, obj := range objs {
@@ -120,7 +119,7 @@ func (s stamp) object(obj *unstructured.Unstructured) error {
 	if s.component != "" && names.OfRuntime(s.identity.Tenant, obj.GetName()) {
 		return refuse("the chart wants %s, a name that is kept for the environment's runtime; give the component, or what its chart makes, another", describe(obj))
 	}
-	// Helm reads it as its type.
+	// Helm decodes the object into its Go type, which parses these quantities.
 	if err := amounts.Check(obj.Object); err != nil {
 		return refuse("the chart wants %s with an amount that is out of bounds: %w", describe(obj), err)
 	}
@@ -129,7 +128,7 @@ func (s stamp) object(obj *unstructured.Unstructured) error {
 	}
 	obj.SetNamespace(s.namespace)
 	if obj.GetKind() == "NetworkPolicy" {
-		// What pods may reach steading-egress allows. Policies add up: another could only open what it leaves out.
+		// Network policies are additive, so a chart's egress rule could only open what steading-egress blocks.
 		unstructured.RemoveNestedField(obj.Object, "spec", "egress")
 	}
 	if s.stopped {
@@ -148,12 +147,12 @@ func serves(obj *unstructured.Unstructured) bool {
 	return obj.GetKind() == "Deployment" || obj.GetKind() == "StatefulSet"
 }
 
-// helmRecord reports whether an object would be one of Helm's records, by which a release could be made to seem another.
+// helmRecord reports whether an object imitates a Helm record, which could falsify a release's history.
 func helmRecord(obj *unstructured.Unstructured) bool {
 	return obj.GetKind() == kindSecret && (strings.HasPrefix(string(secretType(obj)), "helm.sh/") || strings.HasPrefix(obj.GetName(), "sh.helm.release."))
 }
 
-// secretType of an object. Empty: it has none, or is no Secret.
+// secretType returns a Secret's type, or "" for other kinds.
 func secretType(obj *unstructured.Unstructured) corev1.SecretType {
 	if obj.GetKind() != kindSecret {
 		return ""
@@ -162,7 +161,7 @@ func secretType(obj *unstructured.Unstructured) corev1.SecretType {
 	return corev1.SecretType(of)
 }
 
-// mark an object, and the pod template in it.
+// mark checks, limits and labels an object and its nested pod templates.
 func (s stamp) mark(obj map[string]any) error {
 	for _, field := range []string{"serviceAccountName", "serviceAccount"} {
 		if account, _, _ := unstructured.NestedString(obj, "spec", field); names.OfSteading(account) {
@@ -193,7 +192,8 @@ func (s stamp) mark(obj map[string]any) error {
 	return nil
 }
 
-// volumes of a pod or a pod template. What cannot be read as such is another kind's, or the API server refuses it.
+// volumes returns the volumes of a pod or pod template. Undecodable ones are ignored: they belong to another kind, or the API server
+// rejects them.
 func volumes(obj map[string]any) []corev1.Volume {
 	all, _, _ := unstructured.NestedFieldNoCopy(obj, "spec", "volumes")
 	spec := corev1.PodSpec{}
@@ -203,7 +203,8 @@ func volumes(obj map[string]any) []corev1.Volume {
 	return spec.Volumes
 }
 
-// metadata gets the identity. The label app.kubernetes.io/managed-by stays Helm's, which knows its objects by it.
+// metadata adds the identity as labels and annotations. It leaves app.kubernetes.io/managed-by alone, which Helm needs to recognize
+// its objects.
 func (s stamp) metadata(obj map[string]any) error {
 	marks := labels(s.identity)
 	if s.component != "" {
@@ -219,7 +220,7 @@ func (s stamp) metadata(obj map[string]any) error {
 	return nil
 }
 
-// setNested value. Where a template has rendered nothing below a name, which is null then, there is a map afterwards.
+// setNested sets a nested field, replacing null parents. Templates often render a key with nothing under it.
 func setNested(obj map[string]any, value any, path ...string) error {
 	for i := 1; i < len(path); i++ {
 		if found, ok, _ := unstructured.NestedFieldNoCopy(obj, path[:i]...); ok && found == nil {
@@ -229,7 +230,7 @@ func setNested(obj map[string]any, value any, path ...string) error {
 	return unstructured.SetNestedField(obj, value, path...)
 }
 
-// labels of what Helm makes and keeps for an environment.
+// labels returns the identity labels of an environment's Helm objects and records.
 func labels(id v1alpha1.Identity) map[string]string {
 	return map[string]string{
 		names.LabelTenant:      id.Tenant,

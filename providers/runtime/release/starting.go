@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// starting returns how long the pods of a first install may still be left to start, 0 if the API server has to be asked. Each of
-// their steps enqueues the Release. The cache is believed only in that there is nothing to report or do, and only for a while.
+// starting returns how long a first install may skip full reconciles, or 0. Each step of a starting pod enqueues the Release. The
+// cache is trusted only while it shows normal progress, and for at most quietNew.
 func (e *external) starting(ctx context.Context, s sight) time.Duration {
 	installed := s.last != nil && s.last.kind == deploying && !s.last.running && s.last.err == nil && s.last.request == s.want()
 	installing := s.status.State == "" || s.status.State == v1alpha1.ReleaseDeploying && s.status.Reason == string(steading.ReasonRollingOut)
@@ -34,7 +34,7 @@ func (e *external) starting(ctx context.Context, s sight) time.Duration {
 	return min(left, cmp.Or(r.settled, left))
 }
 
-// begun is since when a new Release can be installed: its creation, or the later time at which its Boundary became ready.
+// begun returns the later of the Release's creation and its Boundary's readiness.
 func (e *external) begun(ctx context.Context, mg *v1alpha1.Release) time.Time {
 	id, b := mg.Spec.ForProvider.Identity, &v1alpha1.Boundary{}
 	err := e.boundaries.Get(ctx, client.ObjectKey{Namespace: mg.Namespace, Name: names.Environment(id.Tenant, id.Environment)}, b)

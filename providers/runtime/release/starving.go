@@ -16,11 +16,10 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// starvingAgain is how soon it is asked again why a StatefulSet makes no pods. Nothing that is watched changes when it is
-// refused one.
+// starvingAgain is the requeue delay for a StatefulSet that creates no pods. A rejected pod causes no watch event.
 const starvingAgain = 5 * time.Second
 
-// starving are the StatefulSets that make no pods: they have fewer than they should and none that they would wait for first.
+// starving returns the StatefulSets that lack pods although all their existing pods are ready.
 func (w workloads) starving() []appsv1.StatefulSet {
 	var out []appsv1.StatefulSet
 	for _, s := range w.statefulSets {
@@ -31,7 +30,7 @@ func (w workloads) starving() []appsv1.StatefulSet {
 	return out
 }
 
-// starved finds out why StatefulSets make no pods. Unlike a ReplicaSet's, their status does not say: only their events do.
+// starved looks in events for the reason why a StatefulSet creates no pods. Unlike a ReplicaSet, it has no condition for that.
 func (e *external) starved(ctx context.Context, p v1alpha1.ReleaseParameters, w workloads, since time.Time, r rollout) (rollout, error) {
 	for _, s := range w.starving() {
 		events, err := e.helm.events(ctx, p, s.UID)
@@ -46,7 +45,7 @@ func (e *external) starved(ctx context.Context, p v1alpha1.ReleaseParameters, w 
 	return r, nil
 }
 
-// events of an object, read as the deployer of the namespace.
+// events lists an object's events as the deployer.
 func (h helmOn) events(ctx context.Context, p v1alpha1.ReleaseParameters, of types.UID) ([]corev1.Event, error) {
 	cfg, err := h.Deployer(ctx, p.Namespace)
 	if err != nil {
@@ -68,7 +67,7 @@ func readEvents(ctx context.Context, cs kubernetes.Interface, namespace string, 
 	return found.Items, nil
 }
 
-// refusalIn events is the last that a controller said, since then, about pods that it could not make. Empty: it said nothing.
+// refusalIn returns the latest FailedCreate message since the given time, or "".
 func refusalIn(events []corev1.Event, since time.Time) string {
 	message, latest := "", since
 	for _, e := range events {
@@ -76,7 +75,7 @@ func refusalIn(events []corev1.Event, since time.Time) string {
 			message, latest = e.Message, at
 		}
 	}
-	// What the controller did is told by the condition already.
+	// Keep only the cause; the condition supplies the context.
 	if _, cause, ok := strings.Cut(message, " failed error: "); ok {
 		message = cause
 	}

@@ -15,7 +15,7 @@ import (
 const (
 	// maxDigests that a Release remembers.
 	maxDigests = 32
-	// tagAge is how long a registry's answer about a tag is used, or its failure to give one.
+	// tagAge is how long a tag lookup is cached, even a failed one.
 	tagAge = 10 * time.Minute
 )
 
@@ -23,7 +23,7 @@ func remembered(st *v1alpha1.ReleaseObservation, key string) string {
 	return ptr.Deref(st.Digests, nil)[key]
 }
 
-// firstDigest returns what was first seen under a key, which may be this digest.
+// firstDigest returns the digest recorded under key. If there is none, it records this one.
 func firstDigest(st *v1alpha1.ReleaseObservation, key, digest string) string {
 	if first := remembered(st, key); first != "" {
 		return first
@@ -37,7 +37,7 @@ func firstDigest(st *v1alpha1.ReleaseObservation, key, digest string) string {
 	return digest
 }
 
-// movedOnNode says that a container runs another image than its tag stood for before.
+// movedOnNode returns a warning if a container's tag now runs with a different digest.
 func movedOnNode(st *v1alpha1.ReleaseObservation, c corev1.ContainerStatus) string {
 	_, digest, ok := strings.Cut(c.ImageID, "@")
 	if !ok || firstDigest(st, c.Image, digest) == digest {
@@ -46,14 +46,14 @@ func movedOnNode(st *v1alpha1.ReleaseObservation, c corev1.ContainerStatus) stri
 	return fmt.Sprintf("tag %s has moved: it first ran as %.19s, and now runs as %.19s", c.Image, remembered(st, c.Image), digest)
 }
 
-// movedInRegistry says that another image was pushed with the tag of a tenant's own runtime. No other image is asked for: its
-// registry is not the operator's choice, or did not answer before.
+// movedInRegistry returns a warning if the tag of a tenant's own runtime image was overwritten. Other images are not checked: the
+// operator did not choose their registry, or it did not answer before.
 func (e *external) movedInRegistry(ctx context.Context, mg *v1alpha1.Release) string {
 	st := &mg.Status.AtProvider
 	if st.Image == nil || st.Image.Reason != imageConfirmed {
 		return ""
 	}
-	// A node may name the same image by another digest than its registry does.
+	// A node and the registry may report different digests for the same image.
 	key := "registry:" + st.Image.Ref
 	digest := e.source.published(ctx, mg.Spec.ForProvider, st.Image.Ref, remembered(st, key) == "")
 	if digest == "" || firstDigest(st, key, digest) == digest {
@@ -69,7 +69,7 @@ func (r registries) published(ctx context.Context, p v1alpha1.ReleaseParameters,
 		return digest
 	}
 	if c, err := r.client(ctx, p); err == nil {
-		digest, _ = c.Digest(ctx, image) // Without an answer there is nothing to say.
+		digest, _ = c.Digest(ctx, image) // A failed lookup only omits the warning.
 	}
 	r.tags.Set(image, digest, tagAge)
 	return digest

@@ -28,19 +28,19 @@ import (
 
 const (
 	kindSecret = "Secret"
-	// defaultKey is where values are if the claim does not say.
+	// defaultKey applies if valuesFrom names no key.
 	defaultKey = "values.yaml"
 )
 
-// A valuesSource has the values that a component's claim refers to.
+// A valuesSource reads the Secrets and ConfigMaps that a claim refers to.
 type valuesSource interface {
-	// versions of the objects that values come from. When one changes, the Release is woken.
+	// versions returns the versions of the valuesFrom objects. Their changes enqueue the Release.
 	versions(ctx context.Context, mg *v1alpha1.Release) ([]string, error)
-	// read the values, and tell what of them is secret.
+	// read returns the merged values, and those that must be redacted.
 	read(ctx context.Context, p v1alpha1.ReleaseParameters) (map[string]any, secrecy, error)
-	// settings of a workspace. When they change, the Release is enqueued.
+	// settings returns a workspace's settings. Their changes enqueue the Release.
 	settings(ctx context.Context, mg *v1alpha1.Release) (settings, error)
-	// letGo of the right to read them, and of the watches.
+	// letGo removes the watches and the read permission.
 	letGo(ctx context.Context, mg *v1alpha1.Release) error
 }
 
@@ -49,7 +49,7 @@ type valuesError struct{ msg string }
 
 func (e *valuesError) Error() string { return e.msg }
 
-// unusable values are not tried again before they change.
+// unusable returns a refusal for invalid values, which is retried rarely until they change.
 func unusable(format string, args ...any) error {
 	return &refusedError{&valuesError{fmt.Sprintf(format, args...)}}
 }
@@ -59,7 +59,7 @@ type referredValues struct {
 	reader  client.Reader // uncached
 	rights  referred.Rights
 	watches *referred.Watches
-	// renderer reads what YAML could blow up.
+	// renderer parses large or aliased YAML in a child process.
 	renderer *render.Renderer
 }
 
@@ -94,7 +94,7 @@ func (r referredValues) versions(ctx context.Context, mg *v1alpha1.Release) ([]s
 	return versions, nil
 }
 
-// follow gets the right to read objects, and has their changes enqueue the Release.
+// follow obtains read access to the objects and watches them for the Release.
 func (r referredValues) follow(ctx context.Context, mg *v1alpha1.Release, objects []steading.ValuesFrom) error {
 	p := mg.Spec.ForProvider
 	if err := r.rights.Give(ctx, rightOf(p), p.Identity, kit.EnvironmentClaim(p.Claim)); err != nil {
@@ -116,7 +116,7 @@ func subjectOf(p v1alpha1.ReleaseParameters, from steading.ValuesFrom) referred.
 	return s
 }
 
-// version of an object, read as metadata only. It says which key is used, too.
+// version identifies an object's revision and the key used. It reads only metadata.
 func (r referredValues) version(ctx context.Context, p v1alpha1.ReleaseParameters, from steading.ValuesFrom) (string, error) {
 	m := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: from.Kind}}
 	err := r.reader.Get(ctx, client.ObjectKey{Namespace: p.Claim.Namespace, Name: from.Name}, m)
@@ -128,11 +128,11 @@ func (r referredValues) version(ctx context.Context, p v1alpha1.ReleaseParameter
 
 func keyOfValues(from steading.ValuesFrom) string { return cmp.Or(from.Key, defaultKey) }
 
-// Bounds of values. What they take when they are read is up to three hundred times as much as they are.
+// Parsing values can take up to 300 times their size in memory, so they are limited.
 const (
 	// maxValues is how many bytes the values of a component may have together.
 	maxValues = 1 << 20
-	// maxInline is how many bytes the provider reads itself. More is read by a process of its own.
+	// maxInline is the largest document parsed in this process. A child process parses larger ones.
 	maxInline = 16 << 10
 )
 
@@ -178,13 +178,13 @@ func decodeYAML(document []byte) (map[string]any, error) {
 	return render.DecodeValues(raw)
 }
 
-// raw values of one object, such that reading them takes little memory.
+// raw returns one object's values in a form that is cheap to parse.
 func (r referredValues) raw(ctx context.Context, p v1alpha1.ReleaseParameters, from steading.ValuesFrom) ([]byte, error) {
 	raw, err := r.stored(ctx, p, from)
 	if err != nil || len(raw) <= maxInline && !bytes.ContainsRune(raw, '&') {
 		return raw, err
 	}
-	// It may have aliases that make it as large as they like.
+	// YAML aliases can expand without bound.
 	raw, err = r.renderer.Values(ctx, raw)
 	if errors.As(err, new(*render.RefusedError)) {
 		return nil, unusable("key %s of %s %s cannot be used: %v: correct it", keyOfValues(from), from.Kind, from.Name, err)
@@ -192,7 +192,7 @@ func (r referredValues) raw(ctx context.Context, p v1alpha1.ReleaseParameters, f
 	return raw, errors.Wrapf(err, "cannot read key %s of %s %s", keyOfValues(from), from.Kind, from.Name)
 }
 
-// stored values of one object.
+// stored returns one object's values as stored.
 func (r referredValues) stored(ctx context.Context, p v1alpha1.ReleaseParameters, from steading.ValuesFrom) ([]byte, error) {
 	key := client.ObjectKey{Namespace: p.Claim.Namespace, Name: from.Name}
 	data, _, err := r.data(ctx, key, from.Kind)
@@ -243,22 +243,22 @@ func (r referredValues) letGo(ctx context.Context, mg *v1alpha1.Release) error {
 	return r.rights.Take(ctx, rightOf(p))
 }
 
-// secrecy is what may not be said: the values that come from Secrets.
+// secrecy holds the values from Secrets, to redact them from errors.
 type secrecy struct{ values []any }
 
 func (s *secrecy) add(v any) { s.values = append(s.values, v) }
 
 const (
-	// shortest value that is kept from what is said. To take out shorter ones would tell them by the gaps.
+	// shortest is the minimum length of a redacted value. The gaps left by shorter ones would reveal them.
 	shortest = 4
-	// longestSaid is how long an error may be, in bytes. A longer one is withheld: where it was cut off before, it may end with
-	// half a value. It is shorter than what package render cuts off.
+	// longestSaid is the longest error that is shown, in bytes. A longer one may have been truncated in the middle of a secret, so it
+	// is withheld. The limit must stay below that of package render.
 	longestSaid = 32 << 10
-	// withheld stands for what may not be said.
+	// withheld replaces a secret value.
 	withheld = "(withheld)"
 )
 
-// redact takes what may not be said out of an error.
+// redact removes secret values from an error's message.
 func (s *secrecy) redact(err error) error {
 	if err == nil || len(s.values) == 0 {
 		return err
@@ -270,10 +270,10 @@ func (s *secrecy) redact(err error) error {
 	return &redactedError{msg: s.without(msg), err: err}
 }
 
-// without returns a message without what may not be said. The message is indexed, and not the values: they may be many.
+// without returns msg with secret values replaced. It indexes the message rather than the values, which may be many.
 func (s *secrecy) without(msg string) string {
 	index, found := suffixarray.New([]byte(msg)), map[string]bool{}
-	ends := make([]int, len(msg)) // of the longest text that begins there
+	ends := make([]int, len(msg)) // end of the longest match at each offset
 	texts(s.values, func(text string) {
 		if len(text) > len(msg) || found[text] {
 			return
@@ -297,7 +297,7 @@ func (s *secrecy) without(msg string) string {
 	return said.String()
 }
 
-// texts that values are written as.
+// texts calls say with each text form of the strings and numbers in v.
 func texts(v any, say func(string)) {
 	switch v := v.(type) {
 	case map[string]any:
@@ -318,7 +318,7 @@ func texts(v any, say func(string)) {
 	}
 }
 
-// forms that charts and API servers write a text in, and each of its lines, one of which may be quoted alone.
+// forms calls say with v and each of its lines: plain, escaped and in base64.
 func forms(v string, say func(string)) {
 	form := func(text string) {
 		if len(text) < shortest {
@@ -336,7 +336,7 @@ func forms(v string, say func(string)) {
 	form(v)
 }
 
-// A redactedError says what another does, without what is secret.
+// A redactedError wraps an error with a message that is free of secrets.
 type redactedError struct {
 	msg string
 	err error

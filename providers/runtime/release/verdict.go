@@ -16,10 +16,9 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// An act is what is to be done about a release.
+// An act is the next operation on a release.
 type act int
 
-// Acts.
 const (
 	nothing act = iota
 	deploy
@@ -27,34 +26,33 @@ const (
 	supersede
 )
 
-// A sight is all that a verdict is made of.
+// An observation holds all inputs of a verdict.
 type sight struct {
 	parameters v1alpha1.ReleaseParameters
-	// from are the versions of what a component's values come from.
+	// from lists the versions of the referenced Secrets and ConfigMaps.
 	from []string
-	// status before.
+	// status is the Release's status before this reconcile.
 	status v1alpha1.ReleaseObservation
-	// made is when the Release was made, or its namespace came to stand.
+	// made is when the Release became installable.
 	made time.Time
 	// usable is whether there is a namespace to deploy into.
 	usable bool
 	// starting is how long no verdict is needed, since new pods are starting.
 	starting time.Duration
-	// foreign says whose the release is, when it is not ours.
+	// foreign is set if somebody else owns the Helm release.
 	foreign error
 	history history
 	last    *operation
-	// rollout of the last revision; nil while there is none that Helm calls deployed.
+	// rollout is nil unless Helm's last revision is deployed.
 	rollout *rollout
 	// rollbackAfter is how long a rollout may fail before it is rolled back.
 	rollbackAfter time.Duration
 	now           time.Time
 }
 
-// A verdict is what is true of a release, and what is to be done.
+// A verdict is a release's state and the next action.
 type verdict struct {
-	act act
-	// uninstall it.
+	act       act
 	uninstall bool
 	// to is the revision to roll back to.
 	to int64
@@ -62,18 +60,18 @@ type verdict struct {
 	state   v1alpha1.ReleaseState
 	reason  xpv2.ConditionReason
 	message string
-	// failed is the request that is not tried again.
+	// failed is the digest of a request that was rolled back and is not retried.
 	failed string
-	// served is whether the last revision serves as it should.
+	// served is true if the last revision has rolled out.
 	served bool
-	// again is when to look again even if nothing changes. Zero: when the poll is due.
+	// again is the requeue delay. Zero means the poll interval.
 	again time.Duration
-	// quiet verdicts are not told: in a moment there will be a better one.
+	// quiet keeps a short-lived verdict out of the status.
 	quiet bool
 }
 
-// How long progress is kept out of a Release's status. Each change of it costs some twenty requests on its way to the claim. What
-// fails or is stuck is reported at once.
+// Progress stays out of a Release's status for these times, because each change costs about twenty requests on its way to the claim.
+// Failures are reported at once.
 const (
 	// quietNew is for a new Release, whose claim says meanwhile that it is being installed.
 	quietNew = time.Minute
@@ -84,7 +82,7 @@ const (
 // want is the digest of the request.
 func (s sight) want() string { return digest(s.parameters, s.from...) }
 
-// judge comes to a verdict. It looks at nothing else and does nothing.
+// judge computes the verdict. It is a pure function of the observation.
 func (s sight) judge() verdict {
 	v := s.judgeAloud()
 	if v.served && v.act == nothing && len(s.history.stale()) > 0 {
@@ -97,7 +95,7 @@ func (s sight) judge() verdict {
 	return v
 }
 
-// judgeAloud comes to a verdict, whether it is worth telling or not.
+// judgeAloud computes the state and action, before judge decides whether to report them.
 func (s sight) judgeAloud() verdict {
 	want, last := s.want(), s.history.last()
 	switch {
@@ -128,7 +126,7 @@ func (s sight) judgeAloud() verdict {
 	}
 }
 
-// running says what the operation in flight is doing. What failed before a rollback or another attempt stays said.
+// running describes the operation in flight. A retry or rollback keeps the earlier failure's message.
 func (s sight) running() verdict {
 	v := verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut, failed: s.status.FailedRequest}
 	switch {
@@ -155,7 +153,7 @@ func (s sight) deployNow() verdict {
 	return verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut, message: s.deployMessage()}
 }
 
-// deployAgain after it failed, but not at once. What serves goes on serving.
+// deployAgain retries a failed deployment after its backoff.
 func (s sight) deployAgain() verdict {
 	v := s.deployNow()
 	v.reason, v.message = steading.ReasonDeployFailed, s.whyFailed()
@@ -176,7 +174,7 @@ func (s sight) deployAgain() verdict {
 	return v.after(s.last.retry(s.now))
 }
 
-// after is the verdict while there is still to be waited.
+// after postpones the verdict's action if wait is positive.
 func (v verdict) after(wait time.Duration) verdict {
 	if wait > 0 {
 		v.act, v.again = nothing, wait
@@ -191,22 +189,22 @@ func (s sight) whyFailed() string {
 	return advised(kit.CleanMessage(immutable.ReplaceAllString(s.last.err.Error(), "$1")))
 }
 
-// immutable matches the dump of a whole struct, with which an API server refuses to change it.
+// immutable matches the struct dump in the API server's "field is immutable" error.
 var immutable = regexp.MustCompile(`Invalid value: [\w.&]*\{.*?\}: (field is immutable)`)
 
-// before is what a request that fails is rolled back to: what serves, or what ran last if that is stopped and is to start.
+// before returns the deployment to roll back to: the current one or, for a start, the last one that ran.
 func (s sight) before() *v1alpha1.Deployed {
 	serves, ran := s.status.Deployed, s.status.Ran
 	if ran == nil || s.parameters.Power == steading.PowerStopped {
 		return serves
 	}
 	if r := s.history.good(ran); r == nil || r.power != ran.Power || r.request == s.want() {
-		return serves // What is asked for is what ran, and would fail again.
+		return serves // There is no earlier run, or it had the same request and would fail again.
 	}
 	return ran
 }
 
-// back is the revision that a request which fails is rolled back to. Nil: none would serve, and the request is tried again.
+// back returns the revision to roll back to. If it is nil, the request is retried instead.
 func (s sight) back() *record {
 	before := s.before()
 	if before != nil && before.Power == steading.PowerStopped {
@@ -215,7 +213,8 @@ func (s sight) back() *record {
 	return s.history.good(before)
 }
 
-// askedAgain reports whether a request that was rolled back is made once more, after another one: what it lacked may be there now.
+// askedAgain reports whether a rolled-back request was repeated after a different one. It gets another attempt, because the cause may
+// have been fixed.
 func (s sight) askedAgain(last record) bool {
 	return last.status == helm.StatusDeployed && s.status.State != "" && s.status.FailedRequest != s.want()
 }
@@ -228,10 +227,10 @@ func (s sight) rollbackNow(to record, reason xpv2.ConditionReason, why string) v
 	})
 }
 
-// rollbackFailed comes between what failed and why it could not be rolled back.
+// rollbackFailed separates the original failure from the rollback's in a message.
 const rollbackFailed = "; the rollback failed, and is tried again: "
 
-// rollbackAgain after it failed, if it did, but not at once. What failed before it stays said.
+// rollbackAgain adds the backoff and error of a failed rollback to v, keeping the original failure's message.
 func (s sight) rollbackAgain(v verdict) verdict {
 	if !s.last.failed(rollingBack, v.failed) {
 		return v
@@ -243,7 +242,7 @@ func (s sight) rollbackAgain(v verdict) verdict {
 	return v.after(s.last.retry(s.now))
 }
 
-// saidFailed is what was said of how the request failed, without what was said of its rollback. Empty: nothing was.
+// saidFailed returns the request's original failure message from the status, or "".
 func (s sight) saidFailed() string {
 	if s.status.FailedRequest != s.want() {
 		return ""
@@ -266,7 +265,7 @@ func (s sight) rollbackMessage(why string) string {
 	return fmt.Sprintf("version %s failed and was rolled back to %s: %s. Change %s to try again", versionOf(s.parameters), to, why, change)
 }
 
-// rolledBack is where the request asked for was tried, failed, and was undone.
+// rolledBack returns the verdict for a request that failed and was rolled back.
 func (s sight) rolledBack(last record) verdict {
 	want := s.want()
 	v := verdict{state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: want, message: s.saidFailed()}
@@ -275,7 +274,8 @@ func (s sight) rolledBack(last record) verdict {
 	}
 	undone := last.status == helm.StatusFailed || last.pending()
 	if undone || (s.rollout != nil && s.rollout.missing) {
-		// Its record has what was rolled back to, which may not be kept any more. While it is not done, it may have more: see gather.
+		// The rollback's own record outlasts the one that it restored. Prefer the original if the rollback is unfinished, because
+		// gather may have added objects.
 		v.act, v.to = rollback, last.revision
 		if good := s.back(); undone && good != nil && good.request == last.request {
 			v.to = good.revision
@@ -286,7 +286,8 @@ func (s sight) rolledBack(last record) verdict {
 	return v
 }
 
-// since when the last revision rolls out: by our own clock, or by the cluster's when another process deployed it.
+// since returns when the last revision began to roll out: by this process's clock if it deployed the revision, otherwise by the
+// cluster's.
 func (s sight) since(last record) time.Time {
 	if s.last != nil && s.last.kind == deploying && s.last.request == last.request {
 		return s.last.ended
@@ -294,7 +295,7 @@ func (s sight) since(last record) time.Time {
 	return last.created
 }
 
-// rollingOut is where Helm is done with the request asked for, and the workloads may not be.
+// rollingOut returns the verdict after Helm has applied the request, based on the workloads.
 func (s sight) rollingOut(last record) verdict {
 	r := *s.rollout
 	if r.done {

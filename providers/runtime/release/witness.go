@@ -10,21 +10,21 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// A witness sees the requests of one Helm operation and remembers whether one of them failed for a reason that passes. Helm
-// puts the errors of its requests together as text, so that what they were cannot be told from what it returns.
+// A failureRecorder notes transient request failures during one Helm operation. Helm flattens errors to text, so its result does not
+// show their types.
 type witness struct {
 	mu   sync.Mutex
 	lost error
 }
 
-// of returns the config with the witness looking on.
+// of returns a copy of cfg whose failures are recorded.
 func (w *witness) of(cfg *rest.Config) *rest.Config {
 	cfg = rest.CopyConfig(cfg)
 	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper { return witnessed{next: next, witness: w} })
 	return cfg
 }
 
-// judge an operation's error: it passes if a request was lost.
+// judge wraps err in a lostError if a transient failure was recorded.
 func (w *witness) judge(err error) error {
 	if w == nil || err == nil {
 		return err
@@ -43,22 +43,18 @@ func (w *witness) saw(lost error) {
 	w.lost = lost
 }
 
-// A lostError is an operation's error after a request or its answer was lost, or the API server could not answer.
+// A lostError marks an operation's error as following a network failure, a 429 or a 5xx.
 type lostError struct{ err, lost error }
 
-// Error is the operation's.
 func (e *lostError) Error() string { return e.err.Error() }
 
-// Unwrap gives both.
 func (e *lostError) Unwrap() []error { return []error{e.err, e.lost} }
 
-// witnessed lets a witness see what comes of requests.
 type witnessed struct {
 	next    http.RoundTripper
 	witness *witness
 }
 
-// RoundTrip is next's.
 func (r witnessed) RoundTrip(req *http.Request) (*http.Response, error) {
 	rsp, err := r.next.RoundTrip(req)
 	switch {
@@ -72,13 +68,12 @@ func (r witnessed) RoundTrip(req *http.Request) (*http.Response, error) {
 	return rsp, err
 }
 
-// body is an answer that may break off.
+// body records failures to read a response.
 type body struct {
 	io.ReadCloser
 	witness *witness
 }
 
-// Read is the answer's.
 func (b body) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
 	if err != nil && !errors.Is(err, io.EOF) {

@@ -24,8 +24,8 @@ const (
 	cloneContainer = "clone"
 )
 
-// observeWorkspace reads a workspace's settings and home, and measures its use if something depends on that. It sets the version
-// of the settings that is to be deployed, and returns when the next sample is due, zero if none is.
+// observeWorkspace reads a workspace's settings and home, and samples its use if needed. It selects the version of the settings to
+// deploy, and returns the time until the next sample, or zero.
 func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s *sight) (time.Duration, error) {
 	p := mg.Spec.ForProvider
 	if p.Workspace == nil || !s.usable {
@@ -105,7 +105,7 @@ func (e *external) forWorkspace(h *helmEngine, p v1alpha1.ReleaseParameters, lab
 	}
 }
 
-// keepHome raises the home's volume claim to the size that it has, as in a rollback after it grew: Kubernetes shrinks none.
+// keepHome raises the home's volume claim to its current size. Volumes cannot shrink, which a rollback might otherwise attempt.
 func (s stamp) keepHome(obj *unstructured.Unstructured) error {
 	if s.home == nil || obj.GetKind() != "PersistentVolumeClaim" || obj.GetName() != names.HomeClaim(s.identity.Tenant) {
 		return nil

@@ -41,7 +41,7 @@ func workspaceValues(w *v1alpha1.Workspace, s settings) map[string]any {
 	}
 }
 
-// resourcesOf a container with this share. It requests a quarter, and no more than the default image does.
+// resourcesOf returns limits equal to the share. Requests are a quarter of that, capped at the default image's.
 func resourcesOf(share steading.Resources) map[string]any {
 	return map[string]any{
 		"limits": map[string]any{"cpu": share.CPU.String(), "memory": share.Memory.String()},

@@ -21,13 +21,13 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// argument of the binary when it is to render.
+// argument makes the binary act as the render child.
 const argument = "render-chart"
 
-// maxMessage of a refusal, in bytes. It is far more than is shown, so that what is cut is not a part of a secret.
+// maxMessage limits a refusal, in bytes. It far exceeds what is shown, so that a truncated secret is never displayed.
 const maxMessage = 64 << 10
 
-// Answer of the process: a question on the way, or one of the others at the end.
+// An answer is a message from the child: a lookup request, or the final result.
 type answer struct {
 	Lookup   *question       `json:"lookup,omitempty"`
 	Rendered *Rendered       `json:"rendered,omitempty"`
@@ -35,14 +35,14 @@ type answer struct {
 	Refused  string          `json:"refused,omitempty"`
 }
 
-// A question to the API server, which is only ever read.
+// A question is a GET request that the parent sends to the API server for the child.
 type question struct {
 	Path   string `json:"path"`
 	Query  string `json:"query,omitempty"`
 	Accept string `json:"accept,omitempty"`
 }
 
-// A reply of the API server.
+// A reply is the response to a question.
 type reply struct {
 	Status      int
 	ContentType string
@@ -50,12 +50,12 @@ type reply struct {
 	Error       string
 }
 
-// ServeIfAsked renders and ends the process if it was started for that. It is the first thing that a binary does which renders.
+// ServeIfAsked renders and exits if the process was started as the render child. Call it first in any binary that uses a Renderer.
 func ServeIfAsked() {
 	if len(os.Args) != 2 || os.Args[1] != argument {
 		return
 	}
-	// Helm's rendering warns there, and quotes values.
+	// Helm's warnings in the standard log quote values.
 	log.SetOutput(io.Discard)
 	if err := serve(os.Stdin, os.Stdout); err != nil {
 		fmt.Fprintln(os.Stderr, "cannot render:", err)
@@ -111,7 +111,7 @@ func (j Job) do(l Limits, a *asker) (answer, error) {
 	return answer{Rendered: r}, err
 }
 
-// entries are the names and values in a JSON document.
+// entries counts the keys and values in a JSON document.
 func entries(document []byte) int {
 	n := 0
 	for d := json.NewDecoder(bytes.NewReader(document)); ; {
@@ -163,7 +163,7 @@ func (j Job) render(l Limits, a *asker) (*Rendered, error) {
 	return r, r.take(&r.Hooks, objs, on, l)
 }
 
-// files that the chart renders, by name.
+// files renders the chart's templates, by file name.
 func (j Job) files(c *chart.Chart, a *asker) (map[string]string, error) {
 	values, err := DecodeValues(j.Values)
 	if err != nil {
@@ -203,7 +203,7 @@ func (j Job) files(c *chart.Chart, a *asker) (map[string]string, error) {
 	return files, nil
 }
 
-// take what was rendered, as far as it is not too much.
+// take appends objects to a list, enforcing the limits on size, depth and count.
 func (r *Rendered) take(to *[]json.RawMessage, objs []*unstructured.Unstructured, on *scale, l Limits) error {
 	for _, obj := range objs {
 		switch {
@@ -225,14 +225,13 @@ func (r *Rendered) take(to *[]json.RawMessage, objs []*unstructured.Unstructured
 	return nil
 }
 
-// An asker is the way of the process to the API server: it asks the provider.
+// An asker is the child's HTTP transport. It forwards requests to the parent over the pipes.
 type asker struct {
 	from *gob.Decoder
 	to   *json.Encoder
 	left int
 }
 
-// RoundTrip asks.
 func (a *asker) RoundTrip(req *http.Request) (*http.Response, error) {
 	if req.Body != nil {
 		_ = req.Body.Close()

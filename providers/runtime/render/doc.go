@@ -1,9 +1,7 @@
-// Package render renders charts in processes of their own, so that no chart can exhaust the provider. Templates are programs
-// that tenants bring along: one that repeats a letter a billion times, or that counts to a billion, ends with the process that
-// renders it, which may have so much memory and so much time and no more.
+// Package render renders charts in child processes with memory and time limits. Templates are programs that tenants supply, and must
+// not be able to exhaust the provider.
 //
-// The process is the provider's own binary. It has no environment, no credentials, no network and no files but its pipes: it gets an
-// archive and values, and gives back objects. What a chart looks up in the cluster it asks the provider for, which looks
-// with the power of the chart's deployer. Everything that YAML could blow up is expanded there, and what comes back is JSON
-// of bounded size and depth.
+// The child is the provider's own binary, without its environment, credentials, network or files. It reads an archive and values from
+// a pipe and returns objects. The parent performs the chart's lookups with the deployer's permissions. YAML aliases are expanded in
+// the child, which returns JSON of bounded size and depth.
 package render

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 )
 
-// hookObjects are the hooks that may run, each with its events and weight in one spelling.
+// hookObjects returns the hooks that may run, with normalized event and weight annotations.
 func hookObjects(hooks []*release.Hook) ([]*unstructured.Unstructured, error) {
 	var all []*unstructured.Unstructured
 	for _, h := range hooks {
@@ -40,7 +40,7 @@ func hookObjects(hooks []*release.Hook) ([]*unstructured.Unstructured, error) {
 	return all, nil
 }
 
-// asJob runs a pod once. The deployer may create no pods itself.
+// asJob wraps a Pod in a Job, because the deployer may not create Pods.
 func asJob(pod *unstructured.Unstructured) *unstructured.Unstructured {
 	spec, _ := pod.Object["spec"].(map[string]any)
 	if spec != nil && spec["restartPolicy"] != "OnFailure" {

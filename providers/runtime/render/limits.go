@@ -14,7 +14,7 @@ type Limits struct {
 	Memory int64
 	// CPU time that it may use, in whole seconds. Default: 10 s.
 	CPU time.Duration
-	// Wall time that it may take, what it looks up included. Default: 1 min.
+	// Wall time, including lookups. Default: 1 min.
 	Wall time.Duration
 	// Output is how many bytes of YAML the chart may render. Default: 4 MiB.
 	Output int
@@ -24,7 +24,7 @@ type Limits struct {
 	Lookups int
 	// Together is how many charts are rendered at a time. Default: 3.
 	Together int
-	// OfTenant is how many of them may be a tenant's. Default: 2.
+	// OfTenant is the same limit for a single tenant. Default: 2.
 	OfTenant int
 }
 
@@ -46,19 +46,19 @@ func orDefault[T ~int | ~int64](v *T, or T) {
 	}
 }
 
-// Bounds of every process, whatever the limits.
+// These limits are not configurable.
 const (
-	// maxDepth of a rendered object. Kubernetes' own are less deep than half of it.
+	// maxDepth of a rendered object. Built-in kinds need less than half of it.
 	maxDepth = 64
 	// maxStack of a goroutine.
 	maxStack = 64 << 20
 )
 
-// holdIn this process by the limits. The kernel does: what the process has been made to do by a chart cannot undo it.
+// holdIn applies the limits to this process. The kernel enforces them, so a chart cannot lift them.
 func (l Limits) holdIn() error {
 	debug.SetMaxStack(maxStack)
 	debug.SetMemoryLimit(l.Memory * 3 / 4)
-	// Where memory is short all the same, it is this process that goes, not the provider.
+	// Make the OOM killer choose the child over the provider.
 	_ = os.WriteFile("/proc/self/oom_score_adj", []byte("1000"), 0)
 	// The first timer makes Go open its poller, which it could not do later.
 	time.Sleep(time.Nanosecond)

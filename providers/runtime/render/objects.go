@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Objects in a manifest, with those in lists one by one. It is for manifests that are our own: see the package.
+// Objects parses a manifest and flattens its Lists. It has no limits, so outside the child it is only for trusted manifests.
 func Objects(manifest []byte) ([]*unstructured.Unstructured, error) {
 	var objs []*unstructured.Unstructured
 	docs := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(manifest)))
@@ -43,7 +43,7 @@ func Objects(manifest []byte) ([]*unstructured.Unstructured, error) {
 	}
 }
 
-// flattened appends an object, or what is in it if it is a list.
+// flattened appends an object, or the items of a List.
 func flattened(to []*unstructured.Unstructured, obj *unstructured.Unstructured) ([]*unstructured.Unstructured, error) {
 	if !obj.IsList() {
 		return append(to, obj), nil
@@ -60,13 +60,13 @@ func flattened(to []*unstructured.Unstructured, obj *unstructured.Unstructured) 
 	return to, err
 }
 
-// A scale weighs what objects take as YAML, in which depth costs with each line.
+// A scale estimates the YAML size of objects, including indentation, against a budget.
 type scale struct{ left int }
 
-// tooDeep is the weight of what is too deep.
+// tooDeep is the value of left after maxDepth was exceeded.
 const tooDeep = -1
 
-// weigh reports whether there is room for a value, or for how deep it is.
+// weigh subtracts a value's size from the budget, and reports whether its size and depth fit.
 func (s *scale) weigh(v any, depth int) bool {
 	if depth > maxDepth {
 		s.left = tooDeep

@@ -30,26 +30,26 @@ type Job struct {
 	Chart []byte
 	// Values as JSON.
 	Values []byte
-	// Release and Namespace that the chart is told, and the revision, which an upgrade makes.
+	// Release, Namespace, Revision and Upgrade fill the templates' .Release.
 	Release, Namespace string
 	Revision           int
 	Upgrade            bool
-	// Capabilities of the cluster. Nil: those that Helm knows of, and whatever Kubernetes the chart wants.
+	// Capabilities of the cluster. Nil uses Helm's defaults and skips the check of kubeVersion.
 	Capabilities *chartutil.Capabilities
-	// Loose rendering does without what the chart, or its schema, requires. Nothing can be looked up then.
+	// Loose skips schema validation and tolerates missing required values. It disables lookups.
 	Loose bool
 	// Document is YAML to read, instead of a chart to render.
 	Document []byte
-	// LooksUp is set where there is a cluster.
+	// LooksUp enables the template function lookup. Render sets it.
 	LooksUp bool
 }
 
-// Rendered is what a chart makes.
+// Rendered is the output of a chart.
 type Rendered struct {
 	Name       string `json:"name"`
 	Version    string `json:"version"`
 	AppVersion string `json:"appVersion,omitempty"`
-	// CRD is the file of one that the chart brings along. Empty: it brings none.
+	// CRD is the name of the chart's first CRD file, or empty.
 	CRD string `json:"crd,omitempty"`
 	// Hooks that may run. Tests and hooks of rollbacks never do.
 	Hooks []json.RawMessage `json:"hooks,omitempty"`
@@ -57,7 +57,7 @@ type Rendered struct {
 	Objects []json.RawMessage `json:"objects,omitempty"`
 }
 
-// Unstructured objects, to be changed at will.
+// Unstructured returns copies of the objects, which the caller may modify.
 func (r *Rendered) Unstructured() ([]*unstructured.Unstructured, error) {
 	return decodeAll(r.Objects)
 }
@@ -78,10 +78,10 @@ func decodeAll(all []json.RawMessage) ([]*unstructured.Unstructured, error) {
 	return objs, nil
 }
 
-// A RefusedError says what is wrong with a chart, or with a document. To render it again is of no use.
+// A RefusedError reports a fault in a chart or document. Retrying does not help.
 type RefusedError struct{ msg string }
 
-// Error says it to the one who can change the chart, or what it is given.
+// Error returns a message for the author of the chart or its values.
 func (e *RefusedError) Error() string { return e.msg }
 
 func refuse(format string, args ...any) error { return &RefusedError{fmt.Sprintf(format, args...)} }
@@ -98,7 +98,7 @@ func New(l Limits) *Renderer {
 	return &Renderer{limits: l, slots: newSlots(l.Together, l.OfTenant)}
 }
 
-// Render a tenant's chart. What it looks up is looked up with config. Nil: nothing is found.
+// Render renders a tenant's chart. Lookups use config; if it is nil, they find nothing.
 func (r *Renderer) Render(ctx context.Context, tenant string, j Job, config *rest.Config) (*Rendered, error) {
 	l := &lookups{}
 	if j.LooksUp = config != nil && !j.Loose; j.LooksUp {
@@ -126,11 +126,12 @@ func (r *Renderer) Render(ctx context.Context, tenant string, j Job, config *res
 const (
 	// maxValues as JSON, in bytes.
 	maxValues = 1 << 20
-	// maxEntries are names and values. Each takes a hundred times the memory that it takes in the document.
+	// maxEntries limits keys and values. A decoded entry takes a hundred times its size in the document.
 	maxEntries = 20000
 )
 
-// Values in a document of a tenant's, whose turn it is. Only aliases make a document larger than it is.
+// Values converts a YAML document to JSON in a child process, which bounds the expansion of aliases. The caller must hold a
+// [Renderer.Turn].
 func (r *Renderer) Values(ctx context.Context, document []byte) ([]byte, error) {
 	l := r.limits
 	l.Output = maxValues
@@ -138,7 +139,7 @@ func (r *Renderer) Values(ctx context.Context, document []byte) ([]byte, error) 
 	return a.Values, err
 }
 
-// Turn waits until it is the tenant's, for what takes memory. What is returned ends it.
+// Turn waits for one of the tenant's slots for memory-intensive work. The returned function releases it.
 func (r *Renderer) Turn(ctx context.Context, tenant string) (func(), error) {
 	end, err := r.slots.take(ctx, tenant)
 	if err != nil {
@@ -158,7 +159,7 @@ type process struct {
 func (p *process) do(ctx context.Context, j Job) (answer, error) {
 	within, cancel := context.WithTimeout(ctx, p.limits.Wall)
 	defer cancel()
-	// The kernel ends the process when the thread that started it does.
+	// Pdeathsig fires when the thread that started the child exits.
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
 	p.cmd = exec.CommandContext(within, executable, argument)
@@ -203,10 +204,10 @@ func (p *process) do(ctx context.Context, j Job) (answer, error) {
 
 var errTooMuch = errors.New("too much is printed")
 
-// makeLess is what to do about a chart that takes too much.
+// makeLess is the advice for a chart that exceeds a limit.
 const makeLess = "have it make less, or split it into several components"
 
-// talk with the process: it is given the job, is answered what it asks, and answers.
+// talk sends the job to the child, serves its lookups and returns its result.
 func (p *process) talk(ctx context.Context, j Job, in io.WriteCloser, out io.Reader) (answer, error) {
 	to := gob.NewEncoder(in)
 	if err := to.Encode(p.limits); err != nil {
@@ -215,7 +216,7 @@ func (p *process) talk(ctx context.Context, j Job, in io.WriteCloser, out io.Rea
 	if err := to.Encode(j); err != nil {
 		return answer{}, err
 	}
-	// What is rendered is weighed as YAML, of which JSON may take twice as much.
+	// The output limit is measured as YAML, and JSON may be twice as large.
 	bounded := &io.LimitedReader{R: out, N: 2*int64(p.limits.Output) + 1<<20}
 	from := json.NewDecoder(bounded)
 	for {
@@ -235,7 +236,7 @@ func (p *process) talk(ctx context.Context, j Job, in io.WriteCloser, out io.Rea
 	}
 }
 
-// died says what the process died of.
+// died explains why the child exited without a result.
 func (p *process) died(ctx, within context.Context, err error) error {
 	if ctx.Err() != nil {
 		return fmt.Errorf("cannot render the chart: %w", ctx.Err())
@@ -250,22 +251,22 @@ func (p *process) died(ctx, within context.Context, err error) error {
 		return fmt.Errorf("the chart was not rendered within %s: it is tried again; if that goes on, %s, or ask the operator why the provider is slow", p.limits.Wall, makeLess)
 	case strings.Contains(said, "stack exceeds"):
 		return refuse("the chart takes too much memory to render: its templates include one another without end: correct them")
-	// Go's collector, which a chart cannot make crash otherwise, does so when it is refused memory.
+	// Go's garbage collector segfaults when an allocation fails. A chart has no other way to cause that.
 	case strings.HasPrefix(said, "SIGSEGV: "), strings.Contains(said, "out of memory"), strings.Contains(said, "cannot allocate memory"), strings.Contains(said, "failed to create new OS thread"), strings.Contains(said, "failed to commit pages"):
 		return refuse("the chart takes more than %s of memory to render: %s", size(int(p.limits.Memory)), makeLess)
 	case killed && used >= p.limits.CPU/2:
-		// The kernel counts otherwise than it tells.
+		// The reported CPU time can be lower than the time counted against the limit.
 		return refuse("the chart takes more than %s of CPU time to render: %s", p.limits.CPU, makeLess)
 	case killed:
 		return errors.New("the process that rendered the chart was killed, most likely since memory is short: it is tried again")
 	case state.ExitCode() == 2:
-		// A chart that makes Helm panic. What it says may quote values.
+		// Helm panicked. The panic message may quote values, so it is dropped.
 		return refuse("the chart cannot be rendered: Helm crashes with it: correct it")
 	}
 	return fmt.Errorf("cannot render the chart: the process ended with %s: %w", state, err)
 }
 
-// lookups are what charts look up.
+// lookups performs a chart's API requests.
 type lookups struct {
 	http *http.Client
 	base *url.URL
@@ -285,10 +286,9 @@ func lookupsWith(config *rest.Config) (*lookups, error) {
 	return &lookups{http: &plain, base: base}, nil
 }
 
-// maxLookedUp bytes are read of one answer of the API server.
+// maxLookedUp limits one lookup's response, in bytes.
 const maxLookedUp = 4 << 20
 
-// ask the API server.
 func (l *lookups) ask(ctx context.Context, q question) reply {
 	if l.http == nil {
 		return reply{Error: "there is nothing to look up"}
@@ -318,7 +318,7 @@ func (l *lookups) ask(ctx context.Context, q question) reply {
 // A head keeps the beginning of what is written to it.
 type head struct{ bytes.Buffer }
 
-// Write takes everything.
+// Write discards anything beyond maxMessage.
 func (h *head) Write(b []byte) (int, error) {
 	if room := maxMessage - h.Len(); room > 0 {
 		h.Buffer.Write(b[:min(room, len(b))])

@@ -6,8 +6,7 @@ import (
 	"sync"
 )
 
-// Slots share out how many charts are rendered at a time. Whoever comes first is served first, but a tenant that has its
-// share waits while others are served.
+// slots limits concurrent renders. Waiters are served in order, except that a tenant at its share is skipped.
 type slots struct {
 	share int
 
@@ -26,7 +25,7 @@ func newSlots(together, share int) *slots {
 	return &slots{share: share, free: together, used: map[string]int{}}
 }
 
-// take a slot, or return the context's error. What is returned gives it back.
+// take waits for a slot and returns the function that releases it.
 func (s *slots) take(ctx context.Context, tenant string) (func(), error) {
 	w := &waiter{tenant: tenant, served: make(chan struct{})}
 	s.mu.Lock()
@@ -45,12 +44,12 @@ func (s *slots) take(ctx context.Context, tenant string) (func(), error) {
 	}
 	s.mu.Unlock()
 	if i < 0 {
-		s.giveBack(tenant) // It was served just now.
+		s.giveBack(tenant) // The slot was granted just as ctx ended.
 	}
 	return nil, ctx.Err()
 }
 
-// serve those that may go.
+// serve hands free slots to eligible waiters. The caller holds mu.
 func (s *slots) serve() {
 	s.waiting = slices.DeleteFunc(s.waiting, func(w *waiter) bool {
 		if s.free == 0 || s.used[w.tenant] >= s.share {

@@ -76,8 +76,8 @@ func ValuesAsJSON(file []byte) ([]byte, error) {
 	return json.Marshal(merged)
 }
 
-// Merge values over others, table by table. A null stays: it takes away a default of the chart. Helm's own merging logs
-// values that do not fit.
+// Merge deep-merges over into a copy of under. It keeps nulls, which remove chart defaults. Helm's own merge is avoided because it
+// logs conflicting values.
 func Merge(over, under map[string]any) map[string]any {
 	merged := maps.Clone(under)
 	if merged == nil {

@@ -14,35 +14,35 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// What the servers of a tenant's Contexts may together make the provider hold, in bytes of memory. The servers are the tenant's, and
-// the memory is everybody's.
+// These limits, in bytes of memory, apply to all of a tenant's clusters together. Tenants control those API servers, but share the
+// provider's memory.
 const (
-	// mostAnswers are those that are being read.
+	// mostAnswers limits the responses being read at one time.
 	mostAnswers = 32 << 20
-	// mostEvent is one of a watch. Objects are no larger than 1.5 MiB where etcd is as it comes.
+	// mostEvent limits one watch event. By default, etcd limits objects to 1.5 MiB.
 	mostEvent = 4 << 20
-	// mostKept is what is watched.
+	// mostKept limits the informer caches.
 	mostKept = 64 << 20
 )
 
-// holdings are what the clusters of a tenant's contexts make the provider hold together.
+// holdings tracks the memory used for all of a tenant's clusters.
 type holdings struct {
 	answers          budget
 	stored, gathered atomic.Int64
 }
 
-// What JSON becomes when it is decoded, in bytes above its own: an element of an array may be as short as {} and become a Pod.
+// These are the estimated overheads of decoded JSON, in bytes. An array element as short as {} can become a Pod.
 const (
 	elementCost = 512
 	memberCost  = 32
 )
 
-// An ExcessError says that the server of a Context was not heard out, since what it says would take too much memory.
+// An ExcessError means that a cluster's response was dropped to protect the provider's memory.
 type ExcessError struct{ what string }
 
 func (e *ExcessError) Error() string { return e.what }
 
-// ConditionReason of it.
+// ConditionReason implements [Cause].
 func (*ExcessError) ConditionReason() xpv2.ConditionReason { return steading.ReasonWrongAnswer }
 
 func excess(what string, most int) *ExcessError {
@@ -50,17 +50,17 @@ func excess(what string, most int) *ExcessError {
 		what, most>>20)}
 }
 
-// Bounded returns a transport for a server of a tenant's: it reads no more of its answers than is to be held in memory, and only
-// JSON, of which it can tell. The rest is an [ExcessError].
+// Bounded wraps a transport for a tenant's API server. It limits the decoded size of responses, and accepts only JSON and text, whose
+// size it can estimate. Anything else fails with an [ExcessError].
 func Bounded(rt http.RoundTripper) http.RoundTripper { return (&budget{}).bound(nil)(rt) }
 
-// errCrowded is for an answer that would fit if others were not being read. Whoever asked asks again.
+// errCrowded rejects a response that would fit without the concurrent ones. The caller retries.
 var errCrowded = &ExcessError{fmt.Sprintf("the API servers of the tenant's contexts give answers that together would take more than %d MiB of memory here; it is asked again", mostAnswers>>20)}
 
-// A budget is what answers take that are being read.
+// A budget counts the memory of the responses being read.
 type budget struct{ used atomic.Int64 }
 
-// bound transports by the budget. What exceeds it is told besides, unless told is nil.
+// bound returns a wrapper that charges responses to the budget. It calls onExcess, if set, for an unacceptable response.
 func (b *budget) bound(told func(*ExcessError)) func(http.RoundTripper) http.RoundTripper {
 	return func(rt http.RoundTripper) http.RoundTripper { return &bounded{inner: rt, budget: b, told: told} }
 }
@@ -79,12 +79,12 @@ func (b *bounded) RoundTrip(req *http.Request) (*http.Response, error) {
 		return nil, err
 	}
 	if res.StatusCode == http.StatusSwitchingProtocols && req.Header.Get("Upgrade") != "" {
-		return res, nil // A connection, not an answer. Exec bounds what it reads of it.
+		return res, nil // This is an upgraded connection. Its reader must set a limit, as Exec does.
 	}
 	a := &answerBody{body: res.Body, bounded: b, watch: isWatch(req)}
 	switch kind, _, err := mime.ParseMediaType(res.Header.Get("Content-Type")); {
 	case err != nil, strings.HasPrefix(kind, "text/"):
-		// Nothing is made of it but a message. Without a type it would be taken for what was asked for.
+		// Text is used only as an error message. Without a content type, client-go would decode the body.
 		res.Header.Set("Content-Type", "text/plain")
 	case kind == "application/json":
 		a.json = &jsonCost{}
@@ -96,7 +96,6 @@ func (b *bounded) RoundTrip(req *http.Request) (*http.Response, error) {
 	return res, nil
 }
 
-// exceeded is told, if somebody wants to know.
 func (b *bounded) exceeded(over *ExcessError) *ExcessError {
 	if b.told != nil {
 		b.told(over)
@@ -104,10 +103,10 @@ func (b *bounded) exceeded(over *ExcessError) *ExcessError {
 	return over
 }
 
-// CloseIdleConnections of what is wrapped.
+// CloseIdleConnections forwards to the wrapped transport.
 func (b *bounded) CloseIdleConnections() { closeIdle(b.inner) }
 
-// jsonOnly is what is left of the media types that a client accepts: it would have to be decoded to tell what the others become.
+// jsonOnly removes other media types from an Accept header, because their decoded size cannot be estimated.
 func jsonOnly(accept string) string {
 	var left []string
 	for part := range strings.SplitSeq(accept, ",") {
@@ -126,20 +125,19 @@ func isWatch(req *http.Request) bool {
 	return w == "true" || w == "1"
 }
 
-// An answerBody is counted as it is read, and given up when there is too much of it. It was decompressed before.
+// An answerBody counts a decompressed response as it is read, and fails at the limit.
 type answerBody struct {
 	*bounded
 	body  io.ReadCloser
 	watch bool
-	json  *jsonCost // nil: it is text
+	json  *jsonCost // nil for text
 
 	mu     sync.Mutex
 	closed bool
-	held   int64 // of the budget
+	held   int64 // charged to the budget
 	over   *ExcessError
 }
 
-// Read some of it.
 func (a *answerBody) Read(p []byte) (int, error) {
 	n, err := a.body.Read(p)
 	if over := a.count(p[:n]); over != nil {
@@ -148,7 +146,7 @@ func (a *answerBody) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// Close gives back what was held.
+// Close releases the body's part of the budget.
 func (a *answerBody) Close() error {
 	a.mu.Lock()
 	a.closed = true
@@ -174,7 +172,7 @@ func (a *answerBody) count(p []byte) *ExcessError {
 	return a.over
 }
 
-// weigh what is read and not done with: all of an answer, or the last event of a watch. An event is never done with that is too large.
+// weigh returns the cost of the response so far, or of a watch's current event. The cost of an oversized event is never reset.
 func (a *answerBody) weigh(p []byte) int64 {
 	if a.json == nil {
 		return a.held + int64(len(p))
@@ -190,21 +188,21 @@ func (a *answerBody) weigh(p []byte) int64 {
 	return held
 }
 
-// hold so much of the budget. It returns how much of that is used.
+// hold sets the body's charge and returns the budget's total.
 func (a *answerBody) hold(held int64) int64 {
 	used := a.budget.used.Add(held - a.held)
 	a.held = held
 	return used
 }
 
-// jsonCost tells what JSON takes once it is decoded, byte by byte. Of what is not JSON it tells too much or as much as a decoder
-// reads of it.
+// jsonCost estimates the decoded size of a JSON stream, byte by byte. For invalid JSON it covers at least the part that a decoder
+// reads.
 type jsonCost struct {
 	quoted, escaped bool
-	open            []byte // the brackets around it
+	open            []byte // stack of open brackets
 }
 
-// next byte: what it adds, and whether it ends a value that stands by itself.
+// next returns a byte's cost and whether it ends a top-level value.
 func (j *jsonCost) next(c byte) (cost int64, ended bool) {
 	switch {
 	case j.escaped:
@@ -217,7 +215,7 @@ func (j *jsonCost) next(c byte) (cost int64, ended bool) {
 	return 1, false
 }
 
-// mark is a byte that is in no string.
+// mark handles a byte outside strings.
 func (j *jsonCost) mark(c byte) (cost int64, ended bool) {
 	switch c {
 	case '"':
@@ -236,7 +234,7 @@ func (j *jsonCost) mark(c byte) (cost int64, ended bool) {
 	return 1, false
 }
 
-// another element or member of what is open.
+// another returns the cost of one more entry in the innermost array or object.
 func (j *jsonCost) another() int64 {
 	if len(j.open) > 0 && j.open[len(j.open)-1] == '[' {
 		return elementCost

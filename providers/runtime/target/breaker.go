@@ -15,15 +15,15 @@ import (
 	"github.com/steading-dev/steading/providers/internal/address"
 )
 
-// A breaker stops asking a target that has not answered five times in a row, and asks again, once, every ten seconds. While it is known
-// why the target is not reached, nobody asks but who found that out.
+// A breaker blocks requests to a cluster after five consecutive failures, and then allows one every ten seconds. It blocks all of them
+// while the Cluster controller reports an outage.
 type breaker struct {
 	name  string
 	kind  Kind
 	state *gobreaker.TwoStepCircuitBreaker[struct{}]
-	// refused is why the target's address was refused when it was last dialled. Nil: it was not.
+	// refused is set if the address policy rejected the last dial.
 	refused *atomic.Pointer[address.RefusedError]
-	// cause is what who proves the credential last found. Nil: nothing was in the way.
+	// cause is the outage reported through [Targets.Explain], or nil.
 	cause *atomic.Pointer[Cause]
 	inner http.RoundTripper
 }
@@ -40,12 +40,12 @@ func newBreaker(name string, kind Kind) *breaker {
 	})}
 }
 
-// open reports whether the target is not asked, or only to find out whether it answers again.
+// open reports whether the breaker is open or half-open.
 func (b *breaker) open() bool {
 	return b.cause.Load() != nil || b.state.State() != gobreaker.StateClosed
 }
 
-// wrap puts the breaker around a transport. All transports of a target share its state.
+// wrap adds the breaker to a transport. All wrapped transports share its state.
 func (b *breaker) wrap(rt http.RoundTripper) http.RoundTripper {
 	shared := *b
 	shared.inner = rt
@@ -66,11 +66,11 @@ func (b *breaker) RoundTrip(req *http.Request) (*http.Response, error) {
 	var known Cause
 	switch {
 	case errors.Is(err, context.Canceled):
-		// We hung up. That says nothing about the other side.
+		// The caller cancelled, which is not the cluster's fault.
 		done(nil)
 		requests.WithLabelValues(string(b.kind), "canceled").Inc()
 	case errors.As(err, &known):
-		// Somebody answered, and is not who was asked.
+		// A server answered, but not the expected one.
 		done(nil)
 		requests.WithLabelValues(string(b.kind), "error").Inc()
 		return nil, b.unreachable(known)
@@ -90,8 +90,7 @@ func (b *breaker) RoundTrip(req *http.Request) (*http.Response, error) {
 	return res, err
 }
 
-// unreachable says why the target is not reached: what it looks like, unless who proves the credential knows better, or nobody was
-// asked, since the address is refused.
+// unreachable returns an UnreachableError with the best known cause: a reported outage, a refused address, or else the given error.
 func (b *breaker) unreachable(looks error) error {
 	if c := b.cause.Load(); c != nil {
 		return &UnreachableError{Context: b.name, Err: *c}
@@ -102,19 +101,18 @@ func (b *breaker) unreachable(looks error) error {
 	return &UnreachableError{Context: b.name, Err: looks}
 }
 
-// A credentialRefusedError says that the server does not know who asks, as when the credential was revoked.
+// A credentialRefusedError stands for a 401, as after the credential was revoked.
 type credentialRefusedError struct{}
 
 func (credentialRefusedError) Error() string {
 	return "its API server refuses the credential (401 Unauthorized): it is wrong, has expired or was revoked"
 }
 
-// ConditionReason of it.
+// ConditionReason implements [Cause].
 func (credentialRefusedError) ConditionReason() xpv2.ConditionReason {
 	return steading.ReasonCredentialRefused
 }
 
-// refusalIn an error, nil if it is another.
 func refusalIn(err error) *address.RefusedError {
 	var r *address.RefusedError
 	errors.As(err, &r)

@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// HoldUp the deletion of a claim's managed resource, whose cluster is not reached for err, and say on both what is in the way:
-// that what is not possible yet, and why. It reports true, and says nothing, if an operator gave the composite's cluster up.
+// HoldUp reports on a managed resource and its claim that err blocks the deletion; what describes the blocked step. If an operator has
+// abandoned the cluster, it reports nothing and returns true.
 func HoldUp(ctx context.Context, claims *kit.ClaimReporter, mg resource.Managed, claim kit.Claim, composite types.UID, what string, err error) (abandoned bool, _ error) {
 	abandoned, aerr := claims.Abandoned(ctx, claim, composite)
 	if abandoned || aerr != nil {

@@ -20,8 +20,8 @@ import (
 // Deployer tokens live an hour and are renewed when four fifths of that are over.
 const tokenLife = time.Hour
 
-// Deployer returns how to reach the target as the account steading-deployer of a namespace, and as nobody else. Its token
-// is short-lived, and renewed and kept here. It fails with a not-found when there is no such account.
+// Deployer returns a config that authenticates only as a namespace's steading-deployer account. Its short-lived token is cached and
+// renewed. The error is NotFound if the account does not exist.
 func (t *Target) Deployer(ctx context.Context, namespace string) (*rest.Config, error) {
 	if _, err := t.tokens.get(ctx, namespace); err != nil {
 		return nil, fmt.Errorf("cannot act as the account %s of namespace %s: %w", names.Deployer, namespace, err)
@@ -33,8 +33,8 @@ func (t *Target) Deployer(ctx context.Context, namespace string) (*rest.Config, 
 	return cfg, nil
 }
 
-// anonymously is how to reach a cluster as nobody. All clients that are made of it share one transport, wrapped, and its connections:
-// client-go shares none between clients that are told how to dial, and Helm makes one for each object of a chart.
+// anonymously returns a config without credentials whose clients share one transport. Helm creates a client per object, and client-go
+// does not share connections between configs with a custom dialer.
 func anonymously(cfg *rest.Config, wrap transport.WrapperFunc) (*rest.Config, error) {
 	out := rest.AnonymousClientConfig(cfg)
 	server, _, err := rest.DefaultServerUrlFor(out)
@@ -45,14 +45,13 @@ func anonymously(cfg *rest.Config, wrap transport.WrapperFunc) (*rest.Config, er
 	if err != nil {
 		return nil, err
 	}
-	// The transport has these. Whether TLS is spoken, which is told by them otherwise, has to be in the address.
+	// These settings now live in the transport. client-go infers the scheme from them, so Host must include it.
 	out.TLSClientConfig, out.Dial, out.Proxy = rest.TLSClientConfig{}, nil, nil
 	out.Host, out.Transport = server.String(), wrap(RefuseRedirects(base))
 	out.QPS, out.RateLimiter, out.Timeout = -1, nil, requestTimeout
 	return out, nil
 }
 
-// closeIdle connections of a transport.
 func closeIdle(rt http.RoundTripper) {
 	if c, ok := rt.(interface{ CloseIdleConnections() }); ok {
 		c.CloseIdleConnections()
@@ -75,13 +74,13 @@ func (b *bearer) RoundTrip(req *http.Request) (*http.Response, error) {
 	req.Header.Set("Authorization", "Bearer "+value)
 	res, err := b.inner.RoundTrip(req)
 	if err == nil && res.StatusCode == http.StatusUnauthorized {
-		// As when the namespace and its account were made anew. The next request asks for another.
+		// The account may have been recreated. The next request fetches a new token.
 		b.tokens.forget(b.namespace, value)
 	}
 	return res, err
 }
 
-// tokens are the deployers' tokens of one target.
+// tokens caches the deployer tokens of one cluster.
 type tokens struct {
 	client client.Client
 
@@ -118,7 +117,7 @@ func (t *tokens) get(ctx context.Context, namespace string) (string, error) {
 		}
 		return "", err
 	}
-	// The server may give less than was asked for.
+	// The server may shorten the requested lifetime.
 	life := time.Until(tr.Status.ExpirationTimestamp.Time)
 	tk.value, tk.renew = tr.Status.Token, time.Now().Add(life*4/5)
 	return tk.value, nil

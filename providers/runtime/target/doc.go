@@ -1,6 +1,6 @@
-// Package target reaches the clusters that environments run on: the platform's own, called "platform", and those of
-// registered contexts.
+// Package target provides clients for the clusters that environments run on: the platform's own, named "platform", and those that
+// Contexts register.
 //
-// Each [Target] has its own connection, discovery and cache, a timeout on every request and a breaker, so that a dead one
-// costs nobody else anything. What is watched there wakes controllers by [Targets.Subscribe].
+// A [Target] holds one cluster's connections, discovery and cache. Request timeouts and a circuit breaker keep a dead cluster from
+// slowing the others. Controllers receive its watch events through [Targets.Subscribe].
 package target

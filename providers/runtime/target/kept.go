@@ -13,21 +13,21 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 )
 
-// objectCost is what a small object takes above its size on the wire, in bytes.
+// objectCost is an object's estimated memory overhead over its wire size, in bytes.
 const objectCost = 1 << 10
 
-// kept is how much is held of what is watched on the cluster of a Context.
+// kept tracks the memory of the informers on a tenant's cluster.
 type kept struct {
 	told func(*ExcessError)
-	// stored by the informers, and gathered by those that have not read everything yet.
+	// stored counts cached objects, and gathered those of unfinished lists.
 	stored, gathered part
-	// turn is had by the informer that lists, so that their answers are not read all at once.
+	// turn lets one informer list at a time, which limits concurrent responses.
 	turn chan struct{}
-	// refused is one list that the server answers with an error, as when the credential may not have it. Nil: there is none.
+	// refused is a list request that the server rejected, for example as forbidden, or nil.
 	refused atomic.Pointer[refusal]
 }
 
-// A refusal of what an informer lists.
+// A refusal is the error of an informer's list request.
 type refusal struct {
 	of  *gathering
 	err error
@@ -37,7 +37,7 @@ func newKept(h *holdings, told func(*ExcessError)) *kept {
 	return &kept{told: told, stored: part{all: &h.stored}, gathered: part{all: &h.gathered}, turn: make(chan struct{}, 1)}
 }
 
-// giveBack all that is held, once nothing is watched any more, or is about to be.
+// giveBack releases the cluster's part of the tenant's budget when its watches end.
 func (k *kept) giveBack() {
 	if k != nil {
 		k.stored.add(-k.stored.mine.Load())
@@ -45,37 +45,37 @@ func (k *kept) giveBack() {
 	}
 }
 
-// A part is what one cluster has of what those of all of the tenant's contexts have.
+// A part is one cluster's share of a tenant-wide counter.
 type part struct {
 	mine atomic.Int64
 	all  *atomic.Int64
 }
 
-// add so much, and return what all have.
+// add updates both counters and returns the tenant's total.
 func (p *part) add(more int64) int64 {
 	p.mine.Add(more)
 	return p.all.Add(more)
 }
 
-// store notes that an object was added, changed or deleted. Nil is none.
+// store accounts for an added, changed or deleted object. Either argument may be nil.
 func (k *kept) store(before, after any) {
 	if k != nil {
-		_ = k.note(&k.stored, weight(after)-weight(before)) // It is told.
+		_ = k.note(&k.stored, weight(after)-weight(before)) // onExcess reports it.
 	}
 }
 
-// note so much more, and report whether there is too much.
+// note adds to a counter, and returns an error if the tenant is over the limit.
 func (k *kept) note(of *part, more int64) *ExcessError {
 	if of.add(more) <= mostKept {
 		return nil
 	}
 	over := excess("has namespaces and objects with an environment's label that", mostKept)
 	k.told(over)
-	k.giveBack() // Or the tenant's other clusters would have too much until this one's watches have ended.
+	k.giveBack() // Otherwise the tenant's other clusters would exceed the limit until this one's watches end.
 	return over
 }
 
-// weight of an object in memory, roughly.
+// weight estimates an object's size in memory.
 func weight(obj any) int64 {
 	switch o := obj.(type) {
 	case nil:
@@ -86,7 +86,7 @@ func weight(obj any) int64 {
 	return objectCost
 }
 
-// newInformer makes an informer that notes what it gathers. What it stores is noted by the handler.
+// newInformer returns an informer that accounts for its lists. The event handler accounts for cached objects.
 func (k *kept) newInformer(lw toolscache.ListerWatcher, obj runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
 	if k != nil {
 		g := &gathering{kept: k, from: toolscache.ToListerWatcherWithContext(lw)}
@@ -95,14 +95,14 @@ func (k *kept) newInformer(lw toolscache.ListerWatcher, obj runtime.Object, resy
 	return toolscache.NewSharedIndexInformer(lw, obj, resync, indexers)
 }
 
-// gathering is what one informer has of a list until it is complete: pages, or the first events of a watch. Neither need ever end.
+// gathering accounts for an informer's unfinished list: its pages, or a watch's initial events. A server could send either without
+// end.
 type gathering struct {
 	*kept
 	from toolscache.ListerWatcherWithContext
 	sum  atomic.Int64
 }
 
-// list a page.
 func (g *gathering) list(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
 	select {
 	case <-ctx.Done():
@@ -114,7 +114,7 @@ func (g *gathering) list(ctx context.Context, o metav1.ListOptions) (runtime.Obj
 		g.done()
 	}
 	if o.ResourceVersion == "0" {
-		o.ResourceVersion = "" // With 0, a server that keeps lists in memory answers with all of it in one page.
+		o.ResourceVersion = "" // With "0", the server's watch cache returns everything in one page.
 	}
 	page, err := g.from.ListWithContext(ctx, o)
 	g.judge(err)
@@ -130,7 +130,7 @@ func (g *gathering) list(ctx context.Context, o metav1.ListOptions) (runtime.Obj
 	return page, nil
 }
 
-// judge the answer to a list. Of all that are refused the first is remembered, until it is not refused any more.
+// judge remembers the first rejected list until that informer is no longer rejected.
 func (g *gathering) judge(err error) {
 	if first := g.refused.Load(); first != nil && first.of != g {
 		return
@@ -142,7 +142,7 @@ func (g *gathering) judge(err error) {
 	g.refused.Store(&refusal{g, err})
 }
 
-// watch, and gather what is there to begin with if the server is asked for that.
+// watch, starts a watch and accounts for its initial events, if any were requested.
 func (g *gathering) watch(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
 	g.done()
 	w, err := g.from.WatchWithContext(ctx, o)
@@ -165,7 +165,6 @@ func (g *gathering) watch(ctx context.Context, o metav1.ListOptions) (watch.Inte
 	}), nil
 }
 
-// gather an object.
 func (g *gathering) gather(obj runtime.Object) error {
 	w := weight(obj)
 	g.sum.Add(w)
@@ -175,5 +174,5 @@ func (g *gathering) gather(obj runtime.Object) error {
 	return nil
 }
 
-// done with what was gathered.
+// done releases the charge for the list.
 func (g *gathering) done() { g.gathered.add(-g.sum.Swap(0)) }

@@ -8,10 +8,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 )
 
-// unasked maps the kinds of Kubernetes that are watched without asking the server for them, so that a target is set up at
-// once, whether it answers or not.
+// unasked maps the watched built-in kinds without discovery, so that setup never waits for a cluster.
 type unasked struct {
-	meta.RESTMapper // asks
+	meta.RESTMapper // for all other kinds
 	known           *meta.DefaultRESTMapper
 }
 
@@ -34,7 +33,7 @@ func newUnasked(asks meta.RESTMapper) (unasked, error) {
 	return unasked{RESTMapper: asks, known: known}, nil
 }
 
-// RESTMapping of a kind.
+// RESTMapping falls back to discovery for other kinds.
 func (u unasked) RESTMapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
 	if m, err := u.known.RESTMapping(kind, versions...); err == nil {
 		return m, nil

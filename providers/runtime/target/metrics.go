@@ -10,14 +10,14 @@ var requests = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Help: "Requests to the API servers that environments run on, by kind of target and outcome: the class of the HTTP status, error, canceled, or broken when the target's breaker was open.",
 }, []string{"target", "outcome"})
 
-// breakersOpen is counted when it is asked for: a target that is replaced or removed takes its breaker with it.
+// breakersOpen is computed at each scrape, so that removed or replaced clusters drop out.
 var breakersOpen = prometheus.NewDesc("steading_target_breakers_open",
 	"Targets that are not asked because they did not answer, by kind of target.", []string{"target"}, nil)
 
-// Describe the open breakers.
+// Describe implements prometheus.Collector.
 func (t *Targets) Describe(ch chan<- *prometheus.Desc) { ch <- breakersOpen }
 
-// Collect the open breakers of the targets that there are, by kind.
+// Collect reports the number of open breakers by kind of cluster.
 func (t *Targets) Collect(ch chan<- prometheus.Metric) {
 	open := map[Kind]int{Platform: 0, Context: 0}
 	t.mu.Lock()

@@ -5,8 +5,8 @@ import (
 	"net/http"
 )
 
-// RefuseRedirects turns a redirect into a [RedirectError], so that no request, and no credential with it, goes where nobody
-// said. API servers answer with redirects to nothing that is asked here.
+// RefuseRedirects turns a redirect into a [RedirectError], so that no request or credential goes to another address. API servers
+// redirect none of the provider's requests.
 func RefuseRedirects(rt http.RoundTripper) http.RoundTripper { return straight{rt} }
 
 // A RedirectError says that a server answered with a redirect.
@@ -30,5 +30,5 @@ func (s straight) RoundTrip(req *http.Request) (*http.Response, error) {
 	return res, err
 }
 
-// CloseIdleConnections of what is wrapped.
+// CloseIdleConnections forwards to the wrapped transport.
 func (s straight) CloseIdleConnections() { closeIdle(s.RoundTripper) }

@@ -11,13 +11,13 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// refreshPause is how long a kind that the server does not know is believed to stay so. Whoever asks for it may be a tenant.
+// refreshPause limits how often an unknown kind causes rediscovery, which tenants can trigger.
 const refreshPause = 30 * time.Second
 
-// A Mapper knows the server's kinds. It asks the server again, once in a while, when it is asked for one that it does not know:
-// client-go's own believes for ever what it once read.
+// A Mapper is a RESTMapper that repeats discovery, rate limited, when a kind is unknown. The mapper of client-go would keep its first
+// result.
 type Mapper struct {
-	*restmapper.DeferredDiscoveryRESTMapper // reads once
+	*restmapper.DeferredDiscoveryRESTMapper
 
 	clock clock.PassiveClock
 
@@ -31,7 +31,7 @@ func newMapper(d discovery.CachedDiscoveryInterface, c clock.PassiveClock) *Mapp
 	return &Mapper{DeferredDiscoveryRESTMapper: restmapper.NewDeferredDiscoveryRESTMapper(d), clock: c}
 }
 
-// Reset forgets the server's kinds.
+// Reset invalidates the discovery cache.
 func (m *Mapper) Reset() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -39,14 +39,14 @@ func (m *Mapper) Reset() {
 	m.DeferredDiscoveryRESTMapper.Reset()
 }
 
-// since reports whether the server's kinds were forgotten after that time.
+// since reports whether the cache was invalidated after the given time.
 func (m *Mapper) since(at time.Time) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.refreshed.After(at)
 }
 
-// refresh forgets the server's kinds, unless that was done a moment ago. It reports whether they were forgotten since it was asked.
+// refresh invalidates the cache, at most once per refreshPause. It reports whether that has happened since asked.
 func (m *Mapper) refresh(asked time.Time) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -57,7 +57,7 @@ func (m *Mapper) refresh(asked time.Time) bool {
 	return !m.refreshed.Before(asked)
 }
 
-// twice looks for something, and once more after a refresh when it is not known.
+// twice calls find, and retries after a refresh if there is no match.
 func twice[T any](m *Mapper, find func() (T, error)) (T, error) {
 	asked := m.clock.Now()
 	found, err := find()
@@ -67,32 +67,32 @@ func twice[T any](m *Mapper, find func() (T, error)) (T, error) {
 	return find()
 }
 
-// KindFor a resource.
+// KindFor implements meta.RESTMapper.
 func (m *Mapper) KindFor(r schema.GroupVersionResource) (schema.GroupVersionKind, error) {
 	return twice(m, func() (schema.GroupVersionKind, error) { return m.DeferredDiscoveryRESTMapper.KindFor(r) })
 }
 
-// KindsFor a resource.
+// KindsFor implements meta.RESTMapper.
 func (m *Mapper) KindsFor(r schema.GroupVersionResource) ([]schema.GroupVersionKind, error) {
 	return twice(m, func() ([]schema.GroupVersionKind, error) { return m.DeferredDiscoveryRESTMapper.KindsFor(r) })
 }
 
-// ResourceFor a part of a resource.
+// ResourceFor implements meta.RESTMapper.
 func (m *Mapper) ResourceFor(r schema.GroupVersionResource) (schema.GroupVersionResource, error) {
 	return twice(m, func() (schema.GroupVersionResource, error) { return m.DeferredDiscoveryRESTMapper.ResourceFor(r) })
 }
 
-// ResourcesFor a part of a resource.
+// ResourcesFor implements meta.RESTMapper.
 func (m *Mapper) ResourcesFor(r schema.GroupVersionResource) ([]schema.GroupVersionResource, error) {
 	return twice(m, func() ([]schema.GroupVersionResource, error) { return m.DeferredDiscoveryRESTMapper.ResourcesFor(r) })
 }
 
-// RESTMapping of a kind.
+// RESTMapping implements meta.RESTMapper.
 func (m *Mapper) RESTMapping(k schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
 	return twice(m, func() (*meta.RESTMapping, error) { return m.DeferredDiscoveryRESTMapper.RESTMapping(k, versions...) })
 }
 
-// RESTMappings of a kind.
+// RESTMappings implements meta.RESTMapper.
 func (m *Mapper) RESTMappings(k schema.GroupKind, versions ...string) ([]*meta.RESTMapping, error) {
 	return twice(m, func() ([]*meta.RESTMapping, error) { return m.DeferredDiscoveryRESTMapper.RESTMappings(k, versions...) })
 }

@@ -26,10 +26,10 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Kind of a target, as metrics tell them apart.
+// Kind distinguishes the platform's cluster from tenants' clusters.
 type Kind string
 
-// Kinds of targets.
+// Kinds of clusters.
 const (
 	// Platform is the cluster that the control plane runs on.
 	Platform Kind = "platform"
@@ -37,41 +37,39 @@ const (
 	Context Kind = "context"
 )
 
-// Bounds of what a target may cost.
 const (
 	requestTimeout = 15 * time.Second
 	syncTimeout    = 2 * time.Second
-	// versionAge is how long a server's version and kinds are believed.
+	// versionAge is how long a server's version and kinds are cached.
 	versionAge = 5 * time.Minute
 )
 
-// A Target is one cluster that environments run on.
+// A Target holds the clients and caches of one cluster.
 type Target struct {
 	// Name of the context.
 	Name string
 	// Client acts as the provider, uncached.
 	Client client.Client
-	// Cache reads what is watched: every Namespace, and of the other kinds what carries an environment's label.
+	// Cache holds all Namespaces, and the objects of other watched kinds that have an environment label.
 	Cache client.Reader
 	// Metadata reads the metadata of any kind, uncached.
 	Metadata metadata.Interface
 	// Discovery is cached, and refreshed every few minutes while charts are deployed, and when a kind is not known.
 	Discovery discovery.CachedDiscoveryInterface
-	// Mapper knows the server's kinds.
-	Mapper *Mapper
+	Mapper    *Mapper
 
-	anonymous *rest.Config // reaches the cluster as nobody, by one transport
+	anonymous *rest.Config // without credentials, on a shared transport
 	breaker   *breaker
 	informers cache.Cache
 	dispatch  func(string, client.Object)
 	tokens    tokens
-	holdings  *holdings // shared by the tenant's contexts; nil: it is ours, and may have what it has
-	kept      *kept     // nil likewise
-	// excess is why it is not watched, or was not when that was last tried. Nil: it is.
+	holdings  *holdings // shared by the tenant's clusters; nil for the platform's, which has no limits
+	kept      *kept     // nil for the platform's cluster
+	// excess is the exceeded limit that stopped the watches, or nil.
 	excess atomic.Pointer[ExcessError]
-	// exceeded ends what watches.
+	// exceeded is closed to stop the watches.
 	exceeded chan struct{}
-	// watched is since when it is. Nil: it is not yet.
+	// watched is when the watches started, or nil.
 	watched atomic.Pointer[time.Time]
 
 	mu           sync.Mutex
@@ -90,7 +88,7 @@ func newTarget(name string, kind Kind, cfg *rest.Config, h *holdings, dispatch f
 	cfg = rest.CopyConfig(cfg)
 	cfg.Wrap(RefuseRedirects)
 	cfg.Wrap(t.breaker.wrap)
-	// Fairness between tenants is the API server's. A limiter here would make one tenant's releases wait for another's.
+	// Leave fairness to the API server. A client-side limiter would make tenants wait for each other.
 	cfg.QPS, cfg.RateLimiter = -1, nil
 
 	watching := rest.CopyConfig(cfg) // Watches outlive any timeout.
@@ -110,7 +108,8 @@ func newTarget(name string, kind Kind, cfg *rest.Config, h *holdings, dispatch f
 	if t.Metadata, err = metadata.NewForConfig(cfg); err != nil {
 		return nil, err
 	}
-	// That a server has no HTTPRoutes makes nobody ask it again. They are watched once somebody wants one and finds the kind.
+	// The cache uses the mapper that does not refresh, so a cluster without HTTPRoutes causes no repeated discovery. Their watch
+	// starts once another caller discovers the kind.
 	mapper, err := newUnasked(t.Mapper.DeferredDiscoveryRESTMapper)
 	if err != nil {
 		return nil, err
@@ -123,7 +122,7 @@ func newTarget(name string, kind Kind, cfg *rest.Config, h *holdings, dispatch f
 	return t, nil
 }
 
-// bounds what the server may make the provider hold, if it is a tenant's: they wrap the transports of requests, and of watches.
+// bounds returns the transport wrappers that enforce memory limits on a tenant's cluster.
 func (t *Target) bounds(kind Kind, h *holdings) (requests, watches transport.WrapperFunc) {
 	if kind != Context {
 		none := func(rt http.RoundTripper) http.RoundTripper { return rt }
@@ -140,7 +139,7 @@ func (t *Target) bounds(kind Kind, h *holdings) (requests, watches transport.Wra
 	return h.answers.bound(nil), h.answers.bound(told)
 }
 
-// synced waits until what is watched was read once.
+// synced waits up to syncTimeout for the cache to sync.
 func (t *Target) synced(ctx context.Context) error {
 	if over := t.excess.Load(); over != nil && t.watched.Load() == nil {
 		return t.breaker.unreachable(over)
@@ -156,7 +155,7 @@ func (t *Target) synced(ctx context.Context) error {
 	return nil
 }
 
-// silence is what it means that not everything that is watched was read: nothing while a server may still be at it.
+// silence explains an unsynced cache. It returns ErrNotYet while the first sync may still be in progress.
 func (t *Target) silence() error {
 	if since := t.watched.Load(); !t.breaker.open() && (since == nil || t.Mapper.clock.Since(*since) < registering) {
 		return ErrNotYet
@@ -169,8 +168,8 @@ func (t *Target) silence() error {
 	return errors.New("its API server does not answer")
 }
 
-// Capabilities of the server, for charts. They are read again every few minutes, and when a kind was not known, for both its
-// version and its kinds change while it runs.
+// Capabilities returns the cluster's version and kinds for charts. Both can change, so they are reread after versionAge or a discovery
+// refresh.
 func (t *Target) Capabilities() (*chartutil.Capabilities, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -199,7 +198,7 @@ func (t *Target) Capabilities() (*chartutil.Capabilities, error) {
 	return t.capabilities.Copy(), nil
 }
 
-// Refresh forgets what kinds the server knows, as when one was not found.
+// Refresh invalidates the cached kinds and capabilities.
 func (t *Target) Refresh() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -207,35 +206,32 @@ func (t *Target) Refresh() {
 	t.Mapper.Reset()
 }
 
-// ErrNotYet says that nothing is known of a Context's cluster: since the provider started it may not have been looked at, or not
-// have been read to the end.
+// ErrNotYet means that a cluster is not registered or synced yet, as is normal just after a start.
 var ErrNotYet = errors.New("it was not looked at yet since the provider started")
 
 var errUnknownContext = errors.New("no such context is registered")
 
-// An UnreachableError says that a target cannot be reached.
+// An UnreachableError means that a cluster cannot be reached.
 type UnreachableError struct {
-	// Context by the name that [NameOf] gives it.
+	// Context is the cluster's name from [NameOf].
 	Context string
-	// Err says why.
-	Err error
+	Err     error
 }
 
 func (e *UnreachableError) Error() string {
 	return fmt.Sprintf("cannot reach the cluster of context %s: %s", contextOf(e.Context), e.Err)
 }
 
-// Unwrap returns why.
+// Unwrap returns the cause.
 func (e *UnreachableError) Unwrap() error { return e.Err }
 
-// A Cause is why a cluster is not reached where that is known, and has a reason of conditions.
+// A Cause is a connection error that has its own condition reason.
 type Cause interface {
 	error
 	ConditionReason() xpv2.ConditionReason
 }
 
-// ReasonOf an error in reaching a target, as a reason of conditions: one at an address that is refused, or that refuses the
-// credential or what it is to do, may well answer.
+// ReasonOf returns the condition reason for a connection error. It distinguishes a refused address or credential from an outage.
 func ReasonOf(err error) xpv2.ConditionReason {
 	if refusalIn(err) != nil {
 		return steading.ReasonAddressRefused

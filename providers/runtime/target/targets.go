@@ -18,7 +18,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Targets are the clusters that environments run on, by context. They are added to the manager, which starts them.
+// Targets holds the clusters that environments run on, by [NameOf]. Add it to the manager, which starts the watches.
 type Targets struct {
 	mu          sync.Mutex
 	run         context.Context //nolint:containedctx // Of all targets, which outlive who adds them. Nil until started.
@@ -26,26 +26,26 @@ type Targets struct {
 	byContext   map[string]*running
 	subscribers []subscriber
 	onExcess    []func(context string)
-	rest        func(context.Context) // before a target that exceeded is watched again
+	rest        func(context.Context) // waits before watches restart after an exceeded limit
 }
 
 type running struct {
 	*Target
 	cancel context.CancelFunc
-	// anew makes the target as it was to begin with.
+	// anew recreates the Target with empty caches.
 	anew func() (*Target, error)
 }
 
-// A subscriber is told what happens to the objects of one Go type on every target.
+// A subscriber receives the events of one kind from all clusters.
 type subscriber struct {
 	kind   string
 	notify func(context string, obj client.Object)
 }
 
-// New returns no targets yet.
+// New returns an empty set of clusters.
 func New() *Targets { return &Targets{byContext: map[string]*running{}, rest: pause} }
 
-// Add makes a cluster known under the name of a context, instead of the one that was known under it, if any.
+// Add registers a cluster, replacing any of the same name.
 func (t *Targets) Add(name string, kind Kind, cfg *rest.Config) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -64,7 +64,7 @@ func (t *Targets) Add(name string, kind Kind, cfg *rest.Config) error {
 	return nil
 }
 
-// holdingsOf the tenant whose context has that name: what its other contexts have, if any.
+// holdingsOf returns the memory counters that the cluster shares with its tenant's other clusters.
 func (t *Targets) holdingsOf(name string) *holdings {
 	tenant, _ := tenantOf(name)
 	for other, r := range t.byContext {
@@ -75,7 +75,7 @@ func (t *Targets) holdingsOf(name string) *holdings {
 	return &holdings{}
 }
 
-// Remove forgets the cluster of a context.
+// Remove unregisters a cluster and stops its watches.
 func (t *Targets) Remove(name string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -83,7 +83,7 @@ func (t *Targets) Remove(name string) {
 	delete(t.byContext, name)
 }
 
-// Get returns the cluster of a context once what is watched there was read once. It waits no longer than ctx.
+// Get returns a cluster after waiting briefly for its cache to sync.
 func (t *Targets) Get(ctx context.Context, name string) (*Target, error) {
 	t.mu.Lock()
 	r, ok := t.byContext[name]
@@ -94,8 +94,7 @@ func (t *Targets) Get(ctx context.Context, name string) (*Target, error) {
 	return r.Target, r.synced(ctx)
 }
 
-// Explain why the cluster of a context is not reached, so that all who use it say the same as who proves its credential. Nil: it
-// is reached.
+// Explain sets why a cluster is unreachable, so that all controllers report the same cause as its Cluster. Nil clears it.
 func (t *Targets) Explain(name string, why Cause) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -109,10 +108,10 @@ func (t *Targets) Explain(name string, why Cause) {
 	}
 }
 
-// registering is how long after its start a provider may take to look at all Contexts, and to read what it watches on a cluster.
+// registering is the grace period for registering all clusters after a start, and for a cluster's first cache sync.
 const registering = 30 * time.Second
 
-// unknown is why a context has no cluster here.
+// unknown returns the error for an unregistered cluster.
 func (t *Targets) unknown() error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -122,7 +121,7 @@ func (t *Targets) unknown() error {
 	return errUnknownContext
 }
 
-// Start runs the targets' watches until ctx is done. Only the leader watches.
+// Start runs the clusters' watches until ctx is done.
 func (t *Targets) Start(ctx context.Context) error {
 	t.mu.Lock()
 	t.run, t.started = ctx, time.Now()
@@ -134,7 +133,7 @@ func (t *Targets) Start(ctx context.Context) error {
 	return nil
 }
 
-// NeedLeaderElection is true: who does not reconcile need not watch.
+// NeedLeaderElection returns true, because only the leader reconciles.
 func (t *Targets) NeedLeaderElection() bool { return true }
 
 func (t *Targets) start(r *running) {
@@ -143,11 +142,11 @@ func (t *Targets) start(r *running) {
 	go t.watch(ctx, r)
 }
 
-// resting is how long a cluster is left alone that exceeded what it may make the provider hold.
+// resting is how long a cluster stays unwatched after exceeding a memory limit.
 const resting = 5 * time.Minute
 
-// watch a target until ctx is done. One that exceeds what it may make the provider hold is forgotten with all that is held of it, and
-// watched again after a rest.
+// watch watches a cluster until ctx is done. If it exceeds a memory limit, its caches are dropped and the watches restart after a
+// pause.
 func (t *Targets) watch(ctx context.Context, r *running) {
 	for t.round(ctx, r); ctx.Err() == nil; t.round(ctx, r) {
 		if r = t.replace(r); r == nil {
@@ -165,7 +164,7 @@ func pause(ctx context.Context) {
 	}
 }
 
-// round of watching a target, until ctx is done or it exceeds. What it exceeded before is forgotten once all was read.
+// round watches until ctx is done or a limit is exceeded. A successful sync clears the previous ExcessError.
 func (t *Targets) round(ctx context.Context, r *running) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -179,11 +178,11 @@ func (t *Targets) round(ctx context.Context, r *running) {
 	r.watch(ctx)
 }
 
-// replace a target that exceeded by the same anew, unless it is another's place by now.
+// replace swaps a Target for a fresh one. It returns nil if the cluster was removed or replaced meanwhile.
 func (t *Targets) replace(r *running) *running {
 	tg, err := r.anew()
 	if err != nil {
-		return nil // It is made of what the last was made of.
+		return nil // Not expected: the same arguments worked before.
 	}
 	tg.excess.Store(r.excess.Load())
 	t.mu.Lock()
@@ -197,7 +196,7 @@ func (t *Targets) replace(r *running) *running {
 	return n
 }
 
-// Excess is what the cluster of a context exceeded when it was watched last. Nil: nothing.
+// Excess returns the limit that a cluster's watches last exceeded, or nil.
 func (t *Targets) Excess(name string) *ExcessError {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -207,7 +206,7 @@ func (t *Targets) Excess(name string) *ExcessError {
 	return nil
 }
 
-// OnExcess has f told whenever what [Targets.Excess] says of a context changes.
+// OnExcess registers f to be called when the result of [Targets.Excess] changes.
 func (t *Targets) OnExcess(f func(context string)) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -229,12 +228,12 @@ func (t *Targets) stop(name string) {
 	}
 }
 
-// settling is how long events of a target are gathered before they wake a controller. What comes up does so in a dozen of them,
-// a few milliseconds apart, and each would be looked at by itself.
+// settling delays enqueuing, so that a burst of events causes one reconcile. A starting workload sends about a dozen, milliseconds
+// apart.
 const settling = 50 * time.Millisecond
 
-// Subscribe returns a source that wakes what mapped returns whenever an object of the Go type of kind is added, changed or
-// deleted on any target. Of kinds other than Namespace only those objects are watched that carry an environment's label.
+// Subscribe returns a source that enqueues the result of mapped for each event of a kind on any cluster. Except for Namespaces, only
+// objects with an environment label are watched.
 func (t *Targets) Subscribe(kind client.Object, mapped func(context string, obj client.Object) []reconcile.Request) source.Source {
 	return source.Func(func(_ context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 		t.mu.Lock()
@@ -259,7 +258,7 @@ func (t *Targets) dispatch(name string, obj client.Object) {
 	}
 }
 
-// typeName tells kinds apart: by Go type, or by name where only metadata is watched.
+// typeName identifies a kind by its Go type, or by its GVK for metadata-only objects.
 func typeName(obj client.Object) string {
 	if m, ok := obj.(*metav1.PartialObjectMetadata); ok {
 		return m.GroupVersionKind().String()
@@ -267,8 +266,8 @@ func typeName(obj client.Object) string {
 	return fmt.Sprintf("%T", obj)
 }
 
-// NameOf is the name under which the cluster of a tenant's context is known. The platform's own is known to all tenants by
-// its reserved name, which no tenant's context can have: a tenant's name has no hyphen, and every other name has one.
+// NameOf returns a cluster's key in [Targets]: "<tenant>-<context>", or "platform" for the platform's own. Keys are unambiguous,
+// because tenant names have no hyphen.
 func NameOf(tenant, context string) string {
 	if context == steading.PlatformContext {
 		return context
@@ -276,13 +275,13 @@ func NameOf(tenant, context string) string {
 	return names.Context(tenant, context)
 }
 
-// tenantOf the context that has the name that [NameOf] gives. The platform's own cluster is no tenant's.
+// tenantOf returns the tenant in a key from [NameOf], and false for the platform's cluster.
 func tenantOf(name string) (tenant string, theirs bool) {
 	tenant, _, theirs = strings.Cut(name, "-")
 	return tenant, theirs
 }
 
-// contextOf the name that [NameOf] gives: what people call it, who know nothing of other tenants' contexts.
+// contextOf returns the Context's name in a key from [NameOf], for messages.
 func contextOf(name string) string {
 	if _, context, found := strings.Cut(name, "-"); found {
 		return context

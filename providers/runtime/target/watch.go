@@ -23,8 +23,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// watched are the kinds whose changes wake controllers. Secrets are not among them: watching is reading, and the provider
-// may read none but its own.
+// watched lists the kinds that are watched on every cluster. Secrets are excluded, because the provider may read only its own.
 func watched() []client.Object {
 	return []client.Object{
 		&corev1.Namespace{}, &corev1.ResourceQuota{}, &corev1.LimitRange{}, &corev1.ServiceAccount{},
@@ -33,14 +32,14 @@ func watched() []client.Object {
 	}
 }
 
-// HTTPRoute is the kind as it is watched, metadata only, on clusters that serve it.
+// HTTPRoute returns the metadata-only object that is watched on clusters that serve the kind.
 func HTTPRoute() client.Object {
 	m := &metav1.PartialObjectMetadata{}
 	m.SetGroupVersionKind(schema.GroupVersionKind{Group: "gateway.networking.k8s.io", Version: "v1", Kind: "HTTPRoute"})
 	return m
 }
 
-// newCache caches what is watched. Namespaces are all watched, since one that is not ours may have our environment's name.
+// newCache creates a cluster's cache. It holds all Namespaces, because a foreign one may have an environment's name.
 func newCache(cfg *rest.Config, mapper meta.RESTMapper, k *kept) (cache.Cache, error) {
 	environment, err := labels.NewRequirement(names.LabelEnvironment, selection.Exists, nil)
 	if err != nil {
@@ -50,13 +49,13 @@ func newCache(cfg *rest.Config, mapper meta.RESTMapper, k *kept) (cache.Cache, e
 	return cache.New(cfg, cache.Options{
 		Scheme: scheme.Scheme, Mapper: mapper, DefaultTransform: slim, NewInformer: k.newInformer,
 		DefaultLabelSelector: ours, ByObject: map[client.Object]cache.ByObject{&corev1.Namespace{}: {Label: labels.Everything()}},
-		// A kind that may not be watched must not hold up the others for ever.
+		// Reads must not start informers: a forbidden one would keep the cache from ever syncing.
 		ReaderFailOnMissingInformer:  true,
 		DefaultUnsafeDisableDeepCopy: ptr.To(false),
 	})
 }
 
-// slim drops what nobody here reads, before it is kept.
+// slim drops unused fields before an object is cached.
 func slim(in any) (any, error) {
 	obj, ok := in.(client.Object)
 	if !ok {
@@ -76,7 +75,7 @@ func slim(in any) (any, error) {
 	return obj, nil
 }
 
-// watch runs the target's informers until ctx is done, or its server exceeds what it may make them hold.
+// watch runs the informers until ctx is done or a memory limit is exceeded.
 func (t *Target) watch(ctx context.Context) {
 	t.watched.Store(new(t.Mapper.clock.Now()))
 	ctx, cancel := context.WithCancel(ctx)
@@ -97,7 +96,7 @@ func (t *Target) watch(ctx context.Context) {
 	_ = t.informers.Start(ctx) // It returns when ctx is done.
 }
 
-// inform registers for one kind, again until it works: an informer is made only once the server was asked for the kind.
+// inform adds the event handler for a kind, retrying until the kind is discovered.
 func (t *Target) inform(ctx context.Context, obj client.Object) {
 	for ctx.Err() == nil {
 		i, err := t.informers.GetInformer(ctx, obj, cache.BlockUntilSynced(false))

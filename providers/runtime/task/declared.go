@@ -49,7 +49,7 @@ func (e *external) component(ctx context.Context, p v1alpha1.ReleaseParameters) 
 	return c, nil
 }
 
-// declaredIn reads only Chart.yaml. Helm's loader would also parse values and subcharts, which belongs into a bounded process.
+// declaredIn reads only Chart.yaml. Helm's loader would also parse values and subcharts, which is safe only in the render child.
 func declaredIn(archive []byte) ([]stores.Store, error) {
 	unzipped, err := gzip.NewReader(bytes.NewReader(archive))
 	if err != nil {

@@ -110,7 +110,7 @@ func (e *external) lift(ctx context.Context) (back bool, _ error) {
 	return back, errors.Join(err, e.suspendCronJobs(ctx, false))
 }
 
-// broken reports whether a pod has more than a slow start. Its Release then has to say so.
+// broken reports whether a pod is failing rather than slow. The hold then ends, so that its Release can report it.
 func broken(pod corev1.Pod) bool {
 	return slices.ContainsFunc(slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses), func(c corev1.ContainerStatus) bool {
 		return pods.NotPulled(c) || c.RestartCount > 2
@@ -140,7 +140,7 @@ func (e *external) suspendCronJobs(ctx context.Context, suspend bool) error {
 	return err
 }
 
-// set writes a field of the spec and the note of what it was in one request, so that no crash separates them.
+// set patches a spec field and the annotation with its old value in one request, so that a crash cannot separate them.
 func (e *external) set(ctx context.Context, obj client.Object, field string, value any, before *string) error {
 	patch, err := json.Marshal(map[string]any{
 		"metadata": map[string]any{"annotations": map[string]*string{names.AnnotationBeforeHold: before}},

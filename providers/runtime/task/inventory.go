@@ -112,7 +112,7 @@ func (in contents) unclaimed(expected []v1alpha1.StoreReference) (missing []core
 	return missing
 }
 
-// inventory has every volume, and then the declared stores. The volumes of a store that cannot be used stay uncovered.
+// inventory lists all volumes, then the declared stores. The volumes of an invalid store are not marked as covered.
 func (in contents) inventory() (found v1alpha1.Inventory) {
 	omit := func(name, reason, message string) {
 		found.NotIncluded = append(found.NotIncluded, v1alpha1.Omission{Name: name, Reason: reason, Message: kit.CleanMessage(message)})

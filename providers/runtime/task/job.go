@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// Where a step's pod has its order, and its folder for the unit and for temporary files.
+// A step's pod mounts its order in orderDir. The unit's binary and temporary files go into workDir.
 const (
 	orderDir = "/.steading/order"
 	workDir  = "/.steading/work"
@@ -92,7 +92,7 @@ func stepPod(like corev1.PodSpec, image, order string) corev1.PodSpec {
 	}
 }
 
-// mountVolume gives the unit a whole volume, and what it takes to keep the files' owners and modes.
+// mountVolume mounts a whole volume, and adds the capabilities needed to preserve file owners and modes.
 func mountVolume(pod *corev1.PodSpec, claim string) {
 	c := &pod.Containers[0]
 	c.SecurityContext.RunAsUser = new(int64(0))

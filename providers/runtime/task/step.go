@@ -105,8 +105,8 @@ func (e *external) startStep(ctx context.Context, all workloads) error {
 	return errors.Wrap(err, "cannot start the step")
 }
 
-// egress opens the store's port to a step's pod, at the addresses that other environments reach: those of S3 services vary.
-// The policy is collected with the order.
+// egress lets a step's pod reach the object store's port. It allows the same addresses as for non-isolated environments, because those
+// of S3 services vary. The policy is garbage collected with the order.
 func (e *external) egress(order *corev1.Secret) *networkingv1.NetworkPolicy {
 	return &networkingv1.NetworkPolicy{
 		ObjectMeta: metav1.ObjectMeta{

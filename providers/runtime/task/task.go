@@ -173,7 +173,7 @@ func (e *external) list(ctx context.Context, lists ...client.ObjectList) error {
 	return nil
 }
 
-// releases of the environment, by name, without those that are being uninstalled.
+// releases lists the environment's Releases, sorted by name, except those being deleted.
 func (e *external) releases(ctx context.Context) ([]v1alpha1.Release, error) {
 	l := &v1alpha1.ReleaseList{}
 	err := e.system.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelComposite: string(e.want.Identity.UID)})

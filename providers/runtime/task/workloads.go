@@ -23,7 +23,7 @@ type workload struct {
 	replicas  int32
 	template  corev1.PodTemplateSpec
 	templates []corev1.PersistentVolumeClaim
-	// What its controller has seen.
+	// These come from the workload's status.
 	observed        int64
 	existing, ready int32
 }
@@ -106,7 +106,7 @@ func (w workload) losesVolumes() bool {
 		s.Spec.PersistentVolumeClaimRetentionPolicy.WhenScaled == appsv1.DeletePersistentVolumeClaimRetentionPolicyType
 }
 
-// componentOf an object is the runtime unless its label names another.
+// componentOf returns an object's component label, by default the runtime.
 func componentOf(obj client.Object) string {
 	return cmp.Or(obj.GetLabels()[names.LabelComponent], names.RuntimeContainer)
 }

@@ -1,4 +1,4 @@
-// Package usage records what environments did, once a transition, for longer than they live.
+// Package usage records one event per transition of an environment. The events outlive the environment.
 package usage
 
 import (
@@ -26,31 +26,29 @@ import (
 type Log struct {
 	// Client to write with.
 	Client client.Client
-	// Reader that does not cache. What was ever provisioned is asked of it.
+	// Reader must be uncached, so that Provisioned sees every event.
 	Reader client.Reader
 }
 
 // An Entry is one transition of an environment.
 type Entry struct {
 	// Identity of the environment.
-	Identity v1alpha1.Identity
-	// Transition that happened.
+	Identity   v1alpha1.Identity
 	Transition v1alpha1.Transition
 	// Revision of the Helm release, or generation of the Workload, that it happened with; 0 for Deleted.
 	Revision int64
-	// Made is when that revision was, by the cluster's clock: a release that is installed anew counts from 1 again. Zero for Deleted.
+	// Made is the revision's creation time. It distinguishes reinstalls, which count from 1 again. Zero for Deleted.
 	Made time.Time
-	// Time it was seen to have happened.
+	// Time is when the transition was observed.
 	Time time.Time
 	// Version deployed, if any.
 	Version string
 	// Context it runs on.
 	Context string
-	// Caps it has.
-	Caps *steading.Resources
+	Caps    *steading.Resources
 }
 
-// Name of the event, the same each time the transition is recorded.
+// Name returns the event's deterministic name.
 func (e Entry) Name() string {
 	of := fmt.Appendf(nil, "%s/%s/%d", e.Identity.UID, e.Transition, e.Revision)
 	if !e.Made.IsZero() {
@@ -61,7 +59,7 @@ func (e Entry) Name() string {
 		strings.ToLower(string(e.Transition)), hex.EncodeToString(sum[:5]))
 }
 
-// Record a transition. To record it again is no error and changes nothing.
+// Record creates a transition's event. It is idempotent.
 func (l Log) Record(ctx context.Context, e Entry) error {
 	event := &v1alpha1.UsageEvent{
 		ObjectMeta: metav1.ObjectMeta{
@@ -90,7 +88,7 @@ func (l Log) Record(ctx context.Context, e Entry) error {
 		strings.ToLower(string(e.Transition)))
 }
 
-// Provisioned is the last time that the environment with this composite was provisioned, nil if it never was.
+// Provisioned returns the composite's latest Provisioned event, or nil.
 func (l Log) Provisioned(ctx context.Context, composite types.UID) (*v1alpha1.UsageEventSpec, error) {
 	events := &v1alpha1.UsageEventList{}
 	err := l.Reader.List(ctx, events, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelComposite: string(composite)})
@@ -126,7 +124,7 @@ func Recent(ctx context.Context, r client.Reader, tenant string, n int) ([]stead
 	return records, nil
 }
 
-// newestFirst orders events by time, and those of one second by what an environment goes through.
+// newestFirst orders events by time, and within one second by lifecycle stage.
 func newestFirst(a, b v1alpha1.UsageEvent) int {
 	return cmp.Or(
 		b.Spec.Time.Compare(a.Spec.Time.Time),

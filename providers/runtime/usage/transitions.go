@@ -5,7 +5,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Transitions from what served before to what serves now.
+// Transitions returns the transitions between two deployments. Before is nil for the first.
 func Transitions(before *v1alpha1.Deployed, now v1alpha1.Deployed) []v1alpha1.Transition {
 	var ts []v1alpha1.Transition
 	power := steading.PowerRunning

@@ -16,8 +16,7 @@ const (
 	listening   = 0x0a
 )
 
-// Take a sample from the proc file system at root, without the process self. Connections to healthPort, unless that is 0, are
-// health checks and do not count.
+// Take samples the proc file system at root, excluding the process self. It ignores connections to healthPort, unless that is 0.
 func Take(root string, self int, healthPort uint64) (Sample, error) {
 	s := Sample{}
 	proc, err := procfs.NewFS(root)
@@ -49,7 +48,7 @@ func (s *Sample) processes(proc procfs.FS, self int) error {
 	for pid, stat := range stats {
 		const tick = 10 * time.Millisecond
 		s.CPU += (time.Duration(stat.UTime+stat.STime) + time.Duration(stat.CUTime+stat.CSTime)) * tick //nolint:gosec // Ticks are far below 2^63.
-		// The parent of what kubectl exec starts is outside the container. The first process has a terminal that nobody sits at.
+		// Processes from kubectl exec have their parent outside the container. The terminal of PID 1 is not a session.
 		if pid != 1 && stat.State != "Z" && (stat.PPID == 0 || stat.TTY != 0 && stat.TTY != stats[1].TTY) {
 			s.Sessions++
 		}
@@ -74,7 +73,7 @@ func (s *Sample) sockets(proc procfs.FS, healthPort uint64) error {
 		}
 	}
 	for _, socket := range all {
-		// Where the counter is of no use, a socket that lingers after its close is the only trace of a short connection.
+		// With health checks the accept counter is unusable, so TIME_WAIT is the only trace of a short connection.
 		if served[socket.LocalPort] && (socket.St == established || healthPort != 0 && socket.St == timeWait) {
 			s.Connections++
 		}

@@ -1,4 +1,4 @@
-// Package use tells whether somebody uses a container. The agent takes samples inside it, and provider-runtime compares them.
+// Package use detects whether a container is in use. The agent takes samples inside it, and provider-runtime compares them.
 package use
 
 import "time"
@@ -18,7 +18,7 @@ type Sample struct {
 	CPU time.Duration `json:"cpu"`
 }
 
-// workPercent is the share of one core above which a container works. Servers that only wait stay below it.
+// workPercent is the share of one core above which a container counts as busy. Idle servers stay below it.
 const workPercent = 2
 
 // UsedSince reports whether the container was used since an earlier sample. Counters that went back count as use: a process

@@ -34,7 +34,6 @@ func main() {
 	k.FatalIfErrorf(c.run(os.Stdin, os.Stdout))
 }
 
-// run seals what in holds.
 func (c *cli) run(in io.Reader, out io.Writer) error {
 	to, err := recipients(c.Recipient)
 	if err != nil {
@@ -75,7 +74,7 @@ func (c *cli) plaintext(in io.Reader) (seal.Plaintext, error) {
 	return p, nil
 }
 
-// target is the plaintext without its secret.
+// target returns the plaintext without its secret.
 func (c *cli) target() (seal.Plaintext, error) {
 	machine := seal.Plaintext{Binding: seal.ForMachine(c.Tenant, c.Context, c.Server, c.HostKey)}
 	ssh, docker := strings.HasPrefix(c.Server, "process://"), strings.HasPrefix(c.Server, "tcp://")
