@@ -18,7 +18,7 @@ func composite(t *testing.T, namespace string, drain bool) *unstructured.Unstruc
 	return saidBefore(t, namespace, drain, steading.ContextStatus{})
 }
 
-// saidBefore is a composite with such a last status.
+// saidBefore returns a composite with the given previous status.
 func saidBefore(t *testing.T, namespace string, drain bool, before steading.ContextStatus) *unstructured.Unstructured {
 	t.Helper()
 	return composetest.Composite(t, steading.XContextKind, &steading.Context{Spec: steading.ContextSpec{
@@ -108,7 +108,7 @@ func TestContextOutsideATenantIsRefused(t *testing.T) {
 	}
 }
 
-// TestEvents: a change of phase is told once, and so is a cluster that answers and is not guarded, and that it is again.
+// Each change of phase or of the condition Guarded emits one event.
 func TestEvents(t *testing.T) {
 	guarded := func(guarded bool, why string) func(*runtimev1.Cluster) {
 		return func(c *runtimev1.Cluster) {

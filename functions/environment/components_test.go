@@ -31,7 +31,7 @@ func withComponents(cs ...steading.Component) steading.EnvironmentSpec {
 	return s
 }
 
-// grantComponents as they are asked for.
+// grantComponents grants all requested components.
 func grantComponents(p *runtimev1.Placement) {
 	grant(p)
 	for _, r := range p.Spec.ForProvider.Request.Components {
@@ -40,7 +40,7 @@ func grantComponents(p *runtimev1.Placement) {
 	}
 }
 
-// componentDeployed as it is asked for.
+// componentDeployed marks a component's Release as deployed and ready.
 func componentDeployed(r *runtimev1.Release) {
 	f := r.Spec.ForProvider
 	r.Status.AtProvider = runtimev1.ReleaseObservation{
@@ -50,7 +50,7 @@ func componentDeployed(r *runtimev1.Release) {
 	ready(r)
 }
 
-// provisionedWith is an environment with components that has come all the way.
+// provisionedWith returns a ready environment with these components.
 func provisionedWith(t *testing.T, cs ...steading.Component) *life {
 	t.Helper()
 	l := begin(t, withComponents(cs...)).want(steading.EnvironmentPending, false, placement)
@@ -70,7 +70,7 @@ func provisionedWith(t *testing.T, cs ...steading.Component) *life {
 	return l.run().want(steading.EnvironmentRunning, true, children...)
 }
 
-// database is what component db is asked for as.
+// database returns the desired parameters of component db.
 func (l *life) database() runtimev1.ReleaseParameters {
 	l.t.Helper()
 	child := childOf("db")
@@ -98,7 +98,7 @@ func (l *life) wantStates(states ...string) *life {
 	return l
 }
 
-// TestComponentsKnowWhetherPodsMayBePrivileged: their charts may have volumes of the node then.
+// With privileged pods allowed, a component's chart may mount node volumes.
 func TestComponentsKnowWhetherPodsMayBePrivileged(t *testing.T) {
 	l := provisionedWith(t, db)
 	for _, docker := range []bool{false, true} {
@@ -228,8 +228,8 @@ func TestPlanningChangesNoComponent(t *testing.T) {
 	}
 }
 
-// TestComponentsNeverShrink tries every subset of observed stages and components, each ready or not, with answers from
-// admission and claims of all kinds: what is observed stays desired, but for a component that the claim gave up.
+// TestComponentsNeverShrink combines all subsets of children with all admission results and specs. Every observed child must stay
+// desired, except a component that was removed from the claim.
 func TestComponentsNeverShrink(t *testing.T) {
 	answers := map[string]func(*runtimev1.Placement){
 		"Silent":  func(*runtimev1.Placement) {},

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// life plays the managed resources' side of an environment's life.
+// life simulates the providers during an environment's lifecycle.
 type life struct {
 	t   *testing.T
 	in  compose.Input
@@ -82,7 +82,7 @@ func running() steading.EnvironmentSpec {
 	return steading.EnvironmentSpec{Type: steading.TypeRuntime, Version: "1.4.2", State: steading.StateRunning}
 }
 
-// provisioned is an environment that has come all the way.
+// provisioned returns a ready environment.
 func provisioned(t *testing.T) *life {
 	t.Helper()
 	l := begin(t, running()).want(steading.EnvironmentPending, false, placement)
@@ -105,7 +105,7 @@ func TestEnvironmentComesUpStageByStage(t *testing.T) {
 	}
 }
 
-// TestAForeignNamespaceIsToldOnce: it waits for somebody, so that it is an event too.
+// A foreign namespace needs an operator, so it also gets an event.
 func TestAForeignNamespaceIsToldOnce(t *testing.T) {
 	l := begin(t, running()).want(steading.EnvironmentPending, false, placement)
 	edit(t, l.in, placement, grant)
@@ -204,7 +204,7 @@ func TestPlanningAStoppedEnvironmentCountsItAsStopped(t *testing.T) {
 	}
 }
 
-// TestRefusedSaysNothingElse: what was not admitted waits neither for a decision nor for its names.
+// A refused environment must not claim to be waiting for a decision or for DNS.
 func TestRefusedSaysNothingElse(t *testing.T) {
 	spec := running()
 	spec.Expose = mcp()
@@ -227,7 +227,7 @@ func TestRefusedSaysNothingElse(t *testing.T) {
 	}
 }
 
-// TestWhatIsNotDeployedWaitsForNothing: neither what only plans nor what became a record says that it will pass.
+// Planned and recorded environments must have no condition that suggests progress.
 func TestWhatIsNotDeployedWaitsForNothing(t *testing.T) {
 	type reasons map[xpv2.ConditionType]xpv2.ConditionReason
 	refused := steading.EnvironmentStatus{}
@@ -323,7 +323,7 @@ func TestPodsOwnReasonReachesTheClaim(t *testing.T) {
 	}
 }
 
-// TestARolloutThatNobodySeesIsNotSaidToGoOn: its cluster may have gone in the middle of it.
+// The cluster may become unreachable in the middle of a rollout.
 func TestARolloutThatNobodySeesIsNotSaidToGoOn(t *testing.T) {
 	const lost = "context edge: the API server does not answer within 10s"
 	cases := map[string]struct {
@@ -353,7 +353,7 @@ func TestARolloutThatNobodySeesIsNotSaidToGoOn(t *testing.T) {
 	}
 }
 
-// TestWhatIsNotSeenAnyMoreSaysSo: it may run all the same, and is told as it was seen last.
+// An environment on an unreachable cluster may still run, so it keeps its last status with a note.
 func TestWhatIsNotSeenAnyMoreSaysSo(t *testing.T) {
 	l := begin(t, running())
 	edit(t, l.in, placement, grant)
@@ -397,7 +397,6 @@ func exposing(t *testing.T) *life {
 	return l.run().want(steading.EnvironmentRunning, true, placement, boundary, release, edge)
 }
 
-// TestPlanningExposesAsBefore, whatever is planned.
 func TestPlanningExposesAsBefore(t *testing.T) {
 	for name, planned := range map[string]steading.Expose{"Nothing": {Enabled: new(bool)}, "Another": {Services: []string{"web"}}} {
 		l := exposing(t)
@@ -460,7 +459,7 @@ func TestExposure(t *testing.T) {
 	l.want(steading.EnvironmentRunning, true, placement, boundary, release)
 }
 
-// What is refused a place is told that, and not that nobody has decided.
+// The message must be the refusal, not "admission has not decided yet".
 func TestRefusedPlaceIsTheMessage(t *testing.T) {
 	l := begin(t, running())
 	edit(t, l.in, placement, func(p *runtimev1.Placement) {

@@ -45,7 +45,7 @@ func composite(t *testing.T, spec steading.RunnerPoolSpec, phase steading.Runner
 	return saidBefore(t, spec, phase, "")
 }
 
-// saidBefore is a composite whose last status says so.
+// saidBefore returns a composite with the given previous phase and message.
 func saidBefore(t *testing.T, spec steading.RunnerPoolSpec, phase steading.RunnerPoolPhase, message string) *unstructured.Unstructured {
 	t.Helper()
 	return composetest.Composite(t, steading.XRunnerPoolKind, &steading.RunnerPool{Spec: spec, Status: steading.RunnerPoolStatus{Phase: phase, Message: message}}, "tenant-acme", "linux")
@@ -58,7 +58,7 @@ func is(t xpv2.ConditionType, status bool, reason xpv2.ConditionReason, message 
 	return compose.False(t, reason, message)
 }
 
-// saying makes a Runner say something of its queue and its runners.
+// saying sets a Runner's conditions.
 func saying(watched, made xpv2.Condition) func(*forgejov1.Runner) {
 	return func(r *forgejov1.Runner) {
 		r.SetConditions(watched, made, xpv2.ReconcileSuccess())
@@ -223,7 +223,7 @@ func TestPhaseAndMessage(t *testing.T) {
 	}
 }
 
-// TestRunnerIsTheClaims: the Runner has the claim's settings as they are, templates with fields that nobody here knows included.
+// The Runner gets the claim's settings verbatim, including unknown fields in templates.
 func TestRunnerIsTheClaims(t *testing.T) {
 	out, err := Compose(compose.Input{Composite: composite(t, settings(), "")})
 	if err != nil {
@@ -243,7 +243,7 @@ func TestRunnerIsTheClaims(t *testing.T) {
 	}
 }
 
-// plain is what o says, however it is laid out.
+// plain normalizes o through JSON.
 func plain(t *testing.T, o any) any {
 	t.Helper()
 	raw, err := json.Marshal(o)
@@ -257,7 +257,7 @@ func plain(t *testing.T, o any) any {
 	return p
 }
 
-// TestAChangeIsNotReadyBeforeItIsApplied: what the Runner says is of the settings that it has.
+// The Runner's conditions still describe its old settings.
 func TestAChangeIsNotReadyBeforeItIsApplied(t *testing.T) {
 	in := composetest.Observed(t, Compose, composite(t, settings(), steading.RunnerPoolReady), runner, saying(polled, making))
 	changed := settings()

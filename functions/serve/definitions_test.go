@@ -23,8 +23,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// crossplane calls a function as Crossplane does: it shows what is asked for until that is settled, and shows again what was
-// asked for last, which it watches.
+// crossplane calls a function as Crossplane does. It supplies required resources until the requirements are stable, and includes the
+// last ones in the next reconcile.
 type crossplane struct {
 	// functions are the replicas, which are called in turns.
 	functions []*Function
@@ -32,7 +32,7 @@ type crossplane struct {
 	clock     *clocktesting.FakeClock
 	// defined are the definitions on its API server.
 	defined map[string]*extv1.CustomResourceDefinition
-	// watched was asked for last.
+	// watched holds the last requirements.
 	watched map[string]*fnv1.ResourceSelector
 	// calls of the last run.
 	calls int
@@ -53,7 +53,7 @@ func newCrossplane() *crossplane {
 	return c
 }
 
-// replicas of the function that Crossplane calls from now on.
+// replicas replaces the functions with n new replicas.
 func (c *crossplane) replicas(n int) {
 	c.functions, c.next = nil, 0
 	for range n {
@@ -63,7 +63,7 @@ func (c *crossplane) replicas(n int) {
 	}
 }
 
-// age the definition of a name by a field of its spec, and return how to mend it.
+// age removes a spec field from a CRD and returns a function that restores it.
 func (c *crossplane) age(definition, field string) (mend func()) {
 	s := c.defined[definition].Spec.Versions[0].Schema.OpenAPIV3Schema
 	whole := s.DeepCopy()
@@ -71,7 +71,7 @@ func (c *crossplane) age(definition, field string) (mend func()) {
 	return func() { whole.DeepCopyInto(s) }
 }
 
-// compose as a composite is.
+// compose runs one reconcile of a composite.
 func (c *crossplane) compose(t *testing.T, req *fnv1.RunFunctionRequest) *fnv1.RunFunctionResponse {
 	t.Helper()
 	req.Meta.Capabilities = []fnv1.Capability{fnv1.Capability_CAPABILITY_CAPABILITIES, fnv1.Capability_CAPABILITY_REQUIRED_RESOURCES}
@@ -148,7 +148,7 @@ func condition(rsp *fnv1.RunFunctionResponse) string {
 	return ""
 }
 
-// TestDefinitionsAreAskedForNowAndThen: at the first call and every five minutes, and not in between, since they make a call dear.
+// Fetching CRDs is expensive, so it happens only on the first call and every five minutes.
 func TestDefinitionsAreAskedForNowAndThen(t *testing.T) {
 	c := newCrossplane()
 	steps := []struct {
@@ -171,7 +171,7 @@ func TestDefinitionsAreAskedForNowAndThen(t *testing.T) {
 	}
 }
 
-// TestHeldStaysAsItIs while a definition is older, and goes on as soon as it is not.
+// A composite stays unchanged while a CRD is outdated, and resumes once it is updated.
 func TestHeldStaysAsItIs(t *testing.T) {
 	cases := map[string]struct{ reason, definition, field, says string }{
 		"Claim":    {"What a person writes would be lost.", "environments.steading.dev", "components", "Environment is older than function-steading and would lose spec.components: update package configuration-steading"},
@@ -230,7 +230,7 @@ func message(rsp *fnv1.RunFunctionResponse) string {
 	return ""
 }
 
-// TestHeldIsReadyForWhatIsThere already, whatever Crossplane's condition says: a spec that has changed since was never composed.
+// Readiness must come from the children, not from Crossplane's condition: a changed spec was never composed.
 func TestHeldIsReadyForWhatIsThere(t *testing.T) {
 	c := newCrossplane()
 	record := func(version string) *fnv1.RunFunctionRequest {
@@ -294,8 +294,7 @@ func TestDefinitions(t *testing.T) {
 	}
 }
 
-// TestReplicasOfDifferentMemoryAgree on what they ask for: Crossplane, which calls them in turns, gives up on a composite for which
-// they do not.
+// Crossplane calls replicas in turn, and fails the composite if their requirements never stabilize.
 func TestReplicasOfDifferentMemoryAgree(t *testing.T) {
 	for _, first := range []int{0, 1} {
 		c := newCrossplane()
@@ -312,7 +311,7 @@ func TestReplicasOfDifferentMemoryAgree(t *testing.T) {
 	}
 }
 
-// TestAnotherReplicaLooksAgain when a composite says that its definitions are not current.
+// A replica rechecks early when a composite reports outdated CRDs.
 func TestAnotherReplicaLooksAgain(t *testing.T) {
 	c := newCrossplane()
 	for range 2 {
@@ -328,7 +327,7 @@ func TestAnotherReplicaLooksAgain(t *testing.T) {
 	}
 }
 
-// TestWhatHoldsTheProviderIsSaidOnTheClaim, which is composed all the same.
+// A provider's CRD mismatch appears on the claim, but does not stop composition.
 func TestWhatHoldsTheProviderIsSaidOnTheClaim(t *testing.T) {
 	c := newCrossplane()
 	req := running(t)
@@ -343,7 +342,7 @@ func TestWhatHoldsTheProviderIsSaidOnTheClaim(t *testing.T) {
 	}
 }
 
-// TestCrossplaneThatShowsNothing is an older one. Nothing is asked of it.
+// An older Crossplane does not support required resources, so none are requested.
 func TestCrossplaneThatShowsNothing(t *testing.T) {
 	rsp, err := function().RunFunction(t.Context(), request(xenvironment))
 	if err != nil || rsp.GetRequirements() != nil || rsp.GetDesired().GetResources()["placement"] == nil {

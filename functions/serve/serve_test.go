@@ -126,7 +126,7 @@ func TestUnknownKindIsFatalAndSaysWhatIsKnown(t *testing.T) {
 	wantFatal(t, rsp, "XEnvironment, XRunnerPool, XTenant")
 }
 
-// wantFatal expects the composite to fail for a reason that says so, and its claim to be told the same.
+// wantFatal expects a fatal result containing says, and the same message on the claim.
 func wantFatal(t *testing.T, rsp *fnv1.RunFunctionResponse, says string) {
 	t.Helper()
 	if len(rsp.GetResults()) != 2 {

@@ -69,7 +69,7 @@ func TestMakesAndIsReady(t *testing.T) {
 	}
 }
 
-// TestNothingRunsUncounted: a limit of zero is none, and pods take slots of nodes, whatever they are limited to.
+// A limit of zero means unlimited, and even tiny pods use up a node's pod slots.
 func TestNothingRunsUncounted(t *testing.T) {
 	p := boundary().Spec.ForProvider
 	for _, l := range limits(p).Spec.Limits {
@@ -106,7 +106,7 @@ func TestWaitsForTheQuota(t *testing.T) {
 	}
 }
 
-// TestTellsOfWhatIsInUseBeyondItsCaps: a quota that is lowered takes nothing away, and what is there is not free.
+// Lowering a quota evicts nothing, so usage above it must be reported.
 func TestTellsOfWhatIsInUseBeyondItsCaps(t *testing.T) {
 	w := newWorld(t, nil, claim())
 	b := boundary()
@@ -140,7 +140,7 @@ func TestTellsOfWhatIsInUseBeyondItsCaps(t *testing.T) {
 	wants("it fits again", 4, nil)
 }
 
-// TestCountsWithWhatTheServerSays: the cache may have the quota as it was when the caps had been the same before.
+// If the caps changed and changed back, a stale cached quota would look current.
 func TestCountsWithWhatTheServerSays(t *testing.T) {
 	w := newWorld(t, nil, claim())
 	b := boundary()
@@ -293,7 +293,7 @@ func TestAdoptsWithLeave(t *testing.T) {
 	}
 }
 
-// TestCreateTakesOverNothing has somebody make the namespace between the look and the leap.
+// Somebody else creates the namespace between Observe and Apply.
 func TestCreateTakesOverNothing(t *testing.T) {
 	w := newWorld(t, nil, claim(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "acme-dev"}})
 	if err := w.e.Apply(context.Background(), boundary()); err == nil {
@@ -477,7 +477,7 @@ func TestDeletionGoesOn(t *testing.T) {
 	}
 }
 
-// TestAStartSaysNothing of boundaries on a Context that was not looked at yet, whether they live or are being deleted.
+// Just after a provider starts, an unregistered cluster is no error, even during deletion.
 func TestAStartSaysNothing(t *testing.T) {
 	c := &connector{targets: target.New()}
 	for _, b := range []*v1alpha1.Boundary{boundary(), boundary(deleted)} {
@@ -492,7 +492,7 @@ func TestAStartSaysNothing(t *testing.T) {
 	}
 }
 
-// TestARefusedAddressIsSaid: a cluster whose address is refused may well answer, and the claim says what is in the way.
+// A refused address must be reported as such, not as an outage.
 func TestARefusedAddressIsSaid(t *testing.T) {
 	w := newWorld(t, nil, claim(claimDeleted))
 	b := boundary(deleted)

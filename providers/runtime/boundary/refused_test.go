@@ -15,8 +15,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// TestRefusedDeletionIsSaid: a cluster that answers, and does not let the namespace be deleted, holds the deletion up in so many
-// words, until it lets it or an operator gives it up.
+// A forbidden namespace deletion is reported as a blocker until it is allowed or the cluster is abandoned.
 func TestRefusedDeletionIsSaid(t *testing.T) {
 	for name, abandon := range map[string]bool{"GoesOn": false, "Abandoned": true} {
 		t.Run(name, func(t *testing.T) {

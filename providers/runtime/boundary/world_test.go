@@ -32,7 +32,7 @@ var (
 	early = metav1.NewTime(now.Add(-time.Second))
 )
 
-// A world is a control plane and a target, which are one here.
+// A world is one fake API server that acts as both the control plane and the environment's cluster.
 type world struct {
 	t *testing.T
 	client.WithWatch
@@ -40,7 +40,7 @@ type world struct {
 	clock  *clocktesting.FakeClock
 	events *record.FakeRecorder
 	calls  []string
-	// uncounted quotas stay so.
+	// uncounted disables the simulated quota controller.
 	uncounted bool
 }
 

@@ -72,7 +72,7 @@ func TestACredentialIsProvedThenKept(t *testing.T) {
 	notIn(t, describe(mg)+w.told(), goodToken)
 }
 
-// TestAGuardThatMayNotBeReadIsADoubt: a look that is refused has the credential tried at once, and not within half a minute.
+// A 401 during a reconcile triggers an immediate probe.
 func TestAGuardThatMayNotBeReadIsADoubt(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
@@ -119,7 +119,7 @@ func TestTheLastGoodCredentialStays(t *testing.T) {
 	})
 }
 
-// TestAServerIsNotChangedUnderEnvironments that were placed a moment ago: the count in status is not of them yet.
+// The environments were just placed, so the count in the status does not include them yet.
 func TestAServerIsNotChangedUnderEnvironments(t *testing.T) {
 	w := newWorld(t, append(on("edge")[:2], tokenIn("edge-admin", goodToken))...)
 	w.until("ready", ready)
@@ -144,7 +144,7 @@ func TestAServerIsNotChangedUnderEnvironments(t *testing.T) {
 	})
 }
 
-// TestAContextThatMovesTakesItsGuardAlong, or says what is left where it was.
+// A move removes the roles and policies from the old cluster, or warns that they remain.
 func TestAContextThatMovesTakesItsGuardAlong(t *testing.T) {
 	for name, answers := range map[string]bool{"Answers": true, "DoesNot": false} {
 		t.Run(name, func(t *testing.T) {
@@ -170,7 +170,7 @@ func TestAContextThatMovesTakesItsGuardAlong(t *testing.T) {
 	}
 }
 
-// TestAnotherClusterBehindTheURL is no place to look for environments that are on the one before: they would count as gone.
+// A different cluster at the same URL must not be used, or the environments would look deleted.
 func TestAnotherClusterBehindTheURL(t *testing.T) {
 	for name, renewed := range map[string]bool{"NewCredential": true, "SameCredential": false} {
 		t.Run(name, func(t *testing.T) {
@@ -205,7 +205,7 @@ func TestAnotherClusterBehindTheURL(t *testing.T) {
 	}
 }
 
-// TestAnotherClusterIsNotBelieved that an environment's namespace is gone, before the line notices that it is another.
+// Only the registered cluster can confirm that a namespace is gone, even before the monitor notices the swap.
 func TestAnotherClusterIsNotBelieved(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
@@ -225,7 +225,7 @@ func TestAnotherClusterIsNotBelieved(t *testing.T) {
 	}
 }
 
-// TestAnOldCredentialLearnsItsCluster that was kept before clusters were told apart.
+// Credentials stored by earlier releases lack the cluster's UID.
 func TestAnOldCredentialLearnsItsCluster(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
@@ -237,13 +237,13 @@ func TestAnOldCredentialLearnsItsCluster(t *testing.T) {
 	})
 }
 
-// restored has all of a world restored from a backup: composites have new UIDs.
+// restored simulates a restore of the control plane, which gives composites new UIDs.
 func (w *world) restored() {
 	w.t.Helper()
 	w.change(func(mg *v1alpha1.Cluster) { mg.Spec.ForProvider.Identity.UID = "restored" })
 }
 
-// TestAKeptCredentialIsAdoptedAfterARestore once an operator says so, though what the claim offers does not work any more.
+// The adopt-from annotation recovers the stored credential even if the claim's no longer works.
 func TestAKeptCredentialIsAdoptedAfterARestore(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
@@ -283,15 +283,14 @@ func TestAClusterGoesAndComesBack(t *testing.T) {
 	}
 }
 
-// TestAnUnguardedClusterIsUsed: what environments are deployed with is installed, whatever becomes of the policies, and goes with
-// the context.
+// The roles are installed, and later removed, even if the policies cannot be.
 func TestAnUnguardedClusterIsUsed(t *testing.T) {
 	forbid := func(w http.ResponseWriter, r *http.Request) {
 		status(w, http.StatusForbidden, metav1.StatusReasonForbidden, "policy", "you cannot "+r.Method)
 	}
 	cases := map[string]struct {
 		reason string
-		answer http.HandlerFunc // to who asks for policies
+		answer http.HandlerFunc // for requests about policies
 		want   string
 	}{
 		"NotServed":   {"Before Kubernetes 1.30 there are none.", http.NotFound, "could not find the requested resource"},
@@ -326,7 +325,7 @@ func TestAnUnguardedClusterIsUsed(t *testing.T) {
 	}
 }
 
-// TestAGuardThatCannotBeReadIsLookedAtSoon, and not when what is ready is.
+// The retry must not wait for the long poll interval of ready objects.
 func TestAGuardThatCannotBeReadIsLookedAtSoon(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
@@ -356,8 +355,7 @@ func TestAClusterWithoutRolesSaysSo(t *testing.T) {
 	})
 }
 
-// TestGuardOfTwoContexts that write it at once: the one that comes second says nothing, and adds itself.
-// TestAClusterThatSaysTooMuchIsNotReached: it answers as an API server does, until it is watched.
+// The server passes the probe, but floods a watch.
 func TestAClusterThatSaysTooMuchIsNotReached(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.server.answerWith(func(out http.ResponseWriter, r *http.Request) {

@@ -38,7 +38,7 @@ func blocked(reason, message string) func(*v1alpha1.Cluster, error) bool {
 	}
 }
 
-// on the context, in whatever way.
+// on returns one managed resource of each kind that can depend on a context.
 func on(context string) []client.Object {
 	m := func(name string) metav1.ObjectMeta {
 		return metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-" + name, Labels: map[string]string{names.LabelTenant: "acme", names.LabelEnvironment: name}}
@@ -72,7 +72,7 @@ func TestDeletionWaitsForWhateverNamesTheContext(t *testing.T) {
 	}
 }
 
-// TestDeletionNamesWhatGoesFirst: what blocks an environment is said on that, and the context says where to look.
+// The Context names the environments that it waits for; they report their own blockers.
 func TestDeletionNamesWhatGoesFirst(t *testing.T) {
 	boundary, claim := on("edge")[1], &steading.Context{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "edge"}}
 	w := newWorld(t, boundary, tokenIn("edge-admin", goodToken))
@@ -142,7 +142,7 @@ func TestAClusterThatIsGoneForGoodIsAbandoned(t *testing.T) {
 	}
 }
 
-// TestAClusterThatKeepsItsGuardIsAbandoned: it answers, and a webhook without pods fails what would delete a role.
+// The cluster is reachable, but a broken webhook rejects the deletion of roles.
 func TestAClusterThatKeepsItsGuardIsAbandoned(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
@@ -179,7 +179,7 @@ func TestAKeptCredentialThatSomebodyDeletes(t *testing.T) {
 	})
 }
 
-// TestDeletionAfterARestore: a credential that was kept for the Context before is none of its own.
+// A credential stored under the previous composite's UID is not deleted.
 func TestDeletionAfterARestore(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
@@ -207,7 +207,7 @@ func TestEverythingDeletedAtOnce(t *testing.T) {
 	}
 }
 
-// TestARenewedCredentialIsReadAgainSoon if that failed while the Context is deleted: the deletion may need it, and waits for hours otherwise.
+// The deletion may need the new credential, and its own backoff can last hours.
 func TestARenewedCredentialIsReadAgainSoon(t *testing.T) {
 	w := newWorld(t, on("edge")[1], tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)

@@ -75,7 +75,7 @@ func (a *issuer) issue(t *testing.T, edit func(*x509.Certificate)) (cert, key []
 	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}), pem.EncodeToMemory(&pem.Block{Type: "EC PRIVATE KEY", Bytes: b})
 }
 
-// An apiServer answers over TLS the two questions that a probe asks, and watches, until it is told otherwise.
+// An apiServer serves probes and watches over TLS, unless a test overrides its handler.
 type apiServer struct {
 	*httptest.Server
 	ca *issuer
@@ -116,7 +116,7 @@ func (s *apiServer) endpoint() Endpoint {
 	return Endpoint{Server: s.URL, CA: s.ca.pem, Credential: Credential{token: goodToken}, Policy: loopback}
 }
 
-// answer with something else, nil for the usual.
+// answerWith overrides the handler. Nil restores the default.
 func (s *apiServer) answerWith(h http.HandlerFunc) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -133,7 +133,7 @@ func (s *apiServer) cut() {
 	}
 }
 
-// end all watches, and let none begin: the server waits for them when it is closed, and who was cut off comes back at once.
+// end closes all watches and rejects new ones. Close waits for open requests, and monitors reconnect at once.
 func (s *apiServer) end() {
 	s.mu.Lock()
 	s.ended = true
@@ -165,7 +165,7 @@ func (s *apiServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	s.usual(w, r)
 }
 
-// usual answers.
+// usual is the default handler.
 func (s *apiServer) usual(w http.ResponseWriter, r *http.Request) {
 	s.mu.Lock()
 	v, uid := s.version, s.uid

@@ -21,7 +21,7 @@ func guardAs(t *testing.T, s *apiServer, context, user string) guard {
 	return guard{client: c, context: context, user: user}
 }
 
-// installed has what is stale installed, and expect that nothing is stale then.
+// installed installs the stale objects and expects none to remain.
 func installed(t *testing.T, g guard) {
 	t.Helper()
 	stale, f := g.stale(t.Context())
@@ -33,7 +33,7 @@ func installed(t *testing.T, g guard) {
 	}
 }
 
-// passes is whom the policy takes for Steading's provider.
+// passes returns the expression by which a policy recognizes the provider.
 func passes(t *testing.T, s *apiServer) string {
 	t.Helper()
 	u := s.objects.named("refuse-changing-namespaces.steading.dev")
@@ -124,7 +124,7 @@ func TestAnnotationsOfGuardsFit(t *testing.T) {
 	}
 }
 
-// TestTheGuardIsReadWithinBounds: what a tenant's server says of it is decoded too.
+// The memory limits also apply to reading roles and policies.
 func TestTheGuardIsReadWithinBounds(t *testing.T) {
 	s := newAPIServer(t, nil)
 	s.answerWith(func(w http.ResponseWriter, _ *http.Request) { w.Header().Set("Content-Type", "application/yaml") })

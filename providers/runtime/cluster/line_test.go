@@ -14,7 +14,7 @@ import (
 // quick is a pace for tests.
 var quick = pace{first: 10 * time.Millisecond, most: 50 * time.Millisecond, blind: 20 * time.Millisecond, proof: time.Hour}
 
-// within waits until something is so.
+// within waits up to ten seconds for a condition.
 func within(t *testing.T, what string, so func() bool) {
 	t.Helper()
 	for end := time.Now().Add(10 * time.Second); time.Now().Before(end); time.Sleep(5 * time.Millisecond) {
@@ -51,7 +51,7 @@ func TestALineSeesThatAServerGoesAndComesBack(t *testing.T) {
 	within(t, "up again, upgraded", func() bool { return l.state().up() && l.state().version == "v1.36.0" })
 }
 
-// TestARevokedCredentialIsNoticed though what was watched by it before goes on being served.
+// The server keeps serving an open watch after its credential is revoked.
 func TestARevokedCredentialIsNoticed(t *testing.T) {
 	often := quick
 	often.proof = 20 * time.Millisecond

@@ -19,7 +19,7 @@ type objects struct {
 	byPath  map[string]*unstructured.Unstructured
 	version int
 	refuse  bool
-	// overtaken is whether somebody else makes the next object that is made, a moment before.
+	// overtaken makes the next create lose a race.
 	overtaken bool
 	writes    int
 }

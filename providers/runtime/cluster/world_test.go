@@ -93,7 +93,6 @@ func tokenIn(name, token string) *corev1.Secret {
 	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: name}, Data: map[string][]byte{"token": []byte(token)}}
 }
 
-// get the Cluster as it is now.
 func (w *world) get() *v1alpha1.Cluster {
 	w.t.Helper()
 	mg := &v1alpha1.Cluster{}
@@ -103,7 +102,6 @@ func (w *world) get() *v1alpha1.Cluster {
 	return mg
 }
 
-// change the Cluster.
 func (w *world) change(edit func(*v1alpha1.Cluster)) {
 	w.t.Helper()
 	mg := w.get()
@@ -114,7 +112,7 @@ func (w *world) change(edit func(*v1alpha1.Cluster)) {
 	}
 }
 
-// put an object, in place of what is there.
+// put creates or replaces an object.
 func (w *world) put(o client.Object) {
 	w.t.Helper()
 	err := w.kube.Create(w.t.Context(), o)
@@ -130,16 +128,16 @@ func (w *world) put(o client.Object) {
 	}
 }
 
-// gone is what a look found when nothing is left of the Cluster.
+// errGone means that a reconcile finished the Cluster's deletion.
 var errGone = errors.New("nothing is left")
 
-// look does what the managed reconciler does in one pass, and returns its error.
+// look runs one reconcile and returns its error.
 func (w *world) look() error {
 	w.t.Helper()
 	return w.pass(w.t.Context())
 }
 
-// next is how long after a look the Cluster is to be looked at again. An hour: nobody says.
+// next reconciles and returns the requeue delay, or an hour if there is none.
 func (w *world) next() time.Duration {
 	w.t.Helper()
 	_ = w.look()
@@ -177,7 +175,7 @@ func (w *world) pass(ctx context.Context) error {
 	return err
 }
 
-// until looks again and again until the Cluster is as wanted.
+// until reconciles until the condition holds.
 func (w *world) until(what string, so func(mg *v1alpha1.Cluster, err error) bool) *v1alpha1.Cluster {
 	w.t.Helper()
 	var mg *v1alpha1.Cluster
@@ -206,7 +204,7 @@ func (w *world) kept() *corev1.Secret {
 	return s
 }
 
-// told are the events on the claim so far.
+// told drains and returns the recorded events.
 func (w *world) told() string {
 	var all []string
 	for {

@@ -41,8 +41,8 @@ import (
 // root of the module.
 const root = "../../../"
 
-// A bench is a control plane on which edges are reconciled with the provider's own power, by watches alone: the polls are an
-// hour apart.
+// A bench is a control plane that reconciles Edges with the provider's real permissions. Polls are an hour apart, so only watches
+// drive it.
 type bench struct {
 	client.Client
 	plane *local.Plane
@@ -94,7 +94,7 @@ func newBench(t *testing.T) *bench {
 	return b
 }
 
-// install what stands before the provider starts.
+// install applies the provider's prerequisites.
 func (b *bench) install(t *testing.T) {
 	t.Helper()
 	if err := b.plane.Apply(t.Context(), harness.Definition(steading.EnvironmentKind)); err != nil {
@@ -175,7 +175,7 @@ func (b *bench) define(t *testing.T, m edgeoperators.Module) {
 	}
 }
 
-// environment makes what stands of an environment before its Edge, as claim and Boundary would.
+// environment creates the claim and the objects that a Boundary would.
 func (b *bench) environment(t *testing.T, name string) v1alpha1.Identity {
 	t.Helper()
 	claim := &unstructured.Unstructured{Object: map[string]any{}}
@@ -199,7 +199,7 @@ func (b *bench) environment(t *testing.T, name string) v1alpha1.Identity {
 	return id
 }
 
-// edge of an environment. It is made by hand, which is what the annotation is for.
+// edge creates an environment's Edge directly, which needs the break-glass annotation.
 func (b *bench) edge(t *testing.T, name string, change ...func(*v1alpha1.Edge)) *v1alpha1.Edge {
 	t.Helper()
 	id := b.environment(t, name)
@@ -241,7 +241,6 @@ func (b *bench) wait(t *testing.T, e *v1alpha1.Edge, exposed, certificate string
 	})
 }
 
-// delete an Edge, and its environment's namespace no sooner than it is gone.
 func (b *bench) deleteEdge(t *testing.T, e *v1alpha1.Edge) {
 	t.Helper()
 	if err := b.Delete(t.Context(), e); err != nil {

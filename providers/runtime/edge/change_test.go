@@ -52,7 +52,7 @@ func TestGateway(t *testing.T) {
 	wantVerdicts(t, mg, "Exposed", "Issuing")
 }
 
-// TestFollows changes what is desired, or what is there, of an Edge that stands.
+// TestFollows changes the spec or the objects of a ready Edge.
 func TestFollows(t *testing.T) {
 	cases := map[string]struct {
 		reason string

@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// stands is a world in which an Edge is exposed, and has its certificate.
+// stands returns a world with an exposed Edge that has its certificate.
 func stands(t *testing.T) (*world, *v1alpha1.Edge) {
 	t.Helper()
 	w := newWorld(t, environment()...)
@@ -34,7 +34,7 @@ func stands(t *testing.T) (*world, *v1alpha1.Edge) {
 	return w, mg
 }
 
-// pass is one of the managed reconciler's on an Edge that is being deleted. It reports whether the Edge is gone.
+// pass reconciles a deleted Edge once and reports whether it is gone.
 func (w *world) pass(mg *v1alpha1.Edge) bool {
 	w.t.Helper()
 	obs, err := w.e.Observe(context.Background(), mg)
@@ -111,11 +111,11 @@ func TestDeletion(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		world  func(*world)
-		// after a minute, what the remainder is left with; empty: the Edge ended clean by itself.
+		// left is the remainder's expected content after a minute, or empty if there is no remainder.
 		left string
 		// held is whether what is in the namespace stays for now.
 		held bool
-		// stays is not the Edge's to delete.
+		// stays checks for an object that the Edge must not delete.
 		stays func(*world) bool
 	}{
 		"Clean": {reason: "everything can be deleted"},
@@ -237,7 +237,7 @@ func TestDeletion(t *testing.T) {
 			if told := strings.Join(w.told(), "\n"); !strings.Contains(told, "Warning EdgeRemainder") || !strings.Contains(told, tc.left) {
 				t.Errorf("%s: events on the claim: %q", tc.reason, told)
 			}
-			// The finalizer may not have been removed: the next pass leaves no second one, and says nothing again.
+			// If removing the finalizer failed, the next reconcile must not add a second remainder or event.
 			if !w.pass(mg) || len(w.told()) > 0 {
 				t.Errorf("%s: it is left twice", tc.reason)
 			}
@@ -245,7 +245,7 @@ func TestDeletion(t *testing.T) {
 	}
 }
 
-// TestDeletionSeenLate has the provider start only when the minute is over: what can be cleaned up is not left to a remainder.
+// A provider that starts after the deadline still tries to clean up before it creates a remainder.
 func TestDeletionSeenLate(t *testing.T) {
 	w, mg := stands(t)
 	deletedAt(now.Add(-time.Hour))(mg)

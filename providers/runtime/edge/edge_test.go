@@ -125,7 +125,7 @@ func TestExposes(t *testing.T) {
 	}
 }
 
-// TestRests looks again at an Edge that is as it should be: nothing is written, and the status stays as it is.
+// Reconciling an up-to-date Edge writes nothing and keeps its status.
 func TestRests(t *testing.T) {
 	w := newWorld(t, environment()...)
 	mg := edge()
@@ -350,8 +350,7 @@ func TestVerdicts(t *testing.T) {
 	}
 }
 
-// TestAStartSaysNothingNew: a provider that has just started has not looked at the Contexts, and takes back nothing of what the one
-// before it has said.
+// A restarted provider keeps the previous status until the cluster is registered again.
 func TestAStartSaysNothingNew(t *testing.T) {
 	w, e := newWorld(t, environment()...), edge()
 	w.converge(e)

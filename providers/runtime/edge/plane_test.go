@@ -27,7 +27,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestOnAPlane tells the story of a platform whose operators come, fail and go.
+// TestOnAPlane installs, breaks and removes external-dns and cert-manager on a real control plane.
 func TestOnAPlane(t *testing.T) {
 	b := newBench(t)
 	if !t.Run("operators that are missing are a verdict, and noticed when they come", b.testOperatorsCome) {
@@ -143,7 +143,7 @@ func (b *bench) wantRest(t *testing.T, e *v1alpha1.Edge) {
 	}
 	time.Sleep(2 * time.Second) // What was just written is seen once more.
 	before := versions()
-	// It is woken, and finds nothing to do.
+	// Trigger a reconcile, which should change nothing.
 	woken := records(e)
 	if err := b.Get(t.Context(), client.ObjectKeyFromObject(woken), woken); err != nil {
 		t.Fatal(err)
@@ -365,7 +365,7 @@ func (b *bench) testOperatorsGo(t *testing.T) {
 	b.dns.Gone(true)
 	b.certs.Gone(true)
 	b.deleteEdge(t, idle)
-	// Its challenge is met and has to be cleaned up after, which nobody does.
+	// Its solved challenge needs cleanup, but cert-manager is down.
 	harness.Eventually(t, "it waits for the challenge", func(context.Context) error {
 		return b.Get(t.Context(), client.ObjectKeyFromObject(idle), idle)
 	})

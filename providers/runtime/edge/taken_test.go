@@ -46,7 +46,7 @@ func TestHostTaken(t *testing.T) {
 		reason string
 		edge   *v1alpha1.Edge
 		others []client.Object
-		// by whom it is taken; empty: it is not.
+		// by names the host's owner, or is empty if the host is free.
 		by string
 	}{
 		"Older":             {reason: "the older Edge has it", others: []client.Object{rival(time.Hour, "edge-2")}, by: "environment globex/web"},
@@ -93,7 +93,7 @@ func TestHostTaken(t *testing.T) {
 	}
 }
 
-// TestDomainsOfTenantsAreNotNested: a tenant chooses the zone of its own contexts, and could choose one in which another's hosts are.
+// A tenant chooses its contexts' zones, and could pick one that contains another tenant's hosts.
 func TestDomainsOfTenantsAreNotNested(t *testing.T) {
 	const below = "globex-web.services.example.com"
 	of := func(change ...func(*v1alpha1.Edge)) *v1alpha1.Edge {

@@ -35,7 +35,7 @@ var (
 	now = time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC)
 )
 
-// A world is a control plane and a cluster, which are one here, with operators that do what they are told.
+// A world is one fake API server for the control plane and the environment's cluster. Tests act as external-dns and cert-manager.
 type world struct {
 	client.WithWatch
 	t      *testing.T
@@ -45,11 +45,11 @@ type world struct {
 
 	// absent kinds have no operator.
 	absent map[schema.GroupVersionKind]bool
-	// unreachable is whether the environment's cluster answers.
+	// unreachable makes the environment's cluster fail.
 	unreachable bool
-	// because of this it does not. Nil: nobody knows.
+	// because is the cause of that failure. May be nil.
 	because error
-	// notYet is whether the environment's Context was not looked at yet.
+	// notYet makes the cluster return ErrNotYet.
 	notYet bool
 	// writes that were made, by verb and object.
 	writes []string
@@ -279,7 +279,7 @@ func deletedAt(at time.Time) func(*v1alpha1.Edge) {
 	}
 }
 
-// environment is what stands of an environment before its Edge: claim, namespace and deployer, and an operator's issuer.
+// environment returns an Edge's prerequisites.
 func environment() []client.Object {
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "acme-dev", UID: "ns-1"}}
 	kit.Stamp(ns, id)

@@ -117,7 +117,7 @@ func TestOfComponent(t *testing.T) {
 	}
 }
 
-// TestRequestsCountTheSameWhateverTheSize of the environment, as they are deployed.
+// Limits derived from requests do not depend on the environment's size.
 func TestRequestsCountTheSameWhateverTheSize(t *testing.T) {
 	n, err := OfComponent(rendered(t, `{apiVersion: batch/v1, kind: Job, spec: {template: {spec: {containers: [{name: a, resources: {requests: {cpu: 250m, memory: 256Mi}}}]}}}}`))
 	if err != nil {

@@ -76,7 +76,7 @@ func newWorld(t *testing.T, objs ...client.Object) *world {
 	return w
 }
 
-// look is one pass of the managed reconciler. It reports whether the Home is done: up to date, or free to go.
+// look runs one reconcile. It reports whether the Home is up to date or fully deleted.
 func (w *world) look() (bool, error) {
 	ctx := context.Background()
 	e, err := w.c.Connect(ctx, w.home)
@@ -99,7 +99,7 @@ func (w *world) look() (bool, error) {
 	return false, err
 }
 
-// settle looks until there is nothing left to do.
+// settle reconciles until there is nothing left to do.
 func (w *world) settle() *world {
 	w.t.Helper()
 	for range 5 {
@@ -128,7 +128,7 @@ func (w *world) count() *world {
 	return w
 }
 
-// waits checks that the Home is not done after a look.
+// waits expects the Home to be unfinished after a reconcile.
 func (w *world) waits() {
 	w.t.Helper()
 	if done, err := w.look(); done || err != nil {

@@ -78,8 +78,7 @@ func TestDeleteTakesClaimsThenTheNamespace(t *testing.T) {
 	}
 }
 
-// TestRunnerPoolsGoFirst: they make runners for as long as they are there, and what they are made of is read and told in the
-// tenant's namespace.
+// Pools create runners until they are gone, and need the tenant's namespace for their inputs and events.
 func TestRunnerPoolsGoFirst(t *testing.T) {
 	pool := func(namespace string) *steading.RunnerPool {
 		return &steading.RunnerPool{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "linux", Finalizers: []string{"finalizer.apiextensions.crossplane.io"}}}
@@ -132,7 +131,7 @@ func (w *world) terminating(cs ...corev1.NamespaceCondition) {
 	}
 }
 
-// leaves objects in the namespace, as the metadata client finds them.
+// leaves sets the remaining objects that the metadata client finds.
 func (w *world) leaves(left ...*metav1.PartialObjectMetadata) {
 	s := metadatafake.NewTestScheme()
 	if err := metav1.AddMetaToScheme(s); err != nil {

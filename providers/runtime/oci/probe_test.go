@@ -92,7 +92,7 @@ func TestProbe(t *testing.T) {
 func untrustedRegistry(t *testing.T) *httptest.Server {
 	t.Helper()
 	s := httptest.NewUnstartedServer(http.NotFoundHandler())
-	s.Config.ErrorLog = log.New(io.Discard, "", 0) // Of handshakes that fail, as they are to.
+	s.Config.ErrorLog = log.New(io.Discard, "", 0) // The handshakes are meant to fail.
 	s.StartTLS()
 	t.Cleanup(s.Close)
 	return s

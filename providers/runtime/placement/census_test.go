@@ -26,7 +26,7 @@ func leaving(o client.Object) client.Object {
 	return o
 }
 
-// TestEnvironmentsAreCounted by phase, once each, and by none but the provider that leads.
+// Only the leader counts environments, each in exactly one phase.
 func TestEnvironmentsAreCounted(t *testing.T) {
 	granted := func(env string, edit ...func(*v1alpha1.Request)) *v1alpha1.Placement {
 		p := placementOf(env, edit...)

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// registry answers the resolver, one question at a time when told to.
+// registry is a fake backend for the Resolver.
 type registry struct {
 	mu     sync.Mutex
 	digest string
@@ -174,8 +174,7 @@ func TestSourceOf(t *testing.T) {
 	}
 }
 
-// TestResolverKeepsNobodyWaitingForAnother: a tenant whose charts take their time has its share of questions, and all of
-// them are answered in the end.
+// A tenant with slow charts uses only its share of lookups, and all of them finish eventually.
 func TestResolverKeepsNobodyWaitingForAnother(t *testing.T) {
 	slow := make(chan struct{})
 	woken := make(chan string, 4*questions)

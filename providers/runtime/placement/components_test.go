@@ -93,7 +93,7 @@ func TestComponentsAreAdmittedWithTheirEnvironment(t *testing.T) {
 	}
 }
 
-// TestWhatIsUndecidedKeepsWhatItHolds: it may be refused when the registry has answered, and then holds on to it.
+// An undecided request may still be refused, in which case the old grant stays.
 func TestWhatIsUndecidedKeepsWhatItHolds(t *testing.T) {
 	db := componentAsked("db")
 	budget := func(cpu string) func(*State) { return func(s *State) { s.Quota.Total = sizeOf(cpu, "1Ti", "1Ti") } }
@@ -224,7 +224,7 @@ func TestComponentIsTakenFromTheFirstRepositoryThatHasIt(t *testing.T) {
 	}
 }
 
-// TestLedgerHoldsNoValues: they may be long, and the grant tells by a digest what was asked for.
+// Values can be large, so the grant holds only their digest.
 func TestLedgerHoldsNoValues(t *testing.T) {
 	db := componentAsked("db", `{"a":1}`)
 	p := &pass{decisions: []Decision{{UID: "dev", Held: holding(db, small()).Held}}}
@@ -240,7 +240,7 @@ func TestLedgerHoldsNoValues(t *testing.T) {
 	}
 }
 
-// TestResolverForgetsComponents: there is an answer for all values that a tenant tries.
+// Each set of values adds a cache entry, so entries must expire.
 func TestResolverForgetsComponents(t *testing.T) {
 	clock := clocktesting.NewFakeClock(epoch)
 	r := NewResolver(nil, func(string) {}, clock)

@@ -78,7 +78,7 @@ func version(v string) func(*v1alpha1.Request) {
 	return func(r *v1alpha1.Request) { r.Version = v }
 }
 
-// holds what it asks for, on a context.
+// holds grants the applicant its request on a context.
 func (a Applicant) holds(context string) Applicant {
 	g := v1alpha1.Grant{Context: context, Reason: steading.PlacementRequested, Version: a.Request.Version, Docker: a.Request.Docker, Caps: a.Request.Size, Chart: pin}
 	if g.Caps == nil {
@@ -91,7 +91,7 @@ func (a Applicant) holds(context string) Applicant {
 	return a
 }
 
-// now asks for something else than it holds.
+// now changes the request without changing the grant.
 func (a Applicant) now(edit ...func(*v1alpha1.Request)) Applicant {
 	for _, e := range edit {
 		e(&a.Request)
@@ -121,7 +121,7 @@ func TestDecideOnOne(t *testing.T) {
 		state  State
 		want   want
 	}{
-		// Table 3.3 of the source, row by row.
+		// Placement.
 		"RecordIsNotPlaced": {
 			reason: "An agent's environment is recorded whatever context it names.",
 			state:  tenant(with(asks(dev, agent, in("nowhere")))),

@@ -15,9 +15,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Two writers with stale views, as when a lease was lost in the middle, never grant more than there is. The story is
-// random: at any call of one writer to the API server the other may make a whole pass, environments may be claimed, changed
-// and deleted, and calls may fail. After every call the ledger is held against the budgets.
+// Two writers with stale views, as after a lost lease, must never exceed the quota. At any API call, at random, the other writer
+// reconciles, environments change, or the call fails. The Ledger is checked at every call.
 func TestTwoWritersNeverGrantMoreThanThereIs(t *testing.T) {
 	for seed := range uint64(stories) {
 		t.Run(fmt.Sprintf("Seed%d", seed), func(t *testing.T) {
@@ -70,7 +69,7 @@ func (s *story) play() {
 		s.happen()
 		s.pass(s.rand.IntN(2))
 	}
-	// In the end, undisturbed, one pass or two leave everything decided and told.
+	// Without interference, a few reconciles must decide and publish everything.
 	s.failing, s.depth = false, 1
 	for range 3 {
 		s.pass(0)
@@ -86,7 +85,7 @@ func (s *story) pass(writer int) {
 	s.check()
 }
 
-// happen lets people do something.
+// happen creates, changes or deletes a random environment.
 func (s *story) happen() {
 	switch s.rand.IntN(4) {
 	case 0, 1:
@@ -170,7 +169,7 @@ func orElse(err error, call func() error) error {
 	return call()
 }
 
-// check holds what was granted against what there is.
+// check verifies that the grants fit the quota.
 func (s *story) check() {
 	s.t.Helper()
 	entries := s.ledger().Entries
@@ -201,7 +200,7 @@ func (s *story) check() {
 	}
 }
 
-// settled checks that every placement was told what the ledger says, or why not.
+// settled verifies that every Placement's status agrees with the Ledger.
 func (s *story) settled() {
 	held := map[string]v1alpha1.Grant{}
 	for _, e := range s.ledger().Entries {

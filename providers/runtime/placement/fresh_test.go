@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// TestDecidesOnWhatTheServerHas: a cache that has not heard of what was granted grants nothing a second time.
+// A stale cache must not cause quota to be granted twice.
 func TestDecidesOnWhatTheServerHas(t *testing.T) {
 	w := newWorld(t, homeOf(quotaOf(1)), placementOf("dev"))
 	w.reconcile()
@@ -42,7 +42,7 @@ func TestDecidesOnWhatTheServerHas(t *testing.T) {
 	}
 }
 
-// TestAGrantIsNotInherited: an environment that was made anew is another one, whatever its name.
+// A recreated environment does not get the grant of its namesake.
 func TestAGrantIsNotInherited(t *testing.T) {
 	before := &v1alpha1.Ledger{
 		ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme"},

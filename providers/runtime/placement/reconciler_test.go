@@ -228,7 +228,7 @@ func TestTheTenantItself(t *testing.T) {
 	}
 }
 
-// TestNothingIsDecidedBeforeTheNamespaceStands: what is claimed in it may be another tenant's of the same name.
+// Claims in the namespace may belong to an earlier tenant of the same name.
 func TestNothingIsDecidedBeforeTheNamespaceStands(t *testing.T) {
 	h := homeOf()
 	h.Status.AtProvider.Namespace = ""

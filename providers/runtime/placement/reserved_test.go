@@ -21,7 +21,7 @@ func (a Applicant) reserves(r *steading.Resources) Applicant {
 	return a
 }
 
-// TestWhatIsMadeSmallerIsNotFreeAtOnce: a quota that is lowered takes nothing away from what is in use.
+// Lowering a quota evicts nothing, so the old size stays reserved.
 func TestWhatIsMadeSmallerIsNotFreeAtOnce(t *testing.T) {
 	budget := func(s *State) { s.Quota.Total = sizeOf("160", "1Ti", "72Gi") }
 	b := asks("b", sized(storage("68Gi"))).at(time.Second)
@@ -58,7 +58,7 @@ func TestWhatIsMadeSmallerIsNotFreeAtOnce(t *testing.T) {
 	}
 }
 
-// capped is the boundary of environment a whose quota its cluster counted with these caps.
+// capped returns the Boundary of environment "a", with its quota counted at these caps.
 func capped(caps *steading.Resources, inUse *steading.Resources) *v1alpha1.Boundary {
 	b := boundaryOf("a")
 	b.Spec.ForProvider.Identity = placementOf("a").Spec.ForProvider.Identity
@@ -123,7 +123,7 @@ func TestWhatWasReservedIsReleasedByWhatItsClusterCounts(t *testing.T) {
 	}
 }
 
-// TestWhatChangesBackAtOnceIsReleased: the boundary never had the larger caps, so that nothing of it changes.
+// The Boundary never had the larger caps, so it causes no event.
 func TestWhatChangesBackAtOnceIsReleased(t *testing.T) {
 	w := newWorld(t, homeOf(), placementOf("a", sized(storage("4Gi"))), capped(storage("4Gi"), nil))
 	w.reconcile()
@@ -139,7 +139,7 @@ func TestWhatChangesBackAtOnceIsReleased(t *testing.T) {
 	}
 }
 
-// TestReleaseIsNotReadFromTheCache, which may have the boundary as it was when the caps had been as small before.
+// The cache may hold the Boundary from an earlier time with the same small caps.
 func TestReleaseIsNotReadFromTheCache(t *testing.T) {
 	w := newWorld(t, homeOf(func(s *steading.TenantSpec) { s.Quota.Total = sizeOf("160", "1Ti", "72Gi") }), placementOf("a", sized(storage("72Gi"))))
 	w.reconcile()

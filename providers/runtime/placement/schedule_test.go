@@ -71,7 +71,7 @@ func TestExpiryComesADayAfterItsAnnouncementAtTheSoonest(t *testing.T) {
 	wantState(t, tt, "02-03 10:00", steading.ScheduleExpired, "")
 }
 
-// FuzzSchedule: what cannot be read stops nothing, and what stops an environment ends.
+// An invalid schedule never stops an environment, and a valid one always has a next change.
 func FuzzSchedule(f *testing.F) {
 	for _, seed := range [][3]string{{"0 8 * * *"}, {"0 8 30 2 *"}, {"TZ=UTC"}, {"0 8 * * *", "Mars"}, {"0 8 * * *", "", "tomorrow"}} {
 		f.Add(seed[0], seed[1], seed[2], "2h")

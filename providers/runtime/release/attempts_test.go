@@ -11,7 +11,6 @@ import (
 
 const extra = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: extra}\n"
 
-// manifestOf a revision.
 func (e *helmEngine) manifestOf(t *testing.T, revision int) string {
 	t.Helper()
 	r, err := e.cfg.Releases.Get(e.name, revision)
@@ -19,8 +18,7 @@ func (e *helmEngine) manifestOf(t *testing.T, revision int) string {
 	return r.Manifest
 }
 
-// TestNothingIsLeftOfWhatFailed: what Helm compares with names what a revision that failed may have made, so that the next one
-// takes it away, and what is gone back to stays as it was.
+// The next operation removes the objects of failed revisions, and the record to roll back to stays unchanged.
 func TestNothingIsLeftOfWhatFailed(t *testing.T) {
 	back := func(e *helmEngine) error {
 		return e.rollback(1, map[string]string{labelRequest: "r:1", labelFailed: "r:2"}, "r:2 failed")

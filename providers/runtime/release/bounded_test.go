@@ -38,7 +38,7 @@ func forged(t *testing.T, revision, unpacked int) *corev1.Secret {
 	}
 }
 
-// TestRecordsAreBounded: a Secret that looks like a record of Helm's, and is not, costs the provider no memory.
+// A forged Helm record must not exhaust the provider's memory.
 func TestRecordsAreBounded(t *testing.T) {
 	cs := fake.NewClientset(forged(t, 9, maxRecordBytes+1))
 	records := recordsIn(cs.CoreV1().Secrets("acme-dev"))
@@ -51,7 +51,7 @@ func TestRecordsAreBounded(t *testing.T) {
 	}
 }
 
-// TestRecordsAreFew: so do many of them.
+// Many forged records must not exhaust it either.
 func TestRecordsAreFew(t *testing.T) {
 	cs := fake.NewClientset()
 	cs.PrependReactor("list", "secrets", func(a clienttesting.Action) (bool, runtime.Object, error) {
@@ -69,7 +69,7 @@ func TestRecordsAreFew(t *testing.T) {
 	}
 }
 
-// TestRecordsOfHelmPass: what Helm writes it can read.
+// Genuine records fit within the limits.
 func TestRecordsOfHelmPass(t *testing.T) {
 	records := recordsIn(fake.NewClientset().CoreV1().Secrets("acme-dev"))
 	for revision := range historyMax + 1 {

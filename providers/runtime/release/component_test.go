@@ -33,7 +33,7 @@ func component(version string, change ...func(*v1alpha1.ReleaseParameters)) v1al
 
 func stoppedPower(p *v1alpha1.ReleaseParameters) { p.Power = steading.PowerStopped }
 
-// TestComponentsLife deploys, upgrades, stops and starts a component. It is no usage, and there is no image to choose.
+// TestComponentsLife deploys, upgrades, stops and starts a component. It expects no usage events and no chosen image.
 func TestComponentsLife(t *testing.T) {
 	w := newWorld(t)
 	w.values, w.from = map[string]any{"a": "b"}, []string{"1"}
@@ -101,7 +101,7 @@ func TestUnusableValuesLeaveWhatServes(t *testing.T) {
 	}
 }
 
-// TestHelmsErrorsQuoteNoSecret: charts and API servers quote what does not suit them.
+// Charts and API servers quote the values that they reject.
 func TestHelmsErrorsQuoteNoSecret(t *testing.T) {
 	const password = "correct horse battery"
 	w := newWorld(t)
@@ -146,8 +146,7 @@ func TestRedact(t *testing.T) {
 	}
 }
 
-// TestRecordTellsComponentsPower: a component is scaled to zero by what is done to its objects, of which its values tell
-// nothing, so that a rollback finds it on the record.
+// A component's values do not show that it is stopped, so a rollback needs the record's label.
 func TestRecordTellsComponentsPower(t *testing.T) {
 	w := newWorld(t)
 	w.want(component("1"))
@@ -185,8 +184,7 @@ func TestStopScalesToZero(t *testing.T) {
 	}
 }
 
-// TestComponentsTakeNoNameOfTheRuntimes: whichever of two releases that have an object of one name was deployed last would
-// have it, and whichever is removed first would take it away.
+// Two releases with an object of the same name would overwrite and delete it for each other.
 func TestComponentsTakeNoNameOfTheRuntimes(t *testing.T) {
 	for name, refused := range map[string]bool{
 		"acme-devops": true, "acme-devops-home": true, "acme-mcp": true, "acme-edge": true,
@@ -265,7 +263,7 @@ func TestReadValues(t *testing.T) {
 	}
 }
 
-// TestValuesAreReadInTurn: what is read at the same time takes memory together.
+// Parsing values takes a render slot, which bounds the total memory.
 func TestValuesAreReadInTurn(t *testing.T) {
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "s"}, Data: map[string][]byte{"values.yaml": []byte("a: b")}}
 	r := referredValues{reader: clientfake.NewClientBuilder().WithObjects(secret).Build(), renderer: render.New(render.Limits{Together: 1})}

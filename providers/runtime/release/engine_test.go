@@ -66,7 +66,6 @@ func newEngine() (*helmEngine, *kubefake.FailingKubeClient) {
 
 const configMap = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {image: {{ .Values.image | quote }}}\n"
 
-// chartOf these templates.
 func chartOf(templates ...string) *chart.Chart {
 	c := &chart.Chart{Metadata: &chart.Metadata{APIVersion: chart.APIVersionV2, Name: "runtime", Version: "1.0.0"}}
 	for i, t := range templates {
@@ -86,7 +85,6 @@ func ofChart(image string, c *chart.Chart) deployment {
 	}
 }
 
-// archiveOf a chart.
 func archiveOf(c *chart.Chart) ([]byte, error) {
 	dir, err := os.MkdirTemp("", "chart")
 	if err != nil {
@@ -247,7 +245,7 @@ func TestUninstall(t *testing.T) {
 	}
 }
 
-// TestRefuses what an environment's chart may not do, before anything is recorded or sent.
+// Forbidden charts are refused before anything is recorded or applied.
 func TestRefuses(t *testing.T) {
 	cases := map[string]struct {
 		reason   string
@@ -299,7 +297,7 @@ func TestRefuses(t *testing.T) {
 	}
 }
 
-// TestTestHooksAreNoHooks since nobody runs them here.
+// Helm's test hooks are never run.
 func TestTestHooksAreNoHooks(t *testing.T) {
 	e, _ := newEngine()
 	must(t, e.deploy(t.Context(), of("r:1", configMap, "apiVersion: v1\nkind: Pod\nmetadata: {name: t, annotations: {helm.sh/hook: test}}\n")))
@@ -319,8 +317,7 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// TestWhatIsRenderedIsWhatIsInstalled: a chart may render something else each time, so that what was checked is installed, and
-// what is gone back to is what was there, subcharts and all.
+// A chart may render differently each time. Installs and rollbacks must use the checked output, including subcharts.
 func TestWhatIsRenderedIsWhatIsInstalled(t *testing.T) {
 	e, _ := newEngine()
 	parent := chartOf("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {random: {{ randAlphaNum 20 | quote }}}\n")

@@ -54,7 +54,7 @@ func TestChooseImage(t *testing.T) {
 	}
 }
 
-// TestSubstitutionIsNamed for the platform's own tenant, if it is one.
+// Only the platform's own tenant gets the warning about a name mismatch.
 func TestSubstitutionIsNamed(t *testing.T) {
 	operations := func(p *v1alpha1.ReleaseParameters) { p.Operations = true }
 	cases := map[string]struct {

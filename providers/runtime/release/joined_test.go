@@ -30,8 +30,7 @@ var versions = map[string]string{
 		containers: [{name: app, image: "a:3", args: [three], env: [{name: ONE, value: "3"}]}]}}}}`,
 }
 
-// TestJoinedComesOutWhole: whether the object on the cluster is as the version that served has it or as the one that failed, the
-// patch that Helm makes gives the next version and nothing else.
+// Helm's patch must yield exactly the next version, whether the live object matches the deployed or the failed one.
 func TestJoinedComesOutWhole(t *testing.T) {
 	before := joined(objectOf(t, versions["1"]), objectOf(t, versions["2"]))
 	for _, live := range []string{"1", "2"} {
@@ -52,7 +51,7 @@ func TestJoinedComesOutWhole(t *testing.T) {
 	}
 }
 
-// typed is a Deployment as the server takes it, which is told no difference between what is empty and what is not there.
+// typed decodes a Deployment and treats empty labels as absent, as the API server does.
 func typed(t *testing.T, obj *unstructured.Unstructured) *appsv1.Deployment {
 	t.Helper()
 	d := &appsv1.Deployment{}
@@ -70,8 +69,7 @@ func marshalled(t *testing.T, obj *unstructured.Unstructured) []byte {
 	return raw
 }
 
-// TestJoinedOfUnknownKind: Helm patches what differs between the two manifests, whatever there is. So they have to differ
-// wherever the object may.
+// For custom kinds Helm compares only the two manifests, so they must differ wherever the live object might.
 func TestJoinedOfUnknownKind(t *testing.T) {
 	cases := map[string]struct {
 		reason     string

@@ -7,7 +7,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// TestMain renders where it is asked to: charts are rendered by the binary that runs.
+// TestMain lets the test binary act as the render child.
 func TestMain(m *testing.M) {
 	render.ServeIfAsked()
 	os.Exit(m.Run())

@@ -15,7 +15,7 @@ import (
 func TestLastDigitsComeFromTheClaim(t *testing.T) {
 	scheme := runtime.NewScheme()
 	scheme.AddKnownTypes(steading.GroupVersion, &steading.Environment{})
-	// Equal bytes have equal digests. Where nothing is wanted, the Release waits.
+	// The values are compared as bytes, because the digest depends on them. An empty want means that the Release waits.
 	for name, tc := range map[string]struct {
 		release, claim, want string
 		state                steading.EnvironmentState

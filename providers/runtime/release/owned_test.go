@@ -45,8 +45,7 @@ items:
 - {apiVersion: v1, kind: ConfigMap, metadata: {name: gone, namespace: acme-dev}}
 `
 
-// TestOthersObjectsAreLeft: what an operation has in its record because it lost the race for a name is not of the release,
-// whether the release is upgraded from that record or taken down.
+// A record may list another release's object after a lost race. Neither an upgrade nor an uninstall may touch it.
 func TestOthersObjectsAreLeft(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -100,7 +99,7 @@ func TestOthersObjectsAreLeft(t *testing.T) {
 	}
 }
 
-// TestUnknownOwner: whose an object is has to be known before anything is done.
+// An operation fails if it cannot determine who owns an object.
 func TestUnknownOwner(t *testing.T) {
 	e, _ := newEngine()
 	must(t, e.deploy(t.Context(), of("r:1", configMap)))
@@ -119,7 +118,7 @@ func TestUnknownOwner(t *testing.T) {
 	}
 }
 
-// TestListsAreTakenApart so that what is in them is stamped, counted and owned one by one.
+// Each item of a List is labelled, counted and owned separately.
 func TestListsAreTakenApart(t *testing.T) {
 	e, _ := newEngine()
 	list := "apiVersion: v1\nkind: List\nitems:\n" +
@@ -143,7 +142,7 @@ func TestListsAreTakenApart(t *testing.T) {
 	}
 }
 
-// builds notes the manifests that Helm makes objects of to act on.
+// builds records the manifests that Helm builds objects from.
 type builds struct {
 	kube.Interface
 	read []string

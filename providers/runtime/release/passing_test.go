@@ -17,7 +17,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// TestALostRequestRollsNothingBack: that a connection broke while Helm upgraded says nothing about the new version.
+// A broken connection during an upgrade does not mean that the new version is bad.
 func TestALostRequestRollsNothingBack(t *testing.T) {
 	lost := &url.Error{Op: "Patch", URL: "https://127.0.0.1/", Err: errors.New("stream error")}
 	cases := map[string]struct {
@@ -46,7 +46,7 @@ func TestALostRequestRollsNothingBack(t *testing.T) {
 	}
 }
 
-// TestHelmsTextHidesNoLostRequest: Helm makes one text of the errors of an upgrade's requests.
+// Helm flattens request errors to text.
 func TestHelmsTextHidesNoLostRequest(t *testing.T) {
 	cases := map[string]struct {
 		reason string

@@ -104,7 +104,7 @@ func wantError(t *testing.T, err error, parts ...string) {
 	}
 }
 
-// halfway is a chart of which the cluster takes all but the CronJob, which comes last, if it has no schedule.
+// halfway returns a chart that fails at its last object, a CronJob, if the schedule is invalid.
 func halfway(schedule, env string) string {
 	return fmt.Sprintf(`apiVersion: apps/v1
 kind: Deployment
@@ -120,7 +120,7 @@ spec: {schedule: %q, jobTemplate: {spec: {template: {spec: {restartPolicy: Never
 `, env, schedule)
 }
 
-// rollbackLeavesNothing of an upgrade that the cluster took in part, once or more than once.
+// rollbackLeavesNothing rolls back after two partly applied upgrades.
 func rollbackLeavesNothing(t *testing.T, e site) {
 	cs := e.admin
 	must(t, e.deploy(t.Context(), of("r1", halfway("0 0 1 1 *", "{name: FIRST, value: a}"))))

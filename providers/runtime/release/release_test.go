@@ -59,14 +59,14 @@ func TestLife(t *testing.T) {
 	}
 }
 
-// reinstalled has the namespace deleted behind our back, with Helm's records, which are counted from 1 again.
+// reinstalled drops Helm's records, as an outside deletion of the namespace would. Revisions restart at 1.
 func (w *world) reinstalled() {
 	w.t.Helper()
 	must(w.t, w.helm.uninstall())
 	w.made = w.made.Add(time.Hour)
 }
 
-// TestUsageAfterAReinstall is recorded though revisions of the same numbers had the same transitions.
+// Usage is recorded even if earlier revisions had the same numbers and transitions.
 func TestUsageAfterAReinstall(t *testing.T) {
 	w := newWorld(t)
 	stopped := parameters("1", func(p *v1alpha1.ReleaseParameters) { p.Power = steading.PowerStopped })
@@ -85,7 +85,7 @@ func TestUsageAfterAReinstall(t *testing.T) {
 	}
 }
 
-// TestReinstallOfAnotherVersion is not taken for the revision of that number that served before.
+// A reinstall must not be mistaken for the earlier revision with the same number.
 func TestReinstallOfAnotherVersion(t *testing.T) {
 	w := newWorld(t)
 	w.runs(nil)
@@ -101,7 +101,7 @@ func TestReinstallOfAnotherVersion(t *testing.T) {
 	}
 }
 
-// TestOneRevisionIsDeployed where Helm could not write, after an upgrade, that the revision before is superseded.
+// Helm may fail to mark the previous revision as superseded.
 func TestOneRevisionIsDeployed(t *testing.T) {
 	w := newWorld(t)
 	w.runs(nil)
@@ -190,7 +190,7 @@ func TestRollsBackWhatDoesNotRollOut(t *testing.T) {
 	}
 }
 
-// TestStartAfterARollback: what cannot run was rolled back, is stopped and started, and is rolled back to the same version again.
+// A broken version is rolled back to the same working one after each stop and start.
 func TestStartAfterARollback(t *testing.T) {
 	w := newWorld(t)
 	w.runs(nil)
@@ -292,7 +292,7 @@ func TestImageIsKnownAfterARestart(t *testing.T) {
 	}
 }
 
-// uninstalled runs a deletion to its end and returns how many passes it took.
+// uninstalled reconciles a deleted Release and reports whether it is gone.
 func (w *world) uninstalled() bool {
 	w.t.Helper()
 	ctx := context.Background()
@@ -331,7 +331,7 @@ func TestDeletion(t *testing.T) {
 	}
 }
 
-// TestAStartSaysNothing of releases on a Context that was not looked at yet, whether they live or are being deleted.
+// Just after a provider starts, an unregistered cluster is no error, even during deletion.
 func TestAStartSaysNothing(t *testing.T) {
 	c := &connector{o: Options{Targets: target.New()}}
 	for _, at := range []*metav1.Time{nil, {Time: now}} {
@@ -347,7 +347,7 @@ func TestAStartSaysNothing(t *testing.T) {
 	}
 }
 
-// TestARefusedAddressIsSaid: a cluster whose address is refused may well answer, and the Release says what is in the way.
+// A refused address must be reported as such, not as an outage.
 func TestARefusedAddressIsSaid(t *testing.T) {
 	w := newWorld(t)
 	w.mg.DeletionTimestamp = &metav1.Time{Time: now}
@@ -377,7 +377,7 @@ func TestDeletionWaitsForTheEdge(t *testing.T) {
 	}
 }
 
-// TestDeletionAloneDoesNotWaitForANewEdge, which the composite made in place of the one that was deleted with the Release.
+// The composite has already replaced the Edge that was deleted with the Release.
 func TestDeletionAloneDoesNotWaitForANewEdge(t *testing.T) {
 	anew := &v1alpha1.Edge{ObjectMeta: metav1.ObjectMeta{
 		Namespace: names.SystemNamespace, Name: "acme-dev", Labels: map[string]string{names.LabelComposite: string(id.UID)}, CreationTimestamp: metav1.Time{Time: now.Add(time.Second)},
@@ -427,7 +427,7 @@ func TestDeletionWithoutNamespace(t *testing.T) {
 	}
 }
 
-// TestDeletionDoesNotHangOnHelm: what cannot be uninstalled goes with the namespace, if that is due.
+// A release that cannot be uninstalled is left to a pending namespace deletion.
 func TestDeletionDoesNotHangOnHelm(t *testing.T) {
 	for _, due := range []bool{true, false} {
 		b := boundaryThatStands()
@@ -450,8 +450,7 @@ func TestDeletionDoesNotHangOnHelm(t *testing.T) {
 	}
 }
 
-// TestDeletionWhereHelmsRecordsAreRefused: a cluster that answers, and does not let Helm's records be read, holds the deletion up
-// in so many words, until an operator gives it up, or the namespace is due.
+// Unreadable Helm records block the deletion until the cluster is abandoned or the namespace is to be deleted.
 func TestDeletionWhereHelmsRecordsAreRefused(t *testing.T) {
 	key := client.ObjectKey{Namespace: "tenant-acme", Name: "dev"}
 	cases := map[string]struct {
@@ -506,7 +505,7 @@ func TestDeletionWhereHelmsRecordsAreRefused(t *testing.T) {
 	}
 }
 
-// TestOneOperationAtATime has many passes while one is running.
+// TestOneOperationAtATime reconciles repeatedly while an operation runs.
 func TestOneOperationAtATime(t *testing.T) {
 	w := newWorld(t)
 	hold, running := make(chan struct{}), make(chan struct{}, 16)

@@ -89,8 +89,8 @@ data: {number: "9007199254740993"}
 	}
 }
 
-// TestNetworkPoliciesOpenNoEgress: policies add up, so that one of a chart's would open what steading-egress leaves out. Many
-// charts bring such a one, and may have what else is in it.
+// Policies are additive, so a chart's egress rule would bypass steading-egress. Many charts include one, so the rest of the policy is
+// kept.
 func TestNetworkPoliciesOpenNoEgress(t *testing.T) {
 	objs, err := render.Objects([]byte(`
 apiVersion: networking.k8s.io/v1
@@ -128,8 +128,8 @@ func TestPodsDoNotRunAsSteading(t *testing.T) {
 	}
 }
 
-// TestRequestsAboveTheDefaultLimit: the namespace might limit such a container to less than it requests, and no pod could be made.
-// The limit is the same whatever the size of the environment: the pods of a Job cannot change.
+// A request above the namespace's default limit would make the pod invalid. The added limit must not depend on the environment's size,
+// because a Job's pod template is immutable.
 func TestRequestsAboveTheDefaultLimit(t *testing.T) {
 	objs, err := render.Objects([]byte(`
 apiVersion: apps/v1
@@ -157,7 +157,7 @@ spec:
 	}
 }
 
-// TestPodsMountNoStorageServer: baseline lets them, with what the node may do there, as if there were no claims.
+// Pod Security's baseline allows volumes such as NFS, which would use the node's access and bypass volume claims.
 func TestPodsMountNoStorageServer(t *testing.T) {
 	const (
 		nfs   = "volumes: [{name: all, nfs: {server: 10.0.0.7, path: /}}]"

@@ -22,7 +22,7 @@ func statefulSet(wants, has, ready int32) appsv1.StatefulSet {
 	}
 }
 
-// TestStarved: a StatefulSet that makes no pods is asked about, and only such a one.
+// Events are read only for a StatefulSet that creates no pods.
 func TestStarved(t *testing.T) {
 	const quota = `pods "db-0" is forbidden: exceeded quota: steading-quota`
 	waits := rollout{reason: steading.ReasonRollingOut, message: "StatefulSet db is rolling out"}
@@ -53,7 +53,7 @@ func TestStarved(t *testing.T) {
 	}
 }
 
-// TestRefusalIsTheLatest since the revision, without what the controller was about.
+// The latest refusal since the revision is used, without the controller's prefix.
 func TestRefusalIsTheLatest(t *testing.T) {
 	said := func(name, message string, ago time.Duration) *corev1.Event {
 		return &corev1.Event{

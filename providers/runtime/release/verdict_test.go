@@ -191,7 +191,7 @@ func TestJudge(t *testing.T) {
 	}
 }
 
-// TestRollbackThatWorkedAtLast: that it failed before is said no longer.
+// A successful rollback removes its earlier failure from the message.
 func TestRollbackThatWorkedAtLast(t *testing.T) {
 	v := sight{
 		parameters: parameters("2"), usable: true, now: now, rollout: &rollout{done: true},

@@ -28,8 +28,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/use"
 )
 
-// A world is a control plane and a target, which are one here, with a Helm that keeps its records in memory and sends
-// nothing. What the cluster would make of a release, the tests do.
+// A world is one fake API server for the control plane and the environment's cluster. Helm keeps its records in memory and applies
+// nothing; tests create the workloads.
 type world struct {
 	t *testing.T
 	client.WithWatch
@@ -49,7 +49,7 @@ type world struct {
 	// said are the events of any object, and published is the digest of any tag.
 	said      []corev1.Event
 	published string
-	// made is when Helm's records were.
+	// made is the creation time of Helm's records.
 	made time.Time
 	// unread is why Helm's records cannot be read.
 	unread error
@@ -91,7 +91,7 @@ func newWorld(t *testing.T, objs ...client.Object) *world {
 	return w
 }
 
-// restart is another process: it knows nothing of the operations of the one before.
+// restart simulates a new process, which has no record of operations.
 func (w *world) restart() {
 	w.e = &external{
 		o: kit.Options{
@@ -214,7 +214,7 @@ func (w *world) pass() {
 	w.e.verdict = verdict{}
 }
 
-// settle reconciles until nothing is begun any more, as being woken does.
+// settle reconciles and waits for operations until no new one starts.
 func (w *world) settle() {
 	w.t.Helper()
 	for range 8 {

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestMain renders where it is asked to: charts are rendered by the binary that runs.
+// TestMain lets the test binary act as the render child.
 func TestMain(m *testing.M) {
 	ServeIfAsked()
 	os.Exit(m.Run())

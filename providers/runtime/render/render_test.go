@@ -75,7 +75,7 @@ func TestRenders(t *testing.T) {
 	}
 }
 
-// TestRequiredMayBeMissing where a chart is rendered for what it needs: what a Secret gives is not known there.
+// Admission renders charts without the values from Secrets.
 func TestRequiredMayBeMissing(t *testing.T) {
 	j := jobOf(t, "apiVersion: v1\nkind: ConfigMap\ndata: {p: {{ required `password` .Values.password | quote }}}\n",
 		func(c *chart.Chart) { c.Schema = []byte(`{"required": ["password"]}`) })
@@ -89,10 +89,10 @@ func TestRequiredMayBeMissing(t *testing.T) {
 	}
 }
 
-// unhurried is how long a chart may take by the clock where its CPU time is bounded: a busy machine gives it little of that.
+// unhurried is a generous wall time limit, so that the CPU limit is hit first even on a busy machine.
 const unhurried = 2 * time.Minute
 
-// TestHostileCharts end their own process and nothing else, and are told what they took too much of.
+// A hostile chart kills only its child process, and the error names the exceeded limit.
 func TestHostileCharts(t *testing.T) {
 	brief, patient := New(Limits{CPU: 2 * time.Second, Wall: unhurried}), New(Limits{CPU: time.Minute, Wall: unhurried})
 	if _, err := brief.Render(t.Context(), "acme", jobOf(t, configMap), nil); err != nil {
@@ -172,7 +172,7 @@ func TestValuesOfADocument(t *testing.T) {
 	}
 }
 
-// TestLooksUpThroughTheProvider: what is looked up is looked up with the config, and read only.
+// Lookups use the given config and are read-only.
 func TestLooksUpThroughTheProvider(t *testing.T) {
 	var asked []string
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -216,7 +216,7 @@ metadata: {name: {{ $s.data.a }}}
 	}
 }
 
-// TestKnowsNothing: what renders charts has no environment.
+// The child does not inherit the provider's environment.
 func TestKnowsNothing(t *testing.T) {
 	t.Setenv("KUBECONFIG", "/secret")
 	p := &process{limits: Limits{}.withDefaults(), lookups: &lookups{}}
@@ -228,7 +228,6 @@ func TestKnowsNothing(t *testing.T) {
 	}
 }
 
-// TestStopsWhenItIsNotWanted any more.
 func TestStopsWhenItIsNotWanted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	time.AfterFunc(200*time.Millisecond, cancel)

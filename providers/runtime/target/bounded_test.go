@@ -31,7 +31,7 @@ var lists = map[string]string{
 	"persistentvolumeclaims": "PersistentVolumeClaimList", "deployments": "DeploymentList", "replicasets": "ReplicaSetList", "statefulsets": "StatefulSetList",
 }
 
-// empty answers a request as an API server does that has nothing, and no streams of lists.
+// empty acts as an API server without objects or support for streaming lists.
 func empty(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "application/json")
 	list, known := lists[path.Base(r.URL.Path)]
@@ -58,19 +58,19 @@ func say(w io.Writer, format string, args ...any) { _, _ = fmt.Fprintf(w, format
 
 func flush(w http.ResponseWriter) { _ = http.NewResponseController(w).Flush() }
 
-// onAndOn writes so often, which is far too much, or until nobody listens.
+// onAndOn repeats a write until the count is reached or the client disconnects.
 func onAndOn(r *http.Request, times int, write func() error) {
 	for n := 0; n < times && r.Context().Err() == nil && write() == nil; n++ {
 	}
 }
 
-// wrote what is said.
 func wrote(w io.Writer, what string) error {
 	_, err := io.WriteString(w, what)
 	return err
 }
 
-// hostile answers are about namespaces, of which every cluster is asked for all. They report whether they are one.
+// hostile holds oversized responses for Namespaces, which are listed on every cluster. Each handler reports whether it handled the
+// request.
 var hostile = map[string]struct {
 	answer func(w http.ResponseWriter, r *http.Request) bool
 	says   string
@@ -130,7 +130,7 @@ var hostile = map[string]struct {
 	}, "answers with application/yaml"},
 }
 
-// events of namespaces, always others.
+// events streams events for ever new Namespaces.
 func events(w http.ResponseWriter, r *http.Request) {
 	n := 0
 	onAndOn(r, 1<<18, func() error {
@@ -172,8 +172,8 @@ func growth(t *testing.T) func() uint64 {
 	}
 }
 
-// TestATenantsServerExhaustsNothing: the server of a Context is a tenant's, and what it says is held in the memory of a provider
-// that all tenants share. It is left alone, it is said why, and it is watched again when it has had its rest.
+// A tenant's API server must not exhaust the shared provider's memory. Its watches stop with an explanation, and restart after a
+// pause.
 func TestATenantsServerExhaustsNothing(t *testing.T) {
 	for name, tc := range hostile {
 		t.Run(name, func(t *testing.T) {
@@ -232,12 +232,12 @@ func TestATenantsServerExhaustsNothing(t *testing.T) {
 	}
 }
 
-// trusting reaches a server of a test's.
+// trusting returns a config that trusts the test server's certificate.
 func trusting(s *httptest.Server) *rest.Config {
 	return &rest.Config{Host: s.URL, TLSClientConfig: rest.TLSClientConfig{CAData: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: s.Certificate().Raw})}}
 }
 
-// TestWhoAsksATenantsServerIsTold that there was too much, by all clients, and holds little of it.
+// Every client rejects an oversized response without buffering much of it.
 func TestWhoAsksATenantsServerIsTold(t *testing.T) {
 	for _, name := range []string{"ABomb", "NothingManyTimes"} {
 		t.Run(name, func(t *testing.T) {
@@ -262,7 +262,7 @@ func TestWhoAsksATenantsServerIsTold(t *testing.T) {
 	}
 }
 
-// TestOnlyJSONIsTakenFromATenantsServer, for of nothing else it is known what it becomes. The server is asked for nothing else.
+// Only JSON is requested and decoded, because the decoded size of other formats cannot be estimated.
 func TestOnlyJSONIsTakenFromATenantsServer(t *testing.T) {
 	for kind, want := range map[string]string{
 		"application/json":                    "application/json",
@@ -301,7 +301,7 @@ func TestOnlyJSONIsTakenFromATenantsServer(t *testing.T) {
 	}
 }
 
-// TestWhatJSONTakes is told from its bytes, whatever is in its strings.
+// Brackets and commas inside strings must not affect the estimate.
 func TestWhatJSONTakes(t *testing.T) {
 	for in, want := range map[string]int64{
 		`{}`:               2 + memberCost,
@@ -322,7 +322,7 @@ func TestWhatJSONTakes(t *testing.T) {
 	}
 }
 
-// TestAWatchMayLastForEver: what is done with is not counted.
+// Completed events no longer count against the budget.
 func TestAWatchMayLastForEver(t *testing.T) {
 	event, _ := json.Marshal(map[string]any{"type": "ADDED", "object": map[string]string{"a": strings.Repeat("a", 1<<16)}}) //nolint:errchkjson // It is plain.
 	b := &budget{}

@@ -28,7 +28,6 @@ import (
 	"github.com/steading-dev/steading/providers/internal/address"
 )
 
-// roundTrip is a transport.
 type roundTrip func(*http.Request) (*http.Response, error)
 
 func (f roundTrip) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
@@ -99,7 +98,7 @@ func TestDeployerTokens(t *testing.T) {
 	}
 }
 
-// TestTokensGoWithTheirNamespace: one of the same name has another account.
+// A recreated namespace has a new ServiceAccount.
 func TestTokensGoWithTheirNamespace(t *testing.T) {
 	tk, _ := issuing(time.Hour, nil)
 	tg := &Target{tokens: tokens{client: tk.client, byNamespace: map[string]*token{}}, dispatch: func(string, client.Object) {}}
@@ -190,7 +189,7 @@ func TestBreaker(t *testing.T) {
 	}
 }
 
-// asking makes a request by rt each time, and returns why it has no answer.
+// asking returns a function that sends a request through rt and returns its error.
 func asking(t *testing.T, rt http.RoundTripper) func() error {
 	t.Helper()
 	return func() error {
@@ -206,8 +205,7 @@ func asking(t *testing.T, rt http.RoundTripper) func() error {
 	}
 }
 
-// TestDeployersShareConnections: a client is made for each look at a release, and by Helm for each object of a chart. On a
-// registered context, whose addresses are checked as they are dialed, client-go has each dial by itself.
+// Each reconcile creates a client, and Helm one per object. With a custom dialer, client-go would open a connection for each.
 func TestDeployersShareConnections(t *testing.T) {
 	dialed := &atomic.Int32{}
 	s := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -243,7 +241,7 @@ func TestDeployersShareConnections(t *testing.T) {
 	}
 }
 
-// deploys makes a target of a tenant's server that is a test's, and has a token to deploy with.
+// deploys returns a Target for the test server that can issue deployer tokens.
 func deploys(t *testing.T, s *httptest.Server, dial func(context.Context, string, string) (net.Conn, error)) *Target {
 	t.Helper()
 	cfg := trusting(s)
@@ -257,8 +255,7 @@ func deploys(t *testing.T, s *httptest.Server, dial func(context.Context, string
 	return tg
 }
 
-// TestDeployersAreKeptFromElsewhere: whatever else they share, no redirect is followed, no address is dialed that is refused, and no
-// more is read than is to be held.
+// The deployers' shared transport still refuses redirects, checks addresses and limits memory.
 func TestDeployersAreKeptFromElsewhere(t *testing.T) {
 	for name, tc := range map[string]struct {
 		answer http.HandlerFunc

@@ -13,8 +13,7 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 )
 
-// TestWhatIsWatchedHasACap: a tenant's server may name ever more objects, in pages, in the events that a watch begins with, or one
-// after the other. Each is small enough to be read, and all are kept.
+// A server can send endless small objects: in list pages, initial watch events or later events.
 func TestWhatIsWatchedHasACap(t *testing.T) {
 	large := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: "a", Annotations: map[string]string{"a": strings.Repeat("a", 1<<20)}}}
 	const fits = mostKept/(1<<20) - 1 // Besides its annotation each takes a little.
@@ -69,8 +68,7 @@ func TestWhatIsWatchedHasACap(t *testing.T) {
 	}
 }
 
-// TestATenantsContextsShareWhatTheyMayTake: any number of them may point at one server, and that may be made up. Other tenants have
-// their own.
+// The limit is per tenant, because a tenant can point many Contexts at one hostile server.
 func TestATenantsContextsShareWhatTheyMayTake(t *testing.T) {
 	targets := New()
 	for _, name := range []string{"acme-a", "acme-b", "globex-a"} {

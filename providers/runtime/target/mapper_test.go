@@ -10,7 +10,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// TestATargetIsSetUpWithoutAskingIt: a cluster that does not answer holds up nobody who makes it known.
+// Registering an unresponsive cluster must not block.
 func TestATargetIsSetUpWithoutAskingIt(t *testing.T) {
 	l, err := net.Listen("tcp", "127.0.0.1:0") // It takes connections and says nothing.
 	if err != nil {

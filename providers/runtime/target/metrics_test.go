@@ -10,8 +10,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// TestOpenBreakersAreThoseOfTheTargetsThatThereAre: the breaker of a context that was corrected or removed while it did not answer
-// is not counted any more, whatever becomes of the requests under way.
+// The breaker of a replaced or removed cluster is no longer counted, even with requests in flight.
 func TestOpenBreakersAreThoseOfTheTargetsThatThereAre(t *testing.T) {
 	fails := roundTrip(func(*http.Request) (*http.Response, error) { return nil, errors.New("connection refused") })
 	targets := New()
@@ -46,7 +45,7 @@ func TestOpenBreakersAreThoseOfTheTargetsThatThereAre(t *testing.T) {
 	is("the other is removed", map[string]float64{"platform": 0, "context": 0})
 }
 
-// open breakers that are told of, by kind of target.
+// open returns the gauge of open breakers by kind of cluster.
 func open(t *testing.T, targets *Targets) map[string]float64 {
 	t.Helper()
 	r := prometheus.NewPedanticRegistry()

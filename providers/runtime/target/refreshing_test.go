@@ -15,7 +15,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 )
 
-// growing is an API server that says which kinds it knows, and is given more.
+// growing is a discovery server to which kinds can be added.
 type growing struct {
 	mu    sync.Mutex
 	kinds map[string]metav1.APIResourceList // by group and version

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/address"
 )
 
-// TestUnknownContexts: that a context is not known says nothing until all of them could be.
+// An unregistered cluster returns ErrNotYet during the grace period after a start.
 func TestUnknownContexts(t *testing.T) {
 	for name, tc := range map[string]struct {
 		started time.Duration
@@ -41,7 +41,7 @@ func TestUnknownContexts(t *testing.T) {
 	}
 }
 
-// TestASlowStartSaysNothing: a cluster whose server answers may have much to read. It is not said for half a minute that it does not.
+// A large cluster may sync slowly, so it is not reported as unreachable for the first 30 seconds.
 func TestASlowStartSaysNothing(t *testing.T) {
 	s := httptest.NewTLSServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }))
 	t.Cleanup(s.Close)
@@ -64,7 +64,7 @@ func TestASlowStartSaysNothing(t *testing.T) {
 	}
 }
 
-// TestWhatMayNotBeWatchedIsSaid: a server that refuses one kind answers, and the credential lacks a right.
+// A forbidden list is reported as a missing permission, not as an outage.
 func TestWhatMayNotBeWatchedIsSaid(t *testing.T) {
 	s := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if path.Base(r.URL.Path) != "ingresses" {
@@ -93,8 +93,7 @@ func TestWhatMayNotBeWatchedIsSaid(t *testing.T) {
 	}
 }
 
-// TestWhyATargetIsNotReached: nobody was asked where the address is refused, as when the operator allows it no more, so that it is
-// not said that nobody answers.
+// A refused address must be reported as such, not as an outage.
 func TestWhyATargetIsNotReached(t *testing.T) {
 	allowed := []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
 	for name, tc := range map[string]struct {
@@ -122,7 +121,7 @@ func TestWhyATargetIsNotReached(t *testing.T) {
 	}
 }
 
-// TestARefusalIsForgotten as soon as the target is reached, or is not for another reason, and said while the breaker is open.
+// An address refusal is reported while the breaker is open, and cleared by a success or a different error.
 func TestARefusalIsForgotten(t *testing.T) {
 	refused := address.Policy{}.Check(netip.MustParseAddr("127.0.0.1"))
 	var err error
@@ -160,20 +159,19 @@ func TestARefusalIsForgotten(t *testing.T) {
 	}
 }
 
-// A found is what who proves a credential found.
+// A found is a Cause as the Cluster controller would report it.
 type found xpv2.ConditionReason
 
 func (f found) Error() string                         { return "found " + string(f) }
 func (f found) ConditionReason() xpv2.ConditionReason { return xpv2.ConditionReason(f) }
 
-// TestWhatIsKnownOfAContextIsSaid by all who use it, in place of what their own requests look like: a server whose certificate is
-// not signed by the CA does not look like one that answers.
+// A cause set by Explain replaces the callers' own errors. A CA mismatch, for example, would look like an outage to them.
 func TestWhatIsKnownOfAContextIsSaid(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	targets := New()
 	go func() { _ = targets.Start(ctx) }()
-	targets.Explain("acme-edge", found(steading.ReasonCAMismatch)) // Nobody knows it yet.
+	targets.Explain("acme-edge", found(steading.ReasonCAMismatch)) // The cluster is not registered yet.
 	if err := targets.Add("acme-edge", Context, &rest.Config{Host: "https://127.0.0.1:1"}); err != nil {
 		t.Fatal(err)
 	}
@@ -183,7 +181,7 @@ func TestWhatIsKnownOfAContextIsSaid(t *testing.T) {
 		says string
 	}{
 		{found(steading.ReasonCAMismatch), steading.ReasonCAMismatch, "found CAMismatch"},
-		{nil, steading.ReasonTargetUnreachable, "context edge: it"}, // It was not looked at, or does not answer.
+		{nil, steading.ReasonTargetUnreachable, "context edge: it"}, // It is either not synced yet or unreachable.
 	} {
 		targets.Explain("acme-edge", tc.why)
 		_, err := targets.Get(ctx, "acme-edge")
@@ -193,8 +191,8 @@ func TestWhatIsKnownOfAContextIsSaid(t *testing.T) {
 	}
 }
 
-// TestNobodyAsksATargetThatIsNotReached while it is known why: whoever answers may be another cluster. All say the same, since what says
-// it is written only when it changes.
+// No request is sent during a known outage, because a different cluster might answer. The error is always the same, which avoids
+// status writes.
 func TestNobodyAsksATargetThatIsNotReached(t *testing.T) {
 	for name, known := range map[string]bool{"Known": true, "JustFound": false} {
 		t.Run(name, func(t *testing.T) {
@@ -221,7 +219,7 @@ func TestNobodyAsksATargetThatIsNotReached(t *testing.T) {
 	}
 }
 
-// TestARevokedCredentialIsSaid: the server of a context answers, and does not know who asks. The platform's own says so itself.
+// A 401 from a tenant's cluster becomes CredentialRefused. One from the platform's cluster is passed through.
 func TestARevokedCredentialIsSaid(t *testing.T) {
 	refuses := roundTrip(func(*http.Request) (*http.Response, error) { return answer(http.StatusUnauthorized) })
 	if err := asking(t, newBreaker("acme-edge", Context).wrap(refuses))(); !errors.As(err, new(*UnreachableError)) || ReasonOf(err) != steading.ReasonCredentialRefused {
