@@ -96,9 +96,9 @@ func Failure(mr Conditioned) (synced xpv2.Condition, failed bool) {
 	return synced, synced.Status == "False"
 }
 
-// Lacking returns a warning event for the False condition that has this message. It returns nil if there is none, or if a decision is
+// WarningFor returns a warning event for the False condition that has this message. It returns nil if there is none, or if a decision is
 // merely pending.
-func Lacking(message string, cs []xpv2.Condition) *Event {
+func WarningFor(message string, cs []xpv2.Condition) *Event {
 	for _, c := range cs {
 		if c.Status == "False" && c.Message != "" && c.Message == message && c.Reason != steading.ReasonPendingDecision {
 			return &Event{Warning: true, Reason: string(c.Reason), Message: message}

@@ -151,7 +151,7 @@ func transition(noun string, before, now steading.ContextStatus, cs []xpv2.Condi
 	case now.Phase == steading.ContextRunning && (!same || before.Message != "" && now.Message == ""):
 		return &compose.Event{Reason: "Running", Message: "the " + noun + " answers, version " + now.Version}
 	case now.Phase == steading.ContextRunning && before.Message != now.Message:
-		return compose.Lacking(now.Message, cs)
+		return compose.WarningFor(now.Message, cs)
 	case same:
 		return nil
 	case now.Phase == steading.ContextDraining:

@@ -172,13 +172,13 @@ func verdict(t xpv2.ConditionType, e *runtimev1.Edge, v runtimev1.Verdict, good 
 
 // because returns a False condition. If the reason means "in progress" and the last reconcile failed, its error replaces the message.
 func because(t xpv2.ConditionType, mr compose.Conditioned, reason, message string) xpv2.Condition {
-	if synced, failed := compose.Failure(mr); failed && synced.Message != "" && onItsWay[reason] {
+	if synced, failed := compose.Failure(mr); failed && synced.Message != "" && inProgress[reason] {
 		message = synced.Message
 	}
 	return compose.False(t, xpv2.ConditionReason(reason), message)
 }
 
-var onItsWay = map[string]bool{string(steading.ReasonExposing): true, string(steading.ReasonIssuing): true, string(steading.ReasonRollingOut): true}
+var inProgress = map[string]bool{string(steading.ReasonExposing): true, string(steading.ReasonIssuing): true, string(steading.ReasonRollingOut): true}
 
 func (s *stages) status(out compose.Output) steading.EnvironmentStatus {
 	st := steading.EnvironmentStatus{Phase: s.phase(out), Message: cmp.Or(s.pause(), firstProblem(out.Conditions))}
@@ -274,7 +274,7 @@ func (s *stages) events(now steading.EnvironmentStatus, cs []xpv2.Condition) []c
 	if r := s.refusal(); r != nil && before.Message != r.Message {
 		es = append(es, compose.Event{Warning: true, Reason: r.Reason, Message: r.Message})
 	}
-	if e := compose.Lacking(now.Message, cs); e != nil && e.Reason == string(steading.ReasonForeignNamespace) && before.Message != now.Message {
+	if e := compose.WarningFor(now.Message, cs); e != nil && e.Reason == string(steading.ReasonForeignNamespace) && before.Message != now.Message {
 		es = append(es, *e)
 	}
 	if before.Phase != now.Phase || (before.Power != now.Power && before.Power != "") {

@@ -113,7 +113,7 @@ func (s *served) view(kind schema.GroupVersionKind, req *fnv1.RunFunctionRequest
 	if len(kinds) == 0 || !slices.Contains(req.GetMeta().GetCapabilities(), fnv1.Capability_CAPABILITY_REQUIRED_RESOURCES) {
 		return view{} // The CRDs cannot be checked.
 	}
-	found, shown := shownIn(req, kinds)
+	found, shown := findingsIn(req, kinds)
 	_, asked := sdk.GetContextKey(req, contextAsked)
 	switch {
 	case shown:
@@ -171,8 +171,8 @@ func ask(kinds []definitions.Kind) *fnv1.Requirements {
 	return r
 }
 
-// shownIn compares kinds with the CRDs in a request. It returns false unless Crossplane looked up all of them.
-func shownIn(req *fnv1.RunFunctionRequest, kinds []definitions.Kind) ([]definitions.Finding, bool) {
+// findingsIn compares kinds with the CRDs in a request. It returns false unless Crossplane looked up all of them.
+func findingsIn(req *fnv1.RunFunctionRequest, kinds []definitions.Kind) ([]definitions.Finding, bool) {
 	var found []definitions.Finding
 	for _, k := range kinds {
 		shown, ok := req.GetRequiredResources()[k.Definition]

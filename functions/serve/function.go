@@ -75,7 +75,7 @@ func (f *Function) compose(composer compose.Composer, in compose.Input, v defini
 	}
 	out, err := composer.Compose(in)
 	if err == nil {
-		say(in, v, &out)
+		reportDefinitions(in, v, &out)
 		err = encode(in, out, rsp)
 	}
 	switch {

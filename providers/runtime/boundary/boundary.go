@@ -100,7 +100,7 @@ func (e *external) find(ctx context.Context, name string) (*corev1.Namespace, er
 	ns := &corev1.Namespace{}
 	err := e.client.Get(ctx, client.ObjectKey{Name: name}, ns)
 	if kerrors.IsNotFound(err) {
-		return nil, nil //nolint:nilnil // Nil is what there is.
+		return nil, nil //nolint:nilnil // Nil means not found.
 	}
 	return ns, errors.Wrapf(err, "cannot read namespace %s", name)
 }
@@ -116,7 +116,7 @@ func (e *external) refused(ctx context.Context, mg *v1alpha1.Boundary, ns *corev
 	case ns.DeletionTimestamp != nil && errors.As(err, &foreign) && foreign.Found != nil && sameEnvironment(*foreign.Found, p.Identity):
 		f := blockers.Find(ctx, ns, e.metadata, e.mapper, e.o.Clock.Now())
 		kit.MarkNotReady(mg, steading.ReasonNamespaceBlocked, predecessor(ns.Name, f))
-		e.lookAgain(f)
+		e.requeueFor(f)
 	case errors.As(err, &foreign):
 		kit.MarkNotReady(mg, steading.ReasonForeignNamespace, err.Error())
 	default:
@@ -205,7 +205,7 @@ func beyond(q *corev1.ResourceQuota) *steading.Resources {
 // sourceOfPullSecret reads the Secret that the tenant's images are pulled with, nil if there is none.
 func (e *external) sourceOfPullSecret(ctx context.Context, p v1alpha1.BoundaryParameters) (*corev1.Secret, error) {
 	if p.PullSecretRef == nil {
-		return nil, nil //nolint:nilnil // Nil is what there is.
+		return nil, nil //nolint:nilnil // Nil means not found.
 	}
 	s := &corev1.Secret{}
 	key := client.ObjectKey{Namespace: names.SystemNamespace, Name: p.PullSecretRef.Name}

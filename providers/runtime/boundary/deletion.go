@@ -51,7 +51,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Boundary, n
 	}
 	f := blockers.Find(ctx, ns, e.metadata, e.mapper, e.o.Clock.Now())
 	mg.Status.AtProvider.Blockers = f.Lines
-	e.lookAgain(f)
+	e.requeueFor(f)
 	if !f.Blocked {
 		return kit.Current, e.goesOn(ctx, mg)
 	}
@@ -90,8 +90,8 @@ func (e *external) removeAgain(ctx context.Context, mg *v1alpha1.Boundary, ns *c
 	return kit.Current, nil
 }
 
-// lookAgain requeues the Boundary, because a slow deletion becomes a blocked one without any watch event.
-func (e *external) lookAgain(f blockers.Finding) {
+// requeueFor requeues the Boundary, because a slow deletion becomes a blocked one without any watch event.
+func (e *external) requeueFor(f blockers.Finding) {
 	after := e.o.Poll.After(false)
 	if f.Settled > 0 {
 		after = min(after, f.Settled+time.Second)

@@ -43,11 +43,11 @@ func namespace(p v1alpha1.BoundaryParameters) *corev1.Namespace {
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Namespace"},
 		ObjectMeta: metav1.ObjectMeta{Name: p.Namespace, Labels: map[string]string{}},
 	}
-	enforce, tell := "baseline", "restricted"
+	enforce, warn := "baseline", "restricted"
 	if p.Docker {
-		enforce, tell = "privileged", "baseline"
+		enforce, warn = "privileged", "baseline"
 	}
-	ns.Labels[podSecurityEnforce], ns.Labels[podSecurityAudit], ns.Labels[podSecurityWarn] = enforce, tell, tell
+	ns.Labels[podSecurityEnforce], ns.Labels[podSecurityAudit], ns.Labels[podSecurityWarn] = enforce, warn, warn
 	kit.Stamp(ns, p.Identity)
 	return ns
 }

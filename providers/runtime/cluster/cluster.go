@@ -78,8 +78,8 @@ func (e *external) use(ctx context.Context, mg *v1alpha1.Cluster) error {
 	if e.kept == nil {
 		return nil
 	}
-	e.lines.add(ctx, mg.Name, e.kept.endpoint)
-	e.seen = e.lines.to(mg.Name, e.kept.endpoint).state()
+	e.monitors.add(ctx, mg.Name, e.kept.endpoint)
+	e.seen = e.monitors.to(mg.Name, e.kept.endpoint).state()
 	if e.seen.up() && e.kept.isOther(e.seen.cluster) {
 		e.seen.problem = e.kept.replaced()
 	}
@@ -130,7 +130,7 @@ func (e *external) hold(ctx context.Context, mg *v1alpha1.Cluster, of *offer) {
 	if of != nil {
 		endpoints = append(endpoints, of.endpoint)
 	}
-	e.lines.hold(ctx, mg.Name, endpoints...)
+	e.monitors.hold(ctx, mg.Name, endpoints...)
 }
 
 // observeFirst is Observe for a Cluster that has no stored credential yet.
@@ -148,7 +148,7 @@ func (e *external) observeFirst(ctx context.Context, mg *v1alpha1.Cluster, of *o
 		return kit.Current, nil
 	case s.problem != nil:
 		e.notReached(ctx, mg, s.problem)
-		return kit.Current, nil //nolint:nilerr // It was told.
+		return kit.Current, nil //nolint:nilerr // The status reports it.
 	}
 	e.proof = of
 	return kit.Missing, nil
@@ -156,7 +156,7 @@ func (e *external) observeFirst(ctx context.Context, mg *v1alpha1.Cluster, of *o
 
 // try returns the monitor's result for an offer, and records the cluster's UID in the offer.
 func (e *external) try(mg *v1alpha1.Cluster, of *offer) state {
-	s := e.lines.to(mg.Name, of.endpoint).state()
+	s := e.monitors.to(mg.Name, of.endpoint).state()
 	of.cluster = s.cluster
 	return s
 }
@@ -261,7 +261,7 @@ func (e *external) observeGuard(ctx context.Context, mg *v1alpha1.Cluster) error
 	if !e.seen.up() {
 		return nil
 	}
-	l := e.lines.to(mg.Name, e.kept.endpoint)
+	l := e.monitors.to(mg.Name, e.kept.endpoint)
 	var err error
 	if e.guard, err = guardOf(mg, l); err != nil {
 		return err
@@ -270,17 +270,17 @@ func (e *external) observeGuard(ctx context.Context, mg *v1alpha1.Cluster) error
 	defer cancel()
 	e.stale, e.faults = e.guard.stale(ctx)
 	if kerrors.IsUnauthorized(e.faults.roles) {
-		l.doubt()
+		l.reprobe()
 	}
 	if len(e.stale) > 0 {
 		return nil // Apply installs them and sets the status.
 	}
-	return e.tellGuard(mg)
+	return e.reportGuard(mg)
 }
 
-// tellGuard records whether the admission policies are installed. The cluster is the tenant's own, so it may be used without them.
+// reportGuard records whether the admission policies are installed. The cluster is the tenant's own, so it may be used without them.
 // Missing roles are an error, because nothing can be deployed.
-func (e *external) tellGuard(mg *v1alpha1.Cluster) error {
+func (e *external) reportGuard(mg *v1alpha1.Cluster) error {
 	o := &mg.Status.AtProvider
 	o.Guarded, o.GuardMessage = true, ""
 	if err := e.faults.policies; err != nil {
@@ -305,7 +305,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Cluster) error {
 		return nil
 	}
 	e.retryGuard()
-	return e.tellGuard(mg)
+	return e.reportGuard(mg)
 }
 
 // retryGuard requeues after a failure to read or install policies, unless they are forbidden or not served.

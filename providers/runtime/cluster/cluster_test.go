@@ -69,7 +69,7 @@ func TestACredentialIsProvedThenKept(t *testing.T) {
 	if n := w.server.objects.count(); n != 12 {
 		t.Errorf("%d guard objects", n)
 	}
-	notIn(t, describe(mg)+w.told(), goodToken)
+	notIn(t, describe(mg)+w.recordedEvents(), goodToken)
 }
 
 // A 401 during a reconcile triggers an immediate probe.
@@ -98,8 +98,8 @@ func TestTheLastGoodCredentialStays(t *testing.T) {
 	}
 	w.put(tokenIn("edge-admin", "planted-secret"))
 	w.until("a wrong token", lastGood)
-	if told := w.told(); !strings.Contains(told, "CredentialRefused") {
-		t.Errorf("events %q", told)
+	if events := w.recordedEvents(); !strings.Contains(events, "CredentialRefused") {
+		t.Errorf("events %q", events)
 	}
 	if err := w.kube.Delete(t.Context(), tokenIn("edge-admin", "")); err != nil {
 		t.Fatal(err)
@@ -132,7 +132,7 @@ func TestAServerIsNotChangedUnderEnvironments(t *testing.T) {
 	}
 	w.until("refused", refused)
 	for _, o := range on("edge")[:2] {
-		if !refused(nil, w.look()) {
+		if !refused(nil, w.reconcile()) {
 			t.Errorf("it moves, or does not say why not, before %s is gone", o.GetName())
 		}
 		if err := w.kube.Delete(t.Context(), o); err != nil {
@@ -162,7 +162,7 @@ func TestAContextThatMovesTakesItsGuardAlong(t *testing.T) {
 			w.until("moved", func(mg *v1alpha1.Cluster, err error) bool {
 				return ready(mg, err) && string(w.kept().Data[keyServer]) == other.URL && other.objects.count() == 12
 			})
-			said := strings.Contains(w.told(), "may be left on "+w.server.URL)
+			said := strings.Contains(w.recordedEvents(), "may be left on "+w.server.URL)
 			if said == answers || (w.server.objects.count() == 0) != answers {
 				t.Errorf("%d guard objects are left, and it is said: %t", w.server.objects.count(), said)
 			}
@@ -210,17 +210,17 @@ func TestAnotherClusterIsNotBelieved(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
 	edge, _ := w.c.targets.Get(t.Context(), "acme-edge") // It is not watched.
-	look := func() error {
+	get := func() error {
 		_, err := edge.Metadata.Resource(corev1.SchemeGroupVersion.WithResource("namespaces")).Get(t.Context(), "acme-bound", metav1.GetOptions{})
 		return err
 	}
-	if err := look(); !kerrors.IsNotFound(err) {
+	if err := get(); !kerrors.IsNotFound(err) {
 		t.Errorf("the cluster says %v", err)
 	}
 	w.server.mu.Lock()
 	w.server.uid = "green"
 	w.server.mu.Unlock()
-	if err := look(); target.ReasonOf(err) != steading.ReasonWrongAnswer || !strings.Contains(err.Error(), "another cluster answers at "+w.server.URL) {
+	if err := get(); target.ReasonOf(err) != steading.ReasonWrongAnswer || !strings.Contains(err.Error(), "another cluster answers at "+w.server.URL) {
 		t.Errorf("of another cluster it is said: %v", err)
 	}
 }
@@ -272,7 +272,7 @@ func TestAClusterGoesAndComesBack(t *testing.T) {
 		t.Errorf("seen %+v", o)
 	}
 	before := describe(mg)
-	_ = w.look()
+	_ = w.reconcile()
 	if now := describe(w.get()); now != before {
 		t.Errorf("the status changes without news:\n%s\n%s", before, now)
 	}
@@ -420,7 +420,7 @@ func TestCiphertext(t *testing.T) {
 	w.put(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: names.AgeIdentity}, Data: map[string][]byte{"identity.txt": []byte("# old and new\n" + id.String() + "\n")}})
 	set(w.sealed(id, "globex", "edge", "planted-secret"))
 	mg := w.until("another's", not(steading.ReasonCiphertextRefused, "it was made for another tenant"))
-	notIn(t, describe(mg)+w.told(), "planted-secret", id.String())
+	notIn(t, describe(mg)+w.recordedEvents(), "planted-secret", id.String())
 	set("planted-secret")
 	w.until("no ciphertext", not(steading.ReasonCiphertextRefused, "not armored age ciphertext"))
 	set(w.sealed(id, "acme", "edge", goodToken))

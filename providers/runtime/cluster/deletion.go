@@ -127,7 +127,7 @@ func (e *external) removeGuard(ctx context.Context, mg *v1alpha1.Cluster) error 
 	if e.seen.problem != nil {
 		return e.seen.problem
 	}
-	g, err := guardOf(mg, e.lines.to(mg.Name, e.kept.endpoint))
+	g, err := guardOf(mg, e.monitors.to(mg.Name, e.kept.endpoint))
 	if err != nil {
 		return err
 	}
@@ -194,7 +194,7 @@ func (e *external) mayRead(ctx context.Context, mg *v1alpha1.Cluster) (bool, err
 
 // letGo releases the Cluster's monitors, watches and clients.
 func (e *external) letGo(ctx context.Context, mg *v1alpha1.Cluster) {
-	e.lines.drop(mg.Name)
+	e.monitors.drop(mg.Name)
 	e.informed.Of(ctx, mg.Name)
 	e.registered.forget(mg.Name)
 	e.targets.Remove(clusterOf(mg))

@@ -110,7 +110,7 @@ func TestDeletionLeavesNothing(t *testing.T) {
 	if s := tokenIn("edge-admin", ""); w.kube.Get(t.Context(), client.ObjectKeyFromObject(s), s) != nil {
 		t.Error("the tenant's own Secret was deleted")
 	}
-	if len(w.c.lines.byCluster) != 0 || !w.c.informed.Empty() || len(w.c.registered.keys) != 0 {
+	if len(w.c.monitors.byCluster) != 0 || !w.c.informed.Empty() || len(w.c.registered.keys) != 0 {
 		t.Error("something is still held for the cluster")
 	}
 }
@@ -137,8 +137,8 @@ func TestAClusterThatIsGoneForGoodIsAbandoned(t *testing.T) {
 	claim.Annotations[names.AnnotationAbandon] = string(edgeIdentity.UID)
 	w.put(claim)
 	w.until("gone", gone)
-	if told := w.told(); !strings.Contains(told, "may be left on "+w.server.URL) || w.kept() != nil {
-		t.Errorf("events %q", told)
+	if events := w.recordedEvents(); !strings.Contains(events, "may be left on "+w.server.URL) || w.kept() != nil {
+		t.Errorf("events %q", events)
 	}
 }
 
@@ -159,8 +159,8 @@ func TestAClusterThatKeepsItsGuardIsAbandoned(t *testing.T) {
 	})
 	w.put(&steading.Context{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "edge", Annotations: map[string]string{names.AnnotationAbandon: string(edgeIdentity.UID)}}})
 	w.until("gone", gone)
-	if told := w.told(); !strings.Contains(told, "may be left on "+w.server.URL) {
-		t.Errorf("events %q", told)
+	if events := w.recordedEvents(); !strings.Contains(events, "may be left on "+w.server.URL) {
+		t.Errorf("events %q", events)
 	}
 }
 

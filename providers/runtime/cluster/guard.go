@@ -86,7 +86,7 @@ func (g guard) read(ctx context.Context, want *unstructured.Unstructured) (*unst
 	have.SetGroupVersionKind(want.GroupVersionKind())
 	err := g.client.Get(ctx, client.ObjectKeyFromObject(want), have)
 	if kerrors.IsNotFound(err) && !unserved(err) {
-		return nil, nil //nolint:nilnil // Nil is what there is.
+		return nil, nil //nolint:nilnil // Nil means not found.
 	}
 	return have, errors.Wrapf(err, "cannot read %s %s", want.GetKind(), want.GetName())
 }
@@ -114,7 +114,7 @@ func (g guard) next(ctx context.Context, want *unstructured.Unstructured) (*unst
 	next.SetLabels(merged(have.GetLabels(), want.GetLabels(), map[string]string{names.LabelManagedBy: names.ManagedBy}))
 	next.SetAnnotations(merged(have.GetAnnotations(), annotations(users)))
 	next.SetResourceVersion(have.GetResourceVersion())
-	if err := letPass(next, users); err != nil {
+	if err := exempt(next, users); err != nil {
 		return nil, err
 	}
 	if same(have, next) {
@@ -192,7 +192,7 @@ func (g guard) withdraw(ctx context.Context, have *unstructured.Unstructured) er
 	}
 	delete(a, names.AnnotationGuards+g.context)
 	have.SetAnnotations(a)
-	if err := letPass(have, users); err != nil {
+	if err := exempt(have, users); err != nil {
 		return err
 	}
 	return g.client.Update(ctx, have)
@@ -217,8 +217,8 @@ func annotations(users map[string]string) map[string]string {
 	return a
 }
 
-// letPass sets the users that a policy treats as Steading's provider.
-func letPass(u *unstructured.Unstructured, users map[string]string) error {
+// exempt sets the users that a policy treats as Steading's provider.
+func exempt(u *unstructured.Unstructured, users map[string]string) error {
 	variables, found, err := unstructured.NestedSlice(u.Object, "spec", "variables")
 	if err != nil || !found {
 		return err
@@ -256,7 +256,7 @@ func refused(err error) (string, bool) {
 	return "", false
 }
 
-func guardOf(mg *v1alpha1.Cluster, l *line) (guard, error) {
+func guardOf(mg *v1alpha1.Cluster, l *monitor) (guard, error) {
 	c, err := l.client()
 	if err != nil {
 		return guard{}, fmt.Errorf("cannot set up a client of the cluster: %w", err)

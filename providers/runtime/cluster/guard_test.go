@@ -128,7 +128,7 @@ func TestAnnotationsOfGuardsFit(t *testing.T) {
 func TestTheGuardIsReadWithinBounds(t *testing.T) {
 	s := newAPIServer(t, nil)
 	s.answerWith(func(w http.ResponseWriter, _ *http.Request) { w.Header().Set("Content-Type", "application/yaml") })
-	c, err := (&line{endpoint: s.endpoint()}).client()
+	c, err := (&monitor{endpoint: s.endpoint()}).client()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -40,14 +40,14 @@ func (k *kept) replaced() *UnreachedError {
 	return problem(steading.ReasonWrongAnswer, "another cluster answers at %s than the one that the context was registered with", k.endpoint.Server)
 }
 
-// faithful verifies the cluster's UID whenever a namespace is not found. Another cluster may just have taken over the URL, and its 404
+// identityCheck verifies the cluster's UID whenever a namespace is not found. Another cluster may just have taken over the URL, and its 404
 // would make environments look deleted.
-type faithful struct {
+type identityCheck struct {
 	http.RoundTripper
 	to kept
 }
 
-func (f faithful) RoundTrip(req *http.Request) (*http.Response, error) {
+func (f identityCheck) RoundTrip(req *http.Request) (*http.Response, error) {
 	res, err := f.RoundTripper.RoundTrip(req)
 	if err != nil || res.StatusCode != http.StatusNotFound || path.Dir(req.URL.Path) != "/api/v1/namespaces" {
 		return res, err
@@ -57,7 +57,7 @@ func (f faithful) RoundTrip(req *http.Request) (*http.Response, error) {
 		err = f.to.replaced()
 	}
 	if err != nil {
-		res.Body.Close() //nolint:errcheck,gosec // Nothing of it is wanted.
+		res.Body.Close() //nolint:errcheck,gosec // The body is discarded.
 		return nil, err
 	}
 	return res, nil

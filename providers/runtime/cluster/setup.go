@@ -33,9 +33,9 @@ func Setup(mgr manager.Manager, o kit.Options, targets *target.Targets) error {
 	if err != nil {
 		return errors.Wrap(err, "cannot make a client that watches credentials")
 	}
-	held := newLines(usual)
-	told := referred.NewWatches(watcher, held.trigger.Enqueue)
-	for _, r := range []manager.Runnable{held, told} {
+	held := newMonitors(usual)
+	credentialWatches := referred.NewWatches(watcher, held.trigger.Enqueue)
+	for _, r := range []manager.Runnable{held, credentialWatches} {
 		if err := mgr.Add(r); err != nil {
 			return errors.Wrap(err, "cannot add the lines to clusters")
 		}
@@ -47,8 +47,8 @@ func Setup(mgr manager.Manager, o kit.Options, targets *target.Targets) error {
 		reader:       mgr.GetAPIReader(),
 		keeper:       credential.Keeper{Type: secretType, Client: mgr.GetClient(), Reader: mgr.GetAPIReader(), Claims: o.Claims},
 		offers:       credential.Source{Provider: fieldOwner, Client: mgr.GetClient(), Reader: mgr.GetAPIReader(), Mapper: mgr.GetRESTMapper(), Claims: o.Claims},
-		lines:        held,
-		informed:     told,
+		monitors:     held,
+		informed:     credentialWatches,
 		targets:      targets,
 		registered:   &registry{keys: map[string]string{}},
 		controlPlane: mgr.GetConfig().Host,
@@ -66,7 +66,7 @@ type connector struct {
 	reader     client.Reader // uncached
 	keeper     credential.Keeper
 	offers     credential.Source
-	lines      *lines
+	monitors   *monitors
 	informed   *referred.Watches
 	targets    *target.Targets
 	registered *registry
@@ -103,7 +103,7 @@ func (e *external) offerTarget(mg *v1alpha1.Cluster) error {
 		return nil
 	}
 	cfg, to := e.kept.endpoint.Config(), *e.kept
-	cfg.Wrap(func(rt http.RoundTripper) http.RoundTripper { return faithful{rt, to} })
+	cfg.Wrap(func(rt http.RoundTripper) http.RoundTripper { return identityCheck{rt, to} })
 	if err := e.targets.Add(clusterOf(mg), target.Context, cfg); err != nil {
 		return err
 	}

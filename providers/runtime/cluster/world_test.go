@@ -58,16 +58,16 @@ func newWorld(t *testing.T, objects ...client.Object) *world {
 		&v1alpha1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}, Spec: v1alpha1.ProviderConfigSpec{AllowedTargets: []string{"127.0.0.1/32"}}})
 	w.kube = fake.NewClientBuilder().WithScheme(s).WithObjects(objects...).
 		WithStatusSubresource(&v1alpha1.Cluster{}, &v1alpha1.Placement{}, &steading.Context{}).WithReturnManagedFields().Build()
-	held := newLines(quick)
+	held := newMonitors(quick)
 	t.Cleanup(func() { held.drop("acme-edge") })
-	told := referred.NewWatches(metadatafake.NewSimpleMetadataClient(s), func(string) {})
-	t.Cleanup(func() { told.Of(context.Background(), "acme-edge") })
+	watches := referred.NewWatches(metadatafake.NewSimpleMetadataClient(s), func(string) {})
+	t.Cleanup(func() { watches.Of(context.Background(), "acme-edge") })
 	claims := kit.NewClaimReporter(w.kube, w.kube, w.events)
 	w.c = &connector{
 		o:      kit.Options{Log: logging.NewNopLogger(), Clock: clock.RealClock{}, Deletion: kit.Backoff{First: time.Hour}, Claims: claims},
 		client: w.kube, reader: w.kube, keeper: credential.Keeper{Type: secretType, Client: w.kube, Reader: w.kube, Claims: claims},
-		offers: credential.Source{Provider: fieldOwner, Client: w.kube, Reader: w.kube, Mapper: w.mapper, Claims: claims},
-		lines:  held, informed: told, targets: target.New(), registered: &registry{keys: map[string]string{}},
+		offers:   credential.Source{Provider: fieldOwner, Client: w.kube, Reader: w.kube, Mapper: w.mapper, Claims: claims},
+		monitors: held, informed: watches, targets: target.New(), registered: &registry{keys: map[string]string{}},
 		controlPlane: "https://10.96.0.1:443",
 	}
 	return w
@@ -131,8 +131,8 @@ func (w *world) put(o client.Object) {
 // errGone means that a reconcile finished the Cluster's deletion.
 var errGone = errors.New("nothing is left")
 
-// look runs one reconcile and returns its error.
-func (w *world) look() error {
+// reconcile runs one reconcile and returns its error.
+func (w *world) reconcile() error {
 	w.t.Helper()
 	return w.pass(w.t.Context())
 }
@@ -140,7 +140,7 @@ func (w *world) look() error {
 // next reconciles and returns the requeue delay, or an hour if there is none.
 func (w *world) next() time.Duration {
 	w.t.Helper()
-	_ = w.look()
+	_ = w.reconcile()
 	if w.delay == 0 {
 		return time.Hour
 	}
@@ -181,7 +181,7 @@ func (w *world) until(what string, so func(mg *v1alpha1.Cluster, err error) bool
 	var mg *v1alpha1.Cluster
 	var err error
 	for end := time.Now().Add(10 * time.Second); time.Now().Before(end); time.Sleep(10 * time.Millisecond) {
-		err = w.look()
+		err = w.reconcile()
 		if mg = w.get(); so(mg, err) {
 			return mg
 		}
@@ -204,8 +204,8 @@ func (w *world) kept() *corev1.Secret {
 	return s
 }
 
-// told drains and returns the recorded events.
-func (w *world) told() string {
+// recordedEvents drains and returns the recorded events.
+func (w *world) recordedEvents() string {
 	var all []string
 	for {
 		select {

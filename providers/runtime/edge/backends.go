@@ -31,9 +31,9 @@ type backend struct {
 	number int32
 }
 
-// lookAtBackends finds each service's port and plans the network policies that open it. A host without a Service keeps its route, so
+// observeBackends finds each service's port and plans the network policies that open it. A host without a Service keeps its route, so
 // that nobody else can take it.
-func (e *external) lookAtBackends(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, services []v1alpha1.ExposedService, in *inside) ([]backend, error) {
+func (e *external) observeBackends(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, services []v1alpha1.ExposedService, in *inside) ([]backend, error) {
 	all := &corev1.ServiceList{}
 	if err := pl.deployer.List(ctx, all, client.InNamespace(p.Namespace)); err != nil {
 		return nil, errors.Wrapf(err, "cannot list the Services in namespace %s", p.Namespace)
@@ -61,7 +61,7 @@ func (e *external) lookAtBackends(ctx context.Context, p v1alpha1.EdgeParameters
 	default:
 		in.missing = &problem{steading.ReasonServiceMissing, strings.Join(missing, "; ")}
 	}
-	return backends, lookAtPolicies(ctx, p, pl, policies, in)
+	return backends, observePolicies(ctx, p, pl, policies, in)
 }
 
 // find returns the Service and port for an exposed service. It never guesses a port, which might expose a database.
@@ -117,7 +117,7 @@ func opening(p v1alpha1.EdgeParameters, service string, pods map[string]string, 
 	return policy
 }
 
-func lookAtPolicies(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, wanted []*networkingv1.NetworkPolicy, in *inside) error {
+func observePolicies(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, wanted []*networkingv1.NetworkPolicy, in *inside) error {
 	own := &networkingv1.NetworkPolicyList{}
 	if err := pl.deployer.List(ctx, own, client.InNamespace(p.Namespace), madeInside(p.Identity)); err != nil {
 		return errors.Wrapf(err, "cannot list the network policies in namespace %s", p.Namespace)

@@ -31,9 +31,9 @@ type issue struct {
 	asked bool
 }
 
-// lookAtCertificate plans changes to the Certificate and reports the progress of issuance. An existing Certificate stays if the issuer
+// observeCertificate plans changes to the Certificate and reports the progress of issuance. An existing Certificate stays if the issuer
 // is unset, because issuers limit reissuing. None is requested for a domain that is taken.
-func (e *external) lookAtCertificate(ctx context.Context, mg *v1alpha1.Edge, taken *problem) (*issue, error) {
+func (e *external) observeCertificate(ctx context.Context, mg *v1alpha1.Edge, taken *problem) (*issue, error) {
 	p := mg.Spec.ForProvider
 	is := &issue{}
 	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.control, mg)

@@ -63,17 +63,17 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Edge) (kit.State, e
 	if err != nil {
 		return kit.Unknown, err
 	}
-	records, unnamed, err := e.lookAtRecords(ctx, mg, services)
+	records, unnamed, err := e.observeRecords(ctx, mg, services)
 	if err != nil {
 		return kit.Unknown, err
 	}
-	is, err := e.lookAtCertificate(ctx, mg, taken)
+	is, err := e.observeCertificate(ctx, mg, taken)
 	if err != nil {
 		return kit.Unknown, err
 	}
 	in := &inside{problem: unreached, hosts: held(mg, services)}
 	if pl != nil {
-		if in, err = e.lookInside(ctx, mg, pl, services, is.source); err != nil {
+		if in, err = e.observeInside(ctx, mg, pl, services, is.source); err != nil {
 			return kit.Unknown, err
 		}
 	}
@@ -82,11 +82,11 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Edge) (kit.State, e
 		certified = first(in.uncopied, in.problem, issuing)
 	}
 	if certified == nil && p.Exposure.Ingress.GatewayRef != nil {
-		if certified, err = lookAtGateway(ctx, p, pl); err != nil {
+		if certified, err = observeGateway(ctx, p, pl); err != nil {
 			return kit.Unknown, err
 		}
 	}
-	e.tell(ctx, mg, v1alpha1.EdgeObservation{
+	e.report(ctx, mg, v1alpha1.EdgeObservation{
 		Hosts:       in.hosts,
 		Exposed:     first(refused, in.missing, in.problem, unnamed, in.awaited).verdict(steading.ReasonExposed),
 		Certificate: certified.verdict(steading.ReasonIssued),

@@ -44,9 +44,9 @@ type secretReference struct {
 	Name      string `json:"name"`
 }
 
-// lookAtGateway reports the first host that the Gateway has no certificate for. It goes by the listeners, because it may not read
+// observeGateway reports the first host that the Gateway has no certificate for. It goes by the listeners, because it may not read
 // their Secrets.
-func lookAtGateway(ctx context.Context, p v1alpha1.EdgeParameters, pl *place) (*problem, error) {
+func observeGateway(ctx context.Context, p v1alpha1.EdgeParameters, pl *place) (*problem, error) {
 	ref := p.Exposure.Ingress.GatewayRef
 	u, _, err := keep.Find(ctx, pl.provider, newObject(gatewayKind, ref.Namespace, ref.Name))
 	if kerrors.IsForbidden(err) {

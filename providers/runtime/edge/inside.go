@@ -35,9 +35,9 @@ type inside struct {
 	uncopied *problem
 }
 
-// lookInside plans the changes in the environment's namespace. Source is the certificate's Secret; if it is nil, an existing copy is
+// observeInside plans the changes in the environment's namespace. Source is the certificate's Secret; if it is nil, an existing copy is
 // kept.
-func (e *external) lookInside(ctx context.Context, mg *v1alpha1.Edge, pl *place, services []v1alpha1.ExposedService, source *corev1.Secret) (*inside, error) {
+func (e *external) observeInside(ctx context.Context, mg *v1alpha1.Edge, pl *place, services []v1alpha1.ExposedService, source *corev1.Secret) (*inside, error) {
 	p := mg.Spec.ForProvider
 	in := &inside{hosts: held(mg, services)}
 	var err error
@@ -50,14 +50,14 @@ func (e *external) lookInside(ctx context.Context, mg *v1alpha1.Edge, pl *place,
 		in.problem = exposing
 		return in, nil
 	}
-	if err := e.lookAtCopy(ctx, p, pl, source, in); err != nil {
+	if err := e.observeCopy(ctx, p, pl, source, in); err != nil {
 		return nil, err
 	}
-	backends, err := e.lookAtBackends(ctx, p, pl, services, in)
+	backends, err := e.observeBackends(ctx, p, pl, services, in)
 	if err != nil {
 		return nil, err
 	}
-	return in, e.lookAtRoutes(ctx, p, pl, backends, in)
+	return in, e.observeRoutes(ctx, p, pl, backends, in)
 }
 
 // held returns the services' hosts that the status lists as routed. The Edge keeps them while its routes are unreadable or being
@@ -106,7 +106,7 @@ func annotate(pl *place, suffix string) change {
 	return change{as: pl.provider, have: pl.namespace, patch: client.RawPatch(types.MergePatchType, raw)}
 }
 
-func (e *external) lookAtCopy(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, source *corev1.Secret, in *inside) error {
+func (e *external) observeCopy(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, source *corev1.Secret, in *inside) error {
 	shape := source
 	if shape == nil {
 		shape = &corev1.Secret{}
@@ -138,8 +138,8 @@ func (e *external) lookAtCopy(ctx context.Context, p v1alpha1.EdgeParameters, pl
 	return nil
 }
 
-// lookAtRoutes plans changes to the routes and records the routed hosts. A Gateway may reject even an up-to-date route.
-func (e *external) lookAtRoutes(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, services []backend, in *inside) error {
+// observeRoutes plans changes to the routes and records the routed hosts. A Gateway may reject even an up-to-date route.
+func (e *external) observeRoutes(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, services []backend, in *inside) error {
 	wanted, err := routes(p, services, in.copied)
 	if err != nil {
 		return errors.Wrap(err, "cannot write the routes")
@@ -157,7 +157,7 @@ func (e *external) lookAtRoutes(ctx context.Context, p v1alpha1.EdgeParameters, 
 	in.hosts = nil
 	for _, want := range wanted {
 		stays[keep.Describe(want)] = true
-		pr, err := e.lookAtRoute(ctx, p, pl, want, in)
+		pr, err := e.observeRoute(ctx, p, pl, want, in)
 		if err != nil {
 			return err
 		}
@@ -177,7 +177,7 @@ func (e *external) lookAtRoutes(ctx context.Context, p v1alpha1.EdgeParameters, 
 	return nil
 }
 
-func (e *external) lookAtRoute(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, want *unstructured.Unstructured, in *inside) (*problem, error) {
+func (e *external) observeRoute(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, want *unstructured.Unstructured, in *inside) (*problem, error) {
 	have, exists, err := keep.Find(ctx, pl.deployer, want)
 	if err != nil {
 		return nil, err

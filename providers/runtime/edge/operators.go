@@ -106,7 +106,7 @@ func (o *operators) Start(ctx context.Context) error {
 	if err != nil {
 		return errors.Wrap(err, "cannot watch for the kinds of DNS and certificate operators")
 	}
-	_, err = informer.AddEventHandler(telling(func(obj client.Object, gone bool) {
+	_, err = informer.AddEventHandler(eventHandler(func(obj client.Object, gone bool) {
 		if kind, ok := definitions[obj.GetName()]; ok {
 			o.defined(ctx, kind, !gone && obj.GetDeletionTimestamp() == nil)
 			o.notify(obj)
@@ -150,7 +150,7 @@ func (o *operators) watch(ctx context.Context, obj client.Object) {
 	for ctx.Err() == nil {
 		informer, err := o.objects.GetInformer(ctx, obj, cache.BlockUntilSynced(false))
 		if err == nil {
-			_, err = informer.AddEventHandler(telling(func(obj client.Object, _ bool) { o.notify(obj) }))
+			_, err = informer.AddEventHandler(eventHandler(func(obj client.Object, _ bool) { o.notify(obj) }))
 		}
 		if err == nil {
 			break
@@ -205,19 +205,19 @@ func environmentOf(obj client.Object) (string, bool) {
 	return names.Environment(l[names.LabelTenant], l[names.LabelEnvironment]), true
 }
 
-// telling adapts a callback to an informer's event handler, skipping resyncs.
-func telling(tell func(obj client.Object, gone bool)) toolscache.ResourceEventHandler {
+// eventHandler adapts a callback to an informer's event handler, skipping resyncs.
+func eventHandler(report func(obj client.Object, gone bool)) toolscache.ResourceEventHandler {
 	return toolscache.ResourceEventHandlerFuncs{
 		AddFunc: func(in any) {
 			if obj, ok := in.(client.Object); ok {
-				tell(obj, false)
+				report(obj, false)
 			}
 		},
 		UpdateFunc: func(before, after any) {
 			b, ok1 := before.(client.Object)
 			a, ok2 := after.(client.Object)
 			if ok1 && ok2 && a.GetResourceVersion() != b.GetResourceVersion() {
-				tell(a, false)
+				report(a, false)
 			}
 		},
 		DeleteFunc: func(in any) {
@@ -225,7 +225,7 @@ func telling(tell func(obj client.Object, gone bool)) toolscache.ResourceEventHa
 				in = gone.Obj
 			}
 			if obj, ok := in.(client.Object); ok {
-				tell(obj, true)
+				report(obj, true)
 			}
 		},
 	}

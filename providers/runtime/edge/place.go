@@ -50,7 +50,7 @@ func reachBy(targets *target.Targets) reach {
 func deployer(ctx context.Context, t *target.Target, namespace string) (client.Client, error) {
 	cfg, err := t.Deployer(ctx, namespace)
 	if kerrors.IsNotFound(err) {
-		return nil, nil //nolint:nilnil // Nil is what there is.
+		return nil, nil //nolint:nilnil // Nil means not found.
 	}
 	if err != nil {
 		return nil, err

@@ -18,9 +18,9 @@ import (
 // dnsGrace is how long external-dns may take for a change. Its default interval is one minute.
 const dnsGrace = 150 * time.Second
 
-// lookAtRecords plans changes to the DNSEndpoint and reports whether external-dns has read it. Only the log of external-dns shows
+// observeRecords plans changes to the DNSEndpoint and reports whether external-dns has read it. Only the log of external-dns shows
 // whether the records reached the zone.
-func (e *external) lookAtRecords(ctx context.Context, mg *v1alpha1.Edge, services []v1alpha1.ExposedService) ([]change, *problem, error) {
+func (e *external) observeRecords(ctx context.Context, mg *v1alpha1.Edge, services []v1alpha1.ExposedService) ([]change, *problem, error) {
 	p := mg.Spec.ForProvider
 	installed, err := e.operators.Installed(ctx, dnsEndpointKind)
 	if err != nil {

@@ -41,7 +41,7 @@ func setupEdges(mgr manager.Manager, o kit.Options, targets *target.Targets, ops
 	connect := func(context.Context, *v1alpha1.Edge) (kit.External[*v1alpha1.Edge], error) {
 		return &external{o: o, control: mgr.GetClient(), system: mgr.GetAPIReader(), cache: mgr.GetCache(), operators: ops, reach: reachBy(targets)}, nil
 	}
-	w := waker{cache: mgr.GetCache()}
+	w := enqueuer{cache: mgr.GetCache()}
 	watches := []source.Source{
 		kit.Watch(mgr, &v1alpha1.Edge{}, w.rivals, hostsChanged()),
 		kit.Watch(mgr, &v1alpha1.Release{}, kit.ToEnvironment, servicesMayChange()),
@@ -67,7 +67,7 @@ func setupRemainders(mgr manager.Manager, o kit.Options, targets *target.Targets
 		backoff: o.Deletion,
 		log:     o.Log.WithValues("controller", name),
 	}
-	w := waker{cache: mgr.GetCache()}
+	w := enqueuer{cache: mgr.GetCache()}
 	watches := []source.Source{ops.Subscribe(w.remaindersOfObject), targets.Subscribe(&corev1.Namespace{}, w.remaindersOfNamespace)}
 	return kit.Controller[*v1alpha1.EdgeRemainder]{Name: name, Watches: watches, Reconciler: t}.Setup(mgr, o)
 }
@@ -95,7 +95,7 @@ func servicesMayChange() predicate.Predicate {
 }
 
 // An enqueuer maps watch events to the Edges and remainders that they affect.
-type waker struct{ cache client.Reader }
+type enqueuer struct{ cache client.Reader }
 
 func requests(edges []v1alpha1.Edge) []reconcile.Request {
 	out := make([]reconcile.Request, 0, len(edges))
@@ -105,7 +105,7 @@ func requests(edges []v1alpha1.Edge) []reconcile.Request {
 	return out
 }
 
-func (w waker) all(ctx context.Context, _ client.Object) []reconcile.Request {
+func (w enqueuer) all(ctx context.Context, _ client.Object) []reconcile.Request {
 	l := &v1alpha1.EdgeList{}
 	if err := w.cache.List(ctx, l, client.InNamespace(names.SystemNamespace)); err != nil {
 		return nil
@@ -114,7 +114,7 @@ func (w waker) all(ctx context.Context, _ client.Object) []reconcile.Request {
 }
 
 // rivals enqueues the Edges that compete with a changed one.
-func (w waker) rivals(ctx context.Context, obj client.Object) []reconcile.Request {
+func (w enqueuer) rivals(ctx context.Context, obj client.Object) []reconcile.Request {
 	e, ok := obj.(*v1alpha1.Edge)
 	if !ok {
 		return nil
@@ -132,30 +132,30 @@ func (w waker) rivals(ctx context.Context, obj client.Object) []reconcile.Reques
 	return out
 }
 
-func (w waker) operators(ctx context.Context, obj client.Object) []reconcile.Request {
+func (w enqueuer) operators(ctx context.Context, obj client.Object) []reconcile.Request {
 	if name, ok := environmentOf(obj); ok {
 		return kit.Requests(name)
 	}
 	return w.all(ctx, obj)
 }
 
-func (w waker) namespace(_ string, obj client.Object) []reconcile.Request {
+func (w enqueuer) namespace(_ string, obj client.Object) []reconcile.Request {
 	return kit.Requests(obj.GetName())
 }
 
-func (w waker) account(_ string, obj client.Object) []reconcile.Request {
+func (w enqueuer) account(_ string, obj client.Object) []reconcile.Request {
 	if obj.GetName() != names.Deployer {
 		return nil
 	}
 	return kit.Requests(obj.GetNamespace())
 }
 
-func (w waker) route(_ string, obj client.Object) []reconcile.Request {
+func (w enqueuer) route(_ string, obj client.Object) []reconcile.Request {
 	return kit.Requests(obj.GetNamespace())
 }
 
 // ingress enqueues the Edge of an Ingress's namespace, and the Edges that request its hosts.
-func (w waker) ingress(_ string, obj client.Object) []reconcile.Request {
+func (w enqueuer) ingress(_ string, obj client.Object) []reconcile.Request {
 	out := kit.Requests(obj.GetNamespace())
 	i, ok := obj.(*networkingv1.Ingress)
 	if !ok {
@@ -172,18 +172,18 @@ func (w waker) ingress(_ string, obj client.Object) []reconcile.Request {
 	return append(out, requests(edges)...)
 }
 
-func (w waker) remaindersOfObject(ctx context.Context, obj client.Object) []reconcile.Request {
+func (w enqueuer) remaindersOfObject(ctx context.Context, obj client.Object) []reconcile.Request {
 	name, one := environmentOf(obj)
 	return w.remaindersOf(ctx, func(r *v1alpha1.EdgeRemainder) bool {
 		return !one || names.Environment(r.Spec.Identity.Tenant, r.Spec.Identity.Environment) == name
 	})
 }
 
-func (w waker) remaindersOfNamespace(_ string, obj client.Object) []reconcile.Request {
+func (w enqueuer) remaindersOfNamespace(_ string, obj client.Object) []reconcile.Request {
 	return w.remaindersOf(context.Background(), func(r *v1alpha1.EdgeRemainder) bool { return r.Spec.Namespace == obj.GetName() })
 }
 
-func (w waker) remaindersOf(ctx context.Context, which func(*v1alpha1.EdgeRemainder) bool) []reconcile.Request {
+func (w enqueuer) remaindersOf(ctx context.Context, which func(*v1alpha1.EdgeRemainder) bool) []reconcile.Request {
 	l := &v1alpha1.EdgeRemainderList{}
 	if err := w.cache.List(ctx, l, client.InNamespace(names.SystemNamespace)); err != nil {
 		return nil

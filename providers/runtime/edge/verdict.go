@@ -88,8 +88,8 @@ func asProblem(err error) (*problem, error) {
 	}
 }
 
-// tell writes the verdicts to the status and the Ready condition, and emits an event on the claim when a reason changes.
-func (e *external) tell(ctx context.Context, mg *v1alpha1.Edge, now v1alpha1.EdgeObservation, certificates bool) {
+// report writes the verdicts to the status and the Ready condition, and emits an event on the claim when a reason changes.
+func (e *external) report(ctx context.Context, mg *v1alpha1.Edge, now v1alpha1.EdgeObservation, certificates bool) {
 	before := mg.Status.AtProvider
 	mg.Status.AtProvider = now
 	claim := claimOf(mg)

@@ -86,17 +86,17 @@ const (
 	// entry.
 	componentIdle = 15 * time.Minute
 	// lookups limits concurrency. One tenant may use half, so that deliberately slow charts cannot starve the others.
-	questions         = 8
-	questionsOfTenant = questions / 2
+	lookups         = 8
+	lookupsOfTenant = lookups / 2
 )
 
 // A Resolver implements Charts with background lookups, so that admission never waits for a registry or for rendering. It is a
 // manager.Runnable.
 type Resolver struct {
-	ask   ResolveFunc
-	wake  func(tenant string)
-	clock clock.WithTicker
-	queue workqueue.TypedRateLimitingInterface[ChartSource]
+	ask     ResolveFunc
+	enqueue func(tenant string)
+	clock   clock.WithTicker
+	queue   workqueue.TypedRateLimitingInterface[ChartSource]
 
 	mu      sync.Mutex
 	answers map[ChartSource]*answer
@@ -115,11 +115,11 @@ type answer struct {
 }
 
 // NewResolver returns a Resolver that looks charts up with ask and then calls enqueue for the waiting tenants.
-func NewResolver(ask ResolveFunc, wake func(tenant string), c clock.WithTicker) *Resolver {
+func NewResolver(ask ResolveFunc, enqueue func(tenant string), c clock.WithTicker) *Resolver {
 	retries := workqueue.NewTypedItemExponentialFailureRateLimiter[ChartSource](firstChartRetry, lastChartRetry)
 	return &Resolver{
 		ask:     ask,
-		wake:    wake,
+		enqueue: enqueue,
 		clock:   c,
 		queue:   workqueue.NewTypedRateLimitingQueueWithConfig(retries, workqueue.TypedRateLimitingQueueConfig[ChartSource]{Clock: c}),
 		answers: map[ChartSource]*answer{},
@@ -159,7 +159,7 @@ func (r *Resolver) Start(ctx context.Context) error {
 		r.queue.ShutDown()
 	}()
 	var all sync.WaitGroup
-	for range questions {
+	for range lookups {
 		all.Go(func() {
 			for r.next(ctx) {
 			}
@@ -188,7 +188,7 @@ func (r *Resolver) next(ctx context.Context) bool {
 	chart, err := r.ask(asked, tenant, source)
 	cancel()
 	for _, tenant := range r.learn(source, chart, err) {
-		r.wake(tenant)
+		r.enqueue(tenant)
 	}
 	if err != nil {
 		r.queue.AddRateLimited(source)
@@ -206,7 +206,7 @@ func (r *Resolver) begin(source ChartSource) (tenant string, ok bool) {
 	if a := r.answers[source]; a != nil && len(a.waiting) > 0 {
 		tenant = a.waiting[0]
 	}
-	if r.asking[tenant] >= questionsOfTenant {
+	if r.asking[tenant] >= lookupsOfTenant {
 		r.put[tenant] = append(r.put[tenant], source)
 		return tenant, false
 	}
@@ -275,7 +275,7 @@ func (r *Resolver) learn(source ChartSource, chart ResolvedChart, err error) []s
 		}
 		return slices.Clone(a.waiting)
 	}
-	woken := a.waiting
+	enqueued := a.waiting
 	*a = answer{chart: chart, at: r.clock.Now(), asked: a.asked}
-	return woken
+	return enqueued
 }

@@ -16,11 +16,11 @@ import (
 
 // registry is a fake backend for the Resolver.
 type registry struct {
-	mu     sync.Mutex
-	digest string
-	err    error
-	asked  int
-	woken  chan string
+	mu       sync.Mutex
+	digest   string
+	err      error
+	asked    int
+	enqueued chan string
 }
 
 func (r *registry) ask(context.Context, string, ChartSource) (ResolvedChart, error) {
@@ -36,7 +36,7 @@ func (r *registry) says(digest string, err error) {
 	r.digest, r.err = digest, err
 }
 
-func (r *registry) questions() int {
+func (r *registry) lookups() int {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.asked
@@ -45,7 +45,7 @@ func (r *registry) questions() int {
 func (r *registry) wakes(t *testing.T) {
 	t.Helper()
 	select {
-	case have := <-r.woken:
+	case have := <-r.enqueued:
 		if have != "acme" {
 			t.Errorf("woke %s, not acme", have)
 		}
@@ -56,9 +56,9 @@ func (r *registry) wakes(t *testing.T) {
 
 func resolving(t *testing.T) (*Resolver, *registry, *clocktesting.FakeClock) {
 	t.Helper()
-	reg := &registry{woken: make(chan string, 10)}
+	reg := &registry{enqueued: make(chan string, 10)}
 	clock := clocktesting.NewFakeClock(epoch)
-	r := NewResolver(reg.ask, func(tenant string) { reg.woken <- tenant }, clock)
+	r := NewResolver(reg.ask, func(tenant string) { reg.enqueued <- tenant }, clock)
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
 	go func() { _ = r.Start(ctx); close(done) }()
@@ -101,7 +101,7 @@ func TestResolverNeverBlocksAndWakes(t *testing.T) {
 	for range 10 {
 		_, _ = r.Resolve("globex", runtimeChart)
 	}
-	if n := reg.questions(); n != 1 {
+	if n := reg.lookups(); n != 1 {
 		t.Errorf("asked %d times", n)
 	}
 }
@@ -114,8 +114,8 @@ func TestResolverTellsTheRegistrysErrorOnceAndRetries(t *testing.T) {
 	if _, err := r.Resolve("acme", runtimeChart); err == nil || err.Error() != "401 Unauthorized" {
 		t.Errorf("error %v", err)
 	}
-	eventually(t, clock, time.Second, "a second question", func() bool { return reg.questions() > 1 })
-	if len(reg.woken) != 0 {
+	eventually(t, clock, time.Second, "a second question", func() bool { return reg.lookups() > 1 })
+	if len(reg.enqueued) != 0 {
 		t.Error("the same error woke the tenant again")
 	}
 	reg.says("sha256:bb", nil)
@@ -136,7 +136,7 @@ func TestResolverKeepsAnAnswerWhileTheRegistryIsDown(t *testing.T) {
 	if c, err := r.Resolve("acme", runtimeChart); err != nil || c.Digest != "sha256:aa" {
 		t.Errorf("%+v, %v", c, err)
 	}
-	eventually(t, clock, 0, "asking again", func() bool { return reg.questions() == 2 })
+	eventually(t, clock, 0, "asking again", func() bool { return reg.lookups() == 2 })
 	if c, err := r.Resolve("acme", runtimeChart); err != nil || c.Digest != "sha256:aa" {
 		t.Errorf("%+v, %v", c, err)
 	}
@@ -152,10 +152,10 @@ func TestResolverForgetsWhatNobodyAsksFor(t *testing.T) {
 		defer r.mu.Unlock()
 		return len(r.answers) == 0
 	})
-	n := reg.questions()
+	n := reg.lookups()
 	clock.Step(time.Hour)
 	time.Sleep(20 * time.Millisecond)
-	if reg.questions() != n {
+	if reg.lookups() != n {
 		t.Error("it asks on")
 	}
 }
@@ -177,7 +177,7 @@ func TestSourceOf(t *testing.T) {
 // A tenant with slow charts uses only its share of lookups, and all of them finish eventually.
 func TestResolverKeepsNobodyWaitingForAnother(t *testing.T) {
 	slow := make(chan struct{})
-	woken := make(chan string, 4*questions)
+	enqueued := make(chan string, 4*lookups)
 	r := NewResolver(func(ctx context.Context, tenant string, _ ChartSource) (ResolvedChart, error) {
 		if tenant == "evil" {
 			select {
@@ -186,15 +186,15 @@ func TestResolverKeepsNobodyWaitingForAnother(t *testing.T) {
 			}
 		}
 		return ResolvedChart{Digest: "sha256:aa"}, nil
-	}, func(tenant string) { woken <- tenant }, clocktesting.NewFakeClock(epoch))
+	}, func(tenant string) { enqueued <- tenant }, clocktesting.NewFakeClock(epoch))
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan struct{})
 	go func() { _ = r.Start(ctx); close(done) }()
 	t.Cleanup(func() { cancel(); <-done })
-	wake := func(want string) {
+	wantEnqueued := func(want string) {
 		t.Helper()
 		select {
-		case have := <-woken:
+		case have := <-enqueued:
 			if have != want {
 				t.Fatalf("woke %s, not %s", have, want)
 			}
@@ -207,7 +207,7 @@ func TestResolverKeepsNobodyWaitingForAnother(t *testing.T) {
 		s.Values = values
 		return s
 	}
-	for i := range 2 * questions {
+	for i := range 2 * lookups {
 		if _, err := r.Resolve("evil", source(strconv.Itoa(i))); !errors.Is(err, ErrAsking) {
 			t.Fatal(err)
 		}
@@ -215,9 +215,9 @@ func TestResolverKeepsNobodyWaitingForAnother(t *testing.T) {
 	if _, err := r.Resolve("acme", source("acme")); !errors.Is(err, ErrAsking) {
 		t.Fatal(err)
 	}
-	wake("acme")
+	wantEnqueued("acme")
 	close(slow)
-	for range 2 * questions {
-		wake("evil")
+	for range 2 * lookups {
+		wantEnqueued("evil")
 	}
 }

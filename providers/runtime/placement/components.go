@@ -18,7 +18,7 @@ import (
 const maxValues = 32 << 10
 
 // candidates resolves an applicant's components without blocking. A pending lookup enqueues the tenant when it ends.
-func (p *pass) candidates(a Applicant) []Candidate {
+func (p *reconciliation) candidates(a Applicant) []Candidate {
 	if record(a.Request) {
 		return nil
 	}
@@ -35,7 +35,7 @@ func (p *pass) candidates(a Applicant) []Candidate {
 
 // candidate finds a component in the first allowed repository that has it. A failing registry ends the search, because a later one may
 // hold a different chart of the same name.
-func (p *pass) candidate(r v1alpha1.ComponentRequest, pin *v1alpha1.Chart) Candidate {
+func (p *reconciliation) candidate(r v1alpha1.ComponentRequest, pin *v1alpha1.Chart) Candidate {
 	c := Candidate{Request: r}
 	if n := len(r.CanonicalValues()); n > maxValues {
 		c.refuse(steading.ReasonComponentRefused, "its values are %d bytes long, %d are allowed: move some of them to a ConfigMap and name it in valuesFrom", n, maxValues)
@@ -67,7 +67,7 @@ func (p *pass) candidate(r v1alpha1.ComponentRequest, pin *v1alpha1.Chart) Candi
 }
 
 // componentSources returns the repositories to search, in order. A pinned chart keeps its repository while that is allowed.
-func (p *pass) componentSources(r v1alpha1.ComponentRequest, pin *v1alpha1.Chart) []ChartSource {
+func (p *reconciliation) componentSources(r v1alpha1.ComponentRequest, pin *v1alpha1.Chart) []ChartSource {
 	if p.config == nil {
 		return nil
 	}

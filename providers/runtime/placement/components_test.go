@@ -206,7 +206,7 @@ func TestComponentIsTakenFromTheFirstRepositoryThatHasIt(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			p := &pass{Reconciler: &Reconciler{charts: &registries{answers: tc.answers}}, tenant: "acme", config: &v1alpha1.ProviderConfigSpec{
+			p := &reconciliation{Reconciler: &Reconciler{charts: &registries{answers: tc.answers}}, tenant: "acme", config: &v1alpha1.ProviderConfigSpec{
 				Components: []v1alpha1.ComponentRepository{{Prefix: "a"}, {Prefix: "b"}},
 			}}
 			c := p.candidate(tc.asked, tc.pin)
@@ -227,7 +227,7 @@ func TestComponentIsTakenFromTheFirstRepositoryThatHasIt(t *testing.T) {
 // Values can be large, so the grant holds only their digest.
 func TestLedgerHoldsNoValues(t *testing.T) {
 	db := componentAsked("db", `{"a":1}`)
-	p := &pass{decisions: []Decision{{UID: "dev", Held: holding(db, small()).Held}}}
+	p := &reconciliation{decisions: []Decision{{UID: "dev", Held: holding(db, small()).Held}}}
 	e := p.entries()[0]
 	if len(e.Request.Components) != 0 || len(e.Grant.Components) != 1 {
 		t.Errorf("entry %+v", e)

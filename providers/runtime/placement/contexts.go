@@ -22,7 +22,7 @@ import (
 )
 
 // readClusters lists the tenant's Clusters, uncached. It runs after the Placements are read.
-func (p *pass) readClusters(ctx context.Context) error {
+func (p *reconciliation) readClusters(ctx context.Context) error {
 	l := &v1alpha1.ClusterList{}
 	err := p.reader.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: p.tenant})
 	p.clusters = l.Items
@@ -30,7 +30,7 @@ func (p *pass) readClusters(ctx context.Context) error {
 }
 
 // contexts returns the tenant's clusters and the platform's.
-func (p *pass) contexts(config *v1alpha1.ProviderConfigSpec) []Context {
+func (p *reconciliation) contexts(config *v1alpha1.ProviderConfigSpec) []Context {
 	all := make([]Context, 0, len(p.clusters)+1)
 	for i := range p.clusters {
 		all = append(all, contextOf(&p.clusters[i]))
@@ -87,18 +87,18 @@ func (s *State) exposure(g *v1alpha1.Grant) *v1alpha1.Exposure {
 	return nil
 }
 
-// untold returns the current usage of each Cluster and EngineNode whose status is outdated. Environments that are being deleted count.
-func (p *pass) untold() map[client.Object]steading.ContextUse {
+// staleUsage returns the current usage of each Cluster and EngineNode whose status is outdated. Environments that are being deleted count.
+func (p *reconciliation) staleUsage() map[client.Object]steading.ContextUse {
 	used := map[string]int32{}
 	for _, d := range p.decisions {
 		if d.Held != nil {
 			used[d.Held.Grant.Context]++
 		}
 	}
-	untold := map[client.Object]steading.ContextUse{}
+	staleUsage := map[client.Object]steading.ContextUse{}
 	compare := func(o client.Object, c Context, told *steading.ContextUse) {
 		if use := (steading.ContextUse{Used: used[c.Name], Free: max(0, *c.Max-used[c.Name])}); told == nil || *told != use {
-			untold[o] = use
+			staleUsage[o] = use
 		}
 	}
 	for i := range p.clusters {
@@ -107,12 +107,12 @@ func (p *pass) untold() map[client.Object]steading.ContextUse {
 	for i := range p.nodes {
 		compare(&p.nodes[i], machineOf(&p.nodes[i]), p.nodes[i].Status.AtProvider.Environments)
 	}
-	return untold
+	return staleUsage
 }
 
-// tellContexts patches the usage into each context's status.
-func (p *pass) tellContexts(ctx context.Context, untold map[client.Object]steading.ContextUse) error {
-	for c, use := range untold {
+// reportToContexts patches the usage into each context's status.
+func (p *reconciliation) reportToContexts(ctx context.Context, staleUsage map[client.Object]steading.ContextUse) error {
+	for c, use := range staleUsage {
 		patch, err := json.Marshal(map[string]any{"status": map[string]any{"atProvider": map[string]any{"environments": use}}})
 		if err != nil {
 			return errors.Wrap(err, "cannot encode how full a context is")

@@ -91,7 +91,7 @@ func TestStandingHomesWakeAdmission(t *testing.T) {
 	not.Status.AtProvider.Namespace = ""
 	foreign.SetConditions(xpv2.Condition{Type: xpv2.TypeReady, Status: "False", Reason: steading.ReasonForeignNamespace})
 	reported.Status.AtProvider.Environments = &steading.EnvironmentCounts{Total: 1}
-	p := standingChanged()
+	p := namespaceChanged()
 	for name, tc := range map[string]struct {
 		before, after *v1alpha1.Home
 		want          bool

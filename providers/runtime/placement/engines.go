@@ -84,7 +84,7 @@ func (e *engines) workloads(ctx context.Context, from client.Reader, of client.M
 }
 
 // readMachines reads the tenant's EngineNodes and Workloads from the cache.
-func (p *pass) readMachines(ctx context.Context) (err error) {
+func (p *reconciliation) readMachines(ctx context.Context) (err error) {
 	if !p.engines.cached.Load() {
 		return nil
 	}

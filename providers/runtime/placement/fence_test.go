@@ -67,12 +67,12 @@ func newStory(t *testing.T, seed uint64) *story {
 func (s *story) play() {
 	for range 12 {
 		s.happen()
-		s.pass(s.rand.IntN(2))
+		s.runWriter(s.rand.IntN(2))
 	}
 	// Without interference, a few reconciles must decide and publish everything.
 	s.failing, s.depth = false, 1
 	for range 3 {
-		s.pass(0)
+		s.runWriter(0)
 	}
 	s.settled()
 	if s.granted == 0 {
@@ -80,7 +80,7 @@ func (s *story) play() {
 	}
 }
 
-func (s *story) pass(writer int) {
+func (s *story) runWriter(writer int) {
 	_, _ = s.writers[writer].Reconcile(context.Background(), acme) // It may fail: calls do.
 	s.check()
 }
@@ -133,7 +133,7 @@ func (s *story) interrupt(writer int) error {
 	defer func() { s.depth-- }()
 	switch n := s.rand.IntN(20); {
 	case n < 3:
-		s.pass(1 - writer)
+		s.runWriter(1 - writer)
 	case n < 5:
 		s.happen()
 	case n < 6 && s.failing:

@@ -39,7 +39,7 @@ func secretRef(name string) *steading.LocalSecretReference {
 }
 
 // image returns what the applicant would run on a machine, or why that is not known. Both are empty while a registry is asked.
-func (p *pass) image(a Applicant) (_ *steading.ChosenImage, problem string) {
+func (p *reconciliation) image(a Applicant) (_ *steading.ChosenImage, problem string) {
 	// A resize must not switch between the tenant's image and the canonical one.
 	if h := a.Held; h != nil && h.Grant.OnMachine() && h.Grant.Version == a.Request.Version && h.Grant.Image.Choice != steading.ImageClaim && a.asked().Image == "" {
 		return h.Grant.Image, ""

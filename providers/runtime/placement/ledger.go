@@ -17,7 +17,7 @@ import (
 
 // writeLedger stores the current grants if they changed. The write carries the resourceVersion that was read, so it fails after a
 // concurrent grant.
-func (p *pass) writeLedger(ctx context.Context) error {
+func (p *reconciliation) writeLedger(ctx context.Context) error {
 	entries := p.entries()
 	switch {
 	case p.ledger == nil && len(entries) == 0:
@@ -33,7 +33,7 @@ func (p *pass) writeLedger(ctx context.Context) error {
 	return errors.Wrapf(p.client.Update(ctx, p.ledger), "cannot write the ledger of tenant %s", p.tenant)
 }
 
-func (p *pass) createLedger(ctx context.Context, entries []v1alpha1.LedgerEntry) error {
+func (p *reconciliation) createLedger(ctx context.Context, entries []v1alpha1.LedgerEntry) error {
 	p.ledger = &v1alpha1.Ledger{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: names.SystemNamespace,
@@ -45,13 +45,13 @@ func (p *pass) createLedger(ctx context.Context, entries []v1alpha1.LedgerEntry)
 	return errors.Wrapf(p.client.Create(ctx, p.ledger), "cannot make the ledger of tenant %s", p.tenant)
 }
 
-func (p *pass) deleteLedger(ctx context.Context) error {
+func (p *reconciliation) deleteLedger(ctx context.Context) error {
 	err := p.client.Delete(ctx, p.ledger, client.Preconditions{UID: &p.ledger.UID, ResourceVersion: &p.ledger.ResourceVersion})
 	return errors.Wrapf(client.IgnoreNotFound(err), "cannot delete the ledger of tenant %s", p.tenant)
 }
 
 // entries returns the desired Ledger entries, sorted by Placement.
-func (p *pass) entries() []v1alpha1.LedgerEntry {
+func (p *reconciliation) entries() []v1alpha1.LedgerEntry {
 	name := make(map[types.UID]string, len(p.placements))
 	for i := range p.placements {
 		name[p.placements[i].UID] = p.placements[i].Name

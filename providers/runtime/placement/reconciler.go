@@ -83,7 +83,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 }
 
 // finish publishes the decisions after the Ledger is written, and schedules the next reconcile.
-func (r *Reconciler) finish(ctx context.Context, p *pass) (reconcile.Result, error) {
+func (r *Reconciler) finish(ctx context.Context, p *reconciliation) (reconcile.Result, error) {
 	settled, err := p.writePlacements(ctx)
 	if err != nil {
 		return reconcile.Result{}, err
@@ -111,8 +111,8 @@ func (r *Reconciler) finish(ctx context.Context, p *pass) (reconcile.Result, err
 // lost reports whether a write lost against another writer.
 func lost(err error) bool { return kerrors.IsConflict(err) || kerrors.IsAlreadyExists(err) }
 
-// pass holds the state of one reconcile of a tenant.
-type pass struct {
+// reconciliation holds the state of one reconcile of a tenant.
+type reconciliation struct {
 	*Reconciler
 	tenant     string
 	ledger     *v1alpha1.Ledger
@@ -134,8 +134,8 @@ type pass struct {
 
 // read loads the tenant's Ledger, Placements, Clusters and Home, uncached. The Ledger is read first, so an entry without a listed
 // Placement always means a deleted one, never a new one.
-func (r *Reconciler) read(ctx context.Context, tenant string) (*pass, error) {
-	p := &pass{Reconciler: r, tenant: tenant, gone: map[int]bool{}, standing: map[int]kit.Standing{}}
+func (r *Reconciler) read(ctx context.Context, tenant string) (*reconciliation, error) {
+	p := &reconciliation{Reconciler: r, tenant: tenant, gone: map[int]bool{}, standing: map[int]kit.Standing{}}
 	key := client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Home(tenant)}
 
 	ledger := &v1alpha1.Ledger{}
@@ -169,7 +169,7 @@ func (r *Reconciler) read(ctx context.Context, tenant string) (*pass, error) {
 	return p, nil
 }
 
-func (p *pass) decide(ctx context.Context) error {
+func (p *reconciliation) decide(ctx context.Context) error {
 	if err := p.addFinalizers(ctx); err != nil {
 		return err
 	}

@@ -16,7 +16,7 @@ import (
 )
 
 // releases lists the tenant's Releases by composite UID. They are the cache's own objects and must not be modified.
-func (p *pass) releases(ctx context.Context) (map[types.UID][]*v1alpha1.Release, error) {
+func (p *reconciliation) releases(ctx context.Context) (map[types.UID][]*v1alpha1.Release, error) {
 	l := &v1alpha1.ReleaseList{}
 	err := p.client.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: p.tenant}, client.UnsafeDisableDeepCopy)
 	all := map[types.UID][]*v1alpha1.Release{}
@@ -28,7 +28,7 @@ func (p *pass) releases(ctx context.Context) (map[types.UID][]*v1alpha1.Release,
 }
 
 // observe copies the Releases' status into the applicant and evaluates its schedule.
-func (p *pass) observe(a *Applicant, pl *v1alpha1.Placement, releases []*v1alpha1.Release) {
+func (p *reconciliation) observe(a *Applicant, pl *v1alpha1.Placement, releases []*v1alpha1.Release) {
 	t := timetable{
 		request: a.Request, policy: p.state.Policy, before: pl.Status.AtProvider.Schedule,
 		changed: pl.Generation != pl.Status.AtProvider.DecidedGeneration, created: pl.CreationTimestamp.Time, now: p.clock.Now(),

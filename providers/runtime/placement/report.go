@@ -54,7 +54,7 @@ func (r *reports) forget(tenant string) {
 }
 
 // report writes changed usage to the Home and the contexts. If it is rate limited, it returns the remaining delay.
-func (p *pass) report(ctx context.Context) (time.Duration, error) {
+func (p *reconciliation) report(ctx context.Context) (time.Duration, error) {
 	if p.home == nil {
 		p.reports.forget(p.tenant)
 		return 0, nil
@@ -63,14 +63,14 @@ func (p *pass) report(ctx context.Context) (time.Duration, error) {
 	if err != nil {
 		return 0, err
 	}
-	untold := p.untold()
-	if len(untold) == 0 && equality.Semantic.DeepEqual(want, reported(p.home)) {
+	staleUsage := p.staleUsage()
+	if len(staleUsage) == 0 && equality.Semantic.DeepEqual(want, reported(p.home)) {
 		return 0, nil
 	}
 	if wait := p.reports.wait(p.tenant); wait > 0 {
 		return wait, nil
 	}
-	if err := p.tellContexts(ctx, untold); err != nil {
+	if err := p.reportToContexts(ctx, staleUsage); err != nil {
 		return 0, err
 	}
 	if equality.Semantic.DeepEqual(want, reported(p.home)) {
@@ -95,7 +95,7 @@ func reported(h *v1alpha1.Home) v1alpha1.HomeObservation {
 }
 
 // observation computes the tenant's current usage.
-func (p *pass) observation(ctx context.Context) (v1alpha1.HomeObservation, error) {
+func (p *reconciliation) observation(ctx context.Context) (v1alpha1.HomeObservation, error) {
 	events, err := usage.Recent(ctx, p.client, p.tenant, recent)
 	if err != nil {
 		return v1alpha1.HomeObservation{}, err

@@ -13,7 +13,7 @@ import (
 
 // release sets each reservation to the usage that the Boundary reports above the grant. Without a current report, as during an outage,
 // the reservation stays.
-func (p *pass) release(ctx context.Context, held map[types.UID]*Holding) error {
+func (p *reconciliation) release(ctx context.Context, held map[types.UID]*Holding) error {
 	boundaries, err := p.boundaries(ctx, p.client)
 	if err != nil {
 		return err
@@ -37,7 +37,7 @@ func (p *pass) release(ctx context.Context, held map[types.UID]*Holding) error {
 
 // reservedAnew reports whether this reconcile added a reservation. That needs a requeue: if a size was raised and lowered at once, the
 // Boundary never changed and causes no event.
-func (p *pass) reservedAnew() bool {
+func (p *reconciliation) reservedAnew() bool {
 	for i, d := range p.decisions {
 		before := p.state.Applicants[i].Held
 		if d.Held != nil && d.Held.Reserved != nil && (before == nil || before.Reserved == nil) {
@@ -48,7 +48,7 @@ func (p *pass) reservedAnew() bool {
 }
 
 // boundaries lists the tenant's Boundaries by composite UID.
-func (p *pass) boundaries(ctx context.Context, from client.Reader) (map[types.UID]*v1alpha1.Boundary, error) {
+func (p *reconciliation) boundaries(ctx context.Context, from client.Reader) (map[types.UID]*v1alpha1.Boundary, error) {
 	l := &v1alpha1.BoundaryList{}
 	err := from.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: p.tenant})
 	if err != nil {

@@ -40,7 +40,7 @@ func Setup(mgr manager.Manager, o kit.Options, ask ResolveFunc) error {
 	watches := []source.Source{
 		trigger,
 		r.engines.watch(mgr, o.Log),
-		kit.Watch(mgr, &v1alpha1.Home{}, kit.ToTenant, predicate.Or(resource.DesiredStateChanged(), standingChanged())),
+		kit.Watch(mgr, &v1alpha1.Home{}, kit.ToTenant, predicate.Or(resource.DesiredStateChanged(), namespaceChanged())),
 		kit.Watch(mgr, &v1alpha1.Cluster{}, kit.ToTenant, contextChanged()),
 		kit.Watch(mgr, &v1alpha1.Edge{}, kit.ToTenant, kit.Gone()),
 		kit.Watch(mgr, &v1alpha1.Boundary{}, kit.ToTenant, predicate.Or(kit.Gone(), quotaCounted())),
@@ -66,9 +66,9 @@ func newReconciler(c client.Client, uncached client.Reader, o kit.Options, chart
 	}
 }
 
-// standingChanged selects a Home that gained or lost its namespace.
-func standingChanged() predicate.Predicate {
-	return kit.Changed(func(before, now *v1alpha1.Home) bool { return stands(before) != stands(now) })
+// namespaceChanged selects a Home that gained or lost its namespace.
+func namespaceChanged() predicate.Predicate {
+	return kit.Changed(func(before, now *v1alpha1.Home) bool { return hasNamespace(before) != hasNamespace(now) })
 }
 
 // quotaCounted selects a Boundary whose quota status changed.

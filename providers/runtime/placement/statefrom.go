@@ -21,7 +21,7 @@ import (
 )
 
 // readState gathers what the decision depends on.
-func (p *pass) readState(ctx context.Context) error {
+func (p *reconciliation) readState(ctx context.Context) error {
 	p.state = State{Tenant: p.tenant, Floor: p.floor}
 	p.settings()
 
@@ -37,7 +37,7 @@ func (p *pass) readState(ctx context.Context) error {
 }
 
 // settings copies the tenant's settings from its Home.
-func (p *pass) settings() {
+func (p *reconciliation) settings() {
 	settings := steading.TenantSpec{}
 	switch {
 	case p.home == nil:
@@ -48,7 +48,7 @@ func (p *pass) settings() {
 		// Claims in that namespace may belong to an earlier tenant of the same name.
 		p.state.Closed = fmt.Sprintf("tenant %s has no namespace of its own: see the condition HomeReady of the Tenant", p.tenant)
 	default:
-		p.state.Unknown = !stands(p.home)
+		p.state.Unknown = !hasNamespace(p.home)
 	}
 	if p.home != nil {
 		settings = p.home.Spec.ForProvider.Settings
@@ -65,8 +65,8 @@ func (p *pass) settings() {
 	}
 }
 
-// stands reports whether the tenant has its namespace.
-func stands(h *v1alpha1.Home) bool {
+// hasNamespace reports whether the tenant has its namespace.
+func hasNamespace(h *v1alpha1.Home) bool {
 	return h.Status.AtProvider.Namespace != "" && !foreign(h)
 }
 
@@ -76,7 +76,7 @@ func foreign(h *v1alpha1.Home) bool {
 }
 
 // readConfig reads the provider config that the tenant's Home names.
-func (p *pass) readConfig(ctx context.Context) error {
+func (p *reconciliation) readConfig(ctx context.Context) error {
 	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, p.client, cmp.Or(p.home, &v1alpha1.Home{}))
 	if err == nil {
 		p.config, p.state.MachineFloor = &config, config.MachineFloor
@@ -86,7 +86,7 @@ func (p *pass) readConfig(ctx context.Context) error {
 }
 
 // chart resolves the runtime chart for new grants.
-func (p *pass) chart() {
+func (p *reconciliation) chart() {
 	if p.config == nil {
 		p.state.ChartProblem = fmt.Sprintf("the operator has not applied the ClusterProviderConfig %s of group %s, which names the runtime's chart",
 			names.DefaultProviderConfig, v1alpha1.Group)
@@ -112,7 +112,7 @@ func (p *pass) chart() {
 }
 
 // applicants builds an Applicant for each Placement whose environment is not gone.
-func (p *pass) applicants(ctx context.Context) error {
+func (p *reconciliation) applicants(ctx context.Context) error {
 	claimed, err := p.claims(ctx)
 	if err != nil {
 		return err
@@ -155,7 +155,7 @@ func (p *pass) applicants(ctx context.Context) error {
 }
 
 // resolveRequests looks up the image or the charts of each applicant that will be decided on.
-func (p *pass) resolveRequests() {
+func (p *reconciliation) resolveRequests() {
 	all := p.state.Applicants
 	for i := range all {
 		switch a := p.state.subject(all[i], func(j int) *Holding { return all[j].Held }); {
@@ -170,7 +170,7 @@ func (p *pass) resolveRequests() {
 
 // claims returns the creation time of each Environment claim. Cached metadata is enough, because only the order of decisions depends
 // on it.
-func (p *pass) claims(ctx context.Context) (map[string]time.Time, error) {
+func (p *reconciliation) claims(ctx context.Context) (map[string]time.Time, error) {
 	undecided := slices.ContainsFunc(p.placements, func(pl v1alpha1.Placement) bool {
 		return pl.Status.AtProvider.DecidedGeneration != pl.Generation || pl.Status.AtProvider.Refusal != nil
 	})
@@ -191,7 +191,7 @@ func (p *pass) claims(ctx context.Context) (map[string]time.Time, error) {
 
 // holdings returns the Ledger's grants by Placement UID. A grant that appears only in a Placement's status means that the Ledger was
 // lost; it still counts.
-func (p *pass) holdings() map[types.UID]*Holding {
+func (p *reconciliation) holdings() map[types.UID]*Holding {
 	held := map[types.UID]*Holding{}
 	for i := range p.placements {
 		if g := p.placements[i].Status.AtProvider.Grant; g != nil {

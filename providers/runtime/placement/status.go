@@ -18,7 +18,7 @@ import (
 )
 
 // writePlacements writes the decisions to the Placements. It returns false after a conflict, which calls for a new decision.
-func (p *pass) writePlacements(ctx context.Context) (settled bool, err error) {
+func (p *reconciliation) writePlacements(ctx context.Context) (settled bool, err error) {
 	decided := make(map[types.UID]Decision, len(p.decisions))
 	for _, d := range p.decisions {
 		decided[d.UID] = d
@@ -37,7 +37,7 @@ func (p *pass) writePlacements(ctx context.Context) (settled bool, err error) {
 	return settled, nil
 }
 
-func (p *pass) writePlacement(ctx context.Context, i int, d Decision) error {
+func (p *reconciliation) writePlacement(ctx context.Context, i int, d Decision) error {
 	pl := &p.placements[i]
 	if p.gone[i] {
 		return p.letGo(ctx, pl)
@@ -68,7 +68,7 @@ func (p *pass) writePlacement(ctx context.Context, i int, d Decision) error {
 }
 
 // mark copies a decision into a Placement's status.
-func (p *pass) mark(pl *v1alpha1.Placement, d Decision) {
+func (p *reconciliation) mark(pl *v1alpha1.Placement, d Decision) {
 	o := &pl.Status.AtProvider
 	o.DecidedGeneration = pl.Generation
 	o.Refusal, o.Plan = d.Refusal, d.Plan

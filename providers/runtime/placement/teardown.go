@@ -22,7 +22,7 @@ import (
 const finalizer = managed.FinalizerName
 
 // addFinalizers runs before any grant, so that a Placement with a grant cannot disappear unnoticed.
-func (p *pass) addFinalizers(ctx context.Context) error {
+func (p *reconciliation) addFinalizers(ctx context.Context) error {
 	for i := range p.placements {
 		pl := &p.placements[i]
 		if meta.WasDeleted(pl) || meta.IsPaused(pl) || !controllerutil.AddFinalizer(pl, finalizer) {
@@ -41,7 +41,7 @@ func (p *pass) addFinalizers(ctx context.Context) error {
 }
 
 // tearDown finds the deleted or expired Placements whose environment is gone, and records their usage events.
-func (p *pass) tearDown(ctx context.Context) error {
+func (p *reconciliation) tearDown(ctx context.Context) error {
 	deleted := false
 	for i := range p.placements {
 		deleted = deleted || leaves(&p.placements[i])
@@ -85,7 +85,7 @@ func expired(pl *v1alpha1.Placement) bool {
 }
 
 // recordDeleted records the usage event Deleted if the environment was ever provisioned.
-func (p *pass) recordDeleted(ctx context.Context, pl *v1alpha1.Placement) error {
+func (p *reconciliation) recordDeleted(ctx context.Context, pl *v1alpha1.Placement) error {
 	if !controllerutil.ContainsFinalizer(pl, finalizer) {
 		return nil
 	}
@@ -102,7 +102,7 @@ func (p *pass) recordDeleted(ctx context.Context, pl *v1alpha1.Placement) error 
 }
 
 // letGo removes a Placement's finalizer. Its Ledger entry must be gone first.
-func (p *pass) letGo(ctx context.Context, pl *v1alpha1.Placement) error {
+func (p *reconciliation) letGo(ctx context.Context, pl *v1alpha1.Placement) error {
 	if !controllerutil.RemoveFinalizer(pl, finalizer) {
 		return nil
 	}

@@ -38,7 +38,7 @@ func limitedTo(w *enginev1.Workload, caps steading.Resources) bool {
 }
 
 // releaseOnMachines frees what is still reserved after a size was lowered, once the container has the lower limits.
-func (p *pass) releaseOnMachines(ctx context.Context, held map[types.UID]*Holding) error {
+func (p *reconciliation) releaseOnMachines(ctx context.Context, held map[types.UID]*Holding) error {
 	for i := range p.placements {
 		h, composite := held[p.placements[i].UID], p.placements[i].Spec.ForProvider.Identity.UID
 		if h == nil || h.Reserved == nil || !limitedTo(p.workloads[composite], *h.Grant.Caps) {
@@ -57,7 +57,7 @@ func (p *pass) releaseOnMachines(ctx context.Context, held map[types.UID]*Holdin
 }
 
 // recordServed records a ready Workload's usage events, and then notes the deployment in the Placement's status.
-func (p *pass) recordServed(ctx context.Context, pl *v1alpha1.Placement) error {
+func (p *reconciliation) recordServed(ctx context.Context, pl *v1alpha1.Placement) error {
 	id, o := pl.Spec.ForProvider.Identity, &pl.Status.AtProvider
 	w := p.workloads[id.UID]
 	if !serves(w) || o.Grant == nil {

@@ -64,7 +64,7 @@ func (e *helmEngine) comparedWith(tried []*helm.Release) (*storage.Storage, erro
 	if err != nil {
 		return nil, errors.Wrapf(err, "cannot put together what there is of Helm release %s", e.name)
 	}
-	return storage.Init(inDisguise{Driver: e.cfg.Releases.Driver, revision: from.Version, own: from.Manifest, shown: string(m)}), nil
+	return storage.Init(manifestOverride{Driver: e.cfg.Releases.Driver, revision: from.Version, own: from.Manifest, shown: string(m)}), nil
 }
 
 // gather merges the revisions' manifests into the last one's record, because Helm forgets the others. That revision must be failed or
@@ -108,15 +108,15 @@ func together(rs ...*helm.Release) (manifest, error) {
 	return manifestOf(all)
 }
 
-// inDisguise is a storage driver that substitutes the manifest of one revision.
-type inDisguise struct {
+// manifestOverride is a storage driver that substitutes the manifest of one revision.
+type manifestOverride struct {
 	driver.Driver
 	revision   int
 	own, shown string
 }
 
 // Query returns the revision with the substitute manifest.
-func (d inDisguise) Query(labels map[string]string) ([]*helm.Release, error) {
+func (d manifestOverride) Query(labels map[string]string) ([]*helm.Release, error) {
 	rs, err := d.Driver.Query(labels)
 	out := slices.Clone(rs)
 	for i, r := range out {
@@ -126,11 +126,11 @@ func (d inDisguise) Query(labels map[string]string) ([]*helm.Release, error) {
 }
 
 // Update stores the revision with its original manifest.
-func (d inDisguise) Update(key string, r *helm.Release) error {
+func (d manifestOverride) Update(key string, r *helm.Release) error {
 	return d.Driver.Update(key, d.with(d.own, r))
 }
 
-func (d inDisguise) with(manifest string, r *helm.Release) *helm.Release {
+func (d manifestOverride) with(manifest string, r *helm.Release) *helm.Release {
 	if r.Version != d.revision {
 		return r
 	}

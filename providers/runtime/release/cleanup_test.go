@@ -41,12 +41,12 @@ func changedJobIsReplaced(t *testing.T, s site) {
 		t.Errorf("Jobs %v, want a new one only for the new image", uids)
 	}
 	err := s.deploy(t.Context(), of("3", strings.ReplaceAll(server, "a: b", "a: c")))
-	wantError(t, errors.New(sight{last: &operation{err: err}}.whyFailed()), "spec.selector: field is immutable")
+	wantError(t, errors.New(observation{last: &operation{err: err}}.whyFailed()), "spec.selector: field is immutable")
 }
 
 func TestAnErrorStaysDuringTheNextAttempt(t *testing.T) {
 	said := v1alpha1.ReleaseObservation{State: v1alpha1.ReleaseFailed, Reason: "DeployFailed", Message: "the first error"}
-	v := sight{status: said, last: &operation{kind: deploying, running: true, attempts: 2}}.judge()
+	v := observation{status: said, last: &operation{kind: deploying, running: true, attempts: 2}}.judge()
 	if v.state != said.State || v.message != said.Message {
 		t.Errorf("got %+v", v)
 	}

@@ -106,7 +106,7 @@ func TestHelmsErrorsQuoteNoSecret(t *testing.T) {
 	const password = "correct horse battery"
 	w := newWorld(t)
 	w.values = map[string]any{"password": password}
-	w.secrecy.add(w.values)
+	w.redactor.add(w.values)
 	w.template = `{{ fail (printf "%s is too short" .Values.password) }}`
 	w.want(component("1"))
 	w.settle()
@@ -116,7 +116,7 @@ func TestHelmsErrorsQuoteNoSecret(t *testing.T) {
 }
 
 func TestRedact(t *testing.T) {
-	var s secrecy
+	var s redactor
 	s.add(map[string]any{"a": "hunter2!", "l": []any{"line one\nline two", 4711.0, true, nil, "ab"}, "q": `with "quotes"`})
 	cause := errors.New("cause")
 	for say, want := range map[string]string{
@@ -141,7 +141,7 @@ func TestRedact(t *testing.T) {
 		t.Error("no error is one")
 	}
 	// Package render cuts off what is longer, and may do so in the middle of a value.
-	if err := s.redact(errors.New(strings.Repeat("hunter", longestSaid))); strings.Contains(err.Error(), "hunter") {
+	if err := s.redact(errors.New(strings.Repeat("hunter", longestError))); strings.Contains(err.Error(), "hunter") {
 		t.Error("half a value is said at the end of a long error")
 	}
 }
@@ -326,7 +326,7 @@ func TestWakeWhoIsConcerned(t *testing.T) {
 		for _, name := range tc.want {
 			want = append(want, reconcile.Request{NamespacedName: types.NamespacedName{Namespace: names.SystemNamespace, Name: name}})
 		}
-		if diff := cmp.Diff(want, waker{cache: w}.object("platform", tc.object)); diff != "" {
+		if diff := cmp.Diff(want, enqueuer{cache: w}.object("platform", tc.object)); diff != "" {
 			t.Errorf("%s: -want +got\n%s", what, diff)
 		}
 	}

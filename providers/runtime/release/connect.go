@@ -54,7 +54,7 @@ func connectHelm(ctx context.Context, t *target.Target, r *render.Renderer, p v1
 	if err != nil {
 		return nil, err
 	}
-	w := &witness{}
+	w := &failureRecorder{}
 	cfg = w.of(cfg)
 	cs, err := kubernetes.NewForConfig(cfg)
 	if err != nil {
@@ -81,7 +81,7 @@ func connectHelm(ctx context.Context, t *target.Target, r *render.Renderer, p v1
 		cluster:  cs,
 		name:     p.ReleaseName,
 		live:     liveIn(ctx, m, t.Mapper),
-		witness:  w,
+		failures: w,
 		stamp:    stampOf(p, t.Mapper),
 	}
 	e.cfg.KubeClient = kubeClient{Client: kc, engine: e, await: func(job string) error {

@@ -37,8 +37,8 @@ type helmEngine struct {
 	name string
 	// live reads existing objects, to check their owner.
 	live live
-	// witness records transient request failures. May be nil.
-	witness *witness
+	// failures records transient request failures. May be nil.
+	failures *failureRecorder
 	// cluster is used to check the deployer's permissions. May be nil.
 	cluster kubernetes.Interface
 	// wait configures the wait for hooks. The error of a failed hook goes into failedHook.
@@ -122,7 +122,7 @@ func (e *helmEngine) install(p prepared) error {
 	in.Timeout = operationTimeout
 	in.DisableHooks, in.SkipCRDs, in.DisableOpenAPIValidation = !p.runHooks, true, true
 	_, err := in.Run(p.chart, p.values)
-	return e.witness.judge(err)
+	return e.failures.judge(err)
 }
 
 func (e *helmEngine) upgrade(p prepared) error {
@@ -144,7 +144,7 @@ func (e *helmEngine) upgrade(p prepared) error {
 	up.ResetValues = true
 	up.DisableHooks, up.SkipCRDs, up.DisableOpenAPIValidation = !p.runHooks, true, true
 	_, err = up.Run(e.name, p.chart, p.values)
-	return e.witness.judge(err)
+	return e.failures.judge(err)
 }
 
 // rollback redeploys an earlier revision's objects and removes those of later attempts. It is implemented as an upgrade, so that the
@@ -246,7 +246,7 @@ func (e *helmEngine) imageOf(revision int64) (string, error) {
 func (e *helmEngine) repaired() (*helm.Release, error) {
 	last, err := e.cfg.Releases.Last(e.name)
 	if errors.Is(err, driver.ErrReleaseNotFound) {
-		return nil, nil //nolint:nilnil // Nil is what there is.
+		return nil, nil //nolint:nilnil // Nil means not found.
 	}
 	if err != nil {
 		return nil, errors.Wrapf(err, "cannot read Helm release %s", e.name)

@@ -74,7 +74,7 @@ func (j *hookJob) await(ctx context.Context) error {
 			if ended, err := j.outcome(ctx, job); ended {
 				return err
 			}
-			r = j.look(ctx, job)
+			r = j.inspect(ctx, job)
 		}
 		if r.reason == steading.ReasonUnschedulable {
 			scheduled = min(waited, patience)
@@ -86,7 +86,7 @@ func (j *hookJob) await(ctx context.Context) error {
 		case waited-well > cmp.Or(j.stuck, RollbackAfter):
 			why = r.message
 		case waited-scheduled > timeout:
-			why = fmt.Sprintf("it did not end within %s, the operator's hookTimeout%s", timeout, j.lastWords(ctx))
+			why = fmt.Sprintf("it did not end within %s, the operator's hookTimeout%s", timeout, j.lastOutput(ctx))
 		case j.progress != nil && !j.progress(rollout{reason: r.reason, message: fmt.Sprintf("hook Job %q: %s", j.name, r.message)}):
 			why = "it was interrupted"
 		default:
@@ -117,14 +117,14 @@ func (j *hookJob) outcome(ctx context.Context, job *batchv1.Job) (ended bool, er
 		case c.Type == batchv1.JobComplete:
 			return true, nil
 		case c.Type == batchv1.JobFailed:
-			return true, errors.New(c.Reason + j.lastWords(ctx))
+			return true, errors.New(c.Reason + j.lastOutput(ctx))
 		}
 	}
 	return false, nil
 }
 
-// look finds what keeps a Job's pod from running. An exited container is no failure here, because the Job retries it.
-func (j *hookJob) look(ctx context.Context, job *batchv1.Job) rollout {
+// inspect finds what keeps a Job's pod from running. An exited container is no failure here, because the Job retries it.
+func (j *hookJob) inspect(ctx context.Context, job *batchv1.Job) rollout {
 	if len(j.pods) == 0 {
 		if events, err := readEvents(ctx, j.cluster, j.namespace, job.UID); err == nil && refusalIn(events, time.Time{}) != "" {
 			return refusedPod(refusalIn(events, time.Time{}))
@@ -141,8 +141,8 @@ func (j *hookJob) look(ctx context.Context, job *batchv1.Job) rollout {
 	return j.running()
 }
 
-// lastWords returns a message suffix with the output of the newest failed or running container.
-func (j *hookJob) lastWords(ctx context.Context) string {
+// lastOutput returns a message suffix with the output of the newest failed or running container.
+func (j *hookJob) lastOutput(ctx context.Context) string {
 	for _, pod := range j.pods {
 		for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 			switch t := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated); {

@@ -28,7 +28,7 @@ func TestLastWordsFromTheLog(t *testing.T) {
 			api := httptest.NewServer(mux)
 			defer api.Close()
 			j := hookJob{cluster: kubernetes.NewForConfigOrDie(&rest.Config{Host: api.URL}), namespace: "acme-dev", pods: []corev1.Pod{pod}}
-			if got := j.lastWords(t.Context()); got != tc.want {
+			if got := j.lastOutput(t.Context()); got != tc.want {
 				t.Errorf("got %.200q, want %q", got, tc.want)
 			}
 		})

@@ -82,9 +82,9 @@ func image(p v1alpha1.ReleaseParameters, tenant string) string {
 	return names.RuntimeImage(p.Registry.Prefix, tenant) + ":" + p.Version
 }
 
-// stands reports whether a chosen image still matches the requested version and registry. It is then kept, so that a restart or resize
+// imageMatches reports whether a chosen image still matches the requested version and registry. It is then kept, so that a restart or resize
 // never changes the image.
-func stands(i *steading.ChosenImage, p v1alpha1.ReleaseParameters) bool {
+func imageMatches(i *steading.ChosenImage, p v1alpha1.ReleaseParameters) bool {
 	switch {
 	case i == nil:
 		return false

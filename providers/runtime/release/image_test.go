@@ -111,7 +111,7 @@ func TestStands(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			if got := stands(tc.image, tc.p); got != tc.want {
+			if got := imageMatches(tc.image, tc.p); got != tc.want {
 				t.Errorf("%s: got %v", tc.reason, got)
 			}
 		})

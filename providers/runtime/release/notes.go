@@ -16,7 +16,7 @@ import (
 )
 
 // notes returns warnings about a deployed release for its status message. It reads the clusters only through caches.
-func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s sight) string {
+func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s observation) string {
 	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
 	if s.status.Deployed == nil || s.status.Deployed.Version != versionOf(p) {
 		st.Digests = nil

@@ -29,11 +29,11 @@ const (
 
 // operations runs Helm operations in goroutines, one per release at a time. The manager cancels them on shutdown.
 type operations struct {
-	clock clock.Clock
-	wake  func(types.NamespacedName)
-	ctx   context.Context //nolint:containedctx // Of all operations, which outlive the reconcile that begins them.
-	end   context.CancelFunc
-	wg    sync.WaitGroup
+	clock   clock.Clock
+	enqueue func(types.NamespacedName)
+	ctx     context.Context //nolint:containedctx // Of all operations, which outlive the reconcile that begins them.
+	end     context.CancelFunc
+	wg      sync.WaitGroup
 
 	mu   sync.Mutex
 	last map[types.NamespacedName]*operation
@@ -54,9 +54,9 @@ type operation struct {
 	interrupted bool
 }
 
-func newOperations(c clock.Clock, wake func(types.NamespacedName)) *operations {
+func newOperations(c clock.Clock, enqueue func(types.NamespacedName)) *operations {
 	ctx, end := context.WithCancel(context.Background())
-	return &operations{clock: c, wake: wake, ctx: ctx, end: end, last: map[types.NamespacedName]*operation{}}
+	return &operations{clock: c, enqueue: enqueue, ctx: ctx, end: end, last: map[types.NamespacedName]*operation{}}
 }
 
 // Start ends the operations when the manager ends.
@@ -106,7 +106,7 @@ func (o *operations) begin(release types.NamespacedName, kind, request string, r
 		image, err := run(ctx)
 		o.finish(release, op, image, err)
 		observe(kind, err, o.clock.Since(began))
-		o.wake(release)
+		o.enqueue(release)
 	}()
 }
 
@@ -118,7 +118,7 @@ func (o *operations) progress(release types.NamespacedName, hook rollout) bool {
 	op.hook = hook
 	o.mu.Unlock()
 	if changed {
-		o.wake(release)
+		o.enqueue(release)
 	}
 	return !interrupted
 }

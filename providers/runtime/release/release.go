@@ -83,7 +83,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State
 	if paused, err := e.paused(ctx, mg); paused || err != nil {
 		return kit.Current, err
 	}
-	s, err := e.look(ctx, mg)
+	s, err := e.inspect(ctx, mg)
 	if err != nil {
 		return kit.Unknown, err
 	}
@@ -118,7 +118,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State
 	return kit.CurrentIf(v.act == nothing), nil
 }
 
-func (e *external) circumstancesOf(release types.NamespacedName, s sight) circumstances {
+func (e *external) circumstancesOf(release types.NamespacedName, s observation) circumstances {
 	return circumstances{content: contentOf(s.parameters, s.from), served: s.status.Deployed != nil, wait: hookWait{
 		timeout: e.hookTimeout, patience: e.patience, stuck: e.rollbackAfter,
 		progress: func(hook rollout) bool { return e.operations.progress(release, hook) },
@@ -130,18 +130,18 @@ func (e *external) namespace(ctx context.Context, name string) (*corev1.Namespac
 	ns := &corev1.Namespace{}
 	err := e.client.Get(ctx, client.ObjectKey{Name: name}, ns)
 	if kerrors.IsNotFound(err) {
-		return nil, nil //nolint:nilnil // Nil is what there is.
+		return nil, nil //nolint:nilnil // Nil means not found.
 	}
 	return ns, errors.Wrapf(err, "cannot read namespace %s", name)
 }
 
-// look gathers the inputs of a verdict.
-func (e *external) look(ctx context.Context, mg *v1alpha1.Release) (sight, error) {
+// inspect gathers the inputs of a verdict.
+func (e *external) inspect(ctx context.Context, mg *v1alpha1.Release) (observation, error) {
 	p, err := exact(ctx, e.system, mg.Spec.ForProvider)
 	if err != nil {
-		return sight{}, err
+		return observation{}, err
 	}
-	s := sight{
+	s := observation{
 		parameters:    p,
 		status:        mg.Status.AtProvider,
 		last:          e.operations.of(keyOf(mg)),
@@ -244,7 +244,7 @@ func (e *external) rollout(ctx context.Context, mg *v1alpha1.Release, last recor
 }
 
 // report writes the verdict to the Release's status.
-func (e *external) report(ctx context.Context, mg *v1alpha1.Release, s sight, v verdict) error {
+func (e *external) report(ctx context.Context, mg *v1alpha1.Release, s observation, v verdict) error {
 	st := &mg.Status.AtProvider
 	if last := s.history.last(); last != nil {
 		st.Revision = last.revision
@@ -335,15 +335,15 @@ func (e *external) transitions(p v1alpha1.ReleaseParameters, before *v1alpha1.De
 }
 
 // reportImage sets the status's image from the last operation, or else from Helm's record.
-func (e *external) reportImage(ctx context.Context, mg *v1alpha1.Release, s sight) error {
+func (e *external) reportImage(ctx context.Context, mg *v1alpha1.Release, s observation) error {
 	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
 	if p.Component != nil {
 		return nil
 	}
-	if s.last != nil && stands(s.last.image, p) {
+	if s.last != nil && imageMatches(s.last.image, p) {
 		st.Image = s.last.image
 	}
-	if stands(st.Image, p) {
+	if imageMatches(st.Image, p) {
 		return nil
 	}
 	last := s.history.last()
@@ -396,7 +396,7 @@ func (e *external) deploy(ctx context.Context, p v1alpha1.ReleaseParameters, ima
 	if e.settings.problem != nil {
 		return image, e.settings.problem
 	}
-	if image = cmp.Or(claimedImage(p), image); !stands(image, p) {
+	if image = cmp.Or(claimedImage(p), image); !imageMatches(image, p) {
 		var err error
 		if image, err = e.source.image(ctx, p); err != nil {
 			return nil, err

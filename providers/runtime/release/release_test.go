@@ -159,7 +159,7 @@ func TestRollsBackWhatDoesNotRollOut(t *testing.T) {
 	w.want(parameters("2"))
 	pull := waitingFor("ErrImagePull", "r/devops:2: not found", nil)
 	w.pass()
-	<-w.wake
+	<-w.enqueued
 	w.runs(&pull)
 	w.pass()
 	if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseFailed || st.Reason != string(steading.ReasonImagePull) || !strings.Contains(st.Message, "not found") || kit.IsReady(w.mg) {
@@ -167,7 +167,7 @@ func TestRollsBackWhatDoesNotRollOut(t *testing.T) {
 	}
 	w.clock.Step(2 * time.Minute)
 	w.pass()
-	<-w.wake
+	<-w.enqueued
 	w.runs(nil)
 	w.settle()
 	st := w.mg.Status.AtProvider
@@ -199,12 +199,12 @@ func TestStartAfterARollback(t *testing.T) {
 	for range 3 {
 		w.want(parameters("2"))
 		w.pass()
-		<-w.wake
+		<-w.enqueued
 		w.runs(&pull)
 		w.pass()
 		w.clock.Step(2 * time.Minute)
 		w.pass()
-		<-w.wake
+		<-w.enqueued
 		w.runs(nil)
 		w.restart()
 		w.settle()
@@ -308,10 +308,10 @@ func (w *world) uninstalled() bool {
 		if err := w.e.Delete(ctx, w.mg); err != nil {
 			w.t.Fatal(err)
 		}
-		if op := w.e.operations.of(keyOf(w.mg)); op == nil || !op.running && len(w.wake) == 0 {
+		if op := w.e.operations.of(keyOf(w.mg)); op == nil || !op.running && len(w.enqueued) == 0 {
 			return false
 		}
-		<-w.wake
+		<-w.enqueued
 	}
 	return false
 }
@@ -530,5 +530,5 @@ func TestOneOperationAtATime(t *testing.T) {
 		t.Error("another operation was begun beside it")
 	}
 	close(hold)
-	<-w.wake
+	<-w.enqueued
 }

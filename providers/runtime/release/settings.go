@@ -130,7 +130,7 @@ func bytesIn(data map[string][]byte) (n int) {
 
 // redact takes the settings' values out of an error.
 func (s settings) redact(err error) error {
-	secret := secrecy{}
+	secret := redactor{}
 	for _, data := range []map[string][]byte{s.variables, s.credential} {
 		for _, value := range data {
 			secret.add(string(value))

@@ -77,7 +77,7 @@ func Setup(mgr ctrl.Manager, o Options) error {
 			rights: referred.Rights{Provider: names.ProviderRuntime, Client: mgr.GetClient(), Reader: mgr.GetClient(), Uncached: mgr.GetAPIReader(), Claims: o.Claims},
 		},
 	}
-	w := waker{cache: mgr.GetClient()}
+	w := enqueuer{cache: mgr.GetClient()}
 	watches := []runtimesource.Source{
 		trigger,
 		kit.Watch(mgr, &v1alpha1.Task{}, w.boundary, holdChanged()),
@@ -111,11 +111,11 @@ func becameReady() predicate.Predicate {
 }
 
 // An enqueuer maps watch events to the Releases that they affect.
-type waker struct{ cache client.Reader }
+type enqueuer struct{ cache client.Reader }
 
 // object enqueues the component named in an object's label, or else the runtime's Release, which is named like the namespace. The
 // namespace and the deployer account enqueue all of the environment's Releases.
-func (w waker) object(_ string, obj client.Object) []reconcile.Request {
+func (w enqueuer) object(_ string, obj client.Object) []reconcile.Request {
 	namespace, l := obj.GetNamespace(), obj.GetLabels()
 	_, whole := obj.(*corev1.Namespace)
 	if whole {
@@ -133,13 +133,13 @@ func (w waker) object(_ string, obj client.Object) []reconcile.Request {
 }
 
 // boundary enqueues all Releases of an environment.
-func (w waker) boundary(ctx context.Context, o client.Object) []reconcile.Request {
+func (w enqueuer) boundary(ctx context.Context, o client.Object) []reconcile.Request {
 	l := o.GetLabels()
 	return kit.Requests(w.all(ctx, l[names.LabelTenant], l[names.LabelEnvironment])...)
 }
 
 // all returns the names of an environment's Releases, always including the runtime's.
-func (w waker) all(ctx context.Context, tenant, environment string) []string {
+func (w enqueuer) all(ctx context.Context, tenant, environment string) []string {
 	runtime := names.Environment(tenant, environment)
 	found := []string{runtime}
 	l := &v1alpha1.ReleaseList{}

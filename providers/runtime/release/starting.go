@@ -16,7 +16,7 @@ import (
 
 // starting returns how long a first install may skip full reconciles, or 0. Each step of a starting pod enqueues the Release. The
 // cache is trusted only while it shows normal progress, and for at most quietNew.
-func (e *external) starting(ctx context.Context, s sight) time.Duration {
+func (e *external) starting(ctx context.Context, s observation) time.Duration {
 	installed := s.last != nil && s.last.kind == deploying && !s.last.running && s.last.err == nil && s.last.request == s.want()
 	installing := s.status.State == "" || s.status.State == v1alpha1.ReleaseDeploying && s.status.Reason == string(steading.ReasonRollingOut)
 	if !installed || !installing || s.status.Deployed != nil {
@@ -38,8 +38,8 @@ func (e *external) starting(ctx context.Context, s sight) time.Duration {
 func (e *external) begun(ctx context.Context, mg *v1alpha1.Release) time.Time {
 	id, b := mg.Spec.ForProvider.Identity, &v1alpha1.Boundary{}
 	err := e.boundaries.Get(ctx, client.ObjectKey{Namespace: mg.Namespace, Name: names.Environment(id.Tenant, id.Environment)}, b)
-	if stands := b.GetCondition(xpv2.TypeReady).LastTransitionTime; err == nil && kit.IsReady(b) && mg.CreationTimestamp.Before(&stands) {
-		return stands.Time
+	if ready := b.GetCondition(xpv2.TypeReady).LastTransitionTime; err == nil && kit.IsReady(b) && mg.CreationTimestamp.Before(&ready) {
+		return ready.Time
 	}
 	return mg.CreationTimestamp.Time
 }

@@ -37,7 +37,7 @@ type valuesSource interface {
 	// versions returns the versions of the valuesFrom objects. Their changes enqueue the Release.
 	versions(ctx context.Context, mg *v1alpha1.Release) ([]string, error)
 	// read returns the merged values, and those that must be redacted.
-	read(ctx context.Context, p v1alpha1.ReleaseParameters) (map[string]any, secrecy, error)
+	read(ctx context.Context, p v1alpha1.ReleaseParameters) (map[string]any, redactor, error)
 	// settings returns a workspace's settings. Their changes enqueue the Release.
 	settings(ctx context.Context, mg *v1alpha1.Release) (settings, error)
 	// letGo removes the watches and the read permission.
@@ -137,9 +137,9 @@ const (
 )
 
 // read merges the objects' values in order, a later one over an earlier one.
-func (r referredValues) read(ctx context.Context, p v1alpha1.ReleaseParameters) (map[string]any, secrecy, error) {
+func (r referredValues) read(ctx context.Context, p v1alpha1.ReleaseParameters) (map[string]any, redactor, error) {
 	merged := map[string]any{}
-	var s secrecy
+	var s redactor
 	if len(p.Component.ValuesFrom) == 0 {
 		return merged, s, nil
 	}
@@ -243,35 +243,35 @@ func (r referredValues) letGo(ctx context.Context, mg *v1alpha1.Release) error {
 	return r.rights.Take(ctx, rightOf(p))
 }
 
-// secrecy holds the values from Secrets, to redact them from errors.
-type secrecy struct{ values []any }
+// redactor holds the values from Secrets, to redact them from errors.
+type redactor struct{ values []any }
 
-func (s *secrecy) add(v any) { s.values = append(s.values, v) }
+func (s *redactor) add(v any) { s.values = append(s.values, v) }
 
 const (
 	// shortest is the minimum length of a redacted value. The gaps left by shorter ones would reveal them.
 	shortest = 4
-	// longestSaid is the longest error that is shown, in bytes. A longer one may have been truncated in the middle of a secret, so it
+	// longestError is the longest error that is shown, in bytes. A longer one may have been truncated in the middle of a secret, so it
 	// is withheld. The limit must stay below that of package render.
-	longestSaid = 32 << 10
+	longestError = 32 << 10
 	// withheld replaces a secret value.
 	withheld = "(withheld)"
 )
 
 // redact removes secret values from an error's message.
-func (s *secrecy) redact(err error) error {
+func (s *redactor) redact(err error) error {
 	if err == nil || len(s.values) == 0 {
 		return err
 	}
 	msg := err.Error()
-	if len(msg) > longestSaid {
+	if len(msg) > longestError {
 		return &redactedError{msg: "the error is withheld: it is longer than 32 KiB, and may quote values from Secrets", err: err}
 	}
 	return &redactedError{msg: s.without(msg), err: err}
 }
 
 // without returns msg with secret values replaced. It indexes the message rather than the values, which may be many.
-func (s *secrecy) without(msg string) string {
+func (s *redactor) without(msg string) string {
 	index, found := suffixarray.New([]byte(msg)), map[string]bool{}
 	ends := make([]int, len(msg)) // end of the longest match at each offset
 	texts(s.values, func(text string) {

@@ -27,7 +27,7 @@ const (
 )
 
 // An observation holds all inputs of a verdict.
-type sight struct {
+type observation struct {
 	parameters v1alpha1.ReleaseParameters
 	// from lists the versions of the referenced Secrets and ConfigMaps.
 	from []string
@@ -80,11 +80,11 @@ const (
 )
 
 // want is the digest of the request.
-func (s sight) want() string { return digest(s.parameters, s.from...) }
+func (s observation) want() string { return digest(s.parameters, s.from...) }
 
 // judge computes the verdict. It is a pure function of the observation.
-func (s sight) judge() verdict {
-	v := s.judgeAloud()
+func (s observation) judge() verdict {
+	v := s.judgeState()
 	if v.served && v.act == nothing && len(s.history.stale()) > 0 {
 		v.act = supersede
 	}
@@ -95,8 +95,8 @@ func (s sight) judge() verdict {
 	return v
 }
 
-// judgeAloud computes the state and action, before judge decides whether to report them.
-func (s sight) judgeAloud() verdict {
+// judgeState computes the state and action, before judge decides whether to report them.
+func (s observation) judgeState() verdict {
 	want, last := s.want(), s.history.last()
 	switch {
 	case s.last != nil && s.last.running:
@@ -106,7 +106,7 @@ func (s sight) judgeAloud() verdict {
 			message: fmt.Sprintf("namespace %s does not stand yet", s.parameters.Namespace)}
 	case s.foreign != nil:
 		return verdict{state: v1alpha1.ReleaseFailed, reason: steading.ReasonForeignRelease, message: s.foreign.Error()}
-	case s.last.failed(deploying, want) && (last == nil || last.request != want || last.pending() || s.last.passing() || s.back() == nil):
+	case s.last.failed(deploying, want) && (last == nil || last.request != want || last.pending() || s.last.transient() || s.back() == nil):
 		return s.deployAgain()
 	case last == nil, last.status == helm.StatusUninstalling, last.status == helm.StatusUninstalled:
 		return s.deployNow()
@@ -127,7 +127,7 @@ func (s sight) judgeAloud() verdict {
 }
 
 // running describes the operation in flight. A retry or rollback keeps the earlier failure's message.
-func (s sight) running() verdict {
+func (s observation) running() verdict {
 	v := verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut, failed: s.status.FailedRequest}
 	switch {
 	case s.last.kind == rollingBack:
@@ -142,19 +142,19 @@ func (s sight) running() verdict {
 	return v
 }
 
-func (s sight) deployMessage() string {
+func (s observation) deployMessage() string {
 	if s.status.Deployed == nil {
 		return "installing version " + versionOf(s.parameters)
 	}
 	return "upgrading to version " + versionOf(s.parameters)
 }
 
-func (s sight) deployNow() verdict {
+func (s observation) deployNow() verdict {
 	return verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut, message: s.deployMessage()}
 }
 
 // deployAgain retries a failed deployment after its backoff.
-func (s sight) deployAgain() verdict {
+func (s observation) deployAgain() verdict {
 	v := s.deployNow()
 	v.reason, v.message = steading.ReasonDeployFailed, s.whyFailed()
 	switch {
@@ -182,7 +182,7 @@ func (v verdict) after(wait time.Duration) verdict {
 	return v
 }
 
-func (s sight) whyFailed() string {
+func (s observation) whyFailed() string {
 	if s.last == nil || s.last.err == nil {
 		return "Helm was interrupted or failed"
 	}
@@ -193,7 +193,7 @@ func (s sight) whyFailed() string {
 var immutable = regexp.MustCompile(`Invalid value: [\w.&]*\{.*?\}: (field is immutable)`)
 
 // before returns the deployment to roll back to: the current one or, for a start, the last one that ran.
-func (s sight) before() *v1alpha1.Deployed {
+func (s observation) before() *v1alpha1.Deployed {
 	serves, ran := s.status.Deployed, s.status.Ran
 	if ran == nil || s.parameters.Power == steading.PowerStopped {
 		return serves
@@ -205,7 +205,7 @@ func (s sight) before() *v1alpha1.Deployed {
 }
 
 // back returns the revision to roll back to. If it is nil, the request is retried instead.
-func (s sight) back() *record {
+func (s observation) back() *record {
 	before := s.before()
 	if before != nil && before.Power == steading.PowerStopped {
 		return nil
@@ -215,11 +215,11 @@ func (s sight) back() *record {
 
 // askedAgain reports whether a rolled-back request was repeated after a different one. It gets another attempt, because the cause may
 // have been fixed.
-func (s sight) askedAgain(last record) bool {
+func (s observation) askedAgain(last record) bool {
 	return last.status == helm.StatusDeployed && s.status.State != "" && s.status.FailedRequest != s.want()
 }
 
-func (s sight) rollbackNow(to record, reason xpv2.ConditionReason, why string) verdict {
+func (s observation) rollbackNow(to record, reason xpv2.ConditionReason, why string) verdict {
 	return s.rollbackAgain(verdict{
 		act: rollback, to: to.revision, failed: s.want(),
 		state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRolledBack,
@@ -231,19 +231,19 @@ func (s sight) rollbackNow(to record, reason xpv2.ConditionReason, why string) v
 const rollbackFailed = "; the rollback failed, and is tried again: "
 
 // rollbackAgain adds the backoff and error of a failed rollback to v, keeping the original failure's message.
-func (s sight) rollbackAgain(v verdict) verdict {
+func (s observation) rollbackAgain(v verdict) verdict {
 	if !s.last.failed(rollingBack, v.failed) {
 		return v
 	}
-	if said := s.saidFailed(); said != "" {
+	if said := s.reportedFailure(); said != "" {
 		v.message = said
 	}
 	v.message += rollbackFailed + s.whyFailed()
 	return v.after(s.last.retry(s.now))
 }
 
-// saidFailed returns the request's original failure message from the status, or "".
-func (s sight) saidFailed() string {
+// reportedFailure returns the request's original failure message from the status, or "".
+func (s observation) reportedFailure() string {
 	if s.status.FailedRequest != s.want() {
 		return ""
 	}
@@ -251,7 +251,7 @@ func (s sight) saidFailed() string {
 	return said
 }
 
-func (s sight) rollbackMessage(why string) string {
+func (s observation) rollbackMessage(why string) string {
 	to := "the version before"
 	if d := s.before(); d != nil {
 		to = "version " + d.Version
@@ -266,9 +266,9 @@ func (s sight) rollbackMessage(why string) string {
 }
 
 // rolledBack returns the verdict for a request that failed and was rolled back.
-func (s sight) rolledBack(last record) verdict {
+func (s observation) rolledBack(last record) verdict {
 	want := s.want()
-	v := verdict{state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: want, message: s.saidFailed()}
+	v := verdict{state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: want, message: s.reportedFailure()}
 	if v.message == "" {
 		v.message = s.rollbackMessage("see the events")
 	}
@@ -288,7 +288,7 @@ func (s sight) rolledBack(last record) verdict {
 
 // since returns when the last revision began to roll out: by this process's clock if it deployed the revision, otherwise by the
 // cluster's.
-func (s sight) since(last record) time.Time {
+func (s observation) since(last record) time.Time {
 	if s.last != nil && s.last.kind == deploying && s.last.request == last.request {
 		return s.last.ended
 	}
@@ -296,7 +296,7 @@ func (s sight) since(last record) time.Time {
 }
 
 // rollingOut returns the verdict after Helm has applied the request, based on the workloads.
-func (s sight) rollingOut(last record) verdict {
+func (s observation) rollingOut(last record) verdict {
 	r := *s.rollout
 	if r.done {
 		return verdict{state: v1alpha1.ReleaseDeployed, served: true}

@@ -26,7 +26,7 @@ const (
 
 // observeWorkspace reads a workspace's settings and home, and samples its use if needed. It selects the version of the settings to
 // deploy, and returns the time until the next sample, or zero.
-func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s *sight) (time.Duration, error) {
+func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s *observation) (time.Duration, error) {
 	p := mg.Spec.ForProvider
 	if p.Workspace == nil || !s.usable {
 		return 0, nil
@@ -71,7 +71,7 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 }
 
 // onlyVariablesChanged reports whether new data in Secrets or ConfigMaps, and nothing in the claim, would restart the runtime.
-func (e *external) onlyVariablesChanged(s sight) bool {
+func (e *external) onlyVariablesChanged(s observation) bool {
 	last := s.history.last()
 	return e.settings.problem == nil && last.failed != s.want() &&
 		last.settings.variables() != e.settings.version.variables() && last.request == digest(s.parameters, last.settings.from()...)

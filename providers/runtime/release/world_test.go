@@ -33,13 +33,13 @@ import (
 type world struct {
 	t *testing.T
 	client.WithWatch
-	e      *external
-	clock  *clocktesting.FakeClock
-	events *events.FakeRecorder
-	helm   *helmEngine
-	kube   *kubefake.FailingKubeClient
-	wake   chan types.NamespacedName
-	mg     *v1alpha1.Release
+	e        *external
+	clock    *clocktesting.FakeClock
+	events   *events.FakeRecorder
+	helm     *helmEngine
+	kube     *kubefake.FailingKubeClient
+	enqueued chan types.NamespacedName
+	mg       *v1alpha1.Release
 
 	image    steading.ChosenImage
 	imageErr error
@@ -57,7 +57,7 @@ type world struct {
 	// What a component's values come from.
 	from      []string
 	values    map[string]any
-	secrecy   secrecy
+	redactor  redactor
 	valuesErr error
 	letGo     int
 
@@ -74,7 +74,7 @@ func newWorld(t *testing.T, objs ...client.Object) *world {
 		must(t, add(s))
 	}
 	w := &world{
-		t: t, clock: clocktesting.NewFakeClock(now), events: events.NewFakeRecorder(16), wake: make(chan types.NamespacedName, 16), made: now,
+		t: t, clock: clocktesting.NewFakeClock(now), events: events.NewFakeRecorder(16), enqueued: make(chan types.NamespacedName, 16), made: now,
 		image: steading.ChosenImage{Choice: steading.ImageCanonical, Reason: imageNoRegistry}, template: configMap,
 		mg: &v1alpha1.Release{
 			ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-dev", Generation: 1},
@@ -98,7 +98,7 @@ func (w *world) restart() {
 			Clock: w.clock, Poll: kit.Poll{Ready: time.Hour, NotReady: time.Hour},
 			Claims: kit.NewClaimReporter(w, w, w.events), Record: event.NewNopRecorder(),
 		},
-		operations:    newOperations(w.clock, func(n types.NamespacedName) { w.wake <- n }),
+		operations:    newOperations(w.clock, func(n types.NamespacedName) { w.enqueued <- n }),
 		usage:         usage.Log{Client: w, Reader: w},
 		rollbackAfter: time.Minute,
 		meters:        &meters{},
@@ -182,8 +182,8 @@ func (f fakeValues) versions(_ context.Context, mg *v1alpha1.Release) ([]string,
 	return f.w.from, nil
 }
 
-func (f fakeValues) read(context.Context, v1alpha1.ReleaseParameters) (map[string]any, secrecy, error) {
-	return f.w.values, f.w.secrecy, f.w.valuesErr
+func (f fakeValues) read(context.Context, v1alpha1.ReleaseParameters) (map[string]any, redactor, error) {
+	return f.w.values, f.w.redactor, f.w.valuesErr
 }
 
 func (f fakeValues) settings(context.Context, *v1alpha1.Release) (settings, error) {
@@ -220,11 +220,11 @@ func (w *world) settle() {
 	for range 8 {
 		w.pass()
 		op := w.e.operations.of(keyOf(w.mg))
-		if op == nil || len(w.wake) == 0 && !op.running {
+		if op == nil || len(w.enqueued) == 0 && !op.running {
 			return
 		}
 		select {
-		case <-w.wake:
+		case <-w.enqueued:
 		case <-time.After(time.Minute):
 			w.t.Fatal("an operation does not end")
 		}

@@ -70,7 +70,7 @@ func serve(in io.Reader, out io.Writer) error {
 	if err := from.Decode(&l); err != nil {
 		return err
 	}
-	if err := l.holdIn(); err != nil {
+	if err := l.enforce(); err != nil {
 		return fmt.Errorf("cannot set the limits: %w", err)
 	}
 	var j Job

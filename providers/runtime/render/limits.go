@@ -54,8 +54,8 @@ const (
 	maxStack = 64 << 20
 )
 
-// holdIn applies the limits to this process. The kernel enforces them, so a chart cannot lift them.
-func (l Limits) holdIn() error {
+// enforce applies the limits to this process. The kernel enforces them, so a chart cannot lift them.
+func (l Limits) enforce() error {
 	debug.SetMaxStack(maxStack)
 	debug.SetMemoryLimit(l.Memory * 3 / 4)
 	// Make the OOM killer choose the child over the provider.

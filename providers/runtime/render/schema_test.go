@@ -91,7 +91,7 @@ func TestProcessOpensNothing(t *testing.T) {
 		}
 		return
 	}
-	if err := (Limits{Memory: 1 << 40}).withDefaults().holdIn(); err != nil {
+	if err := (Limits{Memory: 1 << 40}).withDefaults().enforce(); err != nil {
 		t.Fatal(err)
 	}
 	_, socketErr := net.Listen("tcp4", "127.0.0.1:0")

@@ -61,14 +61,16 @@ var errCrowded = &ExcessError{fmt.Sprintf("the API servers of the tenant's conte
 type budget struct{ used atomic.Int64 }
 
 // bound returns a wrapper that charges responses to the budget. It calls onExcess, if set, for an unacceptable response.
-func (b *budget) bound(told func(*ExcessError)) func(http.RoundTripper) http.RoundTripper {
-	return func(rt http.RoundTripper) http.RoundTripper { return &bounded{inner: rt, budget: b, told: told} }
+func (b *budget) bound(onExcess func(*ExcessError)) func(http.RoundTripper) http.RoundTripper {
+	return func(rt http.RoundTripper) http.RoundTripper {
+		return &bounded{inner: rt, budget: b, onExcess: onExcess}
+	}
 }
 
 type bounded struct {
-	inner  http.RoundTripper
-	budget *budget
-	told   func(*ExcessError)
+	inner    http.RoundTripper
+	budget   *budget
+	onExcess func(*ExcessError)
 }
 
 func (b *bounded) RoundTrip(req *http.Request) (*http.Response, error) {
@@ -89,7 +91,7 @@ func (b *bounded) RoundTrip(req *http.Request) (*http.Response, error) {
 	case kind == "application/json":
 		a.json = &jsonCost{}
 	default:
-		res.Body.Close() //nolint:errcheck,gosec // Nothing of it is wanted.
+		res.Body.Close() //nolint:errcheck,gosec // The body is discarded.
 		return nil, b.exceeded(&ExcessError{fmt.Sprintf("its API server answers with %s, and was asked for JSON: see that it is an API server of Kubernetes", kind)})
 	}
 	res.Body = a
@@ -97,8 +99,8 @@ func (b *bounded) RoundTrip(req *http.Request) (*http.Response, error) {
 }
 
 func (b *bounded) exceeded(over *ExcessError) *ExcessError {
-	if b.told != nil {
-		b.told(over)
+	if b.onExcess != nil {
+		b.onExcess(over)
 	}
 	return over
 }

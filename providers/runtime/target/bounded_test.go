@@ -195,15 +195,15 @@ func TestATenantsServerExhaustsNothing(t *testing.T) {
 				case <-rested:
 				}
 			}
-			told := make(chan string, 100)
-			targets.OnExcess(func(name string) { told <- name })
+			onExcess := make(chan string, 100)
+			targets.OnExcess(func(name string) { onExcess <- name })
 			go func() { _ = targets.Start(ctx) }()
 			grown := growth(t)
 			if err := targets.Add("acme-edge", Context, trusting(s)); err != nil {
 				t.Fatal(err)
 			}
 			select {
-			case name := <-told:
+			case name := <-onExcess:
 				if name != "acme-edge" {
 					t.Errorf("it is said of %s", name)
 				}
@@ -223,7 +223,7 @@ func TestATenantsServerExhaustsNothing(t *testing.T) {
 			mended.Store(true)
 			close(rested)
 			for targets.Excess("acme-edge") != nil && !t.Failed() {
-				<-told
+				<-onExcess
 			}
 			if _, err := targets.Get(ctx, "acme-edge"); err != nil {
 				t.Errorf("mended, it is not reached: %v", err)

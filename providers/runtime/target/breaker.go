@@ -83,7 +83,7 @@ func (b *breaker) RoundTrip(req *http.Request) (*http.Response, error) {
 		done(nil)
 		requests.WithLabelValues(string(b.kind), strconv.Itoa(res.StatusCode/100)+"xx").Inc()
 		if b.kind == Context && res.StatusCode == http.StatusUnauthorized {
-			res.Body.Close() //nolint:errcheck,gosec // Nothing of it is wanted.
+			res.Body.Close() //nolint:errcheck,gosec // The body is discarded.
 			return nil, b.unreachable(credentialRefusedError{})
 		}
 	}

@@ -18,7 +18,7 @@ const objectCost = 1 << 10
 
 // kept tracks the memory of the informers on a tenant's cluster.
 type kept struct {
-	told func(*ExcessError)
+	onExcess func(*ExcessError)
 	// stored counts cached objects, and gathered those of unfinished lists.
 	stored, gathered part
 	// turn lets one informer list at a time, which limits concurrent responses.
@@ -33,8 +33,8 @@ type refusal struct {
 	err error
 }
 
-func newKept(h *holdings, told func(*ExcessError)) *kept {
-	return &kept{told: told, stored: part{all: &h.stored}, gathered: part{all: &h.gathered}, turn: make(chan struct{}, 1)}
+func newKept(h *holdings, onExcess func(*ExcessError)) *kept {
+	return &kept{onExcess: onExcess, stored: part{all: &h.stored}, gathered: part{all: &h.gathered}, turn: make(chan struct{}, 1)}
 }
 
 // giveBack releases the cluster's part of the tenant's budget when its watches end.
@@ -70,7 +70,7 @@ func (k *kept) note(of *part, more int64) *ExcessError {
 		return nil
 	}
 	over := excess("has namespaces and objects with an environment's label that", mostKept)
-	k.told(over)
+	k.onExcess(over)
 	k.giveBack() // Otherwise the tenant's other clusters would exceed the limit until this one's watches end.
 	return over
 }

@@ -43,13 +43,13 @@ func TestWhatIsWatchedHasACap(t *testing.T) {
 	}
 	for name, from := range cases {
 		t.Run(name, func(t *testing.T) {
-			told := make(chan string, 10)
-			more := from(t, newKept(&holdings{}, func(over *ExcessError) { told <- over.Error() }))
+			onExcess := make(chan string, 10)
+			more := from(t, newKept(&holdings{}, func(over *ExcessError) { onExcess <- over.Error() }))
 			for range fits {
 				more()
 			}
 			select {
-			case over := <-told:
+			case over := <-onExcess:
 				t.Fatalf("%d MiB are too much: %s", fits, over)
 			default:
 			}
@@ -57,7 +57,7 @@ func TestWhatIsWatchedHasACap(t *testing.T) {
 				more()
 			}
 			select {
-			case over := <-told:
+			case over := <-onExcess:
 				if !strings.Contains(over, "more than 64 MiB") {
 					t.Errorf("it is said that %s", over)
 				}

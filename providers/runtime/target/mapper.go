@@ -8,18 +8,18 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 )
 
-// unasked maps the watched built-in kinds without discovery, so that setup never waits for a cluster.
-type unasked struct {
+// staticMapper maps the watched built-in kinds without discovery, so that setup never waits for a cluster.
+type staticMapper struct {
 	meta.RESTMapper // for all other kinds
 	known           *meta.DefaultRESTMapper
 }
 
-func newUnasked(asks meta.RESTMapper) (unasked, error) {
+func newStaticMapper(asks meta.RESTMapper) (staticMapper, error) {
 	known := meta.NewDefaultRESTMapper(nil)
 	for _, obj := range watched() {
 		kind, err := apiutil.GVKForObject(obj, scheme.Scheme)
 		if err != nil {
-			return unasked{}, err
+			return staticMapper{}, err
 		}
 		if !scheme.Scheme.Recognizes(kind) {
 			continue // Not every server has it.
@@ -30,11 +30,11 @@ func newUnasked(asks meta.RESTMapper) (unasked, error) {
 		}
 		known.Add(kind, scope)
 	}
-	return unasked{RESTMapper: asks, known: known}, nil
+	return staticMapper{RESTMapper: asks, known: known}, nil
 }
 
 // RESTMapping falls back to discovery for other kinds.
-func (u unasked) RESTMapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
+func (u staticMapper) RESTMapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
 	if m, err := u.known.RESTMapping(kind, versions...); err == nil {
 		return m, nil
 	}

@@ -7,7 +7,7 @@ import (
 
 // RefuseRedirects turns a redirect into a [RedirectError], so that no request or credential goes to another address. API servers
 // redirect none of the provider's requests.
-func RefuseRedirects(rt http.RoundTripper) http.RoundTripper { return straight{rt} }
+func RefuseRedirects(rt http.RoundTripper) http.RoundTripper { return noRedirects{rt} }
 
 // A RedirectError says that a server answered with a redirect.
 type RedirectError struct {
@@ -19,16 +19,16 @@ func (e *RedirectError) Error() string {
 	return fmt.Sprintf("it answers with a redirect (%d), which is not followed", e.Code)
 }
 
-type straight struct{ http.RoundTripper }
+type noRedirects struct{ http.RoundTripper }
 
-func (s straight) RoundTrip(req *http.Request) (*http.Response, error) {
+func (s noRedirects) RoundTrip(req *http.Request) (*http.Response, error) {
 	res, err := s.RoundTripper.RoundTrip(req)
 	if err == nil && res.StatusCode >= 300 && res.StatusCode < 400 && res.Header.Get("Location") != "" {
-		res.Body.Close() //nolint:errcheck,gosec // Nothing of it is wanted.
+		res.Body.Close() //nolint:errcheck,gosec // The body is discarded.
 		return nil, &RedirectError{Code: res.StatusCode}
 	}
 	return res, err
 }
 
 // CloseIdleConnections forwards to the wrapped transport.
-func (s straight) CloseIdleConnections() { closeIdle(s.RoundTripper) }
+func (s noRedirects) CloseIdleConnections() { closeIdle(s.RoundTripper) }

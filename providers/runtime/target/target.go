@@ -110,7 +110,7 @@ func newTarget(name string, kind Kind, cfg *rest.Config, h *holdings, dispatch f
 	}
 	// The cache uses the mapper that does not refresh, so a cluster without HTTPRoutes causes no repeated discovery. Their watch
 	// starts once another caller discovers the kind.
-	mapper, err := newUnasked(t.Mapper.DeferredDiscoveryRESTMapper)
+	mapper, err := newStaticMapper(t.Mapper.DeferredDiscoveryRESTMapper)
 	if err != nil {
 		return nil, err
 	}
@@ -129,14 +129,14 @@ func (t *Target) bounds(kind Kind, h *holdings) (requests, watches transport.Wra
 		return none, none
 	}
 	var once sync.Once
-	told := func(over *ExcessError) {
+	onExcess := func(over *ExcessError) {
 		once.Do(func() {
 			t.excess.Store(over)
 			close(t.exceeded)
 		})
 	}
-	t.holdings, t.kept = h, newKept(h, told)
-	return h.answers.bound(nil), h.answers.bound(told)
+	t.holdings, t.kept = h, newKept(h, onExcess)
+	return h.answers.bound(nil), h.answers.bound(onExcess)
 }
 
 // synced waits up to syncTimeout for the cache to sync.
@@ -150,13 +150,13 @@ func (t *Target) synced(ctx context.Context) error {
 		if over := t.excess.Load(); over != nil {
 			return t.breaker.unreachable(over)
 		}
-		return t.breaker.unreachable(t.silence())
+		return t.breaker.unreachable(t.syncError())
 	}
 	return nil
 }
 
-// silence explains an unsynced cache. It returns ErrNotYet while the first sync may still be in progress.
-func (t *Target) silence() error {
+// syncError explains an unsynced cache. It returns ErrNotYet while the first sync may still be in progress.
+func (t *Target) syncError() error {
 	if since := t.watched.Load(); !t.breaker.open() && (since == nil || t.Mapper.clock.Since(*since) < registering) {
 		return ErrNotYet
 	}

@@ -21,7 +21,7 @@ import (
 // Targets holds the clusters that environments run on, by [NameOf]. Add it to the manager, which starts the watches.
 type Targets struct {
 	mu          sync.Mutex
-	run         context.Context //nolint:containedctx // Of all targets, which outlive who adds them. Nil until started.
+	run         context.Context //nolint:containedctx // Watches outlive the caller of Add. Nil until started.
 	started     time.Time
 	byContext   map[string]*running
 	subscribers []subscriber
@@ -126,7 +126,7 @@ func (t *Targets) Start(ctx context.Context) error {
 	t.mu.Lock()
 	t.run, t.started = ctx, time.Now()
 	for _, r := range t.byContext {
-		t.start(r) //nolint:contextcheck // It has this one.
+		t.start(r) //nolint:contextcheck // It uses t.run, which is ctx.
 	}
 	t.mu.Unlock()
 	<-ctx.Done()
@@ -152,7 +152,7 @@ func (t *Targets) watch(ctx context.Context, r *running) {
 		if r = t.replace(r); r == nil {
 			return
 		}
-		t.tell(r.Name)
+		t.notify(r.Name)
 		t.rest(ctx)
 	}
 }
@@ -171,7 +171,7 @@ func (t *Targets) round(ctx context.Context, r *running) {
 	if before := r.excess.Load(); before != nil {
 		go func() {
 			if r.informers.WaitForCacheSync(ctx) && r.excess.CompareAndSwap(before, nil) {
-				t.tell(r.Name)
+				t.notify(r.Name)
 			}
 		}()
 	}
@@ -213,11 +213,11 @@ func (t *Targets) OnExcess(f func(context string)) {
 	t.onExcess = append(t.onExcess, f)
 }
 
-func (t *Targets) tell(name string) {
+func (t *Targets) notify(name string) {
 	t.mu.Lock()
-	told := t.onExcess
+	onExcess := t.onExcess
 	t.mu.Unlock()
-	for _, f := range told {
+	for _, f := range onExcess {
 		f(name)
 	}
 }

@@ -113,7 +113,7 @@ func (t *Target) inform(ctx context.Context, obj client.Object) {
 }
 
 func (t *Target) handler() toolscache.ResourceEventHandler {
-	tell := func(in any) {
+	notify := func(in any) {
 		if obj, ok := in.(client.Object); ok {
 			t.dispatch(t.Name, obj)
 		}
@@ -121,7 +121,7 @@ func (t *Target) handler() toolscache.ResourceEventHandler {
 	return toolscache.ResourceEventHandlerFuncs{
 		AddFunc: func(in any) {
 			t.kept.store(nil, in)
-			tell(in)
+			notify(in)
 		},
 		UpdateFunc: func(before, after any) {
 			t.kept.store(before, after)
@@ -130,7 +130,7 @@ func (t *Target) handler() toolscache.ResourceEventHandler {
 			if ok1 && ok2 && b.GetResourceVersion() == a.GetResourceVersion() {
 				return
 			}
-			tell(after)
+			notify(after)
 		},
 		DeleteFunc: func(in any) {
 			if gone, ok := in.(toolscache.DeletedFinalStateUnknown); ok {
@@ -140,7 +140,7 @@ func (t *Target) handler() toolscache.ResourceEventHandler {
 			if gone, ok := in.(*corev1.Namespace); ok {
 				t.tokens.drop(gone.Name)
 			}
-			tell(in)
+			notify(in)
 		},
 	}
 }

@@ -98,7 +98,7 @@ func (l Log) Provisioned(ctx context.Context, composite types.UID) (*v1alpha1.Us
 	slices.SortFunc(events.Items, newestFirst)
 	i := slices.IndexFunc(events.Items, func(e v1alpha1.UsageEvent) bool { return e.Spec.Transition == v1alpha1.TransitionProvisioned })
 	if i < 0 {
-		return nil, nil //nolint:nilnil // Nil is what there is.
+		return nil, nil //nolint:nilnil // Nil means not found.
 	}
 	return &events.Items[i].Spec, nil
 }

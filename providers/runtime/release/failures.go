@@ -12,20 +12,20 @@ import (
 
 // A failureRecorder notes transient request failures during one Helm operation. Helm flattens errors to text, so its result does not
 // show their types.
-type witness struct {
+type failureRecorder struct {
 	mu   sync.Mutex
 	lost error
 }
 
 // of returns a copy of cfg whose failures are recorded.
-func (w *witness) of(cfg *rest.Config) *rest.Config {
+func (w *failureRecorder) of(cfg *rest.Config) *rest.Config {
 	cfg = rest.CopyConfig(cfg)
-	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper { return witnessed{next: next, witness: w} })
+	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper { return recordingTransport{next: next, failures: w} })
 	return cfg
 }
 
 // judge wraps err in a lostError if a transient failure was recorded.
-func (w *witness) judge(err error) error {
+func (w *failureRecorder) judge(err error) error {
 	if w == nil || err == nil {
 		return err
 	}
@@ -37,7 +37,7 @@ func (w *witness) judge(err error) error {
 	return &lostError{err: err, lost: w.lost}
 }
 
-func (w *witness) saw(lost error) {
+func (w *failureRecorder) saw(lost error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.lost = lost
@@ -50,20 +50,20 @@ func (e *lostError) Error() string { return e.err.Error() }
 
 func (e *lostError) Unwrap() []error { return []error{e.err, e.lost} }
 
-type witnessed struct {
-	next    http.RoundTripper
-	witness *witness
+type recordingTransport struct {
+	next     http.RoundTripper
+	failures *failureRecorder
 }
 
-func (r witnessed) RoundTrip(req *http.Request) (*http.Response, error) {
+func (r recordingTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 	rsp, err := r.next.RoundTrip(req)
 	switch {
 	case err != nil:
-		r.witness.saw(err)
+		r.failures.saw(err)
 	case rsp.StatusCode == http.StatusTooManyRequests, rsp.StatusCode >= http.StatusInternalServerError:
-		r.witness.saw(fmt.Errorf("the API server says %s", rsp.Status))
+		r.failures.saw(fmt.Errorf("the API server says %s", rsp.Status))
 	default:
-		rsp.Body = body{ReadCloser: rsp.Body, witness: r.witness}
+		rsp.Body = body{ReadCloser: rsp.Body, failures: r.failures}
 	}
 	return rsp, err
 }
@@ -71,13 +71,13 @@ func (r witnessed) RoundTrip(req *http.Request) (*http.Response, error) {
 // body records failures to read a response.
 type body struct {
 	io.ReadCloser
-	witness *witness
+	failures *failureRecorder
 }
 
 func (b body) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
 	if err != nil && !errors.Is(err, io.EOF) {
-		b.witness.saw(err)
+		b.failures.saw(err)
 	}
 	return n, err
 }

@@ -27,7 +27,7 @@ func within(t *testing.T, what string, so func() bool) {
 
 func TestALineSeesThatAServerGoesAndComesBack(t *testing.T) {
 	s := newAPIServer(t, nil)
-	ls := newLines(quick)
+	ls := newMonitors(quick)
 	t.Cleanup(func() { ls.drop("acme-edge") })
 	e := s.endpoint()
 	ls.hold(t.Context(), "acme-edge", e)
@@ -56,22 +56,22 @@ func TestARevokedCredentialIsNoticed(t *testing.T) {
 	often := quick
 	often.proof = 20 * time.Millisecond
 	for name, tc := range map[string]struct {
-		pace  pace
-		doubt func(l *line)
+		pace    pace
+		reprobe func(l *monitor)
 	}{
-		"InTime": {often, func(*line) {}},
-		"AtOnce": {quick, (*line).doubt},
-		"Twice":  {quick, func(l *line) { l.doubt(); l.doubt() }},
+		"InTime": {often, func(*monitor) {}},
+		"AtOnce": {quick, (*monitor).reprobe},
+		"Twice":  {quick, func(l *monitor) { l.reprobe(); l.reprobe() }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newAPIServer(t, nil)
-			ls := newLines(tc.pace)
+			ls := newMonitors(tc.pace)
 			t.Cleanup(func() { ls.drop("acme-edge") })
 			ls.hold(t.Context(), "acme-edge", s.endpoint())
 			l := ls.to("acme-edge", s.endpoint())
 			within(t, "up", func() bool { return l.state().up() && s.watched() == 1 })
 			s.answerWith(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusUnauthorized) })
-			tc.doubt(l)
+			tc.reprobe(l)
 			within(t, "refused", func() bool { p := l.state().problem; return p != nil && p.Reason == steading.ReasonCredentialRefused })
 			s.answerWith(nil)
 			within(t, "up again", func() bool { return l.state().up() && s.watched() == 1 })
@@ -83,7 +83,7 @@ func TestALineWakesOnlyForNews(t *testing.T) {
 	s := newAPIServer(t, nil)
 	s.answerWith(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusUnauthorized) })
 	var woken, probes atomic.Int32
-	l := &line{endpoint: s.endpoint(), pace: quick, wake: func() { woken.Add(1) }}
+	l := &monitor{endpoint: s.endpoint(), pace: quick, enqueue: func() { woken.Add(1) }}
 	s.answerWith(func(w http.ResponseWriter, _ *http.Request) { probes.Add(1); w.WriteHeader(http.StatusUnauthorized) })
 	go l.run(t.Context())
 	within(t, "several tries", func() bool { return probes.Load() > 3 })
@@ -94,7 +94,7 @@ func TestALineWakesOnlyForNews(t *testing.T) {
 
 func TestALineAsksWhatItMayWatch(t *testing.T) {
 	s := newAPIServer(t, nil)
-	ls := newLines(quick)
+	ls := newMonitors(quick)
 	t.Cleanup(func() { ls.drop("acme-edge") })
 	ls.hold(t.Context(), "acme-edge", s.endpoint())
 	within(t, "a watch", func() bool { return s.watched() == 1 })
@@ -105,7 +105,7 @@ func TestALineAsksWhatItMayWatch(t *testing.T) {
 
 func TestLinesAreHeldToWhatMattersOnly(t *testing.T) {
 	s := newAPIServer(t, nil)
-	ls := newLines(quick)
+	ls := newMonitors(quick)
 	a, b := s.endpoint(), s.endpoint()
 	b.Credential = Credential{token: "other"}
 	ls.hold(t.Context(), "acme-edge", a, b, a)
@@ -126,7 +126,7 @@ func TestLinesAreHeldToWhatMattersOnly(t *testing.T) {
 }
 
 func TestAReconcileDuringShutdownGetsALine(t *testing.T) {
-	ls, e := newLines(quick), Endpoint{Server: "https://edge.example"}
+	ls, e := newMonitors(quick), Endpoint{Server: "https://edge.example"}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	if err := ls.Start(ctx); err != nil {

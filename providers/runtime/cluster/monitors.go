@@ -8,28 +8,28 @@ import (
 )
 
 // monitors holds the monitors of all Clusters. The manager stops them on shutdown.
-type lines struct {
+type monitors struct {
 	pace    pace
 	trigger kit.Trigger
 
 	mu        sync.Mutex
 	ended     bool
-	byCluster map[string]map[string]*line
+	byCluster map[string]map[string]*monitor
 }
 
-func newLines(p pace) *lines {
-	return &lines{pace: p, byCluster: map[string]map[string]*line{}}
+func newMonitors(p pace) *monitors {
+	return &monitors{pace: p, byCluster: map[string]map[string]*monitor{}}
 }
 
 // hold monitors exactly these endpoints for the Cluster.
-func (l *lines) hold(ctx context.Context, cluster string, endpoints ...Endpoint) {
+func (l *monitors) hold(ctx context.Context, cluster string, endpoints ...Endpoint) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.ended {
 		return
 	}
 	have := l.byCluster[cluster]
-	want := make(map[string]*line, len(endpoints))
+	want := make(map[string]*monitor, len(endpoints))
 	for _, e := range endpoints {
 		key := e.key()
 		if want[key] != nil {
@@ -50,38 +50,38 @@ func (l *lines) hold(ctx context.Context, cluster string, endpoints ...Endpoint)
 }
 
 // add monitors one more endpoint for the Cluster.
-func (l *lines) add(ctx context.Context, cluster string, e Endpoint) {
+func (l *monitors) add(ctx context.Context, cluster string, e Endpoint) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.ended || l.byCluster[cluster][e.key()] != nil {
 		return
 	}
 	if l.byCluster[cluster] == nil {
-		l.byCluster[cluster] = map[string]*line{}
+		l.byCluster[cluster] = map[string]*monitor{}
 	}
 	l.byCluster[cluster][e.key()] = l.start(ctx, cluster, e)
 }
 
 // start starts a monitor that outlives the calling reconcile.
-func (l *lines) start(ctx context.Context, cluster string, e Endpoint) *line {
+func (l *monitors) start(ctx context.Context, cluster string, e Endpoint) *monitor {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	n := &line{endpoint: e, pace: l.pace, cancel: cancel, wake: func() { l.trigger.Enqueue(cluster) }, doubts: make(chan struct{}, 1)}
+	n := &monitor{endpoint: e, pace: l.pace, cancel: cancel, enqueue: func() { l.trigger.Enqueue(cluster) }, reprobes: make(chan struct{}, 1)}
 	go n.run(ctx)
 	return n
 }
 
 // to returns the endpoint's monitor. A reconcile that is still running after shutdown may get an idle one without a result.
-func (l *lines) to(cluster string, e Endpoint) *line {
+func (l *monitors) to(cluster string, e Endpoint) *monitor {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if held := l.byCluster[cluster][e.key()]; held != nil {
 		return held
 	}
-	return &line{endpoint: e}
+	return &monitor{endpoint: e}
 }
 
 // drop stops a Cluster's monitors.
-func (l *lines) drop(cluster string) {
+func (l *monitors) drop(cluster string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, n := range l.byCluster[cluster] {
@@ -91,7 +91,7 @@ func (l *lines) drop(cluster string) {
 }
 
 // Start waits until ctx is done and stops all monitors.
-func (l *lines) Start(ctx context.Context) error {
+func (l *monitors) Start(ctx context.Context) error {
 	<-ctx.Done()
 	l.mu.Lock()
 	defer l.mu.Unlock()

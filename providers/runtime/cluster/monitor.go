@@ -46,54 +46,54 @@ type pace struct {
 var usual = pace{first: time.Second, most: 10 * time.Second, blind: 30 * time.Second, proof: 30 * time.Second}
 
 // A monitor probes one endpoint and then watches it, to detect broken connections, server upgrades and changed admission policies.
-type line struct {
+type monitor struct {
 	endpoint Endpoint
 	pace     pace
-	wake     func()
+	enqueue  func()
 	cancel   context.CancelFunc
-	doubts   chan struct{}
+	reprobes chan struct{}
 
-	mu     sync.Mutex
-	seen   state
-	kubers client.Client
+	mu          sync.Mutex
+	seen        state
+	guardClient client.Client
 }
 
-func (l *line) state() state {
+func (l *monitor) state() state {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.seen
 }
 
 // client returns the client for roles and policies, creating it on first use.
-func (l *line) client() (client.Client, error) {
+func (l *monitor) client() (client.Client, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.kubers != nil {
-		return l.kubers, nil
+	if l.guardClient != nil {
+		return l.guardClient, nil
 	}
 	c, err := newGuardClient(l.endpoint.Config())
 	if err != nil {
 		return nil, err
 	}
-	l.kubers = c
+	l.guardClient = c
 	return c, nil
 }
 
 // run alternates between probing and watching until ctx is done.
-func (l *line) run(ctx context.Context) {
+func (l *monitor) run(ctx context.Context) {
 	c, err := l.endpoint.client()
 	if err != nil {
-		l.saw(state{tried: true, problem: problemOf(err)})
+		l.record(state{tried: true, problem: problemOf(err)})
 		return
 	}
 	defer c.CloseIdleConnections()
 	failed, ended := l.pace.first, l.pace.first // backoffs after a failed probe and after a short watch
 	for ctx.Err() == nil {
-		s := l.look(ctx, c)
+		s := l.check(ctx, c)
 		if ctx.Err() != nil {
 			return
 		}
-		l.saw(s)
+		l.record(s)
 		if !s.up() {
 			c.CloseIdleConnections()
 			pause(ctx, jittered(failed))
@@ -113,8 +113,8 @@ func (l *line) run(ctx context.Context) {
 	}
 }
 
-// look probes the endpoint. One that was up must fail twice to count as down.
-func (l *line) look(ctx context.Context, c *http.Client) state {
+// check probes the endpoint. One that was up must fail twice to count as down.
+func (l *monitor) check(ctx context.Context, c *http.Client) state {
 	a, err := l.endpoint.probe(ctx, c)
 	if err != nil && l.state().up() {
 		pause(ctx, l.pace.first)
@@ -126,8 +126,8 @@ func (l *line) look(ctx context.Context, c *http.Client) state {
 	return state{tried: true, answer: a}
 }
 
-// saw records a probe's result, and enqueues the Cluster if it changed. A failure keeps the last known answer.
-func (l *line) saw(s state) {
+// record records a probe's result, and enqueues the Cluster if it changed. A failure keeps the last known answer.
+func (l *monitor) record(s state) {
 	l.mu.Lock()
 	if s.problem != nil {
 		s.answer = l.seen.answer
@@ -136,7 +136,7 @@ func (l *line) saw(s state) {
 	l.seen = s
 	l.mu.Unlock()
 	if changed {
-		l.wake()
+		l.enqueue()
 	}
 }
 
@@ -149,23 +149,23 @@ var watched = []string{
 		"watch": {"true"}, "allowWatchBookmarks": {"true"}, "fieldSelector": {"metadata.name=kube-system"}}.Encode(),
 }
 
-// doubt requests an immediate probe after a request to the endpoint failed.
-func (l *line) doubt() {
+// reprobe requests an immediate probe after a request to the endpoint failed.
+func (l *monitor) reprobe() {
 	select {
-	case l.doubts <- struct{}{}:
+	case l.reprobes <- struct{}{}:
 	default:
 	}
 }
 
 // prove probes periodically and on request, until a probe fails or ctx is done.
-func (l *line) prove(ctx context.Context, c *http.Client) {
+func (l *monitor) prove(ctx context.Context, c *http.Client) {
 	for {
 		t := time.NewTimer(jittered(l.pace.proof))
 		select {
 		case <-ctx.Done():
 			t.Stop()
 			return
-		case <-l.doubts:
+		case <-l.reprobes:
 			t.Stop()
 		case <-t.C:
 		}
@@ -176,7 +176,7 @@ func (l *line) prove(ctx context.Context, c *http.Client) {
 }
 
 // watch blocks until the watch ends or a probe fails.
-func (l *line) watch(ctx context.Context, c *http.Client) {
+func (l *monitor) watch(ctx context.Context, c *http.Client) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	go func() {
@@ -189,7 +189,7 @@ func (l *line) watch(ctx context.Context, c *http.Client) {
 			return
 		}
 		if res.StatusCode != http.StatusOK {
-			res.Body.Close() //nolint:errcheck,gosec // Nothing of it is wanted.
+			res.Body.Close() //nolint:errcheck,gosec // The body is discarded.
 			continue
 		}
 		l.read(res.Body, i == 0)
@@ -198,7 +198,7 @@ func (l *line) watch(ctx context.Context, c *http.Client) {
 	pause(ctx, jittered(l.pace.blind))
 }
 
-func (l *line) open(ctx context.Context, c *http.Client, path string) (*http.Response, error) {
+func (l *monitor) open(ctx context.Context, c *http.Client, path string) (*http.Response, error) {
 	req, err := l.endpoint.request(ctx, http.MethodGet, path, nil)
 	if err != nil {
 		return nil, err
@@ -207,13 +207,13 @@ func (l *line) open(ctx context.Context, c *http.Client, path string) (*http.Res
 }
 
 // read drains a watch and, if guard is true, enqueues the Cluster on each event. The controller reads the objects itself.
-func (l *line) read(stream io.ReadCloser, guard bool) {
+func (l *monitor) read(stream io.ReadCloser, guard bool) {
 	defer stream.Close() //nolint:errcheck // It has ended.
 	buf := make([]byte, 32<<10)
 	for {
 		n, err := stream.Read(buf)
 		if n > 0 && guard {
-			l.wake()
+			l.enqueue()
 		}
 		if err != nil {
 			return

@@ -28,12 +28,12 @@ func TestALostRequestRollsNothingBack(t *testing.T) {
 	}{
 		"Lost":    {"The upgrade is tried again.", fmt.Errorf("cannot upgrade: %w", lost), 1, deploy},
 		"Busy":    {"So it is when the API server is busy.", kerrors.NewTooManyRequestsError("later"), 1, deploy},
-		"Often":   {"What never gets through has failed.", lost, passingAttempts, rollback},
+		"Often":   {"What never gets through has failed.", lost, transientAttempts, rollback},
 		"Refused": {"What the API server refuses has failed.", kerrors.NewBadRequest("no"), 1, rollback},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			s := sight{
+			s := observation{
 				parameters: parameters("2"), usable: true, now: now,
 				history: history{rec(1, helm.StatusDeployed, one), rec(2, helm.StatusFailed, two)},
 				last:    &operation{kind: deploying, request: two, err: tc.err, attempts: tc.attempts},
@@ -66,7 +66,7 @@ func TestHelmsTextHidesNoLostRequest(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			srv := httptest.NewServer(tc.serve)
 			defer srv.Close()
-			w := &witness{}
+			w := &failureRecorder{}
 			c, err := rest.HTTPClientFor(w.of(&rest.Config{Host: srv.URL}))
 			if err != nil {
 				t.Fatal(err)
@@ -76,7 +76,7 @@ func TestHelmsTextHidesNoLostRequest(t *testing.T) {
 				_ = rsp.Body.Close()
 			}
 			op := &operation{kind: deploying, err: fmt.Errorf("cannot upgrade: %w", w.judge(errors.New("text"))), attempts: 1}
-			if have := op.passing(); have != tc.want {
+			if have := op.transient(); have != tc.want {
 				t.Errorf("%s have %t", tc.reason, have)
 			}
 		})
