@@ -6,17 +6,17 @@ import (
 )
 
 const (
-	// mostHeld is how many bytes of memory the lists may take that share a budget. Those of four servers fit, however long they are,
-	// while one is read anew.
-	mostHeld = 96 << 20
-	// perThing is what a job or a runner takes above its own text, with as many [Labels] as there may be.
-	perThing = 704
+	// maxHeld is the size of a budget in bytes. It fits the longest lists of four servers while one of them is read again.
+	maxHeld = 96 << 20
+	// perItem is the memory of a job or runner beyond its own text, with the maximum number of [Labels].
+	perItem = 704
 )
 
-// A Budget is what lists of several servers may take in memory together. The servers are a tenant's, and the memory is everybody's.
+// A Budget limits the memory that the lists from one tenant's servers take together. Tenants control their servers, but share the
+// provider's memory.
 type Budget struct{ used atomic.Int64 }
 
-// An Account is what lists take of a budget, from when they are read until whoever keeps them closes it.
+// An Account charges lists to a budget, from when they are read until it is closed.
 type Account struct {
 	budget *Budget
 	held   int64
@@ -25,14 +25,14 @@ type Account struct {
 // Open an account.
 func (b *Budget) Open() *Account { return &Account{budget: b} }
 
-// Close the account, when its lists are not kept any more. Nil is closed.
+// Close returns the account's memory to the budget. It does nothing on a nil account.
 func (a *Account) Close() {
 	if a != nil {
 		a.backTo(0)
 	}
 }
 
-// backTo what it held before a list that is not kept.
+// backTo resets the account to an earlier balance, after a list is discarded.
 func (a *Account) backTo(held int64) {
 	a.budget.used.Add(held - a.held)
 	a.held = held
@@ -40,13 +40,13 @@ func (a *Account) backTo(held int64) {
 
 func (a *Account) take(n int) error {
 	a.held += int64(n)
-	if a.budget.used.Add(int64(n)) > mostHeld {
-		return failed(ErrUnavailable, "the jobs and runners that the servers of all pools of the tenant list would take more than %d MiB of memory here: see which of them lists so many", mostHeld>>20)
+	if a.budget.used.Add(int64(n)) > maxHeld {
+		return failed(ErrUnavailable, "the jobs and runners that the servers of all pools of the tenant list would take more than %d MiB of memory here: see which of them lists so many", maxHeld>>20)
 	}
 	return nil
 }
 
-// counted has an account take what is read.
+// counted is a reader that charges each byte to an account.
 type counted struct {
 	*Account
 	from io.Reader

@@ -11,7 +11,7 @@ import (
 	"strings"
 )
 
-// Version of the server. It may be one that is not supported.
+// Version returns the server's version, even an unsupported one.
 func (c *Client) Version(ctx context.Context) (Version, error) {
 	var v Version
 	err := c.do(ctx, call{operation: OperationVersion, method: http.MethodGet, path: "/version", want: http.StatusOK, decode: func(body []byte) error {
@@ -23,7 +23,7 @@ func (c *Client) Version(ctx context.Context) (Version, error) {
 	return v, nil
 }
 
-// User whose token it is, by its id, where that is the scope. Zero in all other scopes, which are named and need not be asked for.
+// User returns the ID of the token's user in the user scope. In other scopes it returns zero without a request.
 func (c *Client) User(ctx context.Context) (int64, error) {
 	if c.scope.group != user {
 		return 0, nil
@@ -38,8 +38,8 @@ func (c *Client) User(ctx context.Context) (int64, error) {
 	return id, nil
 }
 
-// Queue lists the jobs of the scope that wait for a runner or have one, and says whether these are all. Anybody may queue any number
-// of them: of more than can be read these are only such as [Client.Jobs] lists for the labels.
+// Queue lists the scope's waiting and running jobs, and reports whether the list is complete. Anybody can flood the queue. If it
+// is too long to read, Queue falls back to [Client.Jobs] with the labels.
 func (c *Client) Queue(ctx context.Context, labels []string, a *Account) (jobs []Job, all bool, err error) {
 	before := a.held
 	if jobs, all, err = c.Jobs(ctx, nil, a); all || err != nil {
@@ -50,8 +50,8 @@ func (c *Client) Queue(ctx context.Context, labels []string, a *Account) (jobs [
 	return jobs, false, err
 }
 
-// Jobs of the scope that wait for a runner or have one, and of them only those all of whose labels are in labels. Nil
-// labels: all jobs. No labels: those that ask for none. It says whether these are all: of more than can be read they are the newest.
+// Jobs lists the scope's waiting and running jobs whose labels are all among labels. Nil matches every job, and an empty slice
+// only jobs without labels. If the list is too long to read, it holds the newest jobs and all is false.
 func (c *Client) Jobs(ctx context.Context, labels []string, a *Account) (jobs []Job, all bool, err error) {
 	path := c.scope.prefix() + "/jobs"
 	if labels != nil {
@@ -75,8 +75,8 @@ func (c *Client) Jobs(ctx context.Context, labels []string, a *Account) (jobs []
 	}
 }
 
-// Runner reads one registration. The error is [ErrGone] when the API itself says that there is none, in a scope that it
-// lists. It reads registrations of wider scopes too, which the scope's jobs may run on.
+// Runner reads one registration, which may belong to a wider scope. It returns [ErrGone] only if the API says that the runner
+// does not exist, while the scope does.
 func (c *Client) Runner(ctx context.Context, id int64) (Runner, error) {
 	doing := fmt.Sprintf("read runner %d", id)
 	var r Runner
@@ -91,16 +91,16 @@ func (c *Client) Runner(ctx context.Context, id int64) (Runner, error) {
 	case !errors.Is(err, errAbsent):
 		return Runner{}, c.wrap(doing, c.explain(ctx, err))
 	}
-	// The same answer is given when it is the organization or the repository that is not there. A page behind the last is empty,
-	// whatever runners others have registered.
+	// A missing organization or repository gives the same 404, so check the scope. A page past the end is empty, no matter what
+	// others have registered.
 	if _, err := c.page(ctx, math.MaxInt32, 1, new(Budget).Open()); err != nil {
 		return Runner{}, c.wrap(doing, c.explain(ctx, err))
 	}
 	return Runner{}, c.wrap(doing, ErrGone)
 }
 
-// Register a runner that takes one job. The name must not be empty; Forgejo cuts it at 255 bytes. A server may ignore that
-// the runner is ephemeral: read it back. After an error there may be a registration all the same, whose answer was lost.
+// Register registers an ephemeral runner. The name must not be empty; Forgejo cuts it at 255 bytes. Read the runner back, because
+// a server may ignore the ephemeral flag. After an error the registration may still exist.
 func (c *Client) Register(ctx context.Context, name, description string) (Registration, error) {
 	var r Registration
 	body := struct {
@@ -117,7 +117,7 @@ func (c *Client) Register(ctx context.Context, name, description string) (Regist
 	return r, nil
 }
 
-// Deregister a runner. It is no error when the API says that there is none, or none of this scope.
+// Deregister deletes a registration. It is no error if the scope has no such runner.
 func (c *Client) Deregister(ctx context.Context, id int64) error {
 	err := c.do(ctx, call{operation: OperationDeregister, method: http.MethodDelete, path: c.runner(id), want: http.StatusNoContent})
 	if err == nil || errors.Is(err, errAbsent) {
@@ -130,15 +130,14 @@ func (c *Client) runner(id int64) string {
 	return c.scope.prefix() + "/" + strconv.FormatInt(id, 10)
 }
 
-// wrap says what was being done, where.
 func (c *Client) wrap(doing string, err error) error {
 	return fmt.Errorf("cannot %s of %s at %s: %w", doing, c.scope, c.server(), err)
 }
 
-// server is where the API is, as people write it.
+// server returns the server's URL for messages.
 func (c *Client) server() string { return strings.TrimSuffix(c.base, "/api/v1") }
 
-// explain an error of a route of runners. What is not found, and what is not understood, may be the doing of an old version.
+// explain refines a 404 or an unreadable response from a runner route. It asks for the version, since an old server causes both.
 func (c *Client) explain(ctx context.Context, err error) error {
 	if !errors.Is(err, errAbsent) && !errors.Is(err, errAnyRoute) && !errors.Is(err, ErrNotForgejo) {
 		return err
@@ -148,7 +147,7 @@ func (c *Client) explain(ctx context.Context, err error) error {
 	case unknown == nil && !v.Supported():
 		return failed(ErrUnsupported, "it is version %s, and runners take Forgejo %d or later: upgrade it", v.Text, Required)
 	case errors.Is(err, errAbsent) && unknown != nil:
-		// An absence that cannot be explained is none.
+		// Without the version, the 404 does not prove that the scope is gone.
 		return failed(ErrUnavailable, "it says that %s is not there, and not which version it is", c.scope)
 	case errors.Is(err, errAbsent) && c.scope.group == repository:
 		return failed(ErrScopeGone, "%s is not there, or the token's user may not see it, or Actions is switched off in its settings", c.scope)
@@ -159,7 +158,7 @@ func (c *Client) explain(ctx context.Context, err error) error {
 	}
 }
 
-// settle what nothing more is found out about.
+// settle turns an unexplained 404 or 405 into ErrNotForgejo.
 func settle(err error) error {
 	if errors.Is(err, errAbsent) || errors.Is(err, errAnyRoute) {
 		return failed(ErrNotForgejo, "%s", err)

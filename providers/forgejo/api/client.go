@@ -21,36 +21,36 @@ import (
 const (
 	// Timeout of a request, from the dialing to the last byte.
 	Timeout = 15 * time.Second
-	// maxAnswer bytes of any answer but the jobs.
+	// maxAnswer limits every response but the job list, in bytes.
 	maxAnswer = 256 << 10
-	// maxListed things are in a list.
+	// maxListed limits the items of a list.
 	maxListed = 10_000
-	// maxJobsAnswer bytes of the list of jobs, which has no pages.
+	// maxJobsAnswer limits the job list, which is not paginated, in bytes.
 	maxJobsAnswer = 8 << 20
 
 	dialTimeout = 5 * time.Second
 )
 
-// A Config is what a [Client] is made of.
+// Config configures a [Client].
 type Config struct {
-	// URL of Forgejo, path included when it is served below one: https://git.example.com. Tokens are sent in the clear
-	// when it starts with http.
+	// URL is Forgejo's base URL, including any path. With http the token is sent in the clear.
 	URL string
-	// Token that is shown. White space around it is taken off.
+	// Token is the access token. Surrounding white space is trimmed.
 	Token string
 	// Scope of all calls.
 	Scope Scope
-	// CA that the server's certificate has to be signed by, PEM. Empty: the system's.
+	// CA is the PEM bundle that verifies the server. Empty: the system's roots.
 	CA []byte
-	// Dial makes connections, as where addresses are restricted. Nil: a dialer that gives up after five seconds.
+	// Dial opens connections, for example to restrict addresses. Setting it disables proxies. Nil: a dialer with a timeout of
+	// five seconds.
 	Dial func(ctx context.Context, network, address string) (net.Conn, error)
 	// Timeout of a request. 0: [Timeout].
 	Timeout time.Duration
-	// Observe is told of each request: an Operation, a Result, and how long it took. Nil: nobody is.
+	// Observe is called after each request with an Operation, a Result and the duration. Optional.
 	Observe func(operation, result string, took time.Duration)
 }
 
-// Operations that an observer is told of, one for each kind of request. There are no others.
+// All operations that [Config.Observe] can receive.
 const (
 	OperationVersion    = "version"
 	OperationJobs       = "jobs"
@@ -61,7 +61,7 @@ const (
 	OperationUser       = "user"
 )
 
-// A Client of one scope of one Forgejo. It may be used by many goroutines, and keeps connections until [Client.Close].
+// A Client calls one Forgejo server in one scope. It is safe for concurrent use, and keeps connections until [Client.Close].
 type Client struct {
 	base    string
 	token   string
@@ -71,7 +71,7 @@ type Client struct {
 	observe func(operation, result string, took time.Duration)
 }
 
-// New returns a client, or what is wrong with its parts. It does not connect.
+// New validates cfg and returns a client. It does not connect.
 func New(cfg Config) (*Client, error) {
 	base, err := address(cfg.URL)
 	if err != nil {
@@ -101,7 +101,7 @@ func New(cfg Config) (*Client, error) {
 // Close the connections that are idle.
 func (c *Client) Close() { c.http.CloseIdleConnections() }
 
-// address of a Forgejo, without a slash at its end.
+// address validates a base URL and strips trailing slashes.
 func address(raw string) (string, error) {
 	u, err := url.Parse(raw)
 	switch {
@@ -128,7 +128,7 @@ func transport(cfg Config) (*http.Transport, error) {
 	if t.DialContext == nil {
 		t.DialContext = (&net.Dialer{Timeout: dialTimeout}).DialContext
 	} else {
-		t.Proxy = nil // It would hide the address that is judged.
+		t.Proxy = nil // A proxy would hide the server's address from Dial.
 	}
 	if len(cfg.CA) == 0 {
 		return t, nil
@@ -138,7 +138,7 @@ func transport(cfg Config) (*http.Transport, error) {
 	return t, err
 }
 
-// roots are the certificates of a bundle, all of which must be certificates.
+// roots parses a PEM bundle, and refuses blocks that are not certificates.
 func roots(bundle []byte) (*x509.CertPool, error) {
 	pool, n := x509.NewCertPool(), 0
 	for block, rest := pem.Decode(bundle); block != nil; block, rest = pem.Decode(rest) {
@@ -164,13 +164,12 @@ type call struct {
 	method    string
 	path      string // Below /api/v1, query included.
 	body      any
-	want      int      // The status hoped for.
-	most      int64    // Bytes of the answer. 0: maxAnswer.
-	account   *Account // Of a list. Nil: what is read is small, and not kept.
+	want      int      // The expected status.
+	most      int64    // The response's size limit. 0: maxAnswer.
+	account   *Account // Charged for a list. Nil for small responses.
 	decode    func([]byte) error
 }
 
-// do a call, and tell the observer.
 func (c *Client) do(ctx context.Context, k call) error {
 	start := time.Now()
 	err := c.roundTrip(ctx, k)
@@ -201,24 +200,24 @@ func (c *Client) roundTrip(ctx context.Context, k call) error {
 	case res.StatusCode != k.want:
 		return c.judge(res, body, c.scope.permission())
 	case err != nil && !isJSON(res):
-		return stranger(ErrNotForgejo, res)
+		return notFromAPI(ErrNotForgejo, res)
 	case k.decode == nil:
 		return err
 	}
 	wrong := k.decode(body)
 	switch {
-	case err != nil: // It is decoded as far as it was read.
+	case err != nil: // Too long, and decoded as far as it was read.
 		return err
 	case wrong == nil, errors.As(wrong, new(*failure)):
 		return wrong
 	case !isJSON(res):
-		return stranger(ErrNotForgejo, res)
+		return notFromAPI(ErrNotForgejo, res)
 	default:
 		return failed(ErrNotForgejo, "its answer cannot be read: %s", c.redact(Shorten(wrong.Error())))
 	}
 }
 
-// read an answer, or the beginning of one that is too long.
+// read returns the body. If it is too long, read returns its beginning and errTooLong.
 func (k call) read(res *http.Response) ([]byte, error) {
 	from, most := io.Reader(res.Body), max(k.most, maxAnswer)
 	if k.account != nil {

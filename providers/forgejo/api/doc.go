@@ -1,7 +1,6 @@
-// Package api speaks to the part of Forgejo's REST API that a pool of runners needs: the version, the jobs that wait, and
-// the registrations of runners. It speaks to Forgejo 15 and later.
+// Package api is a client for the part of Forgejo's REST API that runner pools need: the version, the job queue and runner
+// registrations. It needs Forgejo 15 or later.
 //
-// What a caller may conclude. A runner is gone when [Client.Runner] says [ErrGone], and from nothing else: the list of
-// runners is ordered by when each was seen last, which changes while it is read, and others may fill it, so that a runner may be
-// missing from it. Every other error means that nothing is known.
+// Only [ErrGone] from [Client.Runner] proves that a runner is gone; any other error proves nothing. The runner list can miss a
+// runner: it is ordered by last contact, which changes between pages, and others can flood it.
 package api

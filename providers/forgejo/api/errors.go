@@ -14,36 +14,36 @@ import (
 	"github.com/steading-dev/steading/providers/internal/pasted"
 )
 
-// What an error is, for [errors.Is]. An error is at most one of these.
+// Kinds of errors, for [errors.Is]. An error matches at most one.
 var (
-	// ErrGone says that the API itself answered that there is no such runner, in a scope that is there.
+	// ErrGone means that the scope exists and has no such runner.
 	ErrGone = errors.New("there is no such runner")
 	// ErrScopeGone says that the organization or the repository is not there, or hidden from the token.
 	ErrScopeGone = errors.New("the scope is not there")
-	// ErrUnauthorized says that the token is none of this server.
+	// ErrUnauthorized means that the server does not know the token.
 	ErrUnauthorized = errors.New("the token is refused")
 	// ErrForbidden says that the token may not do this. The message says what it needs.
 	ErrForbidden = errors.New("the token may not do that")
-	// ErrNotForgejo says that what answered is not the API of a Forgejo: a web page, a redirect, what cannot be decoded.
+	// ErrNotForgejo means that the response is not from Forgejo's API: a web page, a redirect or an undecodable body.
 	ErrNotForgejo = errors.New("that is not the answer of a Forgejo")
-	// ErrUnavailable says that there was no answer, or that it was one to try again: 5xx, 429, timeouts, broken connections.
+	// ErrUnavailable means that the request is worth retrying: 5xx, 429, a timeout or a broken connection.
 	ErrUnavailable = errors.New("the server is unavailable")
 	// ErrUnsupported says that the server is older than version 15.
 	ErrUnsupported = errors.New("the server is too old")
-	// ErrRefused says that the API did not take the request, as with a name that it does not allow.
+	// ErrRefused means that the API rejected the request, for example for an invalid name.
 	ErrRefused = errors.New("the request is refused")
 )
 
-// errTooLong says that an answer has more than is read of one.
+// errTooLong means that a response exceeds its size limit.
 var errTooLong = fmt.Errorf("%w: its answer is too long", ErrUnavailable)
 
-// errAbsent is a 404 of the API, before it is known what is absent.
+// errAbsent is a 404 from the API, which may mean the runner or the scope.
 var errAbsent = errors.New("not found")
 
 // errAnyRoute is a 404 or 405 that no handler of the API gave.
 var errAnyRoute = errors.New("no such route")
 
-// results for the observer, by what an error is. Anything else is [ResultCanceled].
+// results maps errors to results. Any other error is [ResultCanceled].
 var results = []struct {
 	err    error
 	result string
@@ -57,7 +57,7 @@ var results = []struct {
 	{ErrRefused, ResultRefused},
 }
 
-// Results that an observer is told. There are no others.
+// All results that [Config.Observe] can receive.
 const (
 	ResultOK           = "ok"
 	ResultNotFound     = "not_found"
@@ -82,7 +82,7 @@ func resultOf(err error) string {
 	return ResultCanceled
 }
 
-// A failure says why in a sentence, and what kind of failure it is to [errors.Is].
+// A failure has its own message, and matches its kind in [errors.Is].
 type failure struct {
 	kind error
 	why  string
@@ -95,7 +95,7 @@ func failed(kind error, format string, args ...any) error {
 	return &failure{kind: kind, why: fmt.Sprintf(format, args...)}
 }
 
-// judge an answer that is not the one hoped for.
+// judge turns a response with an unexpected status into an error.
 func (c *Client) judge(res *http.Response, body []byte, permission string) error {
 	said, ours := message(res, body)
 	said = c.redact(said)
@@ -106,9 +106,9 @@ func (c *Client) judge(res *http.Response, body []byte, permission string) error
 	case code >= 300 && code < 400:
 		return failed(ErrNotForgejo, "it redirects, and redirects are not followed: set the address that Forgejo has now, and check whether the organization or repository was renamed")
 	case code == http.StatusMethodNotAllowed, code == http.StatusNotFound && !ours:
-		return stranger(errAnyRoute, res)
+		return notFromAPI(errAnyRoute, res)
 	case !ours:
-		return stranger(ErrNotForgejo, res)
+		return notFromAPI(ErrNotForgejo, res)
 	case code == http.StatusUnauthorized && pasted.StillBase64(c.token):
 		return failed(ErrUnauthorized, "the token is refused: %s", pasted.DecodeIt)
 	case code == http.StatusUnauthorized:
@@ -126,8 +126,8 @@ func statusOf(res *http.Response) string {
 	return fmt.Sprintf("%d %s", res.StatusCode, http.StatusText(res.StatusCode))
 }
 
-// stranger is who answers in place of the API.
-func stranger(kind error, res *http.Response) error {
+// notFromAPI returns the error for a response from something else, such as a proxy.
+func notFromAPI(kind error, res *http.Response) error {
 	return failed(kind, "%s comes from something that is not Forgejo's API: check the address, and what stands in front of it", statusOf(res))
 }
 
@@ -135,7 +135,8 @@ func isJSON(res *http.Response) bool {
 	return strings.HasPrefix(res.Header.Get("Content-Type"), "application/json")
 }
 
-// message of an error of the API, and whether it is one. They are JSON, and hold where the API is described.
+// message extracts the text of an API error, and reports whether the body is one: JSON with a message and the URL of the API's
+// docs.
 func message(res *http.Response, body []byte) (string, bool) {
 	var answer struct {
 		Message *string `json:"message"`
@@ -150,9 +151,9 @@ func message(res *http.Response, body []byte) (string, bool) {
 	return Shorten(*answer.Message), true
 }
 
-// broken connections, in words that are the same on every run.
+// broken turns a transport error into one with a stable message.
 func (c *Client) broken(ctx context.Context, err error) error {
-	if ctx.Err() != nil { // The caller's, who knows why.
+	if ctx.Err() != nil { // The caller cancelled.
 		return ctx.Err()
 	}
 	var (
@@ -177,10 +178,10 @@ func (c *Client) broken(ctx context.Context, err error) error {
 	}
 }
 
-// redact the token, should a server or a proxy say it.
+// redact removes the token, in case a server or proxy echoes it.
 func (c *Client) redact(s string) string { return strings.ReplaceAll(s, c.token, "<token>") }
 
-// Shorten what a server says to a line of 200 bytes.
+// Shorten cuts text from a server to one line of about 200 bytes.
 func Shorten(s string) string {
 	const most = 200
 	end := ""

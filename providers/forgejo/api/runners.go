@@ -8,29 +8,28 @@ import (
 	"slices"
 )
 
-// pageSizes that are asked for: the most that Forgejo gives unless it is told otherwise, and smaller ones where that is too long.
-// Each is a multiple of the next.
+// pageSizes starts with Forgejo's default maximum. The smaller sizes are for pages that are too long. Each is a multiple of the
+// next.
 var pageSizes = []int{50, 10, 1}
 
 const (
-	// maxPages of runners are asked for.
+	// maxPages limits the requests for one list.
 	maxPages = 100
-	// maxStale runners in a row may be nothing new. The order changes while it is read, but not by three pages.
+	// maxStale is how many duplicates in a row mean that the pages repeat. The order shifts while it is read, but not by three
+	// pages.
 	maxStale = 150
 )
 
-// Runners of the scope, each once, in no order. For the instance they are those of all scopes. One that is not among them
-// may be there all the same: see the package's text. Of what anybody may have registered it leaves out what is too long, and what
-// comes after a hundred pages.
+// Runners lists the scope's runners, without duplicates and in no order. The instance scope includes all others. The list may be
+// incomplete: see the package comment. It also skips oversized entries, and stops after a hundred pages.
 //
-// It reads until a page is empty, one request more than there are pages. A short page is not the last where an operator has
-// set smaller ones, and the total that comes with each is not believed.
+// It reads until a page is empty. A short page may only reflect the server's page limit, and the reported total is not trusted.
 func (c *Client) Runners(ctx context.Context, a *Account) ([]Runner, error) {
 	var (
 		all       []Runner
 		seen      = map[int64]bool{}
-		at, fresh int // How many were passed, and how many when one was new.
-		step      int // Of the page sizes.
+		at, fresh int // The current offset, and the offset after the last new runner.
+		step      int // An index into pageSizes.
 	)
 	for range maxPages {
 		size := pageSizes[step]
@@ -60,7 +59,7 @@ func (c *Client) Runners(ctx context.Context, a *Account) ([]Runner, error) {
 	return all, nil
 }
 
-// page of the runners, counted from 1.
+// page reads the nth page of runners, counted from 1.
 func (c *Client) page(ctx context.Context, n, size int, a *Account) ([]Runner, error) {
 	var page []Runner
 	before := a.held

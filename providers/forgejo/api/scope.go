@@ -6,13 +6,13 @@ import (
 	"net/url"
 )
 
-// A Scope is whose runners and jobs are meant. Scopes are comparable. The zero Scope is none, and [New] refuses it.
+// A Scope selects whose runners and jobs a client sees. Scopes are comparable. [New] refuses the zero Scope.
 type Scope struct {
 	group       group
 	owner, name string
 }
 
-// A group of routes, for each of which a token needs a scope of its own.
+// A group is a family of API routes with its own token permission.
 type group string
 
 const (
@@ -22,16 +22,16 @@ const (
 	repository   group = "repository"
 )
 
-// Instance is all of a Forgejo: the token has to be of an administrator.
+// Instance is the scope of the whole server. It needs an administrator's token.
 func Instance() Scope { return Scope{group: admin} }
 
-// Organization is one organization, of which the token's user has to be an owner.
+// Organization is the scope of one organization. It needs an owner's token.
 func Organization(name string) Scope { return Scope{group: organization, owner: name} }
 
-// User is the user whose token it is.
+// User is the scope of the token's user.
 func User() Scope { return Scope{group: user} }
 
-// Repository is one repository, of which the token's user has to be an owner.
+// Repository is the scope of one repository. It needs an owner's token.
 func Repository(owner, name string) Scope {
 	return Scope{group: repository, owner: owner, name: name}
 }
@@ -52,7 +52,6 @@ func (s Scope) String() string {
 	}
 }
 
-// prefix of the routes.
 func (s Scope) prefix() string {
 	switch s.group {
 	case organization:
@@ -66,8 +65,8 @@ func (s Scope) prefix() string {
 	}
 }
 
-// permission is what a token needs, and who has to have made it. It is the same for all calls: one that may read only sees the
-// queue, and registers nobody.
+// permission describes the token that the scope needs. It always asks for write access: a read-only token sees the queue, but
+// cannot register runners.
 func (s Scope) permission() string {
 	const right = "write:"
 	switch s.group {
@@ -82,7 +81,7 @@ func (s Scope) permission() string {
 	}
 }
 
-// mayBeAbsent reports whether the scope is a thing that can be deleted.
+// mayBeAbsent reports whether the scope can be deleted.
 func (s Scope) mayBeAbsent() bool { return s.group == organization || s.group == repository }
 
 func (s Scope) valid() error {
@@ -98,7 +97,7 @@ func (s Scope) valid() error {
 	}
 }
 
-// segment of a path, which must not become another path.
+// segment refuses names that would change the URL's path.
 func segment(what, name string) error {
 	if name == "" || name == "." || name == ".." {
 		return fmt.Errorf("%q is not the name of any %s", name, what)

@@ -12,11 +12,11 @@ import (
 	"strings"
 )
 
-// What is written down of a server's answers is bounded: the server may be anybody's, and the cluster's store is everybody's.
+// Limits on values that are stored in the cluster. They come from an untrusted server, and all tenants share etcd.
 const (
-	// maxName bytes are in what names a job or a registration. Forgejo has UUIDs.
+	// maxName limits a job's handle and a registration's UUID, in bytes.
 	maxName = 128
-	// maxToken bytes are in a runner's token. Forgejo's have 40.
+	// maxToken limits a runner's token, in bytes. Forgejo's have 40.
 	maxToken = 256
 )
 
@@ -63,16 +63,16 @@ func decodeUser(body []byte, into *int64) error {
 	return nil
 }
 
-// mostLabels are kept of a job or a runner: one more than a pool may have, so that no pool serves a job with as many.
-const mostLabels = 33
+// maxLabels limits the decoded labels. It is one more than a pool may have, so no pool matches a truncated list.
+const maxLabels = 33
 
-// Labels of a job or a runner, each once. Whoever writes a workflow may name any number, and the same one again and again.
+// Labels are a job's distinct labels. A workflow may list any number, with duplicates.
 type Labels []string
 
-// UnmarshalJSON keeps no more than it takes to tell who serves them.
+// UnmarshalJSON drops duplicates and keeps at most maxLabels.
 func (l *Labels) UnmarshalJSON(list []byte) error {
 	return each(list, func(label string) error {
-		if len(*l) < mostLabels && !slices.Contains(*l, label) {
+		if len(*l) < maxLabels && !slices.Contains(*l, label) {
 			*l = append(*l, label)
 		}
 		return nil
@@ -88,7 +88,7 @@ const (
 	JobRunning JobStatus = "running"
 )
 
-// A Job that waits for a runner, or has one. Nothing says which.
+// A Job is waiting or running. The API does not say which runner has it.
 type Job struct {
 	ID    int64 `json:"id"`
 	RunID int64 `json:"run_id"`
@@ -114,12 +114,13 @@ func (j Job) valid() error {
 	return nil
 }
 
-// A RunnerStatus is what Forgejo concludes from when it heard of a runner last.
+// A RunnerStatus is derived by Forgejo from the runner's last contact.
 type RunnerStatus string
 
-// The statuses of a runner. One that took a job less than about a second ago, or reported nothing for ten, is idle all the same.
+// The statuses of a runner. A busy runner still shows as idle for about a second after taking its job, and after ten seconds
+// without a report.
 const (
-	// RunnerOffline was not heard of for a minute, or never.
+	// RunnerOffline has had no contact for a minute, or never connected.
 	RunnerOffline RunnerStatus = "offline"
 	RunnerIdle    RunnerStatus = "idle"
 	// RunnerActive reported on a job within the last ten seconds.
@@ -133,7 +134,7 @@ type Runner struct {
 	// Name is not unique, and cut at 255 bytes.
 	Name        string `json:"name"`
 	Description string `json:"description"`
-	// Version and Labels are what the runner declared, none before it was there.
+	// Version and Labels are empty until the runner first connects.
 	Version   string       `json:"version"`
 	Labels    []string     `json:"labels"`
 	OwnerID   int64        `json:"owner_id"`
@@ -149,7 +150,7 @@ func (r Runner) valid() error {
 	return nil
 }
 
-// A Registration is what a runner needs to connect, told once. It prints without its token.
+// A Registration holds a runner's credentials, which the server returns only once. It prints without its token.
 type Registration struct {
 	ID    int64
 	UUID  string
@@ -162,7 +163,7 @@ func decodeRegistration(body []byte, into *Registration) error {
 		UUID  string `json:"uuid"`
 		Token string `json:"token"`
 	}
-	// What is wrong with the body is not said: it may hold the token.
+	// The decoding error is dropped, because it could quote the token.
 	if err := json.Unmarshal(body, &answer); err != nil || answer.ID <= 0 || answer.UUID == "" || answer.Token == "" {
 		return errors.New("a registration has no id, no uuid or no token")
 	}
@@ -173,19 +174,17 @@ func decodeRegistration(body []byte, into *Registration) error {
 	return nil
 }
 
-// String has no token.
+// String omits the token.
 func (r Registration) String() string { return fmt.Sprintf("registration %d (%s)", r.ID, r.UUID) }
 
-// GoString has no token.
+// GoString omits the token.
 func (r Registration) GoString() string { return r.String() }
 
-// LogValue has no token.
+// LogValue omits the token.
 func (r Registration) LogValue() slog.Value { return slog.StringValue(r.String()) }
 
-// A validated thing knows when it is none.
 type validated interface{ valid() error }
 
-// decodeOne thing, which must be there.
 func decodeOne[T validated](body []byte, into *T) error {
 	if err := json.Unmarshal(body, into); err != nil {
 		return err
@@ -193,8 +192,8 @@ func decodeOne[T validated](body []byte, into *T) error {
 	return (*into).valid()
 }
 
-// decodeList of things, and have the account take them. It ends at the first that is none: two bytes may stand for a whole one in
-// memory, and the server may be anybody's. Those before it are in the list, whatever the error.
+// decodeList decodes a list and charges each item to the account. It stops at the first invalid item, because two bytes from an
+// untrusted server would otherwise cost a whole struct. On error, into keeps the items decoded so far.
 func decodeList[T validated](body []byte, a *Account, into *[]T) error {
 	*into = []T{}
 	return each(body, func(v T) error {
@@ -205,11 +204,11 @@ func decodeList[T validated](body []byte, a *Account, into *[]T) error {
 			return err
 		}
 		*into = append(*into, v)
-		return a.take(perThing)
+		return a.take(perItem)
 	})
 }
 
-// each element of a list in turn, until there is an error. Forgejo says null for an empty list.
+// each calls do for every element of a JSON list, until an error. Forgejo sends null for an empty list.
 func each[T any](list []byte, do func(T) error) error {
 	if string(bytes.TrimSpace(list)) == "null" {
 		return nil

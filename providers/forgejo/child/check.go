@@ -13,12 +13,12 @@ import (
 	"github.com/steading-dev/steading/providers/internal/pods"
 )
 
-// sampleUUID stands for that of a registration.
+// sampleUUID replaces a registration's UUID in checks and dry runs.
 const sampleUUID = "00000000-0000-4000-8000-000000000000"
 
-// Check whether runners can be made of a config in a namespace with these labels. The error is a [RefusedError] that names the
-// field which is wrong. Pods are held to the Pod Security Standard that the labels enforce, baseline when they enforce none. Unless
-// that is privileged, their storage is what the cluster gives to claims.
+// Check validates a config for a namespace with these labels. It returns a [RefusedError] that names the wrong field. Pods must
+// meet the Pod Security Standard that the labels enforce, baseline by default. Unless that is privileged, they may reach
+// persistent storage only through PersistentVolumeClaims.
 func Check(c v1alpha1.RunnerConfig, namespaceLabels map[string]string) error {
 	sample := &v1alpha1.RunnerInstance{ObjectMeta: metav1.ObjectMeta{Name: "sample"}}
 	sample.Spec.ForProvider.Config = c
@@ -33,11 +33,11 @@ func Check(c v1alpha1.RunnerConfig, namespaceLabels map[string]string) error {
 	return allowed(j, namespaceLabels)
 }
 
-// allowed pods meet the Pod Security Standard of their namespace. A Job is let in whatever its pods are; they are refused one
-// by one, where nobody looks.
+// allowed checks a Job's pod against the namespace's Pod Security Standard. Admission would accept the Job and refuse only its
+// pods, where the user does not see it.
 func allowed(j *batchv1.Job, namespaceLabels map[string]string) error {
 	baseline := psa.LevelVersion{Level: psa.LevelBaseline, Version: psa.LatestVersion()}
-	// What the labels say wrongly admission does not heed either, and takes for the strictest.
+	// An invalid label means the strictest level, as it does in admission.
 	p, _ := psa.PolicyToEvaluate(namespaceLabels, psa.Policy{Enforce: baseline, Audit: baseline, Warn: baseline})
 	e, err := policy.NewEvaluator(policy.DefaultChecks(), nil)
 	if err != nil {

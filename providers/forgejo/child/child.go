@@ -34,7 +34,7 @@ type Registration struct {
 	Token string
 }
 
-// KindOf the child of a config.
+// KindOf returns the kind of child that a config asks for.
 func KindOf(c v1alpha1.RunnerConfig) schema.GroupVersionKind {
 	switch {
 	case c.VM != nil:
@@ -46,7 +46,7 @@ func KindOf(c v1alpha1.RunnerConfig) schema.GroupVersionKind {
 	}
 }
 
-// Of makes the child of a runner that is registered as uuid. The error is a [RefusedError] when its template cannot be used.
+// Of builds the child for a runner that is registered as uuid. It returns a [RefusedError] for an unusable template.
 func Of(mg *v1alpha1.RunnerInstance, uuid string) (client.Object, error) {
 	switch KindOf(mg.Spec.ForProvider.Config) {
 	case VirtualMachine:
@@ -80,7 +80,6 @@ func Ours(mg *v1alpha1.RunnerInstance, o client.Object) bool {
 	return kit.Stamped(o, mg.Spec.ForProvider.Identity) && o.GetLabels()[names.LabelRunner] == mg.Name
 }
 
-// metadata of what belongs to a runner.
 func metadata(mg *v1alpha1.RunnerInstance, key client.ObjectKey) metav1.ObjectMeta {
 	o := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
 	kit.Stamp(o, mg.Spec.ForProvider.Identity)
@@ -88,7 +87,7 @@ func metadata(mg *v1alpha1.RunnerInstance, key client.ObjectKey) metav1.ObjectMe
 	return o.ObjectMeta
 }
 
-// union of two maps. Of what both have it takes the second's.
+// union merges two maps into a new one. b wins on conflicts.
 func union(a, b map[string]string) map[string]string {
 	all := maps.Clone(a)
 	if all == nil {

@@ -6,10 +6,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// priorityAnnotation of a PersistentVolumeClaim is the priority of the pods by which KubeVirt's importer, CDI, fills it.
+// priorityAnnotation on a PersistentVolumeClaim sets the priority of the pods that fill it. CDI, KubeVirt's importer, reads it.
 const priorityAnnotation = "cdi.kubevirt.io/storage.pod.priorityclassname"
 
-// usableClaims are made with a pod, and may ask CDI to fill them.
+// usableClaims checks a pod's ephemeral volumes, whose claim templates can ask CDI to fill them.
 func usableClaims(all []corev1.Volume, namespace string) error {
 	for i, v := range all {
 		if v.Ephemeral == nil || v.Ephemeral.VolumeClaimTemplate == nil {
@@ -23,7 +23,7 @@ func usableClaims(all []corev1.Volume, namespace string) error {
 	return nil
 }
 
-// usableClaim by its annotations, which CDI heeds for the pods that fill it.
+// usableClaim checks the annotations that CDI applies to its importer pods.
 func usableClaim(field string, annotations map[string]string, namespace string) error {
 	field += ".metadata.annotations"
 	if err := usablePriority(fmt.Sprintf("%s[%s]", field, priorityAnnotation), annotations[priorityAnnotation]); err != nil {

@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// Keys of the Secret, which are files to the runner. A pod has the token, and the CA bundle if there is one; a machine has no
-// arguments, and so has all.
+// Keys of the Secret, which the runner sees as files. A container gets the URL, UUID, labels and handle as arguments. A virtual
+// machine has no arguments, so it gets them as files too.
 const (
 	tokenKey  = "token"
 	urlKey    = "url"
@@ -26,8 +26,7 @@ const (
 	configKey = "config.yml"
 )
 
-// Credentials is the Secret that a runner is given. It says which registration it is of, so that one that was made before a
-// crash is known again.
+// Credentials builds a runner's Secret. Its annotations name the registration, so that the provider recognizes it after a crash.
 func Credentials(mg *v1alpha1.RunnerInstance, r Registration) *corev1.Secret {
 	s := &corev1.Secret{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"},
@@ -78,14 +77,14 @@ func credentialFiles(c v1alpha1.RunnerConfig) []corev1.KeyToPath {
 	return files
 }
 
-// RegistrationOf is the registration that a Secret of [Credentials] is of, without its token; false for any other Secret.
+// RegistrationOf returns the registration that a Secret from [Credentials] names. It returns false for any other Secret.
 func RegistrationOf(s *corev1.Secret) (v1alpha1.Registration, bool) {
 	id, err := strconv.ParseInt(s.Annotations[names.AnnotationRegistration], 10, 64)
 	r := v1alpha1.Registration{ID: id, UUID: s.Annotations[names.AnnotationRegistrationUUID]}
 	return r, err == nil && r.UUID != "" && len(s.Data[tokenKey]) > 0
 }
 
-// labels as the runner takes them: jobs run where the runner does.
+// labels appends ":host" to each label, so that jobs run directly in the runner's container or machine.
 func labels(c v1alpha1.RunnerConfig) []string {
 	all := make([]string, 0, len(c.Labels))
 	for _, l := range c.Labels {

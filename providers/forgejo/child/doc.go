@@ -1,11 +1,10 @@
-// Package child is what runs a runner in its job namespace: a Job, a VirtualMachine of KubeVirt or a Workload of provider-engine,
-// made from its config, and the Secret beside it with the credential that it was given.
+// Package child builds and inspects the objects in a runner's job namespace. The child runs the runner: a Job, a KubeVirt
+// VirtualMachine or a Workload of provider-engine. A Secret beside it holds the runner's credential.
 //
-// A template says what it likes and keeps it. Added is what makes a runner of it, and where the template says nothing: that
-// it is started once, that it is killed rather than asked to leave, and that no token of a service account is mounted. What
-// would make a runner unsafe or wrong is refused, by [Check], with the name of the field: a container that mounts the
-// credential beside the one that needs it, a restart with a credential that is spent, a pod that its namespace's Pod Security
-// Standard does not allow.
+// The pool's template is kept as written, and the runner is added to it. By default the child starts once, has no termination
+// grace period and mounts no ServiceAccount token. [Check] refuses unsafe templates and names the field: for example a second
+// container that mounts the credential, a restart policy that would reuse a spent credential, or a pod that violates its
+// namespace's Pod Security Standard.
 //
-// The credential is in the Secret only: the child names it, and holds none of it.
+// The child only refers to the Secret, and never contains the token.
 package child

@@ -13,13 +13,12 @@ import (
 // MachineResources of KubeVirt that a runner in a virtual machine needs.
 var MachineResources = []string{"virtualmachines", "virtualmachineinstances"}
 
-// Kinds that runners are made of and that not every cluster has: KubeVirt's.
+// Kinds checks for KubeVirt's kinds, which not every cluster has.
 type Kinds struct {
-	// Discovery of what the API server serves.
 	Discovery discovery.ServerResourcesInterface
 }
 
-// Defined are the names of the definitions that runners of a config need.
+// Defined returns the names of the CRDs that a config needs.
 func (Kinds) Defined(c v1alpha1.RunnerConfig) []string {
 	if c.VM == nil {
 		return nil
@@ -31,7 +30,7 @@ func (Kinds) Defined(c v1alpha1.RunnerConfig) []string {
 	return all
 }
 
-// Served reports whether the API server serves all of these kinds. One that does not answer is taken to.
+// Served reports whether the API server serves the kinds that a config needs. It returns true if discovery fails.
 func (k Kinds) Served(c v1alpha1.RunnerConfig) bool {
 	if c.VM == nil {
 		return true

@@ -9,14 +9,14 @@ import (
 // The annotations by which Multus attaches a pod to more networks, or to another one in place of the cluster's.
 var networkAnnotations = []string{"k8s.v1.cni.cncf.io/networks", "v1.multus-cni.io/default-network"}
 
-// A network as an annotation of Multus selects it.
+// A network is one entry of a Multus annotation.
 type network struct {
 	Name      string `json:"name"`
 	Namespace string `json:"namespace"`
 }
 
-// ownNetworks are in the job namespace: those of other namespaces are other tenants', and Multus lets anybody use them unless the
-// cluster has it isolate namespaces.
+// ownNetworks refuses networks outside the job namespace. They belong to other tenants, and Multus allows them unless its
+// namespace isolation is on.
 func ownNetworks(field string, annotations map[string]string, namespace string) error {
 	for _, key := range networkAnnotations {
 		for _, n := range networksOf(annotations[key]) {
@@ -32,7 +32,7 @@ func refusedNetwork(field string, n network) error {
 	return refused(field, "the network %s is of namespace %s: use one of the job namespace", n.Name, n.Namespace)
 }
 
-// networksOf an annotation, which is a list in JSON, or one with commas. What is neither Multus refuses.
+// networksOf parses a JSON list or a comma-separated one. It ignores invalid JSON, which Multus refuses.
 func networksOf(annotation string) []network {
 	if strings.ContainsAny(annotation, `[{"`) {
 		var all []network
@@ -48,7 +48,7 @@ func networksOf(annotation string) []network {
 	return all
 }
 
-// networkNamed as namespace/name, or as the name alone.
+// networkNamed parses "namespace/name" or "name".
 func networkNamed(name string) network {
 	if namespace, name, ok := strings.Cut(strings.TrimSpace(name), "/"); ok {
 		return network{Name: name, Namespace: namespace}

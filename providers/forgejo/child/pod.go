@@ -15,7 +15,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// What is added to a pod. Templates may use neither the names nor the folders.
+// Names and folders that are added to a pod. Templates may not use them.
 const (
 	// programVolume holds the runner's program, and is also the init container that copies it there.
 	programVolume = "steading-runner"
@@ -27,17 +27,17 @@ const (
 	credentialsFolder = reservedFolder + "/credentials"
 	// caFolder holds the CA bundle of the server.
 	caFolder = credentialsFolder + "/ca"
-	// program in the runner's image, and its name beside the job.
+	// program is the binary's path in the runner image. Its copy keeps the base name.
 	program = "/bin/forgejo-runner"
 )
 
-// maxProgram is what the volume of the program may hold at most. The program has some fifty megabytes.
+// maxProgram is the size limit of programVolume. The binary has about 50 MB.
 var maxProgram = resource.MustParse("256Mi")
 
-// nobody is the user that copies the program, of an image whose user is root.
+// nobody is the UID that copies the program, unless the pod sets a non-root user.
 const nobody int64 = 65532
 
-// job runs the runner once, whatever becomes of it: what it registered with is spent by then.
+// job builds a Job that never retries, because a runner's credential works only once.
 func job(mg *v1alpha1.RunnerInstance, uuid string) (*batchv1.Job, error) {
 	c := mg.Spec.ForProvider.Config
 	t, err := podTemplate(c.Pod)
@@ -58,14 +58,14 @@ func job(mg *v1alpha1.RunnerInstance, uuid string) (*batchv1.Job, error) {
 			Completions:  ptr.To[int32](1),
 			Parallelism:  ptr.To[int32](1),
 			BackoffLimit: ptr.To[int32](0),
-			// Should the provider be away, this ends it: it may take its job at the end of its time without one.
+			// A backstop for when the provider is down. A runner may wait one timeout for a job, and run it for another.
 			ActiveDeadlineSeconds: ptr.To(2 * int64(c.JobTimeoutSeconds)),
 			Template:              *t,
 		},
 	}, nil
 }
 
-// merge what makes a runner of a pod into its template.
+// merge adds the runner's program, arguments and credential to a pod template.
 func merge(t *corev1.PodTemplateSpec, mg *v1alpha1.RunnerInstance, uuid string) {
 	pod := mg.Spec.ForProvider.Config.Pod
 	t.Labels = union(t.Labels, Labels(mg))
@@ -83,11 +83,11 @@ func merge(t *corev1.PodTemplateSpec, mg *v1alpha1.RunnerInstance, uuid string) 
 	t.Spec.Volumes = append(t.Spec.Volumes, volumes(names.RunnerCredentials(mg.Name), credentialFiles(mg.Spec.ForProvider.Config))...)
 }
 
-// The folders where systems keep the CAs that programs trust, for SSL_CERT_DIR, which takes the place of them.
+// systemCAs are the usual CA folders. SSL_CERT_DIR replaces the defaults, so it has to list them.
 const systemCAs = "/etc/ssl/certs:/etc/pki/tls/certs"
 
-// trust the server's CA besides those of the image. The runner, which is written in Go, reads all certificates in the folders
-// of SSL_CERT_DIR; actions are mostly run by Node. What the template says of either stays.
+// trust adds the server's CA to those of the image: SSL_CERT_DIR for the runner, a Go program, and NODE_EXTRA_CA_CERTS for
+// actions. It keeps the template's own values.
 func trust(main *corev1.Container) {
 	dirs := "SSL_CERT_DIR"
 	if n := slices.IndexFunc(main.Env, func(e corev1.EnvVar) bool { return e.Name == dirs }); n < 0 {
@@ -101,7 +101,6 @@ func trust(main *corev1.Container) {
 	}
 }
 
-// setDefaults of a pod where it says nothing.
 func setDefaults(s *corev1.PodSpec) {
 	s.RestartPolicy = corev1.RestartPolicyNever
 	if s.TerminationGracePeriodSeconds == nil {
@@ -115,8 +114,8 @@ func setDefaults(s *corev1.PodSpec) {
 	}
 }
 
-// copier is the init container that brings the program, so that the job's image can be any. It takes what the job's container
-// takes, which costs nothing, since they do not run at the same time, and is what a quota of the namespace may ask for.
+// copier builds the init container that copies the runner's binary, so that jobs can use any image. It has the job container's
+// resources in case a quota requires them. That costs nothing, since the two never run together.
 func copier(pod *steading.RunnerPod, s corev1.PodSpec, main corev1.Container) corev1.Container {
 	security := &corev1.SecurityContext{
 		AllowPrivilegeEscalation: ptr.To(false),
@@ -138,8 +137,8 @@ func copier(pod *steading.RunnerPod, s corev1.PodSpec, main corev1.Container) co
 	}
 }
 
-// arguments of the runner. It always waits: the server may withhold a job that it lists, and only a repeated fetch recovers a
-// job whose answer was lost.
+// arguments builds the runner's command line. It always has --wait: the server may withhold a job that it lists, and only a
+// repeated fetch recovers a job whose response was lost.
 func arguments(mg *v1alpha1.RunnerInstance, uuid string) []string {
 	c := mg.Spec.ForProvider.Config
 	args := []string{"one-job", "--url", c.Forgejo.URL, "--uuid", uuid, "--token-url", "file://" + path.Join(credentialsFolder, tokenKey)}
@@ -164,8 +163,8 @@ func Handle(mg *v1alpha1.RunnerInstance) string {
 	return p.Job.Handle
 }
 
-// volumes of the program and of the credential, with the CA bundle if there is one. The files are readable to all users, since
-// the job's may be any; but only the job's container mounts them.
+// volumes builds the volumes for the binary and the credential. The files are world-readable, since the job may run as any user,
+// but only the job's container mounts the credential.
 func volumes(secret string, files []corev1.KeyToPath) []corev1.Volume {
 	return []corev1.Volume{
 		{Name: programVolume, VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{SizeLimit: &maxProgram}}},
@@ -177,7 +176,6 @@ func volumes(secret string, files []corev1.KeyToPath) []corev1.Volume {
 	}
 }
 
-// container of a pod by name, nil if it has none.
 func container(s *corev1.PodSpec, name string) *corev1.Container {
 	for i := range s.Containers {
 		if s.Containers[i].Name == name {

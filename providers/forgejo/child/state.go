@@ -25,38 +25,38 @@ const (
 	Starting Phase = "Starting"
 	// Running has a runner that runs.
 	Running Phase = "Running"
-	// Ended has a runner that ran, or will never run. Other containers of its pod may run on.
+	// Ended means that the runner has exited or will never start. Other containers of its pod may still run.
 	Ended Phase = "Ended"
 )
 
-// A State is what is seen of a child. The zero State is of one that is missing.
+// A State is the observed state of a child. [Gone] returns that of a missing one.
 type State struct {
-	// Phase of the runner in it.
 	Phase Phase
 	// UID of the child.
 	UID types.UID
 	// InstanceUID is the UID of its virtual machine's instance, once that has run.
 	InstanceUID types.UID
-	// ExitedZero is whether the runner ended as it does when it has reported a job.
+	// ExitedZero means that the runner exited cleanly, as it does after reporting a job.
 	ExitedZero bool
-	// Quiet is whether nothing of the child runs, or will without being asked to.
+	// Quiet means that nothing in the child runs or will start by itself.
 	Quiet bool
-	// Finished is whether its virtual machine ended by itself, and its instance is kept. Halting it would delete that, and its log.
+	// Finished means that the virtual machine ended by itself and its instance still exists. Halting it would delete the instance
+	// and its log.
 	Finished bool
-	// Settling is whether its pods are over and the Job controller has yet to say so of the Job, which then is quiet by itself.
+	// Settling means that the pods have ended, but the Job's status does not show it yet. The Job becomes quiet by itself.
 	Settling bool
-	// Podless is whether its Job has yet to make a pod.
+	// Podless means that the Job has not created a pod yet.
 	Podless bool
-	// StartTime is when the runner started. Zero: it has not, or nobody knows any more.
+	// StartTime is when the runner started. Zero: not yet, or unknown.
 	StartTime time.Time
-	// Message says what a runner that starts waits for, or how one ended, as it is said each time. It may be empty.
+	// Message says in stable words what a starting runner waits for, or how it ended. It may be empty.
 	Message string
 }
 
 // Gone is the state of a child that is not there.
 func Gone() State { return State{Phase: Missing, Quiet: true} }
 
-// OfJob is the state of a Job and its pods, by its container that the runner is in.
+// OfJob derives the state from a Job, its pods and the name of the runner's container.
 func OfJob(j *batchv1.Job, all []corev1.Pod, container string) State {
 	s := State{Phase: Starting, UID: j.UID, Quiet: true}
 	for i := range all {
@@ -75,13 +75,13 @@ func OfJob(j *batchv1.Job, all []corev1.Pod, container string) State {
 	case j.Spec.Suspend != nil && *j.Spec.Suspend:
 		s.Phase, s.Message = Ended, "its Job is suspended"
 	default:
-		// One without pods is about to make one.
+		// A Job without pods is not quiet: it is about to create one.
 		s.Settling, s.Quiet, s.Podless = s.Quiet && s.Phase == Ended, false, len(all) == 0
 	}
 	return s
 }
 
-// condition of a Job that is true, of one of these types, nil if none is.
+// condition returns the first true condition of one of the types, or nil.
 func condition(j *batchv1.Job, types ...batchv1.JobConditionType) *batchv1.JobCondition {
 	for i, c := range j.Status.Conditions {
 		if slices.Contains(types, c.Type) && c.Status == corev1.ConditionTrue {
@@ -91,7 +91,7 @@ func condition(j *batchv1.Job, types ...batchv1.JobConditionType) *batchv1.JobCo
 	return nil
 }
 
-// see one of the Job's pods. There is one, but for what somebody made of it.
+// see updates the state from a pod. A Job has only one, unless somebody interfered.
 func (s *State) see(p *corev1.Pod, container string) {
 	over := p.Status.Phase == corev1.PodSucceeded || p.Status.Phase == corev1.PodFailed
 	if !over {
@@ -121,7 +121,6 @@ func (s *State) see(p *corev1.Pod, container string) {
 	s.Message = waitsFor(p)
 }
 
-// ending of a runner's container, in words.
 func ending(t *corev1.ContainerStateTerminated) string {
 	msg := fmt.Sprintf("it ended with exit code %d", t.ExitCode)
 	if t.Reason != "" && t.Reason != "Error" && t.Reason != "Completed" {
@@ -130,7 +129,7 @@ func ending(t *corev1.ContainerStateTerminated) string {
 	return sentence(msg, t.Message)
 }
 
-// waitsFor says what a pod waits for that is not started, empty when it is on its way.
+// waitsFor says what keeps a pod from starting, or returns "" if nothing does.
 func waitsFor(p *corev1.Pod) string {
 	for _, c := range p.Status.Conditions {
 		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
@@ -150,8 +149,8 @@ func waitsFor(p *corev1.Pod) string {
 	return ""
 }
 
-// OfMachine is the state of a VirtualMachine and its instance, nil if it has none. Ran is the UID of the one that was seen to run
-// first, empty if none was.
+// OfMachine derives the state from a VirtualMachine and its instance, which may be nil. ran is the UID of the first instance that
+// was seen running, if any.
 func OfMachine(vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInstance, ran types.UID) State {
 	s := State{Phase: Starting, UID: vm.UID}
 	off := staysOff(vm)
@@ -176,7 +175,7 @@ func OfMachine(vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInst
 	case kubevirtv1.Succeeded:
 		s.Phase, s.ExitedZero, s.Message = Ended, true, "its guest shut down"
 		if vmi.DeletionTimestamp != nil {
-			// A guest that is destroyed without a grace period is said to have succeeded, too.
+			// KubeVirt also reports Succeeded for a guest that was destroyed without a grace period.
 			s.ExitedZero, s.Message = false, "its virtual machine was stopped"
 		}
 	case kubevirtv1.Failed:
@@ -189,14 +188,12 @@ func OfMachine(vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInst
 	return s
 }
 
-// staysOff reports whether KubeVirt makes no other instance of a machine when somebody deletes the one that it has. By the run
-// strategy Once it does.
+// staysOff reports whether a deleted instance stays deleted. With the run strategy Once, KubeVirt would replace it.
 func staysOff(vm *kubevirtv1.VirtualMachine) bool {
 	strategy := ptr.Deref(vm.Spec.RunStrategy, kubevirtv1.RunStrategyOnce)
 	return vm.DeletionTimestamp != nil || strategy == kubevirtv1.RunStrategyHalted || strategy == kubevirtv1.RunStrategyManual
 }
 
-// failure of an instance, which may have run since some time.
 func failure(ran time.Time) string {
 	if ran.IsZero() {
 		return "its virtual machine failed before its guest ran"
@@ -204,9 +201,9 @@ func failure(ran time.Time) string {
 	return "its virtual machine failed"
 }
 
-// wanting are conditions of an instance, copied to its machine, that say while they are false what is in the way, the most
-// telling first.
-var wanting = []struct {
+// blockers are the conditions that, when false, explain why an instance does not start, most specific first. KubeVirt copies them
+// to the VirtualMachine.
+var blockers = []struct {
 	kind kubevirtv1.VirtualMachineConditionType
 	what string
 }{
@@ -223,7 +220,7 @@ func machineWaitsFor(vm *kubevirtv1.VirtualMachine) string {
 	if c := by[kubevirtv1.VirtualMachineFailure]; c.Status == corev1.ConditionTrue {
 		return sentence("its virtual machine cannot be started", sentence(c.Reason, c.Message))
 	}
-	for _, w := range wanting {
+	for _, w := range blockers {
 		if c := by[w.kind]; c.Status == corev1.ConditionFalse {
 			return sentence(w.what, sentence(c.Reason, c.Message))
 		}
@@ -239,10 +236,10 @@ func machineWaitsFor(vm *kubevirtv1.VirtualMachine) string {
 	return ""
 }
 
-// noInstance is the reason of a machine without an instance. It says nothing of why.
+// noInstance is KubeVirt's reason for a machine without an instance. It does not give the cause.
 const noInstance = "VMINotExists"
 
-// runsSince is when an instance came to run, by the clock of its node; zero if it is not told.
+// runsSince returns when an instance started running, by its node's clock, or zero.
 func runsSince(vmi *kubevirtv1.VirtualMachineInstance) time.Time {
 	for _, t := range vmi.Status.PhaseTransitionTimestamps {
 		if t.Phase == kubevirtv1.Running {
@@ -252,7 +249,7 @@ func runsSince(vmi *kubevirtv1.VirtualMachineInstance) time.Time {
 	return time.Time{}
 }
 
-// sentence of what happened and why, as far as it is known.
+// sentence joins its non-empty parts with a colon.
 func sentence(what, why string) string {
 	switch {
 	case why == "":

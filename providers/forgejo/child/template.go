@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/amounts"
 )
 
-// podTemplate reads a pool's template, of which a runner can be made.
+// podTemplate parses and validates a pool's pod template.
 func podTemplate(p *steading.RunnerPod) (*corev1.PodTemplateSpec, error) {
 	if p == nil {
 		return nil, refused("spec.pod", "the pool has neither a pod nor a virtual machine")
@@ -41,10 +41,10 @@ func podTemplate(p *steading.RunnerPod) (*corev1.PodTemplateSpec, error) {
 	return t, usable(&t.Spec, p.JobContainer)
 }
 
-// maxTemplate is how many bytes a template may have: each runner's record, its Job or machine, and its pod have a copy.
+// maxTemplate limits a template's bytes, because each RunnerInstance, child and pod holds a copy.
 const maxTemplate = 64 << 10
 
-// checkTemplate before it is read as what it is a template of. What is no JSON is told by whoever reads that.
+// checkTemplate checks the size and the quantities before typed decoding. It leaves invalid JSON for that decoder to report.
 func checkTemplate(field string, raw []byte) error {
 	if len(raw) > maxTemplate {
 		return refused(field, "it is %d bytes long, and %d are allowed, since each runner has copies of it: put what is long into an image", len(raw), maxTemplate)
@@ -59,7 +59,7 @@ func checkTemplate(field string, raw []byte) error {
 	return nil
 }
 
-// unreadable is a template that is none. Of an amount it is told which, since the error does not.
+// unreadable explains a decoding error. It adds the path of a malformed quantity, which the decoder omits.
 func unreadable(field, what string, raw []byte, err error) error {
 	var template any
 	if errors.Is(err, resource.ErrFormatWrong) && json.UnmarshalCaseSensitivePreserveInts(raw, &template) == nil {
@@ -70,7 +70,7 @@ func unreadable(field, what string, raw []byte, err error) error {
 	return refused(field, "it is no %s: %s", what, err)
 }
 
-// usable pods can be made a runner of.
+// usable refuses a pod spec that cannot host a runner.
 func usable(s *corev1.PodSpec, jobContainer string) error {
 	main := container(s, jobContainer)
 	switch {
@@ -95,7 +95,7 @@ func usable(s *corev1.PodSpec, jobContainer string) error {
 	return usableContainers(podField+".spec.containers", s.Containers)
 }
 
-// usablePriority is not one of the cluster's own, for which pods of others are evicted. Kubernetes keeps the prefix for those.
+// usablePriority refuses the system- priority classes, which would preempt other tenants' pods.
 func usablePriority(field, class string) error {
 	if strings.HasPrefix(class, "system-") {
 		return refused(field, "%s is for what the cluster itself cannot do without: use another, or none", class)
@@ -103,8 +103,7 @@ func usablePriority(field, class string) error {
 	return nil
 }
 
-// usableContainers have none of the names that are added, nothing where the job finds the runner, and no way to its
-// credential.
+// usableContainers refuses containers that use a reserved name, mount over the runner's folder, or mount its credential.
 func usableContainers(field string, all []corev1.Container) error {
 	for i, c := range all {
 		if c.Name == programVolume {
@@ -125,8 +124,8 @@ func usableContainers(field string, all []corev1.Container) error {
 
 func reservedVolume(name string) bool { return name == programVolume || name == credentialsVolume }
 
-// plain metadata of a template has no labels that make it look like somebody else's, and nothing that keeps what is made of it
-// from being deleted.
+// plain refuses Steading's labels, which could forge ownership, and finalizers and owner references, which interfere with
+// deletion.
 func plain(field string, m metav1.ObjectMeta) error {
 	for k := range m.Labels {
 		if k == names.LabelManagedBy || strings.HasPrefix(k, names.LabelPrefix) {

@@ -11,15 +11,14 @@ import (
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 )
 
-// A Trial asks the API server whether it would make what runners are made of.
+// A Trial validates a child with a dry run on the API server.
 type Trial struct {
 	Client client.Client
 }
 
-// Try whether the child of a runner can be made, without making it. Only the API server can check machines and Workloads;
-// templates of pods are known here, and are not tried. Taken is whether it can. The error is a [RefusedError] when the template
-// cannot be used, and another when the provider may not make it. What says nothing about the template, as a quota that is used
-// up for now, is neither.
+// Try reports whether the API server accepts a runner's VirtualMachine or Workload. Jobs always pass, because [Check] covers
+// them. It returns a [RefusedError] for an invalid template, and another error if the provider lacks permission. An inconclusive
+// failure, such as an exhausted quota, gives false and nil.
 func (t Trial) Try(ctx context.Context, mg *v1alpha1.RunnerInstance) (taken bool, err error) {
 	field := vmField
 	switch KindOf(mg.Spec.ForProvider.Config) {
@@ -33,7 +32,7 @@ func (t Trial) Try(ctx context.Context, mg *v1alpha1.RunnerInstance) (taken bool
 		return false, err
 	}
 	err = client.WithFieldValidation(client.NewDryRunClient(t.Client), "Strict").Create(ctx, o)
-	switch _, unknown, strict := strings.Cut(message(err), strictly); {
+	switch _, unknown, strict := strings.Cut(message(err), strictPrefix); {
 	case err == nil:
 		return true, nil
 	case strict:
@@ -47,8 +46,8 @@ func (t Trial) Try(ctx context.Context, mg *v1alpha1.RunnerInstance) (taken bool
 	}
 }
 
-// strictly is what the API server says before it names the fields that it does not know.
-const strictly = "strict decoding error: "
+// strictPrefix precedes the unknown fields in the API server's message.
+const strictPrefix = "strict decoding error: "
 
 func message(err error) string {
 	if err == nil {

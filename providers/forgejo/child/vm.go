@@ -17,14 +17,13 @@ import (
 // longestVolumeLabel of a CDROM's file system, in bytes.
 const longestVolumeLabel = 32
 
-// A machine is a VirtualMachine in both of its forms: as it is read, and with all that the template has, be it of a KubeVirt
-// newer than this program knows.
+// A machine holds a template twice: typed for reading, and unstructured to keep the fields of a newer KubeVirt.
 type machine struct {
 	kubevirtv1.VirtualMachine
 	all map[string]any
 }
 
-// virtualMachine boots the guest once. What it registered as is on the CDROM that is added.
+// virtualMachine builds a VirtualMachine that boots once, with the runner's credentials on a CD-ROM.
 func virtualMachine(mg *v1alpha1.RunnerInstance) (*unstructured.Unstructured, error) {
 	m, err := machineOf(mg.Spec.ForProvider.Config.VM)
 	if err != nil {
@@ -49,7 +48,7 @@ func virtualMachine(mg *v1alpha1.RunnerInstance) (*unstructured.Unstructured, er
 	return u, nil
 }
 
-// machineOf reads a pool's template, of which a runner can be made.
+// machineOf parses and validates a pool's VirtualMachine template.
 func machineOf(vm *steading.RunnerVM) (*machine, error) {
 	if err := checkTemplate(vmField, vm.Template.Raw); err != nil {
 		return nil, err
@@ -69,7 +68,7 @@ func machineOf(vm *steading.RunnerVM) (*machine, error) {
 	return m, m.usable(vm.CredentialsDisk)
 }
 
-// usable machines can be made a runner of.
+// usable refuses a machine that cannot host a runner.
 func (m *machine) usable(disk string) error {
 	s := m.Spec
 	switch {
@@ -108,7 +107,7 @@ func (m *machine) usableVolumes(disk string) error {
 	return nil
 }
 
-// ownNetworks are in the job namespace, whether the machine or its pod is attached to them.
+// ownNetworks refuses networks outside the job namespace, for both the machine and its pod.
 func (m *machine) ownNetworks(namespace string) error {
 	for i, n := range m.Spec.Template.Spec.Networks {
 		if n.Multus == nil {
@@ -121,7 +120,7 @@ func (m *machine) ownNetworks(namespace string) error {
 	return ownNetworks(vmField+".spec.template.metadata.annotations", m.Spec.Template.ObjectMeta.Annotations, namespace)
 }
 
-// usableDisks are filled by pods that evict nobody, and have no network of others.
+// usableDisks refuses DataVolumes whose importer pods would get a system priority or another namespace's network.
 func (m *machine) usableDisks(namespace string) error {
 	for i, t := range m.Spec.DataVolumeTemplates {
 		field := fmt.Sprintf("%s.spec.dataVolumeTemplates[%d]", vmField, i)
@@ -144,7 +143,7 @@ func (m *machine) disk(name string) *kubevirtv1.Disk {
 	return nil
 }
 
-// merge what makes a runner of a machine.
+// merge adds the runner's defaults, labels, disk names and credentials to the template.
 func (m *machine) merge(mg *v1alpha1.RunnerInstance) error {
 	if m.Spec.RunStrategy == nil {
 		if err := m.set(string(kubevirtv1.RunStrategyOnce), "spec", "runStrategy"); err != nil {
@@ -169,7 +168,7 @@ func (m *machine) merge(mg *v1alpha1.RunnerInstance) error {
 	return m.attach(mg)
 }
 
-// attach the credentials.
+// attach adds the credentials Secret as a CD-ROM.
 func (m *machine) attach(mg *v1alpha1.RunnerInstance) error {
 	name := mg.Spec.ForProvider.Config.VM.CredentialsDisk
 	secret := &kubevirtv1.SecretVolumeSource{SecretName: names.RunnerCredentials(mg.Name)}
@@ -196,8 +195,7 @@ func (m *machine) cdromBus() kubevirtv1.DiskBus {
 	return ""
 }
 
-// ownDisks gives the runner DataVolumes of its own where the template makes some: those of all its pool's runners would have
-// one name.
+// ownDisks makes the template's DataVolume names unique to the runner. A pool's runners would otherwise collide.
 func (m *machine) ownDisks(instance string) error {
 	own := map[string]string{}
 	for _, t := range m.Spec.DataVolumeTemplates {
@@ -216,7 +214,7 @@ func (m *machine) ownDisks(instance string) error {
 	return m.rename(own, volumes, []string{"persistentVolumeClaim", "claimName"})
 }
 
-// rename what the items of a list have in a field.
+// rename maps one field of each item in a list to its new name.
 func (m *machine) rename(to map[string]string, list, field []string) error {
 	items, _, err := unstructured.NestedSlice(m.all, list...)
 	if err != nil {
@@ -236,7 +234,6 @@ func (m *machine) rename(to map[string]string, list, field []string) error {
 	return m.set(items, list...)
 }
 
-// add an item to a list.
 func (m *machine) add(item any, list ...string) error {
 	u, err := runtime.DefaultUnstructuredConverter.ToUnstructured(item)
 	if err != nil {

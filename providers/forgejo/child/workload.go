@@ -38,7 +38,7 @@ func workload(mg *v1alpha1.RunnerInstance, uuid string) *enginev1.Workload {
 	return w
 }
 
-// variables are the pool's, and those by which a pod trusts the server's CA.
+// variables returns the pool's environment variables, plus those that trust the server's CA.
 func variables(c v1alpha1.RunnerConfig) []enginev1.EnvVar {
 	var main corev1.Container
 	for _, v := range c.Engine.Env {

@@ -28,7 +28,6 @@ import (
 // name of the provider, its lease and its events.
 const name = names.ProviderForgejo
 
-// flags of the binary.
 type flags struct {
 	program.Flags `embed:""`
 
@@ -41,12 +40,11 @@ func main() {
 	k.FatalIfErrorf(provider(f).Run(ctrl.SetupSignalHandler(), f.Flags, f.Logger(os.Stderr, name)), "%s", name)
 }
 
-// provider that the flags ask for.
 func provider(f flags) program.Provider {
 	return program.Provider{
 		Name:         name,
 		GroupVersion: v1alpha1.GroupVersion,
-		// The kinds of KubeVirt and provider-engine are known, and need not be served.
+		// KubeVirt's and provider-engine's kinds are in the scheme, but their CRDs are optional.
 		Kinds:   []func(*runtime.Scheme) error{v1alpha1.AddToScheme, kubevirtv1.AddToScheme, enginev1.AddToScheme},
 		Outside: instance.Outside(),
 		Written: map[string][]string{v1alpha1.RunnerKind: {v1alpha1.RunnerInstanceKind}},
@@ -54,7 +52,6 @@ func provider(f flags) program.Provider {
 	}
 }
 
-// setup all controllers.
 func setup(mgr manager.Manager, o kit.Options, f flags) error {
 	d, err := discovery.NewDiscoveryClientForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
@@ -66,9 +63,9 @@ func setup(mgr manager.Manager, o kit.Options, f flags) error {
 	if err := mgr.Add(servers); err != nil {
 		return errors.Wrap(err, "cannot add the sessions with servers to the manager")
 	}
-	guard := namespace.New(mgr.GetClient(), mgr.GetAPIReader(), o.Clock, o.APIServerPorts...)
+	policies := namespace.New(mgr.GetClient(), mgr.GetAPIReader(), o.Clock, o.APIServerPorts...)
 	err = pool.Setup(mgr, pool.Options{
-		Options: o, Servers: servers, Guard: guard, Check: child.Check, Try: child.Trial{Client: mgr.GetClient()}.Try, Kinds: child.Kinds{Discovery: d},
+		Options: o, Servers: servers, Policies: policies, Check: child.Check, Try: child.Trial{Client: mgr.GetClient()}.Try, Kinds: child.Kinds{Discovery: d},
 	})
 	if err != nil {
 		return err

@@ -21,14 +21,15 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/child"
 )
 
-// children of runners in their job namespaces.
+// children reads, stops and deletes runners' objects in the job namespaces.
 type children struct {
 	client client.Client
-	// cached reads Jobs and Pods, uncached whatever has to be true now or may not be served.
+	// cached reads Jobs, Pods and Runners. uncached is for reads that must be fresh, and for optional kinds.
 	cached, uncached client.Reader
 }
 
-// state of a runner's child. In a namespace that goes there is none: the right to read it goes with it too.
+// state reads a runner's child. If that fails in a terminating namespace, the child counts as gone: the provider loses its rights
+// there.
 func (c children) state(ctx context.Context, mg *v1alpha1.RunnerInstance) (child.State, error) {
 	var (
 		s   child.State
@@ -67,8 +68,7 @@ func (c children) job(ctx context.Context, mg *v1alpha1.RunnerInstance) (child.S
 	return child.OfJob(j, pods, mg.Spec.ForProvider.Config.Pod.JobContainer), nil
 }
 
-// readJob returns the runner's Job, nil if there is none. The cache may not have one yet that was just made, and so is not
-// believed that there is none.
+// readJob returns the runner's Job, or nil. It confirms a cache miss with the API server, since the Job may be new.
 func (c children) readJob(ctx context.Context, mg *v1alpha1.RunnerInstance) (*batchv1.Job, error) {
 	j := &batchv1.Job{}
 	err := c.cached.Get(ctx, child.Key(mg), j)
@@ -94,7 +94,7 @@ func (c children) pods(ctx context.Context, mg *v1alpha1.RunnerInstance, j *batc
 	return slices.DeleteFunc(l.Items, func(p corev1.Pod) bool { return !metav1.IsControlledBy(&p, j) }), nil
 }
 
-// refusal says why a Job makes no pod, as by a quota: it tells so by an event only. Not being told is no error.
+// refusal returns why a Job cannot create its pod, such as a quota, or "". Only the Job's events have the reason.
 func (c children) refusal(ctx context.Context, mg *v1alpha1.RunnerInstance) string {
 	l := &corev1.EventList{}
 	err := c.uncached.List(ctx, l, client.InNamespace(mg.Spec.ForProvider.Config.JobNamespace), client.MatchingFields{"involvedObject.name": mg.Name})
@@ -149,7 +149,7 @@ func (c children) workload(ctx context.Context, mg *v1alpha1.RunnerInstance) (ch
 // absent reports whether an error says that there is no such object, or no such kind.
 func absent(err error) bool { return kerrors.IsNotFound(err) || meta.IsNoMatchError(err) }
 
-// empty is an object of the kind of a runner's child, by its name.
+// empty returns an object with only the type and name of the runner's child.
 func empty(mg *v1alpha1.RunnerInstance) client.Object {
 	key := child.Key(mg)
 	m := metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}
@@ -163,8 +163,8 @@ func empty(mg *v1alpha1.RunnerInstance) client.Object {
 	}
 }
 
-// stop what runs, and keep the object: a Job is suspended, which deletes its pods, and a machine is halted. One that finished is
-// only not started again.
+// stop stops the child but keeps the object. It suspends a Job, which deletes its pods, stops a Workload and halts a machine. A
+// finished machine is only kept from restarting.
 func (c children) stop(ctx context.Context, mg *v1alpha1.RunnerInstance, s child.State) error {
 	o, spec := empty(mg), `{"suspend":true}`
 	switch o.(type) {
@@ -180,13 +180,12 @@ func (c children) stop(ctx context.Context, mg *v1alpha1.RunnerInstance, s child
 	patch := `{"metadata":{"uid":"` + string(s.UID) + `"},"spec":` + spec + `}`
 	err := c.client.Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(patch)))
 	if absent(err) || kerrors.IsConflict(err) {
-		// One of another UID is not the runner's.
+		// A conflict means another UID, so the object is not the runner's.
 		return nil
 	}
 	return errors.Wrapf(err, "cannot stop what the runner ran in, %s", child.Key(mg))
 }
 
-// delete the child, with what it made.
 func (c children) delete(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	opts := []client.DeleteOption{client.PropagationPolicy(metav1.DeletePropagationBackground)}
 	if made := mg.Status.AtProvider.Child; made != nil {
@@ -194,13 +193,13 @@ func (c children) delete(ctx context.Context, mg *v1alpha1.RunnerInstance) error
 	}
 	err := c.client.Delete(ctx, empty(mg), opts...)
 	if absent(err) || kerrors.IsConflict(err) {
-		// One of another UID is not the runner's.
+		// A conflict means another UID, so the object is not the runner's.
 		return nil
 	}
 	return errors.Wrapf(err, "cannot delete what the runner runs in, %s", child.Key(mg))
 }
 
-// credentials of the runner, nil if there are none, or somebody else's have their name.
+// credentials returns the runner's Secret, or nil if it is missing or has another owner.
 func (c children) credentials(ctx context.Context, mg *v1alpha1.RunnerInstance) (*corev1.Secret, error) {
 	s := &corev1.Secret{}
 	err := c.uncached.Get(ctx, child.CredentialsKey(mg), s)
@@ -215,7 +214,7 @@ func (c children) credentials(ctx context.Context, mg *v1alpha1.RunnerInstance) 
 	return s, nil
 }
 
-// deleteCredentials of the runner, which have this UID if it is known.
+// deleteCredentials deletes the runner's Secret. A known UID saves reading it first.
 func (c children) deleteCredentials(ctx context.Context, mg *v1alpha1.RunnerInstance, known types.UID) error {
 	key := child.CredentialsKey(mg)
 	s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name, UID: known}}
@@ -224,7 +223,7 @@ func (c children) deleteCredentials(ctx context.Context, mg *v1alpha1.RunnerInst
 		if !kerrors.IsConflict(err) {
 			return errors.Wrapf(client.IgnoreNotFound(err), "cannot delete the runner's credential %s", key)
 		}
-		// It was made anew since.
+		// The Secret was recreated, so check its owner.
 	}
 	s, err := c.credentials(ctx, mg)
 	if err != nil || s == nil {
@@ -234,7 +233,7 @@ func (c children) deleteCredentials(ctx context.Context, mg *v1alpha1.RunnerInst
 	return errors.Wrapf(err, "cannot delete the runner's credential %s", key)
 }
 
-// namespaceGoing reports whether the job namespace is gone, or about to: then so is all that is in it, and nobody has a right there.
+// namespaceGoing reports whether the job namespace is gone or terminating. Its objects and the provider's rights go with it.
 func (c children) namespaceGoing(ctx context.Context, mg *v1alpha1.RunnerInstance) bool {
 	ns := &metav1.PartialObjectMetadata{}
 	ns.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Namespace"))

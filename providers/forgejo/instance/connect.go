@@ -14,23 +14,23 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// connector makes an external client for each look at a runner.
+// connector creates an external for each reconcile.
 type connector struct {
 	o        kit.Options
 	servers  Servers
 	children children
-	marks    *marks
+	memories *memories
 	// letGoAfter is how long deregistration is tried when a runner is deleted.
 	letGoAfter time.Duration
 }
 
-// Connect asks nobody yet: a runner that is finished needs no server.
+// Connect opens no session, because a finished runner needs none.
 func (c *connector) Connect(_ context.Context, mg *v1alpha1.RunnerInstance) (kit.External[*v1alpha1.RunnerInstance], error) {
-	return &external{connector: c, mark: c.marks.of(mg.UID)}, nil
+	return &external{connector: c, memory: c.memories.of(mg.UID)}, nil
 }
 
-// session with the runner's server. As long as its pool watches that server in the same scope, it is by the pool's token and CA:
-// those that the runner was made by may have been withdrawn since, and it could not be judged any more.
+// session returns a session with the runner's server. It prefers the pool's current token and CA while the pool polls the same
+// server and scope, because the runner's original ones may have been revoked.
 func (c *connector) session(ctx context.Context, mg *v1alpha1.RunnerInstance) (Server, error) {
 	p := mg.Spec.ForProvider
 	way := p.Config.Forgejo
@@ -50,8 +50,7 @@ func (c *connector) session(ctx context.Context, mg *v1alpha1.RunnerInstance) (S
 	return s, sees(ctx, s, mg)
 }
 
-// sees returns an error when the session is by the token of another user than the one that the runner is of, whose scope it is:
-// nothing that it says is of the runner.
+// sees fails if the runner is in a user's scope and the token belongs to another user, who cannot see it.
 func sees(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) error {
 	r := mg.Status.AtProvider.Registration
 	if r == nil || r.OwnerID == 0 {
@@ -64,7 +63,7 @@ func sees(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) error {
 	return errors.Errorf("the token belongs to user %d, but the runner is registered for user %d: use a token of that user", id, r.OwnerID)
 }
 
-// watches reports whether a pool can look at its server as its settings say now.
+// watches reports whether a pool polls its server successfully with its current settings.
 func watches(pool *v1alpha1.Runner) bool {
 	w := pool.GetCondition(steading.ConditionQueueWatched)
 	return w.Status == corev1.ConditionTrue && w.ObservedGeneration == pool.Generation

@@ -28,7 +28,7 @@ func dies(t *testing.T, begin, tell, end func(*world)) {
 				tell(w)
 				survived = !w.died
 				w.restart()
-				w.look()
+				w.poll()
 				w.converge()
 				end(w)
 			})
@@ -68,7 +68,7 @@ func TestACrashWhileItIsReleasedLeaksNothing(t *testing.T) {
 	dies(t, func(w *world) {
 		w.ready()
 		w.podEnds(1)
-		w.look()
+		w.poll()
 	}, func(*world) {}, func(w *world) {
 		if st := w.status(); st.Reason != v1alpha1.RunnerExited || !st.Released {
 			w.t.Errorf("%+v", st)

@@ -19,20 +19,20 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/child"
 )
 
-// patience with a job namespace that refuses the provider: a right that was just given takes a moment to be known.
+// patience is how long Forbidden is retried in the job namespace, since a new RoleBinding takes a moment to work.
 const patience = 30 * time.Second
 
-// soon is when a runner that was made is looked at, once the caches have most likely seen it: its child is recorded then.
+// soon is the requeue delay after creation, usually enough for the caches. The next reconcile records the child.
 const soon = 20 * time.Millisecond
 
-// create goes on where the last one stopped: it registers the runner, records what it registered as, makes sure that the
-// server took it for one job only, writes its credential and makes its child.
+// create registers the runner, records the registration, verifies that it is ephemeral, writes the credential and creates the
+// child. It resumes an interrupted attempt.
 func (e *external) create(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	if err := e.noteAttempt(ctx, mg); err != nil {
 		return err
 	}
 	st := &mg.Status.AtProvider
-	// What it will be made of is known to be right before anybody else hears of it.
+	// Validate the template before registering anything.
 	if _, err := child.Of(mg, ""); err != nil {
 		return e.fail(ctx, mg, err)
 	}
@@ -51,13 +51,13 @@ func (e *external) create(ctx context.Context, mg *v1alpha1.RunnerInstance) erro
 	return nil
 }
 
-// noteAttempt records that the runner may be registered from now on, in case the provider dies before it can record as what. The
-// write fails if mg is stale, so that no runner is made twice.
+// noteAttempt records that a registration may exist, in case the provider dies before it stores the ID. The write fails if mg is
+// stale, so no runner is created twice.
 func (e *external) noteAttempt(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	status := mg.Status.DeepCopy()
 	xpmeta.SetExternalCreatePending(mg, e.o.Clock.Now())
 	err := e.children.client.Update(ctx, mg)
-	mg.Status = *status // The answer has the stored one.
+	mg.Status = *status // Update replaced it with the stored status.
 	return errors.Wrap(err, "cannot record that the runner is being made")
 }
 
@@ -77,12 +77,12 @@ func (e *external) register(ctx context.Context, s Server, mg *v1alpha1.RunnerIn
 	r, err := s.Register(ctx, mg.Name, e.description(mg))
 	switch {
 	case errors.Is(err, api.ErrForbidden), errors.Is(err, api.ErrRefused):
-		// Looks may go well all the same, by a token that may read only.
+		// Polls would not reveal this: they succeed with a read-only token.
 		return e.fail(ctx, mg, err)
 	case err != nil:
 		return err
 	}
-	e.mark.registered = e.o.Clock.Now()
+	e.memory.registered = e.o.Clock.Now()
 	st := &mg.Status.AtProvider
 	st.Phase, st.State, st.Registration = v1alpha1.RunnerPending, v1alpha1.StateOffline, &v1alpha1.Registration{ID: r.ID, UUID: r.UUID, OwnerID: user}
 	if err := e.children.client.Status().Update(ctx, mg); err != nil {
@@ -100,7 +100,7 @@ func (e *external) register(ctx context.Context, s Server, mg *v1alpha1.RunnerIn
 	return e.writeCredentials(ctx, mg, r)
 }
 
-// known reports whether the registration that is recorded is the one of the credential that there is.
+// known reports whether the Secret exists and matches the recorded registration.
 func (e *external) known(ctx context.Context, mg *v1alpha1.RunnerInstance) (bool, error) {
 	if mg.Status.AtProvider.Registration == nil {
 		return false, nil
@@ -114,11 +114,11 @@ func (e *external) known(ctx context.Context, mg *v1alpha1.RunnerInstance) (bool
 	return ok && r.ID == have.ID && r.UUID == have.UUID, nil
 }
 
-// deregisterOld takes off what an earlier attempt registered: what is recorded, whose credential nobody has, or, if it did not
-// get as far as recording it, what carries the runner's mark.
+// deregisterOld removes an earlier attempt's registration, whose token is lost. It uses the recorded ID, or else the mark in the
+// description.
 func (e *external) deregisterOld(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) error {
 	if r := mg.Status.AtProvider.Registration; r != nil {
-		return takeOff(ctx, s, *r)
+		return deregisterIfSame(ctx, s, *r)
 	}
 	if !e.attempted {
 		return nil
@@ -126,8 +126,7 @@ func (e *external) deregisterOld(ctx context.Context, s Server, mg *v1alpha1.Run
 	return e.deregisterMarked(ctx, s, mg)
 }
 
-// deregisterMarked takes off all registrations that carry the runner's mark. A list may leave one out; the pool's sweep finds
-// it then.
+// deregisterMarked removes all registrations with the runner's name and mark. The pool's sweep catches any that the list misses.
 func (e *external) deregisterMarked(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) error {
 	all, err := s.Runners(ctx)
 	if err != nil {
@@ -147,13 +146,13 @@ func (e *external) description(mg *v1alpha1.RunnerInstance) string {
 	return names.RegistrationMark(string(mg.Spec.ForProvider.Identity.UID), mg.Name)
 }
 
-// writeCredentials of a registration. Those of an earlier one, which cannot be changed, are deleted first.
+// writeCredentials creates the Secret. One from an earlier registration is immutable, so it is deleted first.
 func (e *external) writeCredentials(ctx context.Context, mg *v1alpha1.RunnerInstance, r api.Registration) error {
 	for range 2 {
 		s := child.Credentials(mg, child.Registration{ID: r.ID, UUID: r.UUID, Token: r.Token})
 		err := e.children.client.Create(ctx, s)
 		if err == nil {
-			e.mark.secret, e.mark.seen = s.UID, e.o.Clock.Now()
+			e.memory.secret, e.memory.seen = s.UID, e.o.Clock.Now()
 			return nil
 		}
 		if !kerrors.IsAlreadyExists(err) {
@@ -173,7 +172,6 @@ func (e *external) writeCredentials(ctx context.Context, mg *v1alpha1.RunnerInst
 	return errors.Errorf("cannot write the runner's credential %s: somebody else does", child.CredentialsKey(mg))
 }
 
-// makeChild that runs the runner.
 func (e *external) makeChild(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	o, err := child.Of(mg, mg.Status.AtProvider.Registration.UUID)
 	if err != nil {
@@ -181,7 +179,7 @@ func (e *external) makeChild(ctx context.Context, mg *v1alpha1.RunnerInstance) e
 	}
 	err = client.WithFieldValidation(e.children.client, "Strict").Create(ctx, o)
 	if err == nil {
-		e.mark.child = o.GetUID()
+		e.memory.child = o.GetUID()
 		return nil
 	}
 	if !kerrors.IsAlreadyExists(err) {
@@ -197,7 +195,7 @@ func (e *external) makeChild(ctx context.Context, mg *v1alpha1.RunnerInstance) e
 	return nil
 }
 
-// final is the error of a write to the job namespace. One that trying again does not change is a verdict.
+// final fails the runner if a write to the job namespace cannot succeed on retry. It returns other errors unchanged.
 func (e *external) final(ctx context.Context, mg *v1alpha1.RunnerInstance, err error) error {
 	switch {
 	case err == nil:
@@ -212,7 +210,7 @@ func (e *external) final(ctx context.Context, mg *v1alpha1.RunnerInstance, err e
 	}
 }
 
-// fail the runner for what trying again does not change.
+// fail records the verdict CreateFailed and returns why.
 func (e *external) fail(ctx context.Context, mg *v1alpha1.RunnerInstance, why error) error {
 	if _, err := e.conclude(ctx, mg, verdict{reason: v1alpha1.CreateFailed, message: why.Error()}); err != nil {
 		return err

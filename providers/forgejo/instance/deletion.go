@@ -15,20 +15,19 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// Times of deletion.
 const (
 	// retry is how often deregistration is tried again.
 	retry = 5 * time.Second
-	// askForLeave is after what time it is asked whether an operator gave the pool up.
-	askForLeave = 10 * time.Second
+	// abandonCheckAfter is how long a deletion runs before the claim's abandon annotation is read.
+	abandonCheckAfter = 10 * time.Second
 )
 
 // reasonLetGo of the event on the claim.
 const reasonLetGo event.Reason = "RunnerLetGo"
 
-// What is left of a runner that is deleted.
+// A remainder is what still exists of a deleted runner.
 type remainder struct {
-	// child and credentials hold power in the job namespace.
+	// child and credentials are in the job namespace, and could still run a job.
 	child, credentials bool
 	// childGoes is whether the child is being deleted already.
 	childGoes bool
@@ -38,8 +37,8 @@ type remainder struct {
 
 func (r remainder) none() bool { return !r.child && !r.credentials && !r.registration }
 
-// observeDeletion of a runner. It is let go when nothing is left of it, when an operator gave its pool up, or when what is left
-// is beyond reach for a while and has no power any more.
+// observeDeletion returns Missing when nothing is left or an operator abandoned the pool. After letGoAfter it also gives up on
+// harmless leftovers: a registration, or a child that is already terminating.
 func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.RunnerInstance) (kit.State, error) {
 	mg.SetConditions(xpv2.Deleting().WithObservedGeneration(mg.GetGeneration()))
 	left, err := e.left(ctx, mg)
@@ -53,7 +52,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.RunnerInsta
 	e.childGoes = left.childGoes
 	age := e.o.Clock.Since(mg.DeletionTimestamp.Time)
 	givenUp := age >= e.letGoAfter && !left.credentials && (!left.child || left.childGoes)
-	if age >= askForLeave && !givenUp {
+	if age >= abandonCheckAfter && !givenUp {
 		p := mg.Spec.ForProvider
 		if givenUp, err = e.o.Claims.Abandoned(ctx, claimOf(mg), p.Identity.UID); err != nil {
 			return kit.Unknown, err
@@ -66,7 +65,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.RunnerInsta
 	return kit.Missing, nil
 }
 
-// left of the runner, as the API server has it now. In a namespace that goes nothing is left.
+// left reads, uncached, what remains of the runner. Objects that are unreadable in a terminating namespace count as gone.
 func (e *external) left(ctx context.Context, mg *v1alpha1.RunnerInstance) (remainder, error) {
 	st := mg.Status.AtProvider
 	r := remainder{registration: !st.Released && st.State != v1alpha1.StateGone && (st.Registration != nil || e.attempted)}
@@ -87,13 +86,13 @@ func (e *external) left(ctx context.Context, mg *v1alpha1.RunnerInstance) (remai
 	return r, nil
 }
 
-// Delete the child and the credential, which ends all that the runner can do, and then the registration. A server that does
-// not answer is tried again soon, and for a while.
+// Delete removes the child and the credential, which disables the runner, and then the registration. A failed deregistration is
+// retried until letGoAfter.
 func (e *external) Delete(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	e.RequeueAfter(retry)
 	err := errors.Join(
 		e.unlessNamespaceGoes(ctx, mg, e.children.delete(ctx, mg)),
-		e.unlessNamespaceGoes(ctx, mg, e.children.deleteCredentials(ctx, mg, e.mark.secret)))
+		e.unlessNamespaceGoes(ctx, mg, e.children.deleteCredentials(ctx, mg, e.memory.secret)))
 	if err != nil {
 		return err
 	}
@@ -107,7 +106,7 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.RunnerInstance) erro
 	return nil
 }
 
-// letGo of a runner of which something is left, and say what on its claim.
+// letGo gives up on a runner, and lists its leftovers in an event on the claim.
 func (e *external) letGo(ctx context.Context, mg *v1alpha1.RunnerInstance, left remainder) {
 	p := mg.Spec.ForProvider
 	var what []string
@@ -127,7 +126,7 @@ func (e *external) letGo(ctx context.Context, mg *v1alpha1.RunnerInstance, left 
 	e.forget(mg)
 }
 
-// registration of the runner, by what is known of it.
+// registration describes the runner's registration for a message.
 func registration(mg *v1alpha1.RunnerInstance) string {
 	if r := mg.Status.AtProvider.Registration; r != nil {
 		return fmt.Sprintf("registration %d (%s)", r.ID, mg.Name)

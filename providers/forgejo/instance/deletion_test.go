@@ -89,7 +89,7 @@ func TestDeletionDoesNotWaitForEver(t *testing.T) {
 			reason: "an operator knows that it is gone for good",
 			breaks: func(w *world) { must(w.t, w.forgejo.SetFault(forgejo.Fault{Kind: forgejo.FaultHTML})) },
 			lets: func(w *world) {
-				w.clock.Step(askForLeave)
+				w.clock.Step(abandonCheckAfter)
 				claim := read[steading.RunnerPool](w, client.ObjectKey{Namespace: "tenant-acme", Name: "linux"})
 				claim.Annotations = map[string]string{names.AnnotationAbandon: "uid-pool"}
 				must(w.t, w.Update(w.t.Context(), claim))

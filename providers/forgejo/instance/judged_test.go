@@ -69,7 +69,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.drain()
 				w.converge()
 				w.othersTakeAJob()
-				w.later(apart)
+				w.later(idleConfirmation)
 			},
 			want: v1alpha1.JobGone, message: "job 7 was cancelled, or another runner was through with it, before this one could take it", stopped: true,
 		},
@@ -78,7 +78,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 			story: func(w *world) {
 				w.runner()
 				w.converge()
-				w.look()
+				w.poll()
 				w.podRuns()
 				w.connect()
 				w.report(w.take(), "RESULT_SUCCESS")
@@ -472,7 +472,7 @@ func TestAQueueThatIsTooLong(t *testing.T) {
 			}
 			tc.then(w)
 			for range 3 {
-				w.later(apart)
+				w.later(idleConfirmation)
 			}
 			if st := w.status(); st.Reason != tc.want {
 				t.Errorf("judged %q, want %q", st.Reason, tc.want)
@@ -522,7 +522,7 @@ func TestNoAnswerIsNoVerdict(t *testing.T) {
 			then:   func(w *world) { w.later(time.Second) }, want: v1alpha1.RunnerConsumed,
 		},
 		"Exited":  {before: func(w *world) { w.ready(); w.podEnds(1) }, then: func(w *world) { w.later(time.Second) }, want: v1alpha1.RunnerExited},
-		"TooOld":  {before: func(w *world) { w.ready() }, then: func(w *world) { w.later(time.Hour); w.later(apart) }, want: v1alpha1.JobTimeout},
+		"TooOld":  {before: func(w *world) { w.ready() }, then: func(w *world) { w.later(time.Hour); w.later(idleConfirmation) }, want: v1alpha1.JobTimeout},
 		"Unheard": {before: func(w *world) { w.runner(); w.converge() }, then: func(w *world) { w.later(10 * time.Minute) }, want: v1alpha1.StartupTimeout},
 		"Drained": {before: func(w *world) { w.runner(); w.converge(); w.drain() }, then: func(w *world) { w.later(time.Second) }, want: v1alpha1.Drained},
 	}
@@ -535,7 +535,7 @@ func TestNoAnswerIsNoVerdict(t *testing.T) {
 				w.calls = nil
 				w.clock.Step(2 * time.Hour)
 				for range 3 {
-					w.look()
+					w.poll()
 					_, _ = w.reconcile()
 				}
 				if st := w.status(); st.Reason != "" || slices.Contains(w.calls, "delete Secret") || slices.Contains(w.calls, "patch Job") {

@@ -18,11 +18,10 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// definitionsResource tells whether the API server serves a kind.
 var definitionsResource = schema.GroupVersionResource{Group: "apiextensions.k8s.io", Version: "v1", Resource: "customresourcedefinitions"}
 
-// machines watches runners' Workloads, VirtualMachines and their instances, by the metadata only, for as long as the API server
-// serves them: KubeVirt and provider-engine may be installed when the provider runs already.
+// machines watches the metadata of runners' Workloads, VirtualMachines and VirtualMachineInstances while their CRDs exist.
+// KubeVirt and provider-engine may be installed after the provider starts.
 type machines struct {
 	client  metadata.Interface
 	trigger kit.Trigger
@@ -60,17 +59,17 @@ func (m *machines) Start(ctx context.Context) error {
 	return nil
 }
 
-// begin to watch a resource that is served now.
+// begin starts watching a resource whose CRD has appeared.
 func (m *machines) begin(ctx context.Context, resource schema.GroupVersionResource) {
 	ours := func(o *metav1.ListOptions) {
 		o.LabelSelector = labels.SelectorFromSet(labels.Set{names.LabelManagedBy: names.ManagedBy}).String()
 	}
 	informer := metadatainformer.NewFilteredMetadataInformer(m.client, resource, metav1.NamespaceAll, 0, cache.Indexers{}, ours).Informer()
-	// The only error is that the informer has ended, and it has not begun.
+	// This fails only on a stopped informer.
 	_, _ = informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
-		AddFunc:    m.wake,
-		UpdateFunc: func(_, now any) { m.wake(now) },
-		DeleteFunc: m.wake,
+		AddFunc:    m.enqueue,
+		UpdateFunc: func(_, now any) { m.enqueue(now) },
+		DeleteFunc: m.enqueue,
 	})
 	m.end(resource)
 	ctx, cancel := context.WithCancel(ctx)
@@ -80,7 +79,7 @@ func (m *machines) begin(ctx context.Context, resource schema.GroupVersionResour
 	go informer.RunWithContext(ctx)
 }
 
-// end the watch of a resource that is not served any more.
+// end stops watching a resource.
 func (m *machines) end(resource schema.GroupVersionResource) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -90,8 +89,8 @@ func (m *machines) end(resource schema.GroupVersionResource) {
 	}
 }
 
-// wake the RunnerInstance that a machine is of.
-func (m *machines) wake(obj any) {
+// enqueue enqueues the RunnerInstance that an object belongs to.
+func (m *machines) enqueue(obj any) {
 	if gone, ok := obj.(cache.DeletedFinalStateUnknown); ok {
 		obj = gone.Obj
 	}

@@ -21,20 +21,20 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// external is one look at a runner.
+// external holds the state of one reconcile.
 type external struct {
 	kit.Requeue
 	*connector
-	mark *mark
-	// attempted is whether a creation was begun before this look, which may have registered the runner.
+	memory *memory
+	// attempted means that an earlier reconcile began the creation, so a registration may exist.
 	attempted bool
 	// child as Observe saw it, and whether it is being deleted.
 	child     child.State
 	childGoes bool
 }
 
-// Observe says what became of the runner. It exists once it has a registration that is recorded and a child; what is missing
-// Apply makes.
+// Observe updates the runner's status and may reach a verdict. A runner is Missing until it has a recorded registration and a
+// child.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.RunnerInstance) (kit.State, error) {
 	e.attempted = !meta.GetExternalCreatePending(mg).IsZero()
 	st := &mg.Status.AtProvider
@@ -53,7 +53,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.RunnerInstance) (ki
 	}
 }
 
-// Apply makes a runner, or takes away what is left of one that was judged.
+// Apply creates a runner, or releases one that has a verdict.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	if mg.Status.AtProvider.Reason != "" {
 		return e.release(ctx, mg)
@@ -61,7 +61,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.RunnerInstance) error
 	return e.create(ctx, mg)
 }
 
-// observeUndecided looks at a runner that has no verdict yet.
+// observeUndecided observes a runner that has no verdict yet.
 func (e *external) observeUndecided(ctx context.Context, mg *v1alpha1.RunnerInstance) (kit.State, error) {
 	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
 	if st.Registration == nil {
@@ -96,8 +96,8 @@ func (e *external) observeUndecided(ctx context.Context, mg *v1alpha1.RunnerInst
 	return kit.Current, nil
 }
 
-// unregistered is the verdict on a runner that could not be registered in time. A server that does not answer its looks either
-// decides nothing.
+// unregistered returns StartupTimeout for a runner that could not be registered in time. It returns no verdict while polls of the
+// server fail too.
 func (e *external) unregistered(ctx context.Context, mg *v1alpha1.RunnerInstance) verdict {
 	tried := mg.GetCondition(xpv2.TypeSynced)
 	limit := mg.Spec.ForProvider.Config.StartupTimeoutSeconds
@@ -107,27 +107,27 @@ func (e *external) unregistered(ctx context.Context, mg *v1alpha1.RunnerInstance
 	}
 	s, err := e.session(ctx, mg)
 	if err != nil {
-		return verdict{} // Apply says why.
+		return verdict{} // Apply reports the error.
 	}
-	if _, looked := s.Listed(0); looked.IsZero() || e.o.Clock.Now().Before(excused(s, startup)) {
+	if _, polled := s.Listed(0); polled.IsZero() || e.o.Clock.Now().Before(excused(s, startup)) {
 		return verdict{}
 	}
 	msg := fmt.Sprintf("it was not registered within startupTimeoutSeconds, %d", limit)
 	return verdict{reason: v1alpha1.StartupTimeout, message: explain(msg, strings.TrimPrefix(tried.Message, "create failed: "))}
 }
 
-// excused is until when no runner is blamed for that the server has not heard of it: it was away, and gets as long as that to, but no
-// longer than a runner has from the start.
+// excused returns the time until which startup timeouts are suspended after a server outage. The extension equals the outage, up
+// to the startup timeout.
 func excused(s Server, startup time.Duration) time.Time {
 	at, outage := s.Recovered()
 	return at.Add(min(outage, startup))
 }
 
-// observeChild notes what is seen of the child, and reports whether there ever was one.
+// observeChild copies the child's state into the status, and reports whether a child was ever created.
 func (e *external) observeChild(ctx context.Context, mg *v1alpha1.RunnerInstance) (made bool, err error) {
 	st := &mg.Status.AtProvider
-	if made := e.mark.child; made != "" && st.Child == nil {
-		// It was made a moment ago: caches need not have it, and the API server need not be asked.
+	if made := e.memory.child; made != "" && st.Child == nil {
+		// The child was just created. The cache may lack it, and a live read is not needed.
 		st.Child, e.child = reference(mg, made), child.State{Phase: child.Starting, UID: made}
 		return true, nil
 	}
@@ -135,7 +135,7 @@ func (e *external) observeChild(ctx context.Context, mg *v1alpha1.RunnerInstance
 		return false, err
 	}
 	if e.child.Phase == child.Missing && st.Child == nil {
-		// It was not made yet, which is no end.
+		// A child that is not created yet has not ended.
 		e.child.Phase = child.Starting
 		return false, nil
 	}
@@ -156,7 +156,7 @@ func (e *external) observeChild(ctx context.Context, mg *v1alpha1.RunnerInstance
 	return true, nil
 }
 
-// podless is how much longer a Job may go without a pod until it is asked why. Nothing wakes a runner for that.
+// podless returns the time left until the events of a Job without a pod are read. No watch covers them.
 func (e *external) podless(mg *v1alpha1.RunnerInstance) time.Duration {
 	return max(0, recheck-e.o.Clock.Since(mg.CreationTimestamp.Time))
 }
@@ -165,8 +165,7 @@ func reference(mg *v1alpha1.RunnerInstance, uid types.UID) *v1alpha1.ChildRefere
 	return &v1alpha1.ChildReference{Kind: child.KindOf(mg.Spec.ForProvider.Config).Kind, Name: mg.Name, UID: uid}
 }
 
-// judge the runner by what the last look at the server says of it, and, if that suggests anything, by what the server says of
-// it now.
+// judge evaluates the runner against the last poll. If that suggests a verdict, it reads the registration and evaluates again.
 func (e *external) judge(ctx context.Context, mg *v1alpha1.RunnerInstance) (verdict, error) {
 	st := &mg.Status.AtProvider
 	s, err := e.session(ctx, mg)
@@ -177,20 +176,20 @@ func (e *external) judge(ctx context.Context, mg *v1alpha1.RunnerInstance) (verd
 
 	r, began := s.Listed(st.Registration.ID)
 	if r != nil && r.UUID != st.Registration.UUID {
-		r = nil // It is another one's.
+		r = nil // The ID was reused.
 	}
 	if r != nil {
 		e.heard(mg, *r)
 	}
-	unlisted := r == nil && !began.IsZero() && began.After(e.mark.registered)
-	v, err := e.sighted(ctx, s, mg)
+	unlisted := r == nil && !began.IsZero() && began.After(e.memory.registered)
+	v, err := e.evaluate(ctx, s, mg)
 	if err != nil || st.State == v1alpha1.StateGone || v.reason == "" && !unlisted && !e.leaves(mg) {
 		return v, err
 	}
 	if err := e.ask(ctx, s, mg); err != nil {
 		return verdict{}, err
 	}
-	v, err = e.sighted(ctx, s, mg)
+	v, err = e.evaluate(ctx, s, mg)
 	switch {
 	case err == nil && v.reason == v1alpha1.RunnerExited:
 		return e.excuse(ctx, s, mg, v)
@@ -198,14 +197,14 @@ func (e *external) judge(ctx context.Context, mg *v1alpha1.RunnerInstance) (verd
 		return v, err
 	}
 	if free, err := e.free(ctx, s, mg); err != nil || !free {
-		return verdict{again: apart}, err
+		return verdict{again: idleConfirmation}, err
 	}
 	if v.reason == v1alpha1.Drained {
 		if v, err = e.excuse(ctx, s, mg, v); err != nil {
 			return v, err
 		}
 	}
-	// The door is shut first: what takes a job now has it for good.
+	// Deregister before the verdict, so that the runner cannot take a job in between.
 	if err := s.Deregister(ctx, st.Registration.ID); err != nil {
 		return verdict{}, errors.Wrap(err, "cannot drain the runner")
 	}
@@ -213,27 +212,27 @@ func (e *external) judge(ctx context.Context, mg *v1alpha1.RunnerInstance) (verd
 	return v, nil
 }
 
-// leaves reports whether a runner is to end once it is certain that it has no job: its pool drains it, or it had its time.
+// leaves reports whether a runner should end once it certainly has no job: it is drained, or has waited too long for one.
 func (e *external) leaves(mg *v1alpha1.RunnerInstance) bool {
 	p := mg.Spec.ForProvider
 	return p.Drain || mg.Status.AtProvider.ActiveTime == nil && e.o.Clock.Since(mg.CreationTimestamp.Time) >= time.Duration(p.Config.JobTimeoutSeconds)*time.Second
 }
 
-// excuse a runner that ended without a job, if the one job that it was to take does not wait any more.
+// excuse changes the verdict on a targeted runner to JobGone if its job no longer waits.
 func (e *external) excuse(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance, v verdict) (verdict, error) {
 	handle := child.Handle(mg)
 	if handle == "" {
 		return v, nil
 	}
-	status, err := s.Job(ctx, handle, mg.Spec.ForProvider.Config.Labels, e.mark.ended)
+	status, err := s.Job(ctx, handle, mg.Spec.ForProvider.Config.Labels, e.memory.ended)
 	if err != nil {
 		return verdict{}, errors.Wrap(err, "cannot judge the runner by its job")
 	}
 	return v.excused(mg.Spec.ForProvider.Job.ID, status), nil
 }
 
-// ask the server about the one registration. Any error but that there is none is no answer. A server whose database was restored
-// gives numbers out again: what has the number is gone if it has another UUID.
+// ask reads the runner's registration. Another UUID under its ID also means that it is gone, because a server with a restored
+// database reuses IDs.
 func (e *external) ask(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) error {
 	st := &mg.Status.AtProvider
 	r, err := s.Runner(ctx, st.Registration.ID)
@@ -245,13 +244,13 @@ func (e *external) ask(ctx context.Context, s Server, mg *v1alpha1.RunnerInstanc
 	default:
 		e.heard(mg, r)
 	}
-	since(&e.mark.idle, e.leaves(mg) && (st.State == v1alpha1.StateIdle || st.State == v1alpha1.StateOffline), e.o.Clock.Now())
+	since(&e.memory.idle, e.leaves(mg) && (st.State == v1alpha1.StateIdle || st.State == v1alpha1.StateOffline), e.o.Clock.Now())
 	return nil
 }
 
-// free reports whether it is certain that a runner which the server calls idle has no job: it is called so for about a second
-// after it took one, but the job runs then. While any job runs that it could have taken, and that did not when it was asked last, its
-// time starts anew. Of a queue that is too long to be read it is never certain.
+// free reports whether a runner that shows as idle certainly has no job. It shows as idle for about a second after taking one,
+// but the job already shows as running. So any newly running job that it could have taken restarts its idle timer, and so does a
+// queue that is too long to read.
 func (e *external) free(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) (bool, error) {
 	if mg.Status.AtProvider.OnlineTime == nil {
 		return true, nil
@@ -260,27 +259,27 @@ func (e *external) free(ctx context.Context, s Server, mg *v1alpha1.RunnerInstan
 	if err != nil {
 		return false, errors.Wrap(err, "cannot tell whether the runner has a job")
 	}
-	before, free := e.mark.tasks, all
-	e.mark.tasks = map[int64]bool{}
+	before, free := e.memory.tasks, all
+	e.memory.tasks = map[int64]bool{}
 	handle := child.Handle(mg)
 	for _, j := range jobs {
 		if j.Status == api.JobRunning && (handle == "" || handle == j.Handle) {
-			e.mark.tasks[j.TaskID] = true
+			e.memory.tasks[j.TaskID] = true
 			free = free && before[j.TaskID]
 		}
 	}
 	if !free {
-		e.mark.idle = e.o.Clock.Now()
+		e.memory.idle = e.o.Clock.Now()
 	}
 	return free, nil
 }
 
-// heard notes what the server says of a runner.
+// heard copies the server's view of a runner into its status.
 func (e *external) heard(mg *v1alpha1.RunnerInstance, r api.Runner) {
 	st := &mg.Status.AtProvider
 	st.State = stateOf(r)
 	if mg.Spec.ForProvider.Config.Forgejo.Scope.User != nil && st.Registration.OwnerID == 0 {
-		st.Registration.OwnerID = r.OwnerID // Records of before it was kept have none.
+		st.Registration.OwnerID = r.OwnerID // Older versions did not record it.
 	}
 	now := metav1.NewTime(e.o.Clock.Now())
 	if st.OnlineTime == nil && heardOf(r) {
@@ -291,14 +290,14 @@ func (e *external) heard(mg *v1alpha1.RunnerInstance, r api.Runner) {
 	}
 }
 
-// sighted is the verdict on what is known now.
-func (e *external) sighted(ctx context.Context, from Server, mg *v1alpha1.RunnerInstance) (verdict, error) {
+// evaluate collects the current evidence and judges it.
+func (e *external) evaluate(ctx context.Context, from Server, mg *v1alpha1.RunnerInstance) (verdict, error) {
 	st, p, now := mg.Status.AtProvider, mg.Spec.ForProvider, e.o.Clock.Now()
-	s := sight{
+	s := evidence{
 		now: now, created: mg.CreationTimestamp.Time, state: st.State,
 		online: st.OnlineTime != nil, active: st.ActiveTime != nil, child: e.child, drain: p.Drain,
-		goneFor:  since(&e.mark.gone, st.State == v1alpha1.StateGone, now),
-		endedFor: since(&e.mark.ended, e.child.Phase == child.Ended || e.child.Phase == child.Missing, now),
+		goneFor:  since(&e.memory.gone, st.State == v1alpha1.StateGone, now),
+		endedFor: since(&e.memory.ended, e.child.Phase == child.Ended || e.child.Phase == child.Missing, now),
 		startup:  time.Duration(p.Config.StartupTimeoutSeconds) * time.Second,
 		lifetime: time.Duration(p.Config.JobTimeoutSeconds) * time.Second,
 	}
@@ -306,8 +305,8 @@ func (e *external) sighted(ctx context.Context, from Server, mg *v1alpha1.Runner
 	if st.ActiveTime != nil {
 		s.job = st.ActiveTime.Time
 	}
-	if !e.mark.idle.IsZero() {
-		s.idleFor = now.Sub(e.mark.idle)
+	if !e.memory.idle.IsZero() {
+		s.idleFor = now.Sub(e.memory.idle)
 	}
 	if st.Child != nil && e.child.Phase == child.Starting && !s.online {
 		var err error
@@ -318,23 +317,23 @@ func (e *external) sighted(ctx context.Context, from Server, mg *v1alpha1.Runner
 	return s.judge(), nil
 }
 
-// recheck of what a child which starts needs and that is not watched: its credential, since the provider may not list Secrets everywhere,
-// and events.
+// recheck is the interval for reading a starting child's Secret and events. Neither is watched; the provider may not list Secrets
+// cluster-wide.
 const recheck = 30 * time.Second
 
-// credentialsLost reports whether the credential is gone, as far as it was looked lately.
+// credentialsLost reports whether the Secret is gone. It trusts a successful read for the recheck interval.
 func (e *external) credentialsLost(ctx context.Context, mg *v1alpha1.RunnerInstance) (bool, error) {
-	if now := e.o.Clock.Now(); now.Sub(e.mark.seen) >= recheck {
+	if now := e.o.Clock.Now(); now.Sub(e.memory.seen) >= recheck {
 		secret, err := e.children.credentials(ctx, mg)
 		if err != nil || secret == nil {
 			return err == nil, err
 		}
-		e.mark.secret, e.mark.seen = secret.UID, now
+		e.memory.secret, e.memory.seen = secret.UID, now
 	}
 	return false, nil
 }
 
-// conclude writes a verdict down, before anything follows from it.
+// conclude stores a verdict before anything acts on it.
 func (e *external) conclude(ctx context.Context, mg *v1alpha1.RunnerInstance, v verdict) (kit.State, error) {
 	now := metav1.NewTime(e.o.Clock.Now())
 	st := &mg.Status.AtProvider
@@ -349,7 +348,7 @@ func (e *external) conclude(ctx context.Context, mg *v1alpha1.RunnerInstance, v 
 	return kit.Differs, nil
 }
 
-// markReady while the server has heard of the runner.
+// markReady sets Ready once the runner has been online, and Creating until then.
 func (e *external) markReady(mg *v1alpha1.RunnerInstance) {
 	if mg.Status.AtProvider.OnlineTime != nil {
 		kit.MarkReady(mg)
@@ -358,8 +357,8 @@ func (e *external) markReady(mg *v1alpha1.RunnerInstance) {
 	mg.SetConditions(xpv2.Creating().WithObservedGeneration(mg.GetGeneration()))
 }
 
-// forget what is remembered of a runner that has nothing left on the server.
+// forget stops tracking a runner and drops its memory.
 func (e *external) forget(mg *v1alpha1.RunnerInstance) {
 	e.servers.Untrack(client.ObjectKeyFromObject(mg))
-	e.marks.forget(mg.UID)
+	e.memories.forget(mg.UID)
 }

@@ -31,7 +31,7 @@ func TestARunnerThatIsNeverRegistered(t *testing.T) {
 	must(t, w.forgejo.SetFault(forgejo.Fault{Route: forgejo.RouteRegister, Kind: forgejo.FaultUnavailable}))
 	w.runner()
 	_, _ = w.reconcile()
-	w.look()
+	w.poll()
 
 	w.clock.Step(10*time.Minute - 2*time.Second)
 	_, _ = w.reconcile()
@@ -39,12 +39,12 @@ func TestARunnerThatIsNeverRegistered(t *testing.T) {
 		t.Fatalf("too early: %+v", st)
 	}
 	w.clock.Step(2 * time.Second)
-	w.listed, w.looked = nil, time.Time{}
+	w.listed, w.polled = nil, time.Time{}
 	_, _ = w.reconcile()
 	if st := w.status(); st.Reason != "" {
 		t.Fatalf("by a server that does not answer at all: %+v", st)
 	}
-	w.look()
+	w.poll()
 	w.converge()
 	st := w.status()
 	if st.Reason != v1alpha1.StartupTimeout || !st.Released {
@@ -101,19 +101,19 @@ func TestAServerThatWasAway(t *testing.T) {
 			}
 			must(t, w.forgejo.SetFault(away))
 			for range 12 {
-				w.look()
+				w.poll()
 				_, _ = w.reconcile()
 				w.clock.Step(time.Minute)
 			}
 			w.forgejo.UnsetFaults("", "")
 			must(t, w.forgejo.SetFault(forgejo.Fault{Route: forgejo.RouteRegister, Kind: forgejo.FaultUnavailable}))
-			w.look()
+			w.poll()
 			_, _ = w.reconcile()
 			if st := w.status(); st.Reason != "" {
 				t.Fatalf("the server was back a moment ago, and it is judged %s: %s", st.Reason, st.Message)
 			}
 			w.clock.Step(10*time.Minute - time.Second)
-			w.look()
+			w.poll()
 			_, _ = w.reconcile()
 			if st := w.status(); st.Reason != "" {
 				t.Fatalf("it may be heard of for another second, and is judged %s", st.Reason)

@@ -11,11 +11,11 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/child"
 )
 
-// stopping is how long what was told to stop may take until it is looked at again. That it stopped is watched.
+// stopping is the requeue delay after stopping a child. It is only a fallback to the watch.
 const stopping = 30 * time.Second
 
-// release takes away what is left of a runner that was judged: its registration, then its credential, then what runs. What one
-// of them fails with does not keep the others.
+// release cleans up after a verdict: it deregisters the runner, deletes its credential and stops its child. A failed step does
+// not skip the others.
 func (e *external) release(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	st := &mg.Status.AtProvider
 	deregistered := e.deregister(ctx, mg)
@@ -31,13 +31,13 @@ func (e *external) release(ctx context.Context, mg *v1alpha1.RunnerInstance) err
 	return nil
 }
 
-// spend the credential, once.
+// spend deletes the credential, unless this process has done so already.
 func (e *external) spend(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
-	if e.mark.spent {
+	if e.memory.spent {
 		return nil
 	}
-	err := e.unlessNamespaceGoes(ctx, mg, e.children.deleteCredentials(ctx, mg, e.mark.secret))
-	e.mark.spent = err == nil
+	err := e.unlessNamespaceGoes(ctx, mg, e.children.deleteCredentials(ctx, mg, e.memory.secret))
+	e.memory.spent = err == nil
 	return err
 }
 
@@ -52,7 +52,7 @@ func (e *external) deregister(ctx context.Context, mg *v1alpha1.RunnerInstance) 
 		return errors.Wrap(err, "cannot deregister the runner")
 	}
 	if st.Registration != nil {
-		err = takeOff(ctx, s, *st.Registration)
+		err = deregisterIfSame(ctx, s, *st.Registration)
 	} else {
 		err = e.deregisterMarked(ctx, s, mg)
 	}
@@ -63,8 +63,8 @@ func (e *external) deregister(ctx context.Context, mg *v1alpha1.RunnerInstance) 
 	return nil
 }
 
-// takeOff a registration, unless its number is another one's by now.
-func takeOff(ctx context.Context, s Server, known v1alpha1.Registration) error {
+// deregisterIfSame deletes a registration, unless its ID now belongs to another runner.
+func deregisterIfSame(ctx context.Context, s Server, known v1alpha1.Registration) error {
 	r, err := s.Runner(ctx, known.ID)
 	switch {
 	case errors.Is(err, api.ErrGone), errors.Is(err, api.ErrScopeGone), err == nil && r.UUID != known.UUID:
@@ -75,8 +75,8 @@ func takeOff(ctx context.Context, s Server, known v1alpha1.Registration) error {
 	return s.Deregister(ctx, known.ID)
 }
 
-// quiet stops what still runs a while after the verdict, and reports whether nothing does. A kubelet says that a container ended
-// before it says so of the pod: one that was stopped in between would be deleted, and its log with it.
+// quiet reports whether the child has stopped, and stops it after a grace period. The kubelet reports a container's exit before
+// the pod's. Suspending the Job in between would delete the pod and its log.
 func (e *external) quiet(ctx context.Context, mg *v1alpha1.RunnerInstance) (bool, error) {
 	s, err := e.children.state(ctx, mg)
 	if err != nil || s.Quiet || s.Settling {
@@ -90,7 +90,7 @@ func (e *external) quiet(ctx context.Context, mg *v1alpha1.RunnerInstance) (bool
 	return false, e.unlessNamespaceGoes(ctx, mg, e.children.stop(ctx, mg, s))
 }
 
-// unlessNamespaceGoes is an error of the job namespace, nil if that goes with all that is in it.
+// unlessNamespaceGoes drops err if the job namespace is gone or terminating.
 func (e *external) unlessNamespaceGoes(ctx context.Context, mg *v1alpha1.RunnerInstance, err error) error {
 	if err != nil && e.children.namespaceGoing(ctx, mg) {
 		return nil

@@ -29,15 +29,15 @@ func TestRequestsOfARunnersLife(t *testing.T) {
 	w.converge()
 	w.connect()
 	looks := 0
-	look := func() {
+	listing := func() {
 		looks++
 		w.later(30 * time.Second)
 		w.connect()
 	}
-	look()
-	look()
+	listing()
+	listing()
 	task := w.take()
-	look()
+	listing()
 	w.report(task, "RESULT_SUCCESS")
 	w.later(30 * time.Second) // It is not listed any more.
 	w.podEnds(0)

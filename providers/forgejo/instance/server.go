@@ -11,41 +11,40 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
-// A Server is one Forgejo, in the scope and by the token of a pool.
+// A Server is a Forgejo server, used with one pool's scope and token.
 type Server interface {
 	// Register a runner that takes one job.
 	Register(ctx context.Context, name, description string) (api.Registration, error)
-	// Deregister a runner. That there is none is no error.
+	// Deregister deletes a registration. A missing one is no error.
 	Deregister(ctx context.Context, id int64) error
-	// User whose token it is, by its id, where that is the scope; zero where it is not known.
+	// User returns the ID of the token's user, or zero if it is unknown or the scope is not a user's.
 	User(ctx context.Context) (int64, error)
 	// Runner asks for one registration. The error is [api.ErrGone] when the server says that there is none.
 	Runner(ctx context.Context, id int64) (api.Runner, error)
 	// Runners lists the registrations.
 	Runners(ctx context.Context) ([]api.Runner, error)
-	// Job is what the queue says, at a time or later, of an attempt of a job that was in it: that it waits or runs; empty when
-	// it does neither any more, as far as the queue can be read. Labels are the runner's, among which are all that the job runs on.
+	// Job returns a job attempt's status, from data no older than after. It is empty if the readable part of the queue lacks the
+	// job. labels must include all of the job's.
 	Job(ctx context.Context, handle string, labels []string, after time.Time) (api.JobStatus, error)
-	// Jobs of the queue that wait or run, of those that run on no labels but these, and whether these are all.
+	// Jobs lists the waiting and running jobs that need only these labels, and reports whether the list is complete.
 	Jobs(ctx context.Context, labels []string) (jobs []api.Job, all bool, err error)
-	// Listed is a registration as the last look at the server had it, nil when it was not listed, and when that look began.
-	// Without a look that counts the time is zero.
+	// Listed returns a registration from the last poll, or nil, and when that poll began. The time is zero if there is no valid
+	// listing.
 	Listed(id int64) (r *api.Runner, began time.Time)
-	// Recovered is when looks at the server went well again, and how long they had failed until then. Zero if they never failed.
+	// Recovered returns when the last outage ended, and its length. Both are zero if there was none, or polls are failing now.
 	Recovered() (at time.Time, outage time.Duration)
-	// Track a registration: its RunnerInstance is woken when its state changes, and by each look that does not list it.
+	// Track enqueues the RunnerInstance when its registration's state changes, and after each poll that does not list it.
 	Track(id int64, instance client.ObjectKey)
 }
 
-// Servers are the sessions with all of them.
+// Servers hands out sessions with Forgejo servers.
 type Servers interface {
-	// Session with a server, by the token in a Secret of the namespace.
+	// Session returns a session that uses the token from a Secret in the namespace.
 	Session(ctx context.Context, f steading.ForgejoServer, namespace string) (Server, error)
 	// Untrack an instance that has nothing on the server any more.
 	Untrack(instance client.ObjectKey)
 }
 
-// stateOf a registration in our words.
 func stateOf(r api.Runner) v1alpha1.ForgejoState {
 	switch r.Status {
 	case api.RunnerActive:
@@ -57,7 +56,7 @@ func stateOf(r api.Runner) v1alpha1.ForgejoState {
 	}
 }
 
-// heardOf reports whether the server has heard of a runner, ever: it declares what it is before it does anything else.
+// heardOf reports whether a runner has ever connected. It declares its version and labels before anything else.
 func heardOf(r api.Runner) bool {
 	return r.Status != api.RunnerOffline || r.Version != "" || len(r.Labels) > 0
 }

@@ -73,7 +73,7 @@ func TestATokenThatWasReplaced(t *testing.T) {
 			w.withdrawn = map[string]error{"pat": api.ErrUnauthorized}
 			w.drain()
 			w.clock.Step(time.Second)
-			w.look()
+			w.poll()
 			for range 3 {
 				_, _ = w.reconcile()
 			}
@@ -112,7 +112,7 @@ func TestATokenOfAnotherUser(t *testing.T) {
 	w.api = bob
 	for range 3 {
 		w.clock.Step(time.Minute)
-		w.look()
+		w.poll()
 		_, _ = w.reconcile()
 	}
 	if st := w.status(); st.Reason != "" || slices.Contains(w.calls, "patch Job") || len(w.registrations()) != 1 {

@@ -33,7 +33,7 @@ type Options struct {
 // letGoAfter is the default of [Options.LetGoAfter].
 const letGoAfter = 2 * time.Minute
 
-// Outside are the kinds that runners are made of, as far as every cluster has them.
+// Outside returns the built-in kinds that runners run in.
 func Outside() []client.Object { return []client.Object{&batchv1.Job{}, &corev1.Pod{}} }
 
 // Setup adds the controller of RunnerInstances to the manager.
@@ -50,7 +50,7 @@ func Setup(mgr ctrl.Manager, o Options) error {
 		o:          o.Options,
 		servers:    sessions{o.Servers},
 		children:   children{client: mgr.GetClient(), cached: mgr.GetClient(), uncached: mgr.GetAPIReader()},
-		marks:      &marks{},
+		memories:   &memories{},
 		letGoAfter: o.LetGoAfter,
 	}
 	if c.letGoAfter == 0 {
@@ -68,7 +68,7 @@ func instanceOf(_ context.Context, obj client.Object) []reconcile.Request {
 	return kit.Requests(obj.GetLabels()[names.LabelRunner])
 }
 
-// sessions are [Servers] by package server.
+// sessions adapts package server to [Servers].
 type sessions struct{ *server.Servers }
 
 // Session with a server.
@@ -80,7 +80,7 @@ func (s sessions) Session(ctx context.Context, f steading.ForgejoServer, namespa
 	return session{one}, nil
 }
 
-// session is a [Server] by package server.
+// session adapts package server to [Server].
 type session struct{ *server.Session }
 
 func (s session) Register(ctx context.Context, name, description string) (api.Registration, error) {
@@ -100,12 +100,12 @@ func (s session) Recovered() (at time.Time, outage time.Duration) {
 }
 
 func (s session) Listed(id int64) (*api.Runner, time.Time) {
-	look, ok := s.Look()
+	listing, ok := s.Listing()
 	if !ok {
 		return nil, time.Time{}
 	}
-	if r, ok := look.Runners[id]; ok {
-		return &r, look.Began
+	if r, ok := listing.Runners[id]; ok {
+		return &r, listing.Began
 	}
-	return nil, look.Began
+	return nil, listing.Began
 }

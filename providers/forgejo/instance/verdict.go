@@ -10,48 +10,47 @@ import (
 )
 
 const (
-	// grace is how long what runs gets to end by itself, and what was reported to be told: Forgejo says that a runner is
-	// active for ten seconds after it last reported.
+	// grace is how long a child gets to end by itself, and the server to catch up. Forgejo shows a runner as active for ten
+	// seconds after its last report.
 	grace = 10 * time.Second
 	// shutdown is how long a runner may take from its last report until its pod, guest or container is seen to have ended.
 	shutdown = time.Minute
-	// apart are two readings of an idle runner that may be drained: within a second of taking a job it says that it is idle.
-	apart = 12 * time.Second
+	// idleConfirmation is the time between the two readings that prove a runner idle. One is not enough: a runner shows as idle
+	// for a second after taking a job.
+	idleConfirmation = 12 * time.Second
 )
 
-// A sight is all that a verdict is made of.
-type sight struct {
+// evidence is everything that a verdict depends on.
+type evidence struct {
 	now, created time.Time
-	// state on the server, as it was just told. Empty: it is not known.
+	// state is the latest state on the server. Empty: unknown.
 	state v1alpha1.ForgejoState
-	// online and active are whether the server ever said so, and job when it said first that it is active.
+	// online and active mean that the runner was ever seen in that state. job is when it was first seen active.
 	online, active bool
 	job            time.Time
 	child          child.State
-	// credentialsLost is whether the Secret is gone that a child which starts is to read.
+	// credentialsLost means that a starting child's Secret is gone.
 	credentialsLost bool
 	// drain is whether the pool does not want the runner any more.
 	drain bool
-	// goneFor, endedFor and idleFor are for how long the registration was seen to be gone, the runner to have ended, and, by
-	// two answers of the server or more, to have no job.
+	// goneFor, endedFor and idleFor are how long the runner has been seen deregistered, exited, and without a job.
 	goneFor, endedFor, idleFor time.Duration
-	// startup and lifetime are how long a runner may take to be heard of, and live without a job, and then with it.
+	// startup limits the time to first contact. lifetime limits the wait for a job, and separately the job itself.
 	startup, lifetime time.Duration
-	// excused is until when the server, which was away, may not have heard of a runner that started well. Zero: it was not.
+	// excused suspends the startup timeout until then, after a server outage. Zero: no outage.
 	excused time.Time
 }
 
-// A verdict says what became of a runner. Without a reason there is none.
+// A verdict is a runner's final outcome. An empty reason means undecided.
 type verdict struct {
 	reason  v1alpha1.RunnerReason
 	message string
-	// free is whether it goes for a runner without a job only, and it has to be certain that it has none.
+	// free means that the verdict holds only if the runner certainly has no job.
 	free bool
-	// again is when it has to be looked at again at the latest, when there is no verdict.
+	// again is the longest delay until the next reconcile of an undecided runner.
 	again time.Duration
 }
 
-// phase of a verdict.
 func (v verdict) phase() v1alpha1.RunnerPhase {
 	switch v.reason {
 	case "":
@@ -63,9 +62,9 @@ func (v verdict) phase() v1alpha1.RunnerPhase {
 	}
 }
 
-// judge a runner. The first that applies counts.
-func (s sight) judge() verdict {
-	for _, rule := range []func(sight) (verdict, bool){sight.gone, sight.ended, sight.tooOld, sight.neverStarted, sight.drained} {
+// judge returns the result of the first rule that applies.
+func (s evidence) judge() verdict {
+	for _, rule := range []func(evidence) (verdict, bool){evidence.gone, evidence.ended, evidence.tooOld, evidence.neverStarted, evidence.drained} {
 		if v, ok := rule(s); ok {
 			return v
 		}
@@ -73,9 +72,9 @@ func (s sight) judge() verdict {
 	return verdict{again: s.deadline()}
 }
 
-// gone registrations were consumed if the runner was seen with a job, or ends well. An idle runner that somebody deleted keeps
-// asking for a job.
-func (s sight) gone() (verdict, bool) {
+// gone judges a runner whose registration has disappeared. It did its job if it was seen active or exits cleanly. An idle runner
+// that somebody deregistered does neither: it keeps asking for a job.
+func (s evidence) gone() (verdict, bool) {
 	wait := grace
 	if s.online {
 		wait = shutdown
@@ -86,7 +85,7 @@ func (s sight) gone() (verdict, bool) {
 	case s.active || s.child.ExitedZero:
 		return verdict{reason: v1alpha1.RunnerConsumed, message: "it took a job and reported it"}, true
 	case s.child.Phase != child.Ended && s.child.Phase != child.Missing && s.goneFor < wait:
-		// Its job may have been so short that nobody saw it. Then it ends well in a moment.
+		// Its job may have run between two polls. In that case it exits cleanly soon.
 		return verdict{again: wait - s.goneFor}, true
 	case s.online:
 		return verdict{reason: v1alpha1.RegistrationLost, message: explain("its registration was deleted before it was seen to have a job", s.child.Message)}, true
@@ -95,8 +94,8 @@ func (s sight) gone() (verdict, bool) {
 	}
 }
 
-// ended runners that the server still lists have reported nothing.
-func (s sight) ended() (verdict, bool) {
+// ended judges a runner that exited but is still registered, so it reported no job.
+func (s evidence) ended() (verdict, bool) {
 	switch {
 	case s.child.Phase != child.Ended && s.child.Phase != child.Missing, s.state == "":
 		return verdict{}, false
@@ -111,7 +110,7 @@ func (s sight) ended() (verdict, bool) {
 	}
 }
 
-// excused by what became of the job that the runner was made for.
+// excused replaces the verdict with JobGone unless the runner's job still waits.
 func (v verdict) excused(job int64, status api.JobStatus) verdict {
 	switch status {
 	case api.JobWaiting:
@@ -123,15 +122,16 @@ func (v verdict) excused(job int64, status api.JobStatus) verdict {
 	}
 }
 
-func (s sight) ending() string {
+func (s evidence) ending() string {
 	if s.child.Phase == child.Missing {
 		return "what it ran in was deleted"
 	}
 	return s.child.Message
 }
 
-// tooOld runners are wedged. One without a job may have taken one a moment ago, and is drained, if that is ever certain.
-func (s sight) tooOld() (verdict, bool) {
+// tooOld judges a runner that exceeded its lifetime. One without a known job may just have taken one, so it ends only once it is
+// certainly idle, or after maxLifetimes.
+func (s evidence) tooOld() (verdict, bool) {
 	switch {
 	case s.state == "":
 		return verdict{}, false
@@ -139,29 +139,27 @@ func (s sight) tooOld() (verdict, bool) {
 		return verdict{reason: v1alpha1.JobTimeout, message: fmt.Sprintf("it had its job for longer than jobTimeoutSeconds, %d", seconds(s.lifetime))}, true
 	case s.active, !s.expired(), s.drain && s.idle():
 		return verdict{}, false
-	case s.idle(), s.age() >= mostLives*s.lifetime:
+	case s.idle(), s.age() >= maxLifetimes*s.lifetime:
 		msg := fmt.Sprintf("it lived longer than jobTimeoutSeconds, %d, without a job", seconds(s.lifetime))
-		return verdict{reason: v1alpha1.JobTimeout, message: msg, free: s.age() < mostLives*s.lifetime}, true
+		return verdict{reason: v1alpha1.JobTimeout, message: msg, free: s.age() < maxLifetimes*s.lifetime}, true
 	default:
 		return verdict{}, false
 	}
 }
 
-// mostLives is how many lifetimes there are for a runner of which it is never certain that it has no job: it could be at the end
-// of one that it took at the end of the first.
-const mostLives = 2
+// maxLifetimes bounds a runner that is never certainly idle. It may have waited one lifetime for a job, and run it for another.
+const maxLifetimes = 2
 
-// expired reports whether a runner without a job had its time.
-func (s sight) expired() bool { return s.age() >= s.lifetime }
+func (s evidence) expired() bool { return s.age() >= s.lifetime }
 
-// idle reports whether it is certain that a runner that was never seen to have a job has none: within a second of taking one the
-// server calls it idle.
-func (s sight) idle() bool {
-	return s.state == v1alpha1.StateOffline && !s.online || s.idleFor >= apart
+// idle reports whether a runner that was never seen active certainly has no job: it never connected, or stayed idle for
+// idleConfirmation.
+func (s evidence) idle() bool {
+	return s.state == v1alpha1.StateOffline && !s.online || s.idleFor >= idleConfirmation
 }
 
-// neverStarted runners will not be heard of any more.
-func (s sight) neverStarted() (verdict, bool) {
+// neverStarted judges a runner that lost its credential or ran out of time before it connected.
+func (s evidence) neverStarted() (verdict, bool) {
 	switch {
 	case s.online || s.state == "":
 		return verdict{}, false
@@ -175,26 +173,26 @@ func (s sight) neverStarted() (verdict, bool) {
 	}
 }
 
-// drained runners have no job, and it is certain that they have none. One that ever had a job has it until it is gone.
-func (s sight) drained() (verdict, bool) {
+// drained ends an unwanted runner once it is certainly idle. A runner that was ever active is left to finish.
+func (s evidence) drained() (verdict, bool) {
 	switch {
 	case s.active || s.state == "" || !s.drain && !s.expired():
 		return verdict{}, false
 	case s.drain && s.idle():
 		return verdict{reason: v1alpha1.Drained, message: "its pool did not want it any more", free: true}, true
 	default:
-		return verdict{again: min(apart-s.idleFor, s.deadline())}, true
+		return verdict{again: min(idleConfirmation-s.idleFor, s.deadline())}, true
 	}
 }
 
-// deadline is when a rule may apply that does not apply now, by time alone.
-func (s sight) deadline() time.Duration {
+// deadline returns the time until the next timeout.
+func (s evidence) deadline() time.Duration {
 	left := s.lifetime - s.age()
 	switch {
 	case s.active:
 		left = s.lifetime - s.now.Sub(s.job)
 	case s.expired():
-		left = mostLives*s.lifetime - s.age()
+		left = maxLifetimes*s.lifetime - s.age()
 	}
 	if !s.online {
 		left = min(left, max(s.startup-s.age(), s.excused.Sub(s.now)))
@@ -202,7 +200,7 @@ func (s sight) deadline() time.Duration {
 	return max(left, time.Second)
 }
 
-func (s sight) age() time.Duration { return s.now.Sub(s.created) }
+func (s evidence) age() time.Duration { return s.now.Sub(s.created) }
 
 func seconds(d time.Duration) int { return int(d / time.Second) }
 

@@ -69,7 +69,7 @@ type world struct {
 	repository string
 	// listed and looked are the last look at the server.
 	listed map[int64]api.Runner
-	looked time.Time
+	polled time.Time
 	// failing is since when looks fail, recovered when they went well again, and outage how long they had failed.
 	failing, recovered time.Time
 	outage             time.Duration
@@ -146,7 +146,7 @@ func (w *world) restart() {
 		Claims: kit.NewClaimReporter(w, w, w.events),
 	}
 	c := &connector{
-		o: o, servers: w, marks: &marks{}, letGoAfter: 2 * time.Minute,
+		o: o, servers: w, memories: &memories{}, letGoAfter: 2 * time.Minute,
 		children: children{client: w, cached: w, uncached: uncached{w}},
 	}
 	w.r = kit.Managed[*v1alpha1.RunnerInstance]{Claim: claimOf, Connect: c.Connect}.Reconciler(w, o)
@@ -329,9 +329,9 @@ func (s serverOf) Jobs(ctx context.Context, labels []string) ([]api.Job, bool, e
 
 func (s serverOf) Listed(id int64) (*api.Runner, time.Time) {
 	if r, ok := s.w.listed[id]; ok {
-		return &r, s.w.looked
+		return &r, s.w.polled
 	}
-	return nil, s.w.looked
+	return nil, s.w.polled
 }
 
 func (s serverOf) Recovered() (at time.Time, outage time.Duration) {
@@ -340,12 +340,12 @@ func (s serverOf) Recovered() (at time.Time, outage time.Duration) {
 
 func (s serverOf) Track(int64, client.ObjectKey) {}
 
-// look at the server, as a session does. One that fails leaves no look.
-func (w *world) look() {
+// poll lists the runners as a session does. A failed poll leaves no listing.
+func (w *world) poll() {
 	w.t.Helper()
 	all, err := w.api.Runners(w.t.Context(), new(api.Budget).Open())
 	if err != nil {
-		w.listed, w.looked = nil, time.Time{}
+		w.listed, w.polled = nil, time.Time{}
 		since(&w.failing, true, w.clock.Now())
 		return
 	}
@@ -353,7 +353,7 @@ func (w *world) look() {
 		w.recovered, w.outage, w.failing = w.clock.Now(), w.clock.Since(w.failing), time.Time{}
 	}
 	w.clock.Step(time.Millisecond)
-	w.listed, w.looked = map[int64]api.Runner{}, w.clock.Now()
+	w.listed, w.polled = map[int64]api.Runner{}, w.clock.Now()
 	for _, r := range all {
 		w.listed[r.ID] = r
 	}
@@ -384,7 +384,7 @@ func (w *world) converge() time.Duration {
 func (w *world) later(d time.Duration) {
 	w.t.Helper()
 	w.clock.Step(d)
-	w.look()
+	w.poll()
 	w.converge()
 }
 

@@ -1,9 +1,9 @@
-// Package namespace says in which namespaces a tenant's runners may run, and holds them in there.
+// Package namespace decides which namespaces a tenant's runners may use, and confines them there.
 //
-// A namespace is given to a tenant by an operator, with a label, and by nothing else: who writes a pool's claim says what runs,
-// and so must not say where. In it the provider gives itself the right to make runners, and puts up what runners have in common:
-// an account whose token is mounted nowhere, a quota of as many pods as the tenant's pools may have runners there, and a network
-// policy. They stand as long as a pool names the namespace or a runner is left in it.
+// Only an operator can give a namespace to a tenant, with a label. A pool's author decides what runs, and so must not decide
+// where. In such a namespace the provider creates the policy objects: its own RoleBinding, a ServiceAccount without a mounted
+// token, a pod quota that sums the pools' maxRunners, and network policies. They stay while a pool names the namespace or a
+// runner is left in it.
 //
-// What has one of their names and was not made here is refused, never taken over.
+// Somebody else's object with one of their names is an error, and is never adopted.
 package namespace

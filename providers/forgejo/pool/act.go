@@ -15,19 +15,19 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// suffix of a runner's name, in characters.
+// suffix is the length of the random part of a runner's name.
 const suffix = 8
 
-// act on the decision. What cannot be done about runners that are there, or what is left of them, keeps none from being made.
-func (p *pass) act(ctx context.Context) error {
+// act carries out the decision. A failed cleanup does not keep new runners from being created.
+func (p *reconciliation) act(ctx context.Context) error {
 	err := p.spawn(ctx)
-	p.untidy = errors.Join(p.drain(ctx), p.prune(ctx), p.sweep(ctx))
+	p.cleanupErr = errors.Join(p.drain(ctx), p.prune(ctx), p.sweep(ctx))
 	return err
 }
 
-// spawn the runners that are missing. One of which it is not known whether it was made is not made again before the next look,
-// which is asked for at once, and for which it is counted if it is there, though the cache may not show it yet.
-func (p *pass) spawn(ctx context.Context) error {
+// spawn creates the missing runners. A failed create may still have succeeded, so it is not retried. Instead spawn asks for a new
+// poll, for which the runners are read uncached.
+func (p *reconciliation) spawn(ctx context.Context) error {
 	var (
 		mu   sync.Mutex
 		errs []error
@@ -44,7 +44,7 @@ func (p *pass) spawn(ctx context.Context) error {
 				return
 			}
 			p.memory.made[i.Name] = madeRunner{instance: *i, at: p.now}
-			p.memory.starting[i.Name] = p.state.Look.Began
+			p.memory.starting[i.Name] = p.state.Listing.Began
 		})
 	}
 	runs.Wait()
@@ -56,15 +56,14 @@ func (p *pass) spawn(ctx context.Context) error {
 	return errors.Wrapf(errs[0], "cannot make %d of %d runners", len(errs), len(p.decision.Spawn))
 }
 
-// instance that is to be made. It is on record, with its finalizer, before it is registered, so that nothing can be left of it
-// unknown.
-func (p *pass) instance(w Want) *forgejov1.RunnerInstance {
+// instance builds a RunnerInstance. It has its finalizer from the start, so no registration can outlive it unnoticed.
+func (p *reconciliation) instance(w Want) *forgejov1.RunnerInstance {
 	f := p.pool.Spec.ForProvider
 	labels := map[string]string{names.LabelTenant: f.Identity.Tenant, names.LabelComposite: string(f.Identity.UID), names.LabelPool: p.key.Name}
 	return &forgejov1.RunnerInstance{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: p.key.Namespace, Name: names.RunnerInstance(p.key.Name, rand.String(suffix)), Labels: labels,
-			Annotations:     map[string]string{names.AnnotationMadeAt: strconv.FormatInt(p.tally.Verdicts, 10)},
+			Annotations:     map[string]string{names.AnnotationMadeAt: strconv.FormatInt(p.backoff.Verdicts, 10)},
 			Finalizers:      []string{names.Finalizer},
 			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(p.pool, forgejov1.GroupVersion.WithKind(forgejov1.RunnerKind))},
 		},
@@ -81,8 +80,7 @@ func (p *pass) instance(w Want) *forgejov1.RunnerInstance {
 	}
 }
 
-// drain the runners that are not wanted.
-func (p *pass) drain(ctx context.Context) error {
+func (p *reconciliation) drain(ctx context.Context) error {
 	var errs []error
 	for _, i := range p.named(p.decision.Drain) {
 		before := i.DeepCopy()
@@ -94,8 +92,8 @@ func (p *pass) drain(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
-// prune history that is beyond its limits, and runners that are forsaken.
-func (p *pass) prune(ctx context.Context) error {
+// prune deletes excess history and orphaned runners.
+func (p *reconciliation) prune(ctx context.Context) error {
 	var errs []error
 	for _, i := range p.named(p.decision.Delete) {
 		err := p.client.Delete(ctx, i, client.Preconditions{UID: &i.UID})
@@ -106,8 +104,7 @@ func (p *pass) prune(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
-// named instances.
-func (p *pass) named(all []string) []*forgejov1.RunnerInstance {
+func (p *reconciliation) named(all []string) []*forgejov1.RunnerInstance {
 	by := make(map[string]*forgejov1.RunnerInstance, len(p.instances))
 	for n := range p.instances {
 		by[p.instances[n].Name] = &p.instances[n]

@@ -15,34 +15,33 @@ import (
 	"github.com/steading-dev/steading/providers/internal/referred"
 )
 
-// claimOf a pool.
 func claimOf(r *forgejov1.Runner) kit.Claim { return kit.RunnerPoolClaim(r.Spec.ForProvider.Claim) }
 
-// tokenReader is the right to read a pool's token.
+// tokenReader is the RoleBinding that lets the provider read a pool's token.
 func tokenReader(r *forgejov1.Runner) *rbacv1.RoleBinding {
 	p := r.Spec.ForProvider
 	return referred.Right(names.ProviderForgejo, p.Claim.Namespace, names.TokenReader(p.Claim.Name), names.TokenReaderRole, p.Identity)
 }
 
-// connect to the server by the token that is there now, and have it watched. What is wrong with the server or the token is no
-// error: the session there was goes on telling what becomes of the runners.
-func (p *pass) connect(ctx context.Context) error {
+// connect watches the token's Secret and subscribes to a session with the current token. An unusable token or server goes into
+// sessionErr, and the previous session keeps tracking the runners.
+func (p *reconciliation) connect(ctx context.Context) error {
 	f := p.pool.Spec.ForProvider
 	if err := p.giveRight(ctx); err != nil {
 		return err
 	}
 	secret := client.ObjectKey{Namespace: f.Claim.Namespace, Name: f.Settings.Forgejo.TokenSecretRef.Name}
-	p.informed.Of(ctx, p.key.Name, referred.Subject{Resource: referred.Secrets, Key: secret})
+	p.watches.Of(ctx, p.key.Name, referred.Subject{Resource: referred.Secrets, Key: secret})
 
 	session, err := p.renew(ctx)
 	known := (*server.UnusableError)(nil)
 	if err != nil && !errors.As(err, &known) {
-		// Somebody may have taken the right away.
+		// The RoleBinding may have been deleted.
 		p.memory.right = false
 		p.memory.token.Store(true)
 		return err
 	}
-	p.trouble, p.memory.trouble = err, err
+	p.sessionErr, p.memory.sessionErr = err, err
 	if err == nil {
 		p.subscribe(session)
 	}
@@ -50,8 +49,8 @@ func (p *pass) connect(ctx context.Context) error {
 	return nil
 }
 
-// giveRight to read the token, once in the life of this process.
-func (p *pass) giveRight(ctx context.Context) error {
+// giveRight creates the token's RoleBinding, unless this process has done so already.
+func (p *reconciliation) giveRight(ctx context.Context) error {
 	if p.memory.right {
 		return nil
 	}
@@ -62,17 +61,17 @@ func (p *pass) giveRight(ctx context.Context) error {
 	return nil
 }
 
-// renew the session, reading the token if it may have changed.
-func (p *pass) renew(ctx context.Context) (*server.Session, error) {
+// renew returns the pool's session. It rereads the token if that may have changed.
+func (p *reconciliation) renew(ctx context.Context) (*server.Session, error) {
 	f := p.pool.Spec.ForProvider
-	if p.memory.token.Swap(false) || p.memory.trouble != nil {
+	if p.memory.token.Swap(false) || p.memory.sessionErr != nil {
 		return p.servers.Current(ctx, f.Settings.Forgejo, f.Claim.Namespace)
 	}
 	return p.servers.Latest(ctx, f.Settings.Forgejo, f.Claim.Namespace)
 }
 
-// subscribe to a session, and to no other.
-func (p *pass) subscribe(s *server.Session) {
+// subscribe moves the pool's subscription to s.
+func (p *reconciliation) subscribe(s *server.Session) {
 	if before := p.memory.session; before != nil && before != s {
 		before.Unsubscribe(p.key)
 		p.memory.replaced = p.memory.replaced || !before.SameToken(s)
@@ -82,14 +81,14 @@ func (p *pass) subscribe(s *server.Session) {
 	s.Subscribe(p.key, time.Duration(settings.PollIntervalSeconds)*time.Second, settings.Labels...)
 }
 
-// look that counts: of the session by the token and settings of now, if the server has not failed since.
-func (p *pass) look() (*server.Look, LookID) {
-	if p.session == nil || p.trouble != nil {
-		return nil, LookID{}
+// listing returns the last poll's result. It is nil if that poll failed, or the current token and settings have no session.
+func (p *reconciliation) listing() (*server.Listing, ListingID) {
+	if p.session == nil || p.sessionErr != nil {
+		return nil, ListingID{}
 	}
-	l, ok := p.session.Look()
+	l, ok := p.session.Listing()
 	if !ok {
-		return nil, LookID{}
+		return nil, ListingID{}
 	}
-	return &l, LookID{Session: p.session.ID(), Number: l.Number}
+	return &l, ListingID{Session: p.session.ID(), Number: l.Number}
 }

@@ -18,25 +18,25 @@ type State struct {
 	Settings steading.RunnerPoolSpec
 	// Generation of the settings.
 	Generation int64
-	// Minimum that counts now, by the schedule.
+	// Minimum is minRunners after applying the schedule.
 	Minimum int
-	// BadWindows names the windows of the schedule that are left out.
+	// BadWindows names the schedule's invalid windows, which are ignored.
 	BadWindows error
 	// Gate keeps runners from being made. Nil: nothing does.
 	Gate *Gate
-	// Config that runners are made with. Nil: it is not known, and no runner is drained for it.
+	// Config is the config for new runners. Nil: unknown, so no runner counts as outdated.
 	Config *forgejov1.RunnerConfig
-	// Session of the look, by its name.
+	// Session is the ID of the session that Listing comes from.
 	Session string
-	// Look at the server. Nil: there is none that is true still.
-	Look *server.Look
-	// Gone are the registrations that the look did not list, and that are not there.
+	// Listing is the last poll's result. Nil: there is no valid one.
+	Listing *server.Listing
+	// Gone has the unlisted registrations that the server confirmed as deleted.
 	Gone map[int64]bool
-	// Offline are the registrations that look after look lists as offline, and when the first of these looks began.
+	// Offline has the time since which each registration has been listed as offline without a break.
 	Offline map[int64]time.Time
-	// Jobs that wait and that this pool claims, oldest first.
+	// Jobs are the waiting jobs assigned to this pool, oldest first.
 	Jobs []api.Job
-	// Withheld are those of them that the server gives to no runner yet.
+	// Withheld are the Jobs that the server does not hand out yet.
 	Withheld map[jobKey]time.Time
 	// Instances of this pool.
 	Instances []forgejov1.RunnerInstance
@@ -44,11 +44,10 @@ type State struct {
 	Plan Plan
 }
 
-// A Gate is why no runners are made.
+// A Gate is a reason not to create runners.
 type Gate struct {
 	// Reason of the condition RunnersMade.
-	Reason xpv2.ConditionReason
-	// Message in a sentence.
+	Reason  xpv2.ConditionReason
 	Message string
 }
 
@@ -58,15 +57,15 @@ type Decision struct {
 	Spawn []Want
 	// Drain these instances, by name.
 	Drain []string
-	// Delete these instances, which are history beyond the limits or cannot be judged any more, by name.
+	// Delete names the instances that are excess history or orphaned.
 	Delete []string
 	// Plan that is left.
 	Plan Plan
-	// Again is whether another look is needed: the settings changed, and what was left of this one was by the former.
+	// Again asks for a new poll, because the settings changed after the plan was made.
 	Again bool
 	// Live, Available and Active runners, before anything is done.
 	Live, Available, Active int
-	// Waiting are the jobs that wait, less those that runners took since the look.
+	// Waiting counts the waiting jobs, minus those that runners took since the poll.
 	Waiting int
 	// Unserved are the jobs that have no runner yet and get none now.
 	Unserved int
@@ -75,18 +74,18 @@ type Decision struct {
 // Decide what to do about a pool.
 func Decide(s State) Decision {
 	snap := snapshotOf(s)
-	d := Decision{Plan: s.Plan, Drain: drained(s), Delete: append(beyond(s), forsaken(s)...)}
+	d := Decision{Plan: s.Plan, Drain: drained(s), Delete: append(excessHistory(s), orphaned(s)...)}
 	d.count(s, snap)
 	d.Waiting = max(0, len(s.Jobs)-takenSince(s, snap))
-	if s.Look == nil {
+	if s.Listing == nil {
 		return d
 	}
-	switch id := (LookID{Session: s.Session, Number: s.Look.Number}); {
-	case d.Plan.Look != id:
+	switch id := (ListingID{Session: s.Session, Number: s.Listing.Number}); {
+	case d.Plan.Listing != id:
 		d.plan(s, snap, id)
 	case d.Plan.Generation != s.Generation:
-		// To plan by the same look twice might make two runners for a job.
-		d.Plan, d.Again = Plan{Look: id, Generation: s.Generation}, true
+		// Planning twice from one listing could create two runners for a job.
+		d.Plan, d.Again = Plan{Listing: id, Generation: s.Generation}, true
 	}
 	if s.Gate == nil {
 		d.Spawn, d.Plan = d.Plan.take(s, int(s.Settings.MaxRunners)-d.Live)
@@ -99,12 +98,12 @@ func Decide(s State) Decision {
 	return d
 }
 
-// plan by a look that was not planned by.
-func (d *Decision) plan(s State, snap snapshot, id LookID) {
+// plan makes the plan for a new listing, and picks the idle runners to drain.
+func (d *Decision) plan(s State, snap snapshot, id ListingID) {
 	s = s.withoutWithheld()
 	wants, idle := plan(s, snap)
 	idle = append(idle, stranded(s, snap)...)
-	d.Plan = Plan{Look: id, Generation: s.Generation, Wants: wants}
+	d.Plan = Plan{Listing: id, Generation: s.Generation, Wants: wants}
 	if s.Gate == nil {
 		idle = append(idle, lost(s, snap, len(wants))...)
 	}
@@ -115,7 +114,7 @@ func (d *Decision) plan(s State, snap snapshot, id LookID) {
 	}
 }
 
-// takenSince counts the jobs which the look saw waiting and that runners of the pool took since.
+// takenSince counts the jobs that the pool's runners have taken since the poll.
 func takenSince(s State, snap snapshot) int {
 	n := 0
 	for k := range s.Instances {
@@ -129,7 +128,7 @@ func takenSince(s State, snap snapshot) int {
 	return n
 }
 
-// count the runners as they are now.
+// count sets Live, Active and Available.
 func (d *Decision) count(s State, snap snapshot) {
 	for n := range s.Instances {
 		i := &s.Instances[n]

@@ -86,7 +86,7 @@ func TestSpawn(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			d := Decide(State{
 				Now: epoch.Add(2 * time.Second), Settings: settings(func(s *steading.RunnerPoolSpec) { s.MaxRunners = tc.limit }), Minimum: tc.minimum,
-				Look: look(tc.states), Jobs: jobs(tc.waiting), Instances: tc.instances, Gone: tc.gone,
+				Listing: listing(tc.states), Jobs: jobs(tc.waiting), Instances: tc.instances, Gone: tc.gone,
 				Offline: map[int64]time.Time{1: epoch.Add(-tc.offline)},
 			})
 			if diff := cmp.Diff(tc.want, len(d.Spawn)); diff != "" {
@@ -147,7 +147,7 @@ func TestLostRunnersGiveWay(t *testing.T) {
 			long := epoch.Add(-silent)
 			s := State{
 				Now: epoch, Settings: settings(func(s *steading.RunnerPoolSpec) { s.MaxRunners = tc.limit }), Gate: tc.gate, Instances: tc.instances,
-				Look: look(states(2, api.RunnerOffline)), Jobs: jobs(tc.waiting), Offline: map[int64]time.Time{1: long, 2: long},
+				Listing: listing(states(2, api.RunnerOffline)), Jobs: jobs(tc.waiting), Offline: map[int64]time.Time{1: long, 2: long},
 			}
 			if diff := cmp.Diff(tc.want, Decide(s).Drain); diff != "" {
 				t.Errorf("%s: -want, +got:\n%s", tc.reason, diff)
@@ -167,7 +167,7 @@ func TestNothingIsDecidedByAnOldLook(t *testing.T) {
 // TestAFreedSlotTakesWhatIsLeftOfTheLook: a look decides once; a runner that takes its job meanwhile asks for no other.
 func TestAFreedSlotTakesWhatIsLeftOfTheLook(t *testing.T) {
 	two := settings(func(s *steading.RunnerPoolSpec) { s.MaxRunners = 2 })
-	s := State{Now: epoch, Settings: two, Look: look(nil), Jobs: jobs(3)}
+	s := State{Now: epoch, Settings: two, Listing: listing(nil), Jobs: jobs(3)}
 	first := Decide(s)
 	if len(first.Spawn) != 2 || first.Unserved != 1 {
 		t.Fatalf("it makes %d runners and leaves %d jobs", len(first.Spawn), first.Unserved)
@@ -191,7 +191,7 @@ func TestAFreedSlotTakesWhatIsLeftOfTheLook(t *testing.T) {
 // TestWhatIsLeftOfALookIsBySettingsOfThen: once they change, nothing is made of it, and another look is asked for, once.
 func TestWhatIsLeftOfALookIsBySettingsOfThen(t *testing.T) {
 	s := State{
-		Now: epoch, Generation: 1, Settings: settings(func(s *steading.RunnerPoolSpec) { s.MaxRunners = 2 }), Look: look(nil), Jobs: jobs(5),
+		Now: epoch, Generation: 1, Settings: settings(func(s *steading.RunnerPoolSpec) { s.MaxRunners = 2 }), Listing: listing(nil), Jobs: jobs(5),
 		Instances: group(2, activeSince(-time.Minute)),
 	}
 	left := Decide(s)
@@ -207,14 +207,14 @@ func TestWhatIsLeftOfALookIsBySettingsOfThen(t *testing.T) {
 	if same := Decide(s); len(same.Spawn) != 0 || same.Again {
 		t.Errorf("by the same settings it is decided %+v", same)
 	}
-	s.Look, s.Jobs, s.Generation = &server.Look{Number: 2, Began: epoch}, jobs(1), 3
+	s.Listing, s.Jobs, s.Generation = &server.Listing{Number: 2, Began: epoch}, jobs(1), 3
 	if next := Decide(s); len(next.Spawn) != 1 || next.Again {
 		t.Errorf("by the next look it is decided %+v", next)
 	}
 }
 
 func TestAGateHoldsRunnersBackAndLetsThemGo(t *testing.T) {
-	s := State{Now: epoch, Settings: settings(), Look: look(nil), Jobs: jobs(2), Gate: &Gate{Reason: steading.ReasonBackingOff, Message: "backing off"}}
+	s := State{Now: epoch, Settings: settings(), Listing: listing(nil), Jobs: jobs(2), Gate: &Gate{Reason: steading.ReasonBackingOff, Message: "backing off"}}
 	held := Decide(s)
 	if len(held.Spawn) != 0 || held.Unserved != 2 {
 		t.Fatalf("it makes %d runners behind the gate", len(held.Spawn))
@@ -243,7 +243,7 @@ func TestWhatWaitsIsLessWhatWasTakenSince(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			d := Decide(State{Now: epoch.Add(2 * time.Second), Settings: settings(), Look: look(tc.states), Jobs: jobs(3), Instances: tc.instances})
+			d := Decide(State{Now: epoch.Add(2 * time.Second), Settings: settings(), Listing: listing(tc.states), Jobs: jobs(3), Instances: tc.instances})
 			if d.Waiting != tc.want {
 				t.Errorf("%s: %d wait, want %d", tc.reason, d.Waiting, tc.want)
 			}
@@ -294,7 +294,7 @@ func TestSurplusIsRetired(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := settings(func(s *steading.RunnerPoolSpec) { s.IdleTimeoutSeconds = tc.timeout })
 			config := configOf(s, "")
-			state := State{Now: epoch, Settings: s, Config: &config, Minimum: tc.minimum, Look: look(states(len(tc.instances), tc.status)), Jobs: tc.waiting, Instances: tc.instances}
+			state := State{Now: epoch, Settings: s, Config: &config, Minimum: tc.minimum, Listing: listing(states(len(tc.instances), tc.status)), Jobs: tc.waiting, Instances: tc.instances}
 			d := Decide(state)
 			if diff := cmp.Diff(tc.want, d.Drain); diff != "" {
 				t.Errorf("%s: -want, +got:\n%s", tc.reason, diff)
@@ -337,7 +337,7 @@ func TestSparesAreRenewed(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			s := State{Now: epoch, Settings: settings(), Gate: tc.gate, Minimum: tc.minimum, Look: look(tc.states), Jobs: jobs(tc.waiting), Instances: tc.instances}
+			s := State{Now: epoch, Settings: settings(), Gate: tc.gate, Minimum: tc.minimum, Listing: listing(tc.states), Jobs: jobs(tc.waiting), Instances: tc.instances}
 			if diff := cmp.Diff(tc.want, Decide(s).Drain); diff != "" {
 				t.Errorf("%s: -want, +got:\n%s", tc.reason, diff)
 			}
@@ -362,7 +362,7 @@ func TestTargetedRunnersAndSpares(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			d := Decide(State{Now: epoch, Settings: settings(), Minimum: tc.minimum, Look: look(tc.states), Jobs: tc.waiting, Instances: tc.instances})
+			d := Decide(State{Now: epoch, Settings: settings(), Minimum: tc.minimum, Listing: listing(tc.states), Jobs: tc.waiting, Instances: tc.instances})
 			if diff := cmp.Diff(tc.want, idsOf(d.Spawn)); diff != "" {
 				t.Errorf("%s: -want, +got:\n%s", tc.reason, diff)
 			}
@@ -386,7 +386,7 @@ func TestOwnersShareWhatThereIs(t *testing.T) {
 	owner := func(o int64) func(*api.Job) { return func(j *api.Job) { j.OwnerID = o } }
 	queue := []api.Job{job(1, owner(1)), job(2, owner(1)), job(3, owner(1)), job(4, owner(2)), job(5, owner(3))}
 	s := State{
-		Now: epoch, Look: look(nil), Jobs: queue,
+		Now: epoch, Listing: listing(nil), Jobs: queue,
 		Settings: settings(func(s *steading.RunnerPoolSpec) {
 			s.MaxRunners, s.Assignment, s.Fairness = 4, steading.AssignTargeted, steading.FairnessOwner
 		}),
@@ -442,7 +442,7 @@ func TestDrain(t *testing.T) {
 				tc.instances[n].Spec.ForProvider.Config = configOf(before, "")
 			}
 			config := configOf(after, "")
-			d := Decide(State{Now: epoch, Settings: after, Config: &config, Look: look(tc.states), Instances: tc.instances})
+			d := Decide(State{Now: epoch, Settings: after, Config: &config, Listing: listing(tc.states), Instances: tc.instances})
 			if diff := cmp.Diff(tc.want, len(d.Drain)); diff != "" {
 				t.Errorf("%s: -want, +got:\n%s", tc.reason, diff)
 			}
@@ -460,15 +460,15 @@ func TestHistoryKeepsTheNewest(t *testing.T) {
 		instance("acme-linux-unreleased", ended(forgejov1.RunnerConsumed, -time.Hour), marked, func(i *forgejov1.RunnerInstance) { i.Status.AtProvider.Released = false }))
 	s := State{Now: epoch, Settings: settings(func(s *steading.RunnerPoolSpec) { s.SuccessfulJobsHistoryLimit, s.FailedJobsHistoryLimit = 2, 0 }), Instances: all}
 	for _, tc := range []struct {
-		reason string
-		look   *server.Look
-		want   []string
+		reason  string
+		listing *server.Listing
+		want    []string
 	}{
-		{reason: "all had ended before the look", look: &server.Look{Number: 2, Began: epoch.Add(time.Hour)}, want: []string{"acme-linux-0", "acme-linux-3", "acme-linux-4"}},
-		{reason: "what ended since the look may have taken one of its jobs", look: &server.Look{Number: 1, Began: epoch.Add(4 * time.Minute)}, want: []string{"acme-linux-0", "acme-linux-3"}},
+		{reason: "all had ended before the look", listing: &server.Listing{Number: 2, Began: epoch.Add(time.Hour)}, want: []string{"acme-linux-0", "acme-linux-3", "acme-linux-4"}},
+		{reason: "what ended since the look may have taken one of its jobs", listing: &server.Listing{Number: 1, Began: epoch.Add(4 * time.Minute)}, want: []string{"acme-linux-0", "acme-linux-3"}},
 		{reason: "without a look nobody knows"},
 	} {
-		s.Look = tc.look
+		s.Listing = tc.listing
 		if diff := cmp.Diff(tc.want, Decide(s).Delete); diff != "" {
 			t.Errorf("%s: -want, +got:\n%s", tc.reason, diff)
 		}
@@ -481,16 +481,16 @@ func TestReasons(t *testing.T) {
 	if diff := cmp.Diff([]string{"at maxRunners 10: 2 jobs wait", "no pool serves label gpu: 1 job waits"}, got); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
-	s.Gate = gateOf(s.Settings, Tally{Failures: 3, Next: epoch.Add(time.Minute)}, epoch)
+	s.Gate = gateOf(s.Settings, Backoff{Failures: 3, Next: epoch.Add(time.Minute)}, epoch)
 	got = reasons(s, Decision{Unserved: 1}, nil)
 	if diff := cmp.Diff([]string{"backing off until 09:01:00Z, since the last 3 tries failed without a job: 1 job waits"}, got); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
-	if gateOf(s.Settings, Tally{Failures: 3, Next: epoch}, epoch) != nil {
+	if gateOf(s.Settings, Backoff{Failures: 3, Next: epoch}, epoch) != nil {
 		t.Error("the time is over, and nothing is made still")
 	}
 	for all, want := range map[bool]int{true: 0, false: 1} {
-		if got := reasons(State{Look: &server.Look{All: all}}, Decision{}, nil); len(got) != want {
+		if got := reasons(State{Listing: &server.Listing{All: all}}, Decision{}, nil); len(got) != want {
 			t.Errorf("all jobs are seen: %t, and the pool says %q", all, got)
 		}
 	}

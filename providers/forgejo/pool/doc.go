@@ -1,7 +1,8 @@
-// Package pool reconciles Runners: it makes a runner for every job in a server's queue that the pool serves.
+// Package pool reconciles Runners, the managed resources of RunnerPools. It creates a RunnerInstance for each waiting job that
+// the pool serves.
 //
-// What is to be done is decided without I/O ([Decide]), from one look at the server and the runners on record. How many
-// runners are missing is decided once a look: until the next one, a slot that becomes free is used for what is left of that,
-// so that a runner which took its job meanwhile does not make the same job ask for another. Nothing is counted up or down but
-// the failures that space out tries, and those are kept with the records that they were counted from.
+// [Decide] does no I/O: it works from one poll's listing and the pool's RunnerInstances. The missing runners are planned once for
+// each poll. A slot that frees up before the next poll goes to the rest of that plan, so a job that was taken meanwhile does not
+// get a second runner. All numbers are recomputed each time, except for the [Backoff], which is also stored on the
+// RunnerInstances that it has counted.
 package pool

@@ -12,7 +12,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// configOf a pool is the part of its settings that runners are made with. The image is the pool's own, or else the operator's.
+// configOf extracts the settings that define a runner. image is the operator's default runner image.
 func configOf(s steading.RunnerPoolSpec, image string) forgejov1.RunnerConfig {
 	s = *s.DeepCopy()
 	c := forgejov1.RunnerConfig{
@@ -32,7 +32,7 @@ func configOf(s steading.RunnerPoolSpec, image string) forgejov1.RunnerConfig {
 	return c
 }
 
-// alike reports whether two runners of these configs are.
+// alike reports whether two configs produce equivalent runners.
 func alike(a, b forgejov1.RunnerConfig) bool {
 	a, b = *a.DeepCopy(), *b.DeepCopy()
 	if !reflect.DeepEqual(templateOf(&a), templateOf(&b)) {
@@ -43,7 +43,7 @@ func alike(a, b forgejov1.RunnerConfig) bool {
 	return equality.Semantic.DeepEqual(a, b)
 }
 
-// templateOf a config, taken out of it and decoded: the same template may be written in several ways.
+// templateOf removes the template from c and returns it decoded, so that JSON formatting does not affect comparisons.
 func templateOf(c *forgejov1.RunnerConfig) any {
 	var raw runtime.RawExtension
 	switch {
@@ -59,8 +59,8 @@ func templateOf(c *forgejov1.RunnerConfig) any {
 	return decoded
 }
 
-// drained are the runners that the pool does not want any more: all of a suspended pool, and those with another config. One
-// that has a job in hand is left to finish it.
+// drained names the runners to drain: all of a suspended pool, and those with an outdated config. Busy runners are left to
+// finish.
 func drained(s State) []string {
 	snap := snapshotOf(s)
 	var names []string

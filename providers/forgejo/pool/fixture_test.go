@@ -91,10 +91,10 @@ func ended(reason forgejov1.RunnerReason, after time.Duration) func(*forgejov1.R
 }
 
 func marked(i *forgejov1.RunnerInstance) {
-	i.Annotations = map[string]string{names.AnnotationCounted: Tally{Verdicts: 1}.mark()}
+	i.Annotations = map[string]string{names.AnnotationCounted: Backoff{Verdicts: 1}.mark()}
 }
 
-func listing(states map[int64]api.RunnerStatus) map[int64]api.Runner {
+func listedAs(states map[int64]api.RunnerStatus) map[int64]api.Runner {
 	all := map[int64]api.Runner{}
 	for id, s := range states {
 		all[id] = api.Runner{ID: id, UUID: strconv.FormatInt(id, 10), Status: s, Ephemeral: true}
@@ -102,8 +102,8 @@ func listing(states map[int64]api.RunnerStatus) map[int64]api.Runner {
 	return all
 }
 
-func look(states map[int64]api.RunnerStatus) *server.Look {
-	return &server.Look{Number: 1, Began: epoch, Runners: listing(states)}
+func listing(states map[int64]api.RunnerStatus) *server.Listing {
+	return &server.Listing{Number: 1, Began: epoch, Runners: listedAs(states)}
 }
 
 func deleted(i *forgejov1.RunnerInstance) { i.DeletionTimestamp = new(metav1.NewTime(epoch)) }

@@ -17,20 +17,19 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// gate says why the pool makes no runners. All that has to be mended is said at once.
-func (p *pass) gate(ctx context.Context, config *forgejov1.RunnerConfig, id LookID) *Gate {
+// gate returns why the pool may not create runners, or nil. It reports all configuration problems together.
+func (p *reconciliation) gate(ctx context.Context, config *forgejov1.RunnerConfig, id ListingID) *Gate {
 	settings := p.pool.Spec.ForProvider.Settings
 	if !settings.Suspend {
 		if g := p.unmakeable(ctx, config, id); g != nil {
 			return g
 		}
 	}
-	return gateOf(settings, p.tally, p.now)
+	return gateOf(settings, p.backoff, p.now)
 }
 
-// unmakeable says why no runner can be made of the settings. The API server is asked last, since it can tell only where all else
-// is in order.
-func (p *pass) unmakeable(ctx context.Context, config *forgejov1.RunnerConfig, id LookID) *Gate {
+// unmakeable returns the problems with the settings. The dry run comes last, because it needs everything else to be right.
+func (p *reconciliation) unmakeable(ctx context.Context, config *forgejov1.RunnerConfig, id ListingID) *Gate {
 	var image *Gate
 	if config == nil {
 		field := "spec.pod.runnerImage"
@@ -40,13 +39,13 @@ func (p *pass) unmakeable(ctx context.Context, config *forgejov1.RunnerConfig, i
 		image = &Gate{Reason: steading.ReasonRunnerImageMissing, Message: "no image holds the runner's program: set " + field + ", or ask the operator to set spec.runnerImage of the ClusterProviderConfig"}
 		config = new(configOf(p.pool.Spec.ForProvider.Settings, ""))
 	}
-	if g := together(image, p.lacking(ctx, *config), p.stand(ctx, *config, id)); g != nil {
+	if g := together(image, p.lacking(ctx, *config), p.checkNamespace(ctx, *config, id)); g != nil {
 		return g
 	}
 	return p.tried(ctx)
 }
 
-// together are gates as one, by the reason of the first. Nil is none.
+// together joins the messages of the non-nil gates, under the first one's reason.
 func together(gates ...*Gate) *Gate {
 	var all *Gate
 	for _, g := range gates {
@@ -65,33 +64,33 @@ func refusal(reason xpv2.ConditionReason, err error) *Gate {
 	return &Gate{Reason: reason, Message: kit.CleanMessage(err.Error())}
 }
 
-// stand on the job namespace: what was found good is looked at again with every look at the server. What was not is every time, and
-// so is all while there is no look.
-func (p *pass) stand(ctx context.Context, config forgejov1.RunnerConfig, id LookID) *Gate {
-	g := &p.memory.ground
-	if g.known && g.gate == nil && g.look == id && id != (LookID{}) && g.generation == p.pool.Generation {
+// checkNamespace runs survey, and caches a success until the next poll or change of settings. It caches nothing without a
+// listing.
+func (p *reconciliation) checkNamespace(ctx context.Context, config forgejov1.RunnerConfig, id ListingID) *Gate {
+	g := &p.memory.preflight
+	if g.known && g.gate == nil && g.listing == id && id != (ListingID{}) && g.generation == p.pool.Generation {
 		return nil
 	}
-	*g = ground{look: id, generation: p.pool.Generation, known: true, gate: p.survey(ctx, config)}
+	*g = preflight{listing: id, generation: p.pool.Generation, known: true, gate: p.survey(ctx, config)}
 	return g.gate
 }
 
-// survey the job namespace, and what would run there.
-func (p *pass) survey(ctx context.Context, config forgejov1.RunnerConfig) *Gate {
-	labels, ground := p.labels(ctx, config.JobNamespace)
+// survey checks the job namespace, the template and the EngineGroup.
+func (p *reconciliation) survey(ctx context.Context, config forgejov1.RunnerConfig) *Gate {
+	labels, preflight := p.labels(ctx, config.JobNamespace)
 	if err := p.check(config, labels); err != nil {
-		return together(ground, refusal(steading.ReasonTemplateRefused, err))
+		return together(preflight, refusal(steading.ReasonTemplateRefused, err))
 	}
-	return together(ground, p.closedGroup(ctx, config))
+	return together(preflight, p.closedGroup(ctx, config))
 }
 
-// anyPod is let in by a namespace with these labels.
+// anyPod are the labels of a namespace that admits every pod.
 var anyPod = map[string]string{psa.EnforceLevelLabel: string(psa.LevelPrivileged)}
 
-// labels of the job namespace, which say what pods it lets in. While the pool may not use it, another one may take its place: then
-// only what none would let in is wrong with a template.
-func (p *pass) labels(ctx context.Context, name string) (map[string]string, *Gate) {
-	if err := p.guard.Ensure(ctx, p.pool); err != nil {
+// labels ensures the job namespace's policies and returns its labels. For an unusable namespace it returns anyPod: the user may
+// pick another, so only errors that hold everywhere are reported for the template.
+func (p *reconciliation) labels(ctx context.Context, name string) (map[string]string, *Gate) {
+	if err := p.policies.Ensure(ctx, p.pool); err != nil {
 		return anyPod, refusal(reasonOf(err), err)
 	}
 	namespace := &metav1.PartialObjectMetadata{}
@@ -102,13 +101,13 @@ func (p *pass) labels(ctx context.Context, name string) (map[string]string, *Gat
 	return namespace.Labels, nil
 }
 
-// again is when a pool tries again what it could not: a right that was just given takes a moment to be known.
+// again is the retry delay after a failed dry run. A new RoleBinding takes a moment to work.
 const again = 5 * time.Second
 
-// tried is what a runner runs in, once for each change of the settings: what is wrong with the template is known before anything
-// is registered. What could not be told is tried again with the next look.
-func (p *pass) tried(ctx context.Context) *Gate {
-	if p.memory.taken == p.pool.Generation || p.memory.ground.tried {
+// tried dry-runs a child once for each generation, to find template errors before anything is registered. An inconclusive run is
+// repeated after the next poll.
+func (p *reconciliation) tried(ctx context.Context) *Gate {
+	if p.memory.taken == p.pool.Generation || p.memory.preflight.tried {
 		return nil
 	}
 	i := p.instance(Want{})
@@ -116,17 +115,17 @@ func (p *pass) tried(ctx context.Context) *Gate {
 	taken, err := p.try(ctx, i)
 	if err != nil {
 		p.again = again
-		p.memory.ground = ground{} // It may be the guard rails that are missing.
+		p.memory.preflight = preflight{} // The namespace's policy objects may be missing.
 		return refusal(reasonOf(err), err)
 	}
-	p.memory.ground.tried = true
+	p.memory.preflight.tried = true
 	if taken {
 		p.memory.taken = p.pool.Generation
 	}
 	return nil
 }
 
-// reasonOf an error of the guard, or of the trial.
+// reasonOf returns the condition reason for an error from Policies or a TryFunc.
 func reasonOf(err error) xpv2.ConditionReason {
 	var reasoned interface {
 		error

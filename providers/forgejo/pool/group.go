@@ -15,7 +15,7 @@ import (
 
 // closedGroup says why the pool may not use its EngineGroup. Provider-engine enforces that; asking first keeps runners from being
 // registered in vain. A missing group and a closed one get the same message, so that tenants learn nothing of others' groups.
-func (p *pass) closedGroup(ctx context.Context, c forgejov1.RunnerConfig) *Gate {
+func (p *reconciliation) closedGroup(ctx context.Context, c forgejov1.RunnerConfig) *Gate {
 	if c.Engine == nil {
 		return nil
 	}

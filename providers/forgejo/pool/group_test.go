@@ -22,7 +22,7 @@ func TestAPoolWaitsUntilItsGroupIsOpenToIt(t *testing.T) {
 	w.queue(1)
 	refused := func(want string) {
 		t.Helper()
-		w.look()
+		w.poll()
 		w.have(0)
 		if c := w.get().GetCondition(steading.ConditionRunnersMade); c.Reason != steading.ReasonEngineGroupRefused || !strings.Contains(c.Message, want) {
 			t.Errorf("RunnersMade is %+v, want %q", c, want)
@@ -44,7 +44,7 @@ func TestAPoolWaitsUntilItsGroupIsOpenToIt(t *testing.T) {
 		g.Spec.ForProvider.OpenTo = &enginev1.Opening{Tenant: to[0], Namespaces: to[1:]}
 		w.must(w.kube.Update(t.Context(), g))
 	}
-	w.look()
+	w.poll()
 	w.edit(func(s *steading.RunnerPoolSpec) { s.Engine.RunnerImage = "" })
 	if c := w.written().GetCondition(steading.ConditionRunnersMade); !strings.Contains(c.Message, "spec.engine.runnerImage") {
 		t.Errorf("RunnersMade is %+v", c)

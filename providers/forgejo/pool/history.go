@@ -7,11 +7,10 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 )
 
-// beyond the limits of history are these instances. Those that are not released, or not counted, are not history yet. Nor are
-// those that ended since the look began: one that took a job which the look saw waiting is what keeps that job from asking for
-// another runner.
-func beyond(s State) []string {
-	if s.Look == nil {
+// excessHistory names the released and counted instances beyond the history limits. It spares those that ended since the poll
+// began: the listing may still show their job as waiting, which would then get a second runner.
+func excessHistory(s State) []string {
+	if s.Listing == nil {
 		return nil
 	}
 	var names []string
@@ -37,7 +36,7 @@ func beyond(s State) []string {
 	return names
 }
 
-// later verdicts first.
+// later orders instances by completion time, newest first.
 func later(a, b *forgejov1.RunnerInstance) int {
 	x, y := a.Status.AtProvider.CompletionTime, b.Status.AtProvider.CompletionTime
 	if x == nil || y == nil {

@@ -17,18 +17,18 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// served is how long the API server may take to serve a kind whose definition is there, until it is asked again.
+// served is the retry delay while a CRD exists but is not served yet.
 const served = time.Second
 
-// Kinds that runners are made of and that not every cluster has.
+// Kinds checks for the optional kinds that runners may need.
 type Kinds interface {
-	// Defined are the names of the definitions that runners of a config need.
+	// Defined returns the names of the CRDs that a config needs.
 	Defined(c forgejov1.RunnerConfig) []string
-	// Served reports whether the API server serves all of these kinds, as far as it tells.
+	// Served reports whether the API server serves them. It is true if that is unknown.
 	Served(c forgejov1.RunnerConfig) bool
 }
 
-// definition of a kind of a cluster, by its metadata.
+// definition returns a metadata-only CRD object.
 func definition(name string) *metav1.PartialObjectMetadata {
 	o := &metav1.PartialObjectMetadata{}
 	o.SetGroupVersionKind(extv1.SchemeGroupVersion.WithKind("CustomResourceDefinition"))
@@ -36,9 +36,9 @@ func definition(name string) *metav1.PartialObjectMetadata {
 	return o
 }
 
-// lacking says which kinds the cluster does not have that runners of a config are made of. Definitions are watched; the API
-// server, which serves them a moment later, is asked once they are there.
-func (p *pass) lacking(ctx context.Context, config forgejov1.RunnerConfig) *Gate {
+// lacking returns a gate if the cluster lacks a kind that the config needs. It checks the cached CRDs first, and then discovery,
+// which lags a moment behind.
+func (p *reconciliation) lacking(ctx context.Context, config forgejov1.RunnerConfig) *Gate {
 	var missing []string
 	for _, name := range p.kinds.Defined(config) {
 		if p.client.Get(ctx, client.ObjectKey{Name: name}, definition(name)) != nil {

@@ -19,31 +19,31 @@ func TestWithoutTheKindsOfMachinesNoneIsMade(t *testing.T) {
 		s.Pod, s.VM = nil, &steading.RunnerVM{CredentialsDisk: "forgejo-runner"}
 	})
 	w.queue(1)
-	w.look()
+	w.poll()
 	w.have(0)
 	c := w.written().GetCondition(steading.ConditionRunnersMade)
 	if c.Status != corev1.ConditionFalse || c.Reason != steading.ReasonKubeVirtMissing || !strings.Contains(c.Message, "machines.example.com") || !strings.Contains(c.Message, "install KubeVirt") {
 		t.Fatalf("RunnersMade is %+v", c)
 	}
-	if after := w.pass().RequeueAfter; after < time.Minute {
+	if after := w.reconcile().RequeueAfter; after < time.Minute {
 		t.Errorf("it is looked again in %s, although it is told when they are defined", after)
 	}
 
 	crd := definition("machines.example.com")
 	w.must(w.kube.Create(context.Background(), &metav1.PartialObjectMetadata{TypeMeta: crd.TypeMeta, ObjectMeta: crd.ObjectMeta}))
-	if after := w.pass().RequeueAfter; after > served {
+	if after := w.reconcile().RequeueAfter; after > served {
 		t.Errorf("they are defined and not served yet, and it is looked again in %s", after)
 	}
 	w.have(0)
 	w.kinds.served = true
-	w.pass()
+	w.reconcile()
 	w.have(1)
 	if c := w.written().GetCondition(steading.ConditionRunnersMade); c.Status != corev1.ConditionTrue {
 		t.Errorf("RunnersMade is %+v", c)
 	}
 
 	w.must(w.kube.Delete(context.Background(), crd))
-	w.pass()
+	w.reconcile()
 	if c := w.written().GetCondition(steading.ConditionRunnersMade); c.Reason != steading.ReasonKubeVirtMissing {
 		t.Errorf("RunnersMade is %+v", c)
 	}

@@ -17,27 +17,27 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// patience is how long the runners of a pool that goes may take. Each lets go of a server that does not answer after two
-// minutes.
+// patience is how long a deleted pool waits for its runners before it reports DeletionBlocked. By default they give up on an
+// unreachable server after two minutes.
 const patience = 3 * time.Minute
 
-// leave goes one step further each time: first all runners go, then the guard rails of the job namespace, the right to read the
-// token, and the Runner. Nothing of it waits for the server.
-func (p *pass) leave(ctx context.Context) (reconcile.Result, error) {
+// leave advances a pool's deletion. It removes the runners, then the job namespace's policy objects, the token's RoleBinding and
+// the finalizer. No step waits for the server.
+func (p *reconciliation) leave(ctx context.Context) (reconcile.Result, error) {
 	if !controllerutil.ContainsFinalizer(p.pool, names.Finalizer) {
 		return reconcile.Result{}, nil
 	}
-	p.claims.Leave(p.key)
+	p.assignments.Leave(p.key)
 	forgetQueue(p.key)
 	standing, err := p.dismiss(ctx)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
 	if len(standing) > 0 {
-		return reconcile.Result{RequeueAfter: p.poll.After(false)}, p.tellStanding(ctx, standing)
+		return reconcile.Result{RequeueAfter: p.poll.After(false)}, p.reportRemaining(ctx, standing)
 	}
 	p.sweepLast(ctx)
-	if err := p.guard.Release(ctx, p.pool); err != nil {
+	if err := p.policies.Release(ctx, p.pool); err != nil {
 		return reconcile.Result{}, errors.Join(errors.Wrap(err, "cannot take the guard rails off the job namespace"), p.blocked(ctx, steading.ReasonGuardRailsNotWritten, err.Error()))
 	}
 	if err := p.rights.Take(ctx, tokenReader(p.pool)); err != nil {
@@ -53,8 +53,8 @@ func (p *pass) leave(ctx context.Context) (reconcile.Result, error) {
 	return reconcile.Result{}, nil
 }
 
-// dismiss all runners, and list those that are there still. They are read uncached: one that was made a moment ago counts.
-func (p *pass) dismiss(ctx context.Context) (kit.Standing, error) {
+// dismiss deletes all runners and returns those that still exist. It reads uncached, so that it misses no new one.
+func (p *reconciliation) dismiss(ctx context.Context) (kit.Standing, error) {
 	all, err := p.list(ctx, p.uncached)
 	if err != nil {
 		return nil, err
@@ -74,8 +74,8 @@ func (p *pass) dismiss(ctx context.Context) (kit.Standing, error) {
 	return standing, nil
 }
 
-// tellStanding says what the pool waits for, on the claim too if it takes long.
-func (p *pass) tellStanding(ctx context.Context, standing kit.Standing) error {
+// reportRemaining names the remaining runners in the pool's status, and after a while on the claim.
+func (p *reconciliation) reportRemaining(ctx context.Context, standing kit.Standing) error {
 	message := fmt.Sprintf("waiting until the runners %s are gone", standing)
 	leaving := xpv2.Deleting().WithMessage(message).WithObservedGeneration(p.pool.Generation)
 	if !p.pool.GetCondition(leaving.Type).Equal(leaving) {
@@ -90,16 +90,15 @@ func (p *pass) tellStanding(ctx context.Context, standing kit.Standing) error {
 	return p.blocked(ctx, steading.ReasonWaitingForDependents, message)
 }
 
-func (p *pass) blocked(ctx context.Context, reason xpv2.ConditionReason, message string) error {
+func (p *reconciliation) blocked(ctx context.Context, reason xpv2.ConditionReason, message string) error {
 	return p.report.Blocked(ctx, claimOf(p.pool), reason, message)
 }
 
-// sweepLast takes off the registrations that are left, if the server answers, and what is left in the job namespace. Neither
-// holds the pool up.
-func (p *pass) sweepLast(ctx context.Context) {
+// sweepLast removes leftover registrations and objects. Failures are only logged, so they do not block the deletion.
+func (p *reconciliation) sweepLast(ctx context.Context) {
 	p.session = p.memory.session
-	if look, _ := p.look(); look != nil {
-		if err := p.sweepRegistrations(ctx, look); err != nil {
+	if listing, _ := p.listing(); listing != nil {
+		if err := p.sweepRegistrations(ctx, listing); err != nil {
 			p.log.Info("Cannot sweep the registrations of a pool that goes", "pool", p.key.Name, "error", kit.Clean(err))
 		}
 	}

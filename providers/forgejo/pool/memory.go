@@ -12,44 +12,44 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/server"
 )
 
-// A memory is what is known of a pool from pass to pass. All of it follows from what is on record when it is lost.
+// A memory holds a pool's state between reconciles. After a restart it is rebuilt from stored objects and new polls.
 type memory struct {
 	// token is whether the token's Secret may have changed since it was read.
 	token atomic.Bool
 
-	// right is whether the right to read it was given.
+	// right means that the token's RoleBinding was created.
 	right bool
 
-	session *server.Session
-	trouble error
-	plan    Plan
-	tally   Tally
-	// replaced is whether the token was, and lifted the time of the next try that does not count any more since.
+	session    *server.Session
+	sessionErr error
+	plan       Plan
+	backoff    Backoff
+	// replaced means that the token has changed. lifted is the backoff deadline that was cancelled last.
 	replaced bool
 	lifted   time.Time
-	// config that runners were made with last, nil if it was not known yet.
+	// config is the last known runner config, or nil.
 	config *forgejov1.RunnerConfig
 	// recent are the last runners that ended, nil until one did or the status was read.
 	recent []steading.EndedRunner
-	// asked are the registrations that the plan's look did not list: whether each is gone.
-	askedOf LookID
+	// asked says whether each registration that is missing from the listing askedOf is gone.
+	askedOf ListingID
 	asked   map[int64]bool
-	// offline are the registrations that look after look lists as offline, and when the first of these looks began.
+	// offline is kept for [State.Offline].
 	offline map[int64]time.Time
 	// made are the runners that were made and that the cache does not show yet, by name.
 	made map[string]madeRunner
-	// read is whether a look was acted on by runners that were read uncached, and of all that were made since it is known.
+	// read means that the cache and made together cover all runners. Until then they are listed uncached.
 	read bool
-	// starting are the runners that were made and are not registered yet with a child, and when their look began.
+	// starting has the runners that lack a registration or a child, with the start of the poll that caused them.
 	starting map[string]time.Time
-	// waiting since when jobs are seen to.
+	// waiting has the time at which each job was first seen waiting.
 	waiting map[jobKey]time.Time
 	// withheld are the jobs that an idle runner did not get, and when that was last seen.
-	withheld map[jobKey]time.Time
-	ground   ground
-	// taken is the generation of the settings by which the API server would make what runners run in.
+	withheld  map[jobKey]time.Time
+	preflight preflight
+	// taken is the last generation that passed the dry run.
 	taken int64
-	// served is whether the cluster was seen to serve the kinds that not every cluster has.
+	// served means that discovery has confirmed the optional kinds.
 	served bool
 	swept  sweeps
 	// namespaces that runners were made in, nil until it is read.
@@ -63,19 +63,19 @@ type madeRunner struct {
 	at       time.Time
 }
 
-// ground is what the pool stands on in its job namespace, and what it was found for.
-type ground struct {
-	look       LookID
+// preflight caches the check of the job namespace for one listing and generation.
+type preflight struct {
+	listing    ListingID
 	generation int64
 	known      bool
 	gate       *Gate
-	// tried is whether the API server was asked for a runner there.
+	// tried means that the dry run was done too.
 	tried bool
 }
 
-// sweeps that were made.
+// sweeps records the last successful sweeps of registrations and of job namespaces.
 type sweeps struct {
-	look     LookID
+	listing  ListingID
 	children time.Time
 }
 
@@ -85,7 +85,6 @@ type written struct {
 	status *forgejov1.RunnerStatus
 }
 
-// memories of all pools.
 type memories struct {
 	mu  sync.Mutex
 	all map[client.ObjectKey]*memory
@@ -93,7 +92,7 @@ type memories struct {
 
 func newMemories() *memories { return &memories{all: map[client.ObjectKey]*memory{}} }
 
-// of a pool. Only one pass of it is at work at a time.
+// of returns a pool's memory. That needs no lock, because reconciles of one pool never overlap.
 func (m *memories) of(key client.ObjectKey) *memory {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -10,8 +10,7 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 )
 
-// Metrics of pools. Their labels are bounded by the number of pools and by reasons, which are constants of the API: none is of
-// a runner or of a job.
+// Metrics of pools. No label names a runner or a job, so cardinality is bounded by pools and reasons.
 var (
 	byPool = []string{"tenant", "pool"}
 
@@ -54,19 +53,20 @@ func init() {
 	metrics.Registry.MustRegister(waitingGauge, oldestWait, liveRunners, availableRunners, activeRunners, verdicts, spawnSeconds, runnerSeconds)
 }
 
-// labelsOf a pool: tenants' names have no hyphen.
+// labelsOf splits a Runner's name at the first hyphen. Tenant names have none.
 func labelsOf(pool client.ObjectKey) prometheus.Labels {
 	tenant, name, _ := strings.Cut(pool.Name, "-")
 	return prometheus.Labels{"tenant": tenant, "pool": name}
 }
 
-// gauge the pool. What only a look can tell is not told while there is none that counts: an old number would keep an alert firing.
-func (p *pass) gauge() {
+// gauge updates the pool's gauges. Without a listing it removes those of the queue, since a stale value would keep an alert
+// firing.
+func (p *reconciliation) gauge() {
 	l := labelsOf(p.key)
 	liveRunners.With(l).Set(float64(p.decision.Live))
 	availableRunners.With(l).Set(float64(p.decision.Available))
 	activeRunners.With(l).Set(float64(p.decision.Active))
-	if p.state.Look == nil {
+	if p.state.Listing == nil {
 		forgetQueue(p.key)
 		return
 	}
@@ -80,8 +80,8 @@ func (p *pass) gauge() {
 	oldestWait.With(l).Set(p.now.Sub(oldest).Seconds())
 }
 
-// timeStarts tells how long runners took until they were registered and had a child.
-func (p *pass) timeStarts() {
+// timeStarts records how long new runners took to get a registration and a child.
+func (p *reconciliation) timeStarts() {
 	there := map[string]bool{}
 	for n := range p.instances {
 		i := &p.instances[n]
@@ -103,7 +103,6 @@ func (p *pass) timeStarts() {
 	}
 }
 
-// countVerdict of a runner.
 func countVerdict(pool client.ObjectKey, i *forgejov1.RunnerInstance) {
 	o := i.Status.AtProvider
 	l := labelsOf(pool)
@@ -114,14 +113,13 @@ func countVerdict(pool client.ObjectKey, i *forgejov1.RunnerInstance) {
 	verdicts.With(l).Inc()
 }
 
-// forgetQueue of a pool that is not looked at now.
+// forgetQueue removes the gauges that depend on polling.
 func forgetQueue(pool client.ObjectKey) {
 	l := labelsOf(pool)
 	waitingGauge.Delete(l)
 	oldestWait.Delete(l)
 }
 
-// forgetMetrics of a pool that is gone.
 func forgetMetrics(pool client.ObjectKey) {
 	l := labelsOf(pool)
 	for _, v := range []interface{ DeletePartialMatch(prometheus.Labels) int }{

@@ -50,7 +50,7 @@ func gathered(t *testing.T) map[string]float64 {
 func TestTheQueueIsNotToldOfWhileItIsNotSeen(t *testing.T) {
 	w := newWorld(t)
 	forgetMetrics(linux)
-	told := func(when string, want bool) {
+	exported := func(when string, want bool) {
 		t.Helper()
 		got := gathered(t)
 		for _, name := range []string{"waiting_jobs", "oldest_wait_seconds"} {
@@ -63,23 +63,23 @@ func TestTheQueueIsNotToldOfWhileItIsNotSeen(t *testing.T) {
 		}
 	}
 	w.queue(1)
-	w.look()
-	w.look()
-	told("the server answers", true)
+	w.poll()
+	w.poll()
+	exported("the server answers", true)
 	w.must(w.forgejo.SetFault(forgejo.Fault{Route: forgejo.RouteJobs, Kind: forgejo.FaultUnavailable}))
 	w.failedLook()
-	told("it does not", false)
+	exported("it does not", false)
 	w.forgejo.UnsetFaults("", "")
-	w.look()
-	told("it does again", true)
+	w.poll()
+	exported("it does again", true)
 	if since := gathered(t)["oldest_wait_seconds"]; since != 90 {
 		t.Errorf("the job has waited for %v seconds, want 90", since)
 	}
 	pool := w.get()
 	meta.AddAnnotations(pool, map[string]string{meta.AnnotationKeyReconciliationPaused: "true"})
 	w.must(w.kube.Update(t.Context(), pool))
-	w.pass()
-	told("the pool is paused", false)
+	w.reconcile()
+	exported("the pool is paused", false)
 }
 
 // TestMetricsTellOfAPool: the depth of its queue, the oldest wait, its runners, how long they took to be there and ran, and what
@@ -103,13 +103,13 @@ func TestMetricsTellOfAPool(t *testing.T) {
 		}
 	}
 	w.queue(2)
-	w.look()
+	w.poll()
 	// Whether its runners are counted yet is up to which pass saw the look.
 	is("at once", map[string]float64{"waiting_jobs": 2, "oldest_wait_seconds": 0})
 	i := w.have(2)[0]
 	w.clock.Step(5 * time.Second)
 	w.register(&i)
-	w.look()
+	w.poll()
 	is("a look later", map[string]float64{
 		"waiting_jobs": 2, "oldest_wait_seconds": 35, "live": 2, "available": 2, "active": 0, "spawn_seconds_sum": 35, "spawn_seconds_count": 1,
 	})
@@ -118,8 +118,8 @@ func TestMetricsTellOfAPool(t *testing.T) {
 	i.Status.AtProvider.StartTime = new(metav1.NewTime(w.clock.Now()))
 	w.clock.Step(90 * time.Second)
 	w.judge(&i, forgejov1.RunnerConsumed)
-	w.pass()
-	w.pass()
+	w.reconcile()
+	w.reconcile()
 	is("one is through", map[string]float64{"runner_seconds_total": 90, "verdicts_total RunnerConsumed": 1})
 
 	w.r.forget(t.Context(), linux)

@@ -41,10 +41,10 @@ func (w *world) another() {
 	s := w.r.memories.of(more).session
 	w.clock.Step(30 * time.Second)
 	w.until("the server is looked at", func() bool {
-		l, ok := s.Look()
+		l, ok := s.Listing()
 		return ok && l.Number > w.looked
 	})
-	l, _ := s.Look()
+	l, _ := s.Listing()
 	w.looked = l.Number
 }
 
@@ -65,7 +65,7 @@ func TestPoolsThatOverlapMakeOneRunnerForAJob(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.MaxRunners = 2 })
 			w.overlap()
-			w.look()
+			w.poll()
 			w.passAll(pools...) // Both are known to each other.
 			w.queue(5)
 			for range 3 {
@@ -83,7 +83,7 @@ func TestPoolsThatOverlapMakeOneRunnerForAJob(t *testing.T) {
 				t.Errorf("5 jobs, and runners for %d of them: %v", len(jobs), jobs)
 			}
 			r := &forgejov1.Runner{}
-			w.clock.Step(seldom)
+			w.clock.Step(statusInterval)
 			w.passAll(pools...)
 			w.must(w.kube.Get(context.Background(), more, r))
 			if n := r.Status.AtProvider.Waiting + w.get().Status.AtProvider.Waiting; n != 5 {
@@ -112,7 +112,7 @@ func TestAPoolThatCannotActLeavesJobsToOthers(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.overlap()
-			w.look()
+			w.poll()
 			w.passAll(linux, more)
 			w.queue(1)
 			w.another()

@@ -10,24 +10,23 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
-// A Plan is what one look found missing by the settings of then, less what was made of it since.
+// A Plan lists the runners that one poll found missing and that are not created yet.
 type Plan struct {
-	// Look that it is of. Zero: none.
-	Look LookID
-	// Generation of the settings that it is by.
+	// Listing that it was made from. Zero: no plan.
+	Listing ListingID
+	// Generation of the settings that it was made for.
 	Generation int64
-	// Wants that are left.
-	Wants []Want
+	Wants      []Want
 }
 
-// A LookID tells looks of all sessions apart.
-type LookID struct {
+// A ListingID identifies a poll's result across sessions.
+type ListingID struct {
 	Session string
 	Number  int64
 }
 
-// plan what is missing of one look: runners for all waiting jobs and the minimum, less those that can take a job. When there
-// are more of these than it takes, some may have waited for too long, by name.
+// plan returns the missing runners: one for each waiting job, plus the minimum, minus those available. It also names the idle
+// runners to drain.
 func plan(s State, snap snapshot) (wants []Want, idle []string) {
 	waiting := map[jobKey]bool{}
 	for _, j := range s.Jobs {
@@ -41,7 +40,7 @@ func plan(s State, snap snapshot) (wants []Want, idle []string) {
 			uncovered = append(uncovered, Want{Job: &q})
 		}
 	}
-	// Those that are free take the oldest.
+	// Free runners take the oldest jobs.
 	taken := min(len(free), len(uncovered))
 	wants = uncovered[taken:]
 	spares := s.Minimum - (len(free) - taken)
@@ -52,8 +51,8 @@ func plan(s State, snap snapshot) (wants []Want, idle []string) {
 	return append(slices.Clip(wants), make([]Want, max(0, spares))...), idle
 }
 
-// aged is the oldest of the spares, all of them idle, when it is past half of its life: it is renewed before its
-// time without a job is over, which would be on record as a failure. The next look makes up for it.
+// aged names the oldest spare if all spares are idle and it is past half its lifetime. Draining it avoids a timeout, which would
+// be recorded as a failure. The next poll replaces it.
 func aged(s State, snap snapshot, free []*forgejov1.RunnerInstance) []string {
 	if s.Gate != nil || len(free) == 0 || slices.ContainsFunc(free, func(i *forgejov1.RunnerInstance) bool { return !snap.idle(i) }) {
 		return nil
@@ -67,8 +66,7 @@ func aged(s State, snap snapshot, free []*forgejov1.RunnerInstance) []string {
 	return []string{oldest.Name}
 }
 
-// surplus of so many runners are those of the free ones that wait for a job for longer than the pool keeps such, the longest
-// first. None of them ever had one, and each was idle when the look began.
+// surplus names up to n free runners that have been idle beyond the idle timeout, longest first.
 func surplus(s State, snap snapshot, free []*forgejov1.RunnerInstance, n int) []string {
 	if s.Settings.IdleTimeoutSeconds == 0 || n <= 0 {
 		return nil
@@ -86,8 +84,7 @@ func surplus(s State, snap snapshot, free []*forgejov1.RunnerInstance, n int) []
 	return names
 }
 
-// lost are the runners that are not heard of any more and hold slots which wants need, so many of them at most. None has a job in
-// hand.
+// lost names runners that went offline without a job, as many as it takes to make room for the wanted ones.
 func lost(s State, snap snapshot, wants int) []string {
 	var names []string
 	room := int(s.Settings.MaxRunners)
@@ -104,8 +101,8 @@ func lost(s State, snap snapshot, wants int) []string {
 	return names[:min(max(0, wants-max(0, room)), len(names))]
 }
 
-// offers are the runners that can take a job: those made for one that waits, by it, and the others. One that takes no other job
-// than its own, which does not wait any more, is no offer.
+// offers splits the available runners: covered has the waiting jobs with a runner of their own, and free the other runners. A
+// targeted runner can take no other job, so it is never free.
 func offers(s State, snap snapshot, waiting map[jobKey]bool) (free []*forgejov1.RunnerInstance, covered map[jobKey]bool) {
 	covered = map[jobKey]bool{}
 	for n := range s.Instances {
@@ -125,17 +122,17 @@ func offers(s State, snap snapshot, waiting map[jobKey]bool) (free []*forgejov1.
 	return free, covered
 }
 
-// take what there is room for off a plan, in the order that the settings say.
+// take splits off up to room wants, in the order of the fairness setting.
 func (p Plan) take(s State, room int) (taken []Want, rest Plan) {
 	wants := p.Wants
 	if s.Settings.Fairness == steading.FairnessOwner {
 		wants = fair(wants, runningBy(s))
 	}
 	n := min(max(0, room), len(wants))
-	return wants[:n:n], Plan{Look: p.Look, Generation: p.Generation, Wants: wants[n:]}
+	return wants[:n:n], Plan{Listing: p.Listing, Generation: p.Generation, Wants: wants[n:]}
 }
 
-// runningBy counts the runners that hold a slot by the owner of the job that they were made for.
+// runningBy counts live runners by the owner of the job that they were created for.
 func runningBy(s State) map[int64]int {
 	by := map[int64]int{}
 	for n := range s.Instances {
@@ -147,8 +144,8 @@ func runningBy(s State) map[int64]int {
 	return by
 }
 
-// pinned are the jobs that runners were made for which may take them still. A job that waits while its runner is busy was
-// given no runner: that one took another. So was one whose runner is not heard of any more.
+// pinned returns the jobs whose own runner can still take them. A lost runner cannot, and a busy one whose job still waits has
+// taken another.
 func pinned(instances []forgejov1.RunnerInstance, snap snapshot) map[jobKey]bool {
 	p := map[jobKey]bool{}
 	for n := range instances {
@@ -160,11 +157,10 @@ func pinned(instances []forgejov1.RunnerInstance, snap snapshot) map[jobKey]bool
 	return p
 }
 
-// snapshotOf a look.
 func snapshotOf(s State) snapshot {
 	snap := snapshot{of: s.Settings.Forgejo, runners: map[int64]api.Runner{}, gone: s.Gone, offline: s.Offline}
-	if s.Look != nil {
-		snap.began, snap.runners = s.Look.Began, s.Look.Runners
+	if s.Listing != nil {
+		snap.began, snap.runners = s.Listing.Began, s.Listing.Runners
 	}
 	return snap
 }

@@ -16,16 +16,15 @@ import (
 )
 
 const (
-	// caughtUp is how long a cache may take to show a runner that was made; then it is looked whether the runner is there.
-	caughtUp = 10 * time.Second
-	// atATime is how many requests are made at once for one pool.
-	atATime = 8
+	// cacheLag is how long a new runner may be missing from the cache before the API server is asked.
+	cacheLag = 10 * time.Second
+	// maxConcurrent limits one pool's concurrent requests.
+	maxConcurrent = 8
 )
 
-// readInstances of the pool: from the cache, with those that were made and that it does not show yet. Until the first look is
-// acted on they are read uncached, since another process may have made some a moment ago; and again when it is not known of one
-// whether it was made, until the next look is.
-func (p *pass) readInstances(ctx context.Context) error {
+// readInstances lists the pool's runners from the cache, and adds new ones that it lacks. After a start or a failed create it
+// also lists uncached until the next plan, because runners may exist that this process does not know of.
+func (p *reconciliation) readInstances(ctx context.Context) error {
 	all, err := p.list(ctx, p.client)
 	if err != nil {
 		return err
@@ -59,16 +58,16 @@ func (p *pass) readInstances(ctx context.Context) error {
 }
 
 // isThere reports whether a runner that the cache does not show exists.
-func (p *pass) isThere(ctx context.Context, m madeRunner) (bool, error) {
-	if p.now.Sub(m.at) < caughtUp {
+func (p *reconciliation) isThere(ctx context.Context, m madeRunner) (bool, error) {
+	if p.now.Sub(m.at) < cacheLag {
 		return true, nil
 	}
 	err := p.uncached.Get(ctx, client.ObjectKeyFromObject(&m.instance), &forgejov1.RunnerInstance{})
 	return err == nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot look for RunnerInstance %s", m.instance.Name)
 }
 
-// list the pool's own instances.
-func (p *pass) list(ctx context.Context, c client.Reader) ([]forgejov1.RunnerInstance, error) {
+// list returns the pool's instances, without those of an earlier pool of the same name.
+func (p *reconciliation) list(ctx context.Context, c client.Reader) ([]forgejov1.RunnerInstance, error) {
 	l := &forgejov1.RunnerInstanceList{}
 	err := c.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelPool: p.key.Name})
 	if err != nil {
@@ -83,12 +82,12 @@ func (p *pass) list(ctx context.Context, c client.Reader) ([]forgejov1.RunnerIns
 	return own, nil
 }
 
-// readState puts together what is decided about.
-func (p *pass) readState(ctx context.Context) error {
+// readState assembles the input of Decide.
+func (p *reconciliation) readState(ctx context.Context) error {
 	settings := p.pool.Spec.ForProvider.Settings
-	look, id := p.look()
+	listing, id := p.listing()
 	p.state = State{
-		Now: p.now, Settings: settings, Generation: p.pool.Generation, Look: look, Session: id.Session, Instances: p.instances, Plan: p.memory.plan,
+		Now: p.now, Settings: settings, Generation: p.pool.Generation, Listing: listing, Session: id.Session, Instances: p.instances, Plan: p.memory.plan,
 	}
 	config, err := p.readConfig(ctx)
 	if err != nil {
@@ -99,13 +98,13 @@ func (p *pass) readState(ctx context.Context) error {
 	p.state.Minimum, p.state.BadWindows = minimumAt(settings, p.now)
 	p.state.Gate = p.gate(ctx, config, id)
 	p.ask(ctx, id)
-	p.noteOffline(look)
-	p.claim(look)
+	p.noteOffline(listing)
+	p.claim(listing)
 	return nil
 }
 
-// readConfig that runners are made with, nil if it is not known.
-func (p *pass) readConfig(ctx context.Context) (*forgejov1.RunnerConfig, error) {
+// readConfig returns the config for new runners, or nil if no runner image is set.
+func (p *reconciliation) readConfig(ctx context.Context) (*forgejov1.RunnerConfig, error) {
 	operators, err := kit.ConfigOf[forgejov1.ProviderConfigSpec](ctx, p.client, p.pool)
 	if client.IgnoreNotFound(err) != nil {
 		return nil, err
@@ -117,13 +116,13 @@ func (p *pass) readConfig(ctx context.Context) (*forgejov1.RunnerConfig, error) 
 	return &c, nil
 }
 
-// ask for the registrations that the look does not list, once a look. What cannot be told is taken for there.
-func (p *pass) ask(ctx context.Context, id LookID) {
+// ask reads each registration that the listing lacks, once for each poll. On an error it is assumed to exist.
+func (p *reconciliation) ask(ctx context.Context, id ListingID) {
 	if p.memory.askedOf != id {
 		p.memory.askedOf, p.memory.asked = id, map[int64]bool{}
 	}
 	p.state.Gone = p.memory.asked
-	if p.state.Look == nil {
+	if p.state.Listing == nil {
 		return
 	}
 	var (
@@ -146,16 +145,16 @@ func (p *pass) ask(ctx context.Context, id LookID) {
 	runs.Wait()
 }
 
-// noteOffline keeps since when registrations are listed as offline. A look that is missing ends that: a server that was away has
-// not heard of anybody.
-func (p *pass) noteOffline(look *server.Look) {
+// noteOffline tracks since when registrations are offline. A missing listing resets the times, because all runners look offline
+// after a server outage.
+func (p *reconciliation) noteOffline(listing *server.Listing) {
 	since := map[int64]time.Time{}
-	if look != nil {
-		for id, r := range look.Runners {
+	if listing != nil {
+		for id, r := range listing.Runners {
 			if r.Status != api.RunnerOffline {
 				continue
 			}
-			since[id] = look.Began
+			since[id] = listing.Began
 			if t, ok := p.memory.offline[id]; ok {
 				since[id] = t
 			}
@@ -164,38 +163,38 @@ func (p *pass) noteOffline(look *server.Look) {
 	p.memory.offline, p.state.Offline = since, since
 }
 
-// claim the jobs that are for this pool.
-func (p *pass) claim(look *server.Look) {
-	if look == nil {
+// claim bids for the waiting jobs and stores this pool's share in the state.
+func (p *reconciliation) claim(listing *server.Listing) {
+	if listing == nil {
 		return
 	}
-	waiting := waitingJobs(look.Jobs)
+	waiting := waitingJobs(listing.Jobs)
 	var d Decision
 	snap := snapshotOf(p.state)
 	d.count(p.state, snap)
-	p.state.Jobs = p.claims.Bid(p.session.Server(), Bidder{
+	p.state.Jobs = p.assignments.Bid(p.session.Server(), Bidder{
 		Pool: p.key, Created: p.pool.CreationTimestamp.Time, Labels: p.state.Settings.Labels, Session: p.session.ID(),
 		Open: p.state.Gate == nil, Room: max(0, int(p.state.Settings.MaxRunners)-d.Live) + d.Available,
 		Pinned: pinned(p.instances, snap), Waiting: waiting,
 	})
 	p.bid = true
-	p.unserved = p.claims.Unserved(p.session.Server(), othersCannot(waiting, look.Runners))
+	p.unserved = p.assignments.Unserved(p.session.Server(), withoutRunner(waiting, listing.Runners))
 	p.noteWaiting()
 	p.memory.withheld = withheld(p.state, p.memory.waiting, p.memory.withheld)
 	p.state.Withheld = p.memory.withheld
 }
 
-// abstain from bidding, as a pool that cannot act: jobs that it made no runner for are for others meanwhile. Where the records
-// cannot be read, others make no runners either.
-func (p *pass) abstain(ctx context.Context) {
+// abstain leaves all but the pinned jobs to other pools while this one cannot act. It does nothing if the runners cannot be read,
+// since other pools cannot act then either.
+func (p *reconciliation) abstain(ctx context.Context) {
 	if p.instances == nil && p.readInstances(ctx) != nil {
 		return
 	}
-	p.claims.Close(p.key, pinned(p.instances, snapshotOf(p.state)))
+	p.assignments.Close(p.key, pinned(p.instances, snapshotOf(p.state)))
 }
 
-// othersCannot are the jobs that no runner which is there could take, of a pool or not.
-func othersCannot(waiting []api.Job, runners map[int64]api.Runner) []api.Job {
+// withoutRunner returns the jobs that no online runner matches, including runners outside any pool.
+func withoutRunner(waiting []api.Job, runners map[int64]api.Runner) []api.Job {
 	var left []api.Job
 	for _, j := range waiting {
 		taken := false
@@ -209,8 +208,8 @@ func othersCannot(waiting []api.Job, runners map[int64]api.Runner) []api.Job {
 	return left
 }
 
-// noteWaiting keeps since when jobs are seen to wait.
-func (p *pass) noteWaiting() {
+// noteWaiting tracks when each job was first seen waiting.
+func (p *reconciliation) noteWaiting() {
 	since := make(map[jobKey]time.Time, len(p.state.Jobs))
 	for _, j := range p.state.Jobs {
 		k := keyOf(queued(j))
@@ -222,7 +221,7 @@ func (p *pass) noteWaiting() {
 	p.memory.waiting = since
 }
 
-// bounded runs so many at a time.
+// bounded is a wait group that runs at most maxConcurrent functions at a time.
 type bounded struct {
 	once sync.Once
 	free chan struct{}
@@ -231,7 +230,7 @@ type bounded struct {
 
 // Go runs f when there is room.
 func (b *bounded) Go(f func()) {
-	b.once.Do(func() { b.free = make(chan struct{}, atATime) })
+	b.once.Do(func() { b.free = make(chan struct{}, maxConcurrent) })
 	b.free <- struct{}{}
 	b.wait.Go(func() {
 		defer func() { <-b.free }()

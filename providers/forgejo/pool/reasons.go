@@ -16,15 +16,14 @@ import (
 )
 
 const (
-	// mostReasons are told.
+	// mostReasons limits the reasons in the status.
 	mostReasons = 10
-	// early is how long nobody is told what a runner waits for. Most of it passes: a machine is provisioned, and a right that was just
-	// given takes a moment to be known.
+	// early is how long a new runner's obstacles go unreported. Most are transient, such as a machine being provisioned or a new
+	// RoleBinding.
 	early = 30 * time.Second
 )
 
-// reasons why waiting jobs have no runner, or one that does not start, sorted. Unserved are the labels that no pool serves, with the
-// number of jobs.
+// reasons explains why jobs are waiting. unserved counts jobs by the labels that no pool serves.
 func reasons(s State, d Decision, unserved map[string]int) []string {
 	var all []string
 	if r := stalled(s); r != "" {
@@ -33,7 +32,7 @@ func reasons(s State, d Decision, unserved map[string]int) []string {
 	if n := len(s.Withheld); n > 0 {
 		all = append(all, "held back by the server, most likely by a concurrency group: "+jobsWait(n))
 	}
-	if s.Look != nil && !s.Look.All {
+	if s.Listing != nil && !s.Listing.All {
 		all = append(all, "the server lists more jobs than a poll reads: some may get no runner. Cancel those that nobody needs")
 	}
 	switch {
@@ -53,8 +52,8 @@ func reasons(s State, d Decision, unserved map[string]int) []string {
 	return all[:min(len(all), mostReasons)]
 }
 
-// stalled says how many runners have not started, and what keeps the oldest of them: most likely it is the same for all. Until their
-// time is over they count as runners that can take a job, so that nothing else tells of it.
+// stalled says how many runners cannot start, with the oldest one's obstacle, which the others probably share. They count as
+// available until they time out, so nothing else would show the problem.
 func stalled(s State) string {
 	all := slices.DeleteFunc(slices.Clone(s.Instances), func(i forgejov1.RunnerInstance) bool { return obstacle(&i, s.Now) == "" })
 	if len(all) == 0 {
@@ -70,7 +69,7 @@ func stalled(s State) string {
 	return what + ": " + obstacle(&oldest, s.Now)
 }
 
-// obstacle to a runner's start, empty when it is on its way or was there.
+// obstacle returns what keeps a runner from starting, or "".
 func obstacle(i *forgejov1.RunnerInstance, now time.Time) string {
 	o := i.Status.AtProvider
 	tried := i.GetCondition(xpv2.TypeSynced)
@@ -91,8 +90,8 @@ func jobsWait(n int) string {
 	return fmt.Sprintf("%d jobs wait", n)
 }
 
-// gateOf a pool by what is the same for all of its jobs.
-func gateOf(settings steading.RunnerPoolSpec, t Tally, now time.Time) *Gate {
+// gateOf returns a gate if the pool is suspended or backing off.
+func gateOf(settings steading.RunnerPoolSpec, t Backoff, now time.Time) *Gate {
 	switch {
 	case settings.Suspend:
 		return &Gate{Reason: steading.ReasonSuspended, Message: "spec.suspend is true"}

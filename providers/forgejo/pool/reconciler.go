@@ -19,47 +19,47 @@ import (
 	"github.com/steading-dev/steading/providers/internal/referred"
 )
 
-// A Guard keeps the guard rails of the namespaces that runners run in. An error may have a method Reason, which is then the
-// reason of the condition RunnersMade.
-type Guard interface {
-	// Ensure that the pool may make runners in its job namespace, and that the guard rails stand there.
+// Policies maintains the policy objects of job namespaces. If an error has a Reason method, that sets the reason of the condition
+// RunnersMade.
+type Policies interface {
+	// Ensure checks that the pool may use its job namespace, and creates the policy objects there.
 	Ensure(ctx context.Context, r *forgejov1.Runner) error
-	// Release the job namespace of a pool that goes. One that is gone is no error.
+	// Release gives up a deleted pool's job namespaces. A missing one is no error.
 	Release(ctx context.Context, r *forgejov1.Runner) error
 }
 
-// CheckFunc returns why runners cannot be made of a config in a namespace with these labels.
+// CheckFunc validates a config for a namespace with these labels.
 type CheckFunc func(c forgejov1.RunnerConfig, namespaceLabels map[string]string) error
 
-// TryFunc returns whether the API server would make what a runner runs in, without making it. Without an error either it is
-// not known. The error may have a method Reason, which is then the reason of the condition RunnersMade.
+// TryFunc dry-runs the creation of a runner's child. False with a nil error is inconclusive. If the error has a Reason method,
+// that sets the reason of the condition RunnersMade.
 type TryFunc func(ctx context.Context, i *forgejov1.RunnerInstance) (taken bool, err error)
 
-// Informed has a Runner woken when what it refers to changes.
-type Informed interface {
+// A Watcher enqueues a Runner when an object that it refers to changes.
+type Watcher interface {
 	Of(ctx context.Context, name string, subjects ...referred.Subject)
 }
 
-// A Reconciler keeps pools, one at a time. Requests name the Runner.
+// A Reconciler reconciles Runners.
 type Reconciler struct {
-	client   client.Client // cached
-	uncached client.Reader
-	log      logging.Logger
-	clock    clock.WithTicker
-	poll     kit.Poll
-	report   *kit.ClaimReporter
-	rights   referred.Rights
-	informed Informed
-	servers  *server.Servers
-	guard    Guard
-	check    CheckFunc
-	try      TryFunc
-	kinds    Kinds
-	claims   *Claims
-	memories *memories
+	client      client.Client // cached
+	uncached    client.Reader
+	log         logging.Logger
+	clock       clock.WithTicker
+	poll        kit.Poll
+	report      *kit.ClaimReporter
+	rights      referred.Rights
+	watches     Watcher
+	servers     *server.Servers
+	policies    Policies
+	check       CheckFunc
+	try         TryFunc
+	kinds       Kinds
+	assignments *Assignments
+	memories    *memories
 }
 
-// Reconcile watches the queue of a pool's server, and makes, drains and forgets its runners.
+// Reconcile subscribes a pool to its server's queue, and creates, drains and deletes its runners.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	pool := &forgejov1.Runner{}
 	if err := r.client.Get(ctx, req.NamespacedName, pool); err != nil {
@@ -68,7 +68,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		}
 		return reconcile.Result{}, errors.Wrapf(client.IgnoreNotFound(err), "cannot read Runner %s", req.Name)
 	}
-	p := &pass{Reconciler: r, pool: pool, key: req.NamespacedName, memory: r.memories.of(req.NamespacedName), now: r.clock.Now()}
+	p := &reconciliation{Reconciler: r, pool: pool, key: req.NamespacedName, memory: r.memories.of(req.NamespacedName), now: r.clock.Now()}
 	switch {
 	case meta.IsPaused(pool):
 		forgetQueue(p.key)
@@ -85,48 +85,47 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		p.abstain(ctx)
 	}
 	wait, statusErr := p.writeStatus(ctx, err)
-	if err = errors.Join(err, p.untidy, statusErr); err != nil {
+	if err = errors.Join(err, p.cleanupErr, statusErr); err != nil {
 		return reconcile.Result{}, err
 	}
 	return reconcile.Result{RequeueAfter: p.next(wait)}, nil
 }
 
-// forget a pool that is gone.
+// forget drops a deleted pool's subscription, watches, jobs, memory and metrics.
 func (r *Reconciler) forget(ctx context.Context, key client.ObjectKey) {
 	if m := r.memories.of(key); m.session != nil {
 		m.session.Unsubscribe(key)
 	}
-	r.informed.Of(ctx, key.Name)
-	r.claims.Leave(key)
+	r.watches.Of(ctx, key.Name)
+	r.assignments.Leave(key)
 	r.memories.forget(key)
 	forgetMetrics(key)
 }
 
-// A pass is one look at a pool and what came of it.
-type pass struct {
+// A reconciliation holds the state of one reconcile.
+type reconciliation struct {
 	*Reconciler
 	pool   *forgejov1.Runner
 	key    client.ObjectKey
 	memory *memory
 	now    time.Time
 
-	session   *server.Session
-	trouble   error // Why there is no session by the token that is there now.
-	instances []forgejov1.RunnerInstance
-	tally     Tally
-	state     State
-	decision  Decision
-	unserved  map[string]int
-	// bid is whether the pool did for the jobs of its server.
+	session    *server.Session
+	sessionErr error // Why the current token and settings have no session.
+	instances  []forgejov1.RunnerInstance
+	backoff    Backoff
+	state      State
+	decision   Decision
+	unserved   map[string]int
+	// bid means that the pool has bid for jobs in this reconcile.
 	bid bool
-	// untidy is why runners that are there, or what is left of them, could not be seen to, though others are made.
-	untidy error
-	// again is when the pass has to be made again for what nothing wakes it for. Zero: never.
+	// cleanupErr has the errors of draining, pruning and sweeping, which do not stop new runners.
+	cleanupErr error
+	// again is a requeue delay for changes that no watch covers. Zero: none.
 	again time.Duration
 }
 
-// run the pool once.
-func (p *pass) run(ctx context.Context) error {
+func (p *reconciliation) run(ctx context.Context) error {
 	if err := p.connect(ctx); err != nil {
 		return err
 	}
@@ -141,7 +140,7 @@ func (p *pass) run(ctx context.Context) error {
 		return err
 	}
 	p.decision = Decide(p.state)
-	p.memory.read = p.memory.read || p.memory.plan.Look != p.decision.Plan.Look
+	p.memory.read = p.memory.read || p.memory.plan.Listing != p.decision.Plan.Listing
 	p.memory.plan = p.decision.Plan
 	if p.decision.Again {
 		p.session.Again()
@@ -149,8 +148,8 @@ func (p *pass) run(ctx context.Context) error {
 	return p.act(ctx)
 }
 
-// addFinalizer before anything is made. The composer desires it; a Runner that was made by hand has none.
-func (p *pass) addFinalizer(ctx context.Context) error {
+// addFinalizer is for Runners that were created by hand. The composition already sets the finalizer.
+func (p *reconciliation) addFinalizer(ctx context.Context) error {
 	before := p.pool.DeepCopy()
 	if !controllerutil.AddFinalizer(p.pool, names.Finalizer) {
 		return nil
@@ -158,8 +157,8 @@ func (p *pass) addFinalizer(ctx context.Context) error {
 	return errors.Wrap(p.client.Patch(ctx, p.pool, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})), "cannot add the finalizer")
 }
 
-// next says when to look again at what nothing else wakes: when the pool may try again, and when its schedule may have moved on.
-func (p *pass) next(wait time.Duration) time.Duration {
+// next returns the requeue delay: the earliest of the poll interval, a delayed status write, a retry and the end of the backoff.
+func (p *reconciliation) next(wait time.Duration) time.Duration {
 	after := p.poll.After(true)
 	if wait > 0 {
 		after = min(after, wait)
@@ -167,7 +166,7 @@ func (p *pass) next(wait time.Duration) time.Duration {
 	if p.again > 0 {
 		after = min(after, p.again)
 	}
-	if t := p.tally.Next.Sub(p.now); t > 0 {
+	if t := p.backoff.Next.Sub(p.now); t > 0 {
 		after = min(after, t)
 	}
 	return after

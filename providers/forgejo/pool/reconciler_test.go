@@ -26,7 +26,7 @@ import (
 func TestAQueuedJobGetsARunner(t *testing.T) {
 	w := newWorld(t)
 	w.queue(2)
-	w.look()
+	w.poll()
 	all := w.have(2)
 	i := all[0]
 	if len(i.Name) != len("acme-linux-")+suffix || !strings.HasPrefix(i.Name, "acme-linux-") {
@@ -38,7 +38,7 @@ func TestAQueuedJobGetsARunner(t *testing.T) {
 	if i.Spec.ForProvider.Job == nil || i.Spec.ForProvider.Job.Handle == "" || i.Spec.ForProvider.Config.JobNamespace != "acme-ci" {
 		t.Errorf("it is made with %+v", i.Spec.ForProvider)
 	}
-	w.look()
+	w.poll()
 	w.have(2)
 	o := w.get().Status.AtProvider
 	if diff := cmp.Diff([]int32{2, 2, 0, 2}, []int32{o.Waiting, o.Available, o.Active, o.Live}); diff != "" {
@@ -57,14 +57,14 @@ func TestRunnersThatTheCacheDoesNotShow(t *testing.T) {
 	}})
 	w.queue(3)
 	for range 5 {
-		w.look()
+		w.poll()
 	}
 	w.have(3)
 	// One that was killed by hand is made up for, though the cache does not show that either.
 	i := w.instances()[0]
 	w.must(w.kube.Delete(context.Background(), &i))
 	w.gone(&i)
-	w.look()
+	w.poll()
 	w.have(3)
 }
 
@@ -86,7 +86,7 @@ func TestACreateWhoseAnswerIsLost(t *testing.T) {
 			return c.List(ctx, l, opts...)
 		},
 	})
-	w.look()
+	w.poll()
 	w.queue(5)
 	for range 3 {
 		w.looks()
@@ -100,7 +100,7 @@ func TestACreateWhoseAnswerIsLost(t *testing.T) {
 func TestARestartMakesNoSecondRunner(t *testing.T) {
 	w := newWorld(t)
 	w.queue(3)
-	w.look()
+	w.poll()
 	stale := interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, l client.ObjectList, opts ...client.ListOption) error {
 		if _, ok := l.(*forgejov1.RunnerInstanceList); ok {
 			return nil
@@ -108,7 +108,7 @@ func TestARestartMakesNoSecondRunner(t *testing.T) {
 		return c.List(ctx, l, opts...)
 	}}
 	w.through(stale)
-	w.look()
+	w.poll()
 	w.have(3)
 }
 
@@ -122,7 +122,7 @@ func TestAServerThatFailsMakesNoRunner(t *testing.T) {
 	} {
 		t.Run(string(f.Kind), func(t *testing.T) {
 			w := newWorld(t)
-			w.look()
+			w.poll()
 			w.queue(3)
 			w.must(w.forgejo.SetFault(f))
 			w.failedLook()
@@ -138,7 +138,7 @@ func TestAServerThatFailsMakesNoRunner(t *testing.T) {
 				t.Errorf("the last poll is %+v", p)
 			}
 			w.forgejo.UnsetFaults("", "")
-			w.look()
+			w.poll()
 			w.have(3)
 			if r := w.get(); r.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue || r.GetCondition(xpv2.TypeReady).ObservedGeneration != 1 {
 				t.Errorf("the conditions are %+v", r.Status.Conditions)
@@ -151,12 +151,12 @@ func TestAServerThatFailsMakesNoRunner(t *testing.T) {
 func TestAListThatLeavesARunnerOut(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
-	w.look()
+	w.poll()
 	i := w.have(1)[0]
 	w.register(&i)
 	w.clock.Step(2 * time.Second)
 	w.must(w.forgejo.SetFault(forgejo.Fault{Route: forgejo.RouteRunners, Kind: forgejo.FaultOmit, Runner: i.Status.AtProvider.Registration.ID}))
-	w.look()
+	w.poll()
 	w.have(1)
 	if w.get().Status.AtProvider.Available != 1 {
 		t.Error("it is not taken for available")
@@ -167,14 +167,14 @@ func TestAListThatLeavesARunnerOut(t *testing.T) {
 func TestARunnerThatIsLostGivesWay(t *testing.T) {
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.MaxRunners = 1 })
 	w.queue(1)
-	w.look()
+	w.poll()
 	i := w.have(1)[0]
 	w.register(&i)
 	i.Status.AtProvider.OnlineTime = new(metav1.NewTime(w.clock.Now()))
 	w.must(w.kube.Status().Update(context.Background(), &i))
 	looks := int(silent / (30 * time.Second))
 	for range looks {
-		w.look()
+		w.poll()
 	}
 	w.must(w.forgejo.SetFault(forgejo.Fault{Kind: forgejo.FaultUnavailable}))
 	w.failedLook()
@@ -183,12 +183,12 @@ func TestARunnerThatIsLostGivesWay(t *testing.T) {
 		if w.have(1)[0].Spec.ForProvider.Drain {
 			t.Fatalf("it is drained after %d looks", n)
 		}
-		w.look()
+		w.poll()
 	}
 	if !w.have(1)[0].Spec.ForProvider.Drain {
 		t.Error("it holds the slot that a job waits for")
 	}
-	w.pass()
+	w.reconcile()
 	if o := w.written().Status.AtProvider; o.Available != 0 {
 		t.Errorf("%d are available", o.Available)
 	}
@@ -197,12 +197,12 @@ func TestARunnerThatIsLostGivesWay(t *testing.T) {
 func TestARunnerThatIsGoneIsMadeUpFor(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
-	w.look()
+	w.poll()
 	i := w.have(1)[0]
 	w.register(&i)
-	w.look()
+	w.poll()
 	w.must(w.session().Client().Deregister(context.Background(), i.Status.AtProvider.Registration.ID))
-	w.look()
+	w.poll()
 	w.have(2)
 }
 
@@ -211,7 +211,7 @@ func TestSixFruitlessRunnersBackOff(t *testing.T) {
 	w.queue(1)
 	var waits []time.Duration
 	for n := range 6 {
-		w.look()
+		w.poll()
 		var live *forgejov1.RunnerInstance
 		for _, i := range w.instances() {
 			if !judged(&i) {
@@ -223,12 +223,12 @@ func TestSixFruitlessRunnersBackOff(t *testing.T) {
 		}
 		w.judge(live, forgejov1.StartupTimeout)
 		at := w.clock.Now()
-		w.pass()
+		w.reconcile()
 		w.tells("StartupTimeout")
 		// A restart, and history that is gone, forget nothing.
 		w.restart(w.kube)
 		w.clock.Step(time.Second)
-		w.look()
+		w.poll()
 		w.gone(live)
 		if n := len(w.instances()); n != 0 {
 			t.Fatalf("%d runners while it backs off", n)
@@ -253,10 +253,10 @@ func TestSixFruitlessRunnersBackOff(t *testing.T) {
 	if o := w.get().Status; o.AtProvider.ConsecutiveFailures != 6 || o.Counted != 6 || len(o.AtProvider.Recent) != 6 {
 		t.Errorf("%d failures, %d verdicts, %d recent", o.AtProvider.ConsecutiveFailures, o.Counted, len(o.AtProvider.Recent))
 	}
-	w.look()
+	w.poll()
 	i := w.have(1)[0]
 	w.judge(&i, forgejov1.RunnerConsumed)
-	w.pass()
+	w.reconcile()
 	if o := w.get().Status.AtProvider; o.ConsecutiveFailures != 0 || o.NextTryTime != nil {
 		t.Errorf("one got through, and there are %d failures, next try at %v", o.ConsecutiveFailures, o.NextTryTime)
 	}
@@ -267,30 +267,30 @@ func TestSixFruitlessRunnersBackOff(t *testing.T) {
 func TestABurstThatFailsWaitsOnce(t *testing.T) {
 	w := newWorld(t)
 	w.queue(5)
-	w.look()
+	w.poll()
 	burst := w.have(5)
 	w.judge(&burst[0], forgejov1.StartupTimeout)
 	at := w.clock.Now()
-	w.pass()
+	w.reconcile()
 	for _, i := range burst[1:] {
 		w.clock.Step(3 * time.Second)
 		w.judge(&i, forgejov1.StartupTimeout)
 		w.restart(w.kube)
-		w.pass()
+		w.reconcile()
 	}
 	o := w.written().Status.AtProvider
 	if o.ConsecutiveFailures != 1 || o.NextTryTime == nil || o.NextTryTime.Sub(at) != time.Minute {
 		t.Fatalf("%d failures, and the next try is at %v, %v after the first", o.ConsecutiveFailures, o.NextTryTime, at)
 	}
 	w.clock.SetTime(o.NextTryTime.Time)
-	w.look()
+	w.poll()
 	for _, i := range w.instances() {
 		if !judged(&i) {
 			w.judge(&i, forgejov1.StartupTimeout)
 		}
 	}
 	at = w.clock.Now()
-	w.pass()
+	w.reconcile()
 	if o := w.written().Status.AtProvider; o.ConsecutiveFailures != 2 || o.NextTryTime == nil || o.NextTryTime.Sub(at) != 2*time.Minute {
 		t.Errorf("the next burst fails too: %d failures, and the next try is at %v", o.ConsecutiveFailures, o.NextTryTime)
 	}
@@ -300,16 +300,16 @@ func TestABurstThatFailsWaitsOnce(t *testing.T) {
 func TestTheNextTryNeedsNoLook(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
-	w.look()
+	w.poll()
 	i := w.have(1)[0]
 	w.judge(&i, forgejov1.RunnerExited)
-	res := w.look()
+	res := w.poll()
 	if res.RequeueAfter <= 0 || res.RequeueAfter > 30*time.Second {
 		t.Errorf("it is looked again after %s, and the next try is in 30 s", res.RequeueAfter)
 	}
 	w.have(1)
 	w.clock.Step(res.RequeueAfter)
-	w.pass()
+	w.reconcile()
 	w.have(2)
 }
 
@@ -325,10 +325,10 @@ func TestTheLastRunnersAreTold(t *testing.T) {
 		}
 		return c.Get(ctx, k, o, opts...)
 	}})
-	w.look()
+	w.poll()
 	for _, i := range w.have(3) {
 		w.judge(&i, forgejov1.RunnerConsumed)
-		w.pass()
+		w.reconcile()
 	}
 	if o := w.get().Status; o.Counted != 3 || len(o.AtProvider.Recent) != 3 {
 		t.Errorf("of 3 runners that ended %d are counted and %d told", o.Counted, len(o.AtProvider.Recent))
@@ -368,7 +368,7 @@ func TestAVerdictIsCountedOnce(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.queue(1)
-			w.look()
+			w.poll()
 			i := w.have(1)[0]
 			w.judge(&i, forgejov1.RunnerExited)
 			w.through(tc.broken(w))
@@ -376,7 +376,7 @@ func TestAVerdictIsCountedOnce(t *testing.T) {
 				_, _ = w.r.Reconcile(context.Background(), reconcile.Request{NamespacedName: linux})
 			}
 			w.restart(w.kube)
-			w.look()
+			w.poll()
 			if s := w.get().Status; s.AtProvider.ConsecutiveFailures != 1 || s.Counted != 1 {
 				t.Errorf("%s: %d failures of %d verdicts", tc.reason, s.AtProvider.ConsecutiveFailures, s.Counted)
 			}
@@ -395,8 +395,8 @@ func TestWhatKeepsRunnersFromBeingMadeIsSaid(t *testing.T) {
 	}{
 		"Suspended": {edit: func(s *steading.RunnerPoolSpec) { s.Suspend = true }, want: steading.ReasonSuspended, says: "spec.suspend", ready: corev1.ConditionTrue},
 		"Image":     {edit: func(s *steading.RunnerPoolSpec) { s.Pod.RunnerImage = "" }, want: steading.ReasonRunnerImageMissing, says: "spec.pod.runnerImage", ready: corev1.ConditionFalse},
-		"Guard":     {spoil: func(w *world) { w.guard.err = errBroken }, want: steading.ReasonGuardRailsNotWritten, says: "broken", ready: corev1.ConditionFalse},
-		"Refused":   {spoil: func(w *world) { w.guard.err = refusedNamespaceError{} }, want: steading.ReasonJobNamespaceRefused, says: "not for you", ready: corev1.ConditionFalse},
+		"Guard":     {spoil: func(w *world) { w.policies.err = errBroken }, want: steading.ReasonGuardRailsNotWritten, says: "broken", ready: corev1.ConditionFalse},
+		"Refused":   {spoil: func(w *world) { w.policies.err = refusedNamespaceError{} }, want: steading.ReasonJobNamespaceRefused, says: "not for you", ready: corev1.ConditionFalse},
 		"Template":  {spoil: func(w *world) { w.r.check = func(forgejov1.RunnerConfig, map[string]string) error { return errBroken } }, want: steading.ReasonTemplateRefused, says: "broken", ready: corev1.ConditionFalse},
 	}
 	for name, tc := range cases {
@@ -410,7 +410,7 @@ func TestWhatKeepsRunnersFromBeingMadeIsSaid(t *testing.T) {
 				tc.spoil(w)
 			}
 			w.queue(1)
-			w.look()
+			w.poll()
 			w.have(0)
 			r := w.written()
 			if c := r.GetCondition(steading.ConditionRunnersMade); c.Status != corev1.ConditionFalse || c.Reason != tc.want || !strings.Contains(c.Message, tc.says) {
@@ -440,7 +440,7 @@ func TestAllThatIsWrongIsSaidAtOnce(t *testing.T) {
 	}{
 		"ServerAndNamespace": {
 			spoil: func(w *world) {
-				w.guard.err = refusedNamespaceError{}
+				w.policies.err = refusedNamespaceError{}
 				w.must(w.forgejo.SetFault(forgejo.Fault{Kind: forgejo.FaultUnavailable}))
 			},
 			watched: steading.ReasonServerUnreachable, want: steading.ReasonJobNamespaceRefused, says: "not for you",
@@ -455,7 +455,7 @@ func TestAllThatIsWrongIsSaidAtOnce(t *testing.T) {
 		"NamespaceAndTemplate": {
 			spoil: func(w *world) {
 				refuseTemplate(w)
-				w.guard.err = refusedNamespaceError{}
+				w.policies.err = refusedNamespaceError{}
 			},
 			watched: steading.ReasonPolled, want: steading.ReasonJobNamespaceRefused, says: "not for you; spec.vm.template: unknown field",
 		},
@@ -463,13 +463,13 @@ func TestAllThatIsWrongIsSaidAtOnce(t *testing.T) {
 			edit: func(s *steading.RunnerPoolSpec) {
 				s.Pod, s.VM = nil, &steading.RunnerVM{CredentialsDisk: "forgejo-runner"}
 			},
-			spoil:   func(w *world) { w.guard.err = refusedNamespaceError{} },
+			spoil:   func(w *world) { w.policies.err = refusedNamespaceError{} },
 			watched: steading.ReasonPolled, want: steading.ReasonKubeVirtMissing,
 			says: "the cluster does not serve machines.example.com, which spec.vm needs: have an operator install KubeVirt, or use spec.pod; not for you",
 		},
 		"ImageAndNamespace": {
 			edit:    func(s *steading.RunnerPoolSpec) { s.Pod.RunnerImage = "" },
-			spoil:   func(w *world) { w.guard.err = refusedNamespaceError{} },
+			spoil:   func(w *world) { w.policies.err = refusedNamespaceError{} },
 			watched: steading.ReasonPolled, want: steading.ReasonRunnerImageMissing,
 			says: "no image holds the runner's program: set spec.pod.runnerImage, or ask the operator to set spec.runnerImage of the ClusterProviderConfig; not for you",
 		},
@@ -486,7 +486,7 @@ func TestAllThatIsWrongIsSaidAtOnce(t *testing.T) {
 				writes++
 				return c.SubResource(sub).Update(ctx, o, opts...)
 			}})
-			w.look()
+			w.poll()
 			tc.spoil(w)
 			// As the settings are tried once, they are changed.
 			w.edit(func(s *steading.RunnerPoolSpec) { s.MaxRunners++ })
@@ -513,10 +513,10 @@ func TestAllThatIsWrongIsSaidAtOnce(t *testing.T) {
 // TestAFaultThatComesWhileTheServerIsAwayIsSaid, and not only when it is back.
 func TestAFaultThatComesWhileTheServerIsAwayIsSaid(t *testing.T) {
 	w := newWorld(t)
-	w.look()
+	w.poll()
 	w.must(w.forgejo.SetFault(forgejo.Fault{Kind: forgejo.FaultUnavailable}))
 	w.failedLook()
-	w.guard.err = refusedNamespaceError{}
+	w.policies.err = refusedNamespaceError{}
 	if c := w.written().GetCondition(steading.ConditionRunnersMade); c.Reason != steading.ReasonJobNamespaceRefused {
 		t.Errorf("RunnersMade is %+v", c)
 	}
@@ -533,18 +533,18 @@ func outcomeOf(r xpv2.ConditionReason) steading.PollOutcome {
 // TestATemplateIsHeldToNoNamespaceThatIsNotThePools: the one that is given to it may let in what another does not.
 func TestATemplateIsHeldToNoNamespaceThatIsNotThePools(t *testing.T) {
 	w := newWorld(t)
-	w.guard.err = refusedNamespaceError{}
+	w.policies.err = refusedNamespaceError{}
 	var labels map[string]string
 	w.r.check = func(_ forgejov1.RunnerConfig, l map[string]string) error {
 		labels = l
 		return nil
 	}
-	w.look()
+	w.poll()
 	if diff := cmp.Diff(map[string]string{"pod-security.kubernetes.io/enforce": "privileged"}, labels); diff != "" {
 		t.Errorf("labels: -want, +got:\n%s", diff)
 	}
-	w.guard.err = nil
-	w.pass()
+	w.policies.err = nil
+	w.reconcile()
 	if diff := cmp.Diff(map[string]string{names.LabelRunnersFor: "acme"}, labels); diff != "" {
 		t.Errorf("it is given, labels: -want, +got:\n%s", diff)
 	}
@@ -589,30 +589,30 @@ func TestATemplateIsTriedBeforeRunnersAreMade(t *testing.T) {
 		{refusedTemplateError{}, steading.ReasonTemplateRefused},
 	} {
 		w.trial.err = tc.err
-		after := w.look().RequeueAfter
+		after := w.poll().RequeueAfter
 		w.have(0)
 		if after > again {
 			t.Errorf("it is tried again in %s", after)
 		}
-		before := w.guard.asked
+		before := w.policies.asked
 		if c := w.written().GetCondition(steading.ConditionRunnersMade); c.Reason != tc.want || c.Message != tc.err.Error() {
 			t.Errorf("RunnersMade is %+v", c)
 		}
-		if w.guard.asked == before {
+		if w.policies.asked == before {
 			t.Error("it is tried again without a look at the guard rails, which may be what is missing")
 		}
 	}
 	w.trial.err = nil
-	w.pass()
+	w.reconcile()
 	w.have(1)
 	before := w.trial.tried
-	w.look()
-	w.look()
+	w.poll()
+	w.poll()
 	if w.trial.tried != before {
 		t.Error("what is taken is tried with each look")
 	}
 	w.edit(func(s *steading.RunnerPoolSpec) { s.MaxRunners = 20 })
-	w.pass()
+	w.reconcile()
 	if w.trial.tried != before+1 {
 		t.Errorf("after an edit it is tried %d times", w.trial.tried-before)
 	}
@@ -622,7 +622,7 @@ func TestATemplateIsTriedBeforeRunnersAreMade(t *testing.T) {
 func TestTheOperatorsImageIsTaken(t *testing.T) {
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.Pod.RunnerImage = "" })
 	w.queue(1)
-	w.look()
+	w.poll()
 	w.have(0)
 	if w.trial.tried != 0 {
 		t.Error("a runner without an image is tried")
@@ -631,7 +631,7 @@ func TestTheOperatorsImageIsTaken(t *testing.T) {
 	w.must(w.kube.Get(context.Background(), client.ObjectKey{Name: names.DefaultProviderConfig}, config))
 	config.Spec.RunnerImage = "operator:1"
 	w.must(w.kube.Update(context.Background(), config))
-	w.pass()
+	w.reconcile()
 	if image := w.have(1)[0].Spec.ForProvider.Config.Pod.RunnerImage; image != "operator:1" || w.trial.tried != 1 {
 		t.Errorf("the image is %q, and it was tried %d times", image, w.trial.tried)
 	}
@@ -640,47 +640,47 @@ func TestTheOperatorsImageIsTaken(t *testing.T) {
 func TestAnEditDrainsWhatItMust(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
-	w.look()
+	w.poll()
 	w.edit(func(s *steading.RunnerPoolSpec) { s.MaxRunners = 20 })
-	w.pass()
+	w.reconcile()
 	if w.have(1)[0].Spec.ForProvider.Drain {
 		t.Error("another maximum drains it")
 	}
 	w.edit(func(s *steading.RunnerPoolSpec) { s.Pod.RunnerImage = "runner:13" })
-	w.pass()
+	w.reconcile()
 	if !w.have(1)[0].Spec.ForProvider.Drain {
 		t.Error("another image does not drain it")
 	}
-	w.look()
+	w.poll()
 	w.have(2)
 }
 
 // TestAnEditAsksForALook: it does not take the interval until it counts.
 func TestAnEditAsksForALook(t *testing.T) {
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.PollIntervalSeconds = 3600 })
-	w.look()
+	w.poll()
 	w.edit(func(s *steading.RunnerPoolSpec) { s.MinRunners = 2 })
-	w.pass()
+	w.reconcile()
 	w.have(0)
 	w.clock.Step(2 * time.Second)
 	w.until("the server is looked at", func() bool {
-		l, ok := w.session().Look()
+		l, ok := w.session().Listing()
 		return ok && l.Number > w.looked
 	})
-	w.pass()
+	w.reconcile()
 	w.have(2)
 }
 
 func TestHistoryIsDeletedBeyondItsLimits(t *testing.T) {
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.SuccessfulJobsHistoryLimit = 1 })
 	w.queue(2)
-	w.look()
+	w.poll()
 	for n, i := range w.have(2) {
 		w.clock.Step(time.Duration(n+1) * time.Second)
 		w.judge(&i, forgejov1.RunnerConsumed)
 	}
 	w.clock.Step(time.Second)
-	w.look()
+	w.poll()
 	deleted := 0
 	for _, i := range w.instances() {
 		if i.DeletionTimestamp != nil {
@@ -696,7 +696,7 @@ func TestHistoryIsDeletedBeyondItsLimits(t *testing.T) {
 func TestSweep(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
-	w.look()
+	w.poll()
 	i := w.have(1)[0]
 	w.register(&i)
 	others := map[string]string{
@@ -719,8 +719,8 @@ func TestSweep(t *testing.T) {
 	} {
 		w.must(w.kube.Create(context.Background(), o))
 	}
-	w.clock.Step(sweeping)
-	w.look()
+	w.clock.Step(sweepInterval)
+	w.poll()
 	var left []string
 	for _, r := range w.forgejo.Registrations() {
 		if r.Deleted.IsZero() {
@@ -746,7 +746,7 @@ func TestSweep(t *testing.T) {
 // TestWhatCannotBeSweptKeepsNothingElse: neither other registrations nor what is in the job namespace, nor that runners are made.
 func TestWhatCannotBeSweptKeepsNothingElse(t *testing.T) {
 	w := newWorld(t)
-	w.look()
+	w.poll()
 	for _, name := range []string{"acme-linux-00000001", "acme-linux-00000002"} {
 		_, err := w.session().Client().Register(context.Background(), name, names.RegistrationMark("xr", name))
 		w.must(err)
@@ -757,7 +757,7 @@ func TestWhatCannotBeSweptKeepsNothingElse(t *testing.T) {
 	w.must(w.kube.Create(context.Background(), orphan))
 	w.queue(1)
 	w.must(w.forgejo.SetFault(forgejo.Fault{Route: forgejo.RouteDeregister, Kind: forgejo.FaultUnavailable, Times: 1}))
-	w.clock.Step(sweeping)
+	w.clock.Step(sweepInterval)
 	w.looks()
 	if _, err := w.r.Reconcile(context.Background(), reconcile.Request{NamespacedName: linux}); err == nil || !strings.Contains(err.Error(), "cannot sweep the registration of runner acme-linux-00000001") {
 		t.Errorf("error %v", err)
@@ -783,7 +783,7 @@ func TestWhatCannotBeSweptKeepsNothingElse(t *testing.T) {
 	if made.Status != corev1.ConditionTrue || !strings.Contains(made.Message, "cannot sweep") || r.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue {
 		t.Errorf("the conditions are %+v", r.Status.Conditions)
 	}
-	w.pass() // What failed is tried again.
+	w.reconcile() // What failed is tried again.
 	for _, r := range w.forgejo.Registrations() {
 		if r.Deleted.IsZero() {
 			t.Errorf("the registration %s is left", r.Name)
@@ -794,15 +794,15 @@ func TestWhatCannotBeSweptKeepsNothingElse(t *testing.T) {
 // TestAFormerNamespaceIsSwept until nothing of the pool is left there, over a restart too.
 func TestAFormerNamespaceIsSwept(t *testing.T) {
 	w := newWorld(t)
-	w.look()
+	w.poll()
 	w.edit(func(s *steading.RunnerPoolSpec) { s.JobNamespace = "acme-new" })
 	w.must(w.kube.Create(context.Background(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "acme-new", Labels: map[string]string{names.LabelRunnersFor: "acme"}}}))
-	w.pass()
+	w.reconcile()
 	if diff := cmp.Diff([]string{"acme-ci", "acme-new"}, w.get().Status.Namespaces); diff != "" {
 		t.Errorf("namespaces: -want, +got:\n%s", diff)
 	}
 	w.restart(w.kube)
-	w.look() // It is swept for the first time.
+	w.poll() // It is swept for the first time.
 	left := func(uid string) *corev1.Secret {
 		return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "acme-ci", Name: "orphan-" + uid, UID: "1", Labels: map[string]string{
 			names.LabelPool: "acme-linux", names.LabelRunner: "acme-linux-00000000", names.LabelComposite: uid,
@@ -813,14 +813,14 @@ func TestAFormerNamespaceIsSwept(t *testing.T) {
 	}
 
 	w.edit(func(s *steading.RunnerPoolSpec) { s.JobNamespace = "acme-ci" })
-	w.pass()
+	w.reconcile()
 	w.edit(func(s *steading.RunnerPoolSpec) { s.JobNamespace = "acme-new" })
 	w.must(w.kube.Create(context.Background(), left("xr")))
 	w.must(w.kube.Create(context.Background(), left("other")))
-	w.pass()
+	w.reconcile()
 	for n, want := range [][]string{{"acme-ci", "acme-new"}, {"acme-new"}} {
-		w.clock.Step(sweeping)
-		w.pass()
+		w.clock.Step(sweepInterval)
+		w.reconcile()
 		w.written()
 		if diff := cmp.Diff(want, w.get().Status.Namespaces); diff != "" {
 			t.Errorf("after sweep %d: -want, +got:\n%s", n+1, diff)
@@ -836,11 +836,11 @@ func TestAFormerNamespaceIsSwept(t *testing.T) {
 func TestATokenThatIsGoneStopsNewRunnersOnly(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
-	w.look()
+	w.poll()
 	w.must(w.kube.Delete(context.Background(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "forgejo-pat"}}))
 	w.r.memories.of(linux).token.Store(true) // The watch tells.
 	w.queue(1)
-	w.look()
+	w.poll()
 	w.have(1)
 	if c := w.get().GetCondition(steading.ConditionQueueWatched); c.Reason != steading.ReasonTokenMissing {
 		t.Errorf("QueueWatched is %+v", c)
@@ -874,7 +874,7 @@ func TestATokenThatIsReplacedIsTriedAtOnce(t *testing.T) {
 				w.looked = 0
 			}
 			w.r.memories.of(linux).token.Store(true) // The watch tells.
-			w.look()
+			w.poll()
 			if made := len(w.instances()) == 2; made != tc.want {
 				t.Errorf("another runner is made: %t, want %t", made, tc.want)
 			}
@@ -896,10 +896,10 @@ func TestATokenThatIsReplacedIsTriedAtOnce(t *testing.T) {
 func (w *world) backOff(reason forgejov1.RunnerReason) *forgejov1.Runner {
 	w.t.Helper()
 	w.queue(1)
-	w.look()
+	w.poll()
 	i := w.have(1)[0]
 	w.judge(&i, reason)
-	w.pass()
+	w.reconcile()
 	waits := w.written()
 	w.have(1)
 	if waits.Status.AtProvider.NextTryTime == nil {
@@ -923,7 +923,7 @@ func TestAConfigThatIsChangedIsTriedAtOnce(t *testing.T) {
 			w := newWorld(t)
 			waits := w.backOff(forgejov1.StartupTimeout)
 			w.edit(tc.edit)
-			w.look()
+			w.poll()
 			if made := len(w.instances()) == 2; made != tc.want {
 				t.Errorf("another runner is made: %t, want %t", made, tc.want)
 			}
@@ -942,16 +942,16 @@ func TestAConfigThatIsChangedIsTriedAtOnce(t *testing.T) {
 func TestAPoolGoesAfterItsRunners(t *testing.T) {
 	w := newWorld(t)
 	w.queue(2)
-	w.look()
+	w.poll()
 	w.have(2)
 	w.must(w.kube.Delete(context.Background(), w.get()))
-	w.pass()
+	w.reconcile()
 	for _, i := range w.have(2) {
 		if i.DeletionTimestamp == nil {
 			t.Errorf("%s is not deleted", i.Name)
 		}
 	}
-	if len(w.guard.released) > 0 || w.isGone() {
+	if len(w.policies.released) > 0 || w.isGone() {
 		t.Fatal("it goes before its runners")
 	}
 	if c := w.get().GetCondition(xpv2.TypeReady); c.Reason != xpv2.ReasonDeleting || !strings.Contains(c.Message, "waiting until the runners") {
@@ -960,9 +960,9 @@ func TestAPoolGoesAfterItsRunners(t *testing.T) {
 	for _, i := range w.instances() {
 		w.gone(&i)
 	}
-	w.pass()
-	if !w.isGone() || len(w.guard.released) != 1 {
-		t.Errorf("gone: %t, released: %v", w.isGone(), w.guard.released)
+	w.reconcile()
+	if !w.isGone() || len(w.policies.released) != 1 {
+		t.Errorf("gone: %t, released: %v", w.isGone(), w.policies.released)
 	}
 	if len(w.r.memories.all) != 0 {
 		t.Error("it is remembered")
@@ -972,13 +972,13 @@ func TestAPoolGoesAfterItsRunners(t *testing.T) {
 // TestAPoolGoesWithoutItsServer, its token or its job namespace (ARC#4655, #4484).
 func TestAPoolGoesWithoutItsServer(t *testing.T) {
 	w := newWorld(t)
-	w.look()
+	w.poll()
 	w.must(w.forgejo.SetFault(forgejo.Fault{Kind: forgejo.FaultUnavailable}))
 	w.must(w.kube.Delete(context.Background(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "forgejo-pat"}}))
 	w.must(w.kube.Delete(context.Background(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "acme-ci"}}))
 	w.restart(w.kube)
 	w.must(w.kube.Delete(context.Background(), w.get()))
-	w.pass()
+	w.reconcile()
 	if !w.isGone() {
 		t.Error("it does not go")
 	}
@@ -987,7 +987,7 @@ func TestAPoolGoesWithoutItsServer(t *testing.T) {
 func TestAPoolThatTakesLongToGoSaysWhatItWaitsFor(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
-	w.look()
+	w.poll()
 	claim := &steading.RunnerPool{}
 	key := client.ObjectKey{Namespace: "tenant-acme", Name: "linux"}
 	w.must(w.kube.Get(context.Background(), key, claim))
@@ -1000,12 +1000,12 @@ func TestAPoolThatTakesLongToGoSaysWhatItWaitsFor(t *testing.T) {
 		return claim.Status.Phase
 	}
 	w.clock.SetTime(w.get().DeletionTimestamp.Time)
-	w.pass()
+	w.reconcile()
 	if phase() != steading.RunnerPoolDeleting {
 		t.Errorf("the phase is %s", phase())
 	}
 	w.clock.Step(patience)
-	w.pass()
+	w.reconcile()
 	if phase() != steading.RunnerPoolDeletionBlocked || !strings.Contains(claim.Status.Message, w.instances()[0].Name) {
 		t.Errorf("the phase is %s: %s", phase(), claim.Status.Message)
 	}
@@ -1019,21 +1019,21 @@ func TestStatusIsWrittenSeldom(t *testing.T) {
 		return c.SubResource(sub).Update(ctx, o, opts...)
 	}})
 	w.queue(3)
-	w.look()
+	w.poll()
 	writes = 0
 	for _, i := range w.have(3) {
 		w.register(&i)
-		w.pass()
+		w.reconcile()
 	}
 	if writes > 0 {
 		t.Errorf("%d writes within two seconds", writes)
 	}
-	w.clock.Step(seldom)
-	if res := w.pass(); writes != 1 || res.RequeueAfter < time.Minute {
+	w.clock.Step(statusInterval)
+	if res := w.reconcile(); writes != 1 || res.RequeueAfter < time.Minute {
 		t.Errorf("%d writes, and the next pass in %s", writes, res.RequeueAfter)
 	}
-	w.clock.Step(seldom)
-	w.pass()
+	w.clock.Step(statusInterval)
+	w.reconcile()
 	if writes != 1 {
 		t.Errorf("%d writes though nothing changed", writes)
 	}
@@ -1054,7 +1054,7 @@ func TestAChangeUnderneathLosesNoStatus(t *testing.T) {
 		return c.SubResource(sub).Update(ctx, o, opts...)
 	}})
 	w.queue(1)
-	w.look()
+	w.poll()
 	if changes != 1 {
 		t.Fatalf("the pool was changed %d times", changes)
 	}
@@ -1072,7 +1072,7 @@ func TestAFailedCreateIsMadeUpForByAnotherLook(t *testing.T) {
 		}
 		return c.Create(ctx, o, opts...)
 	}})
-	w.look()
+	w.poll()
 	w.queue(2)
 	w.looks()
 	if _, err := w.r.Reconcile(context.Background(), reconcile.Request{NamespacedName: linux}); err == nil || !strings.Contains(err.Error(), "2 of 2 runners") {
@@ -1082,6 +1082,6 @@ func TestAFailedCreateIsMadeUpForByAnotherLook(t *testing.T) {
 		t.Errorf("Synced is %+v", c)
 	}
 	broken = false
-	w.look()
+	w.poll()
 	w.have(2)
 }

@@ -10,11 +10,10 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
-// stuck is how long a judged runner that is not released holds its slot: what a dead node does not report stopped must not
-// hold it for ever.
+// stuck is how long a runner with a verdict keeps its slot without being released. A dead node never reports that it stopped.
 const stuck = 5 * time.Minute
 
-// silent is how long a runner that was online may be offline and still be counted on.
+// silent is how long a runner may be offline before it counts as lost.
 const silent = 5 * time.Minute
 
 // judged reports whether a runner has a verdict.
@@ -32,20 +31,20 @@ func live(i *forgejov1.RunnerInstance, now time.Time) bool {
 	return !o.Released && o.CompletionTime != nil && now.Sub(o.CompletionTime.Time) < stuck
 }
 
-// lifetime is how long a runner may wait for a job, and then how long it may have that.
+// lifetime limits a runner's wait for a job, and separately the job itself.
 func lifetime(i *forgejov1.RunnerInstance) time.Duration {
 	return time.Duration(i.Spec.ForProvider.Config.JobTimeoutSeconds) * time.Second
 }
 
-// inHand reports whether a runner had a job in hand when it was heard of last. One that had one is not given another.
-func inHand(i *forgejov1.RunnerInstance) bool {
+// hasJob reports whether an undecided runner was ever seen active. It will not take a second job.
+func hasJob(i *forgejov1.RunnerInstance) bool {
 	o := i.Status.AtProvider
 	return !judged(i) && (o.ActiveTime != nil || o.State == forgejov1.StateActive)
 }
 
-// A snapshot is what a look, and what was asked since about what it did not list, say of runners.
+// A snapshot is the runners' state at one poll, completed by reads of unlisted registrations.
 type snapshot struct {
-	// of is the server and scope that was looked at.
+	// of is the server and scope that were polled.
 	of      steading.ForgejoServer
 	began   time.Time
 	runners map[int64]api.Runner
@@ -53,7 +52,7 @@ type snapshot struct {
 	offline map[int64]time.Time
 }
 
-// listed is the registration of a runner as the look has it. Elsewhere the same number is another's.
+// listed finds a runner's registration in the listing. An ID from another server or scope never matches.
 func (s snapshot) listed(i *forgejov1.RunnerInstance) (r api.Runner, registered, ok bool) {
 	reg := i.Status.AtProvider.Registration
 	if reg == nil || elsewhere(i, s.of) {
@@ -63,14 +62,14 @@ func (s snapshot) listed(i *forgejov1.RunnerInstance) (r api.Runner, registered,
 	return r, true, ok
 }
 
-// busy reports whether a runner has a job in hand, as far as is known.
+// busy reports whether the runner's status or the listing shows that it has a job.
 func (s snapshot) busy(i *forgejov1.RunnerInstance) bool {
 	r, _, ok := s.listed(i)
-	return inHand(i) || !judged(i) && ok && r.Status == api.RunnerActive
+	return hasJob(i) || !judged(i) && ok && r.Status == api.RunnerActive
 }
 
-// available reports whether a runner could take a job when the look began. What happened to it since does not count: the
-// job that it took is among those that the look saw waiting. One that is elsewhere takes none of these.
+// available reports whether a runner could take one of the listed jobs when the poll began. Later events do not count, because a
+// job that it took since is still listed as waiting.
 func (s snapshot) available(i *forgejov1.RunnerInstance) bool {
 	o := i.Status.AtProvider
 	if i.Spec.ForProvider.Drain || i.DeletionTimestamp != nil && !judged(i) || elsewhere(i, s.of) {
@@ -89,27 +88,26 @@ func (s snapshot) available(i *forgejov1.RunnerInstance) bool {
 	case s.since(i):
 		return true
 	default:
-		// It was left out, or it took its job and is gone.
+		// Either the list missed it, or it finished its job.
 		return !judged(i) && !s.gone[o.Registration.ID]
 	}
 }
 
-// idle reports whether a runner was there and waited for a job when the look began, and has none that is known of since.
+// idle reports whether a runner was listed as idle and has not been seen with a job since.
 func (s snapshot) idle(i *forgejov1.RunnerInstance) bool {
 	r, _, ok := s.listed(i)
 	return ok && r.Status == api.RunnerIdle && !judged(i) && !s.busy(i) && i.Status.AtProvider.OnlineTime != nil
 }
 
-// lost reports whether a runner that was online is not heard of any more, as of a machine that stands still, or of a node that
-// cannot reach the server.
+// lost reports whether a runner that was online has been offline for too long, as with a frozen machine or a cut-off node.
 func (s snapshot) lost(i *forgejov1.RunnerInstance) bool {
 	r, _, ok := s.listed(i)
 	since, offline := s.offline[r.ID]
 	return ok && offline && i.Status.AtProvider.OnlineTime != nil && s.began.Sub(since) >= silent
 }
 
-// since reports whether a runner was registered since the look, and so could take any job that the look saw. One that is being
-// made may have been: its registration is on record before it is known when it was made, and by then it may be through with a job.
+// since reports whether a runner may have registered after the poll began, and so could take any listed job. A creation without a
+// recorded end counts, because its time is unknown.
 func (s snapshot) since(i *forgejov1.RunnerInstance) bool {
 	if meta.ExternalCreateIncomplete(i) {
 		return true
@@ -121,11 +119,11 @@ func (s snapshot) since(i *forgejov1.RunnerInstance) bool {
 	return !at.IsZero() && !s.before(at)
 }
 
-// before reports whether t, which has whole seconds, is before the look.
+// before reports whether t, which has whole seconds, is before the poll.
 func (s snapshot) before(t time.Time) bool { return t.Before(s.began.Truncate(time.Second)) }
 
-// unlisted are the registrations of undecided runners that a look could have listed and does not. Only asking for each tells
-// whether it is gone.
+// unlisted returns the registrations of undecided runners that the poll should have listed but did not. Only reading each one
+// shows whether it is gone.
 func (s snapshot) unlisted(instances []forgejov1.RunnerInstance) []int64 {
 	var ids []int64
 	for n := range instances {

@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/window"
 )
 
-// minimumAt is the minRunners that counts at a time: that of the first window that is open, or else the pool's. Windows that
-// cannot be read are left out, and the error names each of them.
+// minimumAt returns the minRunners of the first open window, or else the pool's. It skips invalid windows and names them in the
+// error.
 func minimumAt(s steading.RunnerPoolSpec, now time.Time) (int, error) {
 	minimum, found := int(s.MinRunners), false
 	var errs []error

@@ -82,7 +82,7 @@ func TestABadWindowStopsOnlyItself(t *testing.T) {
 		}
 	})
 	w.queue(1)
-	w.look()
+	w.poll()
 	w.have(3)
 	r := w.written()
 	if c := r.GetCondition(steading.ConditionRunnersMade); c.Status != "True" || c.Reason != steading.ReasonScheduleRefused {

@@ -29,16 +29,12 @@ const name = "pool"
 // Options of the controller.
 type Options struct {
 	kit.Options
-	// Servers that pools watch. They are added to the manager by whoever makes them.
-	Servers *server.Servers
-	// Guard of the job namespaces.
-	Guard Guard
-	// Check what runners are made of.
-	Check CheckFunc
-	// Try what runners are made of.
-	Try TryFunc
-	// Kinds that they are made of and that not every cluster has.
-	Kinds Kinds
+	// Servers polls the pools' servers. The caller adds it to the manager.
+	Servers  *server.Servers
+	Policies Policies
+	Check    CheckFunc
+	Try      TryFunc
+	Kinds    Kinds
 }
 
 // Setup adds the controller of Runners to the manager.
@@ -52,13 +48,13 @@ func Setup(mgr manager.Manager, o Options) error {
 	}
 	trigger := &kit.Trigger{}
 	pools := newReconciler(mgr.GetClient(), mgr.GetAPIReader(), o)
-	told := referred.NewWatches(watcher, func(runner string) {
+	tokens := referred.NewWatches(watcher, func(runner string) {
 		key := client.ObjectKey{Namespace: names.SystemNamespace, Name: runner}
 		pools.memories.of(key).token.Store(true)
 		trigger.Enqueue(runner)
 	})
-	pools.informed = told
-	if err := mgr.Add(told); err != nil {
+	pools.watches = tokens
+	if err := mgr.Add(tokens); err != nil {
 		return errors.Wrap(err, "cannot add the watches of tokens to the manager")
 	}
 	watches := []source.Source{
@@ -75,16 +71,15 @@ func newReconciler(c client.Client, uncached client.Reader, o Options) *Reconcil
 	return &Reconciler{
 		client: c, uncached: uncached, log: o.Log.WithValues("controller", name), clock: o.Clock, poll: o.Poll, report: o.Claims,
 		rights:  referred.Rights{Provider: names.ProviderForgejo, Client: c, Reader: uncached, Uncached: uncached, Claims: o.Claims},
-		servers: o.Servers, guard: o.Guard, check: o.Check, try: o.Try, kinds: o.Kinds, claims: NewClaims(), memories: newMemories(),
+		servers: o.Servers, policies: o.Policies, check: o.Check, try: o.Try, kinds: o.Kinds, assignments: NewAssignments(), memories: newMemories(),
 	}
 }
 
-// poolOf an instance.
 func poolOf(_ context.Context, o client.Object) []reconcile.Request {
 	return kit.Requests(o.GetLabels()[names.LabelPool])
 }
 
-// concernsPool passes what changes the numbers of a pool: a runner that comes or goes, is registered, has a job, or is judged.
+// concernsPool passes the RunnerInstance events that change a pool's numbers.
 func concernsPool() predicate.Predicate {
 	return predicate.Funcs{
 		CreateFunc: func(event.CreateEvent) bool { return false }, // The pool made it.

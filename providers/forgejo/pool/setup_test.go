@@ -60,7 +60,7 @@ func TestSetup(t *testing.T) {
 	}
 	o := Options{
 		Options: shared,
-		Servers: servers, Guard: &fakeGuard{}, Check: func(forgejov1.RunnerConfig, map[string]string) error { return nil },
+		Servers: servers, Policies: &fakeGuard{}, Check: func(forgejov1.RunnerConfig, map[string]string) error { return nil },
 	}
 	if err := Setup(mgr, o); err != nil {
 		t.Fatal(err)

@@ -21,21 +21,21 @@ import (
 )
 
 const (
-	// seldom is the shortest time between two writes of a pool's numbers.
-	seldom = 2 * time.Second
-	// mostRecent runners that ended are told of.
+	// statusInterval is the minimum time between two status writes that are not pressing.
+	statusInterval = 2 * time.Second
+	// mostRecent limits the ended runners in the status.
 	mostRecent = 10
 )
 
-// writeStatus of the pass, which may have failed. It returns how long to wait if it is too early.
-func (p *pass) writeStatus(ctx context.Context, failed error) (wait time.Duration, err error) {
+// writeStatus writes the status if it changed. If the last write is too recent, it returns the time to wait instead.
+func (p *reconciliation) writeStatus(ctx context.Context, failed error) (wait time.Duration, err error) {
 	want := p.status(failed)
 	last := &p.memory.status
 	if equality.Semantic.DeepEqual(want, &p.pool.Status) && (last.status == nil || equality.Semantic.DeepEqual(want, last.status)) {
 		return 0, nil
 	}
-	if since := p.now.Sub(last.at); since < seldom && !pressing(last.status, want) {
-		return seldom - since, nil
+	if since := p.now.Sub(last.at); since < statusInterval && !pressing(last.status, want) {
+		return statusInterval - since, nil
 	}
 	if err := p.put(ctx, want); err != nil {
 		return 0, err
@@ -44,14 +44,14 @@ func (p *pass) writeStatus(ctx context.Context, failed error) (wait time.Duratio
 	return 0, nil
 }
 
-// pressing changes are written at once: of conditions, which others wait for, and of what is counted and where runners
-// are, which must not be lost.
+// pressing reports whether a change must be written at once. Others wait for the conditions, and the verdict count and namespaces
+// must not be lost.
 func pressing(last, want *forgejov1.RunnerStatus) bool {
 	return last == nil || last.Counted != want.Counted || !slices.Equal(last.Namespaces, want.Namespaces) || !last.Equal(&want.ConditionedStatus)
 }
 
-// put the status. This is its only writer, so that a conflict is with a change of something else.
-func (p *pass) put(ctx context.Context, want *forgejov1.RunnerStatus) error {
+// put writes the status. It overwrites after a conflict, because no other controller writes it.
+func (p *reconciliation) put(ctx context.Context, want *forgejov1.RunnerStatus) error {
 	r := p.pool.DeepCopy()
 	r.Status = *want.DeepCopy()
 	err := p.client.Status().Update(ctx, r)
@@ -65,7 +65,7 @@ func (p *pass) put(ctx context.Context, want *forgejov1.RunnerStatus) error {
 	return errors.Wrap(clean(p.client.Status().Update(ctx, r)), "cannot write the status of the Runner")
 }
 
-// clean drops that the Runner is gone.
+// clean ignores NotFound.
 func clean(err error) error {
 	if kerrors.IsNotFound(err) {
 		return nil
@@ -73,40 +73,39 @@ func clean(err error) error {
 	return err
 }
 
-// status that is true now.
-func (p *pass) status(failed error) *forgejov1.RunnerStatus {
+func (p *reconciliation) status(failed error) *forgejov1.RunnerStatus {
 	s := p.pool.Status.DeepCopy()
 	p.observe(s)
 	watched := p.watched(failed)
 	made := p.madeCondition(watched, failed, s.AtProvider.Recent)
 	synced := xpv2.ReconcileSuccess()
-	if err := errors.Join(failed, p.untidy); err != nil {
+	if err := errors.Join(failed, p.cleanupErr); err != nil {
 		synced = xpv2.ReconcileError(kit.Clean(err))
 	}
 	for _, c := range []xpv2.Condition{watched, made, synced, readyOf(watched, made)} {
-		c.LastTransitionTime = c.LastTransitionTime.Rfc3339Copy() // As it is read back, or it would be written again.
+		c.LastTransitionTime = c.LastTransitionTime.Rfc3339Copy() // Match the stored precision, or the status would always differ.
 		s.SetConditions(c.WithObservedGeneration(p.pool.Generation))
 	}
 	return s
 }
 
-// observe what was seen. Without a look that counts the queue stays as it was.
-func (p *pass) observe(s *forgejov1.RunnerStatus) {
+// observe fills in the numbers. Without a listing, those of the queue keep their values.
+func (p *reconciliation) observe(s *forgejov1.RunnerStatus) {
 	o := &s.AtProvider
 	if p.session != nil {
 		o.LastPoll = pollOf(p.session.Poll())
 	}
 	if p.state.Now.IsZero() {
-		return // The pass did not get that far.
+		return // The reconcile failed before readState.
 	}
 	o.Available, o.Active, o.Live, o.Minimum = int32s(p.decision.Available), int32s(p.decision.Active), int32s(p.decision.Live), int32s(p.state.Minimum)
-	o.ConsecutiveFailures, o.NextTryTime, s.Counted, s.Raised = p.tally.Failures, nil, p.tally.Verdicts, p.tally.Raised
-	if p.tally.Next.After(p.now) {
-		o.NextTryTime = &metav1.Time{Time: p.tally.Next}
+	o.ConsecutiveFailures, o.NextTryTime, s.Counted, s.Raised = p.backoff.Failures, nil, p.backoff.Verdicts, p.backoff.Raised
+	if p.backoff.Next.After(p.now) {
+		o.NextTryTime = &metav1.Time{Time: p.backoff.Next}
 	}
 	o.Recent = slices.Clone(p.memory.recent)
 	s.Namespaces = p.namespaces()
-	if p.state.Look != nil {
+	if p.state.Listing != nil {
 		o.Waiting, o.Reasons = int32s(p.decision.Waiting), reasons(p.state, p.decision, p.unserved)
 	}
 	p.gauge()
@@ -114,7 +113,6 @@ func (p *pass) observe(s *forgejov1.RunnerStatus) {
 
 func int32s(n int) int32 { return int32(n) } //nolint:gosec // A number of runners or jobs.
 
-// pollOf a session in the words of the status.
 func pollOf(p server.Poll) *steading.RunnerPoolPoll {
 	if p.Outcome == "" {
 		return nil
@@ -127,10 +125,10 @@ func pollOf(p server.Poll) *steading.RunnerPoolPoll {
 }
 
 // watched is the condition QueueWatched.
-func (p *pass) watched(failed error) xpv2.Condition {
+func (p *reconciliation) watched(failed error) xpv2.Condition {
 	switch {
-	case p.trouble != nil:
-		return condition(steading.ConditionQueueWatched, false, server.ReasonOf(p.trouble), p.trouble.Error())
+	case p.sessionErr != nil:
+		return condition(steading.ConditionQueueWatched, false, server.ReasonOf(p.sessionErr), p.sessionErr.Error())
 	case p.session == nil && failed != nil:
 		return condition(steading.ConditionQueueWatched, false, steading.ReasonPendingDecision, failed.Error())
 	case p.session == nil:
@@ -146,11 +144,11 @@ func (p *pass) watched(failed error) xpv2.Condition {
 	}
 }
 
-// madeCondition is the condition RunnersMade. Without a look at the queue none is made, whatever else is in order.
-func (p *pass) madeCondition(watched xpv2.Condition, failed error, ended []steading.EndedRunner) xpv2.Condition {
-	untidy := ""
-	if p.untidy != nil {
-		untidy = p.untidy.Error()
+// madeCondition returns the condition RunnersMade. It is false whenever the queue cannot be polled.
+func (p *reconciliation) madeCondition(watched xpv2.Condition, failed error, ended []steading.EndedRunner) xpv2.Condition {
+	cleanupErr := ""
+	if p.cleanupErr != nil {
+		cleanupErr = p.cleanupErr.Error()
 	}
 	switch {
 	case p.state.Gate != nil && p.state.Gate.Reason == steading.ReasonBackingOff:
@@ -160,15 +158,15 @@ func (p *pass) madeCondition(watched xpv2.Condition, failed error, ended []stead
 	case failed != nil:
 		return condition(steading.ConditionRunnersMade, false, steading.ReasonPendingDecision, failed.Error())
 	case watched.Status != corev1.ConditionTrue:
-		return condition(steading.ConditionRunnersMade, false, steading.ReasonWaitingForQueue, untidy)
+		return condition(steading.ConditionRunnersMade, false, steading.ReasonWaitingForQueue, cleanupErr)
 	case p.state.BadWindows != nil:
 		return condition(steading.ConditionRunnersMade, true, steading.ReasonScheduleRefused, p.state.BadWindows.Error())
 	default:
-		return condition(steading.ConditionRunnersMade, true, steading.ReasonMaking, untidy)
+		return condition(steading.ConditionRunnersMade, true, steading.ReasonMaking, cleanupErr)
 	}
 }
 
-// lastFailure says what the last runner failed with that did.
+// lastFailure describes the most recent failure, as a suffix for a message.
 func lastFailure(ended []steading.EndedRunner) string {
 	e := lastFailed(ended)
 	if e == nil {
@@ -177,7 +175,7 @@ func lastFailure(ended []steading.EndedRunner) string {
 	return strings.TrimSuffix(fmt.Sprintf("; the last one, %s, is %s: %s", e.Name, e.Reason, e.Message), ": ")
 }
 
-// lastFailed runner of those that ended, the newest first; nil if none did.
+// lastFailed returns the most recent failed runner, or nil. ended is sorted newest first.
 func lastFailed(ended []steading.EndedRunner) *steading.EndedRunner {
 	for n := range ended {
 		switch forgejov1.RunnerReason(ended[n].Reason) {
@@ -189,7 +187,7 @@ func lastFailed(ended []steading.EndedRunner) *steading.EndedRunner {
 	return nil
 }
 
-// readyOf a pool: it is watched, and nothing about it is refused. One that backs off or is suspended is as it should be.
+// readyOf derives Ready from the other two conditions. A pool that is suspended or backing off is still ready.
 func readyOf(watched, made xpv2.Condition) xpv2.Condition {
 	waits := made.Reason == steading.ReasonBackingOff || made.Reason == steading.ReasonSuspended
 	for _, c := range []xpv2.Condition{watched, made} {

@@ -20,29 +20,29 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/server"
 )
 
-// sweeping the job namespace is done this often. A runner cleans up behind itself: what a sweep finds is of a record that was
-// taken away without it.
-const sweeping = 10 * time.Minute
+// sweepInterval is the time between sweeps of the job namespaces. Runners clean up after themselves, so a sweep only finds
+// leftovers of a RunnerInstance that was removed without that.
+const sweepInterval = 10 * time.Minute
 
-// swept kinds of the job namespace. Of a judged runner the credential goes, and the rest is history.
+// swept are the kinds that a sweep lists. A released runner loses its Secret, and keeps its child as history.
 var swept = []schema.GroupVersionKind{
 	child.Job, child.VirtualMachine, child.Workload,
 	corev1.SchemeGroupVersion.WithKind("Secret"),
 }
 
-// sweep what is this pool's and no record accounts for: registrations by each look, and now and then what is in the job
-// namespaces. What cannot be taken away keeps nothing else.
-func (p *pass) sweep(ctx context.Context) error {
+// sweep removes the pool's leftovers: registrations after each poll, and objects in the job namespaces at sweepInterval. One
+// failure does not stop the rest.
+func (p *reconciliation) sweep(ctx context.Context) error {
 	var errs []error
-	look, id := p.look()
-	if look != nil && p.memory.swept.look != id {
-		err := p.sweepRegistrations(ctx, look)
+	listing, id := p.listing()
+	if listing != nil && p.memory.swept.listing != id {
+		err := p.sweepRegistrations(ctx, listing)
 		if err == nil {
-			p.memory.swept.look = id
+			p.memory.swept.listing = id
 		}
 		errs = append(errs, err)
 	}
-	if p.now.Sub(p.memory.swept.children) >= sweeping {
+	if p.now.Sub(p.memory.swept.children) >= sweepInterval {
 		err := p.sweepNamespaces(ctx)
 		if err == nil {
 			p.memory.swept.children = p.now
@@ -52,8 +52,8 @@ func (p *pass) sweep(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
-// sweepNamespaces in which something of the pool may be, and forget those where nothing is any more.
-func (p *pass) sweepNamespaces(ctx context.Context) error {
+// sweepNamespaces sweeps the pool's namespaces, and forgets those that are empty and unused.
+func (p *reconciliation) sweepNamespaces(ctx context.Context) error {
 	var errs []error
 	for _, namespace := range p.namespaces() {
 		left, err := p.sweepNamespace(ctx, namespace)
@@ -65,8 +65,8 @@ func (p *pass) sweepNamespaces(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
-// noteNamespaces in which something of the pool may be: what the status says, where its runners are, and where they are made.
-func (p *pass) noteNamespaces() {
+// noteNamespaces collects the namespaces that may hold the pool's objects, from its status, runners and settings.
+func (p *reconciliation) noteNamespaces() {
 	if p.memory.namespaces == nil {
 		p.memory.namespaces = map[string]bool{}
 		for _, n := range p.pool.Status.Namespaces {
@@ -79,21 +79,20 @@ func (p *pass) noteNamespaces() {
 	p.memory.namespaces[p.pool.Spec.ForProvider.Settings.JobNamespace] = true
 }
 
-// namespaces that were noted, sorted.
-func (p *pass) namespaces() []string { return slices.Sorted(maps.Keys(p.memory.namespaces)) }
+func (p *reconciliation) namespaces() []string { return slices.Sorted(maps.Keys(p.memory.namespaces)) }
 
-// uses reports whether runners are made in a namespace, or one is there.
-func (p *pass) uses(namespace string) bool {
+// uses reports whether the pool's settings or one of its runners name the namespace.
+func (p *reconciliation) uses(namespace string) bool {
 	return namespace == p.pool.Spec.ForProvider.Settings.JobNamespace ||
 		slices.ContainsFunc(p.instances, func(i forgejov1.RunnerInstance) bool { return i.Spec.ForProvider.Config.JobNamespace == namespace })
 }
 
-// sweepRegistrations that carry this pool's mark. A record is there before its registration is, so that one whose record is
-// not there now never comes to have one.
-func (p *pass) sweepRegistrations(ctx context.Context, look *server.Look) error {
+// sweepRegistrations removes leftover registrations with this pool's mark. It cannot race with a new runner, whose RunnerInstance
+// exists before its registration.
+func (p *reconciliation) sweepRegistrations(ctx context.Context, listing *server.Listing) error {
 	var errs []error
-	for _, id := range slices.Sorted(maps.Keys(look.Runners)) {
-		uid, name, ok := names.RegistrationOf(look.Runners[id].Description)
+	for _, id := range slices.Sorted(maps.Keys(listing.Runners)) {
+		uid, name, ok := names.RegistrationOf(listing.Runners[id].Description)
 		if ok && uid == string(p.pool.Spec.ForProvider.Identity.UID) {
 			errs = append(errs, p.sweepRegistration(ctx, id, name))
 		}
@@ -101,8 +100,7 @@ func (p *pass) sweepRegistrations(ctx context.Context, look *server.Look) error 
 	return errors.Join(errs...)
 }
 
-// sweepRegistration of a runner, unless a record accounts for it.
-func (p *pass) sweepRegistration(ctx context.Context, id int64, name string) error {
+func (p *reconciliation) sweepRegistration(ctx context.Context, id int64, name string) error {
 	left, err := p.isLeft(ctx, name)
 	if err != nil || !left {
 		return err
@@ -114,8 +112,8 @@ func (p *pass) sweepRegistration(ctx context.Context, id int64, name string) err
 	return nil
 }
 
-// isLeft reports whether what is of a runner is left over: there is no such record, or one that is judged and released.
-func (p *pass) isLeft(ctx context.Context, name string) (bool, error) {
+// isLeft reports whether a runner's resources are leftovers: its RunnerInstance is gone or released.
+func (p *reconciliation) isLeft(ctx context.Context, name string) (bool, error) {
 	for n := range p.instances {
 		if i := &p.instances[n]; i.Name == name {
 			return judged(i) && i.Status.AtProvider.Released, nil
@@ -125,15 +123,15 @@ func (p *pass) isLeft(ctx context.Context, name string) (bool, error) {
 	return kerrors.IsNotFound(err), errors.Wrapf(client.IgnoreNotFound(err), "cannot look for RunnerInstance %s", name)
 }
 
-// sweepNamespace of what is this pool's, and return how much of it was there.
-func (p *pass) sweepNamespace(ctx context.Context, namespace string) (found int, err error) {
+// sweepNamespace deletes the pool's leftovers in a namespace, and returns how many of the pool's objects it found.
+func (p *reconciliation) sweepNamespace(ctx context.Context, namespace string) (found int, err error) {
 	var errs []error
 	for _, kind := range swept {
 		l := &metav1.PartialObjectMetadataList{}
 		l.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
 		err := p.uncached.List(ctx, l, client.InNamespace(namespace), client.MatchingLabels{names.LabelPool: p.key.Name})
 		if kmeta.IsNoMatchError(err) || kerrors.IsNotFound(err) || kerrors.IsForbidden(err) {
-			// It is not served, or the provider may do nothing in the namespace, where then nothing of it is.
+			// The kind is not served, or the provider has no rights here and so no objects.
 			continue
 		}
 		errs = append(errs, errors.Wrapf(err, "cannot list the kind %s in namespace %s", kind.Kind, namespace))
@@ -147,8 +145,8 @@ func (p *pass) sweepNamespace(ctx context.Context, namespace string) (found int,
 	return found, errors.Join(errs...)
 }
 
-// sweepObject of the job namespace, unless a record accounts for it.
-func (p *pass) sweepObject(ctx context.Context, kind schema.GroupVersionKind, o *metav1.PartialObjectMetadata) error {
+// sweepObject deletes an object unless a RunnerInstance accounts for it.
+func (p *reconciliation) sweepObject(ctx context.Context, kind schema.GroupVersionKind, o *metav1.PartialObjectMetadata) error {
 	name := o.Labels[names.LabelRunner]
 	if name == "" || o.Labels[names.LabelComposite] != string(p.pool.Spec.ForProvider.Identity.UID) || o.DeletionTimestamp != nil {
 		return nil
@@ -169,7 +167,7 @@ func (p *pass) sweepObject(ctx context.Context, kind schema.GroupVersionKind, o 
 	return nil
 }
 
-func (p *pass) onRecord(name string) bool {
+func (p *reconciliation) onRecord(name string) bool {
 	for n := range p.instances {
 		if p.instances[n].Name == name {
 			return true

@@ -16,80 +16,76 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// countVerdicts that are not counted yet, and tell of them. The mark on the record comes first, and says what is counted since:
-// ending between it and the status neither loses a verdict nor counts it twice. A record that the cache shows as it was before
-// it was marked is not marked again, since it changed.
-func (p *pass) countVerdicts(ctx context.Context) error {
-	p.tally = p.tallied()
+// countVerdicts counts and reports new verdicts. It stores the new backoff on the RunnerInstance before the status is written, so
+// a crash neither loses a verdict nor counts it twice. Optimistic locking keeps a stale cached copy from being counted again.
+func (p *reconciliation) countVerdicts(ctx context.Context) error {
+	p.backoff = p.latestBackoff()
 	if p.memory.recent == nil {
 		p.memory.recent = p.pool.Status.AtProvider.Recent
 	}
 	for _, i := range uncounted(p.instances) {
-		next := p.tally.count(i, time.Duration(p.pool.Spec.ForProvider.Settings.PollIntervalSeconds)*time.Second)
+		next := p.backoff.count(i, time.Duration(p.pool.Spec.ForProvider.Settings.PollIntervalSeconds)*time.Second)
 		err := p.mark(ctx, i, next)
 		if kerrors.IsConflict(err) {
-			// It will be seen as it is.
+			// A later reconcile gets the current version.
 			continue
 		}
 		if client.IgnoreNotFound(err) != nil {
 			return errors.Wrapf(err, "cannot mark the verdict of RunnerInstance %s as counted", i.Name)
 		}
-		p.tally, p.memory.tally = next, next
+		p.backoff, p.memory.backoff = next, next
 		p.remember(i)
-		p.tell(ctx, i)
+		p.reportVerdict(ctx, i)
 	}
 	p.lift()
 	return nil
 }
 
-// lift the wait for the next try when another token is there than the one by which the last runner could not be made: it may have
-// been refused. The failures stay, so that the next wait is no shorter. Which wait was lifted is kept, since the cache may show it
-// for a while.
-func (p *pass) lift() {
+// lift cancels the backoff delay if the token changed after a CreateFailed, which the old token may have caused. The failure
+// count stays, so the next delay is no shorter. The cancelled deadline is remembered, because the cache may still show it.
+func (p *reconciliation) lift() {
 	if e := lastFailed(p.memory.recent); p.memory.replaced && e != nil && forgejov1.RunnerReason(e.Reason) == forgejov1.CreateFailed {
-		p.memory.lifted = p.tally.Next
+		p.memory.lifted = p.backoff.Next
 	}
 	p.memory.replaced = false
-	if p.tally.Next.Equal(p.memory.lifted) {
-		p.tally.Next = time.Time{}
+	if p.backoff.Next.Equal(p.memory.lifted) {
+		p.backoff.Next = time.Time{}
 	}
 }
 
-// liftByConfig lifts the wait for the next try when runners are made in another way than those that failed, which may have mended what
-// they failed for.
-func (p *pass) liftByConfig(now *forgejov1.RunnerConfig) {
+// liftByConfig cancels the backoff delay when the runner config changes, since that may fix the failure.
+func (p *reconciliation) liftByConfig(now *forgejov1.RunnerConfig) {
 	if now == nil {
 		return
 	}
 	before := p.memory.config
 	p.memory.config = now
-	if before != nil && !p.tally.Next.IsZero() && !alike(*before, *now) {
-		p.memory.lifted, p.tally.Next = p.tally.Next, time.Time{}
+	if before != nil && !p.backoff.Next.IsZero() && !alike(*before, *now) {
+		p.memory.lifted, p.backoff.Next = p.backoff.Next, time.Time{}
 	}
 }
 
-// tallied so far: by the status, by the records and by memory, whichever counted most.
-func (p *pass) tallied() Tally {
+// latestBackoff returns the backoff with the most verdicts among the status, the memory and the annotations.
+func (p *reconciliation) latestBackoff() Backoff {
 	o := p.pool.Status.AtProvider
-	t := Tally{Verdicts: p.pool.Status.Counted, Failures: o.ConsecutiveFailures, Raised: p.pool.Status.Raised}
+	t := Backoff{Verdicts: p.pool.Status.Counted, Failures: o.ConsecutiveFailures, Raised: p.pool.Status.Raised}
 	if o.NextTryTime != nil {
 		t.Next = o.NextTryTime.UTC()
 	}
-	if p.memory.tally.Verdicts > t.Verdicts {
-		t = p.memory.tally
+	if p.memory.backoff.Verdicts > t.Verdicts {
+		t = p.memory.backoff
 	}
-	return tallied(t, p.instances)
+	return latestBackoff(t, p.instances)
 }
 
-func (p *pass) mark(ctx context.Context, i *forgejov1.RunnerInstance, t Tally) error {
+func (p *reconciliation) mark(ctx context.Context, i *forgejov1.RunnerInstance, t Backoff) error {
 	before := i.DeepCopy()
 	metav1.SetMetaDataAnnotation(&i.ObjectMeta, names.AnnotationCounted, t.mark())
 	return p.client.Patch(ctx, i, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 }
 
-// remember a runner that ended, among the last that did, the newest first. The status is written from memory: the cache may show
-// it as it was before the last pass.
-func (p *pass) remember(i *forgejov1.RunnerInstance) {
+// remember prepends a runner to the recently ended ones. The list lives in memory, because the cached status may be stale.
+func (p *reconciliation) remember(i *forgejov1.RunnerInstance) {
 	o := i.Status.AtProvider
 	e := steading.EndedRunner{Name: i.Name, Reason: string(o.Reason), Message: o.Message}
 	if o.CompletionTime != nil {
@@ -99,8 +95,8 @@ func (p *pass) remember(i *forgejov1.RunnerInstance) {
 	p.memory.recent = all[:min(len(all), mostRecent)]
 }
 
-// tell of a verdict.
-func (p *pass) tell(ctx context.Context, i *forgejov1.RunnerInstance) {
+// reportVerdict records an event on the claim and updates the metrics.
+func (p *reconciliation) reportVerdict(ctx context.Context, i *forgejov1.RunnerInstance) {
 	o := i.Status.AtProvider
 	e := event.Event{Type: event.TypeNormal, Reason: event.Reason(o.Reason), Message: "runner " + i.Name}
 	if o.Message != "" {

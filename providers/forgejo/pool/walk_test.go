@@ -26,7 +26,7 @@ type walk struct {
 	online  map[int64]api.RunnerStatus // by registration
 	offline map[int64]time.Time        // since when looks list it so
 	pool    []forgejov1.RunnerInstance
-	look    *server.Look
+	listing *server.Listing
 	jobs    []api.Job
 	plan    Plan
 	lastID  int64
@@ -88,8 +88,8 @@ func (w *walk) step() {
 
 func (w *walk) takeALook() {
 	number := int64(1)
-	if w.look != nil {
-		number = w.look.Number + 1
+	if w.listing != nil {
+		number = w.listing.Number + 1
 	}
 	states := map[int64]api.RunnerStatus{}
 	since := map[int64]time.Time{}
@@ -106,7 +106,7 @@ func (w *walk) takeALook() {
 	w.pool = slices.DeleteFunc(w.pool, func(i forgejov1.RunnerInstance) bool {
 		return judged(&i) && w.now.Sub(i.Status.AtProvider.CompletionTime.Time) > 10*time.Second
 	})
-	w.look = &server.Look{Number: number, Began: w.now, Runners: listing(states)}
+	w.listing = &server.Listing{Number: number, Began: w.now, Runners: listedAs(states)}
 	w.jobs = waitingJobs(w.queue)
 	w.free, w.made = w.canTake(), 0
 }
@@ -226,10 +226,10 @@ func (w *walk) judge() {
 // gone are the registrations that are asked for, because the look does not list them.
 func (w *walk) gone() map[int64]bool {
 	g := map[int64]bool{}
-	if w.look == nil {
+	if w.listing == nil {
 		return g
 	}
-	snap := snapshotOf(State{Settings: w.spec, Look: w.look})
+	snap := snapshotOf(State{Settings: w.spec, Listing: w.listing})
 	for _, id := range snap.unlisted(w.pool) {
 		if _, there := w.online[id]; !there {
 			g[id] = true
@@ -240,14 +240,14 @@ func (w *walk) gone() map[int64]bool {
 
 func (w *walk) decide() {
 	d := Decide(State{
-		Now: w.now, Settings: w.spec, Minimum: int(w.spec.MinRunners), Look: w.look, Gone: w.gone(), Offline: w.offline, Jobs: w.jobs,
+		Now: w.now, Settings: w.spec, Minimum: int(w.spec.MinRunners), Listing: w.listing, Gone: w.gone(), Offline: w.offline, Jobs: w.jobs,
 		Instances: w.pool, Plan: w.plan,
 	})
 	w.plan = d.Plan
 	for _, name := range d.Drain {
 		i := &w.pool[slices.IndexFunc(w.pool, func(i forgejov1.RunnerInstance) bool { return i.Name == name })]
 		i.Spec.ForProvider.Drain = true
-		w.drained[w.look.Runners[i.Status.AtProvider.Registration.ID].Status]++
+		w.drained[w.listing.Runners[i.Status.AtProvider.Registration.ID].Status]++
 	}
 	for _, want := range d.Spawn {
 		i := instance(fmt.Sprintf("acme-linux-%08d", w.id()))
@@ -263,13 +263,13 @@ func (w *walk) decide() {
 
 // noteJob fails for a second runner of one look's job.
 func (w *walk) noteJob(j forgejov1.QueuedJob) {
-	by := w.decided[w.look.Number]
+	by := w.decided[w.listing.Number]
 	if by == nil {
 		by = map[jobKey]int{}
-		w.decided[w.look.Number] = by
+		w.decided[w.listing.Number] = by
 	}
 	if by[keyOf(j)]++; by[keyOf(j)] > 1 {
-		w.t.Errorf("look %d makes a second runner for job %d", w.look.Number, j.ID)
+		w.t.Errorf("look %d makes a second runner for job %d", w.listing.Number, j.ID)
 	}
 }
 
@@ -283,9 +283,9 @@ func (w *walk) check() {
 	if n > int(w.spec.MaxRunners) {
 		w.t.Errorf("%d runners live, above max %d", n, w.spec.MaxRunners)
 	}
-	if w.look != nil {
+	if w.listing != nil {
 		if most := max(0, len(w.jobs)+int(w.spec.MinRunners)-w.free); w.made > most {
-			w.t.Errorf("look %d made %d runners, for %d jobs, minimum %d and %d that could take one", w.look.Number, w.made, len(w.jobs), w.spec.MinRunners, w.free)
+			w.t.Errorf("look %d made %d runners, for %d jobs, minimum %d and %d that could take one", w.listing.Number, w.made, len(w.jobs), w.spec.MinRunners, w.free)
 		}
 	}
 }

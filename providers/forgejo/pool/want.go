@@ -12,11 +12,11 @@ import (
 
 // A Want is a runner that is missing.
 type Want struct {
-	// Job that it is missing for, nil for a spare.
+	// Job is the job that needs it, or nil for a spare.
 	Job *forgejov1.QueuedJob
 }
 
-// A jobKey tells attempts of jobs apart. Servers that give no handles tell jobs apart only.
+// A jobKey identifies one attempt of a job, or just the job on servers without handles.
 type jobKey string
 
 func keyOf(j forgejov1.QueuedJob) jobKey {
@@ -26,28 +26,27 @@ func keyOf(j forgejov1.QueuedJob) jobKey {
 	return jobKey("#" + strconv.FormatInt(j.ID, 10))
 }
 
-// longestName of a job that is on record, in bytes. Whoever writes a workflow names its jobs.
+// longestName limits a stored job name, in bytes. Workflow authors choose the names.
 const longestName = 255
 
-// queued is a job as a runner's record has it.
 func queued(j api.Job) forgejov1.QueuedJob {
 	name := strings.ToValidUTF8(j.Name[:min(len(j.Name), longestName)], "")
 	return forgejov1.QueuedJob{Handle: j.Handle, ID: j.ID, Name: name, OwnerID: j.OwnerID, RepositoryID: j.RepoID}
 }
 
-// waitingJobs of a list, oldest first.
+// waitingJobs returns the waiting jobs, oldest first.
 func waitingJobs(all []api.Job) []api.Job {
 	waiting := slices.DeleteFunc(slices.Clone(all), func(j api.Job) bool { return j.Status != api.JobWaiting })
 	slices.SortFunc(waiting, func(a, b api.Job) int { return cmp.Compare(a.ID, b.ID) })
 	return waiting
 }
 
-// serves reports whether labels are all that a job runs on.
+// serves reports whether a job has labels, and all of them are among labels.
 func serves(labels, runsOn []string) bool {
 	return len(runsOn) > 0 && len(missing(labels, runsOn)) == 0
 }
 
-// missing are the labels that a job runs on and that are not among these, sorted.
+// missing returns the entries of runsOn that labels lacks, sorted.
 func missing(labels, runsOn []string) []string {
 	var m []string
 	for _, l := range runsOn {

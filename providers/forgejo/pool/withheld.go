@@ -21,22 +21,22 @@ const (
 // mark them, so the evidence is an idle runner that could have taken them. The result says when that was last seen. Waiting says
 // since when each job waits, and before is the previous result.
 func withheld(s State, waiting, before map[jobKey]time.Time) map[jobKey]time.Time {
-	snap, limit := snapshotOf(s), s.Look.Began.Add(-withheldAfter)
+	snap, limit := snapshotOf(s), s.Listing.Began.Add(-withheldAfter)
 	var idle []*forgejov1.RunnerInstance
 	for n := range s.Instances {
 		if i := &s.Instances[n]; snap.idle(i) && !i.Status.AtProvider.OnlineTime.After(limit) {
 			idle = append(idle, i)
 		}
 	}
-	started := startedRuns(s.Look.Jobs)
+	started := startedRuns(s.Listing.Jobs)
 	found := map[jobKey]time.Time{}
 	for _, j := range s.Jobs {
 		k := keyOf(queued(j))
 		switch {
 		case started[j.RunID], waiting[k].After(limit):
 		case slices.ContainsFunc(idle, func(i *forgejov1.RunnerInstance) bool { return asksFor(i, j) }):
-			found[k] = s.Look.Began
-		case s.Look.Began.Sub(before[k]) < withheldFor:
+			found[k] = s.Listing.Began
+		case s.Listing.Began.Sub(before[k]) < withheldFor:
 			found[k] = before[k]
 		}
 	}
@@ -87,7 +87,7 @@ func stranded(s State, snap snapshot) []string {
 		i := &s.Instances[n]
 		handle := child.Handle(i)
 		// In a queue that is too long to read the job may still wait, so the runner gets to ask for it first.
-		known := s.Look.All || snap.idle(i)
+		known := s.Listing.All || snap.idle(i)
 		if handle != "" && !waits[handle] && known && !judged(i) && !snap.busy(i) && snap.available(i) {
 			names = append(names, i.Name)
 		}

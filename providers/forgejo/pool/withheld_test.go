@@ -21,7 +21,7 @@ import (
 func (w *world) play(polls int, credentials map[string]api.Registration) {
 	w.t.Helper()
 	for range polls {
-		w.look()
+		w.poll()
 		for _, i := range slices.DeleteFunc(w.instances(), func(i forgejov1.RunnerInstance) bool { return judged(&i) }) {
 			if o := &i.Status.AtProvider; o.Registration == nil {
 				r, err := w.session().Client().Register(w.t.Context(), i.Name, names.RegistrationMark("xr", i.Name))
@@ -73,8 +73,8 @@ func TestJobsBehindAConcurrencyGroupShareOneSpare(t *testing.T) {
 
 func TestAJobIsWithheldOnlyForAWhile(t *testing.T) {
 	ofRun := func(j *api.Job) { j.RunID = 7 }
-	s := State{Settings: settings(), Look: look(nil), Jobs: []api.Job{job(1), job(2), job(3, ofRun)}}
-	s.Look.Jobs = []api.Job{job(4, ofRun, func(j *api.Job) { j.Status = api.JobRunning })}
+	s := State{Settings: settings(), Listing: listing(nil), Jobs: []api.Job{job(1), job(2), job(3, ofRun)}}
+	s.Listing.Jobs = []api.Job{job(4, ofRun, func(j *api.Job) { j.Status = api.JobRunning })}
 	have := withheld(s, nil, map[jobKey]time.Time{"handle-1": epoch, "handle-2": epoch.Add(-withheldFor), "handle-3": epoch})
 	if len(have) != 1 || have["handle-1"].IsZero() {
 		t.Errorf("withheld are %v; the evidence for job 2 is old, and the run of job 3 has started", have)
@@ -84,10 +84,10 @@ func TestAJobIsWithheldOnlyForAWhile(t *testing.T) {
 func TestARunnerWhoseJobWasCancelledIsDrained(t *testing.T) {
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.Assignment = steading.AssignTargeted })
 	w.queue(2)
-	w.look()
+	w.poll()
 	cancelled := w.forgejo.Jobs()[0].ID
 	w.must(w.forgejo.Cancel(cancelled))
-	w.look()
+	w.poll()
 	for _, i := range w.have(2) {
 		if p := i.Spec.ForProvider; p.Drain != (p.Job.ID == cancelled) {
 			t.Errorf("the runner of job %d is drained: %t", p.Job.ID, p.Drain)
@@ -100,7 +100,7 @@ func TestWhatTheServerDidToAHealthyRunnerLeavesTheBackoff(t *testing.T) {
 		i := instance("guest", madeFor(job(1)), ended(reason, 0))
 		c := &i.Spec.ForProvider.Config
 		c.Assignment, c.VM, i.Status.AtProvider.OnlineTime = steading.AssignTargeted, &steading.RunnerVM{}, new(metav1.NewTime(epoch))
-		if have := (Tally{Failures: 2}).count(&i, time.Second); have.Failures != 2 {
+		if have := (Backoff{Failures: 2}).count(&i, time.Second); have.Failures != 2 {
 			t.Errorf("%s: %d failures, want 2 as before", reason, have.Failures)
 		}
 	}

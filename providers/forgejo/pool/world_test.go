@@ -39,18 +39,18 @@ var linux = client.ObjectKey{Namespace: names.SystemNamespace, Name: "acme-linux
 // world is an API server with pool linux of tenant acme, the Forgejo whose queue it watches, and the pool's reconciler. What
 // becomes of runners the test says.
 type world struct {
-	t       *testing.T
-	kube    client.WithWatch
-	forgejo *forgejo.Server
-	clock   *clocktesting.FakeClock
-	stop    func() // The servers' looks.
-	guard   *fakeGuard
-	kinds   fakeKinds
-	trial   fakeTrial
-	events  chan string
-	r       *Reconciler
-	url     string
-	looked  int64
+	t        *testing.T
+	kube     client.WithWatch
+	forgejo  *forgejo.Server
+	clock    *clocktesting.FakeClock
+	stop     func() // The servers' looks.
+	policies *fakeGuard
+	kinds    fakeKinds
+	trial    fakeTrial
+	events   chan string
+	r        *Reconciler
+	url      string
+	looked   int64
 }
 
 // fakeGuard has guard rails, or says why not. How often it is asked is counted.
@@ -100,7 +100,7 @@ func (uninformed) Of(context.Context, string, ...referred.Subject) {}
 func newWorld(t *testing.T, edit ...func(*steading.RunnerPoolSpec)) *world {
 	t.Helper()
 	clock := clocktesting.NewFakeClock(epoch)
-	w := &world{t: t, clock: clock, forgejo: forgejo.New(forgejo.Options{Clock: clock}), guard: &fakeGuard{}, stop: func() {}}
+	w := &world{t: t, clock: clock, forgejo: forgejo.New(forgejo.Options{Clock: clock}), policies: &fakeGuard{}, stop: func() {}}
 	t.Cleanup(func() { w.stop() })
 	w.must(w.forgejo.AddUser("ann", false))
 	w.must(w.forgejo.AddOrganization("acme", "ann"))
@@ -158,9 +158,9 @@ func (w *world) restart(c client.Client) {
 		Options: kit.Options{
 			Log: logging.NewNopLogger(), Clock: w.clock, Poll: kit.Poll{Ready: time.Hour, NotReady: time.Hour}, Claims: kit.NewClaimReporter(w.kube, w.kube, rec),
 		},
-		Servers: servers, Guard: w.guard, Check: func(forgejov1.RunnerConfig, map[string]string) error { return nil }, Try: w.trial.try, Kinds: &w.kinds,
+		Servers: servers, Policies: w.policies, Check: func(forgejov1.RunnerConfig, map[string]string) error { return nil }, Try: w.trial.try, Kinds: &w.kinds,
 	})
-	w.r.informed = uninformed{}
+	w.r.watches = uninformed{}
 	w.looked = 0
 }
 
@@ -182,7 +182,7 @@ func (w *world) until(what string, so func() bool) {
 	}
 }
 
-func (w *world) pass() reconcile.Result {
+func (w *world) reconcile() reconcile.Result {
 	w.t.Helper()
 	res, err := w.r.Reconcile(context.Background(), reconcile.Request{NamespacedName: linux})
 	w.must(err)
@@ -192,8 +192,8 @@ func (w *world) pass() reconcile.Result {
 // written has the numbers of the status written, which is done seldom.
 func (w *world) written() *forgejov1.Runner {
 	w.t.Helper()
-	w.clock.Step(seldom)
-	w.pass()
+	w.clock.Step(statusInterval)
+	w.reconcile()
 	return w.get()
 }
 
@@ -206,26 +206,26 @@ func (w *world) session() *server.Session {
 	return s
 }
 
-// look has the server looked at once more, and then the pool passed.
-func (w *world) look() reconcile.Result {
+// poll polls the server once more, and then reconciles the pool.
+func (w *world) poll() reconcile.Result {
 	w.t.Helper()
 	w.looks()
-	return w.pass()
+	return w.reconcile()
 }
 
 // looks has the server looked at once more.
 func (w *world) looks() {
 	w.t.Helper()
 	if w.looked == 0 {
-		w.pass()
+		w.reconcile()
 	} else {
 		w.clock.Step(30 * time.Second)
 	}
 	w.until("the server is looked at", func() bool {
-		l, ok := w.session().Look()
+		l, ok := w.session().Listing()
 		return ok && l.Number > w.looked
 	})
-	l, _ := w.session().Look()
+	l, _ := w.session().Listing()
 	w.looked = l.Number
 }
 
@@ -234,7 +234,7 @@ func (w *world) failedLook() {
 	w.t.Helper()
 	w.clock.Step(30 * time.Second)
 	w.until("the look fails", func() bool { return w.session().Poll().Outcome == steading.PollFailed })
-	w.pass()
+	w.reconcile()
 }
 
 // replaceToken in its Secret by another one of the same user.

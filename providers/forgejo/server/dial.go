@@ -15,7 +15,6 @@ import (
 	"github.com/steading-dev/steading/providers/internal/address"
 )
 
-// dialTimeout of a connection.
 const dialTimeout = 5 * time.Second
 
 // The settings that say where a server may be, for messages.
@@ -24,11 +23,11 @@ const (
 	allowedBy = "spec.allowedServers"
 )
 
-// A dialer connects to addresses that the operator allows, and remembers why the last try failed where people can do something
-// about it: the API's client makes of it what it makes of any connection that fails.
+// A dialer enforces the address policy. It remembers a failure that the user can fix, because the API client reports every dial
+// error as ErrUnavailable.
 type dialer struct {
 	policy address.Policy
-	// plain is whether the server is spoken to by HTTP without TLS, which the operator has to allow for its address.
+	// plain means HTTP without TLS, which needs an address that the operator has allowed.
 	plain bool
 
 	refusal atomic.Pointer[error]
@@ -38,7 +37,6 @@ func newDialer(url string, p address.Policy) *dialer {
 	return &dialer{policy: p, plain: strings.HasPrefix(strings.ToLower(url), "http:")}
 }
 
-// dial a connection.
 func (d *dialer) dial(ctx context.Context, network, to string) (net.Conn, error) {
 	n := d.policy.Dialer(dialTimeout)
 	check := n.Control
@@ -54,7 +52,7 @@ func (d *dialer) dial(ctx context.Context, network, to string) (net.Conn, error)
 	return conn, err
 }
 
-// mayBePlain returns a [UnusableError] for an address where nothing but TLS is spoken.
+// mayBePlain returns an [UnusableError] unless the operator has allowed the address.
 func (d *dialer) mayBePlain(to string) error {
 	a, err := netip.ParseAddrPort(to)
 	if err != nil {
@@ -67,7 +65,7 @@ func (d *dialer) mayBePlain(to string) error {
 		a.Addr(), setting, allowedBy)
 }
 
-// note whether the connection was refused by us, or there is nothing by the server's name to connect to.
+// note remembers a refusal by the policy or an unknown host name. Any other result clears it.
 func (d *dialer) note(err error) {
 	var (
 		refused *address.RefusedError
@@ -89,7 +87,7 @@ func (d *dialer) note(err error) {
 	d.refusal.Store(&why)
 }
 
-// explain an error of the API's client by what is known to be behind it.
+// explain replaces a client error with the remembered dial failure, if there is one.
 func (d *dialer) explain(err error) error {
 	if why := d.refusal.Load(); err != nil && why != nil {
 		return *why

@@ -1,7 +1,6 @@
-// Package server keeps one session for each server, scope and token that runner pools use, however many pools do.
+// Package server polls Forgejo servers. All pools with the same server, scope and token share one session.
 //
-// A session looks at the server at the shortest interval of its pools: first at the registrations, then at the jobs, so that a
-// job that is taken in between is counted nowhere rather than twice. After a look it wakes its pools, and those runners whose
-// state on the server changed or that are not listed any more. A look that fails wakes nobody to judge anything: the last one
-// is kept, but [Session.Look] does not give it out any more.
+// A session polls at the shortest interval of its pools. It lists the registrations first and the jobs second, so a job that is
+// taken in between is not counted twice. It then enqueues its pools, and the runners that changed state or were not listed. A
+// failed poll enqueues no runners, and invalidates [Session.Listing] until a poll succeeds.
 package server

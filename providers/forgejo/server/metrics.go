@@ -17,14 +17,14 @@ var requests = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Help: "Requests to Forgejo servers, by operation (version, jobs, runners, runner, register, deregister, user) and by result.",
 }, []string{"operation", "result"})
 
-// pollAge is told when it is asked for: it grows while nothing happens.
+// pollAge is computed at scrape time, because it grows while nothing happens.
 var pollAge = prometheus.NewDesc("steading_runners_poll_age_seconds",
 	"Time since the last look at a pool's server that succeeded, or since the pool is watched if none did.", []string{"tenant", "pool"}, nil)
 
-// Describe the age of looks.
+// Describe implements prometheus.Collector.
 func (s *Servers) Describe(ch chan<- *prometheus.Desc) { ch <- pollAge }
 
-// Collect the age of looks, by pool.
+// Collect reports each pool's poll age.
 func (s *Servers) Collect(ch chan<- prometheus.Metric) {
 	s.mu.Lock()
 	all := slices.Collect(maps.Values(s.sessions))
@@ -37,15 +37,15 @@ func (s *Servers) Collect(ch chan<- prometheus.Metric) {
 	}
 }
 
-// ages of the last good look, by pool.
+// ages returns each pool's time since the last successful poll, or since it subscribed if that is later.
 func (s *Session) ages() map[client.ObjectKey]time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	all := make(map[client.ObjectKey]time.Duration, len(s.pools))
 	for pool, p := range s.pools {
 		since := p.since
-		if s.look.Began.After(since) {
-			since = s.look.Began
+		if s.listing.Began.After(since) {
+			since = s.listing.Began
 		}
 		all[pool] = s.servers.o.Clock.Since(since)
 	}

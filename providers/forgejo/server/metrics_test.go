@@ -18,13 +18,13 @@ func TestPollAgeGrowsByItself(t *testing.T) {
 	pool := client.ObjectKey{Namespace: names.SystemNamespace, Name: "acme-linux"}
 	s := w.session()
 	s.Subscribe(pool, time.Minute)
-	s.lookOnce(t.Context())
+	s.pollOnce(t.Context())
 	w.clock.Step(42 * time.Second)
 	if have := age(t, w.servers); have != 42 {
 		t.Errorf("the last look is %v seconds old, want 42", have)
 	}
 	must(t, w.forgejo.SetFault(forgejo.Fault{Route: forgejo.RouteJobs, Kind: forgejo.FaultUnavailable}))
-	s.lookOnce(t.Context())
+	s.pollOnce(t.Context())
 	w.clock.Step(time.Minute)
 	if have := age(t, w.servers); have != 102 {
 		t.Errorf("a look that failed counts: %v seconds, want 102", have)

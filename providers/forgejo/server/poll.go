@@ -14,15 +14,15 @@ import (
 )
 
 const (
-	// atLeast this long is between the beginnings of two looks.
-	atLeast = 2 * time.Second
-	// unpooled is how often a session looks that only runners use, whose pool is gone.
-	unpooled = 30 * time.Second
-	// looking may take this long at most, however many pages there are.
-	looking = 2 * time.Minute
+	// minInterval is the minimum time between the starts of two polls.
+	minInterval = 2 * time.Second
+	// unpooledInterval applies to a session that has runners but no pool.
+	unpooledInterval = 30 * time.Second
+	// pollTimeout limits a whole poll, with all its pages.
+	pollTimeout = 2 * time.Minute
 )
 
-// run looks, until nobody uses the session any more.
+// run polls until the session is unused.
 func (s *Session) run(ctx context.Context) {
 	for {
 		wait, used := s.due()
@@ -30,7 +30,7 @@ func (s *Session) run(ctx context.Context) {
 			return
 		}
 		if wait <= 0 {
-			s.lookOnce(ctx)
+			s.pollOnce(ctx)
 			if ctx.Err() != nil {
 				return
 			}
@@ -43,7 +43,7 @@ func (s *Session) run(ctx context.Context) {
 			return
 		}
 		if left <= 0 {
-			// The clock moved on before the timer was set by it.
+			// The clock advanced before the timer was set.
 			t.Stop()
 			continue
 		}
@@ -58,14 +58,13 @@ func (s *Session) run(ctx context.Context) {
 	}
 }
 
-// due says in how long the next look is. A session that nobody uses is not run any more, and who takes it up again waits for
-// another look: nobody saw to it that the last one stays true.
+// due returns the time until the next poll. It stops an unused session and drops its listing, which would go stale.
 func (s *Session) due() (wait time.Duration, used bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if len(s.pools) == 0 && len(s.tracked) == 0 {
 		s.running, s.fresh, s.asked = false, false, true
-		s.look.drop()
+		s.listing.drop()
 		return 0, false
 	}
 	if s.began.IsZero() {
@@ -74,40 +73,40 @@ func (s *Session) due() (wait time.Duration, used bool) {
 	return s.every() - s.servers.o.Clock.Since(s.began), true
 }
 
-// every so often it is looked. The lock is held.
+// every returns the current poll interval. The caller holds the lock.
 func (s *Session) every() time.Duration {
 	if s.asked {
-		return atLeast
+		return minInterval
 	}
 	if len(s.pools) == 0 {
-		return unpooled
+		return unpooledInterval
 	}
 	shortest := time.Duration(math.MaxInt64)
 	for _, p := range s.pools {
 		shortest = min(shortest, p.interval)
 	}
-	return max(atLeast, shortest)
+	return max(minInterval, shortest)
 }
 
-// lookOnce, and wake whom it concerns.
-func (s *Session) lookOnce(ctx context.Context) {
+// pollOnce polls the server and enqueues the affected runners and pools.
+func (s *Session) pollOnce(ctx context.Context) {
 	began := s.servers.o.Clock.Now()
 	s.mu.Lock()
 	s.began, s.asked = began, false
 	version := s.poll.Version
 	if s.poll.Outcome == steading.PollFailed {
-		// It may be another one that comes back.
+		// The server may come back with another version.
 		version = ""
 	}
 	s.mu.Unlock()
 
-	ctx, cancel := context.WithTimeout(ctx, looking)
+	ctx, cancel := context.WithTimeout(ctx, pollTimeout)
 	defer cancel()
 	held := s.budget.Open()
 	l, version, err := s.ask(ctx, version, held)
 	l.Began, l.held = began, held
 	if err == nil {
-		// Before anybody acts on the look, who then takes the token that is proven.
+		// Do this first, so that the reconciles for this poll use the proven token.
 		s.servers.prove(s)
 	}
 	pools, instances := s.seen(l, version, s.dialer.explain(err))
@@ -119,40 +118,40 @@ func (s *Session) lookOnce(ctx context.Context) {
 	}
 }
 
-// ask the server for everything. The version is asked for unless it is known, and last: then each look fails at the same request for
-// the same fault, and says the same.
-func (s *Session) ask(ctx context.Context, version string, a *api.Account) (Look, string, error) {
+// ask makes a poll's requests. An unknown version is read last, so that one fault always fails the same request with the same
+// message.
+func (s *Session) ask(ctx context.Context, version string, a *api.Account) (Listing, string, error) {
 	user, err := s.User(ctx)
 	if err != nil {
-		return Look{}, version, err
+		return Listing{}, version, err
 	}
 	listed, err := s.client.Runners(ctx, a)
 	if err != nil {
-		return Look{}, version, err
+		return Listing{}, version, err
 	}
-	// All jobs, whatever their labels: it is told which are served by nobody.
+	// Jobs with other labels are needed too, to report those that no pool serves.
 	jobs, all, err := s.client.Queue(ctx, s.labels(), a)
 	if err != nil {
-		return Look{}, version, err
+		return Listing{}, version, err
 	}
 	if version == "" {
 		v, err := s.client.Version(ctx)
 		if err != nil {
-			return Look{}, "", err
+			return Listing{}, "", err
 		}
 		if version = v.Text; !v.Supported() {
-			return Look{}, version, fmt.Errorf("%w: it is version %s, and runners take Forgejo %d or later: upgrade it", api.ErrUnsupported, v.Text, api.Required)
+			return Listing{}, version, fmt.Errorf("%w: it is version %s, and runners take Forgejo %d or later: upgrade it", api.ErrUnsupported, v.Text, api.Required)
 		}
 	}
-	l := Look{User: user, Jobs: jobs, All: all, Runners: make(map[int64]api.Runner, len(listed))}
+	l := Listing{User: user, Jobs: jobs, All: all, Runners: make(map[int64]api.Runner, len(listed))}
 	for _, r := range listed {
 		l.Runners[r.ID] = r
 	}
 	return l, version, nil
 }
 
-// seen keeps a look, or why there is none, and returns whom it concerns.
-func (s *Session) seen(l Look, version string, err error) (pools, instances []client.ObjectKey) {
+// seen stores a poll's result or error, and returns the objects to enqueue.
+func (s *Session) seen(l Listing, version string, err error) (pools, instances []client.ObjectKey) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	next := Poll{Outcome: steading.PollSucceeded, Since: s.poll.Since, Outage: s.poll.Outage, Version: cmp.Or(version, s.poll.Version), Err: err}
@@ -168,12 +167,12 @@ func (s *Session) seen(l Look, version string, err error) (pools, instances []cl
 	}
 	same = same && message(next.Err) == message(s.poll.Err)
 	s.poll, s.fresh = next, err == nil
-	s.look.drop()
+	s.listing.drop()
 	if err != nil {
 		l.drop()
 	} else {
-		l.Number = s.look.Number + 1
-		s.look = l
+		l.Number = s.listing.Number + 1
+		s.listing = l
 		instances = s.changed(l)
 	}
 	if err != nil && same {
@@ -185,8 +184,8 @@ func (s *Session) seen(l Look, version string, err error) (pools, instances []cl
 	return pools, instances
 }
 
-// changed lists the instances whose registration is not as it was, or not listed. The lock is held.
-func (s *Session) changed(l Look) []client.ObjectKey {
+// changed returns the instances whose registration changed state or is not listed. The caller holds the lock.
+func (s *Session) changed(l Listing) []client.ObjectKey {
 	var all []client.ObjectKey
 	for instance, t := range s.tracked {
 		r, listed := l.Runners[t.id]

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/address"
 )
 
-// An UnusableError is why nothing can be asked of a server, before it was asked anything.
+// An UnusableError means that a wrong token, address or setting keeps requests from being sent.
 type UnusableError struct {
 	// Reason of the condition QueueWatched.
 	Reason xpv2.ConditionReason
@@ -25,7 +25,7 @@ func problem(reason xpv2.ConditionReason, format string, args ...any) error {
 	return &UnusableError{Reason: reason, message: fmt.Sprintf(format, args...)}
 }
 
-// reasons of what the API's errors are, in the condition QueueWatched.
+// reasons maps API errors to reasons of the condition QueueWatched.
 var reasons = []struct {
 	err    error
 	reason xpv2.ConditionReason
@@ -38,8 +38,7 @@ var reasons = []struct {
 	{api.ErrUnsupported, steading.ReasonServerUnsupported},
 }
 
-// ReasonOf an error of this package or of package api, in the condition QueueWatched. What is none of them is a server that
-// cannot be reached.
+// ReasonOf returns the QueueWatched reason for an error. The default is ServerUnreachable.
 func ReasonOf(err error) xpv2.ConditionReason {
 	var (
 		known   *UnusableError

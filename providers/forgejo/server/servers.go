@@ -31,58 +31,55 @@ type Options struct {
 	Reader client.Client
 	// Uncached reads Secrets.
 	Uncached client.Reader
-	// ControlPlane is the address of its API server, where no Forgejo is.
+	// ControlPlane is the API server's address, which pools may not use as their server.
 	ControlPlane string
-	// Clock that looks go by.
-	Clock clock.WithTicker
-	// Log to.
-	Log logging.Logger
+	Clock        clock.WithTicker
+	Log          logging.Logger
 }
 
-// Servers are the sessions with all servers. They are added to the manager, which has them look.
+// Servers holds all sessions. Add it to the manager, which runs their polls.
 type Servers struct {
 	o         Options
 	pools     kit.Trigger
 	instances kit.Trigger
-	begun     beginners
+	begun     startQueue
 
 	mu       sync.Mutex
 	sessions map[string]*Session
 	// budgets of tenants, by their namespaces.
 	budgets map[string]*api.Budget
-	// tokens were read last, and proven are those that a look succeeded with last.
+	// tokens has the last token read from each Secret, and proven the last one with a successful poll.
 	tokens, proven map[tokenRef]string
-	// tracks are the sessions by which instances are tracked.
+	// tracks maps each instance to the session that tracks it.
 	tracks map[client.ObjectKey]*Session
 }
 
-// New returns servers, none yet.
+// New returns Servers without sessions.
 func New(o Options) *Servers {
 	return &Servers{
-		o: o, begun: beginners{some: make(chan struct{}, 1)},
+		o: o, begun: startQueue{some: make(chan struct{}, 1)},
 		sessions: map[string]*Session{}, budgets: map[string]*api.Budget{}, tokens: map[tokenRef]string{}, proven: map[tokenRef]string{}, tracks: map[client.ObjectKey]*Session{},
 	}
 }
 
-// Pools is a source of the Runners that a look concerns.
+// Pools is a source that enqueues Runners after a poll.
 func (s *Servers) Pools() source.Source { return &s.pools }
 
-// Instances is a source of the RunnerInstances that a look concerns.
+// Instances is a source that enqueues the RunnerInstances that a poll affects.
 func (s *Servers) Instances() source.Source { return &s.instances }
 
-// Session with a server, by the token in a Secret of the namespace. A token that was read before is not read again, so that a
-// Secret that is deleted first keeps no registration from being taken off; nor does one that was changed into a token which never
-// worked. The error may be a [UnusableError].
+// Session returns a session for the token in a Secret of the namespace. It prefers the last token that worked, then the last one
+// read, so runners can be deregistered after the Secret is deleted or given a bad token. The error may be an [UnusableError].
 func (s *Servers) Session(ctx context.Context, f steading.ForgejoServer, namespace string) (*Session, error) {
 	return s.remembered(ctx, f, namespace, s.proven, s.tokens)
 }
 
-// Latest is Session by the token that was read last, whether or not it works.
+// Latest is like Session, but uses the last token read even if it never worked.
 func (s *Servers) Latest(ctx context.Context, f steading.ForgejoServer, namespace string) (*Session, error) {
 	return s.remembered(ctx, f, namespace, s.tokens)
 }
 
-// remembered session by the first of the tokens that there is, or by the one that is in the Secret now.
+// remembered uses the first of the maps that has the token, or else reads the Secret.
 func (s *Servers) remembered(ctx context.Context, f steading.ForgejoServer, namespace string, tokens ...map[tokenRef]string) (*Session, error) {
 	for _, all := range tokens {
 		s.mu.Lock()
@@ -95,7 +92,7 @@ func (s *Servers) remembered(ctx context.Context, f steading.ForgejoServer, name
 	return s.Current(ctx, f, namespace)
 }
 
-// Current is Session by the token that is in the Secret now.
+// Current is like Session, but always reads the Secret.
 func (s *Servers) Current(ctx context.Context, f steading.ForgejoServer, namespace string) (*Session, error) {
 	token, err := readToken(ctx, s.o.Uncached, refOf(f, namespace))
 	if err != nil {
@@ -110,9 +107,9 @@ func (s *Servers) Current(ctx context.Context, f steading.ForgejoServer, namespa
 	return session, err
 }
 
-// prove the token of a session, with which a look succeeded.
+// prove records that a poll succeeded with the session's token.
 func (s *Servers) prove(one *Session) {
-	refs := one.places()
+	refs := one.tokenRefs()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, r := range refs {
@@ -122,7 +119,7 @@ func (s *Servers) prove(one *Session) {
 	}
 }
 
-// session by a token, the one there is or a new one.
+// session finds or creates the session for a token.
 func (s *Servers) session(ctx context.Context, f steading.ForgejoServer, namespace, token string) (*Session, error) {
 	policy, err := s.policy(ctx)
 	if err != nil {
@@ -155,7 +152,7 @@ func (s *Servers) session(ctx context.Context, f steading.ForgejoServer, namespa
 	return have, nil
 }
 
-// collect the sessions that nobody uses, with their tokens. The lock is held.
+// collect drops idle sessions and their tokens. The caller holds the lock.
 func (s *Servers) collect(now time.Time) {
 	for key, have := range s.sessions {
 		refs, ok := have.idle(now)
@@ -174,10 +171,9 @@ func (s *Servers) collect(now time.Time) {
 	}
 }
 
-// policy of the addresses that servers may have.
 func (s *Servers) policy(ctx context.Context) (address.Policy, error) {
 	p := address.Policy{What: "Forgejo server", Setting: setting, AllowedBy: allowedBy}
-	config, err := kit.ConfigOf[forgejov1.ProviderConfigSpec](ctx, s.o.Reader, &forgejov1.Runner{}) // All pools have the same.
+	config, err := kit.ConfigOf[forgejov1.ProviderConfigSpec](ctx, s.o.Reader, &forgejov1.Runner{}) // All pools use the default config.
 	if client.IgnoreNotFound(err) != nil {
 		return p, err
 	}
@@ -188,7 +184,7 @@ func (s *Servers) policy(ctx context.Context) (address.Policy, error) {
 	return p, err
 }
 
-// keyOf a session: two that differ in nothing else are one.
+// keyOf hashes everything that distinguishes two sessions.
 func keyOf(f steading.ForgejoServer, token string, p address.Policy) string {
 	h := sha256.New()
 	for _, part := range []string{urlOf(f.URL), scopeKey(f.Scope), token, string(f.CABundle), p.Key()} {
@@ -197,12 +193,12 @@ func keyOf(f steading.ForgejoServer, token string, p address.Policy) string {
 	return hex.EncodeToString(h.Sum(nil))
 }
 
-// Same reports whether registrations with one are registrations with the other: they are one server, in the same scope.
+// Same reports whether a and b name the same server and scope.
 func Same(a, b steading.ForgejoServer) bool {
 	return urlOf(a.URL) == urlOf(b.URL) && scopeKey(a.Scope) == scopeKey(b.Scope)
 }
 
-// urlOf a server, written one way. Its path is another one's if its case differs.
+// urlOf normalizes a server's URL. The path stays case-sensitive.
 func urlOf(raw string) string {
 	if u, err := url.Parse(raw); err == nil {
 		u.Scheme, u.Host = strings.ToLower(u.Scheme), strings.ToLower(u.Host)
@@ -213,7 +209,7 @@ func urlOf(raw string) string {
 	return strings.TrimRight(raw, "/")
 }
 
-// scopeKey is a scope, written one way. Forgejo ignores the case of names.
+// scopeKey normalizes a scope. Forgejo ignores the case of names.
 func scopeKey(s steading.ForgejoScope) string {
 	return strings.ToLower(fmt.Sprintf("%t/%s/%t/%s", s.Instance != nil, s.Organization, s.User != nil, s.Repository))
 }
@@ -234,7 +230,7 @@ func scopeOf(s steading.ForgejoScope) (api.Scope, error) {
 	return api.Repository(owner, name), nil
 }
 
-// Start has the sessions look, until ctx is done.
+// Start runs the sessions' poll loops until ctx is done.
 func (s *Servers) Start(ctx context.Context) error {
 	var running sync.WaitGroup
 	defer running.Wait()
@@ -250,26 +246,26 @@ func (s *Servers) Start(ctx context.Context) error {
 	}
 }
 
-// beginners are the sessions that somebody began to use, and that do not look yet.
-type beginners struct {
-	// some is for when there are any.
+// startQueue holds the sessions whose poll loop has to be started.
+type startQueue struct {
+	// some signals that the queue is not empty.
 	some chan struct{}
 
 	mu  sync.Mutex
 	all []*Session
 }
 
-func (b *beginners) add(s *Session) {
+func (b *startQueue) add(s *Session) {
 	b.mu.Lock()
 	b.all = append(b.all, s)
 	b.mu.Unlock()
 	select {
 	case b.some <- struct{}{}:
-	default: // They are taken together.
+	default: // A signal is already pending.
 	}
 }
 
-func (b *beginners) take() []*Session {
+func (b *startQueue) take() []*Session {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	all := b.all
@@ -277,7 +273,7 @@ func (b *beginners) take() []*Session {
 	return all
 }
 
-// moved returns the session by which an instance was tracked before, nil if it is the same or none was.
+// moved records which session tracks an instance. It returns the previous one if that differs, or else nil.
 func (s *Servers) moved(instance client.ObjectKey, to *Session) *Session {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -293,7 +289,7 @@ func (s *Servers) moved(instance client.ObjectKey, to *Session) *Session {
 	return before
 }
 
-// Untrack an instance that is judged and has nothing on the server any more.
+// Untrack stops tracking an instance's registration.
 func (s *Servers) Untrack(instance client.ObjectKey) {
 	if before := s.moved(instance, nil); before != nil {
 		before.untrack(instance)

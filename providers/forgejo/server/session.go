@@ -14,36 +14,36 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
-// A Look is what was seen of a server at once.
-type Look struct {
-	// Number of the look in its session, from 1 on.
+// A Listing is the result of one successful poll.
+type Listing struct {
+	// Number counts the session's listings from 1.
 	Number int64
-	// Began is when it began. The registrations are of then, the jobs a moment younger.
+	// Began is the start of the poll. The registrations were read first, then the jobs.
 	Began time.Time
 	// Jobs of the scope that wait or run, and whether these are all: see [api.Client.Queue].
 	Jobs []api.Job
 	All  bool
-	// User whose token it is, where that is the scope. Zero: it is not known.
+	// User is the ID of the token's user in the user scope. Zero: unknown, or another scope.
 	User int64
-	// Runners that were listed, by id. One that is not among them may be there all the same.
+	// Runners are the listed registrations by ID. An unlisted one may still exist.
 	Runners map[int64]api.Runner
-	// held is the memory of the lists.
+	// held charges the lists to the tenant's budget.
 	held *api.Account
 }
 
-// drop the lists, of which nobody is told any more.
-func (l *Look) drop() {
+// drop frees the lists and their share of the budget.
+func (l *Listing) drop() {
 	l.held.Close()
 	l.Jobs, l.Runners = nil, nil
 }
 
-// A Poll is how the last look went.
+// A Poll describes the outcome of the last poll.
 type Poll struct {
-	// Outcome of it. Empty: there was none.
+	// Outcome is empty before the first poll.
 	Outcome steading.PollOutcome
-	// Since when looks have gone this way.
+	// Since is when Outcome last changed.
 	Since time.Time
-	// Outage is how long looks had failed before they went well. Zero if they did not fail.
+	// Outage is how long polls failed before they recovered, or zero.
 	Outage time.Duration
 	// Version of the server, empty while it is not known.
 	Version string
@@ -51,7 +51,7 @@ type Poll struct {
 	Err error
 }
 
-// A Session is with one server, in one scope, by one token.
+// A Session polls one server, in one scope and with one token.
 type Session struct {
 	servers *Servers
 	key     string
@@ -59,11 +59,11 @@ type Session struct {
 	token   string
 	client  *api.Client
 	dialer  *dialer
-	// budget of the lists, which the tenant's sessions share.
+	// budget limits the memory of lists. A tenant's sessions share it.
 	budget *api.Budget
-	// reading is held by who reads the jobs for one runner: they are many lists of the same jobs when many runners go at once.
+	// reading serializes Jobs. Many runners that end at once would otherwise each hold a copy of the list.
 	reading sync.Mutex
-	// nudge is for when the next look may be due earlier.
+	// nudge makes the poll loop recompute its timer.
 	nudge chan struct{}
 
 	mu      sync.Mutex
@@ -73,18 +73,17 @@ type Session struct {
 	tracked map[client.ObjectKey]*track
 	gone    map[int64]struct{}
 	running bool
-	// asked is whether a pool wants a look out of turn.
+	// asked means that an early poll was requested.
 	asked bool
-	// began is when the last look did, whatever became of it.
-	began time.Time
-	look  Look
-	fresh bool
-	poll  Poll
-	// user whose token it is, once it was told.
+	// began is the start of the last poll, successful or not.
+	began   time.Time
+	listing Listing
+	fresh   bool
+	poll    Poll
+	// user caches the ID of the token's user.
 	user int64
 }
 
-// A subscription is a pool's.
 type subscription struct {
 	interval time.Duration
 	labels   []string
@@ -94,7 +93,7 @@ type subscription struct {
 // A track follows one registration.
 type track struct {
 	id int64
-	// state when the instance was last woken, empty if it never was.
+	// state is the status for which the instance was last enqueued, or empty.
 	state string
 }
 
@@ -108,30 +107,30 @@ func newSession(s *Servers, key, url string, c *api.Client, d *dialer, b *api.Bu
 // Client of the server. For one registration, ask [Session.Runner].
 func (s *Session) Client() *api.Client { return s.client }
 
-// Server is the server's URL, written one way: sessions of one server agree in it.
+// Server returns the normalized URL, which all sessions with one server share.
 func (s *Session) Server() string { return s.url }
 
-// ID tells sessions apart. It has no secret in it, and is not to be shown all the same.
+// ID identifies the session. It is a hash that covers the token, so do not display it.
 func (s *Session) ID() string { return s.key }
 
-// SameToken reports whether two sessions are by the same token.
+// SameToken reports whether two sessions use the same token.
 func (s *Session) SameToken(other *Session) bool { return s.token == other.token }
 
-// Look is the last one, false if there was none or the server has failed since.
-func (s *Session) Look() (Look, bool) {
+// Listing returns the last poll's result, or false if there is none or that poll failed.
+func (s *Session) Listing() (Listing, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.look, s.fresh
+	return s.listing, s.fresh
 }
 
-// Poll tells how the last look went.
+// Poll returns the last poll's outcome.
 func (s *Session) Poll() Poll {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.poll
 }
 
-// Runner asks for one registration, as [api.Client.Runner] does. One that is gone is not asked for twice: no id comes back.
+// Runner is [api.Client.Runner], but remembers ErrGone, since a deleted registration does not come back.
 func (s *Session) Runner(ctx context.Context, id int64) (api.Runner, error) {
 	s.mu.Lock()
 	_, gone := s.gone[id]
@@ -148,8 +147,8 @@ func (s *Session) Runner(ctx context.Context, id int64) (api.Runner, error) {
 	return r, s.dialer.explain(err)
 }
 
-// User whose token it is, by its id, where that is the scope: by the token of another one the registrations are not there. It is
-// asked for until it is told. Zero: it is not told, or the scope is another.
+// User returns the ID of the token's user, and caches it. In the user scope it matters because another user's token sees other
+// registrations. It is zero in other scopes, or if the server does not reveal it.
 func (s *Session) User(ctx context.Context) (int64, error) {
 	s.mu.Lock()
 	known := s.user
@@ -175,7 +174,7 @@ func (s *Session) Runners(ctx context.Context) ([]api.Runner, error) {
 	return all, s.dialer.explain(err)
 }
 
-// Jobs lists those that run on no labels but these, as [api.Client.Jobs] does.
+// Jobs lists the jobs that need only these labels, as [api.Client.Jobs] does.
 func (s *Session) Jobs(ctx context.Context, labels []string) (jobs []api.Job, all bool, err error) {
 	s.reading.Lock()
 	defer s.reading.Unlock()
@@ -185,12 +184,11 @@ func (s *Session) Jobs(ctx context.Context, labels []string) (jobs []api.Job, al
 	return jobs, all, s.dialer.explain(err)
 }
 
-// Job is what the queue says, at a time or later, of an attempt of a job that was in it: that it waits or runs; empty when it
-// does neither any more, or is too old for a queue that is too long to be read. It goes by the last look if that is young enough and
-// saw all jobs, and else asks for the jobs with no labels but these.
+// Job returns a job attempt's status, from data no older than after. It is empty if the job has ended, or lies beyond the
+// readable part of the queue. Job uses the last listing if that is recent and complete, or else lists the jobs for the labels.
 func (s *Session) Job(ctx context.Context, handle string, labels []string, after time.Time) (api.JobStatus, error) {
-	if look, ok := s.Look(); ok && look.All && !look.Began.Before(after) {
-		return statusOf(handle, look.Jobs), nil
+	if listing, ok := s.Listing(); ok && listing.All && !listing.Began.Before(after) {
+		return statusOf(handle, listing.Jobs), nil
 	}
 	jobs, _, err := s.Jobs(ctx, labels)
 	return statusOf(handle, jobs), err
@@ -205,8 +203,8 @@ func statusOf(handle string, jobs []api.Job) api.JobStatus {
 	return ""
 }
 
-// Subscribe a pool, by its Runner and the labels that it serves: the session looks at least this often, and wakes it after each look.
-// The first look is at once.
+// Subscribe makes the session poll at least once an interval, and enqueue the pool's Runner after each poll. A new session polls
+// at once.
 func (s *Session) Subscribe(pool client.ObjectKey, interval time.Duration, labels ...string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -222,7 +220,7 @@ func (s *Session) Subscribe(pool client.ObjectKey, interval time.Duration, label
 	s.begin()
 }
 
-// labels that any of the pools serves.
+// labels returns the union of the pools' labels.
 func (s *Session) labels() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -242,7 +240,7 @@ func (s *Session) Unsubscribe(pool client.ObjectKey) {
 	s.again()
 }
 
-// Again asks for a look out of turn, as when a pool's settings changed: at once, but not within two seconds of the last one.
+// Again requests an early poll, no sooner than two seconds after the last one.
 func (s *Session) Again() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -250,8 +248,8 @@ func (s *Session) Again() {
 	s.again()
 }
 
-// Track a registration: its RunnerInstance is woken when its state on the server changes, and after each look that does not
-// list it. An instance is tracked by one session at a time, until [Servers.Untrack].
+// Track enqueues a RunnerInstance when its registration's state changes, and after each poll that does not list it. One session
+// at a time tracks an instance, until [Servers.Untrack].
 func (s *Session) Track(id int64, instance client.ObjectKey) {
 	if before := s.servers.moved(instance, s); before != nil {
 		before.untrack(instance)
@@ -275,7 +273,7 @@ func (s *Session) untrack(instance client.ObjectKey) {
 	s.again()
 }
 
-// use the session, by a token that is at ref.
+// use records that the session was requested for the token at ref.
 func (s *Session) use(ref tokenRef, now time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -283,14 +281,13 @@ func (s *Session) use(ref tokenRef, now time.Time) {
 	s.used = now
 }
 
-// places of the token.
-func (s *Session) places() []tokenRef {
+func (s *Session) tokenRefs() []tokenRef {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.Collect(maps.Keys(s.refs))
 }
 
-// idle reports whether nobody has used the session for a while, and where its token is.
+// idle reports whether the session has been unused for a while, and if so returns its token references.
 func (s *Session) idle(now time.Time) (refs []tokenRef, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -303,7 +300,7 @@ func (s *Session) idle(now time.Time) (refs []tokenRef, ok bool) {
 	return refs, true
 }
 
-// begin to look, if nobody used the session before. The lock is held.
+// begin starts the poll loop, or nudges a running one. The caller holds the lock.
 func (s *Session) begin() {
 	if s.running {
 		s.again()
@@ -313,10 +310,10 @@ func (s *Session) begin() {
 	s.servers.begun.add(s)
 }
 
-// again has the loop think about when the next look is due.
+// again makes the poll loop recompute when the next poll is due.
 func (s *Session) again() {
 	select {
 	case s.nudge <- struct{}{}:
-	default: // It will.
+	default: // A nudge is already pending.
 	}
 }

@@ -100,7 +100,7 @@ func TestAFailedLookJudgesNothing(t *testing.T) {
 			must(t, s.Client().Deregister(t.Context(), reg.ID))
 			w.clock.Step(30 * time.Second)
 			w.until("the look fails", func() bool { return s.Poll().Outcome == steading.PollFailed })
-			if _, ok := s.Look(); ok {
+			if _, ok := s.Listing(); ok {
 				t.Error("the last look is given out after one that failed")
 			}
 			if tc.reason != "" && string(ReasonOf(s.Poll().Err)) != tc.reason {
@@ -251,7 +251,7 @@ func TestARunnerIsWokenWhenItsStateChanges(t *testing.T) {
 	must(t, err)
 	s.Track(reg.ID, instance)
 	s.Subscribe(linux, 30*time.Second)
-	next := func(l Look) Look {
+	next := func(l Listing) Listing {
 		w.clock.Step(30 * time.Second)
 		return w.looked(s, l.Number)
 	}
@@ -446,7 +446,7 @@ func TestAFailedLookKeepsNoLists(t *testing.T) {
 	must(t, w.forgejo.SetFault(forgejo.Fault{Kind: forgejo.FaultUnavailable}))
 	s.Again()
 	w.until("a look fails", func() bool { w.clock.Step(time.Second); return s.Poll().Outcome == steading.PollFailed })
-	if l, ok := s.Look(); ok || l.Jobs != nil || l.Runners != nil {
+	if l, ok := s.Listing(); ok || l.Jobs != nil || l.Runners != nil {
 		t.Errorf("it keeps %d jobs and %d runners", len(l.Jobs), len(l.Runners))
 	}
 }
@@ -569,7 +569,7 @@ func TestASessionThatIsTakenUpAgainLooksAnew(t *testing.T) {
 	must(t, w.forgejo.SetFault(forgejo.Fault{Route: forgejo.RouteRunners, Kind: forgejo.FaultHang}))
 	w.clock.Step(5 * time.Minute)
 	s.Subscribe(linux, time.Hour)
-	if old, ok := s.Look(); ok {
+	if old, ok := s.Listing(); ok {
 		t.Errorf("look %d is given out, of %s ago", old.Number, w.clock.Since(old.Began))
 	}
 	w.forgejo.UnsetFaults(forgejo.RouteRunners, forgejo.FaultHang)
@@ -582,7 +582,7 @@ func TestALookOutOfTurn(t *testing.T) {
 	s.Subscribe(linux, time.Hour)
 	l := w.looked(s, 0)
 	s.Again()
-	w.clock.Step(atLeast)
+	w.clock.Step(minInterval)
 	w.looked(s, l.Number)
 }
 

@@ -12,7 +12,6 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A tokenRef is where a token is.
 type tokenRef struct {
 	secret client.ObjectKey
 	key    string
@@ -26,7 +25,7 @@ func refOf(f steading.ForgejoServer, namespace string) tokenRef {
 	return r
 }
 
-// readToken of a Secret. Errors name keys, never values.
+// readToken reads a token from its Secret. Errors name keys, never values.
 func readToken(ctx context.Context, c client.Reader, ref tokenRef) (string, error) {
 	s := &corev1.Secret{}
 	err := c.Get(ctx, ref.secret, s)

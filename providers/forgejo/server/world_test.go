@@ -135,13 +135,13 @@ func (w *world) until(what string, so func() bool) {
 }
 
 // looked waits for a look after this one.
-func (w *world) looked(s *Session, after int64) Look {
+func (w *world) looked(s *Session, after int64) Listing {
 	w.t.Helper()
 	w.until("there is another look", func() bool {
-		l, ok := s.Look()
+		l, ok := s.Listing()
 		return ok && l.Number > after
 	})
-	l, _ := s.Look()
+	l, _ := s.Listing()
 	return l
 }
 

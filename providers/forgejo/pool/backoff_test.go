@@ -15,12 +15,12 @@ import (
 )
 
 func TestBackoffDoublesToSixteenMinutes(t *testing.T) {
-	var tally Tally
+	var backoff Backoff
 	var waits []time.Duration
 	for n := range 6 {
 		i := instance("acme-linux-0", ended(forgejov1.StartupTimeout, time.Duration(n)*time.Hour))
-		tally = tally.count(&i, 30*time.Second)
-		waits = append(waits, tally.Next.Sub(i.Status.AtProvider.CompletionTime.Time)/time.Second)
+		backoff = backoff.count(&i, 30*time.Second)
+		waits = append(waits, backoff.Next.Sub(i.Status.AtProvider.CompletionTime.Time)/time.Second)
 	}
 	if diff := cmp.Diff([]time.Duration{60, 120, 240, 480, 960, 960}, waits); diff != "" {
 		t.Errorf("-want, +got seconds:\n%s", diff)
@@ -49,7 +49,7 @@ func TestVerdictsThatCount(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			i := instance("acme-linux-0", append(tc.edit, ended(tc.of, 0))...)
-			got := Tally{Failures: 2, Next: epoch}.count(&i, 30*time.Second)
+			got := Backoff{Failures: 2, Next: epoch}.count(&i, 30*time.Second)
 			if diff := cmp.Diff(tc.want, got.Failures); diff != "" {
 				t.Errorf("%s: -want, +got:\n%s", tc.reason, diff)
 			}
@@ -66,7 +66,7 @@ func TestABurstDoublesOnce(t *testing.T) {
 	for seed := range uint64(200) {
 		rnd := rand.New(rand.NewPCG(seed, 3))
 		var (
-			tally    Tally
+			backoff  Backoff
 			out      []forgejov1.RunnerInstance
 			spawned  = map[string]int{} // When runners were made, as number of an event.
 			raised   int                // When the wait was last doubled, likewise.
@@ -77,7 +77,7 @@ func TestABurstDoublesOnce(t *testing.T) {
 			if len(out) == 0 || rnd.IntN(4) == 0 {
 				for range 1 + rnd.IntN(6) {
 					i := instance(fmt.Sprintf("acme-linux-%d", len(spawned)))
-					i.Annotations = map[string]string{names.AnnotationMadeAt: strconv.FormatInt(tally.Verdicts, 10)}
+					i.Annotations = map[string]string{names.AnnotationMadeAt: strconv.FormatInt(backoff.Verdicts, 10)}
 					spawned[i.Name] = event
 					out = append(out, i)
 				}
@@ -86,7 +86,7 @@ func TestABurstDoublesOnce(t *testing.T) {
 			n := rnd.IntN(len(out))
 			i := out[n]
 			out = slices.Delete(out, n, n+1)
-			before := tally
+			before := backoff
 			switch rnd.IntN(8) {
 			case 0:
 				ended(forgejov1.RunnerConsumed, now)(&i)
@@ -100,19 +100,19 @@ func TestABurstDoublesOnce(t *testing.T) {
 					raised = event
 				}
 			}
-			tally = tally.count(&i, 30*time.Second)
-			if tally.Failures != failures {
-				t.Fatalf("seed %d, event %d: %d failures, want %d", seed, event, tally.Failures, failures)
+			backoff = backoff.count(&i, 30*time.Second)
+			if backoff.Failures != failures {
+				t.Fatalf("seed %d, event %d: %d failures, want %d", seed, event, backoff.Failures, failures)
 			}
-			if i.Status.AtProvider.Reason != forgejov1.RunnerConsumed && tally.Failures == before.Failures && !tally.Next.Equal(before.Next) {
-				t.Fatalf("seed %d, event %d: the next try moves from %v to %v, and nothing was doubled", seed, event, before.Next, tally.Next)
+			if i.Status.AtProvider.Reason != forgejov1.RunnerConsumed && backoff.Failures == before.Failures && !backoff.Next.Equal(before.Next) {
+				t.Fatalf("seed %d, event %d: the next try moves from %v to %v, and nothing was doubled", seed, event, before.Next, backoff.Next)
 			}
 			if rnd.IntN(3) == 0 { // The provider starts anew.
-				back, ok := tallyOf(tally.mark())
+				back, ok := parseBackoff(backoff.mark())
 				if !ok {
-					t.Fatalf("seed %d: the mark %q is none", seed, tally.mark())
+					t.Fatalf("seed %d: the mark %q is none", seed, backoff.mark())
 				}
-				tally = back
+				backoff = back
 			}
 		}
 	}
@@ -120,15 +120,15 @@ func TestABurstDoublesOnce(t *testing.T) {
 
 // TestATallyIsReadBack from the record that was counted last, when the provider ended before the status was written.
 func TestATallyIsReadBack(t *testing.T) {
-	written := Tally{Verdicts: 7, Failures: 2, Next: epoch}
+	written := Backoff{Verdicts: 7, Failures: 2, Next: epoch}
 	counted := instance("acme-linux-0", ended(forgejov1.RunnerExited, 0))
 	last := written.count(&counted, 30*time.Second)
 	counted.Annotations = map[string]string{names.AnnotationCounted: last.mark()}
 	older := instance("acme-linux-1", ended(forgejov1.RunnerExited, 0), marked)
-	if diff := cmp.Diff(last, tallied(written, []forgejov1.RunnerInstance{counted, older})); diff != "" {
+	if diff := cmp.Diff(last, latestBackoff(written, []forgejov1.RunnerInstance{counted, older})); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
-	if diff := cmp.Diff(last, tallied(last, []forgejov1.RunnerInstance{older})); diff != "" {
+	if diff := cmp.Diff(last, latestBackoff(last, []forgejov1.RunnerInstance{older})); diff != "" {
 		t.Errorf("history that is gone takes nothing back: -want, +got:\n%s", diff)
 	}
 	if len(uncounted([]forgejov1.RunnerInstance{counted})) != 0 {

@@ -13,19 +13,19 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
-// A Bidder is a pool as others that serve the same jobs see it.
+// A Bidder describes a pool that competes with others for a server's jobs.
 type Bidder struct {
-	// Pool by its Runner.
+	// Pool is the key of its Runner.
 	Pool client.ObjectKey
-	// Created is when the Runner was.
+	// Created is the Runner's creation time.
 	Created time.Time
 	// Labels that it serves.
 	Labels []string
-	// Session whose looks it goes by. Empty: it goes by none now.
+	// Session is the ID of the session that it polls through. Empty: none.
 	Session string
-	// Open is whether it makes runners at all now.
+	// Open means that it can create runners now.
 	Open bool
-	// Room is how many waiting jobs it can give a runner that is there or can be made. Those it has made runners for count.
+	// Room is its available runners plus its free slots, including runners that were created for a job.
 	Room int
 	// Pinned are the jobs that its runners were made for.
 	Pinned map[jobKey]bool
@@ -33,16 +33,16 @@ type Bidder struct {
 	Waiting []api.Job
 }
 
-// Claims say which of the pools of one server a job is for: each job is claimed by one. A pool keeps a job that it made a
-// runner for, or has room for. Else a job is for the oldest pool that serves it and has room, and if none has, for the oldest
-// that serves it. They are kept in memory only: after a restart they follow from the runners on record.
-type Claims struct {
+// Assignments gives each waiting job to one of a server's pools. A pool keeps a job while it has a runner or room for it. Other
+// jobs go to the oldest matching pool with room, or else to the oldest matching pool. The state is in memory only, and is rebuilt
+// from the RunnerInstances after a restart.
+type Assignments struct {
 	mu      sync.Mutex
-	servers map[string]*claims
+	servers map[string]*assignments
 }
 
-// claims of one server.
-type claims struct {
+// assignments holds the pools and jobs of one server.
+type assignments struct {
 	pools map[client.ObjectKey]Bidder
 	jobs  map[jobKey]claim
 }
@@ -53,32 +53,32 @@ type claim struct {
 	held bool
 }
 
-// NewClaims returns claims of nothing.
-func NewClaims() *Claims { return &Claims{servers: map[string]*claims{}} }
+// NewAssignments returns an empty Assignments.
+func NewAssignments() *Assignments { return &Assignments{servers: map[string]*assignments{}} }
 
-// Bid for the jobs of a server that a pool sees, and get those that it claims, oldest first.
-func (c *Claims) Bid(server string, b Bidder) []api.Job {
+// Bid updates a pool's entry and returns the jobs that are assigned to it, oldest first.
+func (c *Assignments) Bid(server string, b Bidder) []api.Job {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.leave(b.Pool, server)
 	s := c.servers[server]
 	if s == nil {
-		s = &claims{pools: map[client.ObjectKey]Bidder{}, jobs: map[jobKey]claim{}}
+		s = &assignments{pools: map[client.ObjectKey]Bidder{}, jobs: map[jobKey]claim{}}
 		c.servers[server] = s
 	}
 	s.pools[b.Pool] = b
 	return s.bid(b)
 }
 
-// Leave has a pool claim nothing any more.
-func (c *Claims) Leave(pool client.ObjectKey) {
+// Leave removes a pool and frees its jobs.
+func (c *Assignments) Leave(pool client.ObjectKey) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.leave(pool, "")
 }
 
-// Close a pool that cannot act now: it sees no job, and keeps its claims to those only that its runners were made for.
-func (c *Claims) Close(pool client.ObjectKey, pinned map[jobKey]bool) {
+// Close marks a pool as unable to act. It keeps only the pinned jobs.
+func (c *Assignments) Close(pool client.ObjectKey, pinned map[jobKey]bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, s := range c.servers {
@@ -92,8 +92,8 @@ func (c *Claims) Close(pool client.ObjectKey, pinned map[jobKey]bool) {
 	}
 }
 
-// leave all servers but one.
-func (c *Claims) leave(pool client.ObjectKey, but string) {
+// leave removes a pool from all servers but one.
+func (c *Assignments) leave(pool client.ObjectKey, but string) {
 	for url, s := range c.servers {
 		if url == but {
 			continue
@@ -106,9 +106,9 @@ func (c *Claims) leave(pool client.ObjectKey, but string) {
 	}
 }
 
-// Unserved lists the labels that keep jobs from any pool of a server, with the number of such jobs: of each job the labels
-// that the pool which is closest to it lacks, cut to a line.
-func (c *Claims) Unserved(server string, waiting []api.Job) map[string]int {
+// Unserved counts the jobs that no pool of a server matches. The key lists the labels that the closest pool lacks, cut to one
+// line.
+func (c *Assignments) Unserved(server string, waiting []api.Job) map[string]int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	n := map[string]int{}
@@ -124,8 +124,8 @@ func (c *Claims) Unserved(server string, waiting []api.Job) map[string]int {
 	return n
 }
 
-// lacks are the fewest labels of a job that a pool does not serve, false if one serves all.
-func (s *claims) lacks(runsOn []string) ([]string, bool) {
+// lacks returns the labels that the closest pool lacks for a job, or false if some pool matches.
+func (s *assignments) lacks(runsOn []string) ([]string, bool) {
 	var fewest []string
 	for _, p := range s.sorted() {
 		m := missing(p.Labels, runsOn)
@@ -139,8 +139,8 @@ func (s *claims) lacks(runsOn []string) ([]string, bool) {
 	return fewest, len(fewest) > 0
 }
 
-// drop all claims of a pool, and return those that it had room for.
-func (s *claims) drop(pool client.ObjectKey) (held map[jobKey]bool) {
+// drop frees a pool's jobs, and returns for each whether the pool had room for it.
+func (s *assignments) drop(pool client.ObjectKey) (held map[jobKey]bool) {
 	held = map[jobKey]bool{}
 	for k, c := range s.jobs {
 		if c.pool == pool {
@@ -151,8 +151,8 @@ func (s *claims) drop(pool client.ObjectKey) (held map[jobKey]bool) {
 	return held
 }
 
-// bid anew for all jobs that a pool sees.
-func (s *claims) bid(b Bidder) []api.Job {
+// bid reassigns the jobs that b sees, and returns b's share.
+func (s *assignments) bid(b Bidder) []api.Job {
 	kept := s.drop(b.Pool)
 	room := s.rooms()
 	var mine []api.Job
@@ -174,7 +174,7 @@ func (s *claims) bid(b Bidder) []api.Job {
 }
 
 // rooms are how many more jobs each pool has room for.
-func (s *claims) rooms() map[client.ObjectKey]int {
+func (s *assignments) rooms() map[client.ObjectKey]int {
 	room := map[client.ObjectKey]int{}
 	for key, p := range s.pools {
 		if p.Open {
@@ -189,10 +189,10 @@ func (s *claims) rooms() map[client.ObjectKey]int {
 	return room
 }
 
-// choose whose a job is that b sees. Kept is whether b had it, and room for it.
-func (s *claims) choose(k jobKey, j api.Job, b Bidder, room map[client.ObjectKey]int, kept bool) claim {
+// choose picks the pool for a job that b sees. kept means that b held the job before this bid.
+func (s *assignments) choose(k jobKey, j api.Job, b Bidder, room map[client.ObjectKey]int, kept bool) claim {
 	if have, ok := s.jobs[k]; ok && have.held {
-		room[have.pool]++ // It is taken off again.
+		room[have.pool]++ // The caller subtracts it again.
 		return have
 	}
 	candidates := slices.DeleteFunc(s.sorted(), func(p Bidder) bool { return !serves(p.Labels, j.RunsOn) || !p.sees(k, b) })
@@ -217,13 +217,13 @@ func (s *claims) choose(k jobKey, j api.Job, b Bidder, room map[client.ObjectKey
 	return claim{pool: candidates[0].Pool}
 }
 
-// sees reports whether a pool sees a job that b does: by the same session, or because it said so.
+// sees reports whether p also sees one of b's jobs: they share a session, or p's own bid has it.
 func (p Bidder) sees(k jobKey, b Bidder) bool {
 	return p.Session == b.Session || p.Pinned[k] || slices.ContainsFunc(p.Waiting, func(j api.Job) bool { return keyOf(queued(j)) == k })
 }
 
-// sorted pools, the oldest first.
-func (s *claims) sorted() []Bidder {
+// sorted returns the pools, oldest first.
+func (s *assignments) sorted() []Bidder {
 	all := make([]Bidder, 0, len(s.pools))
 	for _, p := range s.pools {
 		all = append(all, p)

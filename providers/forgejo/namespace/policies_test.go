@@ -38,7 +38,7 @@ type world struct {
 	clock.Clock
 	// slept is how long nothing happened.
 	slept time.Duration
-	g     *Guard
+	g     *Policies
 	calls []string
 	// reads of single objects.
 	reads int
@@ -120,10 +120,10 @@ func runner() *v1alpha1.RunnerInstance {
 }
 
 // rails that stand in a namespace, as they are.
-func (w *world) standing(ns string) []client.Object {
+func (w *world) existing(ns string) []client.Object {
 	w.t.Helper()
 	var found []client.Object
-	for _, r := range rails("acme", ns, 0) {
+	for _, r := range policyObjects("acme", ns, 0) {
 		err := w.Get(w.t.Context(), client.ObjectKeyFromObject(r), r)
 		if client.IgnoreNotFound(err) != nil {
 			w.t.Fatal(err)
@@ -150,7 +150,7 @@ func TestGuardRailsAreMadeAndLeftAlone(t *testing.T) {
 	if diff := cmp.Diff(want, w.calls); diff != "" || w.forbidden >= 0 {
 		t.Errorf("the right that the others take is first, and waited for: -want, +got:\n%s", diff)
 	}
-	all := w.standing("acme-ci")
+	all := w.existing("acme-ci")
 	for _, o := range all {
 		if o.GetLabels()[names.LabelTenant] != "acme" || o.GetLabels()[names.LabelManagedBy] != names.ManagedBy {
 			t.Errorf("%s is not labelled: %v", o.GetName(), o.GetLabels())
@@ -188,7 +188,7 @@ func TestEveryPodIsHeldIn(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			var got []networkingv1.PolicyType
-			for _, o := range w.standing("acme-ci") {
+			for _, o := range w.existing("acme-ci") {
 				p, ok := o.(*networkingv1.NetworkPolicy)
 				if !ok {
 					continue
@@ -229,7 +229,7 @@ func TestPoolsShareTheQuota(t *testing.T) {
 	if diff := cmp.Diff([]string{"delete steading-runner", "delete steading-runners", "delete steading-runners-egress", "delete steading-runners", "delete steading-runners"}, w.calls); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
-	if left := w.standing("acme-ci"); len(left) > 0 {
+	if left := w.existing("acme-ci"); len(left) > 0 {
 		t.Errorf("left: %v", left)
 	}
 }
@@ -283,7 +283,7 @@ func TestOthersObjectsAreRefused(t *testing.T) {
 	for i, kind := range []string{"RoleBinding", "ServiceAccount", "ResourceQuota", "NetworkPolicy"} {
 		for of, tenant := range map[string]string{"Nobody": "", "AnotherTenant": "globex"} {
 			t.Run(kind+"/"+of, func(t *testing.T) {
-				theirs := rails("globex", "acme-ci", 7)[i]
+				theirs := policyObjects("globex", "acme-ci", 7)[i]
 				if tenant == "" {
 					theirs.SetLabels(nil)
 					theirs.SetAnnotations(nil)
@@ -294,7 +294,7 @@ func TestOthersObjectsAreRefused(t *testing.T) {
 					t.Errorf("error %v", err)
 				}
 				must(t, w.g.Release(t.Context(), pool("linux", "acme-ci", 1)))
-				if left := w.standing("acme-ci"); len(left) != 1 || left[0].GetName() != theirs.GetName() {
+				if left := w.existing("acme-ci"); len(left) != 1 || left[0].GetName() != theirs.GetName() {
 					t.Errorf("left are %v", left)
 				}
 			})
@@ -305,7 +305,7 @@ func TestOthersObjectsAreRefused(t *testing.T) {
 func TestGuardRailsAreRepaired(t *testing.T) {
 	cases := map[string]struct {
 		reason string
-		rail   int
+		object int
 		change func(client.Object)
 	}{
 		"Subjects": {"somebody else was given the right", 0, func(o client.Object) {
@@ -339,8 +339,8 @@ func TestGuardRailsAreRepaired(t *testing.T) {
 			w := newWorld(t, ci("acme-ci"))
 			r := pool("linux", "acme-ci", 20)
 			must(t, w.g.Ensure(t.Context(), r))
-			before := w.standing("acme-ci")
-			o, _ := before[tc.rail].DeepCopyObject().(client.Object)
+			before := w.existing("acme-ci")
+			o, _ := before[tc.object].DeepCopyObject().(client.Object)
 			if tc.change == nil {
 				must(t, w.Delete(t.Context(), o))
 			} else {
@@ -349,7 +349,7 @@ func TestGuardRailsAreRepaired(t *testing.T) {
 			}
 			w.slept += again
 			must(t, w.g.Ensure(t.Context(), r))
-			after := w.standing("acme-ci")
+			after := w.existing("acme-ci")
 			if len(after) != len(before) {
 				t.Fatalf("%s: there are %d", tc.reason, len(after))
 			}
@@ -358,7 +358,7 @@ func TestGuardRailsAreRepaired(t *testing.T) {
 				o.SetManagedFields(nil)
 				return o
 			}
-			if diff := cmp.Diff(clean(before[tc.rail]), clean(after[tc.rail])); diff != "" {
+			if diff := cmp.Diff(clean(before[tc.object]), clean(after[tc.object])); diff != "" {
 				t.Errorf("%s: -before, +after:\n%s", tc.reason, diff)
 			}
 		})
@@ -405,19 +405,19 @@ func TestAFormerNamespaceStandsUntilItIsSwept(t *testing.T) {
 	r := pool("linux", "acme-new", 20)
 	r.Status.Namespaces = []string{"acme-ci", "acme-new"}
 	must(t, w.g.Ensure(t.Context(), r))
-	if n := len(w.standing("acme-ci")); n != 5 {
+	if n := len(w.existing("acme-ci")); n != 5 {
 		t.Errorf("%d guard rails stand where something may be left", n)
 	}
 	swept := r.DeepCopy()
 	swept.Status.Namespaces = []string{"acme-new"}
 	must(t, w.g.Ensure(t.Context(), swept))
-	if n := len(w.standing("acme-ci")); n != 0 {
+	if n := len(w.existing("acme-ci")); n != 0 {
 		t.Errorf("%d guard rails stand where nothing is left", n)
 	}
 
 	must(t, w.g.Ensure(t.Context(), pool("linux", "acme-ci", 20)))
 	must(t, w.g.Release(t.Context(), r))
-	if a, b := len(w.standing("acme-ci")), len(w.standing("acme-new")); a != 0 || b != 0 {
+	if a, b := len(w.existing("acme-ci")), len(w.existing("acme-new")); a != 0 || b != 0 {
 		t.Errorf("the pool is gone, and %d and %d guard rails stand", a, b)
 	}
 }
@@ -427,12 +427,12 @@ func TestANamespaceThatIsLeftIsTidied(t *testing.T) {
 	w := newWorld(t, ci("acme-ci"), ci("acme-new"), runner())
 	must(t, w.g.Ensure(t.Context(), pool("linux", "acme-ci", 20)))
 	must(t, w.g.Ensure(t.Context(), pool("linux", "acme-new", 20)))
-	if n := len(w.standing("acme-ci")); n != 5 {
+	if n := len(w.existing("acme-ci")); n != 5 {
 		t.Errorf("%d guard rails stand around a runner", n)
 	}
 	must(t, w.Delete(t.Context(), runner()))
 	must(t, w.g.Ensure(t.Context(), pool("linux", "acme-new", 20)))
-	if a, b := len(w.standing("acme-ci")), len(w.standing("acme-new")); a != 0 || b != 5 {
+	if a, b := len(w.existing("acme-ci")), len(w.existing("acme-new")); a != 0 || b != 5 {
 		t.Errorf("%d and %d guard rails stand", a, b)
 	}
 }
@@ -446,12 +446,12 @@ func TestANamespaceThatIsTakenBack(t *testing.T) {
 	must(t, w.Get(t.Context(), client.ObjectKeyFromObject(ns), ns))
 	ns.Labels = nil
 	must(t, w.Update(t.Context(), ns))
-	if err := w.g.Ensure(t.Context(), r); err == nil || len(w.standing("acme-ci")) != 5 {
-		t.Errorf("error %v, and %d guard rails", err, len(w.standing("acme-ci")))
+	if err := w.g.Ensure(t.Context(), r); err == nil || len(w.existing("acme-ci")) != 5 {
+		t.Errorf("error %v, and %d guard rails", err, len(w.existing("acme-ci")))
 	}
 	must(t, w.Delete(t.Context(), runner()))
-	if err := w.g.Ensure(t.Context(), r); !errors.As(err, new(*RefusedError)) || len(w.standing("acme-ci")) != 0 {
-		t.Errorf("error %v, and %d guard rails", err, len(w.standing("acme-ci")))
+	if err := w.g.Ensure(t.Context(), r); !errors.As(err, new(*RefusedError)) || len(w.existing("acme-ci")) != 0 {
+		t.Errorf("error %v, and %d guard rails", err, len(w.existing("acme-ci")))
 	}
 }
 

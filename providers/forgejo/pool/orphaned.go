@@ -11,27 +11,27 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/server"
 )
 
-// forsaken are the runners of a server, or of a scope, that the pool does not watch any more and that says nothing of them: it was
-// moved, renamed or deleted, or the token is another user's. They would hold their slots for ever, since without an answer there is no verdict; so they are
-// deleted, as they were if the pool was. One with a job in hand has its time first.
-func forsaken(s State) []string {
-	if s.Look == nil {
-		return nil // Who says that the server of now is there?
+// orphaned names the runners whose server or scope the pool has left and that cannot be queried any more, for example after a
+// rename or a change of the token's user. They can get no verdict and would hold their slots forever, so they are deleted. A busy
+// one first gets its job timeout.
+func orphaned(s State) []string {
+	if s.Listing == nil {
+		return nil // The pool's new server may not work either.
 	}
 	var names []string
 	for n := range s.Instances {
 		i := &s.Instances[n]
-		if !judged(i) && i.DeletionTimestamp == nil && left(i, s) && unheard(i, s.Now) && (!inHand(i) || overdue(i, s.Now)) {
+		if !judged(i) && i.DeletionTimestamp == nil && left(i, s) && unheard(i, s.Now) && (!hasJob(i) || overdue(i, s.Now)) {
 			names = append(names, i.Name)
 		}
 	}
 	return names
 }
 
-// left reports whether the pool does not look any more where a runner is.
+// left reports whether the pool now polls another server, scope or user than the runner's.
 func left(i *forgejov1.RunnerInstance, s State) bool {
 	r := i.Status.AtProvider.Registration
-	return elsewhere(i, s.Settings.Forgejo) || s.Look.User != 0 && r != nil && r.OwnerID != 0 && r.OwnerID != s.Look.User
+	return elsewhere(i, s.Settings.Forgejo) || s.Listing.User != 0 && r != nil && r.OwnerID != 0 && r.OwnerID != s.Listing.User
 }
 
 // elsewhere reports whether a runner is of another server or scope.
@@ -39,13 +39,13 @@ func elsewhere(i *forgejov1.RunnerInstance, now steading.ForgejoServer) bool {
 	return !server.Same(i.Spec.ForProvider.Config.Forgejo, now)
 }
 
-// unheard reports whether nothing could be learned about a runner for a while.
+// unheard reports whether a runner's reconciles have been failing for a while.
 func unheard(i *forgejov1.RunnerInstance, now time.Time) bool {
 	c := i.GetCondition(xpv2.TypeSynced)
 	return c.Status == corev1.ConditionFalse && now.Sub(c.LastTransitionTime.Time) >= stuck
 }
 
-// overdue reports whether a runner with a job in hand has had it for as long as it may.
+// overdue reports whether a busy runner has exceeded its job timeout.
 func overdue(i *forgejov1.RunnerInstance, now time.Time) bool {
 	since := i.CreationTimestamp.Time
 	if active := i.Status.AtProvider.ActiveTime; active != nil {

@@ -54,7 +54,7 @@ func TestOnePoolClaimsAJob(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			c, got := NewClaims(), map[string]int{}
+			c, got := NewAssignments(), map[string]int{}
 			for _, b := range tc.bids {
 				if b.Waiting == nil {
 					b.Waiting = jobs(2)
@@ -72,7 +72,7 @@ func TestOnePoolClaimsAJob(t *testing.T) {
 }
 
 func TestClaimsOfAPoolThatLeavesAreFree(t *testing.T) {
-	c := NewClaims()
+	c := NewAssignments()
 	waiting := func(b *Bidder) { b.Waiting = jobs(2) }
 	c.Bid("https://git.example.com", bidder("a-old", 0, waiting))
 	if mine := c.Bid("https://git.example.com", bidder("a-young", 1, waiting)); len(mine) != 0 {
@@ -89,7 +89,7 @@ func TestClaimsOfAPoolThatLeavesAreFree(t *testing.T) {
 }
 
 func TestLabelsThatNobodyServes(t *testing.T) {
-	c := NewClaims()
+	c := NewAssignments()
 	runsOn := func(l ...string) func(*api.Job) { return func(j *api.Job) { j.RunsOn = l } }
 	c.Bid("s", bidder("a-old", 0, func(b *Bidder) { b.Labels = []string{"docker", "arm"} }))
 	c.Bid("s", bidder("a-young", 1, func(b *Bidder) { b.Labels = []string{"gpu"} }))

@@ -22,12 +22,12 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Guard keeps the guard rails of job namespaces.
-type Guard struct {
+// Policies maintains the policy objects of job namespaces.
+type Policies struct {
 	client client.Client
 	// cached reads Runners, RunnerInstances and the metadata of namespaces.
 	cached client.Reader
-	// uncached reads guard rails, where the provider has the right to.
+	// uncached reads the policy objects, since the provider's rights are per namespace.
 	uncached client.Reader
 	clock    clock.Clock
 	// apiServerPorts are open to runners besides the usual ones.
@@ -37,36 +37,36 @@ type Guard struct {
 	tenants map[string]*tenantState
 }
 
-// A tenantState is what the guard remembers of one tenant's namespaces.
+// A tenantState caches what is known about one tenant's namespaces.
 type tenantState struct {
-	// mu is held by one of the tenant's pools at a time: they share guard rails. Other tenants do not wait for it.
+	// mu serializes the tenant's pools, which share policy objects. Other tenants do not wait for it.
 	mu sync.Mutex
-	// stood are the guard rails that were found as they should be, and down the namespaces whose were taken down, by name.
-	stood map[string]standing
-	down  map[string]types.UID
+	// verified has the namespaces whose policy objects were correct, and down those that were cleaned up.
+	verified map[string]verification
+	down     map[string]types.UID
 }
 
-// standing guard rails, as they were found.
-type standing struct {
+// A verification records when a namespace's policy objects were correct, and for which inputs.
+type verification struct {
 	namespace types.UID
 	most      int64
 	engines   bool
 	at        time.Time
 }
 
-// again is how often guard rails are looked at that stand: nobody but the provider and operators may change them.
+// again is how long a verification is trusted. Only the provider and operators can change the objects.
 const again = 5 * time.Minute
 
-// New returns a guard that writes and reads with c, and reads uncached with r.
-func New(c client.Client, r client.Reader, clk clock.Clock, apiServerPorts ...uint16) *Guard {
-	return &Guard{client: c, cached: c, uncached: r, clock: clk, apiServerPorts: apiServerPorts, tenants: map[string]*tenantState{}}
+// New returns Policies that write and read with c, and read uncached with r.
+func New(c client.Client, r client.Reader, clk clock.Clock, apiServerPorts ...uint16) *Policies {
+	return &Policies{client: c, cached: c, uncached: r, clock: clk, apiServerPorts: apiServerPorts, tenants: map[string]*tenantState{}}
 }
 
-func (g *Guard) of(tenant string) *tenantState {
+func (g *Policies) of(tenant string) *tenantState {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.tenants[tenant] == nil {
-		g.tenants[tenant] = &tenantState{stood: map[string]standing{}, down: map[string]types.UID{}}
+		g.tenants[tenant] = &tenantState{verified: map[string]verification{}, down: map[string]types.UID{}}
 	}
 	return g.tenants[tenant]
 }
@@ -84,9 +84,9 @@ func refused(format string, args ...any) error {
 	return &RefusedError{message: fmt.Sprintf(format, args...)}
 }
 
-// Ensure that the pool may make runners in its job namespace, and that the guard rails stand there as they should. The error
-// is a [RefusedError] when it may not.
-func (g *Guard) Ensure(ctx context.Context, r *v1alpha1.Runner) error {
+// Ensure checks that the pool may use its job namespace, and creates or repairs the policy objects there. It returns a
+// [RefusedError] if the pool may not.
+func (g *Policies) Ensure(ctx context.Context, r *v1alpha1.Runner) error {
 	t := g.of(r.Spec.ForProvider.Identity.Tenant)
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -99,33 +99,33 @@ func (g *Guard) Ensure(ctx context.Context, r *v1alpha1.Runner) error {
 	uid, err := g.given(ctx, tenant, ns)
 	if err != nil {
 		if errors.As(err, new(*RefusedError)) && !users.occupied(ns) {
-			// It may have been given once, and taken back.
-			err = errors.Join(err, g.takeDown(ctx, tenant, ns))
+			// The operator may have taken the namespace back.
+			err = errors.Join(err, g.removeAll(ctx, tenant, ns))
 		}
 		return err
 	}
-	want := standing{namespace: uid, most: users.most[ns], engines: users.onEngines(ns), at: g.clock.Now()}
-	if !t.stands(ns, want, users) {
-		if err := g.putUp(ctx, tenant, ns, users); err != nil {
+	want := verification{namespace: uid, most: users.most[ns], engines: users.onEngines(ns), at: g.clock.Now()}
+	if !t.recentlyVerified(ns, want, users) {
+		if err := g.applyAll(ctx, tenant, ns, users); err != nil {
 			return errors.Wrapf(err, "cannot hold runners in in namespace %s", ns)
 		}
-		t.stood[ns] = want
+		t.verified[ns] = want
 	}
 	return g.tidy(ctx, tenant, users)
 }
 
-// stands reports whether the guard rails were found as they are wanted a short time ago, and no runner has failed since for
-// what may be one that is missing.
-func (t *tenantState) stands(ns string, want standing, u *users) bool {
-	have, ok := t.stood[ns]
+// recentlyVerified reports whether the last verification still holds. A runner that failed to start since then voids it, because
+// a policy object may be missing.
+func (t *tenantState) recentlyVerified(ns string, want verification, u *users) bool {
+	have, ok := t.verified[ns]
 	at := have.at
 	have.at = want.at
 	return ok && have == want && want.at.Sub(at) < again && !u.failedSince(ns, at)
 }
 
-// Release the job namespace of a pool that goes, whose runners are gone, and those that it had before. The guard rails go with
-// the last pool that names it. A namespace that is gone, or about to, is no error.
-func (g *Guard) Release(ctx context.Context, r *v1alpha1.Runner) error {
+// Release gives up the current and former job namespaces of a deleted pool, whose runners must be gone. The last pool to leave
+// removes the policy objects. A missing or terminating namespace is no error.
+func (g *Policies) Release(ctx context.Context, r *v1alpha1.Runner) error {
 	t := g.of(r.Spec.ForProvider.Identity.Tenant)
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -140,25 +140,25 @@ func (g *Guard) Release(ctx context.Context, r *v1alpha1.Runner) error {
 	return err
 }
 
-func (g *Guard) release(ctx context.Context, tenant, ns string, users *users) error {
+func (g *Policies) release(ctx context.Context, tenant, ns string, users *users) error {
 	if !users.any(ns) {
-		return g.takeDown(ctx, tenant, ns)
+		return g.removeAll(ctx, tenant, ns)
 	}
 	if most, named := users.most[ns]; !named || most == 0 {
-		return nil // What is left there is another pool's to sweep.
+		return nil // Another pool sweeps what is left.
 	}
 	if _, err := g.given(ctx, tenant, ns); err != nil {
 		var no *RefusedError
 		if errors.As(err, &no) {
-			return nil // Another pool's to tell.
+			return nil // The remaining pools report this.
 		}
 		return err
 	}
-	return g.putUp(ctx, tenant, ns, users)
+	return g.applyAll(ctx, tenant, ns, users)
 }
 
-// given is the UID of a namespace that was given to the tenant's runners. The error is a [RefusedError] when it was not.
-func (g *Guard) given(ctx context.Context, tenant, name string) (types.UID, error) {
+// given returns the namespace's UID if an operator gave it to the tenant's runners, or else a [RefusedError].
+func (g *Policies) given(ctx context.Context, tenant, name string) (types.UID, error) {
 	ns := &metav1.PartialObjectMetadata{}
 	ns.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Namespace"))
 	err := g.cached.Get(ctx, client.ObjectKey{Name: name}, ns)
@@ -183,20 +183,20 @@ func (g *Guard) given(ctx context.Context, tenant, name string) (types.UID, erro
 	}
 }
 
-// ofTheCluster reports whether a namespace is Kubernetes' or Crossplane's, which nobody should be told to give away.
+// ofTheCluster reports whether a namespace belongs to Kubernetes or Crossplane. Messages must not suggest labelling those.
 func ofTheCluster(name string) bool {
 	return name == metav1.NamespaceDefault || name == names.CrossplaneNamespace || strings.HasPrefix(name, "kube-")
 }
 
-// users are who needs guard rails, of one tenant, by namespace.
+// users are one tenant's pools and runners, which need policy objects.
 type users struct {
 	runners   map[string]*v1alpha1.Runner
 	instances []v1alpha1.RunnerInstance
-	// most is how many runners the pools that name a namespace may have.
+	// most is the sum of the pools' maxRunners, by namespace.
 	most map[string]int64
 }
 
-func (g *Guard) usersOf(ctx context.Context, tenant string) (*users, error) {
+func (g *Policies) usersOf(ctx context.Context, tenant string) (*users, error) {
 	u := &users{runners: map[string]*v1alpha1.Runner{}, most: map[string]int64{}}
 	of := []client.ListOption{client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: tenant}}
 	rs, is := &v1alpha1.RunnerList{}, &v1alpha1.RunnerInstanceList{}
@@ -214,13 +214,13 @@ func (g *Guard) usersOf(ctx context.Context, tenant string) (*users, error) {
 	return u, nil
 }
 
-// runner is how the pool at hand is now.
+// runner replaces the cached copy of a pool with r.
 func (u *users) runner(r *v1alpha1.Runner) {
 	u.runners[r.Name] = r
 	u.count()
 }
 
-// without a pool that goes.
+// without removes a deleted pool and its runners.
 func (u *users) without(r *v1alpha1.Runner) {
 	delete(u.runners, r.Name)
 	u.instances = slices.DeleteFunc(u.instances, func(i v1alpha1.RunnerInstance) bool { return i.Spec.ForProvider.Pool.Name == r.Name })
@@ -233,7 +233,7 @@ func (u *users) count() {
 		s := r.Spec.ForProvider.Settings
 		u.most[s.JobNamespace] += int64(s.MaxRunners)
 		for _, former := range r.JobNamespaces() {
-			u.most[former] += 0 // It is not swept yet.
+			u.most[former] += 0 // Keeps the key until the namespace is swept.
 		}
 	}
 }
@@ -248,7 +248,7 @@ func (u *users) onEngines(ns string) bool {
 	return false
 }
 
-// failedSince reports whether a runner in the namespace failed after a time before it had a job.
+// failedSince reports whether a runner in the namespace has failed to start since t.
 func (u *users) failedSince(ns string, t time.Time) bool {
 	return slices.ContainsFunc(u.instances, func(i v1alpha1.RunnerInstance) bool {
 		o := i.Status.AtProvider
@@ -257,7 +257,7 @@ func (u *users) failedSince(ns string, t time.Time) bool {
 	})
 }
 
-// occupied reports whether a runner is in the namespace, be it history that is to be deleted one day.
+// occupied reports whether the namespace holds a runner, even a finished one.
 func (u *users) occupied(ns string) bool {
 	return slices.ContainsFunc(u.instances, func(i v1alpha1.RunnerInstance) bool { return i.Spec.ForProvider.Config.JobNamespace == ns })
 }
@@ -268,9 +268,8 @@ func (u *users) any(ns string) bool {
 	return named || u.occupied(ns)
 }
 
-// tidy takes the guard rails off the namespaces that were given to the tenant and that nobody needs any more, as when a pool
-// names another one.
-func (g *Guard) tidy(ctx context.Context, tenant string, u *users) error {
+// tidy removes the policy objects from the tenant's unused namespaces, for example after a pool has moved.
+func (g *Policies) tidy(ctx context.Context, tenant string, u *users) error {
 	l := &metav1.PartialObjectMetadataList{}
 	l.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("NamespaceList"))
 	if err := g.cached.List(ctx, l, client.MatchingLabels{names.LabelRunnersFor: tenant}); err != nil {
@@ -280,7 +279,7 @@ func (g *Guard) tidy(ctx context.Context, tenant string, u *users) error {
 		if down, ok := g.of(tenant).down[ns.Name]; u.any(ns.Name) || ok && down == ns.UID {
 			continue
 		}
-		if err := g.takeDown(ctx, tenant, ns.Name); err != nil {
+		if err := g.removeAll(ctx, tenant, ns.Name); err != nil {
 			return err
 		}
 		g.of(tenant).down[ns.Name] = ns.UID

@@ -11,30 +11,30 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/child"
 )
 
-// doublings of the time until the next try: at 30 seconds between looks that is 16 minutes.
+// doublings caps the backoff. With a poll interval of 30 seconds, the longest delay is 16 minutes.
 const doublings = 5
 
-// A Tally counts the tries that failed without a job since a runner got through. Runners that were made before it was known
-// that one of them fails are one try: they most likely fail for the same reason, and say nothing of what was changed since.
-type Tally struct {
-	// Verdicts that were counted, ever.
+// A Backoff counts the failed starts since a runner last completed a job. Runners created before a failure was known count as one
+// attempt: they probably fail for the same reason, and say nothing about later fixes.
+type Backoff struct {
+	// Verdicts is the total number of verdicts counted.
 	Verdicts int64
 	// Failures in a row.
 	Failures int32
 	// Raised is what Verdicts was when Failures last grew.
 	Raised int64
-	// Next is when runners are made again. Zero: nothing holds them back.
+	// Next is when runners may be created again. Zero: now.
 	Next time.Time
 }
 
-// count one more verdict.
-func (t Tally) count(i *forgejov1.RunnerInstance, interval time.Duration) Tally {
+// count returns the backoff after one more verdict.
+func (t Backoff) count(i *forgejov1.RunnerInstance, interval time.Duration) Backoff {
 	t.Verdicts++
 	o := i.Status.AtProvider
 	switch {
 	case o.Reason == forgejov1.RunnerConsumed:
 		t.Failures, t.Next = 0, time.Time{}
-	case fruitless(i) && madeAt(i, t) >= t.Raised:
+	case failedToStart(i) && madeAt(i, t) >= t.Raised:
 		t.Failures++
 		t.Raised = t.Verdicts
 		if o.CompletionTime != nil {
@@ -44,9 +44,9 @@ func (t Tally) count(i *forgejov1.RunnerInstance, interval time.Duration) Tally 
 	return t
 }
 
-// madeAt is how many verdicts the pool had counted when a runner was made. Numbers are compared and not times, since clocks
-// differ. One of which it is not known counts as made just now.
-func madeAt(i *forgejov1.RunnerInstance, t Tally) int64 {
+// madeAt returns the pool's verdict count at a runner's creation, or the current count if that is unknown. Counts are compared
+// instead of times, because clocks differ.
+func madeAt(i *forgejov1.RunnerInstance, t Backoff) int64 {
 	n, err := strconv.ParseInt(i.Annotations[names.AnnotationMadeAt], 10, 64)
 	if err != nil {
 		return t.Verdicts
@@ -54,14 +54,13 @@ func madeAt(i *forgejov1.RunnerInstance, t Tally) int64 {
 	return n
 }
 
-// delay after so many failures.
 func delay(interval time.Duration, failures int32) time.Duration {
 	return interval << min(max(0, failures), doublings)
 }
 
-// fruitless reports whether a runner failed without ever having had a job, by its own doing. One that waited for a job until
-// its time was over did what it was made for: the job may have been cancelled.
-func fruitless(i *forgejov1.RunnerInstance) bool {
+// failedToStart reports whether a runner failed by its own fault before it had a job. A timeout while waiting does not count,
+// since the job may have been cancelled.
+func failedToStart(i *forgejov1.RunnerInstance) bool {
 	o := i.Status.AtProvider
 	if o.ActiveTime != nil {
 		return false
@@ -79,8 +78,8 @@ func fruitless(i *forgejov1.RunnerInstance) bool {
 	}
 }
 
-// mark of a tally on the record that it counted last.
-func (t Tally) mark() string {
+// mark encodes the backoff for the annotation on the RunnerInstance that was just counted.
+func (t Backoff) mark() string {
 	next := int64(0)
 	if !t.Next.IsZero() {
 		next = t.Next.Unix()
@@ -88,14 +87,14 @@ func (t Tally) mark() string {
 	return fmt.Sprintf("%d %d %d %d", t.Verdicts, t.Failures, next, t.Raised)
 }
 
-// tallyOf a mark, false if it is none.
-func tallyOf(mark string) (Tally, bool) {
+// parseBackoff is the inverse of mark.
+func parseBackoff(mark string) (Backoff, bool) {
 	var (
-		t    Tally
+		t    Backoff
 		next int64
 	)
 	if n, err := fmt.Sscanf(mark, "%d %d %d %d", &t.Verdicts, &t.Failures, &next, &t.Raised); err != nil || n != 4 {
-		return Tally{}, false
+		return Backoff{}, false
 	}
 	if next != 0 {
 		t.Next = time.Unix(next, 0).UTC()
@@ -103,17 +102,18 @@ func tallyOf(mark string) (Tally, bool) {
 	return t, true
 }
 
-// counted reports whether a runner's verdict was.
+// counted reports whether a runner's verdict has been counted.
 func counted(i *forgejov1.RunnerInstance) bool {
-	_, ok := tallyOf(i.Annotations[names.AnnotationCounted])
+	_, ok := parseBackoff(i.Annotations[names.AnnotationCounted])
 	return ok
 }
 
-// tallied is the tally by what is on record: the status has it, unless the provider ended between a mark and the status.
-func tallied(status Tally, instances []forgejov1.RunnerInstance) Tally {
+// latestBackoff returns the newest backoff in the status and the annotations. An annotation is newer if the provider stopped
+// before it wrote the status.
+func latestBackoff(status Backoff, instances []forgejov1.RunnerInstance) Backoff {
 	last := status
 	for n := range instances {
-		if t, ok := tallyOf(instances[n].Annotations[names.AnnotationCounted]); ok && t.Verdicts > last.Verdicts {
+		if t, ok := parseBackoff(instances[n].Annotations[names.AnnotationCounted]); ok && t.Verdicts > last.Verdicts {
 			last = t
 		}
 	}

@@ -21,8 +21,9 @@ import (
 	"github.com/steading-dev/steading/providers/internal/referred"
 )
 
-// rails are the objects that hold the runners of a namespace in, the provider's own right first: by that it makes the others.
-func rails(tenant, ns string, most int64, apiServerPorts ...uint16) []client.Object {
+// policyObjects returns the objects that confine a namespace's runners. The provider's RoleBinding comes first, because it allows
+// creating the others.
+func policyObjects(tenant, ns string, most int64, apiServerPorts ...uint16) []client.Object {
 	all := []client.Object{spawner(ns), account(ns), quota(ns, most), egress(ns, apiServerPorts), ingress(ns)}
 	for _, r := range all {
 		stamp(r, tenant)
@@ -30,7 +31,7 @@ func rails(tenant, ns string, most int64, apiServerPorts ...uint16) []client.Obj
 	return all
 }
 
-// stamp what is a tenant's, and of no one pool.
+// stamp marks an object as the tenant's. It has no composite, since pools share it.
 func stamp(o client.Object, tenant string) {
 	kit.Stamp(o, runtimev1.Identity{Tenant: tenant})
 	for _, m := range []map[string]string{o.GetLabels(), o.GetAnnotations()} {
@@ -38,14 +39,13 @@ func stamp(o client.Object, tenant string) {
 	}
 }
 
-// ours reports whether the guard made an object for a tenant.
 func ours(o client.Object, tenant string) bool {
 	return kit.Stamped(o, runtimev1.Identity{Tenant: tenant})
 }
 
 func meta(ns, name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: ns, Name: name} }
 
-// spawner is the provider's right to make runners.
+// spawner is the RoleBinding that lets the provider create runners.
 func spawner(ns string) client.Object {
 	return referred.Right(names.ProviderForgejo, ns, names.RunnerSpawner, names.RunnerSpawnerRole, runtimev1.Identity{})
 }
@@ -66,7 +66,7 @@ func account(ns string) client.Object {
 	}
 }
 
-// quota of as many pods as there may be runners. It is the last line: pools count for themselves.
+// quota allows one pod for each possible runner. It is a backstop: pools enforce their own limits.
 func quota(ns string, most int64) client.Object {
 	return &corev1.ResourceQuota{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ResourceQuota"},
@@ -75,8 +75,8 @@ func quota(ns string, most int64) client.Object {
 	}
 }
 
-// egress lets pods reach everything but addresses where clouds and nodes give their own credentials away. It is for all pods of the
-// namespace: those that fill the disks of virtual machines fetch what a template says, and carry no label of ours.
+// egress blocks the metadata services. It selects all pods, because CDI's importer pods fetch URLs from the template and carry no
+// label of ours.
 func egress(ns string, apiServerPorts []uint16) client.Object {
 	return policy(ns, names.RunnerEgress, networkingv1.NetworkPolicySpec{
 		PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeEgress},
@@ -84,7 +84,7 @@ func egress(ns string, apiServerPorts []uint16) client.Object {
 	})
 }
 
-// ingress lets nobody in to runners. What an operator runs beside them, as a cache, is not a runner.
+// ingress blocks all traffic to runners. Other pods in the namespace, such as an operator's cache, stay reachable.
 func ingress(ns string) client.Object {
 	return policy(ns, names.RunnerGuard, networkingv1.NetworkPolicySpec{
 		PodSelector: metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{{Key: names.LabelRunner, Operator: metav1.LabelSelectorOpExists}}},
@@ -100,11 +100,11 @@ func policy(ns, name string, spec networkingv1.NetworkPolicySpec) client.Object 
 	}
 }
 
-// putUp the guard rails, or repair them.
-func (g *Guard) putUp(ctx context.Context, tenant, ns string, u *users) error {
-	delete(g.of(tenant).stood, ns)
+// applyAll creates or repairs the policy objects.
+func (g *Policies) applyAll(ctx context.Context, tenant, ns string, u *users) error {
+	delete(g.of(tenant).verified, ns)
 	delete(g.of(tenant).down, ns)
-	for _, r := range rails(tenant, ns, u.most[ns], g.apiServerPorts...) {
+	for _, r := range policyObjects(tenant, ns, u.most[ns], g.apiServerPorts...) {
 		made, err := g.put(ctx, tenant, r)
 		if err != nil {
 			return err
@@ -121,22 +121,22 @@ func (g *Guard) putUp(ctx context.Context, tenant, ns string, u *users) error {
 	return err
 }
 
-// put up one rail, and report whether it had to be made or repaired.
-func (g *Guard) put(ctx context.Context, tenant string, rail client.Object) (made bool, _ error) {
-	changes, err := keep.Diff(ctx, g.uncached, rail)
+// put creates or repairs one object, and reports whether that was needed.
+func (g *Policies) put(ctx context.Context, tenant string, object client.Object) (made bool, _ error) {
+	changes, err := keep.Diff(ctx, g.uncached, object)
 	if err != nil || len(changes) == 0 {
 		return false, err
 	}
 	if have := changes[0].Have; have != nil && !ours(have, tenant) {
-		return false, errors.Errorf("%s exists and was not made for the runners of tenant %s, so it is not changed: ask an operator to delete it", keep.Describe(rail), tenant)
+		return false, errors.Errorf("%s exists and was not made for the runners of tenant %s, so it is not changed: ask an operator to delete it", keep.Describe(object), tenant)
 	}
 	return true, changes[0].Write(ctx, g.client)
 }
 
-// takeDown the guard rails that are ours, the provider's own right last. Where it has none there is nothing left that is ours.
-func (g *Guard) takeDown(ctx context.Context, tenant, ns string) error {
-	delete(g.of(tenant).stood, ns)
-	all := rails(tenant, ns, 0)
+// removeAll deletes our policy objects. The provider's RoleBinding goes last, so its absence means that nothing is left.
+func (g *Policies) removeAll(ctx context.Context, tenant, ns string) error {
+	delete(g.of(tenant).verified, ns)
+	all := policyObjects(tenant, ns, 0)
 	right := all[0]
 	if _, found, err := keep.Find(ctx, g.uncached, right); !found {
 		return unlessRefused(err)
@@ -149,16 +149,16 @@ func (g *Guard) takeDown(ctx context.Context, tenant, ns string) error {
 	return nil
 }
 
-// remove one rail, if it is there and ours.
-func (g *Guard) remove(ctx context.Context, tenant string, rail client.Object) error {
-	have, found, err := keep.Find(ctx, g.uncached, rail)
+// remove deletes an object if it exists and is ours.
+func (g *Policies) remove(ctx context.Context, tenant string, object client.Object) error {
+	have, found, err := keep.Find(ctx, g.uncached, object)
 	if found && ours(have, tenant) {
 		err = keep.Delete(ctx, g.client, have)
 	}
 	return unlessRefused(err)
 }
 
-// unlessRefused is an error, nil if it says that there is nothing, or no right to it: in a namespace that goes neither is left.
+// unlessRefused drops NotFound and Forbidden, which are expected in a terminating namespace.
 func unlessRefused(err error) error {
 	if kerrors.IsNotFound(err) || kerrors.IsForbidden(err) {
 		return nil
