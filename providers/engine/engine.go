@@ -96,7 +96,7 @@ type Images interface {
 	Image(ctx context.Context, name string) (Image, error)
 	// ListImages returns all.
 	ListImages(ctx context.Context) ([]Image, error)
-	// RemoteDigest asks the registry what a name stands for: sha256:hex.
+	// RemoteDigest asks the registry for an image's digest, as sha256:hex.
 	RemoteDigest(ctx context.Context, name string, logins Logins) (string, error)
 	// Pull fetches an image.
 	Pull(ctx context.Context, name string, logins Logins) error
@@ -122,7 +122,7 @@ type Networks interface {
 	Disconnect(ctx context.Context, id, network string) error
 }
 
-// A Node is what a machine says of itself.
+// A Node describes a machine, as the machine reports it.
 type Node struct {
 	Type, Version   string
 	CPUs            int64

@@ -92,7 +92,7 @@ const (
 	Suspended
 )
 
-// A Workload is what a node says of one.
+// A Workload is a workload's state as its node reports it.
 type Workload struct {
 	ID       string
 	Revision string

@@ -52,7 +52,7 @@ func (p *pinnedReader) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// explain an error of age, which may hide that of the file.
+// explain prefers the file's own error, which age's error may hide.
 func (p *pinnedReader) explain(err error) error {
 	if p.err != nil {
 		return p.err

@@ -8,7 +8,7 @@ import (
 // A Reason says why a bundle is refused.
 type Reason string
 
-// The reasons. Another try with the same bundle and keys gives the same one.
+// These reasons are permanent: a retry with the same bundle and keys fails the same way.
 const (
 	BundleNotFound   Reason = "BundleNotFound"
 	BundleIncomplete Reason = "BundleIncomplete"

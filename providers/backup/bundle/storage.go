@@ -38,7 +38,7 @@ type Storage interface {
 // An Entry is a bundle in a bucket.
 type Entry struct {
 	ID string
-	// Complete says that it has a manifest. Without one it is being written or deleted, or that was broken off.
+	// Complete means that it has a manifest. Otherwise a write or a deletion is running, or was interrupted.
 	Complete bool
 }
 
@@ -61,7 +61,8 @@ func List(ctx context.Context, s Source, dir string) ([]Entry, error) {
 	return entries, nil
 }
 
-// Delete a bundle with all else in its folder, except other bundles. The manifest goes first, so that what is left never looks complete.
+// Delete removes everything in a bundle's folder except other bundles. The manifest goes first, so a partly deleted bundle never
+// looks complete.
 func Delete(ctx context.Context, s Storage, id string) error {
 	if err := checkPath(id); err != nil {
 		return err

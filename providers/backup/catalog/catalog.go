@@ -1,6 +1,6 @@
 // Package catalog finds a tenant's bundles in the bucket that the operator has configured.
 //
-// The bucket is the truth. A bundle is found and restored without any object, and one that has no TenantExport gets one.
+// The bucket is the source of truth. A bundle can be restored without a TenantExport, and a missing one is recreated.
 package catalog
 
 import (
@@ -101,7 +101,7 @@ func (c *Catalog) Recipients() []string {
 	return slices.Concat([]string{c.Keys.Recipient()}, c.Config.Recipients, c.Settings.Recipients)
 }
 
-// Check says why no bundle could be written now.
+// Check returns an error if a bundle could not be written now.
 func (c *Catalog) Check(ctx context.Context) error {
 	if _, err := bundle.ParseRecipients(c.Recipients()); err != nil {
 		return errors.Wrap(err, "cannot encrypt to the platform's key, the config's recipients and the Tenant's, in this order")

@@ -100,7 +100,7 @@ func (c *Catalog) MarkReadBack(ctx context.Context, id string, at time.Time) err
 	return c.Bucket.Put(ctx, bundle.Key(id, readBackFile), text, text.Size())
 }
 
-// readBack returns that time, or zero.
+// readBack returns when a bundle was verified, or zero.
 func (c *Catalog) readBack(ctx context.Context, id string) (time.Time, error) {
 	r, err := c.Bucket.Get(ctx, bundle.Key(id, readBackFile))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -110,6 +110,6 @@ func (c *Catalog) readBack(ctx context.Context, id string) (time.Time, error) {
 		return time.Time{}, err
 	}
 	text, err := io.ReadAll(io.LimitReader(r, 64))
-	at, _ := time.Parse(time.RFC3339, string(text)) // Anything else proves nothing.
+	at, _ := time.Parse(time.RFC3339, string(text)) // An invalid time means not verified.
 	return at, errors.Join(err, r.Close())
 }

@@ -75,7 +75,7 @@ func (s syncer) Reconcile(ctx context.Context, req reconcile.Request) (reconcile
 }
 
 func (s syncer) sync(ctx context.Context, c *Catalog) error {
-	// The bucket comes first: an export names its bundle before it writes any of it.
+	// List the bucket first: an export records its bundle's name before it writes any file.
 	entries, err := bundle.List(ctx, c.Bucket, c.Tenant.Tenant)
 	exports := &v1alpha1.TenantExportList{}
 	if err := cmp.Or(err, s.Client.List(ctx, exports, client.InNamespace(names.TenantNamespace(c.Tenant.Tenant)))); err != nil {

@@ -16,7 +16,7 @@ const maxMissed = 1000
 // epoch is where the checks of a schedule begin, so that they do not depend on the day.
 var epoch = time.Date(2024, 1, 1, 0, 0, 0, 0, time.UTC)
 
-// A Schedule is a cron expression in a time zone. A time of day that a change of the clocks skips or repeats comes once.
+// A Schedule is a cron expression in a time zone. A time that daylight saving skips or repeats fires exactly once.
 type Schedule struct {
 	// wall works on the zone's wall clock, written as UTC.
 	wall cron.Schedule

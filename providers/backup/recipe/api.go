@@ -20,7 +20,7 @@ import (
 // An object is JSON whose fields pass through unread.
 type object = map[string]any
 
-// An api is a component's HTTP server. It is spoken to by TLS if the store has the option ca.
+// An api is a client of a component's HTTP server. It uses TLS if the store has the option ca.
 type api struct {
 	base      string
 	transport *http.Transport

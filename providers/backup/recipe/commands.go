@@ -5,7 +5,7 @@ import (
 	"io"
 )
 
-// commands is the recipe of a store that brings its own.
+// commands is the recipe of a store that declares its own dump and restore commands.
 type commands struct{ target Target }
 
 func (commands) Login(context.Context) error { return nil }

@@ -58,7 +58,7 @@ func (k keycloak) Login(ctx context.Context) error {
 	return nil
 }
 
-// call logs in again when the token has expired, which takes a minute.
+// call logs in again when the token has expired. Tokens last a minute.
 func (k keycloak) call(ctx context.Context, request string, in, out any) error {
 	if err := k.server.call(ctx, request, in, out); statusOf(err) != http.StatusUnauthorized {
 		return err
@@ -178,7 +178,7 @@ func (k keycloak) Restore(ctx context.Context, r io.Reader) error {
 	return batches(dump, keycloakPage, func(users []json.RawMessage) error { return add(object{"users": users}) })
 }
 
-// create sends the realm and its users in one request. Only so do they keep their IDs, by which applications know them.
+// create sends the realm and its users in one request. That is the only way to keep the user IDs, which applications refer to.
 func (k keycloak) create(ctx context.Context, realm object, users io.Reader) error {
 	all, _ := realm["users"].([]any)
 	err := batches(users, 1, func(user []json.RawMessage) error {

@@ -44,7 +44,7 @@ func (o *openBao) Login(ctx context.Context) error {
 	return nil
 }
 
-// Check takes a sealed server for a working one: after a restore it waits for its old keys.
+// Check accepts a sealed server, because after a restore it waits for its old unseal keys.
 func (o *openBao) Check(context.Context) error {
 	if !o.seal.Initialized {
 		return errors.New("the server is not initialized")

@@ -30,7 +30,7 @@ type Recipe interface {
 	Check(ctx context.Context) error
 }
 
-// A Target is a store and the way to it.
+// A Target is a store and how to reach it.
 type Target struct {
 	Store stores.Store
 	// Host is the server, with or without a port. Dir is where the volume is mounted.

@@ -11,7 +11,8 @@ import (
 	"syscall"
 )
 
-// run a program of the image. If its input breaks, it is killed before it can take that for the end and commit half of the data.
+// run executes a program of the image. If reading the input fails, it kills the program, which would otherwise see EOF and commit
+// half of the data.
 func (t Target) run(ctx context.Context, in io.Reader, out io.Writer, command ...string) error {
 	program := t.lookPath(command[0])
 	if program == "" {

@@ -58,7 +58,7 @@ func (p *pieceWriter) Write(b []byte) (int, error) {
 
 func pieceName(section string, i int) string { return fmt.Sprintf("%s/%08d", section, i) }
 
-// sections reads them in the order in which they were written.
+// sections reads an archive's sections in the order in which they were written.
 type sections struct {
 	archive *tar.Reader
 	member  string // The piece that the archive stands at, or "" at its end.

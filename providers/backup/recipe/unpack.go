@@ -22,7 +22,8 @@ const blockSize = 4096
 
 var zeroBlock [blockSize]byte
 
-// An unpacker reads what a packer wrote. It creates each entry in a folder that it has made itself, so no link leads it astray.
+// An unpacker reads what a packer wrote. It creates entries only in folders that it has created itself, so a symlink cannot
+// redirect a write.
 type unpacker struct {
 	top     *os.Root
 	archive *tar.Reader
@@ -132,7 +133,7 @@ func setAttributes(dir *os.Root, name string, member *tar.Header) error {
 	if member.Typeflag == tar.TypeLink {
 		return nil
 	}
-	// Only root can give files away. For another user they become that user's.
+	// Only root can change a file's owner. Any other user keeps the files as their own.
 	if err := dir.Lchown(name, member.Uid, member.Gid); err != nil && (os.Geteuid() == 0 || !errors.Is(err, fs.ErrPermission)) {
 		return err
 	}

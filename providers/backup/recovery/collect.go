@@ -26,7 +26,7 @@ import (
 
 const configKind = runtimev1.ClusterProviderConfigKind
 
-// The kinds of a kit, by where they live. What is referred to comes first.
+// The kinds in a kit, grouped by scope. Each comes before the kinds that refer to it.
 var (
 	clusterKinds = []schema.GroupVersionKind{
 		backupv1.GroupVersion.WithKind(configKind), enginev1.GroupVersion.WithKind(configKind),
@@ -118,7 +118,8 @@ func prepare(ctx context.Context, c client.Reader, o *unstructured.Unstructured)
 		annotations[names.AnnotationAdoptFrom] = string(composite.GetUID())
 	}
 	o.SetAnnotations(annotations)
-	// Admission might choose another context this time, and leave the data behind. That on the platform's own cluster is gone anyway.
+	// Pin the context, or admission might choose another and leave the data behind. Data on the platform's own cluster is lost
+	// anyway.
 	if placed := text(o, "status", "context", "name"); placed != "" && placed != steading.PlatformContext {
 		if err := unstructured.SetNestedField(o.Object, placed, "spec", "contextRef", "name"); err != nil {
 			return err

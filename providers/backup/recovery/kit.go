@@ -1,5 +1,5 @@
-// Package recovery rebuilds a control plane that was lost. A [Kit] has what git and the bundles lack: keys, credentials, usage
-// events, and each claim with the UID by which its successor adopts what still runs.
+// Package recovery rebuilds a lost control plane. A [Kit] holds what git and the bundles lack: keys, credentials, usage events
+// and claims. Each claim comes with its old UID, so that the new one can adopt resources that still run.
 package recovery
 
 import (

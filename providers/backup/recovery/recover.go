@@ -27,11 +27,11 @@ type Recovery struct {
 	Bundles []bundle.Entry
 	// Patience is how long a tenant's namespace may take.
 	Patience time.Duration
-	// Say gets a line for each object but usage events.
+	// Say gets a line for each object, except for usage events.
 	Say func(string)
 }
 
-// Run goes on after a failure, and returns them all. It does not wait for environments.
+// Run continues after a failure, and returns all errors. It does not wait for environments.
 func (r Recovery) Run(ctx context.Context, k *Kit) error {
 	var failures []error
 	ready := map[string]bool{"": true, names.SystemNamespace: true}

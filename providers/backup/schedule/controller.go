@@ -164,7 +164,7 @@ func (e *external) expire(ctx context.Context) error {
 	return nil
 }
 
-// remove deletes a record, and its bundle unless that cannot be shown to be this tenant's.
+// remove deletes a record. It deletes the bundle too, if that provably belongs to this tenant.
 func (e *external) remove(ctx context.Context, r record) error {
 	if r.Phase == v1alpha1.Complete {
 		_, err := e.catalog.Bundle(ctx, r.Bundle)

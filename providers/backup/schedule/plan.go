@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// keptFailures is how many scheduled exports without a bundle stay for each environment, to be looked at.
+// keptFailures is how many failed scheduled exports are kept for each environment, for debugging.
 const keptFailures = 3
 
 // A record is one environment's part in a TenantExport.
@@ -54,7 +54,7 @@ type problem struct {
 	message string
 }
 
-// A plan is what a tenant's schedule asks for now, and how its backups stand.
+// A plan holds the work that a tenant's schedule needs now, and the state of its backups.
 type plan struct {
 	settings steading.TenantBackup
 	// since is when the tenant got its schedule.
@@ -157,8 +157,8 @@ func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []reco
 	}
 }
 
-// expired returns the records that retention gives up, and the environments whose bundles have shrunk. Cold copies and dumps of
-// one environment differ in size by far, so each are kept by themselves.
+// expired returns the records that retention drops, and the environments whose bundles have shrunk. Cold copies and dumps differ
+// greatly in size, so they are retained separately.
 func expired(settings steading.TenantBackup, records []record) (gone []record, shrunk []string) {
 	zone, err := time.LoadLocation(settings.TimeZone)
 	if err != nil || settings.Keep == nil {

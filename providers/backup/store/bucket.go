@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/unit"
 )
 
-// maxSkew is a third of what S3 allows, so that the operator hears of it before URLs fail.
+// maxSkew is a third of the clock skew that S3 allows, so that the operator is warned before URLs fail.
 const maxSkew = 5 * time.Minute
 
 // Config says where a bucket is.
@@ -134,7 +134,7 @@ func (b *Bucket) List(ctx context.Context, dir string) ([]string, error) {
 		}
 		keys = append(keys, strings.TrimPrefix(object.Key, b.prefix))
 	}
-	return keys, ctx.Err() // The iterator ends in silence when the context does.
+	return keys, ctx.Err() // The iterator reports no error when ctx ends.
 }
 
 // Delete succeeds for a key that is not there.

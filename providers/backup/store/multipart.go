@@ -74,7 +74,7 @@ func (b *Bucket) Abort(ctx context.Context, key, uploadID string) error {
 func (b *Bucket) AbortAbandoned(ctx context.Context, dir string, before time.Time) (int, error) {
 	var abandoned []minio.ObjectMultipartInfo
 	var err error
-	// The channel is read to its end, or its sender would stay.
+	// Drain the channel, or its sender goroutine leaks.
 	for upload := range b.core.ListIncompleteUploads(ctx, b.name, b.folder(dir), true) {
 		if upload.Err != nil {
 			err = upload.Err

@@ -137,7 +137,7 @@ func (r *run) beginExport(ctx context.Context, e *v1alpha1.EnvironmentExport) er
 	return r.beginAttempt(ctx, nil)
 }
 
-// summarize the environments of an export. The first that is under way speaks, or else the first that has failed.
+// summarize derives an export's status from the first running environment, or else from the first failed one.
 func summarize(export *v1alpha1.TenantExport) {
 	status := &export.Status
 	var size int64

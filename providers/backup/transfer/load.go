@@ -78,7 +78,7 @@ func homeSize(r steading.Runtime) int64 {
 	return r.Home.Size.Value()
 }
 
-// beginLoad begins an attempt. What an earlier one has touched is neither old nor new any more.
+// beginLoad begins an attempt. A store that an earlier attempt touched may hold partial data.
 func (r *run) beginLoad(ctx context.Context) error {
 	var expected []runtimev1.StoreReference
 	for i, s := range r.Stores {

@@ -24,7 +24,7 @@ import (
 )
 
 func (t *transfers) setupOrigins(mgr manager.Manager) error {
-	// waiting enqueues the unfinished Origins that have the label's value in common with what has changed.
+	// waiting enqueues the unfinished Origins whose label matches the changed object.
 	waiting := func(kind client.Object, label string, value func(client.Object) string, when ...predicate.Predicate) source.Source {
 		return kit.Watch(mgr, kind, kit.Matching(t.client, func(o *v1alpha1.Origin, changed client.Object) bool {
 			return !o.Status.AtProvider.Phase.Final() && o.Labels[label] == value(changed)

@@ -30,7 +30,7 @@ import (
 // maxAttempts is how often a transfer is begun before it fails.
 const maxAttempts = 3
 
-// Reasons of exports and restores, beside those of bundles, units and Tasks.
+// Reasons of exports and restores, in addition to those of bundles, units and Tasks.
 const (
 	reasonNoEnvironment   xpv2.ConditionReason = "NoEnvironment"
 	reasonNoData          xpv2.ConditionReason = "NoData"
@@ -69,7 +69,7 @@ func reasonOf(err error) xpv2.ConditionReason {
 type run struct {
 	*transfers
 	*v1alpha1.Progress
-	// holder is the object that asks for it, and kind that object's.
+	// holder is the object that requested the run, and kind is its kind.
 	holder      client.Object
 	kind        string
 	environment runtimev1.ClaimReference
@@ -127,7 +127,7 @@ func (r *run) openCatalog(ctx context.Context) (err error) {
 	return err
 }
 
-// readEnvironment reads the claim, and the runtime's Release if there is one. With a UID, a namesake does not count.
+// readEnvironment reads the claim, and the runtime's Release if there is one. If uid is set, the claim must have it.
 func (r *run) readEnvironment(ctx context.Context, uid types.UID) error {
 	r.claim, r.runtime = &steading.Environment{}, &runtimev1.Release{}
 	key := client.ObjectKey(r.environment)

@@ -59,7 +59,8 @@ func copyContent(to, from *saved) {
 	}
 }
 
-// forNamed calls use for each of them, and has the right to the tenant's Secrets only meanwhile.
+// forNamed calls use for each Secret and ConfigMap that the claim names. The provider has access to the tenant's Secrets only
+// during the call.
 func (r *run) forNamed(ctx context.Context, use func(*saved) error) error {
 	all := named(r.claim)
 	if len(all) == 0 {

@@ -33,7 +33,7 @@ import (
 const (
 	// poll is the time between two reconciles of a transfer that is under way. They renew its Task.
 	poll = 20 * time.Second
-	// atOnce is the time after a step, in which the cache sees it.
+	// atOnce is the requeue delay after a step, which lets the cache catch up.
 	atOnce = 20 * time.Millisecond
 )
 

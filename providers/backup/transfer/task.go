@@ -139,7 +139,7 @@ func (r *run) readTask(ctx context.Context) (bool, error) {
 // startLimit is how long a Task may take to begin its hold. One on a dead cluster then makes room for others.
 const startLimit = 10 * time.Minute
 
-// taskSays what the Task waits for, or why it cannot work.
+// taskSays returns what the Task waits for, or why it fails.
 func (r *run) taskSays() string {
 	return cmp.Or(strings.TrimPrefix(r.task.GetCondition(xpv2.TypeSynced).Message, "update failed: "), r.task.GetCondition(xpv2.TypeReady).Message)
 }
@@ -153,7 +153,7 @@ func (r *run) found(ref runtimev1.StoreReference) *runtimev1.FoundStore {
 	return nil
 }
 
-// hold asks for everything to be at zero but the servers of these stores.
+// hold asks the Task to scale everything to zero, except the servers of these stores.
 func (r *run) hold(limit steading.Period, served []v1alpha1.StoreProgress) {
 	hold := &runtimev1.Hold{Limit: metav1.Duration{Duration: limit.Duration()}}
 	for _, s := range served {
@@ -171,7 +171,7 @@ func (r *run) writeTask(ctx context.Context) error {
 	return errors.Wrap(r.client.Patch(ctx, r.task, client.MergeFrom(r.taskBefore)), "cannot change the Task")
 }
 
-// deleteTasks deletes the Tasks of what has this kind and key, but for the one that the holder needs for an environment.
+// deleteTasks deletes the Tasks of the object with this kind and key, except the one that the holder still needs for environment.
 func (t *transfers) deleteTasks(ctx context.Context, kind string, key client.ObjectKey, holder types.UID, environment string) error {
 	tasks := &runtimev1.TaskList{}
 	err := t.client.List(ctx, tasks)

@@ -55,7 +55,7 @@ func errOf[T any](_ T, err error) error { return err }
 
 func (t *trial) has(f Feature) bool { return !slices.Contains(t.Lacks, f) }
 
-// offers checks the error of a feature's first use, and reports whether the case goes on.
+// offers checks the error of a feature's first use, and reports whether the case should continue.
 func (t *trial) offers(f Feature, err error) bool {
 	t.Helper()
 	if !t.has(f) {

@@ -88,7 +88,8 @@ func hostConfigOf(ref engine.Ref, spec engine.Spec) *container.HostConfig {
 	return h
 }
 
-// logConfig keeps a log server that is away from blocking containers. Drivers that write files block, and so lose no lines.
+// logConfig keeps an unreachable log server from blocking containers. Drivers that write files stay blocking, so they lose no
+// lines.
 func (e *Engine) logConfig(ref engine.Ref) container.LogConfig {
 	c := container.LogConfig{Type: cmp.Or(e.options.LogDriver, "local"), Config: map[string]string{}}
 	if !slices.Contains([]string{"local", "json-file", "none"}, c.Type) {

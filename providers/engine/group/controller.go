@@ -104,7 +104,7 @@ func (e *external) observeDeleted(ctx context.Context, g *v1alpha1.EngineGroup) 
 	return kit.Current, nil
 }
 
-// Apply is never called: nothing outside stands for a group.
+// Apply is never called, because a group has no external resource.
 func (*external) Apply(context.Context, *v1alpha1.EngineGroup) error { return nil }
 
 func (e *external) Delete(_ context.Context, g *v1alpha1.EngineGroup) error {

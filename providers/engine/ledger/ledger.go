@@ -1,5 +1,5 @@
-// Package ledger counts what workloads hold of their nodes, and finds room for them. The record that lasts is each Workload's
-// status. The ledger is ahead of it, so that concurrent reconciles never grant the same room twice.
+// Package ledger tracks the CPU and memory that workloads reserve on their nodes, and places workloads. Each Workload's status is
+// the durable record. The ledger is updated first, so concurrent reconciles never grant the same capacity twice.
 package ledger
 
 import (
@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 )
 
-// An Amount of a node.
+// An Amount is a quantity of CPU and memory.
 type Amount struct{ MilliCPU, Memory int64 }
 
 // AmountOf converts resources. Nil is nothing.
@@ -110,8 +110,8 @@ func (l *Ledger) set(workload client.ObjectKey, now entry) {
 	l.changed(now.node)
 }
 
-// Place records a workload on the node that is least full with it, and returns that node. If none has room, it changes nothing and
-// returns the empty name. What the workload holds already always fits, also on a node that has become too full.
+// Place reserves need on the node that would be least full afterwards, and returns its name. If no node has room, it changes
+// nothing and returns "". A workload's existing reservation always fits, even on an overfull node.
 func (l *Ledger) Place(workload client.ObjectKey, need Amount, capacities map[string]Amount) (best string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -133,7 +133,7 @@ func (l *Ledger) Place(workload client.ObjectKey, need Amount, capacities map[st
 	return best
 }
 
-// Usage sums what is held of some nodes.
+// Usage sums the reservations on the given nodes.
 func (l *Ledger) Usage(nodes ...string) *v1alpha1.Usage {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// A Program plays a process, and returns its exit code. It has to return when ctx is done. No stream is nil.
+// A Program simulates a process and returns its exit code. It must return when ctx is done. No stream is nil.
 type Program func(ctx context.Context, args []string, env map[string]string, s engine.Streams) int
 
 // An Engine is an [engine.Engine] in memory.

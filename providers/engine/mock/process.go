@@ -15,7 +15,7 @@ import (
 
 const (
 	killed = 128 + 9
-	// tick is the pause before a restart, and between two looks at a followed log.
+	// tick is the delay before a restart, and the poll interval of a followed log.
 	tick = 20 * time.Millisecond
 )
 

@@ -22,7 +22,7 @@ const (
 	answerTimeout = 30 * time.Second
 )
 
-// A connection is a node's engine, and why it does not answer. Callers get that error at once, instead of a timeout each.
+// A connection holds a node's engine and its last error. Callers get that error at once instead of each waiting for a timeout.
 type connection struct {
 	engine  engine.Engine
 	digest  [sha256.Size]byte
@@ -48,7 +48,7 @@ func (c *connection) follow(ctx context.Context, turned func(), changed func(eng
 			turned()
 		}, changed)
 		if started.Load() && !errors.Is(err, errSilent) {
-			pause = time.Second // A watch may end while the node is well. The next try tells.
+			pause = time.Second // A watch can end on a healthy node, so retry soon.
 		} else if before := c.failure.Swap(&err); before == nil || kit.Clean(*before).Error() != kit.Clean(err).Error() {
 			turned()
 		}

@@ -26,11 +26,11 @@ import (
 const (
 	// keptType is the only type of Secret that this provider may write.
 	keptType corev1.SecretType = "steading.dev/machine-credential"
-	// tryTimeout leaves a reconcile the time to ask with the last good credential too.
+	// tryTimeout leaves a reconcile enough time to fall back to the last good credential.
 	tryTimeout = 20 * time.Second
 )
 
-// credentials are what the nodes of Contexts read and keep their credentials with.
+// credentials reads and stores the credentials of Contexts' nodes.
 type credentials struct {
 	source  credential.Source
 	keeper  credential.Keeper

@@ -25,7 +25,7 @@ const recount = time.Second
 type Engines struct {
 	// Workloads enqueues the Workloads that changed on their nodes.
 	Workloads kit.Trigger
-	// Ledger has what they hold.
+	// Ledger tracks the Workloads' reservations.
 	Ledger *ledger.Ledger
 
 	nodes        kit.Trigger

@@ -110,7 +110,7 @@ func (a access) mutualTLS() (*tls.Config, error) {
 	return config, nil
 }
 
-// plaintextDialer connects only where the operator does without TLS.
+// plaintextDialer connects only to addresses where the operator allows connections without TLS.
 func (a access) plaintextDialer() (*net.Dialer, error) {
 	allowed, err := address.ParseAllowed("spec.plaintextEndpoints", a.config.PlaintextEndpoints)
 	dialer := a.policy.Dialer(dialTimeout)

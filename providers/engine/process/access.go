@@ -23,7 +23,7 @@ func (e *Engine) Attach(ctx context.Context, id string, s engine.Streams) error 
 func (e *Engine) Exec(ctx context.Context, id string, c engine.Command, s engine.Streams) (code int, err error) {
 	command := wire.Command{Args: c.Args, Env: c.Env, User: c.User, WorkingDir: c.WorkingDir, TTY: c.TTY}
 	if c.Record != nil {
-		// A node that is away must not use up a command's only run.
+		// Connect first, so that an unreachable node does not use up a command's only run.
 		if _, err := e.connection(ctx); err != nil {
 			return 0, err
 		}

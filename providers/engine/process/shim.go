@@ -62,7 +62,7 @@ func (e *Engine) startShim(client *ssh.Client) (conn net.Conn, architecture stri
 	return conn, architecture, unsupportedIfExited(err, "to write and execute files in "+e.options.Root)
 }
 
-// unsupportedIfExited tells a command that failed from a connection that broke.
+// unsupportedIfExited distinguishes a failed command from a broken connection.
 func unsupportedIfExited(err error, need string) error {
 	if exit := new(ssh.ExitError); errors.As(err, &exit) {
 		return fmt.Errorf("%w: it needs %s: %w", engine.ErrUnsupported, need, err)

@@ -25,7 +25,7 @@ import (
 
 const (
 	maxOutput = 16 << 10
-	// recheck is the time until a run that cannot begin looks again.
+	// recheck is the requeue delay of a run that cannot begin yet.
 	recheck = 2 * time.Second
 )
 

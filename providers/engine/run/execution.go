@@ -37,7 +37,7 @@ func (t targets) prepareExecution(ctx context.Context, x *v1alpha1.Execution) (j
 		command := engine.Command{Args: p.Command, Env: p.Env, User: p.User, WorkingDir: p.WorkingDir}
 		command.Record = func(id string) error {
 			x.Status.AtProvider.ID = id
-			// The UID keeps the patch from a later Execution of the same name.
+			// The UID keeps the patch from applying to a later Execution of the same name.
 			patch := fmt.Appendf(nil, `{"metadata":{"uid":%q},"status":{"atProvider":{"id":%q}}}`, x.UID, id)
 			return t.client.Status().Patch(ctx, x.DeepCopy(), client.RawPatch(types.MergePatchType, patch))
 		}

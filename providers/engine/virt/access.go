@@ -21,7 +21,7 @@ import (
 )
 
 const (
-	// maxFile bounds copies, which are held in memory: yavirtd tells no sizes, and keeps a file that arrives in part.
+	// maxFile limits copies. They are buffered in memory, because yavirtd reports no sizes and keeps partial files.
 	maxFile   = 16 << 20
 	chunkSize = 64 << 10
 )

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// failed explains a call's error, or returns nil. yavirtd uses no status codes, so its words decide.
+// failed explains a call's error, or returns nil. It matches on the message, because yavirtd uses no status codes.
 func (e *Engine) failed(ctx context.Context, what string, err error) error {
 	if err == nil {
 		return nil

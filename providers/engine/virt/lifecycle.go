@@ -34,7 +34,7 @@ func (e *Engine) Create(ctx context.Context, ref engine.Ref, spec engine.Spec, l
 	return created.GetId(), e.failed(ctx, "create the guest", err)
 }
 
-// checkSpec refuses every setting but the image, also one that Spec gets later.
+// checkSpec refuses every setting but the image, including fields that are added to Spec later.
 func checkSpec(spec engine.Spec) error {
 	for field, value := range reflect.ValueOf(spec).Fields() {
 		empty := value.IsZero() || (value.Kind() == reflect.Map || value.Kind() == reflect.Slice) && value.Len() == 0

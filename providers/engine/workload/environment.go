@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// minReady is how long an environment's container runs before it is ready. This tells one that runs from one that exits at once.
+// minReady is how long an environment's container must run to be ready, which rules out one that exits at once.
 const minReady = 5 * time.Second
 
 // ofEnvironment is one reconcile of a workload that an Environment composes. It tells the claim about a deletion.

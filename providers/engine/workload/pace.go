@@ -15,7 +15,7 @@ const (
 	atOnce     = time.Millisecond
 )
 
-// A pace counts the steps that a node has confirmed since a workload was changed, deleted, or last as its spec says.
+// A pace counts the steps taken since a workload last changed, was deleted or matched its spec.
 type pace struct{ counts *cache.Expiring }
 
 type generation struct {

@@ -19,10 +19,10 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// retry is the time until a workload looks again for what no watch reports in every case.
+// retry is the requeue delay for changes that watches may miss.
 const retry = 5 * time.Second
 
-// hold records what a workload counts for on its node.
+// hold records a workload's reservation on its node.
 func (e *external) hold(w *v1alpha1.Workload, amount ledger.Amount) {
 	seen := &w.Status.AtProvider
 	if seen.Granted = nil; amount != (ledger.Amount{}) {

@@ -18,8 +18,8 @@ const (
 	portCount = 10000
 )
 
-// allot gives each published port the one that it had on the node, or one that no Workload there has. Whether something else
-// listens there shows at the start.
+// allot gives each published port its previous node port, or one that no Workload on the node uses. A conflict with another
+// program shows only when the container starts.
 func (e *external) allot(ctx context.Context, w *v1alpha1.Workload, at netip.Addr) (map[uint16]netip.AddrPort, error) {
 	ports, had := map[uint16]netip.AddrPort{}, w.Status.AtProvider.Ports
 	if len(w.Spec.ForProvider.Publish) == 0 {

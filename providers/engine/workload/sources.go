@@ -47,7 +47,7 @@ func (e *external) prepare(ctx context.Context, w *v1alpha1.Workload) (err error
 	return nil
 }
 
-// logins has the operator's own only for his own workloads: a tenant chooses any image.
+// logins includes the operator's registry logins only for the operator's own workloads, because a tenant can name any image.
 func (e *external) logins(ctx context.Context, w *v1alpha1.Workload) (engine.Logins, error) {
 	secrets := w.Spec.ForProvider.PullSecrets
 	if w.Namespace == names.SystemNamespace && w.Spec.ForProvider.Environment == nil {

@@ -21,7 +21,7 @@ import (
 // steadyAfter is how long a restarted container has to run to be ready again. Docker resets its backoff after the same time.
 const steadyAfter = 10 * time.Second
 
-// report sets Ready. It returns when that changes by itself, or zero.
+// report sets Ready. It returns the time until that would change without an event, or zero.
 func report(w *v1alpha1.Workload, want wanted, have engine.Workload, now time.Time) time.Duration {
 	next, ran := want.next(have), now.Sub(have.StartedAt)
 	synced := w.GetCondition(xpv2.TypeSynced)

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/catalog"
 )
 
-// each opens the bundles below a folder. It hands refusals on, and stops at any other error.
+// each opens the bundles below a folder. It passes refusals to visit, and stops at any other error.
 func (c *cli) each(ctx context.Context, dir string, visit func(e bundle.Entry, b *bundle.Bundle, refused error)) error {
 	d, err := c.destination(ctx)
 	if err != nil {

@@ -53,7 +53,7 @@ func (x recoverCommand) Run(ctx context.Context, c *cli) error {
 	if r.Client, err = c.cluster(); err != nil {
 		return err
 	}
-	// Without an answer of the bucket nothing is created, or environments would start empty.
+	// Create nothing while the bucket is unreachable, or environments would start empty.
 	d, err := recovery.OpenDestination(ctx, kit, c.Endpoint)
 	if err == nil {
 		r.Bundles, err = bundle.List(ctx, d.Bucket, "")

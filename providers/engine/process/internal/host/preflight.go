@@ -60,7 +60,7 @@ func preflight(ctx context.Context, root store.Root, systemd int) (missing []str
 	return missing
 }
 
-// tryOverlay mounts one, since no list says which filesystems will do.
+// tryOverlay mounts a test overlay, since no list says which filesystems support one.
 func tryOverlay(ctx context.Context, root store.Root) (err error) {
 	unlock, err := root.Lock(ctx, "trial")
 	if err != nil {

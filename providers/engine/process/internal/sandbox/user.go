@@ -44,7 +44,7 @@ func entries(table string, fields int) (all [][]string) {
 	return all
 }
 
-// find never takes a number for a name: an image could call root 1000.
+// find never treats a number as a name: an image could name its root user "1000".
 func find(table [][]string, key string) []string {
 	column := 0
 	if key != "" && strings.Trim(key, "0123456789") == "" {

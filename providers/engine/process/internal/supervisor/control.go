@@ -35,7 +35,7 @@ func (s *supervisor) answer(conn net.Conn) {
 	switch r.Op {
 	case wire.Stop:
 		s.stops <- r.Grace
-		_, _ = io.Copy(io.Discard, conn) // The answer is that this process ends.
+		_, _ = io.Copy(io.Discard, conn) // The process's exit is the response.
 	case wire.Attach:
 		if s.running() {
 			feed(s.main, stream)

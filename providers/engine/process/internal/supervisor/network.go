@@ -22,7 +22,7 @@ const (
 	subnet = "10.254.253.0/24"
 	// Address of the workload.
 	Address = "10.254.253.100"
-	// Resolver passes questions on to the host's.
+	// Resolver forwards DNS queries to the host's resolver.
 	Resolver = "10.254.253.3"
 )
 

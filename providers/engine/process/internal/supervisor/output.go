@@ -12,7 +12,7 @@ import (
 // lastOutput is how long the end of a process waits for a slow reader, or for children that hold its output open.
 const lastOutput = 2 * time.Second
 
-// output takes what the main process prints to its log, and to the journal as far as that keeps up.
+// output copies the main process's output to its log, and to the journal as long as that keeps up.
 type output struct {
 	log                 *logfile.Writer
 	journal             chan []byte

@@ -41,7 +41,7 @@ type result struct {
 	Error *Error `json:"error,omitempty"`
 }
 
-// Finish ends a call. Nothing can be done for a caller that has left.
+// Finish ends a call. It ignores write errors, since the caller is gone then.
 func (s *Stream) Finish(value any, err error) { _ = s.SendJSON(Result, result{value, NewError(err)}) }
 
 // Await copies a call's output until it ends, and stores its result in value. Each argument may be nil.
