@@ -2,7 +2,7 @@ apiVersion: v2
 name: steading
 description: What Steading needs on a control plane besides its packages. Accounts, roles, admission and network policies, and how its processes run.
 type: application
-# Both are those of the packages in the chart that is published.
+# The build sets both versions to that of the packages.
 version: 0.1.0
 appVersion: v0.1.0
 kubeVersion: ">=1.32.0-0"

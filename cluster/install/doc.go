@@ -1,15 +1,11 @@
-// Package install holds what Steading needs on a control plane besides its
-// packages: accounts, their power, and the admission policies that say what RBAC
-// cannot. It is plain YAML below base, applied in the order of the files' names.
-// How Crossplane runs the packages is below runtimes, what watches them below
-// monitoring. Kustomize builds these folders; the chart, which is this folder,
-// installs the same files.
+// Package install holds what Steading needs on a control plane besides its packages. The folder base has ServiceAccounts, RBAC
+// and admission policies as plain YAML, applied in the order of the file names. The folder runtimes configures the packages'
+// pods, and monitoring has alerts and a dashboard. Kustomize builds these folders, and the chart in this folder installs the same
+// files.
 //
-// The part that clusters of contexts need too is told by [Targets].
+// [Targets] returns the objects that registered clusters need too.
 //
-// A policy is a file, 50-refuse-<what>.yaml, of a ValidatingAdmissionPolicy and
-// its binding. Who asks is told by name, in variables that are the same in every
-// policy: the operators (a group), Crossplane, the provider, and Kubernetes' own
-// controllers. No policy asks RBAC: Argo CD may do everything there, and applies
-// what tenants write.
+// Each file 50-refuse-<what>.yaml has a ValidatingAdmissionPolicy and its binding. All policies recognize operators, Crossplane,
+// the providers and Kubernetes' controllers by user or group name, in identical variables. None consults RBAC, because Argo CD
+// has full rights and applies what tenants write.
 package install

@@ -11,15 +11,14 @@ import (
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 )
 
-// LabelTarget is "true" on what is installed on the clusters of contexts too, by the provider.
+// LabelTarget is "true" on the objects that the provider also installs on registered clusters.
 const LabelTarget = "steading.dev/target"
 
 //go:embed base/*.yaml
 var base embed.FS
 
-// Targets are the objects that clusters of contexts need: the roles of environments' deployers and owners, and the policies
-// that keep what Steading makes there. They are in the order in which they are to be made. Command guard writes them to where
-// the provider embeds them.
+// Targets returns the objects that registered clusters need, in creation order: the roles of environments' deployers and owners,
+// and the policies that protect Steading's objects. Command guard copies them into the provider.
 func Targets() ([]*unstructured.Unstructured, error) {
 	entries, err := base.ReadDir("base")
 	if err != nil {

@@ -1,25 +1,26 @@
-# Registry and path of Steading's packages, by which Crossplane knows how to run them. The chart that is published with them
-# has their place here already.
+# Registry and path of Steading's packages. Crossplane applies the settings under runtimes to packages with this prefix. A
+# published chart defaults to the registry that it was published to.
 registry: ghcr.io/steading-dev
 
-# How the processes run. Only what is given here differs from what the files in runtimes/ say.
+# Overrides for the pods of the function and the providers. The defaults are in the chart's folder runtimes/.
 runtimes:
   function-steading: {}
   provider-backup: {}
   provider-engine: {}
   provider-forgejo: {}
   provider-runtime: {}
+  # An example, not the defaults:
   # provider-runtime:
   #   replicas: 1
   #   resources:
   #     requests: {cpu: 500m, memory: 1Gi}
   #     limits: {memory: 2Gi}
-  #   # A ConfigMap in crossplane-system, which has to be there. All its keys are certificates as PEM, of authorities that may
-  #   # have signed those of registries, besides the public ones.
+  #   # An existing ConfigMap in crossplane-system. Each key holds PEM certificates of CAs to trust for registries, in addition
+  #   # to the public ones.
   #   caBundle: private-ca
 
-# Who is an operator besides the groups steading:operators, system:masters and kubeadm:cluster-admins. On a managed cluster, name
-# your administrators as `kubectl auth whoami` prints them.
+# More operators, in addition to the groups steading:operators, system:masters and kubeadm:cluster-admins. On a managed cluster,
+# name your administrators as `kubectl auth whoami` prints them.
 operators:
   groups: []
   users: []
@@ -29,6 +30,6 @@ operators:
 apiServerPorts: []
 
 monitoring:
-  # PodMonitors and alert rules for the Prometheus operator, whose CRDs have to be there, and a ConfigMap that Grafana's
-  # sidecar takes for a dashboard.
+  # Installs PodMonitors, alert rules and a dashboard ConfigMap for Grafana's sidecar. It needs the Prometheus operator's
+  # CRDs.
   enabled: false

@@ -9,13 +9,13 @@ import (
 )
 
 const (
-	// certificates of the authorities that https servers are verified by.
+	// certificates is the path of the CA bundle in an image.
 	certificates = "/etc/ssl/certs/ca-certificates.crt"
 	// home of the user that our binaries run as.
 	home = "/home/steading"
 )
 
-// baseEntries are all that a static binary needs of an operating system.
+// baseEntries returns the few system files that a static binary needs.
 func baseEntries() []entry {
 	return []entry{
 		{name: "etc/", mode: 0o755},
@@ -30,13 +30,12 @@ func baseEntries() []entry {
 	}
 }
 
-// authorities that Mozilla trusts, as Go's own bundle has them, but for those that it trusts in part only, which a file
-// of certificates cannot say.
+// authorities returns Mozilla's root CAs from Go's bundle. It omits roots with constraints, which a PEM file cannot express.
 func authorities() []byte {
 	b := &bytes.Buffer{}
 	for root := range bundle.Roots() {
 		if root.Constraint == nil {
-			_ = pem.Encode(b, &pem.Block{Type: "CERTIFICATE", Bytes: root.Certificate}) // A buffer takes everything.
+			_ = pem.Encode(b, &pem.Block{Type: "CERTIFICATE", Bytes: root.Certificate}) // Writing to a buffer cannot fail.
 		}
 	}
 	return b.Bytes()

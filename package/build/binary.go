@@ -12,8 +12,8 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 )
 
-// binary builds a command of the source tree for a platform. It depends on nothing but the sources and the version of
-// Go: neither on where they are, nor on git, nor on what the caller set for other builds.
+// binary builds a command reproducibly. The result depends only on the sources and the Go version, not on paths, git or the
+// caller's build settings.
 func binary(ctx context.Context, repoDir, pkg string, p v1.Platform) ([]byte, error) {
 	dir, err := os.MkdirTemp("", "steading-build-")
 	if err != nil {
@@ -36,7 +36,7 @@ func binary(ctx context.Context, repoDir, pkg string, p v1.Platform) ([]byte, er
 	return b, nil
 }
 
-// goEnvironment is the caller's without what changes a binary.
+// goEnvironment returns the caller's environment with fixed values for the variables that affect a binary.
 func goEnvironment(environ []string, p v1.Platform) []string {
 	fixed := map[string]string{
 		"CGO_ENABLED": "0", "GOOS": p.OS, "GOARCH": p.Architecture, "GOFLAGS": "-mod=readonly", "GOWORK": "off", "GOEXPERIMENT": "",

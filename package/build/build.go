@@ -1,6 +1,5 @@
-// Package build makes what Steading is installed from: the canonical runtime image, the runtime chart, and the packages
-// that Crossplane installs. It needs Go and a registry, no docker and no base images, and makes the same bytes from the
-// same sources wherever it runs.
+// Package build builds Steading's images, charts and Crossplane packages. It needs Go and a registry, but no docker and no base
+// images. Builds are reproducible.
 package build
 
 import (
@@ -21,9 +20,9 @@ import (
 type Options struct {
 	// RepoDir is the root of Steading's source tree.
 	RepoDir string
-	// Registry to push to, host with port. It is spoken to by plain HTTP on loopback addresses.
+	// Registry is the host and port to push to. Loopback addresses use plain HTTP.
 	Registry string
-	// Repository is the path in the registry below which everything is: steading-dev.
+	// Repository is the path prefix of all artifacts, such as steading-dev.
 	Repository string
 	// Version of the packages, of the chart that is installed with them, and of the canonical image unless ImageTags are
 	// given: v0.1.0.
@@ -35,11 +34,11 @@ type Options struct {
 	Platforms []string
 	// External leaves the binaries out of the packages, for a Crossplane that runs with --package-runtime=External.
 	External bool
-	// Progress is told each thing that is being built. May be nil.
+	// Progress gets a line for each step. Optional.
 	Progress func(what string)
 }
 
-// Names of what is built, below Options.Repository. Packages are called as their folders.
+// Names of the artifacts below Options.Repository. Packages are named after their folders.
 const (
 	// DevopsImage is the canonical runtime image.
 	DevopsImage = "devops"
@@ -51,7 +50,7 @@ const (
 	RuntimeChart = "charts/runtime"
 	// SteadingChart is the chart of what a control plane needs besides the packages.
 	SteadingChart = "charts/steading"
-	// ComponentCharts is below which the charts of components are, a repository each.
+	// ComponentCharts is the prefix of the component charts' repositories.
 	ComponentCharts = "components"
 )
 
@@ -63,7 +62,7 @@ type Artifact struct {
 	Tags []string
 	// Digest of its manifest or index: sha256:...
 	Digest string
-	// Size of what a registry keeps of it, in bytes: configs and layers, of all platforms, each counted once.
+	// Size is the sum of its distinct configs and layers on all platforms, in bytes.
 	Size int64
 
 	content remote.Taggable
@@ -83,7 +82,7 @@ type Artifacts struct {
 	Install Artifact
 	// Chart is the runtime chart. Its first tag is its version.
 	Chart Artifact
-	// Agent is the image that the runtime chart needs, tagged as that. It is empty for a source tree that has none.
+	// Agent is the image that the runtime chart needs, tagged with the chart's version. It is empty if the source tree has none.
 	Agent Artifact
 	// Unit is the image that backups need, tagged and left empty in the same way.
 	Unit Artifact
@@ -164,7 +163,7 @@ func All(ctx context.Context, o Options) (*Artifacts, error) {
 	return a, nil
 }
 
-// version is what Crossplane resolves packages by, as a tag.
+// version matches the tags that Crossplane can resolve as package versions.
 var version = regexp.MustCompile(`^v[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.-]+)?$`)
 
 // complete the options with their defaults, and check them.
@@ -207,7 +206,7 @@ func (o Options) progress(what string) {
 	}
 }
 
-// artifact in the repository called name, below o's.
+// artifact wraps content as an Artifact in the named repository.
 func (o Options) artifact(name string, tags []string, content remote.Taggable) (Artifact, error) {
 	d, ok := content.(interface{ Digest() (v1.Hash, error) })
 	if !ok {
@@ -224,7 +223,6 @@ func (o Options) artifact(name string, tags []string, content remote.Taggable) (
 	return a, nil
 }
 
-// size of all blobs.
 func (a Artifact) size() (int64, error) {
 	images, err := a.images()
 	if err != nil {

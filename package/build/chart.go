@@ -31,7 +31,7 @@ const (
 	chartContent types.MediaType = "application/vnd.cncf.helm.chart.content.v1.tar+gzip"
 )
 
-// folder of the charts in the source tree, of those of components in it, and of what is installed on a control plane.
+// Folders of the charts in the source tree.
 const (
 	chartFolder      = "package/charts"
 	installFolder    = "cluster/install"
@@ -62,11 +62,11 @@ func Components(o Options) ([]Artifact, error) {
 	return all, nil
 }
 
-// publicRegistry is what the source tree names as the place of our packages.
+// publicRegistry is the registry that the source files name. A build replaces it with its own.
 const publicRegistry = "ghcr.io/steading-dev"
 
-// InstallChart packages what a control plane needs besides the packages, at their version and with this build's registry as
-// the default of its values. Go files and what else is not the chart's are kept out by its .helmignore.
+// InstallChart packages the chart of cluster/install, with this build's version and registry. Its .helmignore keeps out the Go
+// files and other extras.
 func InstallChart(o Options) (Artifact, error) {
 	o, err := o.complete()
 	if err != nil {
@@ -94,7 +94,7 @@ func InstallChart(o Options) (Artifact, error) {
 	return o.packageFiles(c.Metadata.Name, SteadingChart, files)
 }
 
-// versioned is the file with a chart's metadata, at this build's version: the chart's own has no v in front.
+// versioned returns Chart.yaml with this build's version. A chart's version has no leading v.
 func (o Options) versioned(m chart.Metadata) ([]byte, error) {
 	m.Version, m.AppVersion = strings.TrimPrefix(o.Version, "v"), o.Version
 	y, err := yaml.Marshal(m)
@@ -104,7 +104,6 @@ func (o Options) versioned(m chart.Metadata) ([]byte, error) {
 	return y, nil
 }
 
-// packageChart in a folder, for a repository.
 func packageChart(o Options, folder, repository string) (Artifact, error) {
 	o, err := o.complete()
 	if err != nil {
@@ -123,7 +122,7 @@ func packageChart(o Options, folder, repository string) (Artifact, error) {
 	return o.packageFiles(folder, repository, files)
 }
 
-// packageFiles of a chart, sorted by name, for a repository.
+// packageFiles builds a chart artifact. The files must be sorted by name.
 func (o Options) packageFiles(name, repository string, files []*loader.BufferedFile) (Artifact, error) {
 	c, err := loader.LoadFiles(files)
 	if err != nil {
@@ -137,7 +136,7 @@ func (o Options) packageFiles(name, repository string, files []*loader.BufferedF
 	if err != nil {
 		return Artifact{}, err
 	}
-	// A tag has no plus. Helm writes and reads it like this.
+	// OCI tags cannot contain "+", so Helm uses "_".
 	return o.artifact(repository, []string{strings.ReplaceAll(c.Metadata.Version, "+", "_")}, img)
 }
 
@@ -196,7 +195,7 @@ func chartImage(m *chart.Metadata, tgz []byte) (v1.Image, error) {
 	return img, nil
 }
 
-// chartCore is what an image with a foreign config is made of.
+// chartCore is the minimal image implementation, for a config that is not a container's.
 type chartCore struct {
 	config, manifest []byte
 	content          v1.Layer

@@ -49,7 +49,7 @@ func (o Options) image(ctx context.Context, name string, tags []string) (Artifac
 	return o.artifact(name, tags, content)
 }
 
-// forPlatforms builds an image for each platform: the image if it is one, else an index of them.
+// forPlatforms builds an image for each platform. It returns an index if there are several.
 func (o Options) forPlatforms(one func(v1.Platform) (v1.Image, error)) (remote.Taggable, error) {
 	platforms, err := o.platforms()
 	if err != nil {
@@ -69,7 +69,7 @@ func (o Options) forPlatforms(one func(v1.Platform) (v1.Image, error)) (remote.T
 	return mutate.AppendManifests(mutate.IndexMediaType(empty.Index, types.OCIImageIndex), images...), nil
 }
 
-// runtimeImage has a command of the source tree.
+// runtimeImage builds an image from a command of the source tree.
 func runtimeImage(ctx context.Context, repoDir, pkg, command string, p v1.Platform, more ...entry) (v1.Image, error) {
 	b, err := binary(ctx, repoDir, pkg, p)
 	if err != nil {
@@ -78,8 +78,7 @@ func runtimeImage(ctx context.Context, repoDir, pkg, command string, p v1.Platfo
 	return programImage(command, b, p, more...)
 }
 
-// programImage has a program and nothing of an operating system but certificates, names and /tmp. What else it is given comes
-// after that.
+// programImage builds an image from baseEntries, the program and any further entries.
 func programImage(command string, program []byte, p v1.Platform, more ...entry) (v1.Image, error) {
 	base, err := layer(baseEntries()...)
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
 
-// epoch is when everything that is built was made, so that it can be made again.
+// epoch is the timestamp of everything that is built, to keep builds reproducible.
 var epoch = time.Unix(0, 0).UTC()
 
 // nonRoot is the user and group that our binaries run as.
@@ -26,7 +26,7 @@ type entry struct {
 	content []byte
 }
 
-// archive entries in the order given, with nothing in it but what they say.
+// archive writes the entries as a reproducible tar archive, in the given order.
 func archive(entries []entry) ([]byte, error) {
 	b := &bytes.Buffer{}
 	w := tar.NewWriter(b)
@@ -48,7 +48,6 @@ func archive(entries []entry) ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-// layer of an image, with entries in the order given.
 func layer(entries ...entry) (v1.Layer, error) {
 	t, err := archive(entries)
 	if err != nil {

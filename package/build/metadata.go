@@ -46,7 +46,7 @@ func (m metadata) command() string {
 	return ""
 }
 
-// examples is the folder of the package's examples, below the source tree. Claims are what a Configuration is about.
+// examples returns the folder of the package's examples. A Configuration uses the example claims.
 func (m metadata) examples() string {
 	if m.kind == pkgmetav1.ConfigurationKind {
 		return path.Join("cluster", "examples")
@@ -54,8 +54,7 @@ func (m metadata) examples() string {
 	return path.Join("package", m.name(), "examples")
 }
 
-// contents say where a kind of package has its objects, below the source tree, and which they may be. Crossplane refuses
-// packages that hold others.
+// contents returns the folders with a package's objects, and the kinds that Crossplane allows in it.
 func (m metadata) contents() (dirs []string, kinds []schema.GroupKind) {
 	crd := schema.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
 	xp := func(kind string) schema.GroupKind {
@@ -162,7 +161,7 @@ const (
 	annotationReadme = annotationPrefix + "readme"
 )
 
-// describe a package by the README beside its metadata, and refuse one that does not say what it is.
+// describe adds the README as an annotation, and checks that the required annotations are set.
 func (m metadata) describe(readme string) error {
 	for _, what := range []string{"maintainer", "source", "license", "description"} {
 		if m.GetAnnotations()[annotationPrefix+what] == "" {

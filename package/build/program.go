@@ -13,19 +13,19 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 )
 
-// A Program is a static binary of somebody else's, built for this machine, that is to run in pods.
+// A Program is a prebuilt static binary for this machine's architecture, to be put into an image.
 type Program struct {
 	// Name of the program, and of its image.
 	Name string
 	// File of the binary.
 	File string
-	// Programs besides, static too, by where they are to be: /bin/forgejo-runner.
+	// Programs maps paths in the image, such as /bin/forgejo-runner, to further static binaries.
 	Programs map[string]string
-	// Folders which go into the image, by where they are to be: /crds.
+	// Folders maps paths in the image, such as /crds, to local folders.
 	Folders map[string]string
 }
 
-// ProgramImage is an image of a program, below a path of a registry: like those of ours, for this machine's architecture.
+// ProgramImage builds an image of a program for this machine's architecture, named below/p.Name:local.
 func ProgramImage(below string, p Program) (Artifact, error) {
 	img, err := p.image()
 	if err != nil {
@@ -84,7 +84,7 @@ func (p Program) entries() ([]entry, error) {
 	return all, nil
 }
 
-// wantStatic refuses a binary that asks for a loader, which its image does not have.
+// wantStatic refuses a dynamically linked binary, because the image has no loader.
 func wantStatic(file string) error {
 	f, err := elf.Open(file)
 	if err != nil {

@@ -14,9 +14,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 )
 
-// Save an artifact to a folder, for where no registry can be reached: the chart as the .tgz that Helm takes, a package
-// as the .xpkg that crossplane xpkg push takes, the image as the .tar that docker load takes. Those of several platforms
-// become a file for each.
+// Save writes an artifact to a folder for offline use: a chart as .tgz, a package as .xpkg for crossplane xpkg push, and an image
+// as .tar for docker load. Each platform gets its own file.
 func Save(a Artifact, dir string) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil { //nolint:gosec // G301: what is released is for everybody to read.
 		return fmt.Errorf("cannot save %s: %w", a.Repository, err)

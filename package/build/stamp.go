@@ -12,10 +12,9 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// path is the registry's path below which everything of this build is.
 func (o Options) path() string { return path.Join(o.Registry, o.Repository) }
 
-// pinDependencies of a Configuration on our own packages to those of the same build.
+// pinDependencies points a Configuration's dependencies on our packages at this build's registry and version.
 func (o Options) pinDependencies(m metadata) {
 	c, ok := m.Pkg.(*pkgmetav1.Configuration)
 	if !ok {
@@ -29,8 +28,8 @@ func (o Options) pinDependencies(m metadata) {
 	}
 }
 
-// nameFunctions makes Compositions call our own functions by the names that they have once Crossplane installed them as
-// dependencies. In the source tree they are called as their packages.
+// nameFunctions rewrites the Compositions' function references from package names to the names that Crossplane gives to
+// dependencies.
 func (o Options) nameFunctions(objects []map[string]any) error {
 	for _, composition := range objects {
 		if composition["kind"] != "Composition" {
@@ -84,9 +83,8 @@ func (o Options) InstalledName(pkg string) (string, error) {
 	return dnsLabel(r.RepositoryStr()), nil
 }
 
-// dnsLabel is made of a repository's path as ToDNSLabel of crossplane-runtime's package xpkg makes it, which would bring
-// all that verifies signatures along: separators become dashes, what no label can have is left out, and what comes after
-// 63 characters is cut off.
+// dnsLabel matches crossplane-runtime's xpkg.ToDNSLabel, whose import would pull in the signature verification libraries. It
+// turns separators into dashes, drops invalid characters and cuts at 63.
 func dnsLabel(repository string) string {
 	const last = 62
 	var label strings.Builder

@@ -14,9 +14,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
 
-// What Crossplane finds a package's objects by: the file package.yaml of the layer that is annotated as base. Examples are
-// for people and their tools. A label of the image's config says the same of a layer's digest, for tarballs, which have no
-// annotations.
+// Crossplane reads package.yaml from the layer that is annotated as base. The examples layer is for people and their tools.
+// Config labels repeat the annotations by layer digest, because tarballs lose annotations.
 const (
 	xpkgAnnotation   = "io.crossplane.xpkg"
 	xpkgBase         = "base"
@@ -107,7 +106,7 @@ func packageParts(o Options, m metadata, stream []byte) ([]part, error) {
 	return append(all, part{kind: xpkgExamples, layer: l}), err
 }
 
-// readExamples as a stream, as they are written: what their comments say is half of what an example is for.
+// readExamples joins the examples into one YAML stream. It copies their text, to keep the comments.
 func readExamples(dir string) ([]byte, error) {
 	files, err := filepath.Glob(filepath.Join(dir, "*.yaml"))
 	if err != nil {

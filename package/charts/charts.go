@@ -54,7 +54,7 @@ func Files(fsys fs.FS, dir string) ([]*loader.BufferedFile, error) {
 	return out, nil
 }
 
-// ignored are an editor's leavings. The charts have no .helmignore, which would have to be read by everybody alike.
+// ignored matches editors' temporary files. The charts have no .helmignore, which every loader would have to interpret alike.
 func ignored(name string) bool {
 	base := path.Base(name)
 	return base == ".DS_Store" || strings.HasSuffix(base, "~") || strings.HasSuffix(base, ".swp") || strings.HasSuffix(base, ".orig")

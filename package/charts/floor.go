@@ -5,7 +5,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/floor"
 )
 
-// RuntimeFloor is the least that an environment's namespace must be allowed for the runtime to run in it.
+// RuntimeFloor returns the smallest quota in which the runtime can run.
 func RuntimeFloor(docker bool) (steading.Resources, error) {
 	c, err := Runtime()
 	if err != nil {

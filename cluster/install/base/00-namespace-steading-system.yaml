@@ -1,5 +1,5 @@
-# Tenants' claims, all managed resources, ledgers and usage events live here. No workload does. Uninstalling the chart leaves
-# this namespace and what it holds.
+# Holds Tenant claims, managed resources, ledgers and usage events. No workload runs here. Uninstalling the chart keeps this
+# namespace and its content.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# The composition function. It talks to nobody: Crossplane calls it. It has no rights and no token.
+# The composition function only answers Crossplane's calls, so it has no rights and no token.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

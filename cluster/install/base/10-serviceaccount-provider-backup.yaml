@@ -1,4 +1,4 @@
-# The provider of backups. Its power: 34-rbac-provider-backup.yaml.
+# The provider of backups. 34-rbac-provider-backup.yaml grants its rights.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

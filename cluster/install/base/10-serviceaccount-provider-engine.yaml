@@ -1,4 +1,4 @@
-# The provider of machines without Kubernetes. Its power: 34-rbac-provider-engine.yaml.
+# The provider of machines without Kubernetes. 34-rbac-provider-engine.yaml grants its rights.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -1,4 +1,5 @@
-# The provider of runner pools. Its power: 33-rbac-provider-forgejo.yaml, less what refuse-provider-forgejo-elsewhere takes away.
+# The provider of runner pools. 33-rbac-provider-forgejo.yaml grants its rights, and refuse-provider-forgejo-elsewhere narrows
+# them.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

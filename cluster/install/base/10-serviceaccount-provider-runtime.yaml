@@ -1,5 +1,5 @@
-# The provider of tenants, placements, environments and releases. Its power: 30-rbac-provider-runtime.yaml, less what
-# refuse-provider-* takes away.
+# The provider of tenants, placements, environments and releases. 30-rbac-provider-runtime.yaml grants its rights, and the
+# refuse-provider-* policies narrow them.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

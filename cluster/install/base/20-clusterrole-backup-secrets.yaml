@@ -1,5 +1,5 @@
-# How provider-backup saves the Secrets and ConfigMaps that a claim names, and brings back those that are gone. Bound to the
-# provider as steading-backup-<environment> in the tenant's namespace.
+# Lets provider-backup save the Secrets and ConfigMaps that a claim names, and restore missing ones. It is bound as
+# steading-backup-<environment> in the tenant's namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,6 +1,5 @@
-# How the provider reads the values of an environment's component where its tenant keeps them, and is told when they change.
-# Bound to the provider as steading-values-<environment>.<component> in the tenant's namespace, for as long as the component
-# refers to any, and nowhere else.
+# Lets provider-runtime read and watch a component's values. It is bound as steading-values-<environment>.<component> in the
+# tenant's namespace, only while the component refers to values there.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,6 +1,5 @@
-# How the provider reads the credential of a context where its tenant keeps it, and is told when it changes; it makes the
-# ExternalSecret that fetches one from the tenant's own store. Bound to the provider as steading-context-<context> in the
-# tenant's namespace, for as long as the context is there, and nowhere else.
+# Lets provider-runtime read and watch a Context's credential, and create the ExternalSecret that fetches it from the tenant's
+# store. It is bound as steading-context-<context> in the tenant's namespace, only while the Context exists.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,10 +1,9 @@
-# What a Helm chart needs inside an environment's namespace, bound there, and only there, to the ServiceAccount
-# steading-deployer, as which every Helm action of that environment runs.
+# The rights of Helm in an environment's namespace. The role is bound only there, to the ServiceAccount steading-deployer, which
+# runs all of the environment's Helm actions.
 #
-# It can make roles, but none with more power than it has itself: neither escalate nor bind is here. It holds all that
-# steading:environment-owner holds, so that the runtime's own account can be given the same. DaemonSets are left out: how
-# many nodes there are is none of an environment's business. What is called steading-*, and what carries Steading's label,
-# is kept from it by refuse-changing-guard-rails.
+# It can create roles, but without escalate and bind none stronger than itself. It includes steading:environment-owner, so that
+# it can grant those rights to the runtime. It cannot create DaemonSets, because an environment must not depend on the number of
+# nodes. refuse-changing-guard-rails protects objects named steading-* or labelled as Steading's.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

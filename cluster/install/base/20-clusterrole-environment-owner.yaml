@@ -1,5 +1,5 @@
-# What a tenant's owners may do in the namespaces of their environments: look, read logs, exec and port-forward. What
-# runs there comes from releases. Secrets are not theirs to read. Bound as steading-owners in each environment.
+# Lets a tenant's owners view objects, read logs, exec and port-forward in their environments. They cannot read Secrets, and
+# workloads change only through releases. It is bound as steading-owners in each environment.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,5 +1,5 @@
-# How provider-engine reads the credential of a tenant's machine, and the variables of the environments on it. It binds this as
-# steading-machine-<context> in the tenant's namespace, for as long as the Context is there.
+# Lets provider-engine read the credential of a tenant's machine, and the variables of the environments on it. It is bound as
+# steading-machine-<context> in the tenant's namespace while the Context exists.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,6 +1,6 @@
-# What the operators of the platform need for Steading, bound to the group steading:operators. Namespaces and bindings they do
-# not write: that is a cluster administrator's. The admission policies know operators by that group too (and by system:masters
-# and kubeadm:cluster-admins). The chart's value operators names more.
+# The rights of the platform's operators, bound to the group steading:operators. Writing namespaces and bindings is left to
+# cluster administrators. The admission policies treat this group, system:masters and kubeadm:cluster-admins as operators. The
+# chart's value operators adds more.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,16 +1,16 @@
-# What provider-forgejo does in the namespace that a tenant's runners run in. Bound to the provider as steading-runners in each
-# namespace that an operator labelled steading.dev/runners-for, for as long as a pool names it, and nowhere else.
+# The rights of provider-forgejo in a job namespace, which an operator has labelled steading.dev/runners-for. The role is bound
+# there as steading-runners, only while a pool names the namespace.
 #
-# It lists Secrets there, to find credentials of its own that no runner accounts for. That is no more than it has anyway: who
-# makes pods in a namespace can mount what is in it.
+# The provider lists Secrets to find leftover runner credentials. That adds no access: whoever creates pods in a namespace can
+# mount its Secrets.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: steading:runner-spawner
   labels: {app.kubernetes.io/part-of: steading}
 rules:
-# What runs runners. It hears of it, and of its pods, by steading:provider-forgejo; it stops a Job by suspending it, and never
-# touches a pod.
+# The runners' workloads. steading:provider-forgejo allows watching them and their pods. The provider stops a Job by suspending
+# it, and never writes a pod.
 - apiGroups: [batch]
   resources: [jobs]
   verbs: [create, delete, get, patch]
@@ -23,7 +23,7 @@ rules:
 - apiGroups: [kubevirt.io]
   resources: [virtualmachineinstances]
   verbs: [get]
-# Why a Job makes no pods, as for a quota that is used up, it tells by an event only.
+# Only an event says why a Job cannot create its pod, for example an exhausted quota.
 - apiGroups: [""]
   resources: [events]
   verbs: [list]
@@ -31,7 +31,7 @@ rules:
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create, delete, get, list]
-# The guard rails of the namespace.
+# The namespace's quota, ServiceAccount and network policies.
 - apiGroups: [""]
   resources: [resourcequotas, serviceaccounts]
   verbs: [create, delete, get, patch]

@@ -1,5 +1,5 @@
-# How provider-forgejo reads the token of a runner pool where its tenant keeps it, and is told when it changes. Bound to the
-# provider as steading-runners-<pool> in the tenant's namespace, for as long as the pool is there, and nowhere else.
+# Lets provider-forgejo read and watch a pool's token. It is bound as steading-runners-<pool> in the tenant's namespace, only
+# while the pool exists.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -15,7 +15,7 @@ rules:
 - apiGroups: [""]
   resources: [configmaps, secrets]
   verbs: [create, delete, deletecollection, get, list, patch, update, watch]
-# The tenant's own stores of secrets, where the External Secrets operator is installed: a Context may name one.
+# A Context may name one of the tenant's SecretStores, if External Secrets is installed.
 - apiGroups: [external-secrets.io]
   resources: [secretstores]
   verbs: [create, delete, deletecollection, get, list, patch, update, watch]

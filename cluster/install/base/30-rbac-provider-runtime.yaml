@@ -1,12 +1,11 @@
-# The power of provider-runtime on the cluster it runs on, which is also the platform's own target. It never acts as this
-# account on a registered context, nor does Helm: see steading:environment-deployer.
-# It runs under an account of this name in steading-system, or in crossplane-system when Crossplane runs it as a package. To the
-# latter Crossplane's RBAC manager adds its own kinds, and to read, make and change Secrets, ConfigMaps, Events and Leases in all
-# namespaces.
+# The rights of provider-runtime on the platform's own cluster. It never uses this account on a registered cluster, and Helm
+# never uses it: see steading:environment-deployer. The ServiceAccount is in steading-system, or in crossplane-system when the
+# provider runs as a package. Crossplane's RBAC manager also gives a package its own kinds, and read and write access to Secrets,
+# ConfigMaps, Events and Leases in all namespaces.
 #
-# What RBAC cannot say is said by two policies: refuse-provider-foreign-namespaces (of namespaces only those that carry
-# Steading's identity) and refuse-provider-elsewhere (objects only in such namespaces). They bind both accounts. Reads are not
-# asked about: what is said below of Secrets that cannot be read or listed holds for a provider that is no package.
+# Two admission policies narrow both accounts further than RBAC can. refuse-provider-foreign-namespaces allows only namespaces
+# with Steading's identity, and refuse-provider-elsewhere only objects in them. Admission does not see reads, so the limits on
+# reading Secrets below do not hold for a package.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -32,15 +31,15 @@ rules:
 - apiGroups: [engine.steading.dev]
   resources: [enginenodes, workloads]
   verbs: [list, watch]
-# What is read past the caches, by name.
+# Uncached reads by name.
 - apiGroups: [runtime.steading.dev]
   resources: [boundaries, clusters, edges, homes, ledgers]
   verbs: [get]
 - apiGroups: [runtime.steading.dev]
   resources: [clusterproviderconfigs, clusterproviderconfigs/status]
   verbs: [update]
-# Claims: it reads them, says on them while they are being deleted what that waits for, and deletes those of a tenant
-# that is deleted with all it has. A composite it does not even read.
+# The provider reads claims, reports deletion progress on them, and deletes a tenant's claims in a cascading deletion. It has no
+# access to composites.
 - apiGroups: [steading.dev]
   resources: [contexts, environments, tenants, tenants/status]
   verbs: [get, list, watch]
@@ -56,8 +55,7 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]
-# Whether the definitions of what it writes are those that it was built with. That they change it sees by its right to watch for
-# the kinds of DNS and certificate operators.
+# The provider compares its CRDs with those that it was built with. 32-rbac-edges.yaml allows watching them.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
   resourceNames:
@@ -76,8 +74,8 @@ rules:
   - tasks.runtime.steading.dev
   - usageevents.runtime.steading.dev
   verbs: [get]
-# Homes and boundaries. All but namespaces is made by server-side apply, which is patch, and create if there is nothing yet.
-# Most of it goes with its namespace.
+# Homes and boundaries. Everything but namespaces uses server-side apply, which needs patch and create. Most objects are deleted
+# with their namespace.
 - apiGroups: [""]
   resources: [namespaces, resourcequotas]
   verbs: [create, delete, get, list, patch, watch]
@@ -94,7 +92,7 @@ rules:
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [roles]
   verbs: [get, list, watch]
-# What its bindings may hand out, without having it.
+# The roles that it may bind without holding their rights.
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [clusterroles]
   resourceNames:
@@ -113,8 +111,8 @@ rules:
 - apiGroups: [management.cattle.io]
   resources: [projects]
   verbs: [updatepsa]
-# The copy of the image pull Secret. A name on create works for server-side apply, and for nothing else. By this file it can
-# neither write nor read others; the Secrets that a package can write all the same refuse-provider-elsewhere refuses.
+# The copy of the image pull Secret. resourceNames works for create only with server-side apply. This rule gives no access to
+# other Secrets, and refuse-provider-elsewhere refuses the extra writes of a package.
 - apiGroups: [""]
   resources: [secrets]
   resourceNames: [steading-pull]
@@ -124,7 +122,7 @@ rules:
   resources: [serviceaccounts/token]
   resourceNames: [steading-deployer]
   verbs: [create]
-# Health of what was deployed, as it happens.
+# To watch the health of deployed workloads.
 - apiGroups: [""]
   resources: [persistentvolumeclaims, pods]
   verbs: [list, watch]
@@ -174,7 +172,7 @@ rules:
   - tasks
   - tasks/status
   verbs: [update]
-# What admission counts, beside what the Home's and the Cluster's own controllers write there.
+# Admission patches its counts into statuses that other controllers also write.
 - apiGroups: [runtime.steading.dev]
   resources: [clusters/status, homes/status]
   verbs: [patch]
@@ -198,12 +196,12 @@ rules:
 - apiGroups: [runtime.steading.dev]
   resources: [usageevents]
   verbs: [create]
-# Registry credentials that a Tenant or the provider's config names. This lists none of them. The last good credential of
-# each context is kept here: refuse-provider-elsewhere lets it write no other Secrets.
+# The provider reads registry credentials by name, and stores each Context's last good credential. refuse-provider-elsewhere lets
+# it write no other Secrets here.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create, delete, get, update]
-# By steading-owners-<tenant> owners read their Tenant. refuse-provider-elsewhere lets these roles say nothing else.
+# The Role steading-owners-<tenant> lets owners read their Tenant. refuse-provider-elsewhere allows no other rules.
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [roles]
   verbs: [create, delete, patch]

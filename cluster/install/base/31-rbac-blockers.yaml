@@ -1,8 +1,7 @@
-# To name the objects that hold up the deletion of a namespace, provider-runtime lists what is left in it, metadata only.
-# RBAC knows neither "metadata only" nor "all but Secrets", and a role of the namespace itself would be gone by then. So
-# the kinds are listed: Kubernetes' own without Secrets, and any others by a ClusterRole with the label
-# steading.dev/aggregate-to-blockers: "true", which an operator adds beside the CRDs. What may not be listed is still
-# reported by kind and number, in the words of the namespace's own conditions.
+# provider-runtime lists the metadata of what is left in a terminating namespace, to name what blocks its deletion. RBAC cannot
+# express "metadata only" or "all but Secrets", and a Role in the namespace would already be gone. So this role lists Kubernetes'
+# kinds one by one, without Secrets. An operator adds more with a ClusterRole labelled steading.dev/aggregate-to-blockers:
+# "true". Other kinds are still reported with a count, from the namespace's conditions.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

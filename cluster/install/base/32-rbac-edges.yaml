@@ -1,5 +1,5 @@
-# What provider-runtime needs to expose environments. In steading-edge it keeps DNS records and certificates; routes and the
-# copy of a certificate it writes as the environment's own deployer, so that here it only looks for hosts that are taken.
+# The rights that provider-runtime needs to expose environments. It keeps DNS records and certificates in steading-edge. It
+# writes routes and certificate copies as the environment's deployer, so here it only reads routes.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -9,7 +9,7 @@ rules:
 - apiGroups: [runtime.steading.dev]
   resources: [edgeremainders]
   verbs: [get, list, watch]
-# Whose hosts are routed already, on the platform's own cluster.
+# To find hosts that are already taken on the platform's own cluster.
 - apiGroups: [networking.k8s.io]
   resources: [ingresses]
   verbs: [list, watch]
@@ -88,7 +88,7 @@ rules:
 - apiGroups: [cert-manager.io]
   resources: [certificates]
   verbs: [create, delete, get, list, update, watch]
-# How far an issuer came, and whether its records are out of the zone again.
+# To follow an issuer's progress, and the removal of its challenge records.
 - apiGroups: [cert-manager.io]
   resources: [certificaterequests]
   verbs: [list, watch]

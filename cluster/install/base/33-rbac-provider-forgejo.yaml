@@ -1,8 +1,8 @@
-# The power of provider-forgejo. It runs under an account of this name in steading-system, or in crossplane-system when
-# Crossplane runs it as a package. Where runners run it has steading:runner-spawner, and steading:runner-token-reader where their
-# tokens are; it binds both itself, and refuse-provider-forgejo-elsewhere says where it may. To the account of a package Crossplane's
-# RBAC manager adds its own kinds, and to read, make and change Secrets, ConfigMaps, Events and Leases in all namespaces; that policy
-# refuses the writes, and nothing can refuse the reads.
+# The rights of provider-forgejo. Its ServiceAccount is in steading-system, or in crossplane-system when it runs as a package. It
+# binds itself to steading:runner-spawner in job namespaces and to steading:runner-token-reader in tenants' namespaces;
+# refuse-provider-forgejo-elsewhere limits where. Crossplane's RBAC manager also gives a package its own kinds, and read and
+# write access to Secrets, ConfigMaps, Events and Leases in all namespaces. That policy refuses the writes, but nothing can
+# refuse the reads.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -13,14 +13,14 @@ rules:
 - apiGroups: [forgejo.steading.dev]
   resources: [clusterproviderconfigs, providerconfigs, providerconfigusages, runnerinstances, runners]
   verbs: [list, watch]
-# What is read past the caches, by name.
+# Uncached reads by name.
 - apiGroups: [forgejo.steading.dev]
   resources: [runnerinstances, runners]
   verbs: [get]
 - apiGroups: [forgejo.steading.dev]
   resources: [clusterproviderconfigs, clusterproviderconfigs/status]
   verbs: [update]
-# Claims: it reads them, and says on them while they are being deleted what that waits for.
+# The provider reads claims, and reports deletion progress on them.
 - apiGroups: [steading.dev]
   resources: [runnerpools]
   verbs: [get, list, watch]
@@ -30,7 +30,7 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]
-# Whether the definitions of what it writes are those that it was built with, and that they change. What is watched is metadata.
+# The provider compares its CRDs with those that it was built with, and watches their metadata.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
   verbs: [list, watch]
@@ -47,7 +47,7 @@ rules:
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get, list, watch]
-# What runs runners, as it happens. It is made, changed and deleted by the right of each namespace.
+# To watch the runners' workloads. Writing them needs the binding in each job namespace.
 - apiGroups: [batch]
   resources: [jobs]
   verbs: [list, watch]
@@ -60,7 +60,7 @@ rules:
 - apiGroups: [kubevirt.io]
   resources: [virtualmachineinstances, virtualmachines]
   verbs: [list, watch]
-# It gives itself the two rights that it has by namespace, and provider-engine the one to read runners' credentials. It takes them back.
+# The provider manages its own two namespaced bindings, and the one that lets provider-engine read runners' credentials.
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [rolebindings]
   verbs: [create, delete, get, patch]
@@ -100,7 +100,7 @@ rules:
 - apiGroups: [forgejo.steading.dev]
   resources: [runners/status]
   verbs: [update]
-# Records of runners are its own, from the first to the last.
+# The provider itself creates and deletes RunnerInstances.
 - apiGroups: [forgejo.steading.dev]
   resources: [runnerinstances]
   verbs: [create, delete, patch, update]

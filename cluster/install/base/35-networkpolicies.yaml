@@ -1,4 +1,4 @@
-# Nothing runs in Steading's namespaces. Whatever is started there all the same reaches nobody, and nobody reaches it.
+# No workload belongs in these namespaces. A pod that is started there anyway gets no network access.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,6 +1,6 @@
-# Secrets in steading-system that Kubernetes fills with the token of an account there. Operators keep Secrets in that namespace,
-# and the providers' accounts have the providers' power: such a Secret would give it to whoever reads it, without an end. Nobody
-# needs one, so that it binds everybody but the controllers that write to those there already are.
+# Refuses ServiceAccount token Secrets in steading-system. Operators can write Secrets there, and such a Secret would give its
+# reader a provider's rights with no expiry. Nobody needs one, so the only exception is Kubernetes' controllers updating an
+# existing one.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

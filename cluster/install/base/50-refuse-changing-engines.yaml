@@ -1,7 +1,9 @@
-# The kinds of provider-engine written by anybody but an operator, or outside steading-system. They run code on machines, and Crossplane
-# adds every provider's kinds to its own roles for editors. The provider keeps metadata and status. Only runners' Workloads live
-# elsewhere: provider-forgejo writes them, and they get nothing of their host.
-# Crossplane writes the nodes and workloads of claims, and provider-runtime counts environments in the status of those nodes.
+# Restricts provider-engine's kinds to operators and to steading-system. They run code on machines, and Crossplane adds every
+# provider's kinds to its editor roles. The exceptions:
+#   - provider-engine updates metadata and status.
+#   - provider-forgejo writes runners' Workloads in other namespaces, without host access.
+#   - Crossplane writes the nodes and workloads of claims.
+#   - provider-runtime counts environments in the status of those nodes.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,6 +1,5 @@
-# The quota, limits, network policies, accounts, bindings and pull secrets by which Steading holds a namespace in, made,
-# changed or deleted by others: charts, the runtime, the tenant. Ours are those called steading-*, and those that carry our
-# label.
+# Protects the quota, limits, network policies, ServiceAccounts, bindings and pull secrets that confine a namespace from charts,
+# the runtime and the tenant. It covers objects that are named steading-* or carry Steading's label.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -43,15 +42,15 @@ spec:
     expression: >-
       (object != null && has(object.metadata.labels) && object.metadata.labels[?'app.kubernetes.io/managed-by'].orValue('') == 'steading')
       || (oldObject != null && has(oldObject.metadata.labels) && oldObject.metadata.labels[?'app.kubernetes.io/managed-by'].orValue('') == 'steading')
-  # By these bindings provider-forgejo reads the tokens of runner pools: see refuse-provider-forgejo-elsewhere.
+  # These bindings let provider-forgejo read pools' tokens: see refuse-provider-forgejo-elsewhere.
   - name: token
     expression: variables.forgejo && request.resource.resource == 'rolebindings' && variables.name.startsWith('steading-runners-')
-  # By these provider-backup reads what claims name: see refuse-provider-backup-elsewhere.
+  # These bindings let provider-backup read the objects that claims name: see refuse-provider-backup-elsewhere.
   - name: saved
     expression: variables.backup && request.resource.resource == 'rolebindings' && variables.name.startsWith('steading-backup-')
   - name: engine
     expression: "request.userInfo.username in ['system:serviceaccount:steading-system:provider-engine', 'system:serviceaccount:crossplane-system:provider-engine']"
-  # By these provider-engine reads for a machine: see refuse-provider-engine-elsewhere.
+  # These bindings let provider-engine read a machine's credential: see refuse-provider-engine-elsewhere.
   - name: machine
     expression: variables.engine && request.resource.resource == 'rolebindings' && variables.name.startsWith('steading-machine-')
   validations:
@@ -62,8 +61,8 @@ spec:
     messageExpression: >-
       request.kind.kind + ' ' + variables.name + ' is one of Steading\'s own in namespace ' + request.namespace
       + ': names that begin with steading- and the label app.kubernetes.io/managed-by: steading are kept for them; use others'
-  # Policies add up, so that another would open what steading-egress leaves out. Charts' own are deployed without egress; this is
-  # for whoever charts have given their power to.
+  # Network policies are additive, so another egress rule would bypass steading-egress. Charts' policies are deployed
+  # without egress rules; this check stops the accounts that a chart has granted rights to.
   - expression: >-
       variables.operator || variables.provider || variables.controller || request.resource.resource != 'networkpolicies'
       || object == null || !has(object.spec.egress) || size(object.spec.egress) == 0

@@ -1,5 +1,6 @@
-# Managed resources made or changed by hand. Crossplane writes them, their provider keeps their finalizers, annotations and
-# status and never their spec; but the records of runners are provider-forgejo's own. An operator may change one that carries the annotation steading.dev/break-glass, or set it.
+# Refuses creating or changing managed resources by hand. Crossplane writes them, and their provider updates finalizers,
+# annotations and status, but never the spec. RunnerInstances belong to provider-forgejo. An operator may set the annotation
+# steading.dev/break-glass, and change an object that has it.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

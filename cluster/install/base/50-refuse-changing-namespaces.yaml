@@ -1,6 +1,6 @@
-# Namespaces of ours made, changed or deleted by others: the labels say whose a namespace is, and the annotations which
-# hosts are its own. Nobody else may put our label on a namespace either. Controllers of OpenShift, Rancher and the like may keep
-# finalizers there, and labels and annotations under a domain of their own.
+# Protects Steading's namespaces, whose labels name the owner and whose annotations name the allowed hosts. It also keeps others
+# from putting Steading's label on a namespace. Controllers such as OpenShift's and Rancher's may set finalizers, and labels and
+# annotations under their own domains.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -24,7 +24,7 @@ spec:
     expression: "request.userInfo.username in ['system:serviceaccount:steading-system:provider-runtime', 'system:serviceaccount:crossplane-system:provider-runtime']"
   - name: controller
     expression: "request.userInfo.username in ['system:serviceaccount:kube-system:generic-garbage-collector', 'system:serviceaccount:kube-system:namespace-controller', 'system:kube-controller-manager']"
-  # Labels and annotations, each as before and after an update, and the other way round.
+  # The old and new labels and annotations, paired in both directions to catch additions and removals.
   - name: pairs
     expression: >-
       [[oldObject.metadata.?labels.orValue({}), object.metadata.?labels.orValue({})],

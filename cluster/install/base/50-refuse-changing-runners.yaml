@@ -1,6 +1,6 @@
-# What Steading has in the namespace of a tenant's runners, made, changed or deleted by others: the quota, network policy,
-# account and binding by which it is held in, and runners' credentials. Ours are those called steading-*, and those that carry
-# our label. Jobs and their pods are not kept: who may delete them there kills his own runners.
+# Protects Steading's objects in a job namespace: the quota, network policies, ServiceAccount, bindings and runners' credentials.
+# It covers objects that are named steading-* or carry Steading's label. Jobs and pods are not protected, since deleting them
+# only kills the user's own runners.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -41,7 +41,8 @@ spec:
       (object != null && has(object.metadata.labels) && object.metadata.labels[?'app.kubernetes.io/managed-by'].orValue('') == 'steading')
       || (oldObject != null && has(oldObject.metadata.labels) && oldObject.metadata.labels[?'app.kubernetes.io/managed-by'].orValue('') == 'steading')
   validations:
-  # What provider-runtime may write is narrowed by refuse-provider-elsewhere: where an environment is for runners as well.
+  # provider-runtime is allowed in case an environment's namespace is labelled for runners. refuse-provider-elsewhere still
+  # limits it.
   - expression: >-
       variables.operator || variables.forgejo || variables.provider || variables.controller
       || !(variables.name.startsWith('steading-') || variables.labelled)

@@ -1,5 +1,6 @@
-# Usage events that anybody but the provider writes, or that anybody but an operator deletes: they are what is billed, and
-# outlive the environment, its tenant, and even the attempt to delete steading-system. (The schema keeps their spec.)
+# Protects usage events: the provider may create them, and only operators may change or delete them. They are the basis for
+# billing, so they outlive the environment, the tenant and an attempt to delete steading-system. The schema makes their spec
+# immutable.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

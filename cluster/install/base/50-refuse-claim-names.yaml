@@ -1,6 +1,6 @@
-# Names of environments, contexts and runner pools that do not fit. <tenant>-<environment> is a namespace and a DNS label,
-# at most 63 characters: 20 for the tenant, a hyphen, 42; a runner is <tenant>-<pool>-<8 characters>, so that 32 are left for a pool.
-# Without "--" no two names are one to whoever folds hyphens.
+# Refuses invalid names of environments, contexts and runner pools. <tenant>-<environment> is a namespace, so it has at most 63
+# characters: 20, a hyphen and 42. A runner is <tenant>-<pool>-<8 characters>, and a pool's name has at most 32. "--" is refused,
+# so that names stay distinct where repeated hyphens are collapsed.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

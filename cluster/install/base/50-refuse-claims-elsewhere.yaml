@@ -1,5 +1,5 @@
-# Claims of a tenant outside that tenant's namespace. The namespace says whose a claim is, so it has to be the one that
-# the Tenant's Home made: a namespace that merely has the name is nobody's.
+# Refuses claims outside a tenant's namespace. The namespace decides who owns a claim, so it must be the one that the Tenant's
+# Home created. A matching name is not enough.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,4 +1,4 @@
-# A Context called platform: that is the name of the platform's own cluster.
+# Refuses a Context named platform, which is the name of the platform's own cluster.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,8 +1,9 @@
-# Managed resources deleted by hand while their composite lives: their order would be lost, and with a Boundary goes all
-# that runs in it. Crossplane deletes them, or the garbage collector when the composite is gone. An operator may delete one
-# that carries the annotation steading.dev/break-glass, but for a Placement that has a composite: it would wait for the rest of its
-# environment, which Crossplane keeps, and admission decides nothing for an environment that leaves. The record of a runner he may
-# delete as it is: that kills the runner, and the pool makes another.
+# Refuses deleting managed resources by hand. That would break the deletion order, and a Boundary takes all its workloads with
+# it. Crossplane deletes them, or the garbage collector once the composite is gone.
+#
+# An operator may delete one that has the annotation steading.dev/break-glass, except a Placement with a composite. That would
+# wait forever for the rest of its environment, and admission would ignore the environment meanwhile. An operator may always
+# delete a RunnerInstance: the runner is killed, and the pool replaces it.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

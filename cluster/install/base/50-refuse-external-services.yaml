@@ -1,7 +1,7 @@
-# Services of an environment that lead outside its namespace. By spec.externalIPs a Service takes the traffic of addresses that
-# are others', from every pod of the cluster (CVE-2020-8554), and opens ports beside the ingress. One of type ExternalName
-# behind an Ingress has the ingress controller fetch what it names: another tenant's Service, a cloud's metadata. It binds
-# everybody, so also whoever applies charts or syncs from git. Node ports and load balancers are the quota's.
+# Refuses Services that reach outside an environment's namespace. spec.externalIPs can intercept any pod's traffic to those
+# addresses (CVE-2020-8554), and opens ports that bypass the ingress. An ExternalName behind an Ingress makes the ingress
+# controller fetch any host, such as another tenant's Service or a metadata service. The policy applies to everybody, including
+# Helm and GitOps tools. The quota limits node ports and load balancers.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -20,7 +20,7 @@ spec:
       resources: [services]
       operations: [CREATE, UPDATE]
   variables:
-  # What is being deleted and otherwise stays as it was: whoever keeps a finalizer on it has to get it off.
+  # A terminating object with an unchanged spec passes, so that its finalizers can be removed.
   - name: leaving
     expression: oldObject != null && has(object.metadata.deletionTimestamp) && object.spec == oldObject.spec
   validations:

@@ -1,6 +1,6 @@
-# Routes whose hosts are another environment's. In a namespace annotated steading.dev/host-suffix every host ends in that
-# suffix; in a namespace that Steading made and did not annotate there are no routes. A route without a host takes them all,
-# and is refused too. It binds everybody, so also whoever applies charts or syncs from git.
+# Refuses routes for another environment's hosts. Every host must end in the namespace's annotation steading.dev/host-suffix. A
+# Steading namespace without that annotation allows no routes. A route without a host matches all hosts, and is refused too. The
+# policy applies to everybody, including Helm and GitOps tools.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -45,8 +45,7 @@ spec:
       : []
   - name: foreign
     expression: "variables.hosts.filter(h, variables.suffix == '' || !h.endsWith(variables.suffix)) + variables.foreignTLS"
-  # What is being deleted and otherwise stays as it was: whoever keeps a finalizer on it has to get it off, though nothing is
-  # exposed any more.
+  # A terminating route with an unchanged spec passes, so that its finalizers can be removed after exposure has ended.
   - name: leaving
     expression: oldObject != null && has(object.metadata.deletionTimestamp) && variables.spec == dyn(oldObject.spec)
   validations:

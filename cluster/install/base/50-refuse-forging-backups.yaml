@@ -1,5 +1,5 @@
-# Exports that claim to be scheduled or found, and any status, written by others than provider-backup: retention and restores rely
-# on both. Also exports and restores outside tenants' namespaces, since the namespace says whose they are.
+# Lets only provider-backup mark an export as scheduled or found, and write the status of exports and restores. Retention and
+# restores rely on both. It also refuses them outside tenants' namespaces, since the namespace decides the owner.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -22,7 +22,7 @@ spec:
     expression: "request.userInfo.username in ['system:serviceaccount:steading-system:provider-backup', 'system:serviceaccount:crossplane-system:provider-backup']"
   - name: of
     expression: "has(namespaceObject.metadata.labels) ? namespaceObject.metadata.labels : {}"
-  # Where a tenant's claims are.
+  # True in a tenant's own namespace.
   - name: claims
     expression: >-
       variables.of[?'app.kubernetes.io/managed-by'].orValue('') == 'steading' && !('steading.dev/environment' in variables.of)

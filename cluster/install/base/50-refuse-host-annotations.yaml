@@ -1,6 +1,6 @@
-# Annotations of Ingresses, routes and Services by which controllers give out more than refuse-foreign-hosts reads: further
-# hosts, DNS names, certificates, and configuration of their own. It binds the namespaces that refuse-foreign-hosts binds, and
-# everybody in them. Edge sets none of these: records and certificates are made in steading-edge.
+# Refuses annotations on Ingresses, routes and Services that would bypass refuse-foreign-hosts: extra hosts, DNS names,
+# certificates and raw controller configuration. It applies to the same namespaces, and to everybody. An Edge needs none of them,
+# because its records and certificates are in steading-edge.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -31,8 +31,8 @@ spec:
     expression: variables.suffix != '' || variables.labels[?'app.kubernetes.io/managed-by'].orValue('') == 'steading'
   - name: annotations
     expression: "has(object.metadata.annotations) ? object.metadata.annotations : {}"
-  # In order: DNS names, of external-dns and Gardener; certificates, of cert-manager, Gardener and Traefik; further hosts, of
-  # ingress-nginx, HAProxy, Kong, AWS and Ambassador; configuration as it stands, of ingress-nginx, NGINX and HAProxy.
+  # In order: DNS names (external-dns, Gardener), certificates (cert-manager, Gardener, Traefik), extra hosts
+  # (ingress-nginx, HAProxy, Kong, AWS, Ambassador) and raw configuration (ingress-nginx, NGINX, HAProxy).
   - name: refused
     expression: >-
       variables.annotations.map(k, k).filter(k,
@@ -42,7 +42,7 @@ spec:
       || k.matches('/(server-alias|server-alias-regex|host-aliases)$') || k.startsWith('alb.ingress.kubernetes.io/conditions.')
       || k == 'getambassador.io/config'
       || k.matches('[-/]snippets?$') || k.matches('^haproxy-ingress[.]github[.]io/config-'))
-  # What is being deleted and otherwise stays as it was: whoever keeps a finalizer on it has to get it off.
+  # A terminating object with unchanged annotations passes, so that its finalizers can be removed.
   - name: leaving
     expression: >-
       oldObject != null && has(object.metadata.deletionTimestamp)

@@ -1,6 +1,5 @@
-# A claim that an operator lets go of its composite: what `kubectl replace` with a manifest from git does, and a sync with
-# Replace=true. Crossplane would make a second composite, and the first would go on running with nobody's claim. Others are
-# refused this by refuse-machinery-fields.
+# Keeps operators from dropping or changing a claim's spec.resourceRef, as `kubectl replace` or a sync with Replace=true would.
+# Crossplane would create a second composite and orphan the first. refuse-machinery-fields covers all other users.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

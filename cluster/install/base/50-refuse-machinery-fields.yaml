@@ -1,7 +1,7 @@
-# The fields of a claim by which Crossplane is steered, set or changed by anybody but Crossplane, the garbage collector and
-# the operators: with them a claim could bind another's composite, keep its composite when it is deleted, choose a
-# composition or stop being reconciled. The three annotations of Steading's are the operators' as well: a claim's become its
-# composite's, which whoever broke the glass may change and delete.
+# Reserves Crossplane's fields of a claim for Crossplane, the garbage collector and operators. With them a tenant could bind
+# another's composite, keep a composite after deletion, choose a composition or pause reconciling. Steading's annotations
+# adopt-from, abandon and break-glass are reserved too. A claim passes its annotations to its composite, which break-glass would
+# unlock.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -28,7 +28,7 @@ spec:
     expression: dyn(object.spec)
   - name: oldSpec
     expression: "oldObject == null ? dyn({}) : dyn(oldObject.spec)"
-  # Foreground is what the XRD sets where nothing is.
+  # Foreground is allowed, because it is the XRD's default.
   - name: fields
     expression: >-
       ['resourceRef', 'compositionRef', 'compositionSelector', 'compositionRevisionRef', 'compositionRevisionSelector',

@@ -1,4 +1,5 @@
-# A change of context of an environment that is placed: its volumes would stay behind. (The schema keeps spec.type.)
+# Refuses moving a placed environment to another context, because its volumes would stay behind. The schema makes spec.type
+# immutable.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,5 +1,5 @@
-# Anything that provider-backup writes beyond its lease, the orders of tasks, and in tenants' namespaces its own bindings and new
-# Secrets and ConfigMaps. Crossplane's RBAC manager lets every package write Secrets, ConfigMaps and leases everywhere.
+# Limits provider-backup's writes to its lease, the orders of tasks and, in tenants' namespaces, its own bindings and new Secrets
+# and ConfigMaps. Crossplane's RBAC manager lets every package write Secrets, ConfigMaps and leases everywhere.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -27,7 +27,7 @@ spec:
   variables:
   - name: of
     expression: "has(namespaceObject.metadata.labels) ? namespaceObject.metadata.labels : {}"
-  # Where a tenant's claims are.
+  # True in a tenant's own namespace.
   - name: claims
     expression: >-
       variables.of[?'app.kubernetes.io/managed-by'].orValue('') == 'steading' && !('steading.dev/environment' in variables.of)

@@ -1,9 +1,11 @@
-# Objects outside the namespaces that Steading made, written by its provider, tokens included: what RBAC lets it write in
-# any namespace it may write in those only. Of Secrets it makes image pull secrets, under one name. In steading-system it
-# makes roles and bindings called steading-owners-<tenant>, by which owners read their own Tenant, and Secrets of a type of
-# their own, in which the credentials of contexts are kept, and nothing else. It lets itself read Secrets in the namespaces of
-# tenants' claims only. In steading-edge it deletes the certificates of environments that are gone. ConfigMaps it writes none, and
-# of leases its own: Crossplane's RBAC manager lets every package write both, and Secrets, in all namespaces.
+# Limits provider-runtime's writes, including token requests, to Steading's namespaces. Its RBAC rules are cluster-wide, and
+# Crossplane's RBAC manager lets every package write Secrets, ConfigMaps and leases everywhere.
+#   - In those namespaces the only Secret that it writes is the image pull secret.
+#   - In steading-system it writes its lease, the Secrets with Contexts' credentials, and the roles and bindings
+#     steading-owners-<tenant>, which let owners read their Tenant.
+#   - In steading-edge it deletes the certificates of deleted environments.
+#   - It grants itself access to Secrets only in tenants' own namespaces.
+#   - It writes no ConfigMaps.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

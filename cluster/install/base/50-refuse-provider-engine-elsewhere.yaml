@@ -1,5 +1,5 @@
-# Secrets, ConfigMaps and other programs' leases written by provider-engine. Crossplane's RBAC manager lets every package write them.
-# For a tenant's machine it keeps a Secret of a type of its own, and binds one role to itself in the namespace of the claim.
+# Keeps provider-engine from writing Secrets, ConfigMaps and other programs' leases, which Crossplane's RBAC manager allows every
+# package. For a tenant's machine it may write a Secret of its own type, and bind one role to itself in the claim's namespace.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,5 +1,5 @@
-# Namespaces that are not Steading's, touched by its provider. RBAC gives the provider all namespaces, since their names are
-# not known before; this leaves it those that carry Steading's identity, whose names follow from it.
+# Keeps provider-runtime from writing namespaces that are not Steading's. RBAC has to allow all namespaces, since their names are
+# not known in advance. This policy requires Steading's identity labels, and the name that follows from them.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -17,7 +17,7 @@ spec:
   - name: provider
     expression: "request.userInfo.username in ['system:serviceaccount:steading-system:provider-runtime', 'system:serviceaccount:crossplane-system:provider-runtime']"
   variables:
-  # Before, where there is a before: labelling somebody's namespace does not make it ours.
+  # Check the old object if there is one: labelling somebody else's namespace must not make it ours.
   - name: before
     expression: "oldObject != null ? oldObject : object"
   - name: labels

@@ -1,9 +1,10 @@
-# Objects of provider-forgejo's outside the namespaces that operators gave to runners, or of another kind than it has there: one
-# account, quota and binding, two network policies, Jobs, virtual machines, Workloads and their credentials, all with the name of the tenant
-# that the namespace was given to. What was made while a namespace was given may be stopped and deleted when it is not any more. In
-# the namespaces of tenants' claims the provider lets itself read the tokens of pools, and nothing else; it lets provider-engine read
-# runners' credentials, and gives rights to nobody else.
-# ConfigMaps it writes none, and of leases its own: Crossplane's RBAC manager lets every package write both in all namespaces.
+# Limits provider-forgejo's writes:
+#   - In a job namespace it writes one ServiceAccount, quota and binding, two network policies, and the runners' Jobs, virtual
+#     machines, Workloads and credentials. All must be labelled with the namespace's tenant.
+#   - After an operator takes a namespace back, it may still stop and delete its objects there.
+#   - In a tenant's own namespace it only binds itself to read pools' tokens.
+#   - It lets provider-engine read runners' credentials, and grants rights to nobody else.
+#   - It writes no ConfigMaps and only its own lease. Crossplane's RBAC manager would allow both everywhere.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -52,7 +53,7 @@ spec:
     expression: "has(namespaceObject.metadata.labels) ? namespaceObject.metadata.labels : {}"
   - name: tenant
     expression: "variables.of[?'steading.dev/runners-for'].orValue('')"
-  # Where a tenant's claims are.
+  # True in a tenant's own namespace.
   - name: claims
     expression: >-
       variables.of[?'app.kubernetes.io/managed-by'].orValue('') == 'steading' && !('steading.dev/environment' in variables.of)
@@ -67,7 +68,7 @@ spec:
     expression: dyn(oldObject)
   - name: before
     expression: "oldObject != null && has(variables.there.metadata.labels) ? variables.there.metadata.labels : {}"
-  # Made by this provider, as the object itself says.
+  # The existing object is this provider's, by its labels and name.
   - name: left
     expression: >-
       variables.before[?'app.kubernetes.io/managed-by'].orValue('') == 'steading'

@@ -1,5 +1,5 @@
-# Tenant names whose namespaces would look like somebody else's: kube-system is the environment "system" of "kube". The
-# operator's own list is in ConfigMap steading-reserved-names. Tenants that exist keep their names.
+# Refuses tenant names whose namespaces could collide with others: kube-system would be the environment "system" of the tenant
+# "kube". Operators add names in the ConfigMap steading-reserved-names. Existing tenants keep their names.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

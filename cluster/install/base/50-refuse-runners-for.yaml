@@ -1,5 +1,5 @@
-# Namespaces given to a tenant's runners, or taken from them, by anybody but an operator: in such a namespace provider-forgejo
-# runs what the tenant's claims say. Not even an operator gives those in which tokens, claims or the platform itself are.
+# Lets only operators set, change or remove the label steading.dev/runners-for, because provider-forgejo runs a tenant's code in
+# such a namespace. Even operators cannot label a namespace that holds tokens, claims or the platform itself.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

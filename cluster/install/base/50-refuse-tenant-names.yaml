@@ -1,6 +1,5 @@
-# Tenant names that do not fit. Without hyphens <tenant>-<environment> splits one way only, and the Service <tenant>-mcp of every
-# environment has to begin with a letter. The XRD cannot say this: its rules would bind the composites too, whose names carry a
-# suffix.
+# Refuses invalid tenant names. Hyphens would make <tenant>-<environment> ambiguous, and the Service <tenant>-mcp must begin with
+# a letter. The XRD cannot check this: its rules also apply to composites, whose names have a suffix.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,4 +1,4 @@
-# Tenants outside steading-system: who may write there is an operator, and a tenant's name is unique in one namespace.
+# Refuses Tenants outside steading-system. Only operators can write there, and a single namespace keeps tenant names unique.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,5 +1,5 @@
-# Ledgers written by anybody but the provider: what stands there is what tenants were granted, and its resourceVersion is
-# the fence between two writers. An operator may, where a ledger carries the annotation steading.dev/break-glass.
+# Lets only provider-runtime write ledgers. They record what tenants were granted, and their resourceVersion serializes
+# concurrent writers. An operator may write one that has the annotation steading.dev/break-glass.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

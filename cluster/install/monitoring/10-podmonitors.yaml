@@ -1,4 +1,4 @@
-# Where Prometheus finds the processes. Its operator has to be set to select PodMonitors of this namespace.
+# Scrapes the function and the providers. Prometheus must be configured to select PodMonitors in this namespace.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:

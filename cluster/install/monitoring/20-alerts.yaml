@@ -1,4 +1,4 @@
-# What is worth waking somebody for, or looking at in the morning. docs/reference/metrics.md has the same list.
+# Steading's alerts. docs/reference/metrics.md has the same list.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

@@ -1,4 +1,4 @@
-# What the Prometheus operator and Grafana take. Apply it where they are.
+# Apply this on a cluster with the Prometheus operator and Grafana.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

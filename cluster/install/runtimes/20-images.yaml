@@ -1,6 +1,5 @@
-# By these Crossplane runs our packages as the files beside this one say, also where it installs them as dependencies, and
-# whatever it calls them. What a mirror or a pull secret needs is said in other ImageConfigs, for they are asked one purpose
-# at a time.
+# These assign a DeploymentRuntimeConfig to each package by its image, so they also work for dependencies under any name. Put
+# mirrors and pull secrets into separate ImageConfigs: Crossplane matches them for each purpose on its own.
 apiVersion: pkg.crossplane.io/v1beta1
 kind: ImageConfig
 metadata:

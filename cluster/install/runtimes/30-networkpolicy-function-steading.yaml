@@ -1,4 +1,4 @@
-# The function is called by Crossplane, tells its metrics and health to whoever asks, and calls nobody.
+# Only Crossplane may call the function. Its metrics and health port is open to all, and it has no egress.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

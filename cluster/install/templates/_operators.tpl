@@ -1,4 +1,4 @@
-{{- /* Makes the admission policies of a file take more groups and users for operators. JSON's lists and strings are valid CEL and YAML. */ -}}
+{{- /* Adds groups and users to the operator check of a file's admission policies. JSON's lists and strings are valid CEL and YAML. */ -}}
 {{- define "steading.operators" -}}
 {{- $builtIn := "has(request.userInfo.groups) && request.userInfo.groups.exists(g, g in ['steading:operators', 'system:masters', 'kubeadm:cluster-admins'])" -}}
 {{- $all := $builtIn -}}

@@ -1,4 +1,4 @@
-{{- /* A document of runtimes/ with what the values say about a process put into its DeploymentRuntimeConfig. */ -}}
+{{- /* Applies the overrides in .runtimes to a document, if it is a DeploymentRuntimeConfig. */ -}}
 {{- define "steading.runtime" -}}
 {{- $object := fromYaml .document -}}
 {{- $wanted := dict -}}

@@ -1,4 +1,4 @@
-{{- /* The files of this chart are what kustomize builds too. They are taken as they are, but for what the values set. */ -}}
+{{- /* Renders the same files that kustomize builds, changed only by the values. */ -}}
 {{- $ours := "ghcr.io/steading-dev/" -}}
 {{- range $file, $_ := .Files.Glob "base/*.yaml" }}
 ---

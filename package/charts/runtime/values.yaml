@@ -1,22 +1,22 @@
-# Values of the runtime chart. Steading's provider-runtime sets those of the first part; the second part has defaults
-# whose sums are the least an environment may ask for. values.schema.json refuses whatever is not listed here.
+# Values of the runtime chart. provider-runtime sets the first part. The defaults of the second part add up to the minimum size
+# of an environment that does not override them. values.schema.json refuses unknown values.
 
 # ---- Set for every environment ------------------------------------------------------------------------------------
 
-# Name of the tenant, [a-z0-9]{1,20}. Required. Everything is called after it: <tenant>-devops, <tenant>-mcp.
+# Name of the tenant, [a-z0-9]{1,20}. Required. Objects are named after it: <tenant>-devops, <tenant>-mcp.
 tenant: ""
 
 # Name of the tenant's environment. Required.
 environment: ""
 
-# Namespace the release is installed into. Empty: whatever Helm was told. Another one than Helm's is refused.
+# Expected namespace of the release. If set, the chart refuses any other.
 namespace: ""
 
-# Version of the runtime, told to it as STEADING_VERSION. Required.
+# Version of the runtime, passed as STEADING_VERSION. Required.
 version: ""
 
-# Image of the devops container, with its tag or digest: ghcr.io/acme/acme-devops:1.4.2. Required.
-# It serves MCP at :17000/mcp, and /healthz, /readyz and /metrics at :9100, as user 65532, without a root.
+# Image of the devops container, with its tag or digest: ghcr.io/acme/acme-devops:1.4.2. Required. Unless workspace.ordinary is
+# set, it runs as user 65532 and must serve MCP at :17000/mcp, and /healthz, /readyz and /metrics at :9100.
 image: ""
 
 # Stopped scales the runtime to zero. Its volumes stay.
@@ -25,22 +25,23 @@ stopped: false
 # Names of the Secrets of the namespace that images are pulled with: [{name: steading-pull}].
 imagePullSecrets: []
 
-# Caps of the namespace: the sums of CPU limits, memory limits and storage requests. What is given is checked: a release
-# that does not fit is refused here, with the numbers, and not later by the quota.
+# The namespace's quota for CPU limits, memory limits and storage requests. The chart refuses a release that exceeds a given cap
+# and shows the numbers, before the quota would reject it.
 caps: {}
   # cpu: "16"
   # memory: 36864Mi
   # storage: 72Gi
 
-# What a claim's runtime and repository say. The provider sets runtime.resources and home.size with it.
+# Settings from a claim's spec.runtime and spec.repository. The provider then also sets runtime.resources and home.size.
 workspace:
   # Whether the pod gets the agent, which clones and measures use.
   enabled: false
   # Repository of the agent's image. Its tag is the chart's version.
   agent: ghcr.io/steading-dev/agent
-  # Whether the image knows nothing of Steading: it runs as its own user, with a terminal, without probes and token.
+  # Set for an image that was not built for Steading. It runs as its own user, with a terminal, and without probes or a
+  # token.
   ordinary: false
-  # As in a container, but passed as written.
+  # As in a container spec, but without $(NAME) expansion.
   command: []
   args: []
   env: []
@@ -67,26 +68,24 @@ runtime:
   ports:
     mcp: 17000
     metrics: 9100
-  # What it may use at most, and what it is scheduled by.
   resources:
     limits: {cpu: "4", memory: 16384Mi}
     requests: {cpu: 250m, memory: 1Gi}
 
-# The volume at /home/steading, kept while the release is.
+# The volume at /home/steading. It lasts as long as the release.
 home:
   # Size of the claim. It may grow where the storage class allows, never shrink.
   size: 2Gi
   # Storage class. Empty: the cluster's default.
   storageClassName: ""
 
-# The docker daemon beside the devops container, which reaches it by a socket that only the two share. It is privileged,
-# so the namespace's Pod Security level has to be, too.
+# A docker daemon as a sidecar, which shares its socket only with the devops container. It is privileged, so the namespace needs
+# the Pod Security level privileged.
 docker:
-  # Whether there is one.
   enabled: false
-  # Docker's own image. An init container gives the home to its user with it, too.
+  # Image of the daemon, and of the init container.
   image: docker:28.1.1-dind
-  # What the daemon and all it runs may use at most, and what it is scheduled by.
+  # Resources of the daemon, including all its containers.
   resources:
     limits: {cpu: "8", memory: 16384Mi}
     requests: {cpu: 250m, memory: 1Gi}
@@ -94,7 +93,7 @@ docker:
   volume:
     size: 50Gi
     storageClassName: ""
-  # The init container that gives the home to its user.
+  # The init container that makes the home writable for its user.
   init:
     resources:
       limits: {cpu: 100m, memory: 64Mi}

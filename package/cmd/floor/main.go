@@ -1,4 +1,4 @@
-// Command floor writes what the runtime chart needs at least as Go source, so that apis can say it without rendering.
+// Command floor generates the runtime chart's minimum resources as Go source, so that apis need not render the chart.
 package main
 
 import (

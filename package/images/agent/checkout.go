@@ -44,7 +44,8 @@ func contains(repo *git.Repository, tip, commit plumbing.Hash) bool {
 	return err == nil && found
 }
 
-// leave returns the present commit, or an error if going to the target would lose work. Ours is the commit last checked out here.
+// leave returns the current commit, or an error if checking out the target would lose work. ours is the commit that the agent
+// checked out last.
 func leave(repo *git.Repository, ours plumbing.Hash, to target) (plumbing.Hash, error) {
 	head, err := repo.Head()
 	if err != nil {

@@ -49,7 +49,7 @@ func (c clone) ensure(ctx context.Context) error {
 	return nil
 }
 
-// create the clone under another name, so that an interrupted one is never taken for somebody's work.
+// create clones into a temporary folder, so that an interrupted clone is never mistaken for a user's work.
 func (c clone) create(ctx context.Context) error {
 	partial := filepath.Join(filepath.Dir(c.folder), ".steading-cloning")
 	if err := os.RemoveAll(partial); err != nil {

@@ -22,7 +22,7 @@ func (s secret) read(key string) string {
 	return strings.TrimRight(string(value), "\r\n")
 }
 
-// username is any name if the Secret has none: servers take a token with any.
+// username defaults to "git", because servers accept a token with any name.
 func (s secret) username() string { return cmp.Or(s.read("username"), "git") }
 
 func (s secret) auth() transport.AuthMethod {

@@ -7,13 +7,13 @@ import (
 	"strings"
 )
 
-// limits of the control group that the process is in. What is absent is not limited, or cannot be read.
+// limits are those of the process's cgroup. Nil means unlimited or unreadable.
 type limits struct {
 	CPU         *float64 `json:"cpu,omitempty" jsonschema:"CPU in cores; absent: not limited"`
 	MemoryBytes *int64   `json:"memoryBytes,omitempty" jsonschema:"memory in bytes; absent: not limited"`
 }
 
-// readLimits from a mounted control group, of version 2 or else of version 1.
+// readLimits tries cgroup v2, then v1.
 func readLimits(group fs.FS) limits {
 	var l limits
 	if quota, period, ok := strings.Cut(read(group, "cpu.max"), " "); ok {
@@ -28,7 +28,7 @@ func readLimits(group fs.FS) limits {
 	return l
 }
 
-// readUsage from a mounted control group, of version 2 or else of version 1.
+// readUsage tries cgroup v2, then v1.
 func readUsage(group fs.FS) (cpuSeconds *float64, memoryBytes *int64) {
 	for line := range strings.Lines(read(group, "cpu.stat")) {
 		if v, ok := strings.CutPrefix(line, "usage_usec "); ok {
@@ -53,7 +53,7 @@ func read(group fs.FS, name string) string {
 	return strings.TrimSpace(string(b))
 }
 
-// cores of a quota in a period. Version 1 says -1 and version 2 says max where there is no limit.
+// cores divides a CPU quota by its period. It returns nil for no limit, which is -1 in cgroup v1 and max in v2.
 func cores(quota, period string) *float64 {
 	q, err := strconv.ParseFloat(quota, 64)
 	if err != nil || q <= 0 {
@@ -67,7 +67,7 @@ func cores(quota, period string) *float64 {
 	return &c
 }
 
-// unlimited is below what version 1 says where there is no limit: the largest number, rounded down to a page.
+// unlimited is the threshold for cgroup v1's "no limit", which is MaxInt64 rounded down to a page.
 const unlimited = math.MaxInt64 - 1<<20
 
 func bytesOf(s string) *int64 {

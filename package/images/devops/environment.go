@@ -23,7 +23,7 @@ type environment struct {
 	started  time.Time
 }
 
-// description answers the tool environment.
+// description is the result of the MCP tool "environment".
 type description struct {
 	identity
 
@@ -32,7 +32,7 @@ type description struct {
 	Limits        limits    `json:"limits" jsonschema:"what the runtime's container may use at most"`
 }
 
-// usage answers the tool usage.
+// usage is the result of the MCP tool "usage".
 type usage struct {
 	CPUSeconds  *float64 `json:"cpuSeconds,omitempty" jsonschema:"CPU time used since the container started, in seconds"`
 	MemoryBytes *int64   `json:"memoryBytes,omitempty" jsonschema:"memory in use, page cache included"`
@@ -61,7 +61,7 @@ func (e *environment) usage() usage {
 	return u
 }
 
-// readVolume that path is on; none if it is not there.
+// readVolume describes the file system at path, or returns nil.
 func readVolume(path string) *volume {
 	var s syscall.Statfs_t
 	if path == "" || syscall.Statfs(path, &s) != nil {

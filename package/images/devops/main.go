@@ -1,5 +1,5 @@
-// Command devops is the platform's own runtime image: it tells about the environment it runs in, by the model context
-// protocol at :17000/mcp, and serves /healthz, /readyz and /metrics at :9100. It changes nothing.
+// Command devops is the default runtime image. It describes its environment over the Model Context Protocol at :17000/mcp, and
+// serves /healthz, /readyz and /metrics at :9100. It is read-only.
 package main
 
 import (

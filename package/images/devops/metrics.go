@@ -9,13 +9,12 @@ import (
 	"github.com/prometheus/client_golang/prometheus/collectors"
 )
 
-// methods that are told apart in metrics. Others come from clients, who could make up as many as they like.
+// methods get their own label value in metrics. All others share one, because clients can invent any number.
 var methods = map[string]bool{
 	"initialize": true, "ping": true, "server/discover": true, "notifications/initialized": true,
 	"tools/list": true, "tools/call": true, "resources/list": true, "resources/read": true, "resources/templates/list": true,
 }
 
-// metrics of the runtime.
 type metrics struct {
 	registry *prometheus.Registry
 	requests *prometheus.CounterVec

@@ -32,8 +32,7 @@ func newServer(e *environment, log *slog.Logger) *server {
 	return s
 }
 
-// mcpHandler keeps no sessions, so that a restart interrupts nobody, and takes no requests that a browser makes on
-// behalf of another site.
+// mcpHandler is stateless, so a restart breaks no session. It refuses cross-origin browser requests.
 func mcpHandler(srv *mcp.Server) http.Handler {
 	h := mcp.NewStreamableHTTPHandler(func(*http.Request) *mcp.Server { return srv }, &mcp.StreamableHTTPOptions{
 		Stateless: true, JSONResponse: true, MaxRequestBodyBytes: 1 << 20, PropagateRequestCancellation: true,
@@ -86,8 +85,8 @@ func (s *server) close() error {
 	return errors.Join(errs...)
 }
 
-// serve until ctx ends or a server fails, then let requests in flight end. There is no other replica that new ones could
-// go to, so it does not wait for them to be sent elsewhere.
+// serve runs until ctx ends or a server fails, and then finishes the requests in flight. It has no drain delay, because there is
+// no other replica.
 func (s *server) serve(ctx context.Context) error {
 	ended := make(chan error, len(s.listeners))
 	for srv, l := range s.listeners {
@@ -104,7 +103,7 @@ func (s *server) serve(ctx context.Context) error {
 	return errors.Join(failed, s.shutdown()) //nolint:contextcheck // The caller's context is over; what is in flight gets one of its own.
 }
 
-// shutdown the metrics last, so that readiness is answered until the end.
+// shutdown stops the metrics server last, so that it answers readiness probes until the end.
 func (s *server) shutdown() error {
 	ctx, cancel := context.WithTimeout(context.Background(), grace)
 	defer cancel()

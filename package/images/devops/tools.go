@@ -39,7 +39,7 @@ func newMCP(e *environment, m *metrics) *mcp.Server {
 	return s
 }
 
-// addTool that reads and takes no arguments.
+// addTool adds a read-only tool without arguments.
 func addTool[Out any](s *mcp.Server, name, title, description string, read func() Out) {
 	t := &mcp.Tool{
 		Name:        name,

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Puts what a guest image of a runner needs into the root file system of a Linux with systemd, which is mounted.
+# Installs the runner into the mounted root file system of a guest image with systemd.
 #
-#   install.sh ROOT RUNNER    RUNNER is the program forgejo-runner, for the guest's processor
+#	install.sh ROOT RUNNER    RUNNER is the forgejo-runner binary for the guest's architecture
 set -eu
 
 fail() {

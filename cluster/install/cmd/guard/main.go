@@ -1,5 +1,5 @@
-// Command guard writes the manifests that the provider installs on the clusters of contexts to where the provider can embed
-// them: it may not import what is installed on a control plane.
+// Command guard generates the manifests that provider-runtime installs on registered clusters. The provider embeds the copy,
+// because it may not import package install.
 package main
 
 import (
