@@ -1,44 +1,44 @@
-# What each reason of apis/v1alpha1/conditions.go means, by its value, and what to do about it. docs/use/troubleshooting.md is
+# What each reason of apis/v1alpha1/conditions.go means, by its value, and what to do about it. docs/reference/conditions.md is
 # made of it: make generate.
 UnknownContext:
   conditions: [Placed]
-  means: The tenant has no Context of the name that spec.contextRef gives.
+  means: The tenant has no such Context.
   do: Name one that the message lists, or apply it.
 ContextNotRunning:
   conditions: [Placed]
-  means: The named Context does not run, or is being drained.
-  do: See the Context's own message, set its `spec.drain` to false, or name another.
+  means: The named Context is down, or has `spec.drain`.
+  do: See its message, or name another.
 ContextFull:
   conditions: [Placed]
-  means: The named Context has as many environments as its `spec.maxEnvironments`. Those being deleted count.
+  means: The named Context is full, counting environments being deleted.
   do: Delete one there, raise `maxEnvironments`, or name another.
 PlatformClusterDenied:
   conditions: [Placed]
-  means: The environment names the platform's own cluster, or there is no other, and the Tenant's `spec.platformCluster` does not allow it.
+  means: The Tenant's `spec.platformCluster` forbids the platform's cluster.
   do: Use a Context, or have the operator allow it.
 NoContextRunning:
   conditions: [Placed]
-  means: The tenant has Contexts and none of them runs. The message says why for each.
-  do: Repair one. The environment is placed as soon as it runs.
+  means: None of the tenant's Contexts runs.
+  do: Repair one.
 AllContextsFull:
   conditions: [Placed]
-  means: Every Context that runs is full.
+  means: Every running Context is full.
   do: Delete an environment, raise a Context's `maxEnvironments`, or add a Context.
 EnvironmentLimitReached:
   conditions: [Admitted]
-  means: The tenant has as many environments as `spec.quota.maxEnvironments`. Those being deleted do not count.
+  means: The tenant has `spec.quota.maxEnvironments` environments.
   do: Delete one, or have the operator raise the limit.
 NeedsCluster:
   conditions: [Admitted]
-  means: The environment names a machine, and asks for something that only a cluster offers. What runs stays as it is.
+  means: A machine cannot do what the claim asks for.
   do: Remove the settings that the message names, or create the environment on a cluster.
 DockerDenied:
   conditions: [Admitted]
-  means: The environment asks for the docker sidecar, which is privileged, and the Tenant's `spec.docker` does not allow it.
+  means: The Tenant does not allow the docker sidecar.
   do: Set `spec.docker.enabled` to false, or have the operator allow it.
 ImageDenied:
   conditions: [Admitted]
-  means: The image in `spec.runtime` is neither in the tenant's registry nor in a place that the operator allows. What runs stays as it is.
+  means: The image is not allowed.
   do: Choose another, or have the operator add it to `spec.allowedImages` of the ClusterProviderConfig.
 HomeCannotShrink:
   conditions: [Admitted]
@@ -46,39 +46,39 @@ HomeCannotShrink:
   do: Set it to the size in the message, or remove it.
 BelowFloor:
   conditions: [Admitted]
-  means: The size is less than the containers and volumes of the runtime and the components need. The message says by how much.
+  means: The size is too small for the runtime and components.
   do: Raise the named field of `spec.size`.
 OverEnvironmentCap:
   conditions: [Admitted]
-  means: The size is more than one environment of the tenant may have.
+  means: The size is too large for one environment.
   do: Lower the named field of `spec.size`, or have the operator raise `spec.quota.perEnvironment`.
 OverTenantTotal:
   conditions: [Admitted]
-  means: The sizes of all the tenant's environments together would be more than `spec.quota.total`. Those being deleted count, and so does what is still in use after a size was lowered.
+  means: The tenant's budget is used up.
   do: Lower the size, delete an environment, or have the operator raise `spec.quota.total`.
 ContextImmutable:
   conditions: [Placed, Reachable]
-  means: A placed environment names another Context, or a Context with environments has another `server`, or another cluster behind it.
-  do: Change it back, or first delete the environment, or the Context's environments. If their cluster is gone for good, see [deletion](deletion.md).
+  means: An environment, or a Context with environments, cannot move to another cluster.
+  do: Change it back, or delete the environments first.
 TenantNotReady:
   conditions: [Admitted]
-  means: The Tenant is missing, is being deleted, or has no namespace yet.
+  means: The Tenant is missing, being deleted, or not ready.
   do: See the Tenant's conditions.
 ChartNotResolved:
   conditions: [Admitted]
-  means: The runtime chart that the operator names could not be found or read in its registry, or is too old for the claim, or a registry could not say whether it has a component's chart. It is tried again.
+  means: A chart cannot be fetched, or the runtime's is too old for the claim.
   do: The operator checks `spec.runtimeChart`, `spec.components` and `spec.pullSecretRef` of the ClusterProviderConfig.
 ComponentRefused:
   conditions: [Admitted]
-  means: A component's chart is in none of the repositories that the operator allows, or its needs cannot be determined, or its values are too long. The message names the component. What runs stays as it is.
-  do: Correct the component, or have the operator publish the chart or allow its repository. It is looked for again every few minutes.
+  means: A component's chart is not found or cannot be sized, or its values are too long.
+  do: Correct it, or have the operator publish or allow the chart.
 PendingDecision:
   conditions: [Admitted, BackedUp, HomeReady, Placed, QueueWatched, Reachable, RunnersMade]
-  means: It was not checked yet, or not completely; the message then says why. This passes within seconds.
-  do: If it does not, check that the function and the providers run.
+  means: It was not checked yet.
+  do: If this lasts, check that the function and the providers run.
 WaitingForPlacement:
   conditions: [Admitted, BoundaryReady, Exposed]
-  means: The environment was not placed on a cluster yet, or is not admitted.
+  means: It is not placed or admitted yet.
   do: See `Placed`, then `Admitted`.
 WaitingForBoundary:
   conditions: [ComponentsDeployed, Deployed]
@@ -86,251 +86,251 @@ WaitingForBoundary:
   do: See `BoundaryReady`.
 Reachable:
   conditions: [Reachable]
-  means: The cluster answers and accepts the credential. A message here is about a newer credential that does not work.
+  means: The cluster answers. Any message is about a newer credential that fails.
 Guarded:
   conditions: [Guarded]
-  means: The guard policies are installed on the cluster.
+  means: The admission policies are installed.
 Exposed:
   conditions: [Exposed]
-  means: The services have their names and routes.
+  means: Names and routes exist.
 Issued:
   conditions: [CertificateReady]
-  means: The certificate is issued, and its copy is in the environment.
+  means: The certificate is in the environment.
 Granted:
   conditions: [Admitted]
-  means: The environment has what it asks for.
+  means: It has what it asks for.
 Placed:
   conditions: [Placed]
-  means: A cluster was chosen. If it is known how, the reason is `Requested`, `FirstWithRoom` or `PlatformFallback` instead.
+  means: A cluster was chosen. Usually shown as `Requested`, `FirstWithRoom` or `PlatformFallback`.
 Stands:
   conditions: [BoundaryReady, HomeReady]
-  means: The namespace exists, with its quota, policies and roles.
+  means: The namespace is ready.
 Deployed:
   conditions: [ComponentsDeployed, Deployed]
   means: The requested version runs.
 Stopped:
   conditions: [ComponentsDeployed, Deployed]
-  means: It is deployed and scaled to zero, as asked.
+  means: It is scaled to zero, as asked.
 Record:
   conditions: [Placed, BoundaryReady, Deployed, ComponentsDeployed, Exposed, CertificateReady]
-  means: The environment is a record that is not deployed anywhere.
+  means: There is nothing to deploy.
 NoComponents:
   conditions: [ComponentsDeployed]
-  means: The environment had components and has none now.
+  means: All components were removed.
 Planned:
   conditions: [Admitted, Placed]
   means: Nothing is created. `status.plan` says what would be.
 NotExposed:
   conditions: [Exposed, CertificateReady]
-  means: Exposure is not asked for, or the Context has no `ingress` and `zone`.
-  do: If it should be, set both on the Context.
+  means: Exposure is off, or the cluster has no `ingress` and `zone`.
+  do: To expose it, set both.
 Exposing:
   conditions: [Exposed]
-  means: Names and routes are being created, or the cluster's ingress controller or Gateway has not accepted them yet.
-  do: If it stays, see the message, and check the ingress controller on the cluster.
+  means: Routes are not accepted yet.
+  do: If this lasts, check the ingress controller or Gateway.
 HostTaken:
   conditions: [Exposed, CertificateReady]
-  means: Something else on the cluster already has a route for the same host, or the hosts of another tenant's environment are below the same domain. The older one keeps its hosts, but the platform's own zone comes before that of a Context.
-  do: Remove it there, or give the Context another zone.
+  means: Another route or tenant has the host.
+  do: Remove that, or use another zone.
 NoCertificate:
   conditions: [CertificateReady]
-  means: The platform has no issuer, so services are reached by http; or the Gateway has no listener with a certificate for the host.
+  means: There is no issuer, or no Gateway listener with a certificate for the host.
   do: The operator sets `spec.certificates.issuerRef` of the ClusterProviderConfig, or adds the listener.
 NameRefused:
   conditions: [Exposed, CertificateReady]
-  means: A host or the certificate's domain would be longer than DNS allows.
+  means: A host is too long for DNS.
   do: Use a shorter environment name, service name or zone.
 NotOurs:
   conditions: [Exposed, CertificateReady]
-  means: An object with the needed name exists, but does not belong to this environment. It is left alone.
+  means: Somebody else's object has the needed name.
   do: Remove or rename it.
 OperatorMissing:
   conditions: [Exposed, CertificateReady]
-  means: The control plane has no external-dns or cert-manager, or the cluster has no Gateway API. The message says which.
-  do: Install it, or remove what needs it from the configuration.
+  means: external-dns, cert-manager or the Gateway API is missing.
+  do: Install what the message names.
 RouteRefused:
   conditions: [Exposed]
-  means: The Gateway did not accept the route. The message is the Gateway's.
-  do: Allow routes from the environment's namespace on the Gateway's listener.
+  means: The Gateway refused the route.
+  do: Allow the environment's namespace on its listener.
 ServiceMissing:
   conditions: [Exposed]
-  means: A host leads nowhere, since its Service or port does not exist. The message lists those that do.
+  means: The exposed Service or port does not exist.
   do: Correct `spec.expose.services`, or wait until the component is deployed.
 Issuing:
   conditions: [CertificateReady]
   means: The certificate is being issued.
-  do: If it stays, see the Certificate in namespace `steading-edge` of the control plane.
+  do: If this lasts, see the Certificate in `steading-edge`.
 IssueFailed:
   conditions: [CertificateReady]
-  means: cert-manager could not get the certificate issued. It tries again by itself.
-  do: The message is cert-manager's; see the issuer.
+  means: cert-manager failed, and will retry.
+  do: Check the issuer.
 NotGuarded:
   conditions: [Guarded]
-  means: The guard policies could not be installed. Environments run all the same.
-  do: Let the credential read and make ValidatingAdmissionPolicies and their bindings, which Kubernetes has from 1.30 on.
+  means: The admission policies could not be installed. Environments still run.
+  do: Let the credential manage ValidatingAdmissionPolicies and their bindings.
 CredentialMissing:
   conditions: [Reachable]
-  means: The Secret, its keys or the object that fetches it is missing, or it holds something that is not accepted, such as a kubeconfig.
+  means: The credential is missing or in the wrong form, such as a kubeconfig.
   do: Provide the key `token`, or `tls.crt` and `tls.key`.
 CredentialPending:
   conditions: [Reachable]
-  means: The External Secrets operator has not fetched the credential yet.
-  do: If it stays, check that the External Secrets operator runs.
+  means: The credential is not fetched yet.
+  do: If this lasts, check External Secrets.
 CredentialRefused:
   conditions: [DeletionBlocked, Exposed, Reachable]
-  means: The cluster does not accept the credential, or the credential lacks rights. The last one that worked stays in use.
-  do: Provide a new one, or more rights; the message says which.
+  means: The credential is invalid or lacks rights.
+  do: Replace it, or grant them.
 CiphertextRefused:
   conditions: [Reachable]
-  means: The platform cannot decrypt the age ciphertext, or it was made for another tenant, context, server or CA.
-  do: Encrypt the credential again, for this Context.
+  means: The ciphertext is for another platform, tenant, context, server or CA.
+  do: Encrypt the credential again.
 CAMismatch:
   conditions: [DeletionBlocked, Exposed, Reachable]
-  means: The server's certificate was not signed by `spec.caBundle`, or is not for this address.
-  do: Correct `caBundle` or `server`. The check cannot be turned off.
+  means: The server's certificate does not verify.
+  do: Correct `caBundle` or `server`.
 AddressRefused:
   conditions: [DeletionBlocked, Exposed, QueueWatched, Reachable]
-  means: The address is a loopback, link-local or control plane address, which no Context or RunnerPool may use, or it is that of a Forgejo server without TLS.
-  do: Use https, and the address at which other machines reach it. An operator can allow others in `spec.allowedTargets`, and for Forgejo `spec.allowedServers`, of the ClusterProviderConfig.
+  means: The address is loopback, link-local, the control plane's, or plain HTTP.
+  do: Use another, or have the operator add it to `allowedTargets` (for Forgejo, `allowedServers`).
 WrongAnswer:
   conditions: [DeletionBlocked, Exposed, QueueWatched, Reachable]
-  means: What answers is not a Kubernetes API server, or another cluster than before, or not a Forgejo. Or it redirects, does not speak TLS, or sends more than the provider keeps in memory for one cluster.
-  do: Correct `spec.server`, or `spec.forgejo.url`, and check any proxy in front of it. A cluster that sends too much is tried again every five minutes.
+  means: The server is not the expected one, redirects, lacks TLS or sends too much.
+  do: Check the address and any proxy.
 RollingOut:
   conditions: [ComponentsDeployed, Deployed]
   means: Helm is deploying, or pods are starting.
 DeployFailed:
   conditions: [ComponentsDeployed, Deployed]
-  means: Helm failed. It is tried again.
-  do: The message is Helm's.
+  means: Helm failed, and will be retried.
+  do: Correct what the message says.
 RolledBack:
   conditions: [ComponentsDeployed, Deployed]
-  means: The requested version failed, and the previous one runs again.
-  do: Read in the message why it failed. Then set another version, size or state, or for a component another version or other values. To try the same again once what it lacked is there, set the previous one first.
+  means: The change failed, and the previous version runs.
+  do: Correct the claim. To retry the same change, revert it first.
 ImagePull:
   conditions: [ComponentsDeployed, Deployed]
-  means: The image cannot be pulled. The message is the node's.
-  do: Check `spec.version`, the registry and its pull Secret.
+  means: The image cannot be pulled.
+  do: Check `spec.runtime.image` or `spec.version`, the registry and its pull Secret.
 ContainerCrashing:
   conditions: [ComponentsDeployed, Deployed]
-  means: A container exits again and again, or cannot be started.
-  do: See its logs; owners may read them in the environment's namespace.
+  means: A container keeps exiting, or cannot start.
+  do: Read its logs.
 QuotaExceeded:
   conditions: [ComponentsDeployed, Deployed]
-  means: The environment's own ResourceQuota has no room for a pod.
-  do: Raise `spec.size` to what the message says, or remove what else runs in the namespace.
+  means: A pod does not fit the environment's quota.
+  do: Raise `spec.size` as the message says, or remove other pods.
 Unschedulable:
   conditions: [ComponentsDeployed, Deployed]
-  means: No node has room for the pod. The message is the scheduler's. The deployment waits for the operator's `schedulingPatience`, by default 20 minutes, before it fails.
+  means: No node has room for the pod.
   do: Wait for the autoscaler, add room to the cluster, or lower `spec.size`.
 ValuesUnusable:
   conditions: [ComponentsDeployed, Deployed]
-  means: A Secret or ConfigMap in `valuesFrom`, `envFrom` or `repository` does not exist, lacks the key, holds what cannot be used, or is too large. What runs keeps running.
-  do: Create or correct it; it is deployed as soon as it changes.
+  means: A Secret or ConfigMap that the claim names is missing, malformed or too large.
+  do: Create or correct it.
 NotAdmitted:
   conditions: [ComponentsDeployed, Placed]
-  means: The environment, or the component, was not admitted.
+  means: It was not admitted.
   do: See `Admitted`.
 ChartRefused:
   conditions: [ComponentsDeployed, Deployed]
-  means: The chart cannot be rendered, or has something that an environment's chart may not have, such as a Service of type LoadBalancer, a CRD, a cluster-wide object, an object in another namespace or a volume of a storage server. What runs keeps running.
+  means: The chart does not render, or breaks a rule for charts.
   do: Correct the chart or its values.
 TargetUnreachable:
   conditions: [DeletionBlocked, Exposed, Reachable]
-  means: The cluster does not answer, or fails to do what it is asked, as with a broken webhook.
-  do: Repair it, and everything goes on by itself. If it is gone for good, see [deletion](deletion.md).
+  means: The cluster does not answer, or fails requests.
+  do: Repair it. If it is gone for good, have an operator abandon the claim.
 ForeignNamespace:
   conditions: [BoundaryReady, CertificateReady, Exposed, HomeReady]
-  means: The namespace exists, but does not belong to this environment or tenant. It is not adopted.
-  do: Remove it, use another name, or, after a restore, have the operator annotate the claim with `steading.dev/adopt-from`.
+  means: Somebody else's namespace has this name.
+  do: Remove it, rename the claim, or have an operator set `steading.dev/adopt-from`.
 ForeignRelease:
   conditions: [ComponentsDeployed, Deployed]
-  means: A Helm release with this name exists in the namespace, but does not belong to this environment.
+  means: Somebody else's Helm release has this name.
   do: Uninstall it.
 NamespaceBlocked:
   conditions: [DeletionBlocked]
-  means: The namespace is being deleted, and something blocks that. The message quotes the namespace's conditions, and names up to three objects with their finalizers.
-  do: Remove what blocks it.
+  means: Objects or finalizers hold up the namespace.
+  do: Remove those that the message names.
 WaitingForDependents:
   conditions: [DeletionBlocked]
-  means: Something that depends on it still exists. The message names it.
-  do: Delete that, or wait for its deletion.
+  means: Something still depends on it.
+  do: Delete that, or wait.
 DefinitionsOutdated:
   conditions: [DefinitionsCurrent, DeletionBlocked]
-  means: A CRD or XRD on the control plane is older than the function or the provider, and lacks the fields that the message names. Objects that would lose these fields are not written. What runs keeps running.
-  do: Update the package or the definition that the message names. Then everything goes on by itself.
+  means: A CRD or XRD is older than the software.
+  do: Update the package that the message names.
 DefinitionsNotReady:
   conditions: [DefinitionsCurrent, DeletionBlocked]
-  means: The control plane does not serve a kind that the function or the provider writes. This is normal for a moment after the installation.
-  do: If it stays, install the package that the message names. Then everything goes on by itself.
+  means: A kind is not installed yet.
+  do: If this lasts, install the package that the message names.
 Current:
   conditions: [DefinitionsCurrent, RepositoryCurrent, Scheduled, VariablesCurrent]
-  means: All is up to date. The condition appears only if it once was not.
+  means: It is up to date again.
 Polled:
   conditions: [QueueWatched]
-  means: The last poll of the server's queue succeeded.
+  means: The last poll succeeded.
 TokenMissing:
   conditions: [QueueWatched]
-  means: The Secret of `spec.forgejo.tokenSecretRef`, or the key in it, does not exist. Existing runners continue.
-  do: Create it. The pool then goes on by itself.
+  means: The token's Secret or key is missing.
+  do: Create it.
 TokenRefused:
   conditions: [QueueWatched]
-  means: The server does not accept the token, or the token may not see the runners of `spec.forgejo.scope`. Meanwhile no runner is made or judged.
-  do: Create a token with the scope that the message names, and put it into the Secret.
+  means: Forgejo refuses the token.
+  do: Store one with the scope that the message names.
 ScopeGone:
   conditions: [QueueWatched]
-  means: The organization or repository of `spec.forgejo.scope` does not exist, the token's user may not see it, or the repository has Actions switched off; Forgejo does not tell which. Meanwhile no runner is made or judged.
-  do: Correct the scope, which is the name as in the URL, put a token of one of its owners into the Secret, or switch Actions on.
+  means: The organization or repository is missing or hidden, or has Actions off.
+  do: Check `spec.forgejo.scope`, the token's owner, and the Actions setting.
 ServerUnreachable:
   conditions: [QueueWatched]
-  means: The server does not answer, answers with an error of its own, or cannot be reached with these settings in `spec.forgejo`. Meanwhile no runner is made or judged.
-  do: Repair the server, or correct the setting that the message names. Then everything goes on by itself.
+  means: Forgejo fails or does not answer.
+  do: Repair it, or correct `spec.forgejo`.
 ServerUnsupported:
   conditions: [QueueWatched]
-  means: The server is older than Forgejo 15 and cannot do what runner pools need. The message has its version.
+  means: Forgejo is older than 15.
   do: Upgrade it.
 WaitingForQueue:
   conditions: [RunnersMade]
-  means: The server's queue cannot be read, or was not read yet. Meanwhile no runner is made.
+  means: The queue is unknown, so no runners are created. Existing ones continue.
   do: See `QueueWatched`.
 Making:
   conditions: [RunnersMade]
-  means: Runners are made as the queue needs them, up to `spec.maxRunners`.
+  means: Runners are created as needed.
 BackingOff:
   conditions: [RunnersMade]
-  means: The last runners failed without a job, so the pool waits before it makes more. The message says why the last one failed, and until when the pool waits.
-  do: Correct what the message says. The pool tries again at once if you change a setting that runners are made with, such as an image, or if you replace the token after a `CreateFailed`. The first runner that completes a job ends the backing off.
+  means: Runners failed without a job, so the pool waits until `status.nextTryTime`.
+  do: Correct what the message says. New runner settings, or a new token after `CreateFailed`, are tried at once.
 Suspended:
   conditions: [RunnersMade, BackedUp]
   means: A RunnerPool's `spec.suspend` is true, or a Tenant's `spec.backup` was removed.
   do: Undo that.
 JobNamespaceRefused:
   conditions: [RunnersMade]
-  means: The namespace of `spec.jobNamespace` does not exist, is being deleted, or lacks the label `steading.dev/runners-for` with the tenant's name.
-  do: Have an operator label a namespace for the tenant's runners, and name that.
+  means: The job namespace is missing or not this tenant's.
+  do: Have an operator create it with the label `steading.dev/runners-for`.
 TemplateRefused:
   conditions: [RunnersMade]
-  means: The template is not that of a pod or virtual machine, has a field or a value that the cluster does not accept, uses a name that runners need themselves, mounts a storage server directly, or asks for more than the Pod Security Standard of the job namespace allows. The message names the field.
-  do: Change the field.
+  means: The template is invalid or asks for too much.
+  do: Change the field that the message names.
 ScheduleRefused:
   conditions: [BackedUp, RunnersMade, Scheduled]
-  means: A window of `spec.schedule` or `hours` has a start that is no valid cron expression, or an unknown time zone; or the annotation `steading.dev/awake-until` is no time. A pool works on without that window.
-  do: Change the field that the message names.
+  means: A cron expression, time zone or time is invalid. A pool ignores that window.
+  do: Correct it.
 RunnerImageMissing:
   conditions: [RunnersMade]
-  means: Neither the claim's `runnerImage` nor the ClusterProviderConfig of provider-forgejo names an image with the runner's program.
-  do: Name one in the claim, or have the operator name one for all.
+  means: No `runnerImage` is set.
+  do: Set it in the claim or the ClusterProviderConfig.
 KubeVirtMissing:
   conditions: [RunnersMade]
-  means: The claim has `spec.vm`, and the cluster does not serve KubeVirt's kinds. The message names them.
-  do: Have an operator install KubeVirt, or use `spec.pod`. It goes on by itself.
+  means: The cluster has no KubeVirt.
+  do: Install it, or use `spec.pod`.
 EngineGroupRefused:
   conditions: [RunnersMade]
   means: The claim has `spec.engine`, and provider-engine is not installed, or the EngineGroup does not exist or is not open to the job namespace.
   do: Have an operator open a group to the job namespace, and name that in `spec.engine.group`. It goes on by itself.
 GuardRailsNotWritten:
   conditions: [RunnersMade]
-  means: The quota, network policy or service account of the job namespace could not be written, or the provider may not make runners there. The message says why.
+  means: The job namespace could not be prepared.
   do: Correct what the message says.
 Held:
   conditions: [Paused]
@@ -340,8 +340,8 @@ Resumed:
   means: Nothing holds the environment.
 NoDestination:
   conditions: [Restored, BackedUp]
-  means: provider-backup has no usable ClusterProviderConfig, or cannot use its bucket.
-  do: Have an operator [set backups up](backups.md#set-up).
+  means: provider-backup has no usable ClusterProviderConfig or bucket.
+  do: Have an operator set backups up.
 BundleRefused:
   conditions: [Restored]
   means: The bundle is missing, damaged, not this tenant's, or does not fit the claim. Nothing was created.

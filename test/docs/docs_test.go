@@ -52,7 +52,6 @@ func TestConsole(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	slices.SortStableFunc(pages, func(a, b string) int { return strings.Compare(filepath.Base(a), filepath.Base(b)) })
 	slices.SortStableFunc(pages, func(a, b string) int { return last(a) - last(b) })
 	ran := 0
 	for _, path := range append([]string{filepath.Join(top, "README.md")}, pages...) {

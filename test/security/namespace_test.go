@@ -1,6 +1,7 @@
 package security
 
 import (
+	"bytes"
 	"os"
 	"regexp"
 	"strings"
@@ -18,10 +19,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// manifestBlock is a manifest in a document.
-var manifestBlock = regexp.MustCompile("(?s)```yaml\n(.*?)```")
-
-// TestNamespaceIsHeldInAsDocumented: what is in an environment's namespace is what docs/operate/isolation.md says, no more and no
+// TestNamespaceIsHeldInAsDocumented: what is in an environment's namespace is what docs/examples/isolation.yaml says, no more and no
 // less, and the API server acts upon it.
 func TestNamespaceIsHeldInAsDocumented(t *testing.T) {
 	suite.NewTenant(t, "bound", steading.TenantSpec{Docker: steading.DockerAllowed})
@@ -43,7 +41,7 @@ func TestNamespaceIsHeldInAsDocumented(t *testing.T) {
 // wantDocumented expects the manifests of the document, and no other of Steading's of their kinds.
 func wantDocumented(t *testing.T, namespace string) {
 	t.Helper()
-	doc, err := os.ReadFile("../../docs/operate/isolation.md")
+	doc, err := os.ReadFile("../../docs/examples/isolation.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,9 +52,9 @@ func wantDocumented(t *testing.T, namespace string) {
 	}
 	doc = regexp.MustCompile(` +# And an ipBlock .*\n`).ReplaceAllLiteral(doc, regexp.MustCompile(`( +- ipBlock: .*\n)+`).Find(provider))
 	documented := map[string]int{}
-	for _, m := range manifestBlock.FindAllSubmatch(doc, -1) {
+	for m := range bytes.SplitSeq(doc, []byte("---\n")) {
 		want := &unstructured.Unstructured{}
-		if err := yaml.Unmarshal(m[1], &want.Object); err != nil {
+		if err := yaml.Unmarshal(m, &want.Object); err != nil {
 			t.Fatal(err)
 		}
 		want.SetNamespace(namespace)

@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestUninstallAsDocumented comes last, as its file's name has it: it does what docs/operate/install.md says, with tenants of both policies
+// TestUninstallAsDocumented comes last, as its file's name has it: it does what docs/operate/uninstall.md says, with tenants of both policies
 // that have environments and a pool, and nothing of ours is left. What is deleted before what uses it says what it waits for.
 func TestUninstallAsDocumented(t *testing.T) {
 	install(t, published(t))
@@ -38,7 +38,7 @@ func TestUninstallAsDocumented(t *testing.T) {
 	create(t, pool("kept", "https://git.example.com", "registry.example.com/job:1"))
 
 	reader := harness.Reader{Top: thisTree, Kubectl: suite.Kubectl(), Kubeconfig: suite.Plane.Kubeconfig()}
-	commands := harness.Documented(t, filepath.Join(reader.Top, "docs", "operate", "install.md"), "### Uninstalling")
+	commands := harness.Documented(t, filepath.Join(reader.Top, "docs", "operate", "uninstall.md"), "# Uninstalling")
 	commands = slices.DeleteFunc(commands, func(c string) bool { return strings.Contains(c, " -k ") })
 
 	for _, c := range commands {

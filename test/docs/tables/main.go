@@ -1,8 +1,5 @@
-// Command tables writes what README.md and docs/ have of generated tables: the reasons in troubleshooting.md, from
-// apis/v1alpha1 and docs/reasons.yaml; the metrics in metrics.md, from the sources that register them; the figures in
-// performance.md and README.md, from docs/benchmarks.json. A test fails when they are not what their sources give.
-//
-// Each stands between a line "<!-- generated: NAME -->" and the line "<!-- end of generated -->".
+// Command tables writes the generated parts of README.md and docs/: fields, reasons, metrics and measured figures.
+// contributing/docs.md lists their sources. A test fails when they are out of date.
 package main
 
 import (
@@ -40,10 +37,25 @@ func fail(err error) {
 
 // tables by the page that they are in. A page has one.
 var tables = map[string]func(top string) (string, error){
-	"README.md":               figuresTable((*figures.Run).Headlines),
-	"docs/use/troubleshooting.md": reasonsTable,
-	"docs/reference/metrics.md":         metricsTable,
-	"docs/reference/performance.md":     figuresTable((*figures.Run).Markdown),
+	"README.md":                     figuresTable((*figures.Run).Headlines),
+	"docs/reference/conditions.md":  reasonsTable,
+	"docs/reference/metrics.md":     metricsTable,
+	"docs/reference/performance.md": figuresTable((*figures.Run).Markdown),
+
+	"docs/reference/fields/tenant.md":      fieldTables("xrds/tenant.yaml"),
+	"docs/reference/fields/environment.md": fieldTables("xrds/environment.yaml"),
+	"docs/reference/fields/context.md":     fieldTables("xrds/context.yaml"),
+	"docs/reference/fields/runnerpool.md":  fieldTables("xrds/runnerpool.yaml"),
+	"docs/reference/fields/usage.md":       fieldTables(crd("runtime", "usageevents")),
+	"docs/reference/fields/backups.md":     fieldTables(crd("backup", "tenantexports"), crd("backup", "tenantrestores")),
+	"docs/reference/fields/settings.md": fieldTables(
+		crd("runtime", "clusterproviderconfigs"), crd("forgejo", "clusterproviderconfigs"),
+		crd("backup", "clusterproviderconfigs"), crd("engine", "clusterproviderconfigs"),
+	),
+	"docs/reference/fields/engines.md": fieldTables(
+		crd("engine", "enginenodes"), crd("engine", "enginegroups"), crd("engine", "workloads"),
+		crd("engine", "executions"), crd("engine", "imagebuilds"), crd("engine", "rawoperations"),
+	),
 }
 
 // pages with their tables as they should be.

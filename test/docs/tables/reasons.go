@@ -5,6 +5,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -81,28 +82,12 @@ func reasonsTable(top string) (string, error) {
 		return "", err
 	}
 	out := &strings.Builder{}
-	for _, c := range conditions {
-		rows := rowsOf(reasons, consts, c.value)
-		if len(rows) > 0 {
-			fmt.Fprintf(out, "### %s\n\n| reason | means | do |\n|---|---|---|\n%s\n\n", c.value, strings.Join(rows, "\n"))
-		}
+	out.WriteString("| reason | of | meaning, and what to do |\n|---|---|---|\n")
+	for _, name := range slices.Sorted(maps.Keys(reasons)) {
+		r := reasons[name]
+		fmt.Fprintf(out, "| `%s` | %s | %s |\n", name, strings.Join(r.Conditions, ", "), strings.TrimSpace(r.Means+" "+r.Do))
 	}
-	return strings.TrimSuffix(out.String(), "\n"), nil
-}
-
-func rowsOf(reasons map[string]reason, consts []constant, condition string) (rows []string) {
-	for _, c := range consts {
-		r := reasons[c.value]
-		if !slices.Contains(r.Conditions, condition) {
-			continue
-		}
-		do := r.Do
-		if do == "" {
-			do = "-"
-		}
-		rows = append(rows, fmt.Sprintf("| `%s` | %s | %s |", c.value, r.Means, do))
-	}
-	return rows
+	return out.String(), nil
 }
 
 // agree that every constant is explained, and that nothing else is.

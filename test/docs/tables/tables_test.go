@@ -32,6 +32,23 @@ func TestTablesHaveNotDrifted(t *testing.T) {
 	}
 }
 
+func TestEveryConditionIsExplained(t *testing.T) {
+	conditions, err := constants(top, "Condition")
+	if err != nil {
+		t.Fatal(err)
+	}
+	page, err := os.ReadFile(filepath.Join(top, "docs", "reference", "conditions.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	written, _, _ := strings.Cut(string(page), begin)
+	for _, c := range conditions {
+		if !strings.Contains(written, "`"+c.value+"`") {
+			t.Errorf("docs/reference/conditions.md does not say when %s is true", c.value)
+		}
+	}
+}
+
 func TestReasonsAgree(t *testing.T) {
 	consts, conditions := []constant{{"ReasonA", "A"}}, []constant{{"ConditionPlaced", "Placed"}}
 	explained := reason{Conditions: []string{"Placed"}, Means: "it is so"}
@@ -145,7 +162,7 @@ func TestReplaceWantsItsMarks(t *testing.T) {
 	}
 }
 
-// TestEveryVerdictIsExplained: docs/use/runners.md has a row for each reason that a runner may end for, and no other.
+// TestEveryVerdictIsExplained: docs/reference/runners.md has a row for each reason that a runner may end for, and no other.
 func TestEveryVerdictIsExplained(t *testing.T) {
 	crd := extv1.CustomResourceDefinition{}
 	raw, err := os.ReadFile(filepath.Join(top, "package/provider-forgejo/crds/forgejo.steading.dev_runnerinstances.yaml"))
@@ -159,7 +176,7 @@ func TestEveryVerdictIsExplained(t *testing.T) {
 	for _, e := range crd.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["status"].Properties["atProvider"].Properties["reason"].Enum {
 		want = append(want, strings.Trim(string(e.Raw), `"`))
 	}
-	page, err := os.ReadFile(filepath.Join(top, "docs", "use", "runners.md"))
+	page, err := os.ReadFile(filepath.Join(top, "docs", "reference", "runners.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -170,6 +187,6 @@ func TestEveryVerdictIsExplained(t *testing.T) {
 	slices.Sort(want)
 	slices.Sort(have)
 	if diff := cmp.Diff(want, have); diff != "" || len(want) == 0 {
-		t.Errorf("verdicts, -of the definition, +of docs/use/runners.md:\n%s", diff)
+		t.Errorf("verdicts, -of the definition, +of docs/reference/runners.md:\n%s", diff)
 	}
 }

@@ -9,6 +9,9 @@ spec:
     repository: ghcr.io/steading-dev/charts/runtime
     version: 0.2.0
   canonicalImage: ghcr.io/steading-dev/devops
+  allowedImages: [docker.io/library]
+  components:
+  - prefix: ghcr.io/steading-dev/components
 ---
 # And for all runner pools.
 apiVersion: forgejo.steading.dev/v1alpha1
