@@ -1,0 +1,82 @@
+// Keeps the page current, filters as you type, and adds shortcuts. Links and the filter also work without it.
+
+// The only markup that is parsed here comes from the server's templates.
+const rules = { createHTML: (html) => html };
+const policy = window.trustedTypes?.createPolicy("page", rules) ?? rules;
+let stream;
+
+// Browsers allow six connections to a host, so a hidden tab gives up its stream.
+function connect() {
+  stream?.close();
+  if (document.hidden) return;
+  stream = new EventSource(location.href);
+  stream.onerror = () => (document.documentElement.dataset.stream = "ended");
+  stream.onmessage = (event) => {
+    const next = new DOMParser().parseFromString(policy.createHTML(JSON.parse(event.data)), "text/html");
+    const focused = document.activeElement;
+    merge(document.body, next.body);
+    if (focused !== document.activeElement) focused?.focus({ preventScroll: true });
+    document.documentElement.dataset.stream = "live";
+  };
+}
+
+// Changes only what differs, which keeps focus, selection and typed text. Nodes are matched by id, or else by position.
+function merge(node, next) {
+  if (node.isEqualNode(next)) return;
+  if (node.nodeType !== Node.ELEMENT_NODE) {
+    node.nodeValue = next.nodeValue;
+    return;
+  }
+  for (const name of node.getAttributeNames()) {
+    if (!next.hasAttribute(name)) node.removeAttribute(name);
+  }
+  for (const { name, value } of next.attributes) {
+    if (node.getAttribute(name) !== value) node.setAttribute(name, value);
+  }
+  const byID = new Map([...node.children].map((child) => [child.id, child]));
+  const wanted = [...next.childNodes];
+  wanted.forEach((want, i) => {
+    const here = node.childNodes[i] ?? null;
+    const have = want.id ? byID.get(want.id) : here;
+    if (have?.nodeName !== want.nodeName || have.id !== want.id) {
+      node.insertBefore(want, here);
+      return;
+    }
+    if (have !== here) node.insertBefore(have, here);
+    merge(have, want);
+  });
+  while (node.childNodes.length > wanted.length) node.lastChild.remove();
+}
+
+function filter(form) {
+  const address = new URL(location);
+  address.search = new URLSearchParams([...new FormData(form)].filter(([, value]) => value));
+  history.replaceState(null, "", address);
+  connect();
+}
+
+function move(step) {
+  const links = [...document.querySelectorAll("a.claim")];
+  links[Math.max(0, links.indexOf(document.activeElement) + step)]?.focus();
+}
+
+// Returns what a key does, if anything.
+function shortcut({ key, target }) {
+  const field = document.querySelector("input[type=search]");
+  if (target === field) return { ArrowDown: () => move(1), Enter: () => move(1) }[key];
+  if (key === "/") return field && (() => field.focus());
+  if (key === "j" || key === "k") return () => move(key === "j" ? 1 : -1);
+  const section = document.querySelectorAll(".top nav a")[key - 1];
+  return section && (() => section.click());
+}
+
+document.addEventListener("keydown", (event) => {
+  if (event.ctrlKey || event.metaKey || event.altKey || event.isComposing) return;
+  const action = shortcut(event);
+  if (!action) return;
+  event.preventDefault();
+  action();
+});
+document.addEventListener("input", (event) => filter(event.target.form));
+document.addEventListener("visibilitychange", connect);
+connect();
