@@ -109,13 +109,17 @@ test-engine: tools ## Test provider-engine on a docker daemon of its own. Needs 
 test-recipes: ## Back real databases up and restore them. Needs root on Debian 12.
 	@$(RUN_TESTS) recipes -v $(TESTFLAGS)
 
+.PHONY: test-page
+test-page: tools ## Test the page of kubectl steading ui in Chromium. Needs root on Debian 12.
+	@$(RUN_TESTS) page -v $(TESTFLAGS)
+
 .PHONY: test-upgrade
 test-upgrade: ## Upgrade from the last release on a real node, and uninstall. Needs root on Debian 12.
 	@$(RUN_TESTS) upgrade -v $(TESTFLAGS)
 
 .PHONY: test-ci
-test-ci: tools ## Run test, test-node, test-engine, test-process, test-recipes and test-upgrade side by side.
-	@$(RUN_TESTS) node,upgrade,process,unit,suites,recipes,engine $(TESTFLAGS)
+test-ci: tools ## Run test, test-node, test-engine, test-process, test-recipes, test-page and test-upgrade side by side.
+	@$(RUN_TESTS) node,upgrade,process,unit,suites,recipes,engine,page $(TESTFLAGS)
 
 .PHONY: test-previews
 test-previews: ## Test environments for pull requests with Argo CD, Gitea and a real node. Needs root on Debian 12, and micromamba.

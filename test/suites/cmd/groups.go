@@ -50,8 +50,10 @@ func group(ctx context.Context, goCommand, name string) ([]suites.Suite, error) 
 	case "recipes":
 		programs := []string{"/usr/lib/postgresql/15/bin/postgres", "/usr/sbin/mariadbd", "/usr/bin/doveadm", "/usr/bin/age"}
 		return []suites.Suite{{Dir: "providers/backup/recipe/servers", Tags: "node", Timeout: timeout, SystemPrograms: programs}}, nil
+	case "page":
+		return []suites.Suite{{Dir: "test/page", Tags: "node", Timeout: timeout, OwnTestsOnly: true, SystemPrograms: []string{"/usr/lib/chromium/chromium"}}}, nil
 	default:
-		return nil, fmt.Errorf("there is no group %q: name unit, suites, node, engine, process, recipes or upgrade", name)
+		return nil, fmt.Errorf("there is no group %q: name unit, suites, node, engine, process, recipes, page or upgrade", name)
 	}
 }
 

@@ -1,0 +1,205 @@
+// Package browser drives Debian's Chromium without a window. Chromium runs in a network namespace of its own, and reaches only the
+// ports of this machine that the test has opened pages on.
+package browser
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"net/url"
+	"os"
+	"os/exec"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/steading-dev/steading/cluster/local"
+)
+
+const (
+	chromium = "/usr/bin/chromium"
+	ip       = "/usr/sbin/ip"
+	// within is generous: a page may wait for a platform on a busy machine.
+	within = 5 * time.Minute
+	// ForeignHost is a name that the browser resolves to 127.0.0.1, as after DNS rebinding.
+	ForeignHost = "foreign.test"
+)
+
+// Browser is one tab. Its methods end the test that they are given when they fail.
+type Browser struct {
+	connection
+	forward func(port string) error
+	ports   map[string]bool
+}
+
+// Start installs Chromium if need be, and runs it until the test ends. It needs root.
+func Start(t *testing.T) *Browser {
+	t.Helper()
+	if os.Geteuid() != 0 && os.Getenv("CI") != "true" {
+		t.Skip("this test needs root")
+	}
+	check(t, local.InstallPrograms(t.Context(), func(line string) { t.Log(line) }, "a browser", map[string]string{
+		chromium: "chromium", ip: "iproute2", "/usr/share/fonts/opentype/inter": "fonts-inter",
+	}))
+	n, err := newNetwork(t.Context())
+	t.Cleanup(func() { close(n) })
+	check(t, err)
+	b := &Browser{connection: launch(t, n), ports: map[string]bool{}, forward: func(port string) error { return n.forward(t.Context(), port) }}
+	var tab struct {
+		Target  string `json:"targetId"`
+		Session string `json:"sessionId"`
+	}
+	check(t, b.call("Target.createTarget", Params{"url": "about:blank"}, &tab))
+	check(t, b.call("Target.attachToTarget", Params{"targetId": tab.Target, "flatten": true}, &tab))
+	b.session = tab.Session
+	b.Do(t, "Runtime.enable", Params{})
+	b.Do(t, "Log.enable", Params{})
+	b.Do(t, "Emulation.setFocusEmulationEnabled", Params{"enabled": true})
+	return b
+}
+
+func launch(t *testing.T, n network) connection {
+	t.Helper()
+	requests, to, err := os.Pipe()
+	check(t, err)
+	from, answers, err := os.Pipe()
+	check(t, err)
+	home := t.TempDir()
+	//nolint:gosec // The only variable is the test's folder.
+	cmd := exec.CommandContext(t.Context(), chromium, "--headless", "--remote-debugging-pipe", "--user-data-dir="+home,
+		"--no-sandbox", // Chromium does not start as root without it.
+		"--disable-gpu", "--disable-dev-shm-usage", "--disable-lcd-text", "--font-render-hinting=none", "--hide-scrollbars",
+		"--no-first-run", "--disable-extensions", "--disable-background-networking", "--disable-component-update", "--disable-sync",
+		"--disable-quic", "--no-proxy-server", "--host-resolver-rules=MAP "+ForeignHost+" 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+		"about:blank")
+	var log bytes.Buffer
+	cmd.Env = []string{"PATH=/usr/bin:/bin", "HOME=" + home, "DBUS_SESSION_BUS_ADDRESS=disabled:", "DBUS_SYSTEM_BUS_ADDRESS=disabled:"}
+	cmd.Stderr, cmd.ExtraFiles = &log, []*os.File{requests, answers}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	cmd.Cancel, cmd.WaitDelay = to.Close, time.Minute // Chromium ends when its pipe closes.
+	check(t, n.do(cmd.Start))
+	check(t, requests.Close())
+	check(t, answers.Close())
+	t.Cleanup(func() {
+		_ = from.Close()
+		_ = cmd.Wait()
+		if t.Failed() {
+			t.Logf("the end of Chromium's log:\n%s", log.Bytes()[max(0, log.Len()-1000):])
+		}
+	})
+	return connection{to: to, from: from, reader: bufio.NewReader(from)}
+}
+
+// Do calls a DevTools method.
+func (b *Browser) Do(t *testing.T, method string, params Params) {
+	t.Helper()
+	check(t, b.call(method, params, nil))
+}
+
+// Allow lets the browser reach the port of an address.
+func (b *Browser) Allow(t *testing.T, address string) {
+	t.Helper()
+	u, err := url.Parse(address)
+	check(t, err)
+	if port := u.Port(); port != "" && !b.ports[port] {
+		check(t, b.forward(port))
+		b.ports[port] = true
+	}
+}
+
+// Open loads a page.
+func (b *Browser) Open(t *testing.T, address string) {
+	t.Helper()
+	b.Allow(t, address)
+	b.Wait(t, "window.previous = true")
+	b.Do(t, "Page.navigate", Params{"url": address})
+	b.Wait(t, `!window.previous && document.readyState == "complete"`)
+}
+
+// Eval returns the value of a JavaScript expression as a string. It awaits a promise.
+func (b *Browser) Eval(t *testing.T, expression string) string {
+	t.Helper()
+	value, err := b.eval(expression)
+	check(t, err)
+	return value
+}
+
+func (b *Browser) eval(expression string) (string, error) {
+	var answer struct {
+		Result struct {
+			Value any `json:"value"`
+		} `json:"result"`
+		Exception json.RawMessage `json:"exceptionDetails"`
+	}
+	err := b.call("Runtime.evaluate", Params{"expression": expression, "awaitPromise": true, "returnByValue": true}, &answer)
+	if answer.Exception != nil {
+		err = fmt.Errorf("%s: %s", expression, answer.Exception)
+	}
+	return fmt.Sprint(answer.Result.Value), err
+}
+
+// Wait until a JavaScript expression is truthy.
+func (b *Browser) Wait(t *testing.T, expression string) {
+	t.Helper()
+	for began := time.Now(); ; time.Sleep(100 * time.Millisecond) {
+		value, err := b.eval("!!(" + expression + ")")
+		if value == "true" {
+			return
+		}
+		if time.Since(began) > within {
+			t.Fatalf("not true within %s: %s (error: %v); the page says:\n%s", within, expression, err, b.Eval(t, "document.body.innerText"))
+		}
+	}
+}
+
+// See waits until a visible element that matches a CSS selector has the text.
+func (b *Browser) See(t *testing.T, selector, text string) {
+	t.Helper()
+	b.Wait(t, fmt.Sprintf("[...document.querySelectorAll(%q)].some(e => e.checkVisibility() && e.textContent.includes(%q))", selector, text))
+}
+
+// Type presses a key for each character: \r is Enter, and \t is Tab.
+func (b *Browser) Type(t *testing.T, keys string) {
+	t.Helper()
+	for _, r := range keys {
+		for _, kind := range []string{"keyDown", "keyUp"} {
+			event := Params{"type": kind, "key": string(r), "text": string(r)}
+			if name, ok := map[rune]string{'\r': "Enter", '\t': "Tab"}[r]; ok {
+				event["key"], event["windowsVirtualKeyCode"] = name, r
+			}
+			b.Do(t, "Input.dispatchKeyEvent", event)
+		}
+	}
+}
+
+// Screen sets the size of the window and its colour scheme, "light" or "dark".
+func (b *Browser) Screen(t *testing.T, width, height int, scheme string) {
+	t.Helper()
+	b.Do(t, "Emulation.setDeviceMetricsOverride", Params{"width": width, "height": height, "deviceScaleFactor": 1, "mobile": false})
+	b.Do(t, "Emulation.setEmulatedMedia", Params{"features": []Params{{"name": "prefers-color-scheme", "value": scheme}}})
+}
+
+// Screenshot writes the window to a PNG file.
+func (b *Browser) Screenshot(t *testing.T, path string) {
+	t.Helper()
+	var shot struct {
+		Data []byte `json:"data"`
+	}
+	check(t, b.call("Page.captureScreenshot", Params{}, &shot))
+	check(t, os.WriteFile(path, shot.Data, 0o644)) //nolint:gosec // A picture for the docs.
+}
+
+// Complaints returns the uncaught exceptions and the violations of content policies since the last call.
+func (b *Browser) Complaints() []string {
+	all := b.complaints
+	b.complaints = nil
+	return all
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
