@@ -18,8 +18,8 @@ LINT := $(GO) tool -modfile=.ci/lint.mod golangci-lint run
 BUILD := .local
 # Providers, each with its kinds in apis and its package.
 PROVIDERS := runtime forgejo engine backup
-# What runs the pods of make up: kwok, which plays them, or containerd, which needs root on Debian 12.
-NODE ?= kwok
+# What runs the pods of make up: containerd runs them, kwok simulates them. auto takes containerd for root on Debian 12.
+NODE ?= auto
 # Registry and path that packages are for, and their version.
 REGISTRY ?= ghcr.io/steading-dev
 VERSION ?= v0.1.0
@@ -31,18 +31,26 @@ help: ## List the commands.
 # Gets the programs of a control plane and shows progress. GOGC makes the compiler faster.
 PREPARE = @echo 'Checking the programs. The first time, Go begins by compiling its standard library.'; GOGC=400 $(GO) run ./cluster/local/cmd/prepare
 
+# The local platform is compiled without inlining and debug information, which shortens its first start: docs/operate/programs.md.
+up down status load: export STEADING_GCFLAGS ?= -dwarf=false -l
+LOCAL = @$(GO) run -gcflags="all=$$STEADING_GCFLAGS" -gcflags=std= ./cluster/local/cmd/steading-local
+
 .PHONY: up
 up: ## Start the platform on this machine, apply the examples and wait until they are ready.
-	$(PREPARE) up
-	$(GO) run ./cluster/local/cmd/steading-local up --node='$(NODE)'
+	$(PREPARE) up '$(NODE)'
+	$(LOCAL) up --node='$(NODE)'
 
 .PHONY: down
 down: ## Stop the platform and remove what it wrote.
-	$(GO) run ./cluster/local/cmd/steading-local down
+	$(LOCAL) down
 
 .PHONY: status
 status: ## Show the running platform and its claims.
-	$(GO) run ./cluster/local/cmd/steading-local status
+	$(LOCAL) status
+
+.PHONY: load
+load: ## Copy IMAGE, a file of docker save or a name in a registry, into the platform's registry.
+	$(LOCAL) load -- "$${IMAGE:-}"
 
 .PHONY: build
 build: ## Compile everything.
@@ -120,6 +128,16 @@ test-upgrade: ## Upgrade from the last release on a real node, and uninstall. Ne
 .PHONY: test-ci
 test-ci: tools ## Run test, test-node, test-engine, test-process, test-recipes, test-page and test-upgrade side by side.
 	@$(RUN_TESTS) node,upgrade,process,unit,suites,recipes,engine,page $(TESTFLAGS)
+
+# The oldest Kubernetes that Steading supports, as conda-forge has it. The newest is the pinned release.
+OLDEST := 1.32.3
+
+.PHONY: test-versions
+test-versions: ## Run the acceptance suite on the oldest and the newest Kubernetes. Needs micromamba.
+	micromamba create --yes --quiet --no-deps --override-channels --channel conda-forge --prefix '$(CURDIR)/$(BUILD)/$(OLDEST)' \
+		$(foreach part,server node client,kubernetes-$(part)=$(OLDEST))
+	STEADING_KUBERNETES='$(CURDIR)/$(BUILD)/$(OLDEST)/bin' $(MAKE) suites ONLY=test/acceptance
+	STEADING_SOURCES=$${STEADING_SOURCES:-release,build} $(MAKE) suites ONLY=test/acceptance
 
 .PHONY: test-previews
 test-previews: ## Test environments for pull requests with Argo CD, Gitea and a real node. Needs root on Debian 12, and micromamba.

@@ -197,6 +197,7 @@ func TestExamplesAreValid(t *testing.T) {
 			return err
 		}
 		raw = bytes.ReplaceAll(raw, []byte("${EDGE_CA}"), []byte("Q0E=")) // Filled in where they are applied.
+		raw = bytes.ReplaceAll(raw, []byte("${STEADING_REGISTRY}"), []byte("registry.example"))
 		dec := utilyaml.NewYAMLOrJSONDecoder(bytes.NewReader(raw), 4096)
 		for {
 			u := &unstructured.Unstructured{}

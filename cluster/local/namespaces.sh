@@ -30,7 +30,7 @@ for f in vm/overcommit_memory vm/panic_on_oom kernel/panic kernel/panic_on_oops 
   mount --bind "$copy" "/proc/sys/$f"
 done
 
-# The wire. There is no default route: from here nobody gets beyond the machine.
+# The link to the machine. Only an uplink adds a default route: uplink.go.
 machine() { nsenter --net=/proc/self/fd/3 -- "$@"; }
 ip link set lo up
 machine ip link delete "$link" 2>/dev/null || true # Of a former life.

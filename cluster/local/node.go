@@ -45,24 +45,35 @@ func (p *Plane) startReal(ctx context.Context, o Options) error {
 	if p.tools, err = toolchain.Get(ctx, toolchain.Options{FixedPorts: o.FixedPorts, Progress: p.progress}, tools...); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, nodeTimeout)
+	starting, cancel := context.WithTimeout(ctx, nodeTimeout)
 	defer cancel()
-	if err := p.startNamespaces(ctx); err != nil {
+	if err := p.startNamespaces(starting); err != nil {
 		return err
 	}
-	if err := p.startKubernetes(ctx); err != nil {
+	if o.Uplink {
+		if err := p.startUplink(starting); err != nil {
+			return err
+		}
+	}
+	steps := []func() error{func() error { return p.startCluster(starting, o, tools) }}
+	if o.Meanwhile != nil {
+		steps = append(steps, func() error { return o.Meanwhile(ctx, p) })
+	}
+	return p.together(steps...)
+}
+
+// startCluster starts Kubernetes, the node, and the pods that every plane has.
+func (p *Plane) startCluster(ctx context.Context, o Options, tools []Tool) error {
+	if err := p.together(func() error { return p.startKubernetes(ctx) }, func() error { return p.pushNodeImages(ctx, tools...) }); err != nil {
 		return err
 	}
-	if err := p.together(func() error { return p.startControllers(ctx) }, func() error { return p.pushNodeImages(ctx, tools...) }); err != nil {
-		return err
-	}
-	if err := p.startNode(ctx); err != nil {
+	if err := p.together(func() error { return p.startControllers(ctx) }, func() error { return p.startNode(ctx) }); err != nil {
 		return err
 	}
 	if !o.Crossplane {
-		return nil
+		return p.applyAddons(ctx)
 	}
-	return p.installCrossplane(ctx, o.CrossplaneArgs)
+	return p.together(func() error { return p.applyAddons(ctx) }, func() error { return p.installCrossplane(ctx, o.CrossplaneArgs) })
 }
 
 // nodeFile returns the path of a node's file as the machine sees it.
@@ -114,10 +125,7 @@ func (p *Plane) startNode(ctx context.Context) error {
 	if err := p.together(func() error { return p.startKubelet(ctx) }, func() error { return p.startKubeProxy(ctx) }); err != nil {
 		return err
 	}
-	if err := p.waitNodeReady(ctx, func(context.Context) error { return nil }); err != nil {
-		return err
-	}
-	return p.applyAddons(ctx)
+	return p.waitNodeReady(ctx, func(context.Context) error { return nil })
 }
 
 // onNode is a component that runs in the node's namespaces. Its paths are the node's.
@@ -138,7 +146,7 @@ func (p *Plane) settings(file, content string) error {
 func (p *Plane) filled(text string) string {
 	return strings.NewReplacer(
 		"${INSIDE}", inside, "${REGISTRY}", p.registryHost(), "${CNI_PLUGINS}", cniPlugins, "${CGROUP}", cgroupOf(p.dir),
-		"${NODE}", NodeName, "${NODE_ADDRESS}", p.subnet.node(), "${PODS}", p.subnet.pods(), "${DNS}", p.subnet.dns(),
+		"${NODE}", NodeName, "${NODE_ADDRESS}", p.subnet.node(), "${PODS}", p.subnet.pods(), "${DNS}", p.subnet.dns(), "${FORWARD}", p.forwardDNS,
 		"${PAUSE}", p.images[Pause], "${COREDNS}", p.images[CoreDNS], "${PROVISIONER}", p.images[Provisioner], "${NETWORK_POLICIES}", p.images[NetworkPolicies],
 	).Replace(text)
 }

@@ -47,6 +47,10 @@ type Options struct {
 	// FixedPorts allows Crossplane's release binary, which listens on port 8080. Only
 	// one of a machine's planes can run it.
 	FixedPorts bool
+	// Uplink lets a real node and its pods reach what this machine reaches. Without it they get no further than the machine.
+	Uplink bool
+	// Meanwhile runs while a plane with a real node starts. It may use the plane's Address and Registry. Optional.
+	Meanwhile func(context.Context, *Plane) error
 	// Progress gets a line for every step that takes time. Optional.
 	Progress func(string)
 	// Front lets tests put a proxy between a ServiceAccount's process and the API server. It gets the real URL and CA, and
@@ -77,9 +81,10 @@ type Plane struct {
 	front    func(namespace, account, server string, ca []byte) (string, []byte, error)
 
 	// Set only with a real node.
-	subnet   *subnet
-	registry *Registry
-	images   map[Tool]string
+	subnet     *subnet
+	registry   *Registry
+	images     map[Tool]string
+	forwardDNS string // the Corefile's line for names outside the cluster
 
 	ending  sync.Once
 	ended   chan struct{} // closed when the plane ends

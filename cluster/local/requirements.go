@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/steading-dev/steading/cluster/local/host"
 	"github.com/steading-dev/steading/cluster/local/internal/flock"
 )
 
@@ -40,7 +41,7 @@ func CanRunNode(ctx context.Context, progress func(string)) error {
 		return errors.New("cannot run a real node: it needs Linux")
 	}
 	if os.Geteuid() != 0 {
-		return errors.New("cannot run a real node: containers and networks need root: run this as root, or without NODE=containerd, where KWOK plays the node")
+		return errors.New("cannot run a real node: containers and networks need root: run this as root, or with NODE=kwok, which simulates pods")
 	}
 	return provide(ctx, progress, "a real node", nodeNeeds)
 }
@@ -61,8 +62,7 @@ func provide(ctx context.Context, progress func(string), what string, needs []ne
 		return nil
 	}
 	install := "apt-get install --no-install-recommends " + strings.Join(missing, " ")
-	release, err := os.ReadFile("/etc/os-release")
-	if err != nil || !isDebian12(string(release)) {
+	if !host.IsDebian12() {
 		return fmt.Errorf("cannot run %s: this machine lacks %s, as Debian 12 calls them: install what has the same programs in the same places", what, strings.Join(missing, ", "))
 	}
 	progress(what + " needs " + strings.Join(missing, ", ") + ": " + install)
@@ -80,12 +80,6 @@ func missingPackages(needs []need) []string {
 		}
 	}
 	return missing
-}
-
-// isDebian12 takes the content of /etc/os-release.
-func isDebian12(release string) bool {
-	lines := strings.Split(release, "\n")
-	return slices.Contains(lines, "ID=debian") && slices.Contains(lines, `VERSION_ID="12"`)
 }
 
 // aptInstall installs packages without starting their daemons: the node runs its own containerd.

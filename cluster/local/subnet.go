@@ -73,6 +73,10 @@ func (s *subnet) services() string { return s.address(128, 0) + "/20" }
 func (s *subnet) api() string { return s.address(128, 1) }
 func (s *subnet) dns() string { return s.address(128, 10) }
 
+// uplink is the network between the node and slirp4netns, which answers DNS queries at uplinkDNS.
+func (s *subnet) uplink() string    { return s.address(254, 0) + "/24" }
+func (s *subnet) uplinkDNS() string { return s.address(254, 3) }
+
 // link names the machine's end of the veth pair.
 func (s *subnet) link() string { return "steading" + strconv.Itoa(s.n) }
 

@@ -12,17 +12,18 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 )
 
-// binary builds a command reproducibly. The result depends only on the sources and the Go version, not on paths, git or the
-// caller's build settings.
-func binary(ctx context.Context, repoDir, pkg string, p v1.Platform) ([]byte, error) {
+// binary builds a command reproducibly. The result depends only on the sources, the Go version and BuildFlags, not on paths, git or
+// the caller's environment.
+func (o Options) binary(ctx context.Context, pkg string, p v1.Platform) ([]byte, error) {
 	dir, err := os.MkdirTemp("", "steading-build-")
 	if err != nil {
 		return nil, fmt.Errorf("cannot build %s: %w", pkg, err)
 	}
 	defer os.RemoveAll(dir) //nolint:errcheck // A temporary folder.
 	out := filepath.Join(dir, "binary")
-	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags", "-s -w -buildid=", "-o", out, pkg) //nolint:gosec // G204: a package of ours.
-	cmd.Dir = repoDir
+	args := append([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags", "-s -w -buildid=", "-o", out}, o.BuildFlags...)
+	cmd := exec.CommandContext(ctx, "go", append(args, pkg)...) //nolint:gosec // G204: a package of ours.
+	cmd.Dir = o.RepoDir
 	cmd.Env = goEnvironment(os.Environ(), p)
 	log := &bytes.Buffer{}
 	cmd.Stdout, cmd.Stderr = log, log

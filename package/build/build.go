@@ -34,6 +34,8 @@ type Options struct {
 	Platforms []string
 	// External leaves the binaries out of the packages, for a Crossplane that runs with --package-runtime=External.
 	External bool
+	// BuildFlags are further flags of go build. A release has none.
+	BuildFlags []string
 	// Progress gets a line for each step. Optional.
 	Progress func(what string)
 }

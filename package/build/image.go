@@ -41,7 +41,7 @@ func (o Options) optionalImage(ctx context.Context, name string, tags []string) 
 func (o Options) image(ctx context.Context, name string, tags []string) (Artifact, error) {
 	content, err := o.forPlatforms(func(p v1.Platform) (v1.Image, error) {
 		o.progress("Building image " + name + " for " + p.String())
-		return runtimeImage(ctx, o.RepoDir, imageFolder+name, name, p)
+		return o.runtimeImage(ctx, imageFolder+name, name, p)
 	})
 	if err != nil {
 		return Artifact{}, err
@@ -70,8 +70,8 @@ func (o Options) forPlatforms(one func(v1.Platform) (v1.Image, error)) (remote.T
 }
 
 // runtimeImage builds an image from a command of the source tree.
-func runtimeImage(ctx context.Context, repoDir, pkg, command string, p v1.Platform, more ...entry) (v1.Image, error) {
-	b, err := binary(ctx, repoDir, pkg, p)
+func (o Options) runtimeImage(ctx context.Context, pkg, command string, p v1.Platform, more ...entry) (v1.Image, error) {
+	b, err := o.binary(ctx, pkg, p)
 	if err != nil {
 		return nil, err
 	}

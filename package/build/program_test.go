@@ -76,7 +76,7 @@ func TestProgramImageRefusesWhatCannotRunInIt(t *testing.T) {
 // program that is linked statically.
 func program(t *testing.T) string {
 	t.Helper()
-	b, err := binary(context.WithoutCancel(t.Context()), tree(t, nil), "./functions/cmd", v1.Platform{OS: "linux", Architecture: "amd64"})
+	b, err := Options{RepoDir: tree(t, nil)}.binary(context.WithoutCancel(t.Context()), "./functions/cmd", v1.Platform{OS: "linux", Architecture: "amd64"})
 	if err != nil {
 		t.Fatal(err)
 	}

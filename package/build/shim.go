@@ -21,7 +21,7 @@ func (o Options) shims(ctx context.Context, command string) ([]entry, error) {
 	}
 	var all []entry
 	for _, p := range platforms {
-		program, err := binary(ctx, o.RepoDir, "./"+pkg, p)
+		program, err := o.binary(ctx, "./"+pkg, p)
 		if err != nil {
 			return nil, err
 		}

@@ -82,7 +82,7 @@ func packageBase(ctx context.Context, o Options, m metadata, p v1.Platform) (v1.
 	if err != nil {
 		return nil, err
 	}
-	return runtimeImage(ctx, o.RepoDir, "./"+command, m.name(), p, shims...)
+	return o.runtimeImage(ctx, "./"+command, m.name(), p, shims...)
 }
 
 // A part of a package is a layer, and what is in it.

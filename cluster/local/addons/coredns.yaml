@@ -19,7 +19,7 @@ metadata: {name: "system:coredns"}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:coredns"}
 subjects: [{kind: ServiceAccount, name: coredns, namespace: kube-system}]
 ---
-# Names of the cluster only: from the node nobody gets beyond the machine.
+# Only a node with an uplink forwards names outside the cluster.
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: coredns, namespace: kube-system}
@@ -33,6 +33,7 @@ data:
         ttl 5
       }
       cache 5
+      ${FORWARD}
     }
 ---
 apiVersion: v1

@@ -52,7 +52,7 @@ func (c Claim) String() string {
 // time, and why.
 func (p *Platform) ApplyClaims(ctx context.Context, path string, within time.Duration) ([]Claim, error) {
 	p.say("applying " + path)
-	todo, err := objectsOf(path)
+	todo, err := p.examples(ctx, path)
 	if err != nil {
 		return nil, err
 	}

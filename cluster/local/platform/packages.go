@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path"
 
+	"github.com/steading-dev/steading/cluster/local/toolchain"
 	"github.com/steading-dev/steading/package/build"
 )
 
@@ -34,6 +35,7 @@ func (p *Platform) publish(ctx context.Context) (pushed, error) {
 		Version:    packageVersion,
 		ImageTags:  p.options.ImageTags,
 		External:   true,
+		BuildFlags: toolchain.BuildFlags(),
 	})
 	if err != nil {
 		return pushed{}, fmt.Errorf("cannot publish: %w", err)

@@ -63,6 +63,8 @@ type Options struct {
 	Providers []string
 	// Backups starts an S3 server and makes it the destination of backups. On a real node only.
 	Backups bool
+	// Uplink lets a real node and its pods reach what this machine reaches.
+	Uplink bool
 	// Edge starts a second control plane, a cluster for tenants to register.
 	Edge bool
 	// FunctionArgs and ProviderArgs are appended to the arguments of the function and of every provider, and override them.
@@ -107,6 +109,8 @@ type Platform struct {
 	options Options
 	began   atomic.Pointer[time.Time] // start of the current Start or Install
 	say     func(string)
+
+	pagePort int
 
 	tools    *local.Toolchain
 	mu       sync.Mutex // protects the fields below

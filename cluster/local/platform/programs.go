@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	"github.com/steading-dev/steading/cluster/local"
+	"github.com/steading-dev/steading/cluster/local/toolchain"
 )
 
 // programs are the paths of our own binaries, by component.
@@ -51,12 +52,13 @@ func (p *Platform) buildProgram(ctx context.Context, name, pkg string) (string, 
 		return "", err
 	}
 	defer unlock()
-	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-o", built, pkg) //nolint:gosec // A package of ours.
+	args := slices.Concat([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-w", "-o", built}, toolchain.BuildFlags(), []string{pkg})
+	cmd := exec.CommandContext(ctx, "go", args...) //nolint:gosec // A package of ours.
 	cmd.Dir = p.source
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("cannot build %s from %s: %w: %s", name, pkg, err, bytes.TrimSpace(out))
 	}
-	path := filepath.Join(p.dir, "bin", name)
+	path := filepath.Join(p.Bin(), name)
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return "", err
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/steading-dev/steading/cluster/local/toolchain"
 	"github.com/steading-dev/steading/package/build"
 )
 
@@ -47,5 +48,8 @@ func (p *Platform) sameAsPublished(ctx context.Context) (bool, error) {
 func (p *Platform) version() string { return fmt.Sprintf("v0.999.%d", p.serial) }
 
 func (p *Platform) buildOptions() build.Options {
-	return build.Options{RepoDir: p.source, Registry: p.Registry.Host(), Repository: repository, Version: p.version(), ImageTags: p.options.ImageTags}
+	return build.Options{
+		RepoDir: p.source, Registry: p.Registry.Host(), Repository: repository, Version: p.version(), ImageTags: p.options.ImageTags,
+		BuildFlags: toolchain.BuildFlags(),
+	}
 }

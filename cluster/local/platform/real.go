@@ -21,16 +21,12 @@ func (p *Platform) startReal(ctx context.Context) error {
 	}
 	p.Plane, err = local.Start(ctx, local.Options{
 		Name: p.name, Dir: filepath.Join(p.dir, "plane"), Node: p.options.Node, Crossplane: true, FixedPorts: p.options.FixedPorts, CrossplaneArgs: p.options.CrossplaneArgs, Progress: p.say,
+		Uplink: p.options.Uplink, Meanwhile: p.publishAndStartEdge,
 	})
 	if err != nil {
 		return err
 	}
-	p.Registry = p.Plane.Registry()
-	steps := []func() error{func() error { return p.installPackages(ctx) }}
-	if p.options.Edge {
-		steps = append(steps, func() error { return p.startEdge(ctx, p.Plane.Address()) })
-	}
-	if err := together(steps...); err != nil {
+	if err := p.InstallRelease(ctx, p.published); err != nil {
 		return err
 	}
 	if p.options.Backups {
@@ -41,8 +37,18 @@ func (p *Platform) startReal(ctx context.Context) error {
 	return p.teachCollector(ctx)
 }
 
-// installPackages as docs/operate/install.md says: the chart of cluster/install, then the Configuration, and at last what the operator
-// decides. It may be called again: packages of a higher version roll out.
+// publishAndStartEdge does the work that needs only the address and the registry of the plane.
+func (p *Platform) publishAndStartEdge(ctx context.Context, plane *local.Plane) error {
+	p.Registry = plane.Registry()
+	steps := []func() error{func() error { _, err := p.PublishPackages(ctx); return err }}
+	if p.options.Edge {
+		steps = append(steps, func() error { return p.startEdge(ctx, plane.Address()) })
+	}
+	return together(steps...)
+}
+
+// installPackages installs the chart of cluster/install, then the Configuration, then the ClusterProviderConfigs.
+// It may be called again: packages of a higher version roll out.
 func (p *Platform) installPackages(ctx context.Context) error {
 	if same, err := p.sameAsPublished(ctx); err != nil || same {
 		return err

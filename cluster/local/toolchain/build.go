@@ -66,8 +66,16 @@ func (c *Cache) build(ctx context.Context, tools []Tool, dirs map[Tool]string) e
 	return nil
 }
 
-// compilerFlags give quickFlags to every package outside the modules that Steading uses itself. Those keep Go's defaults, so that
-// they are compiled once for tools, providers and tests.
+// flagsVariable holds compiler flags for everything but the standard library. make up sets it, to compile faster.
+const flagsVariable = "STEADING_GCFLAGS"
+
+// BuildFlags are the flags of the go command for the programs of Steading that a local platform runs.
+func BuildFlags() []string {
+	return []string{"-gcflags=all=" + os.Getenv(flagsVariable), "-gcflags=std="}
+}
+
+// compilerFlags give quickFlags to every package outside the modules that Steading uses itself. Those get the flags of Steading's own
+// programs, so that Go compiles them once for both.
 func (c *Cache) compilerFlags(ctx context.Context) ([]string, error) {
 	shared, err := requirements(ctx, c.root)
 	if err != nil {
@@ -75,7 +83,7 @@ func (c *Cache) compilerFlags(ctx context.Context) ([]string, error) {
 	}
 	flags := []string{"-gcflags=all=" + quickFlags, "-gcflags=std="} // The last pattern that matches wins.
 	for module := range shared {
-		flags = append(flags, "-gcflags="+module+"/...=")
+		flags = append(flags, "-gcflags="+module+"/...="+os.Getenv(flagsVariable))
 	}
 	return flags, nil
 }

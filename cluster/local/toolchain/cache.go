@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -115,6 +116,9 @@ func (c *Cache) Get(ctx context.Context, tools ...Tool) (*Toolchain, error) {
 
 // getProject returns the folders of the wanted tools, which all come from one source.
 func (c *Cache) getProject(ctx context.Context, p project, wanted []Tool) (map[Tool]string, error) {
+	if dir := os.Getenv(KubernetesVariable); dir != "" && p.name == "kubernetes" {
+		return ownKubernetes(dir, wanted)
+	}
 	offers := c.offers(p)
 	for _, o := range offers {
 		if o.unusable == nil && exists(o.dir) {

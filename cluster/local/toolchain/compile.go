@@ -21,7 +21,7 @@ var (
 
 // Compile puts packages of Steading's module into Go's build cache. It takes turns with the builds of [Cache.Get].
 func (c *Cache) Compile(ctx context.Context, packages ...string) error {
-	if err := c.compile(ctx, "steading", c.root, nil, packages...); err != nil {
+	if err := c.compile(ctx, "steading", c.root, BuildFlags(), packages...); err != nil {
 		return fmt.Errorf("cannot build steading: %w", err)
 	}
 	return nil

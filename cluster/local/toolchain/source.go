@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/url"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 )
@@ -24,6 +25,8 @@ const (
 	SourcesVariable = "STEADING_SOURCES"
 	// MirrorVariable is a URL that stands in for the release sites: https://HOST/PATH is fetched from URL/HOST/PATH.
 	MirrorVariable = "STEADING_MIRROR"
+	// KubernetesVariable is a folder with the programs of Kubernetes, which are then taken from no source.
+	KubernetesVariable = "STEADING_KUBERNETES"
 )
 
 // settings are the user's choices, with defaults.
@@ -60,4 +63,14 @@ func readSettings(releases bool) (settings, error) {
 	}
 	s.asked = s.allowed
 	return s, nil
+}
+
+// ownKubernetes returns the user's folder for each of the tools.
+func ownKubernetes(dir string, tools []Tool) (map[Tool]string, error) {
+	for _, tool := range tools {
+		if !filepath.IsAbs(dir) || !exists(filepath.Join(dir, string(tool))) {
+			return nil, fmt.Errorf("%s must be the absolute path of a folder with %s", KubernetesVariable, tool)
+		}
+	}
+	return offer{dir: dir}.folders(tools), nil
 }

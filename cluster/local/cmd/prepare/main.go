@@ -14,11 +14,18 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/steading-dev/steading/cluster/local/host"
 	"github.com/steading-dev/steading/cluster/local/toolchain"
 )
 
 // ours are the programs of Steading that make up builds.
-var ours = []string{"./cluster/local/cmd/steading-local", "./functions/cmd", "./providers/.../cmd", "./package/images/devops"}
+var ours = []string{
+	"./cluster/local/cmd/steading-local", "./cluster/cmd/kubectl-steading", "./functions/cmd", "./providers/.../cmd",
+	"./providers/engine/process/shim", "./package/images/...",
+}
+
+// withContainers are the tools of a platform with a real node.
+var withContainers = slices.Concat(toolchain.AllTools, toolchain.NodeTools, []toolchain.Tool{toolchain.S3})
 
 func main() {
 	if err := run(); err != nil {
@@ -33,19 +40,27 @@ func run() error {
 	began := time.Now()
 	progress := func(line string) { fmt.Printf("%6.1fs  %s\n", time.Since(began).Seconds(), line) }
 	switch strings.Join(os.Args[1:], " ") {
-	case "up":
-		return prepareUp(ctx, progress)
+	case "up", "up auto":
+		if err := host.CanRunContainers(ctx); err != nil {
+			progress("a new platform will simulate its pods: " + err.Error())
+			return prepareUp(ctx, progress, toolchain.AllTools)
+		}
+		return prepareUp(ctx, progress, withContainers)
+	case "up containerd":
+		return prepareUp(ctx, progress, withContainers)
+	case "up kwok":
+		return prepareUp(ctx, progress, toolchain.AllTools)
 	case "tests":
 		tools := slices.Concat(toolchain.AllTools, []toolchain.Tool{toolchain.Crank, toolchain.S3})
 		_, err := toolchain.Get(ctx, toolchain.Options{Progress: progress}, tools...)
 		return err
 	default:
-		return errors.New("say what to prepare: up or tests")
+		return errors.New("say what to prepare: tests, or up NODE; NODE is auto, containerd or kwok")
 	}
 }
 
 // prepareUp gets the tools and compiles our programs meanwhile. The first failure ends both.
-func prepareUp(ctx context.Context, progress func(string)) error {
+func prepareUp(ctx context.Context, progress func(string), tools []toolchain.Tool) error {
 	cache, err := toolchain.Open(ctx, toolchain.Options{Releases: true, FixedPorts: true, Progress: progress})
 	if err != nil {
 		return err
@@ -58,7 +73,7 @@ func prepareUp(ctx context.Context, progress func(string)) error {
 			fail(err)
 		}
 	})
-	if _, err := cache.Get(ctx, toolchain.AllTools...); err != nil {
+	if _, err := cache.Get(ctx, tools...); err != nil {
 		fail(err)
 	}
 	compiling.Wait()

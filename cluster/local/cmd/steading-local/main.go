@@ -24,6 +24,7 @@ type cli struct {
 	Up        upCommand        `cmd:"" help:"Start the platform, or bring one that runs up to this source tree, apply the example claims and wait until they are ready."`
 	Down      downCommand      `cmd:"" help:"End the platform and remove its state."`
 	Status    statusCommand    `cmd:"" help:"Show what runs and how the claims are."`
+	Load      loadCommand      `cmd:"" help:"Copy an image into the platform's registry."`
 	Tools     toolsCommand     `cmd:"" help:"Fetch or build what a platform runs into the user's cache folder, unless it is there. The other commands, and the tests, do that by themselves; this one shows how far it has come."`
 	Supervise superviseCommand `cmd:"" hidden:"" help:"Run the platform in the foreground; up does this."`
 }
@@ -54,18 +55,13 @@ func (c *cli) state() (*state, error) {
 type upCommand struct {
 	Examples string        `default:"cluster/examples" help:"File or folder of the claims to apply, below the source tree unless absolute." placeholder:"PATH"`
 	Edge     bool          `default:"true" negatable:"" help:"Start a second control plane, a cluster for tenants to register, which the examples do."`
-	Node     string        `default:"kwok" enum:"kwok,containerd" help:"What runs the pods: kwok plays them, containerd runs them on this machine, which needs root and Debian 12."`
+	Node     string        `default:"auto" enum:"auto,kwok,containerd" help:"What runs the pods: containerd runs them on this machine, kwok simulates them. auto takes containerd for root on Debian 12."`
 	Timeout  time.Duration `default:"5m" help:"How long the example claims may take to be ready."`
 }
 
 // Run starts the supervisor unless one runs, and has it install and apply.
 func (u *upCommand) Run(ctx context.Context, s *state) error {
-	if local.Node(u.Node) == local.NodeContainerd {
-		if err := local.CanRunNode(ctx, func(line string) { fmt.Println(line) }); err != nil {
-			return err
-		}
-	}
-	if err := s.ensureSupervisor(ctx, u.Edge, u.Node); err != nil {
+	if err := s.ensureSupervisor(ctx, u.Edge); err != nil {
 		return err
 	}
 	report, err := s.up(ctx, upRequest{Node: local.Node(u.Node), Examples: u.Examples, Timeout: u.Timeout}, func(line string) { fmt.Println(line) })

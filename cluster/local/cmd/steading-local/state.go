@@ -60,7 +60,7 @@ func (s *state) socket() (path string, done func(), err error) {
 }
 
 // ensureSupervisor starts a supervisor unless one answers.
-func (s *state) ensureSupervisor(ctx context.Context, edge bool, node string) error {
+func (s *state) ensureSupervisor(ctx context.Context, edge bool) error {
 	if s.answers(ctx) {
 		return nil
 	}
@@ -76,7 +76,7 @@ func (s *state) ensureSupervisor(ctx context.Context, edge bool, node string) er
 		return fmt.Errorf("cannot start the supervisor: %w", err)
 	}
 	defer log.Close() //nolint:errcheck // The supervisor has its own descriptor.
-	args := []string{"--name=" + s.name, "--state-dir=" + s.dir, "supervise", "--node=" + node}
+	args := []string{"--name=" + s.name, "--state-dir=" + s.dir, "supervise"}
 	if edge {
 		args = append(args, "--edge")
 	}

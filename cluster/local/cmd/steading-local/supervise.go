@@ -37,6 +37,10 @@ type report struct {
 	Kubeconfig string           `json:"kubeconfig"`
 	Edge       string           `json:"edge,omitempty"`
 	Kubectl    string           `json:"kubectl"`
+	Bin        string           `json:"bin"`
+	Registry   string           `json:"registry"`
+	Page       string           `json:"page"`
+	Pods       string           `json:"pods"`
 	Components []component      `json:"components"`
 	Claims     []platform.Claim `json:"claims"`
 }
@@ -48,8 +52,7 @@ type component struct {
 }
 
 type superviseCommand struct {
-	Edge bool   `help:"Start a second control plane."`
-	Node string `default:"kwok" help:"What runs the pods."`
+	Edge bool `help:"Start a second control plane."`
 }
 
 // Run serves the platform until the down command or a signal stops it.
@@ -64,7 +67,7 @@ func (c *superviseCommand) Run(ctx context.Context, s *state) error {
 	if err := os.WriteFile(s.pid(), []byte(strconv.Itoa(os.Getpid())), 0o600); err != nil {
 		return err
 	}
-	sv := &supervisor{state: s, edge: c.Edge, node: local.Node(c.Node), listeners: map[chan string]struct{}{}}
+	sv := &supervisor{state: s, edge: c.Edge, listeners: map[chan string]struct{}{}}
 	ctx, sv.end = context.WithCancel(ctx)
 	defer sv.end()
 	return sv.serve(ctx)
@@ -74,10 +77,13 @@ func (c *superviseCommand) Run(ctx context.Context, s *state) error {
 type supervisor struct {
 	state *state
 	edge  bool
-	node  local.Node
 	end   context.CancelFunc
 
 	busy sync.Mutex // held while installing
+
+	// Set before the platform starts: its node, and the line that describes it.
+	node local.Node
+	pods string
 
 	mu        sync.Mutex
 	platform  *platform.Platform
@@ -155,35 +161,44 @@ func (s *supervisor) up(ctx context.Context, w http.ResponseWriter, r *http.Requ
 func (s *supervisor) install(ctx context.Context, req upRequest) message {
 	s.busy.Lock()
 	defer s.busy.Unlock()
-	p := s.running()
-	if p != nil && req.Node != s.node {
-		return message{Error: fmt.Sprintf("cannot have %s run the pods: %s does, as long as the platform runs: `make down` ends it", req.Node, s.node), Last: true}
-	}
-	var err error
-	if p == nil {
-		p, err = platform.Start(ctx, platform.Options{
-			Name: s.state.name, Dir: s.state.platform(), Node: s.node, Edge: s.edge, Backups: true, Progress: s.tell,
-			Providers:  []string{platform.Provider, platform.RunnersProvider, platform.EngineProvider},
-			FixedPorts: s.state.isDefault() && toolchain.FixedPortsFree(ctx),
-		})
-		if err == nil {
-			s.mu.Lock()
-			s.platform = p
-			s.mu.Unlock()
-		}
-	} else {
-		err = p.Install(ctx)
-	}
-	if err != nil {
+	if err := s.startOrUpdate(ctx, req.Node); err != nil {
 		return message{Error: err.Error(), Last: true}
 	}
+	p := s.running()
+	page := make(chan error, 1)
+	go func() { page <- p.StartPage(ctx) }()
 	claims, err := p.ApplyClaims(ctx, req.Examples, req.Timeout)
-	m := message{Report: reportOn(p), Last: true}
+	err = errors.Join(err, <-page)
+	m := message{Report: s.reportOn(p), Last: true}
 	m.Report.Claims = claims
 	if err != nil {
 		m.Error = err.Error()
 	}
 	return m
+}
+
+func (s *supervisor) startOrUpdate(ctx context.Context, wanted local.Node) error {
+	if p := s.running(); p != nil {
+		if wanted != autoNode && wanted != s.node {
+			return fmt.Errorf("cannot switch to NODE=%s while the platform runs with %s: run `make down` first", wanted, s.node)
+		}
+		return p.Install(ctx)
+	}
+	node, why, err := chooseNode(ctx, wanted, s.tell)
+	if err != nil {
+		return err
+	}
+	s.node, s.pods = node, describeNode(node, why)
+	s.tell(s.pods)
+	p, err := platform.Start(ctx, platform.Options{
+		Name: s.state.name, Dir: s.state.platform(), Node: node, Edge: s.edge, Backups: true, Uplink: true, Progress: s.tell,
+		Providers:  []string{platform.Provider, platform.RunnersProvider, platform.EngineProvider},
+		FixedPorts: s.state.isDefault() && toolchain.FixedPortsFree(ctx),
+	})
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.platform = p
+	return err
 }
 
 func (s *supervisor) status(w http.ResponseWriter, r *http.Request) {
@@ -192,7 +207,7 @@ func (s *supervisor) status(w http.ResponseWriter, r *http.Request) {
 		answer(w, message{Error: "the platform is being started", Last: true})
 		return
 	}
-	m := message{Report: reportOn(p), Last: true}
+	m := message{Report: s.reportOn(p), Last: true}
 	claims, err := p.AllClaims(r.Context())
 	if err != nil {
 		m.Error = err.Error()
@@ -201,8 +216,8 @@ func (s *supervisor) status(w http.ResponseWriter, r *http.Request) {
 	answer(w, m)
 }
 
-func reportOn(p *platform.Platform) *report {
-	r := &report{Kubeconfig: p.Plane.Kubeconfig(), Kubectl: p.Kubectl()}
+func (s *supervisor) reportOn(p *platform.Platform) *report {
+	r := &report{Kubeconfig: p.Plane.Kubeconfig(), Kubectl: p.Kubectl(), Bin: p.Bin(), Registry: p.Registry.Host(), Page: p.Page(), Pods: s.pods}
 	add := func(prefix string, plane *local.Plane) {
 		for _, name := range plane.Supervisor.Components() {
 			r.Components = append(r.Components, component{Name: prefix + name, Pid: plane.Supervisor.Pid(name), Log: plane.Supervisor.Log(name)})

@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"io"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -42,11 +43,27 @@ func printComponents(w io.Writer, components []component) {
 }
 
 func printAccess(w io.Writer, r *report) {
-	line(w, "export KUBECONFIG="+r.Kubeconfig)
+	line(w, r.Pods)
 	if r.Edge != "" {
 		line(w, "edge cluster: "+r.Edge)
 	}
 	line(w, "kubectl of the same version: "+r.Kubectl)
+	line(w, "\nPaste these lines to use kubectl and `kubectl steading`:")
+	line(w, "export KUBECONFIG="+quoted(r.Kubeconfig))
+	line(w, "export PATH="+quoted(r.Bin)+`:"$PATH" STEADING_REGISTRY=`+r.Registry)
+	if r.Page != "" {
+		line(w, "\npage: "+r.Page)
+	}
+}
+
+var plainPath = regexp.MustCompile(`^[\w./-]+$`)
+
+// quoted is a path as one word of a shell.
+func quoted(path string) string {
+	if plainPath.MatchString(path) {
+		return path
+	}
+	return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
 }
 
 // line writes a table row. It ignores errors, since there is nowhere to report them.
