@@ -103,7 +103,7 @@ test: tools ## Run all tests that need no root. TESTFLAGS=-count=1 also runs tho
 
 .PHONY: test-node
 test-node: ## Run the tests on a real node with containers. Needs root on Debian 12.
-	@$(RUN_TESTS) node -v $(TESTFLAGS)
+	@$(RUN_TESTS) node,firsthour -v $(TESTFLAGS)
 
 .PHONY: test-process
 test-process: ## Test the process engine on an emulated machine with systemd. Needs root on Debian 12.
@@ -127,7 +127,7 @@ test-upgrade: ## Upgrade from the last release on a real node, and uninstall. Ne
 
 .PHONY: test-ci
 test-ci: tools ## Run test, test-node, test-engine, test-process, test-recipes, test-page and test-upgrade side by side.
-	@$(RUN_TESTS) node,upgrade,process,unit,suites,recipes,engine,page $(TESTFLAGS)
+	@$(RUN_TESTS) node,upgrade,firsthour,process,unit,suites,recipes,engine,page $(TESTFLAGS)
 
 # The oldest Kubernetes that Steading supports, as conda-forge has it. The newest is the pinned release.
 OLDEST := 1.32.3

@@ -37,7 +37,7 @@ func group(ctx context.Context, goCommand, name string) ([]suites.Suite, error) 
 			all = append(all, suites.Suite{Dir: dir, Timeout: timeout, OwnTestsOnly: true})
 		}
 		return all, nil
-	case "node", "upgrade":
+	case "node", "upgrade", "firsthour":
 		return []suites.Suite{{Dir: "test/" + name, Tags: "node", Timeout: time.Hour, OwnTestsOnly: true, SystemPrograms: nodePrograms, Serial: true}}, nil
 	case "process":
 		return []suites.Suite{{Dir: "test/process", Tags: "node", Timeout: time.Hour, OwnTestsOnly: true, SystemPrograms: []string{"/usr/bin/qemu-system-x86_64"}}}, nil
@@ -53,7 +53,7 @@ func group(ctx context.Context, goCommand, name string) ([]suites.Suite, error) 
 	case "page":
 		return []suites.Suite{{Dir: "test/page", Tags: "node", Timeout: timeout, OwnTestsOnly: true, SystemPrograms: []string{"/usr/lib/chromium/chromium"}}}, nil
 	default:
-		return nil, fmt.Errorf("there is no group %q: name unit, suites, node, engine, process, recipes, page or upgrade", name)
+		return nil, fmt.Errorf("there is no group %q: name unit, suites, node, firsthour, engine, process, recipes, page or upgrade", name)
 	}
 }
 
