@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -25,12 +26,22 @@ const patience = 30 * time.Second
 // soon is the requeue delay after creation, usually enough for the caches. The next reconcile records the child.
 const soon = 20 * time.Millisecond
 
-// create registers the runner, records the registration, verifies that it is ephemeral, writes the credential and creates the
-// child. It resumes an interrupted attempt.
+// create records when an attempt begins and ends. The beginning says that a registration may exist, in case the provider dies
+// before it stores the ID. The end tells the pool which polls should list the runner.
 func (e *external) create(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
-	if err := e.noteAttempt(ctx, mg); err != nil {
+	if err := e.noteTime(ctx, mg, xpmeta.SetExternalCreatePending); err != nil {
+		return errors.Wrap(err, "cannot record that the runner is being made")
+	}
+	if err := e.attempt(ctx, mg); err != nil {
+		_ = e.noteTime(ctx, mg, xpmeta.SetExternalCreateFailed) // The attempt's error matters more.
 		return err
 	}
+	return errors.Wrap(e.noteTime(ctx, mg, xpmeta.SetExternalCreateSucceeded), "cannot record that the runner was made")
+}
+
+// attempt registers the runner, records the registration, verifies that it is ephemeral, writes the credential and creates the
+// child. It resumes an interrupted attempt.
+func (e *external) attempt(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	st := &mg.Status.AtProvider
 	// Validate the template before registering anything.
 	if _, err := child.Of(mg, ""); err != nil {
@@ -51,14 +62,13 @@ func (e *external) create(ctx context.Context, mg *v1alpha1.RunnerInstance) erro
 	return nil
 }
 
-// noteAttempt records that a registration may exist, in case the provider dies before it stores the ID. The write fails if mg is
-// stale, so no runner is created twice.
-func (e *external) noteAttempt(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
+// noteTime stores the present time in an annotation. The write fails if mg is stale, so no runner is created twice.
+func (e *external) noteTime(ctx context.Context, mg *v1alpha1.RunnerInstance, annotate func(metav1.Object, time.Time)) error {
 	status := mg.Status.DeepCopy()
-	xpmeta.SetExternalCreatePending(mg, e.o.Clock.Now())
+	annotate(mg, e.o.Clock.Now())
 	err := e.children.client.Update(ctx, mg)
 	mg.Status = *status // Update replaced it with the stored status.
-	return errors.Wrap(err, "cannot record that the runner is being made")
+	return err
 }
 
 // register the runner and write its credential, unless both were done before.

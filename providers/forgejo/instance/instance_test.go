@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
@@ -14,8 +15,8 @@ func TestMakesARunner(t *testing.T) {
 	w.runner()
 	w.converge()
 	want := []string{
-		"update RunnerInstance", "register", "status RunnerInstance", "create Secret", "create Job", "status RunnerInstance",
-		"status RunnerInstance",
+		"update RunnerInstance", "register", "status RunnerInstance", "create Secret", "create Job", "update RunnerInstance",
+		"status RunnerInstance", "status RunnerInstance",
 	}
 	if diff := cmp.Diff(want, w.calls); diff != "" {
 		t.Errorf("the record is first, and what it registered as is recorded before anything is made of it: -want, +got:\n%s", diff)
@@ -29,6 +30,16 @@ func TestMakesARunner(t *testing.T) {
 	w.later(time.Second)
 	if len(w.calls) > 0 {
 		t.Errorf("a runner that waits writes nothing: %v", w.calls)
+	}
+}
+
+// The pool reads this time to tell whether a poll should have listed the runner.
+func TestTheEndOfCreationIsRecorded(t *testing.T) {
+	w := newWorld(t)
+	w.runner()
+	w.converge()
+	if mg := w.record(); meta.ExternalCreateIncomplete(mg) || meta.GetExternalCreateSucceeded(mg).IsZero() {
+		t.Errorf("the annotations are %v", mg.Annotations)
 	}
 }
 

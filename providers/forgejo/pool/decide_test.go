@@ -70,6 +70,7 @@ func TestSpawn(t *testing.T) {
 		"BeingMade":          {reason: "the same when it is not known yet when it was registered", waiting: 1, limit: 10, instances: group(1, begunAt(-time.Minute)), gone: map[int64]bool{1: true}, want: 0},
 		"BeingMadeAgain":     {reason: "the same when it failed to be made before", waiting: 1, limit: 10, instances: group(1, failedAt(-2*time.Minute), begunAt(-time.Minute)), gone: map[int64]bool{1: true}, want: 0},
 		"FailedSince":        {reason: "the same when it failed to be made since", waiting: 1, limit: 10, instances: group(1, begunAt(-time.Minute), failedAt(time.Second)), gone: map[int64]bool{1: true}, want: 0},
+		"EndNotRecorded":     {reason: "a creation that began long ago is over", waiting: 1, limit: 10, instances: group(1, begunAt(-time.Hour)), gone: map[int64]bool{1: true}, want: 1},
 		"FailedBefore":       {reason: "one that failed to be made before the look, and that is gone, takes nothing", waiting: 1, limit: 10, instances: group(1, begunAt(-2*time.Minute), failedAt(-time.Minute)), gone: map[int64]bool{1: true}, want: 1},
 		"ThroughSince":       {reason: "the same when it is judged already", waiting: 1, limit: 10, instances: group(1, registeredAt(0), ended(forgejov1.RunnerConsumed, time.Second)), want: 0},
 		"GoneAndJudgedSince": {reason: "one that was gone before the look was not available, whenever it is judged", waiting: 1, limit: 10, instances: group(1, registeredAt(-time.Minute), ended(forgejov1.RunnerConsumed, time.Second)), want: 1},

@@ -2,6 +2,7 @@ package pool
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"time"
 
@@ -129,10 +130,12 @@ func (p *reconciliation) ask(ctx context.Context, id ListingID) {
 		mu   sync.Mutex
 		runs bounded
 	)
-	for _, reg := range snapshotOf(p.state).unlisted(p.instances) {
-		if _, ok := p.memory.asked[reg]; ok {
-			continue
-		}
+	// Filter before the first goroutine writes to the map.
+	unasked := slices.DeleteFunc(snapshotOf(p.state).unlisted(p.instances), func(reg int64) bool {
+		_, asked := p.memory.asked[reg]
+		return asked
+	})
+	for _, reg := range unasked {
 		runs.Go(func() {
 			_, err := p.session.Runner(ctx, reg)
 			if gone := errors.Is(err, api.ErrGone); err == nil || gone {

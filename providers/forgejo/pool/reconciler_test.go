@@ -163,6 +163,27 @@ func TestAListThatLeavesARunnerOut(t *testing.T) {
 	}
 }
 
+// More runners are gone than are read at a time, so the race detector sees the reads overlap.
+func TestUnlistedRunnersAreReadOncePerPoll(t *testing.T) {
+	const n = 3 * maxConcurrent
+	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.MaxRunners = n })
+	w.queue(n)
+	w.until("each job has a runner", func() bool {
+		w.poll()
+		return len(w.instances()) == n
+	})
+	for _, i := range w.have(n) {
+		w.register(&i)
+		w.must(w.session().Client().Deregister(t.Context(), i.Status.AtProvider.Registration.ID))
+	}
+	w.forgejo.ResetCounts()
+	w.poll()
+	w.reconcile()
+	if got := w.forgejo.Calls()[forgejo.RouteRunner]; got != n {
+		t.Errorf("%d registrations were read, want %d", got, n)
+	}
+}
+
 // TestARunnerThatIsLostGivesWay once it was offline for long, unless it was the server that was away.
 func TestARunnerThatIsLostGivesWay(t *testing.T) {
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.MaxRunners = 1 })

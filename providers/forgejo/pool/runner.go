@@ -16,6 +16,9 @@ const stuck = 5 * time.Minute
 // silent is how long a runner may be offline before it counts as lost.
 const silent = 5 * time.Minute
 
+// longestCreation is twice the deadline of the reconcile that creates a runner.
+const longestCreation = 2 * time.Minute
+
 // judged reports whether a runner has a verdict.
 func judged(i *forgejov1.RunnerInstance) bool {
 	p := i.Status.AtProvider.Phase
@@ -107,10 +110,10 @@ func (s snapshot) lost(i *forgejov1.RunnerInstance) bool {
 }
 
 // since reports whether a runner may have registered after the poll began, and so could take any listed job. A creation without a
-// recorded end counts, because its time is unknown.
+// recorded end counts for as long as it can have lasted.
 func (s snapshot) since(i *forgejov1.RunnerInstance) bool {
 	if meta.ExternalCreateIncomplete(i) {
-		return true
+		return !s.before(meta.GetExternalCreatePending(i).Add(longestCreation))
 	}
 	at := meta.GetExternalCreateSucceeded(i)
 	if failed := meta.GetExternalCreateFailed(i); failed.After(at) {
