@@ -33,6 +33,8 @@ const (
 	breakerPause    = 10 * time.Second
 )
 
+var errBreakerOpen = errors.New("its API server did not answer five times in a row; it is asked again in ten seconds")
+
 func newBreaker(name string, kind Kind) *breaker {
 	return &breaker{name: name, kind: kind, refused: &atomic.Pointer[address.RefusedError]{}, cause: &atomic.Pointer[Cause]{}, state: gobreaker.NewTwoStepCircuitBreaker[struct{}](gobreaker.Settings{
 		Timeout:     breakerPause,
@@ -60,28 +62,25 @@ func (b *breaker) RoundTrip(req *http.Request) (*http.Response, error) {
 	done, err := b.state.Allow()
 	if err != nil {
 		requests.WithLabelValues(string(b.kind), "broken").Inc()
-		return nil, b.unreachable(errors.New("its API server did not answer five times in a row; it is asked again in ten seconds"))
+		return nil, b.unreachable(errBreakerOpen)
 	}
 	res, err := b.inner.RoundTrip(req)
+	b.count(res, err)
 	var known Cause
 	switch {
 	case errors.Is(err, context.Canceled):
 		// The caller cancelled, which is not the cluster's fault.
 		done(nil)
-		requests.WithLabelValues(string(b.kind), "canceled").Inc()
 	case errors.As(err, &known):
 		// A server answered, but not the expected one.
 		done(nil)
-		requests.WithLabelValues(string(b.kind), "error").Inc()
 		return nil, b.unreachable(known)
 	case err != nil:
 		b.refused.Store(refusalIn(err))
 		done(err)
-		requests.WithLabelValues(string(b.kind), "error").Inc()
 	default:
 		b.refused.Store(nil)
 		done(nil)
-		requests.WithLabelValues(string(b.kind), strconv.Itoa(res.StatusCode/100)+"xx").Inc()
 		if b.kind == Context && res.StatusCode == http.StatusUnauthorized {
 			res.Body.Close() //nolint:errcheck,gosec // The body is discarded.
 			return nil, b.unreachable(credentialRefusedError{})
@@ -89,6 +88,43 @@ func (b *breaker) RoundTrip(req *http.Request) (*http.Response, error) {
 	}
 	return res, err
 }
+
+// count records the result of a request that was sent.
+func (b *breaker) count(res *http.Response, err error) {
+	result := "error"
+	switch {
+	case err == nil:
+		result = strconv.Itoa(res.StatusCode/100) + "xx"
+	case errors.Is(err, context.Canceled):
+		result = "canceled"
+	}
+	requests.WithLabelValues(string(b.kind), result).Inc()
+}
+
+// follow wraps the deployers' transport. Their requests are counted and obey the breaker, but never trip it: one chart's slow
+// requests must not close a cluster to all tenants. A 401 passes, so that the deployer's token is renewed.
+func (b *breaker) follow(rt http.RoundTripper) http.RoundTripper {
+	return follower{breaker: b, inner: rt}
+}
+
+type follower struct {
+	breaker *breaker
+	inner   http.RoundTripper
+}
+
+func (f follower) RoundTrip(req *http.Request) (*http.Response, error) {
+	b := f.breaker
+	if b.cause.Load() != nil || b.state.State() == gobreaker.StateOpen {
+		requests.WithLabelValues(string(b.kind), "broken").Inc()
+		return nil, b.unreachable(errBreakerOpen)
+	}
+	res, err := f.inner.RoundTrip(req)
+	b.count(res, err)
+	return res, err
+}
+
+// CloseIdleConnections forwards to the wrapped transport.
+func (f follower) CloseIdleConnections() { closeIdle(f.inner) }
 
 // unreachable returns an UnreachableError with the best known cause: a reported outage, a refused address, or else the given error.
 func (b *breaker) unreachable(looks error) error {

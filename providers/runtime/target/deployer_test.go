@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	dto "github.com/prometheus/client_model/go"
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -148,6 +149,47 @@ func TestDeployerIsNobodyElse(t *testing.T) {
 	}
 	if fmt.Sprint(seen) != "[Bearer t-1 Bearer t-2]" {
 		t.Errorf("got %v, want another token after the first was refused", seen)
+	}
+}
+
+func TestDeployersFollowTheBreaker(t *testing.T) {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusUnauthorized) }))
+	defer server.Close()
+	targets := New()
+	if err := targets.Add("acme-edge", Context, &rest.Config{Host: server.URL}); err != nil {
+		t.Fatal(err)
+	}
+	tg := targets.byContext["acme-edge"]
+	ask := func(rt http.RoundTripper) error {
+		res, err := rt.RoundTrip(httptest.NewRequestWithContext(t.Context(), http.MethodGet, server.URL, nil))
+		if err != nil {
+			return err
+		}
+		return res.Body.Close()
+	}
+	fails := roundTrip(func(*http.Request) (*http.Response, error) { return nil, context.DeadlineExceeded })
+	for range breakerFailures {
+		_ = ask(tg.breaker.follow(fails))
+	}
+	counted := func() float64 {
+		m := &dto.Metric{}
+		if err := requests.WithLabelValues(string(Context), "4xx").Write(m); err != nil {
+			t.Fatal(err)
+		}
+		return m.GetCounter().GetValue()
+	}
+	before := counted()
+	if err := ask(tg.anonymous.Transport); err != nil {
+		t.Errorf("got %v, want the 401 itself, even after deployers' timeouts", err)
+	}
+	if counted() == before {
+		t.Error("the request is not counted")
+	}
+	for range breakerFailures {
+		_ = ask(tg.breaker.wrap(fails))
+	}
+	if err := ask(tg.anonymous.Transport); !errors.Is(err, errBreakerOpen) {
+		t.Errorf("got %v with an open breaker", err)
 	}
 }
 

@@ -80,7 +80,7 @@ type Target struct {
 func newTarget(name string, kind Kind, cfg *rest.Config, h *holdings, dispatch func(string, client.Object)) (*Target, error) {
 	t := &Target{Name: name, breaker: newBreaker(name, kind), dispatch: dispatch, exceeded: make(chan struct{})}
 	wrap, watched := t.bounds(kind, h)
-	anonymous, err := anonymously(cfg, wrap)
+	anonymous, err := anonymously(cfg, transport.Wrappers(t.breaker.follow, wrap))
 	if err != nil {
 		return nil, err
 	}
