@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 
@@ -67,21 +68,20 @@ func TestChartRefused(t *testing.T) {
 		client     func(*Client)
 		want       string
 	}{
-		"NoSuchVersion":     {reason: "a version that was not pushed is named as such", repository: "charts/runtime", version: "9.9.9", want: "has no such version"},
-		"Image":             {reason: "an image is not a chart", repository: "charts/image", version: "1.0.0", want: "not a Helm chart"},
-		"NoLayer":           {reason: "a chart without archive is not a chart", repository: "charts/empty", version: "1.0.0", want: "no layer of type"},
-		"PlainHTTP":         {reason: "plain HTTP is spoken to listed hosts only", repository: "charts/runtime", version: "1.0.0", client: func(c *Client) { c.Insecure = nil }, want: "plain HTTP"},
-		"Page":              {reason: "a web page is not a manifest", repository: "charts/runtime", version: "1.0.0", fault: on("/manifests/", body("text/html", "<html>")), want: "not an image manifest"},
-		"Denied":            {reason: "a denial names the pull secret", repository: "charts/runtime", version: "1.0.0", fault: on("/manifests/", status(http.StatusForbidden)), want: "check the pull secret"},
-		"Unavailable":       {reason: "the registry's status is told", repository: "charts/runtime", version: "1.0.0", fault: on("/manifests/", status(http.StatusBadGateway)), want: "502 Bad Gateway"},
-		"OtherManifest":     {reason: "a manifest with another digest is refused", repository: "charts/image", digest: digest, want: "has no such version"},
-		"OtherBlob":         {reason: "an archive with another digest is refused", repository: "charts/runtime", digest: digest, fault: on("/blobs/", body("application/octet-stream", "evil")), want: "the registry served sha256"},
-		"EndlessBlob":       {reason: "an archive is read up to the limit", repository: "charts/runtime", digest: digest, fault: on("/blobs/", endless), want: "longer than is allowed"},
-		"BrokenArchive":     {reason: "what is not an archive is said to be none", repository: "charts/broken", digest: broken, want: "cannot read chart"},
-		"Bomb":              {reason: "an archive is bounded unpacked, too", repository: "charts/bomb", digest: bomb, want: "it unpacks to more than 32 MiB"},
-		"Swarm":             {reason: "and may have so many files", repository: "charts/swarm", digest: swarm, want: "it has more than 4096 files and folders"},
-		"NotADigest":        {reason: "a digest is checked before it is asked for", repository: "charts/runtime", digest: "latest", want: "cannot pull chart"},
-		"RedirectToPrivate": {reason: "a registry must not make us read from inside", repository: "charts/runtime", digest: digest, fault: on("/blobs/", redirect("http://169.254.77.77/latest")), want: "private address"},
+		"NoSuchVersion": {reason: "a version that was not pushed is named as such", repository: "charts/runtime", version: "9.9.9", want: "has no such version"},
+		"Image":         {reason: "an image is not a chart", repository: "charts/image", version: "1.0.0", want: "not a Helm chart"},
+		"NoLayer":       {reason: "a chart without archive is not a chart", repository: "charts/empty", version: "1.0.0", want: "no layer of type"},
+		"PlainHTTP":     {reason: "plain HTTP is spoken to listed hosts only", repository: "charts/runtime", version: "1.0.0", client: func(c *Client) { c.Insecure = nil }, want: "plain HTTP"},
+		"Page":          {reason: "a web page is not a manifest", repository: "charts/runtime", version: "1.0.0", fault: on("/manifests/", body("text/html", "<html>")), want: "not an image manifest"},
+		"Denied":        {reason: "a denial names the pull secret", repository: "charts/runtime", version: "1.0.0", fault: on("/manifests/", status(http.StatusForbidden)), want: "check the pull secret"},
+		"Unavailable":   {reason: "the registry's status is told", repository: "charts/runtime", version: "1.0.0", fault: on("/manifests/", status(http.StatusBadGateway)), want: "502 Bad Gateway"},
+		"OtherManifest": {reason: "a manifest with another digest is refused", repository: "charts/image", digest: digest, want: "has no such version"},
+		"OtherBlob":     {reason: "an archive with another digest is refused", repository: "charts/runtime", digest: digest, fault: on("/blobs/", body("application/octet-stream", "evil")), want: "the registry served sha256"},
+		"EndlessBlob":   {reason: "an archive is read up to the limit", repository: "charts/runtime", digest: digest, fault: on("/blobs/", endless), want: "longer than is allowed"},
+		"BrokenArchive": {reason: "what is not an archive is said to be none", repository: "charts/broken", digest: broken, want: "cannot read chart"},
+		"Bomb":          {reason: "an archive is bounded unpacked, too", repository: "charts/bomb", digest: bomb, want: "it unpacks to more than 32 MiB"},
+		"Swarm":         {reason: "and may have so many files", repository: "charts/swarm", digest: swarm, want: "it has more than 4096 files and folders"},
+		"NotADigest":    {reason: "a digest is checked before it is asked for", repository: "charts/runtime", digest: "latest", want: "cannot pull chart"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -100,6 +100,27 @@ func TestChartRefused(t *testing.T) {
 				t.Errorf("%s: got %v, want an error with %q", tc.reason, err, tc.want)
 			}
 		})
+	}
+}
+
+func TestRedirectsReachNoInternalService(t *testing.T) {
+	internal := http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { t.Errorf("%s got a request", r.Host) })
+	plain, secure := httptest.NewServer(internal), httptest.NewTLSServer(internal)
+	defer plain.Close()
+	defer secure.Close()
+	named := strings.NewReplacer("127.0.0.1", "localhost").Replace
+	f := newRegistry(t)
+	digest := f.push(t, "charts/runtime", "1.0.0", chartImage(t, chartLayerType, chartArchive(t, "1.0.0")))
+	for name, tc := range map[string]struct{ registry, to, want string }{
+		"Address":                {named(f.host), secure.URL, "private address"},
+		"NameWithoutTLS":         {f.host, named(plain.URL), "plain HTTP"},
+		"NameWithoutCertificate": {f.host, named(secure.URL), "certificate"},
+	} {
+		f.set("", on("/blobs/", redirect(tc.to)))
+		_, err := Client{Insecure: []string{tc.registry}}.PullChart(t.Context(), tc.registry+"/charts/runtime", digest)
+		if err == nil || !strings.Contains(err.Error(), tc.want) {
+			t.Errorf("%s: got %v, want an error with %q", name, err, tc.want)
+		}
 	}
 }
 

@@ -72,7 +72,8 @@ func listed(hosts []string, host string) bool {
 }
 
 // checkRedirect limits redirects and rejects those to another host's private IP address, so that a registry cannot aim the provider at
-// internal services. Host names are not resolved.
+// internal services. A name may resolve to a private address, as that of a private registry's object store does. The guard
+// requires TLS, so only a server with a trusted certificate for that name gets a request.
 func checkRedirect(req *http.Request, via []*http.Request) error {
 	if len(via) > maxRedirects {
 		return errors.New("the registry redirects too often")
