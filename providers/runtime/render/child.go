@@ -208,7 +208,7 @@ func (r *Rendered) take(to *[]json.RawMessage, objs []*unstructured.Unstructured
 	for _, obj := range objs {
 		switch {
 		case on.weigh(obj.Object, 0):
-		case on.left == tooDeep:
+		case on.tooDeep:
 			return fmt.Errorf("the chart renders %s %q with more than %d nested levels: correct it", obj.GetKind(), obj.GetName(), maxDepth)
 		default:
 			return fmt.Errorf("the chart renders more than %s: have it make less, or split it into several components", size(l.Output))

@@ -61,15 +61,16 @@ func flattened(to []*unstructured.Unstructured, obj *unstructured.Unstructured) 
 }
 
 // A scale estimates the YAML size of objects, including indentation, against a budget.
-type scale struct{ left int }
-
-// tooDeep is the value of left after maxDepth was exceeded.
-const tooDeep = -1
+type scale struct {
+	left int
+	// tooDeep means that maxDepth was exceeded.
+	tooDeep bool
+}
 
 // weigh subtracts a value's size from the budget, and reports whether its size and depth fit.
 func (s *scale) weigh(v any, depth int) bool {
 	if depth > maxDepth {
-		s.left = tooDeep
+		s.tooDeep = true
 		return false
 	}
 	s.left -= 2*depth + 8

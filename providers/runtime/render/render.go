@@ -315,15 +315,17 @@ func (l *lookups) ask(ctx context.Context, q question) reply {
 	return reply{Status: res.StatusCode, ContentType: res.Header.Get("Content-Type"), Body: body}
 }
 
-// A head keeps the beginning of what is written to it.
-type head struct{ bytes.Buffer }
+// A head keeps the beginning of what is written to it. It does not embed the buffer, whose ReadFrom would let io.Copy bypass Write.
+type head struct{ kept bytes.Buffer }
 
 // Write discards anything beyond maxMessage.
 func (h *head) Write(b []byte) (int, error) {
-	if room := maxMessage - h.Len(); room > 0 {
-		h.Buffer.Write(b[:min(room, len(b))])
+	if room := maxMessage - h.kept.Len(); room > 0 {
+		h.kept.Write(b[:min(room, len(b))])
 	}
 	return len(b), nil
 }
+
+func (h *head) String() string { return h.kept.String() }
 
 func size(bytes int) string { return fmt.Sprintf("%d MiB", bytes>>20) }
