@@ -163,6 +163,9 @@ func (j Job) render(l Limits, a *asker) (*Rendered, error) {
 	return r, r.take(&r.Hooks, objs, on, l)
 }
 
+// oldestKubernetes stands in for a cluster that is not chosen yet. With Helm's default, 1.20, charts leave out newer workloads.
+var oldestKubernetes = chartutil.KubeVersion{Version: "v1.32.0", Major: "1", Minor: "32"}
+
 // files renders the chart's templates, by file name.
 func (j Job) files(c *chart.Chart, a *asker) (map[string]string, error) {
 	values, err := DecodeValues(j.Values)
@@ -172,7 +175,8 @@ func (j Job) files(c *chart.Chart, a *asker) (map[string]string, error) {
 	if err := chartutil.ProcessDependenciesWithMerge(c, values); err != nil {
 		return nil, fmt.Errorf("cannot work out the chart's dependencies: %w", err)
 	}
-	caps := chartutil.DefaultCapabilities
+	caps := chartutil.DefaultCapabilities.Copy()
+	caps.KubeVersion = oldestKubernetes
 	if j.Capabilities != nil {
 		caps = j.Capabilities
 		if v := c.Metadata.KubeVersion; v != "" && !chartutil.IsCompatibleRange(v, caps.KubeVersion.String()) {
@@ -192,6 +196,10 @@ func (j Job) files(c *chart.Chart, a *asker) (map[string]string, error) {
 		e = engine.New(&rest.Config{Host: "http://cluster", Transport: a, QPS: -1})
 	}
 	files, err := e.Render(c, v)
+	if err != nil && j.Loose {
+		// A template may have tripped over a missing value. The chart's own check names that value.
+		files, err = engine.Render(c, v)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("the chart does not render: %w", err)
 	}

@@ -34,7 +34,7 @@ type Job struct {
 	Release, Namespace string
 	Revision           int
 	Upgrade            bool
-	// Capabilities of the cluster. Nil uses Helm's defaults and skips the check of kubeVersion.
+	// Capabilities of the cluster. Nil assumes the oldest supported Kubernetes and skips the check of kubeVersion.
 	Capabilities *chartutil.Capabilities
 	// Loose skips schema validation and tolerates missing required values. It disables lookups.
 	Loose bool
