@@ -1,6 +1,7 @@
 package release
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -74,8 +75,9 @@ func (r *review) sift(objs []*unstructured.Unstructured, first, second func(*uns
 	var passed []*unstructured.Unstructured
 	for _, obj := range objs {
 		err := first(obj)
-		if err == nil {
-			err = second(obj)
+		// Most DaemonSets also mount a hostPath. Advice on that would mislead while the kind itself is refused.
+		if err == nil || obj.GetAPIVersion() == "apps/v1" && obj.GetKind() == "DaemonSet" {
+			err = cmp.Or(second(obj), err)
 		}
 		switch kind := obj.GroupVersionKind(); {
 		case err == nil:
