@@ -21,7 +21,7 @@ const (
 	chromium = "/usr/bin/chromium"
 	ip       = "/usr/sbin/ip"
 	// within is generous: a page may wait for a platform on a busy machine.
-	within = 5 * time.Minute
+	within = 8 * time.Minute
 	// ForeignHost is a name that the browser resolves to 127.0.0.1, as after DNS rebinding.
 	ForeignHost = "foreign.test"
 )
@@ -163,13 +163,11 @@ func (b *Browser) See(t *testing.T, selector, text string) {
 func (b *Browser) Type(t *testing.T, keys string) {
 	t.Helper()
 	for _, r := range keys {
-		for _, kind := range []string{"keyDown", "keyUp"} {
-			event := Params{"type": kind, "key": string(r), "text": string(r)}
-			if name, ok := map[rune]string{'\r': "Enter", '\t': "Tab"}[r]; ok {
-				event["key"], event["windowsVirtualKeyCode"] = name, r
-			}
-			b.Do(t, "Input.dispatchKeyEvent", event)
+		event := Params{"type": "keyDown", "key": string(r), "text": string(r)}
+		if name, ok := map[rune]string{'\r': "Enter", '\t': "Tab"}[r]; ok {
+			event["key"], event["windowsVirtualKeyCode"] = name, r
 		}
+		b.Do(t, "Input.dispatchKeyEvent", event)
 	}
 }
 

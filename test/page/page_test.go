@@ -22,7 +22,7 @@ func TestPage(t *testing.T) {
 	v := visitAs(t, browser.Start(t), "steading:operators")
 	v.open(t, "")
 	v.See(t, "h1", "No tenants yet")
-	v.shoot(t, "empty", 490, "light")
+	v.shoot(t, "empty", 520, "light")
 	populate(t)
 
 	t.Run("TheOverviewFillsWithoutAReload", v.overview)
@@ -50,13 +50,16 @@ func (v visit) overview(t *testing.T) {
 	v.See(t, "#attention", "cannot read the settings")
 	v.See(t, `[id="card/tenants/initech"] .bars .broken`, "8 of 8")
 	v.See(t, `[id="card/tenants/acme"] dd:has(rect[width="50%"])`, "16 of 32")
-	v.shoot(t, "busy", 730, "light")
+	v.shoot(t, "busy", 710, "light")
 }
 
 func (v visit) keyboard(t *testing.T) {
 	v.open(t, "")
 	v.Type(t, "\t")
 	v.See(t, ":focus", "Skip to content")
+	v.Type(t, "/")
+	v.Wait(t, `document.querySelector("[data-stream=live] #search:focus")`)
+	v.open(t, "")
 	v.Type(t, "2")
 	v.See(t, "[data-stream=live] h1", "Environments")
 	v.Type(t, "/globex")
@@ -66,9 +69,10 @@ func (v visit) keyboard(t *testing.T) {
 	v.See(t, ":focus", "globex/web")
 	v.Type(t, "k\r")
 	v.See(t, "[data-stream=live] #cause", "cannot read the settings")
-	v.See(t, "#cause .advice", "kubectl steading logs")
+	v.See(t, "#cause code", "kubectl steading logs")
 	v.See(t, ".node.good", "Boundary")
 	v.See(t, ".node.path", "Release")
+	v.See(t, ".node.culprit", "CrashLoopBackOff")
 	v.See(t, "#events", "Scheduled")
 	v.shoot(t, "broken", 860, "dark")
 }
@@ -80,6 +84,9 @@ func (v visit) poolsAndContexts(t *testing.T) {
 	v.See(t, ".figures div", "Runners busy1")
 	v.open(t, "contexts")
 	v.See(t, `[id="card/contexts/acme/edge"]`, "2 of 5")
+	v.open(t, "environments/acme/dev")
+	v.See(t, `.node a[href$="/contexts/acme/edge"]`, "edge")
+	v.See(t, "#enter", "kubectl steading exec acme/dev")
 }
 
 func (v visit) owner(t *testing.T) {

@@ -25,8 +25,19 @@ func parseTemplates(root string) *template.Template {
 		"lower":   strings.ToLower,
 		"age":     func(t time.Time) string { return duration.ShortHumanDuration(max(0, time.Since(t))) },
 		"seconds": func(n int64) string { return duration.HumanDuration(time.Duration(n) * time.Second) },
+		"hint":    newHint,
 		"share":   share,
 	}).ParseFS(templates, "templates/*.html"))
+}
+
+// A hint is a sentence that may end in a command to copy.
+type hint struct{ Text, Command string }
+
+func newHint(text string) hint {
+	if before, args, ok := strings.Cut(text, ": kubectl "); ok {
+		return hint{before + ":", "kubectl " + args}
+	}
+	return hint{Text: text}
 }
 
 // share is a stage's part of the time of all, in percent.

@@ -5,6 +5,8 @@ import (
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/cluster/kubectl/chain"
 )
 
@@ -44,6 +46,8 @@ func newView(cluster string, req request, now snapshot, read reading) view {
 		v.Title, v.List = req.kind.Title, req.filter.apply(now.claims[req.kind])
 	default:
 		v.Title, v.Overview = "Overview", newOverview(now.claims)
+		// A platform that cannot be read is not known to be empty.
+		v.Loading = v.Loading || v.Overview.Empty && v.Problem != nil
 	}
 	return v
 }
@@ -98,6 +102,8 @@ func newDetail(read reading) *detail {
 // A node is a box in the picture of a chain.
 type node struct {
 	chain.Part
+	// Path of the part's own page, which only a Context has.
+	Path string
 	// OnPath marks the nodes from the claim to the cause, Culprit the last of them.
 	OnPath, Culprit bool
 	Children        []node
@@ -106,6 +112,9 @@ type node struct {
 // newNode takes the rest of the path to the cause, from the part's depth on.
 func newNode(p chain.Part, path []chain.Part) node {
 	n := node{Part: p, OnPath: len(path) > 0 && path[0].Kind == p.Kind && path[0].Name == p.Name}
+	if tenant, ok := names.TenantOf(p.Namespace); ok && p.Kind == steading.ContextKind {
+		n.Path = contexts.Path() + "/" + tenant + "/" + p.Name
+	}
 	var rest []chain.Part
 	if n.OnPath {
 		rest, n.Culprit = path[1:], len(path) == 1

@@ -102,7 +102,7 @@ func FuzzTextStaysText(f *testing.F) {
 	}
 	s := &server{templates: parseTemplates("/SECRET")}
 	f.Fuzz(func(t *testing.T, text string) {
-		have, want := everyPage(t, s, "x"+text), everyPage(t, s, "x")
+		have, want := everyPage(t, s, "x"+text+": kubectl "+text), everyPage(t, s, "x: kubectl x")
 		for _, markup := range []byte(`<>"`) {
 			if bytes.Count(have, []byte{markup}) != bytes.Count(want, []byte{markup}) {
 				t.Errorf("%q changes the number of %c", text, markup)

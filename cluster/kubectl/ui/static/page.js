@@ -3,19 +3,23 @@
 // The only markup that is parsed here comes from the server's templates.
 const rules = { createHTML: (html) => html };
 const policy = window.trustedTypes?.createPolicy("page", rules) ?? rules;
-let stream;
+let stream, ending;
 
 // Browsers allow six connections to a host, so a hidden tab gives up its stream.
 function connect() {
   stream?.close();
   if (document.hidden) return;
   stream = new EventSource(location.href);
-  stream.onerror = () => (document.documentElement.dataset.stream = "ended");
+  // The delay keeps the warning from flashing when a link ends the stream.
+  stream.onerror = () => (ending = setTimeout(() => (document.documentElement.dataset.stream = "ended"), 1000));
   stream.onmessage = (event) => {
+    clearTimeout(ending);
     const next = new DOMParser().parseFromString(policy.createHTML(JSON.parse(event.data)), "text/html");
     const focused = document.activeElement;
     merge(document.body, next.body);
-    if (focused !== document.activeElement) focused?.focus({ preventScroll: true });
+    // A row that moved keeps the focus. One that is gone passes it to the first.
+    const successor = focused.isConnected ? focused : document.querySelector("a.claim");
+    if (successor !== document.activeElement) successor?.focus({ preventScroll: true });
     document.documentElement.dataset.stream = "live";
   };
 }
@@ -62,12 +66,12 @@ function move(step) {
 
 // Returns what a key does, if anything.
 function shortcut({ key, target }) {
-  const field = document.querySelector("input[type=search]");
+  const field = document.getElementById("search");
+  const sections = document.querySelectorAll(".top nav a");
   if (target === field) return { ArrowDown: () => move(1), Enter: () => move(1) }[key];
-  if (key === "/") return field && (() => field.focus());
+  if (key === "/") return () => (field ? field.focus() : location.assign(`${sections[1].href}#search`));
   if (key === "j" || key === "k") return () => move(key === "j" ? 1 : -1);
-  const section = document.querySelectorAll(".top nav a")[key - 1];
-  return section && (() => section.click());
+  return sections[key - 1] && (() => sections[key - 1].click());
 }
 
 document.addEventListener("keydown", (event) => {
