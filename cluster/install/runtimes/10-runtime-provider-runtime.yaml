@@ -49,6 +49,8 @@ spec:
               httpGet: {path: /healthz, port: 8081}
             readinessProbe:
               httpGet: {path: /readyz, port: 8081}
+              periodSeconds: 2 # Installs and upgrades wait for the first success.
+              failureThreshold: 15
             volumeMounts:
             - {name: tmp, mountPath: /tmp}
           volumes:
