@@ -178,6 +178,13 @@ packages: ## Build packages, charts and image for REGISTRY and VERSION, for amd6
 publish: ## Build the same and push it to REGISTRY.
 	$(GO) run ./package/cmd/build --registry '$(REGISTRY)' --version '$(VERSION)' push
 
+PLUGIN_PLATFORMS ?= linux/amd64,linux/arm64,darwin/amd64,darwin/arm64,windows/amd64
+
+.PHONY: plugin
+plugin: ## Build archives and the krew manifest of kubectl steading for VERSION, into dist/plugin.
+	rm -rf dist/plugin
+	$(GO) run ./package/cmd/build --version '$(VERSION)' --platform '$(PLUGIN_PLATFORMS)' plugin dist/plugin
+
 .PHONY: bench
 bench: ## Measure what docs/reference/performance.md reports. BENCHFLAGS=--help tells what can be set.
 	$(GO) run ./test/bench $(BENCHFLAGS)

@@ -26,6 +26,8 @@ type command struct {
 
 	Push push `cmd:"" help:"Build everything and push it."`
 	Save save `cmd:"" help:"Build everything and write it to a folder: .xpkg files, charts as .tgz, the image's .tar."`
+
+	Plugin plugin `cmd:"" help:"Build the archives and the krew manifest of kubectl steading, and write them to a folder."`
 }
 
 func (c *command) options() build.Options {
@@ -63,6 +65,16 @@ func (s save) Run(ctx context.Context, c *command) error {
 		}
 	}
 	return show(os.Stdout, a)
+}
+
+type plugin struct {
+	Dir string `arg:"" help:"Folder to write to. It is made if need be."`
+	URL string `default:"https://github.com/steading-dev/steading/releases/download" help:"Where the archives will be published, without the version."`
+}
+
+// Run builds the plugin for each platform.
+func (p plugin) Run(ctx context.Context, c *command) error {
+	return build.Plugin{RepoDir: c.Source, Version: c.Version, URL: p.URL, Platforms: c.Platform}.Save(ctx, p.Dir)
 }
 
 // show what was built as a table.
