@@ -43,8 +43,12 @@ func await(cmd *cobra.Command, c *caller.Caller, claim caller.Claim, timeout tim
 
 func progress(c *chain.Chain) string {
 	line := marks[c.State] + " " + c.Phase
-	if c.Cause != nil && c.Cause.Reason != "" {
-		line += ": " + c.Cause.Message
+	switch {
+	case c.Cause == nil, c.Cause.Reason == "" && c.Message == "":
+		return line
+	case c.Phase == chain.Stopping && c.Cause.State != chain.Broken: // The claim calls scaling down an upgrade.
+		return line
+	default:
+		return line + ": " + c.Cause.Message
 	}
-	return line
 }

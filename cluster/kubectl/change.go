@@ -3,8 +3,10 @@ package kubectl
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -76,11 +78,16 @@ func hasFailed(c *chain.Chain) bool {
 	if !ok || c.State != chain.Broken {
 		return false
 	}
-	for _, component := range e.Status.Components {
-		if component.State == steading.ComponentFailed {
-			return true
-		}
+	// Crossplane writes the conditions after the phase, and the report needs both.
+	broken := func(t xpv2.ConditionType) bool { return chain.StateOf(e.Status.GetCondition(t)) == chain.Broken }
+	switch e.Status.Phase {
+	case steading.EnvironmentPending:
+		return broken(steading.ConditionAdmitted) || broken(steading.ConditionPlaced)
+	case steading.EnvironmentFailed:
+		return broken(steading.ConditionDeployed) || broken(steading.ConditionRestored)
+	default:
+		return e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRolledBack ||
+			e.Status.GetCondition(steading.ConditionBoundaryReady).Reason == steading.ReasonForeignNamespace ||
+			slices.ContainsFunc(e.Status.Components, func(c steading.ComponentStatus) bool { return c.State == steading.ComponentFailed })
 	}
-	refused := e.Status.Phase == steading.EnvironmentPending && e.Status.Message != "" && e.Status.Message == c.Cause.Message
-	return refused || e.Status.Phase == steading.EnvironmentFailed || c.Cause.Reason == string(steading.ReasonRolledBack)
 }

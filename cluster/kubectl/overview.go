@@ -21,6 +21,9 @@ import (
 // maxRows of each kind keep the overview near one screen.
 const maxRows = 20
 
+// maxRemark keeps the messages of healthy claims from drowning the others.
+const maxRemark = 50
+
 // sections of the overview, each with the columns that [details] fills.
 var sections = []struct {
 	kind     string
@@ -54,7 +57,9 @@ func readOverview(ctx context.Context, c *caller.Caller, scope caller.Scope) ([]
 	lists.Wait()
 	entries := []entry{}
 	for _, claim := range slices.Concat(claims...) {
-		entries = append(entries, entry{chain.Summarize(claim), claim})
+		if !isDraft(claim) {
+			entries = append(entries, entry{chain.Summarize(claim), claim})
+		}
 	}
 	slices.SortStableFunc(entries, func(a, b entry) int { return b.State.Urgency() - a.State.Urgency() })
 	return entries, cmp.Or(errs...)
@@ -87,6 +92,9 @@ func (s *screen) row(e entry, columns int) []string {
 	if e.Kind == steading.TenantKind {
 		name = e.Name
 	}
+	if e.State == chain.Good {
+		e.Message = cut(e.Message, maxRemark)[0]
+	}
 	cells := make([]string, columns)
 	copy(cells, details(e.claim))
 	return slices.Concat([]string{name, marks[e.State] + " " + e.Phase}, cells, []string{s.age(e.Created), e.Message})
@@ -98,7 +106,7 @@ func details(claim caller.Claim) []string {
 	switch c := claim.(type) {
 	case *steading.Tenant:
 		for _, use := range chain.TenantQuota(c) {
-			cells = append(cells, use.Used.String()+"/"+use.Limit.String())
+			cells = append(cells, chain.Short(&use.Used)+"/"+chain.Short(&use.Limit))
 		}
 	case *steading.Context:
 		if use := c.Status.Environments; use != nil {

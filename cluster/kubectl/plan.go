@@ -175,16 +175,16 @@ func (o *plan) ask(ctx context.Context, e *steading.Environment) (steps []string
 func (o *plan) sweep(ctx context.Context, namespace string) {
 	drafts, _ := caller.List[*steading.Environment](ctx, o.caller, caller.Ref{Resource: caller.Environments, Namespace: namespace, Labels: draftLabel})
 	for _, d := range drafts {
-		if abandoned(d, time.Now()) {
+		if isDraft(d) && d.Status.Phase == steading.EnvironmentRegistered && time.Since(d.CreationTimestamp.Time) > draftLifetime {
 			_ = o.caller.Delete(ctx, caller.RefOf(d))
 		}
 	}
 }
 
-// abandoned is never true of a claim that was placed, since that may have data.
-func abandoned(draft *steading.Environment, now time.Time) bool {
-	empty := draft.Spec.State == steading.StatePlanned && draft.Status.Context == nil && draft.Status.Phase == steading.EnvironmentRegistered
-	return empty && now.Sub(draft.CreationTimestamp.Time) > draftLifetime
+// isDraft is never true of a claim that was placed, since that may have data.
+func isDraft(claim caller.Claim) bool {
+	e, ok := claim.(*steading.Environment)
+	return ok && e.Labels[draftLabel] != "" && e.Spec.State == steading.StatePlanned && e.Status.Context == nil
 }
 
 func (o *plan) show(cmd *cobra.Command, e *steading.Environment, steps []string) (err error) {

@@ -76,22 +76,27 @@ func (o *power) run(cmd *cobra.Command, args []string) error {
 		return fmt.Errorf("cannot %s %s: %w", cmd.Name(), args[0], err)
 	}
 	patch := o.edit(cmd, e)
-	verb, failed := "unchanged", hasFailed
-	if len(patch) > 0 {
-		// The status still tells of the time before the change.
-		verb, failed = o.verb, func(c *chain.Chain) bool {
-			return hasFailed(c) && (c.Message != e.Status.Message || c.Phase == string(steading.EnvironmentPending))
-		}
-	}
 	if len(patch) > 0 && o.dryRun != dryRunClient {
 		if err := o.caller.Patch(cmd.Context(), o.ref(e), patch); err != nil {
 			return err
 		}
 	}
-	if err := o.await(cmd, e, o.reached, func(c *chain.Chain) bool { return o.state == steading.StateRunning && failed(c) }); err != nil {
+	if err := o.await(cmd, e, o.reached, o.failed(e, len(patch) > 0)); err != nil {
 		return err
 	}
-	return o.report(cmd, e, verb)
+	if len(patch) == 0 {
+		return o.report(cmd, e, "unchanged")
+	}
+	return o.report(cmd, e, o.verb)
+}
+
+// failed returns the test for a start that has failed. After a change, it ignores the failure that the status had before.
+func (o *power) failed(before *steading.Environment, changed bool) func(*chain.Chain) bool {
+	current := !changed || before.Status.Phase == steading.EnvironmentPending
+	return func(c *chain.Chain) bool {
+		current = current || c.Message != before.Status.Message
+		return o.state == steading.StateRunning && current && hasFailed(c)
+	}
 }
 
 // check says why the state should not be set.
@@ -140,7 +145,14 @@ func (o *power) reached(c *chain.Chain) bool {
 		return o.state == steading.StateStopped
 	}
 	behind := slices.ContainsFunc(e.Status.Components, func(c steading.ComponentStatus) bool {
-		return string(c.State) != string(o.state) && c.State != steading.ComponentPending && c.State != steading.ComponentRolledBack
+		switch c.State {
+		case steading.ComponentPending, steading.ComponentRolledBack:
+			return false
+		case steading.ComponentFailed:
+			return o.state == steading.StateRunning
+		default:
+			return string(c.State) != string(o.state)
+		}
 	})
 	return c.Phase == string(o.state) && c.State != chain.Waiting && !behind
 }

@@ -60,7 +60,11 @@ func (s *screen) headline(c *chain.Chain) {
 
 func (s *screen) cause(c *chain.Chain) {
 	var table rows
+	note := c.Message
 	if cause := c.Cause; cause != nil {
+		if note = strings.TrimPrefix(note, cause.Message+"; "); strings.Contains(cause.Message, note) {
+			note = ""
+		}
 		label := "Cause"
 		if cause.State == chain.Waiting {
 			label = "Waiting"
@@ -72,8 +76,8 @@ func (s *screen) cause(c *chain.Chain) {
 			table.add("To do", cause.Advice)
 		}
 	}
-	if c.Message != "" && (c.Cause == nil || !strings.Contains(c.Cause.Message, c.Message)) {
-		table.add("Note", c.Message)
+	if note != "" {
+		table.add("Note", note)
 	}
 	s.block(wrap, table)
 }
@@ -122,9 +126,11 @@ func tree(p chain.Part, branch, stem string, cause *chain.Cause) rows {
 
 func (s *screen) quota(uses []chain.Use) {
 	var table rows
+	label := "Reserved"
 	for _, u := range uses {
 		full := u.Percent() * barWidth / 100
-		table.add(u.Name, strings.Repeat("█", full)+strings.Repeat("░", barWidth-full), u.String(), u.Free().String()+" free")
+		table.add(label, u.Name, strings.Repeat("█", full)+strings.Repeat("░", barWidth-full), u.String(), chain.Short(u.Free())+" free")
+		label = ""
 	}
 	s.block(cut, table)
 }
@@ -133,7 +139,7 @@ func (s *screen) quota(uses []chain.Use) {
 func (s *screen) warnings(c *chain.Chain) {
 	var table rows
 	for _, e := range c.Events {
-		if c.Cause != nil && e.Warning && e.Message != c.Cause.Message && len(table) < maxWarnings {
+		if c.Cause != nil && e.Warning && !strings.Contains(e.Message, c.Cause.Message) && len(table) < maxWarnings {
 			table.add(s.age(e.Time)+" ago", e.Object, e.Reason+": "+e.Message)
 		}
 	}

@@ -10,14 +10,15 @@ import (
 )
 
 // causeOf takes the cause from the claim's conditions, so that owners and operators read the same. A broken part takes its place
-// where the claim has not heard of it.
+// where the claim has not heard of it, or only points to it.
 func causeOf(s Summary, conditions []Part, root Part) *Cause {
 	culprit := worstCondition(s, conditions)
 	if culprit.State.Urgency() == 0 && s.State.Urgency() == 0 {
 		return nil
 	}
 	path := pathTo(root, culprit.Reason)
-	if end := path[len(path)-1]; culprit.State != Broken && end.State == Broken && len(path) > 1 {
+	vague := culprit.State != Broken || culprit.Reason == string(steading.ReasonContextNotRunning)
+	if end := path[len(path)-1]; vague && end.State == Broken && len(path) > 1 {
 		culprit = end
 	}
 	help := helpFor(culprit.Reason)
@@ -26,8 +27,12 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 		Message: cmp.Or(culprit.Message, s.Message, help.Means, "the platform is working on it"),
 	}
 	switch xpv2.ConditionReason(cause.Reason) {
-	case steading.ReasonContainerCrashing:
+	case steading.ReasonContainerCrashing, "CrashLoopBackOff", "Error":
 		cause.Advice = "Read its log: kubectl steading logs " + s.Tenant + "/" + s.Name
+	case steading.ReasonImagePull, "ErrImagePull", "ImagePullBackOff":
+		cause.Advice = "Check the image's name and tag (spec.runtime.image or spec.version), and whether its registry needs a login."
+	case "OOMKilled":
+		cause.Advice = "Raise spec.size.memory."
 	case steading.ReasonPendingDecision:
 		cause.Advice = "If this lasts, have an operator check that the function and the providers run."
 	default:

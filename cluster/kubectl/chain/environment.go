@@ -70,7 +70,10 @@ func (r *reading) place(ctx context.Context, e *steading.Environment) {
 func stagesOf(e *steading.Environment, now time.Time) []Stage {
 	var stages []Stage
 	since := e.CreationTimestamp.Time
-	for _, s := range e.Status.Stages {
+	for i, s := range e.Status.Stages {
+		if i == 0 && since.Before(s.StartedAt.Time) {
+			s.StartedAt.Time = since // The function knows only when the composite was created.
+		}
 		stages = append(stages, Stage{Name: s.Name, Seconds: int64(s.EndedAt.Sub(s.StartedAt.Time).Seconds()), Done: true})
 		since = s.EndedAt.Time
 	}

@@ -1,6 +1,9 @@
 package chain
 
 import (
+	"fmt"
+	"strings"
+
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 
@@ -31,7 +34,20 @@ func (u Use) Free() *resource.Quantity {
 	return &free
 }
 
-func (u Use) String() string { return u.Used.String() + " of " + u.Limit.String() }
+func (u Use) String() string { return Short(&u.Used) + " of " + Short(&u.Limit) }
+
+// Short writes an amount for people: 20608Mi is 20.1Gi, and 8250m is 8.25.
+func Short(q *resource.Quantity) string {
+	const gibibyte = 1 << 30
+	switch value, text := q.AsApproximateFloat64(), q.String(); {
+	case value > gibibyte && !strings.ContainsAny(text, "GTPE"):
+		return fmt.Sprintf("%.1fGi", value/gibibyte)
+	case value > 1 && strings.HasSuffix(text, "m"):
+		return fmt.Sprint(float64(q.MilliValue()) / 1000)
+	default:
+		return text
+	}
+}
 
 func countUse(name string, used, limit int32) Use {
 	return Use{name, *resource.NewQuantity(int64(used), resource.DecimalSI), *resource.NewQuantity(int64(limit), resource.DecimalSI)}

@@ -17,7 +17,7 @@ type Summary struct {
 	Kind   string `json:"kind"`
 	Tenant string `json:"tenant"`
 	Name   string `json:"name"`
-	// Phase is the claim's, except that a stopped environment is Stopped.
+	// Phase is the claim's, or for an environment also Stopping, Stopped or Starting.
 	Phase   string    `json:"phase"`
 	State   State     `json:"state"`
 	Message string    `json:"message,omitempty"`
@@ -38,10 +38,7 @@ func summarize(claim caller.Claim) (Summary, xpv2.ConditionedStatus) {
 	var status xpv2.ConditionedStatus
 	switch c := claim.(type) {
 	case *steading.Environment:
-		s.Kind, s.Phase, s.Message, status = steading.EnvironmentKind, string(c.Status.Phase), c.Status.Message, c.Status.ConditionedStatus
-		if c.Status.Phase == steading.EnvironmentRunning && c.Status.Power == steading.PowerStopped {
-			s.Phase = string(steading.PowerStopped)
-		}
+		s.Kind, s.Phase, s.Message, status = steading.EnvironmentKind, phaseOf(c), c.Status.Message, c.Status.ConditionedStatus
 	case *steading.RunnerPool:
 		s.Kind, s.Phase, s.Message, status = steading.RunnerPoolKind, string(c.Status.Phase), c.Status.Message, c.Status.ConditionedStatus
 	case *steading.Context:
@@ -73,7 +70,7 @@ func stateOf(claim caller.Claim, s Summary, status xpv2.ConditionedStatus) State
 	case strings.HasPrefix(s.Message, stale), slices.ContainsFunc(status.Conditions, breaksClaim):
 		return Broken
 	case ready.Status != corev1.ConditionTrue, ready.ObservedGeneration != 0 && ready.ObservedGeneration < claim.GetGeneration(),
-		s.Phase == "Pending", s.Phase == "Provisioning", changesPower(claim):
+		s.Phase == "Pending", s.Phase == "Provisioning", s.Phase == Stopping, s.Phase == Starting:
 		return Waiting
 	case s.Phase == "Stopped", s.Phase == "Registered":
 		return Off
@@ -82,12 +79,25 @@ func stateOf(claim caller.Claim, s Summary, status xpv2.ConditionedStatus) State
 	}
 }
 
-// changesPower reports whether an environment has yet to stop or start. It may read ready meanwhile.
-func changesPower(claim caller.Claim) bool {
-	e, ok := claim.(*steading.Environment)
-	if !ok || e.Status.Power == "" || e.Spec.State == steading.StatePlanned {
-		return false
+// Phases of an environment whose power has yet to change. Its claim may read ready meanwhile.
+const (
+	Stopping = "Stopping"
+	Starting = "Starting"
+)
+
+func phaseOf(e *steading.Environment) string {
+	s := e.Status
+	deployed := s.Power != "" && (s.Phase == steading.EnvironmentRunning || s.Phase == steading.EnvironmentProvisioning)
+	stopped := s.Power == steading.PowerStopped
+	shouldStop := e.Spec.State == steading.StateStopped || s.Schedule.Stops() && !s.Schedule.Is(steading.ScheduleWaitingForRoom)
+	switch changes := deployed && e.Spec.State != steading.StatePlanned && stopped != shouldStop; {
+	case changes && stopped:
+		return Starting
+	case changes:
+		return Stopping
+	case stopped && s.Phase == steading.EnvironmentRunning:
+		return string(steading.PowerStopped)
+	default:
+		return string(s.Phase)
 	}
-	asleep := e.Status.Schedule.Stops() && !e.Status.Schedule.Is(steading.ScheduleWaitingForRoom)
-	return (e.Spec.State == steading.StateStopped || asleep) != (e.Status.Power == steading.PowerStopped)
 }

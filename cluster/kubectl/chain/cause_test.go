@@ -1,0 +1,59 @@
+package chain
+
+import (
+	"strings"
+	"testing"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+func TestCause(t *testing.T) {
+	lost := []Part{{Kind: "Context", Name: "edge", State: Broken, Reason: "TargetUnreachable"}}
+	for name, tc := range map[string]struct {
+		phase steading.EnvironmentPhase
+		// conditions are written as Type/Status/Reason.
+		conditions, message string
+		parts               []Part
+		// want is the claim's state, then the cause's reason and the part at fault.
+		want string
+	}{
+		"Fine":             {phase: "Running", conditions: "Ready/True/Available Paused/False/Resumed Exposed/False/NotExposed", want: "Good"},
+		"New":              {want: "Waiting  dev"},
+		"NotAConsequence":  {phase: "Pending", conditions: "Admitted/False/WaitingForPlacement Placed/False/ContextFull", want: "Broken ContextFull Placed"},
+		"RunsWithoutAName": {phase: "Running", conditions: "Ready/True/Available Exposed/False/OperatorMissing", want: "Good OperatorMissing Exposed"},
+		"NameCanWait":      {phase: "Provisioning", conditions: "Deployed/False/RollingOut Exposed/False/ServiceMissing", want: "Waiting RollingOut Deployed"},
+		"RolledBack":       {phase: "Running", conditions: "Deployed/False/RolledBack", want: "Broken RolledBack Deployed"},
+		"ClusterIsLost":    {phase: "Running", conditions: "Ready/True/Available", message: stale, parts: lost, want: "Broken TargetUnreachable edge"},
+		"Expired":          {phase: "Expired", conditions: "Admitted/False/Expired", want: "Off"},
+		"DeletionBlocked": {
+			phase: "DeletionBlocked", conditions: "Deployed/False/ImagePull DeletionBlocked/True/NamespaceBlocked", want: "Broken NamespaceBlocked DeletionBlocked",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			e := &steading.Environment{Status: steading.EnvironmentStatus{Phase: tc.phase, Message: tc.message}}
+			if tc.phase == steading.EnvironmentDeletionBlocked {
+				e.DeletionTimestamp = new(metav1.Now())
+			}
+			for text := range strings.FieldsSeq(tc.conditions) {
+				c := strings.Split(text, "/")
+				e.Status.SetConditions(xpv2.Condition{Type: xpv2.ConditionType(c[0]), Status: corev1.ConditionStatus(c[1]), Reason: xpv2.ConditionReason(c[2])})
+			}
+			s, status := summarize(e)
+			conditions := conditionParts(status, e.DeletionTimestamp != nil)
+			got := string(s.State)
+			if cause := causeOf(s, conditions, Part{Name: "dev", State: s.State, Parts: append(tc.parts, conditions...)}); cause != nil {
+				got += " " + cause.Reason + " " + cause.Path[len(cause.Path)-1].Name
+				if cause.Message == "" || cause.State == Broken && cause.Advice == "" {
+					t.Errorf("message %q, advice %q", cause.Message, cause.Advice)
+				}
+			}
+			if got != tc.want {
+				t.Errorf("got %q, want %q", got, tc.want)
+			}
+		})
+	}
+}

@@ -1,0 +1,26 @@
+package placement
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+func TestAPlanForAnotherEnvironmentIsThatOnesOwnAndGrantsNothing(t *testing.T) {
+	dev, larger := asks("dev").holds(steading.PlatformContext), sized(sizeOf("8", "20Gi", "4Gi"))
+	forDev := func(r *v1alpha1.Request) { r.PlanFor = "dev" }
+	own := Decide(tenant(limit(1), with(dev.now(larger, dryRun))))[0]
+	got := Decide(tenant(limit(1), with(dev, asks("draft", larger, dryRun, forDev), asks("real", forDev))))
+	if diff := cmp.Diff(own.Plan, got[1].Plan); diff != "" || len(own.Plan) == 0 {
+		t.Errorf("-own plan, +draft's:\n%s", diff)
+	}
+	if got[1].Held != nil || !got[0].Held.Grant.Caps.Equal(*small()) {
+		t.Errorf("the plan changed what is held: %+v", got)
+	}
+	if got[2].Refusal == nil {
+		t.Error("a real request passed the limit under another's name")
+	}
+}
