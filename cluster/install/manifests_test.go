@@ -189,7 +189,10 @@ func TestProvidersAreNarrowedWhereverTheyWrite(t *testing.T) {
 			policies: []string{"refuse-provider-elsewhere", "refuse-provider-foreign-namespaces"},
 			exempt: []string{"events", "runtime.steading.dev/clusterproviderconfigs", "runtime.steading.dev/clusterproviderconfigs/status",
 				"steading.dev/contexts", "steading.dev/contexts/status", "steading.dev/environments", "steading.dev/environments/status",
-				"steading.dev/runnerpools", "steading.dev/tenants/status", "management.cattle.io/projects"},
+				"steading.dev/runnerpools", "steading.dev/tenants/status", "management.cattle.io/projects",
+				// It only answers requests, writes one APIService by name, and a review stores nothing.
+				"runtime.steading.dev/accessrequests", "runtime.steading.dev/accessrequests/status",
+				"apiregistration.k8s.io/apiservices", "authorization.k8s.io/subjectaccessreviews"},
 			writes: 8,
 		},
 		"provider-backup": {

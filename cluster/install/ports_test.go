@@ -29,3 +29,15 @@ func TestAPIServerPortsReachPoliciesAndProviders(t *testing.T) {
 		t.Error("the port of metadata services is taken")
 	}
 }
+
+func TestRelaysCanBeTurnedOff(t *testing.T) {
+	for values, want := range map[string]int{"": 0, "relay: {enabled: false}": 2} {
+		off := 0
+		for _, object := range template(t, values) {
+			off += strings.Count(fmt.Sprint(object), "map[name:RELAY_ADDRESS value:0]")
+		}
+		if off != want {
+			t.Errorf("%q turns off %d relays, want %d", values, off, want)
+		}
+	}
+}

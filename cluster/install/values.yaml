@@ -29,6 +29,10 @@ operators:
 # address, which Cilium needs.
 apiServerPorts: []
 
+relay:
+  # Lets kubectl steading reach machines, and clusters that only the providers reach. The API server has to reach port 9443 of pods.
+  enabled: true
+
 monitoring:
   # Installs PodMonitors, alert rules and a dashboard ConfigMap for Grafana's sidecar. It needs the Prometheus operator's
   # CRDs.

@@ -14,6 +14,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/cluster/kubectl/caller"
+	"github.com/steading-dev/steading/cluster/kubectl/enter"
 	"github.com/steading-dev/steading/cluster/kubectl/ui"
 )
 
@@ -39,6 +40,7 @@ func Command(version string) *cobra.Command {
 	}
 	c := caller.New(root.PersistentFlags())
 	add(root, groupLook, statusCommand(c), whyCommand(c), ui.Command(c))
+	add(root, groupUse, enter.Commands(c)...)
 	add(root, groupAct, createCommand(c), planCommand(c), stopCommand(c), startCommand(c))
 	root.AddCommand(completionCommand(), optionsCommand())
 	completeKubectlFlags(root, c)

@@ -78,7 +78,7 @@ func (p *Plane) startAPIServer(ctx context.Context, etcd string) error {
 				"--audit-policy-file=" + p.file("audit-policy.yaml"), "--audit-log-path=" + p.AuditLog(),
 				"--audit-log-maxsize=200", "--audit-log-maxbackup=2",
 				"--profiling=false",
-			}, p.forNode()...),
+			}, append(p.forNode(), p.forAggregation()...)...),
 			Env:   memoryForTime,
 			Ready: p.healthy(p.server+"/readyz", "admin"),
 		}
@@ -207,6 +207,9 @@ func (p *Plane) makeCertificates() error {
 		if err := c.write(p.file("pki/"+server), ca.pem); err != nil {
 			return fmt.Errorf("cannot write certificates: %w", err)
 		}
+	}
+	if err := p.makeFrontProxy(); err != nil {
+		return fmt.Errorf("cannot make certificates: %w", err)
 	}
 	return writeServiceAccountKey(p.file("pki/sa.key"), p.file("pki/sa.pub"))
 }

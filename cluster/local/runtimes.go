@@ -82,7 +82,7 @@ func (r *runtimes) issue(ctx context.Context, pkg string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	cert, err := ca.server(pkg)
+	cert, err := ca.server(pkg, pkg+"."+CrossplaneNamespace+".svc")
 	if err != nil {
 		return "", err
 	}

@@ -106,7 +106,7 @@ func everything(ctx context.Context, t *testing.T, cfg *rest.Config, o metav1.Li
 		t.Fatal(err)
 	}
 	lists, err := d.ServerPreferredResources()
-	if err != nil {
+	if err != nil && !onlyRelaysFailed(err) {
 		t.Fatal(err)
 	}
 	listed := 0
@@ -166,4 +166,13 @@ func (s *Suite) ContextUID(t *testing.T, tenant, context string) string {
 	t.Helper()
 	c := Get(t, s, &runtimev1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: names.Context(tenant, context)}})
 	return c.Labels[names.LabelComposite]
+}
+
+// onlyRelaysFailed reports whether discovery missed only relays. Other tests make them come and go, and they store nothing.
+func onlyRelaysFailed(err error) bool {
+	failed, partial := discovery.GroupDiscoveryFailedErrorGroups(err)
+	for gv := range failed {
+		partial = partial && (gv.Group == names.ClusterRelay || gv.Group == names.MachineRelay)
+	}
+	return partial
 }

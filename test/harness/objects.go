@@ -81,8 +81,9 @@ func (s *Suite) WantGone(t *testing.T, o client.Object) {
 
 // Reload clears an object and reads it again. Decoding over the old value would keep fields that were removed.
 func (s *Suite) Reload(ctx context.Context, o client.Object) error {
-	key := client.ObjectKeyFromObject(o)
+	key, kind := client.ObjectKeyFromObject(o), o.GetObjectKind().GroupVersionKind()
 	reflect.ValueOf(o).Elem().SetZero()
+	o.GetObjectKind().SetGroupVersionKind(kind) // An unstructured object needs it.
 	o.SetNamespace(key.Namespace)
 	o.SetName(key.Name)
 	return s.Admin.Get(ctx, key, o)

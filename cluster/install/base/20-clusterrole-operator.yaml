@@ -7,6 +7,16 @@ metadata:
   name: steading:operator
   labels: {app.kubernetes.io/part-of: steading}
 rules:
+# For kubectl steading logs, exec, open and connect.
+- apiGroups: [relay.runtime.steading.dev]
+  resources: [contexts/portforward]
+  verbs: [create, get]
+- apiGroups: [relay.engine.steading.dev]
+  resources: [environments/exec, environments/portforward]
+  verbs: [create, get]
+- apiGroups: [relay.engine.steading.dev]
+  resources: [environments/log]
+  verbs: [get]
 - apiGroups: [steading.dev, backup.steading.dev, engine.steading.dev, forgejo.steading.dev, runtime.steading.dev]
   resources: ["*"]
   verbs: [create, delete, deletecollection, get, list, patch, update, watch]

@@ -129,6 +129,29 @@ rules:
 - apiGroups: [apps]
   resources: [deployments, replicasets, statefulsets]
   verbs: [list, watch]
+# Owners ask for tokens of their environments.
+- apiGroups: [runtime.steading.dev]
+  resources: [accessrequests]
+  verbs: [delete, list, watch]
+- apiGroups: [runtime.steading.dev]
+  resources: [accessrequests/status]
+  verbs: [update]
+- apiGroups: [""]
+  resources: [serviceaccounts/token]
+  resourceNames: [steading-visitor]
+  verbs: [create]
+# The relay: it registers its own API group while a request asks for it, and checks who calls.
+- apiGroups: [apiregistration.k8s.io]
+  resources: [apiservices]
+  resourceNames: [v1alpha1.relay.runtime.steading.dev]
+  verbs: [create, delete, patch]
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [extension-apiserver-authentication]
+  verbs: [get]
+- apiGroups: [authorization.k8s.io]
+  resources: [subjectaccessreviews]
+  verbs: [create]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

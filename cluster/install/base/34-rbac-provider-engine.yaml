@@ -53,6 +53,21 @@ rules:
   - rawoperations.engine.steading.dev
   - workloads.engine.steading.dev
   verbs: [get]
+# The relay: it registers its own API group while a request asks for it, and checks who calls.
+- apiGroups: [apiregistration.k8s.io]
+  resources: [apiservices]
+  resourceNames: [v1alpha1.relay.engine.steading.dev]
+  verbs: [create, delete, patch]
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [extension-apiserver-authentication]
+  verbs: [get]
+- apiGroups: [authorization.k8s.io]
+  resources: [subjectaccessreviews]
+  verbs: [create]
+- apiGroups: [runtime.steading.dev]
+  resources: [accessrequests]
+  verbs: [list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -14,6 +14,8 @@ spec:
   - ports:
     - {protocol: TCP, port: 8080}
     - {protocol: TCP, port: 8081}
+    # The relay. API servers have no address that is the same on all clusters, so it checks their certificate.
+    - {protocol: TCP, port: 9443}
   egress:
   # Written by: go test ./providers/internal/address -update
   - to:

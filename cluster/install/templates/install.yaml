@@ -10,6 +10,9 @@
 {{- if and $.Values.apiServerPorts (contains "-provider-" $file) }}
 {{- $document = include "steading.ports" (dict "document" $document "ports" $.Values.apiServerPorts) }}
 {{- end }}
+{{- if and (not (dig "enabled" true ($.Values.relay | default dict))) (regexMatch "10-runtime-provider-(engine|runtime)" $file) }}
+{{- $document = include "steading.noRelay" $document }}
+{{- end }}
 ---
 {{ include "steading.runtime" (dict "document" $document "runtimes" $.Values.runtimes) }}
 {{- end }}

@@ -82,11 +82,15 @@ func (p *Platform) runProvider(ctx context.Context, b built, name string) error 
 	if err != nil {
 		return err
 	}
+	relay, err := p.relayArgs(ctx, name, name)
+	if err != nil {
+		return err
+	}
 	ctx, cancel := context.WithTimeout(ctx, providerReady)
 	defer cancel()
 	return p.run(ctx, local.Component{
 		Name: name, Path: b.programs[name],
-		Args:  append([]string{"--health-address=" + health, "--metrics-address=" + metrics}, p.options.ProviderArgs...),
+		Args:  slices.Concat([]string{"--health-address=" + health, "--metrics-address=" + metrics}, relay, p.options.ProviderArgs),
 		Env:   append([]string{"KUBECONFIG=" + kubeconfig, "POD_NAMESPACE=" + names.SystemNamespace}, p.options.ProviderEnv...),
 		Ready: ready("http://" + health + "/readyz"),
 	})

@@ -22,12 +22,16 @@ func (p *Platform) StartStandby(ctx context.Context, name string, args ...string
 	if err != nil {
 		return err
 	}
+	relay, err := p.relayArgs(ctx, Provider, name)
+	if err != nil {
+		return err
+	}
 	ctx, cancel := context.WithTimeout(ctx, providerReady)
 	defer cancel()
 	return p.run(ctx, local.Component{
 		Name: name, Path: first.path,
 		// The last occurrence of a flag wins.
-		Args:  slices.Concat(first.args, []string{"--health-address=" + health, "--metrics-address=" + metrics}, args),
+		Args:  slices.Concat(first.args, []string{"--health-address=" + health, "--metrics-address=" + metrics}, relay, args),
 		Env:   first.env,
 		Ready: ready("http://" + health + "/readyz"),
 	})

@@ -124,3 +124,12 @@ func workloadsOn(ctx context.Context, r client.Reader, name string) (on []string
 func NameOf(w *v1alpha1.Workload) string {
 	return cmp.Or(w.Spec.ForProvider.Node, w.Status.AtProvider.Node)
 }
+
+// Open returns a further engine of a node, which the caller closes. Unlike [Engines.Of] it works on every replica.
+func (e *Engines) Open(ctx context.Context, n *v1alpha1.EngineNode) (engine.Engine, error) {
+	a, err := e.accessTo(ctx, n)
+	if err != nil {
+		return nil, err
+	}
+	return a.open()
+}

@@ -19,6 +19,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/internal/program"
+	"github.com/steading-dev/steading/providers/internal/relay"
+	"github.com/steading-dev/steading/providers/runtime/access"
 	"github.com/steading-dev/steading/providers/runtime/boundary"
 	"github.com/steading-dev/steading/providers/runtime/cluster"
 	"github.com/steading-dev/steading/providers/runtime/edge"
@@ -38,12 +40,12 @@ func main() {
 	render.ServeIfAsked()
 	// Helm quotes conflicting values in the standard log, and they may come from a Secret.
 	log.SetOutput(io.Discard)
-	f := program.Flags{}
-	k := kong.Parse(&f, kong.Name(name), kong.Description("Makes Steading's tenants and environments true."), kong.UsageOnError())
-	k.FatalIfErrorf(provider().Run(ctrl.SetupSignalHandler(), f, f.Logger(os.Stderr, name)), "%s", name)
+	f, r := program.Flags{}, relay.Flags{}
+	k := kong.Parse(&f, kong.Embed(&r), kong.Name(name), kong.Description("Makes Steading's tenants and environments true."), kong.UsageOnError())
+	k.FatalIfErrorf(provider(r).Run(ctrl.SetupSignalHandler(), f, f.Logger(os.Stderr, name)), "%s", name)
 }
 
-func provider() program.Provider {
+func provider(r relay.Flags) program.Provider {
 	return program.Provider{
 		Name:         name,
 		GroupVersion: v1alpha1.GroupVersion,
@@ -55,11 +57,11 @@ func provider() program.Provider {
 			v1alpha1.ReleaseKind:   {v1alpha1.UsageEventKind},
 			v1alpha1.EdgeKind:      {v1alpha1.EdgeRemainderKind},
 		},
-		Setup: setup,
+		Setup: func(mgr manager.Manager, o kit.Options) error { return setup(mgr, o, r) },
 	}
 }
 
-func setup(mgr manager.Manager, o kit.Options) error {
+func setup(mgr manager.Manager, o kit.Options, r relay.Flags) error {
 	if err := home.Setup(mgr, o); err != nil {
 		return err
 	}
@@ -81,6 +83,9 @@ func setup(mgr manager.Manager, o kit.Options) error {
 		return err
 	}
 	if err := boundary.Setup(mgr, o, targets); err != nil {
+		return err
+	}
+	if err := access.Setup(mgr, o, targets, r); err != nil {
 		return err
 	}
 	if err := task.Setup(mgr, o, targets, release.Puller(mgr.GetAPIReader(), pulled)); err != nil {

@@ -254,7 +254,7 @@ func TestAHomeIsMade(t *testing.T) {
 	}
 	if diff := cmp.Diff(map[corev1.ResourceName]int64{
 		"count/environments.steading.dev": 20, "count/contexts.steading.dev": 20, "count/runnerpools.steading.dev": 50,
-		"count/secrets": 266, "count/configmaps": 266,
+		"count/secrets": 266, "count/configmaps": 266, "count/accessrequests.runtime.steading.dev": 200,
 	}, most); diff != "" {
 		t.Errorf("what owners write has no end: -want, +have:\n%s", diff)
 	}

@@ -23,6 +23,7 @@ const (
 	quotaOfEnvironments corev1.ResourceName = "count/environments.steading.dev"
 	quotaOfContexts     corev1.ResourceName = "count/contexts.steading.dev"
 	quotaOfRunnerPools  corev1.ResourceName = "count/runnerpools.steading.dev"
+	quotaOfRequests     corev1.ResourceName = "count/accessrequests.runtime.steading.dev"
 	quotaOfSecrets      corev1.ResourceName = "count/secrets"
 	quotaOfConfigMaps   corev1.ResourceName = "count/configmaps"
 )
@@ -111,6 +112,7 @@ func quotaOf(h *v1alpha1.Home) *corev1.ResourceQuota {
 		quotaOfEnvironments: int64(limit) + backstop,
 		quotaOfContexts:     20,
 		quotaOfRunnerPools:  50,
+		quotaOfRequests:     200,
 		// Each environment may have some of its own.
 		quotaOfSecrets:    256 + int64(limit),
 		quotaOfConfigMaps: 256 + int64(limit),

@@ -33,6 +33,7 @@ func main() {
 	answer("/limits", func(string) string { return limits() })
 	answer("/read", read)
 	answer("/write", func(path string) string { return fmt.Sprint(os.WriteFile(path, []byte(run), 0o600)) }) //nolint:gosec,nolintlint // The test chooses the path.
+	answer("/print", func(line string) string { return fmt.Sprint(fmt.Println(line)) })
 	answer("/dial", dial)
 	fmt.Println((&http.Server{Addr: ":8080", ReadHeaderTimeout: time.Minute}).ListenAndServe())
 }

@@ -447,6 +447,18 @@
 - account: provider-engine
   group: ""
   in: all namespaces
+  names:
+  - extension-apiserver-authentication
+  rare:
+  - reason: only the relay needs it
+    test: TestEnvironmentsOnAMachine
+    verbs:
+    - get
+  resource: configmaps
+  role: ClusterRole steading:provider-engine
+- account: provider-engine
+  group: ""
+  in: all namespaces
   rare:
   - reason: engine nodes live in a suite of their own
     test: TestPowerOfEnginesIsLeast
@@ -488,6 +500,30 @@
     verbs:
     - get
   resource: customresourcedefinitions
+  role: ClusterRole steading:provider-engine
+- account: provider-engine
+  group: apiregistration.k8s.io
+  in: all namespaces
+  names:
+  - v1alpha1.relay.engine.steading.dev
+  rare:
+  - reason: only the relay needs it
+    test: TestEnvironmentsOnAMachine
+    verbs:
+    - create
+    - delete
+    - patch
+  resource: apiservices
+  role: ClusterRole steading:provider-engine
+- account: provider-engine
+  group: authorization.k8s.io
+  in: all namespaces
+  rare:
+  - reason: only the relay needs it
+    test: TestEnvironmentsOnAMachine
+    verbs:
+    - create
+  resource: subjectaccessreviews
   role: ClusterRole steading:provider-engine
 - account: provider-engine
   group: engine.steading.dev
@@ -653,6 +689,17 @@
     verbs:
     - create
   resource: rolebindings
+  role: ClusterRole steading:provider-engine
+- account: provider-engine
+  group: runtime.steading.dev
+  in: all namespaces
+  rare:
+  - reason: only the relay needs it
+    test: TestEnvironmentsOnAMachine
+    verbs:
+    - list
+    - watch
+  resource: accessrequests
   role: ClusterRole steading:provider-engine
 - account: provider-engine
   group: steading.dev
@@ -1519,6 +1566,54 @@
   verbs:
   - list
 - account: provider-runtime
+  group: ""
+  in: all namespaces
+  names:
+  - extension-apiserver-authentication
+  rare:
+  - reason: only the relay needs it
+    test: TestRelay
+    verbs:
+    - get
+  resource: configmaps
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: ""
+  in: all namespaces
+  names:
+  - steading-visitor
+  rare:
+  - reason: only a request for a token needs it
+    test: TestVisitorsStayInTheirEnvironment
+    verbs:
+    - create
+  resource: serviceaccounts/token
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: apiregistration.k8s.io
+  in: all namespaces
+  names:
+  - v1alpha1.relay.runtime.steading.dev
+  rare:
+  - reason: only the relay needs it
+    test: TestRelay
+    verbs:
+    - create
+    - delete
+    - patch
+  resource: apiservices
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: authorization.k8s.io
+  in: all namespaces
+  rare:
+  - reason: only the relay needs it
+    test: TestRelay
+    verbs:
+    - create
+  resource: subjectaccessreviews
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
   group: engine.steading.dev
   in: all namespaces
   rare:
@@ -1870,6 +1965,29 @@
   - get
   - list
   - watch
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: all namespaces
+  rare:
+  - reason: a request is deleted after five minutes
+    test: TestRequestsAreAnsweredOnceAndExpire
+    verbs:
+    - delete
+  resource: accessrequests
+  role: ClusterRole steading:provider-runtime
+  verbs:
+  - list
+  - watch
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: all namespaces
+  rare:
+  - reason: only a request for a token needs it
+    test: TestVisitorsStayInTheirEnvironment
+    verbs:
+    - update
+  resource: accessrequests/status
+  role: ClusterRole steading:provider-runtime
 - account: provider-runtime
   group: runtime.steading.dev
   in: all namespaces

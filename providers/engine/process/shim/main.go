@@ -3,6 +3,7 @@
 //	shim serve ROOT          answers the provider on standard input and output, for as long as the SSH session lasts
 //	shim supervise ROOT ID   is the main process of a workload's unit
 //	shim init ROOT ID        prepares the workload's namespaces, and becomes its command
+//	shim forward PORT        runs inside a workload of any engine, and connects standard input and output to its port
 package main
 
 import (
@@ -13,6 +14,7 @@ import (
 	"os/signal"
 	"syscall"
 
+	"github.com/steading-dev/steading/providers/engine/enter/forward"
 	"github.com/steading-dev/steading/providers/engine/process/internal/host"
 	"github.com/steading-dev/steading/providers/engine/process/internal/sandbox"
 	"github.com/steading-dev/steading/providers/engine/process/internal/store"
@@ -32,6 +34,9 @@ func main() {
 func run(args []string) error {
 	if len(args) == 2 && args[0] == "serve" {
 		return host.Serve(store.Root(args[1]))
+	}
+	if len(args) == 2 && args[0] == forward.Command {
+		return forward.Run(context.Background(), args[1], os.Stdin, os.Stdout)
 	}
 	if len(args) != 3 || args[0] != "supervise" && args[0] != "init" {
 		return errors.New("this program belongs to Steading's provider-engine, which starts it")

@@ -1,0 +1,71 @@
+package enter
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net"
+	"strconv"
+)
+
+// A carrier connects a local connection to a remote port, and returns when that side has ended.
+type carrier func(ctx context.Context, conn io.ReadWriter) error
+
+// listen opens a port of this computer only, until ctx is done. Zero takes a free one.
+func listen(ctx context.Context, port uint16) (net.Listener, error) {
+	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(int(port))))
+	if err != nil {
+		return nil, fmt.Errorf("cannot open a local port: %w", err)
+	}
+	context.AfterFunc(ctx, func() { _ = l.Close() })
+	return l, nil
+}
+
+// forward carries each connection by itself. Unlike client-go's forwarder it thus outlives a refused connection or a replaced pod.
+func (v *visit) forward(ctx context.Context, l net.Listener, carry carrier) error {
+	for {
+		conn, err := l.Accept()
+		if err != nil {
+			return unlessDone(ctx, err)
+		}
+		go func() {
+			defer conn.Close() //nolint:errcheck // Its client sees what it got.
+			ctx, cancel := context.WithCancel(ctx)
+			defer cancel()
+			if err := unlessDone(ctx, carry(ctx, local{conn: conn, broken: cancel})); err != nil {
+				v.say("A connection failed: %v", err)
+			}
+		}()
+	}
+}
+
+// unlessDone drops an error that comes from the end of ctx, as by Ctrl-C.
+func unlessDone(ctx context.Context, err error) error {
+	select {
+	case <-ctx.Done():
+		return nil
+	default:
+		return err
+	}
+}
+
+// A local connection ends its carrier when the client has left. Client-go would log that, and go on reading the remote side.
+type local struct {
+	conn   net.Conn
+	broken context.CancelFunc
+}
+
+func (l local) Read(p []byte) (int, error) {
+	n, err := l.conn.Read(p)
+	if err != nil {
+		return n, io.EOF
+	}
+	return n, nil
+}
+
+func (l local) Write(p []byte) (int, error) {
+	if _, err := l.conn.Write(p); err != nil {
+		l.broken()
+	}
+	return len(p), nil
+}

@@ -1,0 +1,55 @@
+package enter
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"net/url"
+	"strconv"
+
+	"k8s.io/client-go/tools/remotecommand"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// A machine runs an environment as one container.
+type machine struct{ *relay }
+
+func newMachine(v *visit) (place, error) {
+	if v.component != "" || v.container != "" && v.container != names.RuntimeContainer {
+		return nil, fmt.Errorf("environment %s is one container on a machine: leave out --component and --container", v.env.Name)
+	}
+	return machine{&relay{visit: v, group: names.MachineRelay, object: "environments/" + v.env.Name}}, nil
+}
+
+func (m machine) logs(ctx context.Context, query url.Values, out io.Writer) error {
+	if query.Has("previous") {
+		return fmt.Errorf("environment %s is on a machine, where the log includes earlier runs: leave out --previous", m.visit.env.Name)
+	}
+	return m.stream(ctx, "log", query, remotecommand.StreamOptions{Stdout: out})
+}
+
+func (m machine) exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
+	if m.visit.env.Status.Power == steading.PowerStopped {
+		return m.visit.lacks("running container")
+	}
+	return m.stream(ctx, "exec", query, s)
+}
+
+func (m machine) port(ctx context.Context, service, port string) (carrier, error) {
+	if m.visit.env.Status.Power == steading.PowerStopped {
+		return nil, m.visit.lacks("running container")
+	}
+	var known []string
+	for _, p := range runtimePorts(m.visit.env) {
+		if known = append(known, p.Name); p.Name == service {
+			port = cmp.Or(port, strconv.Itoa(int(p.Port)))
+		}
+	}
+	if port == "" {
+		return nil, noService(service, known)
+	}
+	return m.carrier(url.Values{"port": {port}}), m.await(ctx)
+}

@@ -1,0 +1,52 @@
+package enter
+
+import (
+	"context"
+	"net/http"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/internal/relay"
+)
+
+// serveExec reads command, stdin and tty, which mean the same as for pods.
+func serveExec(w http.ResponseWriter, r *http.Request, c container) error {
+	query := r.URL.Query()
+	command := engine.Command{Args: query["command"], TTY: query.Get("tty") == "true"}
+	if len(command.Args) == 0 {
+		return kerrors.NewBadRequest("the parameter command is missing")
+	}
+	if err := c.running(); err != nil {
+		return err
+	}
+	relay.Stream(w, r, func(ctx context.Context, s relay.Streams) error {
+		streams := engine.Streams{Stdout: s.Stdout, Stderr: s.Stderr, Resize: sizes(ctx, s.Resize)}
+		if query.Get("stdin") == "true" {
+			streams.Stdin = s.Stdin
+		}
+		code, err := c.engine.Exec(ctx, c.ID, command, streams)
+		if err != nil {
+			return err
+		}
+		return relay.Exited(code)
+	})
+	return nil
+}
+
+func sizes(ctx context.Context, from <-chan relay.Size) <-chan engine.Size {
+	to := make(chan engine.Size)
+	go func() {
+		for ctx.Err() == nil {
+			select {
+			case <-ctx.Done():
+			case size := <-from:
+				select {
+				case <-ctx.Done():
+				case to <- engine.Size{Rows: size.Height, Columns: size.Width}:
+				}
+			}
+		}
+	}()
+	return to
+}

@@ -1,0 +1,51 @@
+// Package forward is the end of a forwarded port that runs in a container, as a command of the shim.
+package forward
+
+import (
+	"context"
+	"io"
+	"net"
+	"time"
+)
+
+// Containers keep their copy through upgrades of the provider, so these must not change.
+const (
+	// Command is the shim's first argument. The port is its second.
+	Command = "forward"
+	// Connected or Refused is the first line of its output.
+	Connected = "connected\n"
+	Refused   = "refused\n"
+)
+
+// linger is how long the server may go on after the input has ended. Docker does not end a command whose caller has left.
+const linger = time.Minute
+
+// Run greets, and connects in and out to a port on the loopback interface. A port that refuses is no error.
+func Run(ctx context.Context, port string, in io.Reader, out io.Writer) error {
+	conn := dial(ctx, port)
+	if conn == nil {
+		_, err := io.WriteString(out, Refused)
+		return err
+	}
+	defer conn.Close() //nolint:errcheck // The process ends.
+	if _, err := io.WriteString(out, Connected); err != nil {
+		return err
+	}
+	go func() {
+		_, _ = io.Copy(conn, in)
+		_ = conn.CloseWrite()
+		_ = conn.SetReadDeadline(time.Now().Add(linger))
+	}()
+	_, err := io.Copy(out, conn)
+	return err
+}
+
+func dial(ctx context.Context, port string) *net.TCPConn {
+	for _, host := range []string{"127.0.0.1", "::1"} {
+		conn, _ := (&net.Dialer{Timeout: 10 * time.Second}).DialContext(ctx, "tcp", net.JoinHostPort(host, port))
+		if tcp, ok := conn.(*net.TCPConn); ok {
+			return tcp
+		}
+	}
+	return nil
+}

@@ -1,0 +1,116 @@
+package enter
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strconv"
+	"time"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/enter/forward"
+	"github.com/steading-dev/steading/providers/internal/relay"
+)
+
+const (
+	// forwarder is where a container gets its copy of the shim.
+	forwarder      = "/.steading-forward"
+	installTimeout = 2 * time.Minute
+)
+
+var errNoForwarder = errors.New("cannot run " + forwarder + " in the container")
+
+// servePort connects the caller to a port on the container's loopback. Docker's API has no call for that, and published ports are
+// often out of the provider's reach. So a command in the container makes the connection.
+func (s *server) servePort(w http.ResponseWriter, r *http.Request, c container) error {
+	port := r.URL.Query().Get("port")
+	if n, err := strconv.ParseUint(port, 10, 16); err != nil || n == 0 {
+		return kerrors.NewBadRequest("port must be a number from 1 to 65535")
+	}
+	if err := c.running(); err != nil {
+		return err
+	}
+	relay.Stream(w, r, func(ctx context.Context, streams relay.Streams) error {
+		if err := c.connect(ctx, port, streams); !errors.Is(err, errNoForwarder) || ctx.Err() != nil {
+			return err
+		}
+		// A browser opens several connections at once, and may drop the first.
+		if _, err, _ := s.installs.Do(c.ref.UID, func() (any, error) { return nil, c.install(context.WithoutCancel(ctx)) }); err != nil {
+			return err
+		}
+		return c.connect(ctx, port, streams)
+	})
+	return nil
+}
+
+// connect leaves the streams untouched until the forwarder has greeted, so that it can be called again.
+func (c container) connect(ctx context.Context, port string, s relay.Streams) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	stdin, send := io.Pipe()
+	received, stdout := io.Pipe()
+	context.AfterFunc(ctx, func() { _, _ = stdin.Close(), received.Close() })
+	go func() {
+		_, err := c.engine.Exec(ctx, c.ID, engine.Command{Args: []string{forwarder, forward.Command, port}}, engine.Streams{Stdin: stdin, Stdout: stdout})
+		stdout.CloseWithError(err)
+	}()
+	output := bufio.NewReader(received)
+	switch greeting, _ := output.ReadSlice('\n'); string(greeting) {
+	case forward.Connected:
+	case forward.Refused:
+		return fmt.Errorf("nothing listens on port %s in the container", port)
+	default:
+		return errNoForwarder
+	}
+	go func() {
+		_, _ = io.Copy(send, s.Stdin)
+		_ = send.Close()
+	}()
+	_, err := io.Copy(s.Stdout, output)
+	return err
+}
+
+// install tries the shim of each architecture, since engines do not tell the machine's.
+func (c container) install(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, installTimeout)
+	defer cancel()
+	self, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	shims, _ := filepath.Glob(filepath.Join(filepath.Dir(self), "steading-shim-*"))
+	for ; !c.hasForwarder(ctx); shims = shims[1:] {
+		if len(shims) == 0 {
+			return fmt.Errorf("%w: it is out of memory, or provider-engine was not built for its architecture", errNoForwarder)
+		}
+		if err := c.upload(ctx, shims[0]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (c container) hasForwarder(ctx context.Context) bool {
+	code, err := c.engine.Exec(ctx, c.ID, engine.Command{Args: []string{forwarder, forward.Command, "0"}}, engine.Streams{})
+	return err == nil && code == 0
+}
+
+func (c container) upload(ctx context.Context, shim string) error {
+	f, err := os.Open(shim) //nolint:gosec // A file of the provider's image.
+	if err != nil {
+		return err
+	}
+	defer f.Close() //nolint:errcheck // Only read.
+	info, err := f.Stat()
+	if err != nil {
+		return err
+	}
+	return c.engine.CopyTo(ctx, c.ID, engine.File{Path: forwarder, Size: info.Size(), Mode: 0o555}, f)
+}

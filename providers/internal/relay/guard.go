@@ -1,0 +1,94 @@
+package relay
+
+import (
+	"cmp"
+	"context"
+	"crypto/x509"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"sync"
+	"time"
+
+	authorizationv1 "k8s.io/api/authorization/v1"
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apiserver/pkg/authentication/authenticator"
+	"k8s.io/apiserver/pkg/authentication/request/headerrequest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// trustAge is how long the API server's settings are cached.
+const trustAge = time.Minute
+
+// A guard admits requests that the API server has proxied, of users whom RBAC allows them.
+type guard struct {
+	client client.Client
+	reader client.Reader // uncached
+
+	mu     sync.Mutex
+	cached authenticator.Request
+	readAt time.Time
+}
+
+func (g *guard) check(r *http.Request, asked *authorizationv1.ResourceAttributes) error {
+	a, err := g.authenticator(r.Context())
+	if err != nil {
+		return err
+	}
+	caller, ok, err := a.AuthenticateRequest(r)
+	if err != nil || !ok {
+		return kerrors.NewUnauthorized("the relay answers only through the API server")
+	}
+	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
+		ResourceAttributes: asked, User: caller.User.GetName(), UID: caller.User.GetUID(), Groups: caller.User.GetGroups(),
+		Extra: map[string]authorizationv1.ExtraValue{},
+	}}
+	for key, values := range caller.User.GetExtra() {
+		review.Spec.Extra[key] = values
+	}
+	if err := g.client.Create(r.Context(), review); err != nil {
+		return fmt.Errorf("cannot check the caller's rights: %w", err)
+	}
+	if !review.Status.Allowed {
+		return kerrors.NewForbidden(schema.GroupResource{Group: asked.Group, Resource: asked.Resource}, asked.Name,
+			fmt.Errorf("user %q cannot %s its subresource %s", caller.User.GetName(), asked.Verb, asked.Subresource))
+	}
+	return nil
+}
+
+// authenticator reads the settings on demand, so that an unused relay costs no watch.
+func (g *guard) authenticator(ctx context.Context) (authenticator.Request, error) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if time.Since(g.readAt) < trustAge {
+		return g.cached, nil
+	}
+	settings, key := &corev1.ConfigMap{}, client.ObjectKey{Namespace: metav1.NamespaceSystem, Name: "extension-apiserver-authentication"}
+	if err := g.reader.Get(ctx, key, settings); err != nil {
+		return nil, fmt.Errorf("cannot read ConfigMap %s: %w", key, err)
+	}
+	a, err := byRequestHeaders(settings.Data)
+	if err != nil {
+		return nil, fmt.Errorf("cannot use ConfigMap %s: %w", key, err)
+	}
+	g.cached, g.readAt = a, time.Now()
+	return a, nil
+}
+
+func byRequestHeaders(settings map[string]string) (_ authenticator.Request, err error) {
+	options := x509.VerifyOptions{Roots: x509.NewCertPool(), KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}}
+	if !options.Roots.AppendCertsFromPEM([]byte(settings["requestheader-client-ca-file"])) {
+		return nil, errors.New("the API server has no --requestheader-client-ca-file: enable its aggregation layer")
+	}
+	list := func(key string) (values headerrequest.StaticStringSlice) {
+		err = errors.Join(err, json.Unmarshal([]byte(cmp.Or(settings["requestheader-"+key], "[]")), &values))
+		return values
+	}
+	a := headerrequest.NewDynamicVerifyOptionsSecure(func() (x509.VerifyOptions, bool) { return options, true },
+		list("allowed-names"), list("username-headers"), list("uid-headers"), list("group-headers"), list("extra-headers-prefix"))
+	return a, err
+}

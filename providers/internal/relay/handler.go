@@ -1,0 +1,108 @@
+package relay
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+
+	authorizationv1 "k8s.io/api/authorization/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/steading-dev/steading/apis/names"
+)
+
+const (
+	// maxStreams is for one tenant on one replica.
+	maxStreams = 64
+	// maxDuration bounds how long somebody who has lost the right keeps a stream.
+	maxDuration = 12 * time.Hour
+)
+
+type handler struct {
+	API
+	guard *guard
+
+	mu      sync.Mutex
+	streams map[string]int // by tenant
+}
+
+func (a API) handler(g *guard) http.Handler {
+	h, mux := &handler{API: a, guard: g, streams: map[string]int{}}, http.NewServeMux()
+	root := "GET " + names.RelayPath(a.Group)
+	mux.HandleFunc(root, h.discover)
+	for name := range a.Subresources {
+		mux.HandleFunc(root+"/namespaces/{namespace}/"+a.Resource+"/{name}/"+name, func(w http.ResponseWriter, r *http.Request) {
+			if err := h.serve(w, r, name); err != nil {
+				status := statusOf(err)
+				writeJSON(w, int(status.Code), status)
+			}
+		})
+	}
+	return mux
+}
+
+// discover lists only subresources, so that kubectl and the garbage collector find nothing to list here. It tells no secret, and
+// depends on nothing that could make the APIService unavailable.
+func (h *handler) discover(w http.ResponseWriter, _ *http.Request) {
+	list := metav1.APIResourceList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "APIResourceList"}, GroupVersion: h.Group + "/" + names.RelayVersion}
+	for _, name := range slices.Sorted(maps.Keys(h.Subresources)) {
+		list.APIResources = append(list.APIResources, metav1.APIResource{Name: h.Resource + "/" + name, Namespaced: true, Kind: "Stream", Verbs: []string{"get"}})
+	}
+	writeJSON(w, http.StatusOK, list)
+}
+
+func (h *handler) serve(w http.ResponseWriter, r *http.Request, subresource string) error {
+	namespace, name, s := r.PathValue("namespace"), r.PathValue("name"), h.Subresources[subresource]
+	err := h.guard.check(r, &authorizationv1.ResourceAttributes{
+		Verb: s.Verb, Group: h.Group, Version: names.RelayVersion, Resource: h.Resource, Subresource: subresource, Namespace: namespace, Name: name,
+	})
+	if err != nil {
+		return err
+	}
+	tenant, ok := names.TenantOf(namespace)
+	if !ok {
+		return kerrors.NewNotFound(schema.GroupResource{Resource: h.Resource}, name)
+	}
+	defer h.count(tenant, -1)
+	if h.count(tenant, 1) > maxStreams {
+		return kerrors.NewTooManyRequests(fmt.Sprintf("tenant %s has %d relayed connections already: close some", tenant, maxStreams), 0)
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), maxDuration)
+	defer cancel()
+	return s.Serve(w, r.WithContext(ctx), tenant, name)
+}
+
+func (h *handler) count(tenant string, change int) int {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if h.streams[tenant] += change; h.streams[tenant] == 0 {
+		delete(h.streams, tenant)
+	}
+	return h.streams[tenant]
+}
+
+// statusOf blames what lies behind the relay, unless the error has a status of its own.
+func statusOf(err error) metav1.Status {
+	status := metav1.Status{Status: metav1.StatusSuccess}
+	if known, ok := errors.AsType[*kerrors.StatusError](err); ok {
+		status = known.Status()
+	} else if err != nil {
+		status = metav1.Status{Status: metav1.StatusFailure, Code: http.StatusBadGateway, Message: fmt.Sprintf("%.1000s", err)}
+	}
+	status.APIVersion, status.Kind = "v1", "Status"
+	return status
+}
+
+func writeJSON(w http.ResponseWriter, code int, body any) {
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(code)
+	_ = json.NewEncoder(w).Encode(body) //nolint:errchkjson // It fails only when the caller has left.
+}

@@ -1,0 +1,155 @@
+package relay
+
+import (
+	"context"
+	"encoding/base64"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
+	toolscache "k8s.io/client-go/tools/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+)
+
+const (
+	// RequestLife is how long an AccessRequest counts.
+	RequestLife = 5 * time.Minute
+	// recheck is the time between two checks of the APIService while it is needed.
+	recheck = 5 * time.Second
+	// An APIService that is unavailable for as long as patience is withdrawn for a pause, in which namespaces can be deleted.
+	patience = time.Minute
+	pause    = 5 * time.Minute
+	// stopTimeout fits into the 30 seconds that a pod has to stop.
+	stopTimeout = 15 * time.Second
+)
+
+// A registration keeps the APIService of a group for as long as it is needed and works.
+type registration struct {
+	group  string
+	wanted *unstructured.Unstructured
+	client client.Client
+	log    logging.Logger
+
+	// absent is set while the APIService is known not to exist.
+	absent bool
+	// deadline is when an unavailable APIService is withdrawn. It is zero until this process has applied it.
+	deadline    time.Time
+	pausedUntil time.Time
+}
+
+func apiService(group string, at service, f Flags) *unstructured.Unstructured {
+	u := &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": "apiregistration.k8s.io/v1",
+		"kind":       "APIService",
+		"spec": map[string]any{
+			"group": group, "version": names.RelayVersion, "groupPriorityMinimum": int64(100), "versionPriority": int64(1),
+			"service":  map[string]any{"namespace": at.namespace, "name": at.name, "port": at.port},
+			"caBundle": base64.StdEncoding.EncodeToString(at.ca),
+		},
+	}}
+	u.SetName(names.RelayAPIService(group))
+	if f.RevisionName != "" && f.RevisionUID != "" { // It then goes with the package, even if the provider is killed.
+		u.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "pkg.crossplane.io/v1", Kind: "ProviderRevision", Name: f.RevisionName, UID: types.UID(f.RevisionUID)}})
+	}
+	return u
+}
+
+// run follows the requests until ctx is done. It then withdraws the APIService, since no other replica may be left.
+func (r *registration) run(ctx context.Context, mgr manager.Manager) {
+	changed := r.watch(ctx, mgr)
+	for ctx.Err() == nil {
+		r.report(r.reconcile(ctx, time.Now()))
+		select {
+		case <-ctx.Done():
+		case <-changed:
+		case <-time.After(recheck):
+		}
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), stopTimeout)
+	defer cancel()
+	r.report(r.withdraw(ctx))
+}
+
+func (r *registration) report(err error) {
+	if err != nil {
+		r.log.Info("Cannot update the APIService of the relay", "error", err)
+	}
+}
+
+// watch reports answered requests. It waits for their kind, which may come with another package.
+func (r *registration) watch(ctx context.Context, mgr manager.Manager) <-chan struct{} {
+	changed := make(chan struct{}, 1)
+	notify := toolscache.ResourceEventHandlerFuncs{UpdateFunc: func(_, _ any) {
+		select {
+		case changed <- struct{}{}:
+		default:
+		}
+	}}
+	_ = wait.PollUntilContextCancel(ctx, recheck, true, func(ctx context.Context) (bool, error) { // It fails only with ctx.
+		informer, err := mgr.GetCache().GetInformer(ctx, &v1alpha1.AccessRequest{})
+		if err == nil {
+			_, err = informer.AddEventHandler(notify)
+		}
+		return err == nil, nil
+	})
+	return changed
+}
+
+// reconcile reads only the cache while nobody needs the relay.
+func (r *registration) reconcile(ctx context.Context, now time.Time) error {
+	requests := &v1alpha1.AccessRequestList{}
+	if err := r.client.List(ctx, requests, client.UnsafeDisableDeepCopy); err != nil {
+		return err
+	}
+	needed := slices.ContainsFunc(requests.Items, func(q v1alpha1.AccessRequest) bool {
+		return q.Status.Relay == r.group && now.Sub(q.CreationTimestamp.Time) < RequestLife
+	})
+	if !needed || now.Before(r.pausedUntil) {
+		return r.withdraw(ctx)
+	}
+	have := r.wanted.DeepCopy()
+	r.absent = false
+	if err := r.client.Apply(ctx, client.ApplyConfigurationFromUnstructured(have), client.FieldOwner(r.group), client.ForceOwnership); err != nil {
+		return err
+	}
+	ok, why := available(have)
+	if ok || r.deadline.IsZero() {
+		r.deadline = now.Add(patience)
+	}
+	if now.Before(r.deadline) {
+		return nil
+	}
+	r.log.Info("Pausing the relay, which the API server cannot reach: open its port to the control plane", "pause", pause.String(), "cause", why)
+	r.pausedUntil = now.Add(pause)
+	return r.withdraw(ctx)
+}
+
+func (r *registration) withdraw(ctx context.Context) error {
+	if r.absent {
+		return nil
+	}
+	if err := r.client.Delete(ctx, r.wanted.DeepCopy()); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("cannot delete APIService %s: %w", r.wanted.GetName(), err)
+	}
+	r.absent, r.deadline = true, time.Time{}
+	return nil
+}
+
+func available(apiService *unstructured.Unstructured) (ok bool, why string) {
+	conditions, _, _ := unstructured.NestedSlice(apiService.Object, "status", "conditions")
+	for _, condition := range conditions {
+		if c, _ := condition.(map[string]any); c["type"] == "Available" {
+			return c["status"] == "True", fmt.Sprint(c["message"])
+		}
+	}
+	return false, "it has no condition Available"
+}

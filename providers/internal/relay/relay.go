@@ -1,0 +1,119 @@
+// Package relay serves an aggregated API whose subresources are streams: logs, commands and TCP connections.
+//
+// Every replica of a provider serves it, with the certificate and behind the Service that Crossplane gives each package. The leader
+// registers the APIService, and only while an AccessRequest asks for it: an unavailable one blocks the deletion of all namespaces.
+package relay
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+)
+
+// Flags of a provider that has a relay. Crossplane sets all variables but RELAY_ADDRESS.
+type Flags struct {
+	RelayAddress      string `help:"Address to serve the relay of kubectl steading at; 0 serves none." default:":9443" env:"RELAY_ADDRESS"`
+	TLSServerCertsDir string `help:"Folder with the relay's tls.crt, tls.key and ca.crt. Without it there is no relay." env:"TLS_SERVER_CERTS_DIR"`
+	RevisionName      string `hidden:"" env:"REVISION_NAME"`
+	RevisionUID       string `hidden:"" env:"REVISION_UID"`
+}
+
+// Enabled reports whether the provider serves its relay.
+func (f Flags) Enabled() bool { return f.RelayAddress != "0" && f.TLSServerCertsDir != "" }
+
+// An API has the subresources of one kind of claim.
+type API struct {
+	Group, Resource string
+	Subresources    map[string]Subresource
+}
+
+// A Subresource answers GET requests.
+type Subresource struct {
+	// Verb that the caller needs. The API server checks only get, which roles that read everything have too.
+	Verb string
+	// Serve answers for a tenant's claim. It returns an error only if it has written nothing.
+	Serve func(w http.ResponseWriter, r *http.Request, tenant, name string) error
+}
+
+// Setup adds the server and its registration to the manager, whose scheme needs the kind AccessRequest.
+func (a API) Setup(mgr manager.Manager, f Flags, log logging.Logger) error {
+	if !f.Enabled() {
+		return nil
+	}
+	cert, at, err := f.load()
+	if err != nil {
+		return fmt.Errorf("cannot serve %s: %w; --relay-address=0 turns it off", a.Group, err)
+	}
+	return errors.Join(
+		mgr.Add(&server{address: f.RelayAddress, cert: cert, handler: a.handler(&guard{client: mgr.GetClient(), reader: mgr.GetAPIReader()})}),
+		mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
+			r := &registration{group: a.Group, wanted: apiService(a.Group, at, f), client: mgr.GetClient(), log: log}
+			r.run(ctx, mgr)
+			return nil
+		})),
+	)
+}
+
+// A service is where the API server finds the relay.
+type service struct {
+	namespace, name string
+	port            int64
+	ca              []byte
+}
+
+// load reads the certificate. It names the Service, whose name depends on how the package was installed.
+func (f Flags) load() (cert tls.Certificate, at service, err error) {
+	_, port, _ := net.SplitHostPort(f.RelayAddress)
+	if at.port, err = strconv.ParseInt(port, 10, 32); err != nil {
+		return cert, at, fmt.Errorf("the address %q is not [host]:port", f.RelayAddress)
+	}
+	file := func(name string) string { return filepath.Join(f.TLSServerCertsDir, name) }
+	if cert, err = tls.LoadX509KeyPair(file(corev1.TLSCertKey), file(corev1.TLSPrivateKeyKey)); err != nil {
+		return cert, at, err
+	}
+	if at.ca, err = os.ReadFile(file("ca.crt")); err != nil {
+		return cert, at, err
+	}
+	for _, host := range cert.Leaf.DNSNames {
+		if name, ok := strings.CutSuffix(host, ".svc"); ok {
+			at.name, at.namespace, _ = strings.Cut(name, ".")
+			return cert, at, nil
+		}
+	}
+	return cert, at, fmt.Errorf("%s is not for a name such as SERVICE.NAMESPACE.svc", file(corev1.TLSCertKey))
+}
+
+type server struct {
+	address string
+	cert    tls.Certificate
+	handler http.Handler
+}
+
+// NeedLeaderElection is false, because the Service leads to every replica.
+func (s *server) NeedLeaderElection() bool { return false }
+
+// Start serves until ctx is done, which also ends all streams.
+func (s *server) Start(ctx context.Context) error {
+	h := &http.Server{
+		Addr: s.address, Handler: s.handler, ReadHeaderTimeout: 30 * time.Second, IdleTimeout: 2 * time.Minute,
+		BaseContext: func(net.Listener) context.Context { return ctx },
+		TLSConfig:   &tls.Config{Certificates: []tls.Certificate{s.cert}, ClientAuth: tls.RequestClientCert, MinVersion: tls.VersionTLS12},
+	}
+	defer context.AfterFunc(ctx, func() { _ = h.Close() })()
+	if err := h.ListenAndServeTLS("", ""); !errors.Is(err, http.ErrServerClosed) {
+		return fmt.Errorf("cannot serve the relay: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,114 @@
+// Package access lets a tenant's owners into their environments. It answers AccessRequests, and relays connections to the clusters
+// of Contexts.
+package access
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/relay"
+	"github.com/steading-dev/steading/providers/runtime/cluster"
+	"github.com/steading-dev/steading/providers/runtime/target"
+)
+
+const retry = 200 * time.Millisecond
+
+// Setup adds the controller of AccessRequests and the relay to the manager.
+func Setup(mgr manager.Manager, o kit.Options, targets *target.Targets, f relay.Flags) error {
+	r := &reconciler{client: mgr.GetClient(), clock: o.Clock, targets: targets, endpoints: cluster.NewEndpoints(mgr, o), relays: f.Enabled()}
+	return errors.Join(
+		kit.Controller[*v1alpha1.AccessRequest]{Name: "accessrequest", Reconciler: r}.Setup(mgr, o),
+		tunnel(r.endpoints).Setup(mgr, f, o.Log),
+	)
+}
+
+type reconciler struct {
+	client    client.Client
+	clock     clock.PassiveClock
+	targets   *target.Targets
+	endpoints cluster.Endpoints
+	relays    bool
+	// busy has the namespaces with a request in progress. A tenant's slow cluster thus occupies one worker.
+	busy sync.Map
+}
+
+// Reconcile answers a request once, and later deletes it. Somebody waits for the answer, so a failure is an answer too.
+func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
+	q := &v1alpha1.AccessRequest{}
+	if err := r.client.Get(ctx, req.NamespacedName, q); err != nil || q.DeletionTimestamp != nil {
+		return reconcile.Result{}, client.IgnoreNotFound(err)
+	}
+	left := relay.RequestLife - r.clock.Since(q.CreationTimestamp.Time)
+	if left <= 0 {
+		return reconcile.Result{}, client.IgnoreNotFound(r.client.Delete(ctx, q, client.Preconditions{UID: &q.UID}))
+	}
+	if q.Status.Answered() {
+		return reconcile.Result{RequeueAfter: left}, nil
+	}
+	if _, busy := r.busy.LoadOrStore(q.Namespace, true); busy {
+		return reconcile.Result{RequeueAfter: retry}, nil
+	}
+	defer r.busy.Delete(q.Namespace)
+	if err := r.answer(ctx, q); errors.Is(err, target.ErrNotYet) {
+		return reconcile.Result{RequeueAfter: retry}, nil
+	} else if err != nil {
+		q.Status = v1alpha1.AccessRequestStatus{Refusal: fmt.Sprintf("%.1000s", err)}
+	}
+	if err := r.client.Status().Update(ctx, q); err != nil {
+		return reconcile.Result{}, client.IgnoreNotFound(err)
+	}
+	return reconcile.Result{RequeueAfter: left}, nil
+}
+
+func (r *reconciler) answer(ctx context.Context, q *v1alpha1.AccessRequest) error {
+	p, err := r.placement(ctx, q)
+	if err != nil {
+		return err
+	}
+	switch grant := p.Status.AtProvider.Grant; {
+	case q.Spec.Type == v1alpha1.AccessToken && grant.OnMachine():
+		return errors.New("the environment is on a machine, which has no Kubernetes API: use logs, exec or open")
+	case q.Spec.Type == v1alpha1.AccessToken:
+		q.Status.Token, err = r.issue(ctx, p.Spec.ForProvider.Identity, grant.Context, q.Spec.Recipient)
+	case grant.Context == steading.PlatformContext:
+		return errors.New("the environment is on the platform's cluster, which needs no relay")
+	case !r.relays:
+		return errors.New("this platform relays no connections: ask its operator to set the chart's value relay.enabled")
+	case grant.OnMachine():
+		q.Status.Relay = names.MachineRelay
+	default:
+		q.Status.Relay = names.ClusterRelay
+	}
+	return err
+}
+
+// placement returns the granted Placement of the environment in the request's own namespace.
+func (r *reconciler) placement(ctx context.Context, q *v1alpha1.AccessRequest) (*v1alpha1.Placement, error) {
+	tenant, _ := names.TenantOf(q.Namespace)
+	p := &v1alpha1.Placement{}
+	err := r.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Environment(tenant, q.Spec.Environment)}, p)
+	switch {
+	case kerrors.IsNotFound(err), err == nil && p.Spec.ForProvider.Claim.Namespace != q.Namespace:
+		return nil, fmt.Errorf("namespace %s has no environment %s", q.Namespace, q.Spec.Environment)
+	case err != nil:
+		return nil, err
+	case p.DeletionTimestamp != nil:
+		return nil, errors.New("the environment is being deleted")
+	case p.Status.AtProvider.Grant == nil || p.Status.AtProvider.Grant.Context == "":
+		return nil, errors.New("the environment is not placed anywhere: see its message")
+	}
+	return p, nil
+}

@@ -1,0 +1,43 @@
+package access
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/internal/relay"
+	"github.com/steading-dev/steading/providers/runtime/cluster"
+)
+
+// tunnel relays TCP to the API server of a Context. The caller speaks TLS with that server and shows a token of its own, so the
+// provider lends only its place in the network.
+func tunnel(endpoints cluster.Endpoints) relay.API {
+	serve := func(w http.ResponseWriter, r *http.Request, tenant, name string) error {
+		at, err := endpoints.Of(r.Context(), tenant, name)
+		if err != nil {
+			return err
+		}
+		relay.Stream(w, r, func(ctx context.Context, s relay.Streams) error { return carry(ctx, at, s) })
+		return nil
+	}
+	return relay.API{Group: names.ClusterRelay, Resource: "contexts", Subresources: map[string]relay.Subresource{"portforward": {Verb: "create", Serve: serve}}}
+}
+
+// carry copies both ways until either side ends. TLS tells the caller whether that was too early.
+func carry(ctx context.Context, at cluster.Endpoint, s relay.Streams) error {
+	conn, err := at.Dial(ctx)
+	if err != nil {
+		return fmt.Errorf("the provider cannot reach %s: %w", at.Server, err)
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	context.AfterFunc(ctx, func() { _ = conn.Close() })
+	go func() {
+		defer cancel()
+		_, _ = io.Copy(conn, s.Stdin)
+	}()
+	_, _ = io.Copy(s.Stdout, conn)
+	return nil
+}

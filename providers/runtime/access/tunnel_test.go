@@ -1,0 +1,34 @@
+package access
+
+import (
+	"crypto/x509"
+	"errors"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"net/netip"
+	"strings"
+	"testing"
+
+	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/relay"
+	"github.com/steading-dev/steading/providers/runtime/cluster"
+	"github.com/steading-dev/steading/test/authority"
+)
+
+func TestTheTunnelLeadsOnlyToTheRegisteredCluster(t *testing.T) {
+	other := httptest.NewTLSServer(http.NotFoundHandler())
+	defer other.Close()
+	ca, err := authority.New("registered")
+	if err != nil {
+		t.Fatal(err)
+	}
+	at, s := cluster.Endpoint{Server: other.URL, CA: ca.PEM()}, relay.Streams{Stdin: strings.NewReader(""), Stdout: io.Discard}
+	if err := carry(t.Context(), at, s); !errors.As(err, new(*address.RefusedError)) {
+		t.Errorf("an address that the operator has not allowed: %v", err)
+	}
+	at.Policy.Allowed = []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}
+	if err := carry(t.Context(), at, s); !errors.As(err, new(x509.UnknownAuthorityError)) {
+		t.Errorf("another server at the cluster's address: %v", err)
+	}
+}

@@ -1,0 +1,71 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"fmt"
+	"net"
+	"net/url"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/credential"
+	"github.com/steading-dev/steading/providers/internal/kit"
+)
+
+// Endpoints reads how the clusters of Contexts are reached. It works on every replica.
+type Endpoints struct{ connector *connector }
+
+// NewEndpoints returns the endpoints that the controller of Clusters keeps.
+func NewEndpoints(mgr manager.Manager, o kit.Options) Endpoints {
+	return Endpoints{&connector{
+		client: mgr.GetClient(), reader: mgr.GetAPIReader(), controlPlane: mgr.GetConfig().Host,
+		keeper: credential.Keeper{Reader: mgr.GetAPIReader(), Claims: o.Claims},
+	}}
+}
+
+// Of returns the last endpoint of a tenant's Context that worked.
+func (e Endpoints) Of(ctx context.Context, tenant, name string) (Endpoint, error) {
+	mg := &v1alpha1.Cluster{}
+	err := e.connector.reader.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Context(tenant, name)}, mg)
+	if kerrors.IsNotFound(err) || err == nil && mg.Spec.ForProvider.Identity.Tenant != tenant {
+		return Endpoint{}, fmt.Errorf("tenant %s has no context %s with a cluster", tenant, name)
+	}
+	if err != nil {
+		return Endpoint{}, err
+	}
+	policy, err := e.connector.policy(ctx, mg)
+	if err != nil {
+		return Endpoint{}, err
+	}
+	k, err := (&external{connector: e.connector, policy: policy}).readKept(ctx, mg)
+	if k == nil {
+		return Endpoint{}, cmp.Or(err, fmt.Errorf("the cluster of context %s was never reached: see the Context's message", name))
+	}
+	return k.endpoint, nil
+}
+
+// Dial opens a TCP connection for somebody else's TLS. It first verifies the certificate at that very address, because the tenant
+// could have pointed the server's name at another host.
+func (e Endpoint) Dial(ctx context.Context) (net.Conn, error) {
+	server, err := url.Parse(e.Server)
+	if err != nil {
+		return nil, err
+	}
+	pool, err := roots(e.CA)
+	if err != nil {
+		return nil, err
+	}
+	d := &tls.Dialer{NetDialer: e.Policy.Dialer(dialTimeout), Config: &tls.Config{RootCAs: pool, MinVersion: tls.VersionTLS12}}
+	verified, err := d.DialContext(ctx, "tcp", net.JoinHostPort(server.Hostname(), cmp.Or(server.Port(), "443")))
+	if err != nil {
+		return nil, err
+	}
+	defer verified.Close() //nolint:errcheck // Nothing was sent.
+	return d.NetDialer.DialContext(ctx, "tcp", verified.RemoteAddr().String())
+}

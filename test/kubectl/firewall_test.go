@@ -1,0 +1,67 @@
+package kubectl
+
+import (
+	"fmt"
+	"io"
+	"net"
+	"net/netip"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/prometheus/procfs"
+
+	"github.com/steading-dev/steading/cluster/local/platform"
+)
+
+// edgeBehindFirewall returns an address of the edge that only provider-runtime can use. It stays open, because the provider needs it
+// to clean up after the test.
+func edgeBehindFirewall(t *testing.T) string {
+	t.Helper()
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	go func() {
+		for conn, err := l.Accept(); err == nil; conn, err = l.Accept() {
+			go passToEdge(conn)
+		}
+	}()
+	return "https://" + l.Addr().String()
+}
+
+func passToEdge(conn net.Conn) {
+	defer func() { _ = conn.Close() }()
+	if !fromProvider(conn) {
+		return
+	}
+	edge, err := net.Dial("tcp", strings.TrimPrefix(suite.Edge.Config().Host, "https://"))
+	if err != nil {
+		return
+	}
+	go func() {
+		_, _ = io.Copy(edge, conn)
+		_ = edge.Close()
+	}()
+	_, _ = io.Copy(conn, edge)
+}
+
+// fromProvider reports whether the provider's process holds the other end.
+func fromProvider(conn net.Conn) bool {
+	port := uint64(netip.MustParseAddrPort(conn.RemoteAddr().String()).Port())
+	proc, _ := procfs.NewDefaultFS()
+	provider, err := proc.Proc(suite.Plane.Supervisor.Pid(platform.Provider))
+	if err != nil {
+		return false
+	}
+	for range 5 { // The kernel's list may skip a socket while others come and go.
+		files, _ := provider.FileDescriptorTargets()
+		sockets, _ := proc.NetTCP() //nolint:staticcheck // Netlink would be faster, which does not matter here.
+		for _, s := range sockets {
+			if s.LocalPort == port && slices.Contains(files, fmt.Sprintf("socket:[%d]", s.Inode)) {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -1,0 +1,29 @@
+//go:build node
+
+package machines
+
+import (
+	"testing"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/test/visit"
+)
+
+func testEnter(t *testing.T) {
+	w := newWorld(t, "enter", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "erin"}}})
+	e := w.environment("dev")
+	e.Spec.Expose.Enabled = new(false) // Forwarding needs no published port.
+	suite.Create(t, e)
+	owner := suite.PluginUser(t, "erin")
+	powered(t, e, steading.PowerRunning)
+	visit.Visit{User: owner, Target: []string{"dev"}}.Run(t)
+	owner.Want(t, "connect dev", 1, "no Kubernetes API")
+	owner.Want(t, "logs dev --component db", 1, "one container on a machine")
+
+	change(t, e, func(s *settings) { s.State = steading.StateStopped })
+	powered(t, e, steading.PowerStopped)
+	owner.Want(t, "exec dev", 1, "kubectl steading start enter/dev")
+	if owner.Run(t, "logs", "dev") == "" {
+		t.Error("a stopped environment has no log")
+	}
+}
