@@ -53,6 +53,7 @@ func TestConsole(t *testing.T) {
 		t.Fatal(err)
 	}
 	slices.SortStableFunc(pages, func(a, b string) int { return last(a) - last(b) })
+	t.Setenv("PATH", filepath.Dir(suite.PluginUser(t, "reader").Program)+":"+os.Getenv("PATH"))
 	ran := 0
 	for _, path := range append([]string{filepath.Join(top, "README.md")}, pages...) {
 		t.Run(filepath.Base(path), func(t *testing.T) {
@@ -111,7 +112,7 @@ func runPage(t *testing.T, path string) (ran int) {
 }
 
 // looks are commands that change nothing, and may be repeated until what they show is there.
-var looks = regexp.MustCompile(`^kubectl (--kubeconfig=\S+ )?(get|describe|events|auth|logs) `)
+var looks = regexp.MustCompile(`^kubectl (--kubeconfig=\S+ )?(get|describe|events|auth|logs|steading status|steading why)\b`)
 
 // runUntil a command prints what is expected. The error says what differs.
 func runUntil(ctx context.Context, command string, want []string) ([]string, error) {
@@ -145,7 +146,7 @@ func run(ctx context.Context, command string) (string, error) {
 	cmd := exec.CommandContext(ctx, "bash", "-c", command)
 	cmd.Dir = top
 	cmd.Env = append(os.Environ(), "KUBECONFIG="+suite.Plane.Kubeconfig(), "EDGE="+suite.Edge.Kubeconfig(),
-		"PATH="+filepath.Dir(suite.Kubectl())+":"+os.Getenv("PATH"))
+		"STEADING_REGISTRY="+suite.Registry.Host(), "PATH="+filepath.Dir(suite.Kubectl())+":"+os.Getenv("PATH"))
 	out := &bytes.Buffer{}
 	cmd.Stdout, cmd.Stderr = out, out
 	err := cmd.Run()
