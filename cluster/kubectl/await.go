@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/cluster/kubectl/caller"
 	"github.com/steading-dev/steading/cluster/kubectl/chain"
@@ -20,13 +21,30 @@ func withTimeout(ctx context.Context, timeout time.Duration) (context.Context, c
 	return context.WithTimeout(ctx, timeout)
 }
 
+// maxAttempts, a second apart, outlast a restart of the API server.
+const maxAttempts = 60
+
+// follow is [chain.Follow], which it tries again after errors that may pass.
+func follow(ctx context.Context, c *caller.Caller, ref caller.Ref, done func(*chain.Chain) bool) error {
+	for attempt := 1; ; attempt++ {
+		err := chain.Follow(ctx, c, ref, func(now *chain.Chain) bool {
+			attempt = 0
+			return done(now)
+		})
+		if err == nil || ctx.Err() != nil || attempt == maxAttempts || kerrors.IsNotFound(err) || kerrors.IsForbidden(err) || kerrors.IsUnauthorized(err) {
+			return err
+		}
+		time.Sleep(time.Second)
+	}
+}
+
 // await follows a claim until done, and returns its last chain. Each step gets a line on standard error.
 func await(cmd *cobra.Command, c *caller.Caller, claim caller.Claim, timeout time.Duration, done func(*chain.Chain) bool) (*chain.Chain, error) {
 	ctx, cancel := withTimeout(cmd.Context(), timeout)
 	defer cancel()
 	var last *chain.Chain
 	began := time.Now()
-	err := chain.Follow(ctx, c, caller.RefOf(claim), func(now *chain.Chain) bool {
+	err := follow(ctx, c, caller.RefOf(claim), func(now *chain.Chain) bool {
 		if last == nil || progress(now) != progress(last) {
 			s := newScreen(cmd.ErrOrStderr())
 			s.block(cut, rows{{fmt.Sprintf("%5s", s.age(began)), progress(now)}})

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -162,5 +163,25 @@ func TestArgoSetsTheStateOnlyIfTheManifestHasIt(t *testing.T) {
 		if argoSetsState(e) != tc.want {
 			t.Errorf("%+v: got the opposite", tc)
 		}
+	}
+}
+
+func TestAWatchOutlastsAnOutageAndFailsOnADeletion(t *testing.T) {
+	var reads atomic.Int32
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		answer := "{}"
+		if strings.HasSuffix(r.URL.Path, "/environments") {
+			switch reads.Add(1) {
+			case 1:
+				answer = `{"items": [{"metadata": {"name": "web"}}]}`
+			case 2:
+				w.WriteHeader(http.StatusServiceUnavailable)
+			}
+		}
+		_, _ = io.WriteString(w, answer)
+	}))
+	defer server.Close()
+	if out, code := execute(t.Context(), t, "status acme/web --watch --server "+server.URL); code != 1 || !strings.Contains(out, "is deleted") {
+		t.Errorf("exit code %d:\n%s", code, out)
 	}
 }

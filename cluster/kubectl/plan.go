@@ -68,11 +68,12 @@ func (o *plan) run(cmd *cobra.Command, args []string) error {
 	if err := o.settings.apply(e); err != nil {
 		return err
 	}
-	if o.dryRun != dryRunNone {
-		if err := o.submit(cmd.Context(), draftOf(e)); err != nil {
-			return err
-		}
-		return o.report(cmd, e, "planned")
+	if o.dryRun == dryRunClient {
+		return o.report(cmd, e, "not planned")
+	}
+	o.dryRun = dryRunNone // A plan is the server's dry run.
+	if err := o.validate(cmd.Context(), e); err != nil {
+		return err
 	}
 	if e.Spec.From != nil {
 		say(cmd.ErrOrStderr(), "Warning: the plan leaves spec.from out")
@@ -126,6 +127,20 @@ func (o *plan) fromFile(cmd *cobra.Command) (*steading.Environment, error) {
 	return e, nil
 }
 
+// validate has the API server check what a draft cannot show: the name, and the fields that an existing environment may not change.
+func (o *plan) validate(ctx context.Context, e *steading.Environment) error {
+	ref := caller.RefOf(e)
+	ref.DryRun = true
+	err := o.caller.Create(ctx, ref, manifestOf(e))
+	if kerrors.IsAlreadyExists(err) {
+		err = o.caller.Patch(ctx, ref, map[string]any{"spec": map[string]any{"type": e.Spec.Type, "from": e.Spec.From}})
+	}
+	if kerrors.IsInvalid(err) {
+		return err
+	}
+	return nil // The draft reports a missing tenant or right.
+}
+
 // draftOf is a claim that only asks what would happen to an environment.
 func draftOf(e *steading.Environment) *steading.Environment {
 	draft := &steading.Environment{Spec: *e.Spec.DeepCopy(), ObjectMeta: metav1.ObjectMeta{
@@ -138,12 +153,6 @@ func draftOf(e *steading.Environment) *steading.Environment {
 
 // ask creates a draft, waits for its plan and deletes it, also after an interrupt.
 func (o *plan) ask(ctx context.Context, e *steading.Environment) (steps []string, err error) {
-	// The draft has another name, so the environment's own is checked first.
-	ref := caller.RefOf(e)
-	ref.DryRun = true
-	if err := o.caller.Create(ctx, ref, manifestOf(e)); kerrors.IsInvalid(err) {
-		return nil, err
-	}
 	o.sweep(ctx, e.Namespace)
 	draft, lasting := draftOf(e), context.WithoutCancel(ctx)
 	if err := o.submit(lasting, draft); err != nil {
@@ -156,7 +165,7 @@ func (o *plan) ask(ctx context.Context, e *steading.Environment) (steps []string
 	}()
 	ctx, cancel := withTimeout(ctx, o.timeout)
 	defer cancel()
-	err = chain.Follow(ctx, o.caller, caller.RefOf(draft), func(c *chain.Chain) bool {
+	err = follow(ctx, o.caller, caller.RefOf(draft), func(c *chain.Chain) bool {
 		if answered, ok := c.Claim.(*steading.Environment); ok {
 			steps = answered.Status.Plan
 		}

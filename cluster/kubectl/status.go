@@ -58,10 +58,13 @@ func (o *status) run(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	if o.watch {
-		name := title(c)
+		name, deleting := title(c), c.Claim.GetDeletionTimestamp() != nil
 		c, err = await(cmd, o.caller, c.Claim, o.timeout, func(c *chain.Chain) bool { return c.State.Urgency() == 0 })
 		if kerrors.IsNotFound(err) {
 			say(cmd.ErrOrStderr(), name+" is deleted")
+			if !deleting {
+				return caller.Exit(1) // The caller waited for it to be ready.
+			}
 			return nil
 		}
 		if err != nil {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"sync"
 	"testing"
@@ -119,3 +120,31 @@ func (u PluginUser) run(t *testing.T, args []string) (stdout, stderr string, cod
 	}
 	return out.String(), said.String(), cmd.ProcessState.ExitCode()
 }
+
+// WantLife plans, creates, shows, stops and starts the environment TENANT/NAME. Flags say what runs, and where. The phrases are
+// expected in its status.
+func (u PluginUser) WantLife(t *testing.T, name, flags string, phrases ...string) {
+	t.Helper()
+	flags += " --port 8080 --cpu 500m --memory 512Mi"
+	u.Want(t, "plan "+name+" "+flags, 0, "admit as environment", "500m CPU, 512Mi memory, 5Gi storage")
+	u.Want(t, "status "+name, 1, "not found")
+	u.Want(t, "create "+name+" "+flags, 0, "created", "✓ Running")
+	Eventually(t, "status shows the stages", func(context.Context) error {
+		if output := u.Run(t, "status", name); !stageTimes.MatchString(output) {
+			return errors.New(output)
+		}
+		return nil
+	})
+	u.Want(t, "status --watch "+name, 0, append(phrases, "Environment "+name+" ✓ Running", "Size 500m CPU, 512Mi memory")...)
+	u.Want(t, "status --all", 0, name+" ✓ Running")
+	u.Want(t, "why "+name, 0, "Nothing is wrong")
+	if plan := u.Want(t, "plan "+name+" --memory 1Gi", 0, "500m CPU, 1Gi memory"); strings.Contains(plan, "admit as") {
+		t.Error("the change was planned as a new environment")
+	}
+	u.Want(t, "stop "+name, 0, "stopped")
+	u.Want(t, "status -o yaml "+name, 0, "phase: Stopped")
+	u.Want(t, "start "+name, 0, "started")
+	u.Want(t, "status -o json "+name, 0, `"phase": "Running"`)
+}
+
+var stageTimes = regexp.MustCompile(`admission \d\w+, (namespace \d\w+, )?runtime \d`)

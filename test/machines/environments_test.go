@@ -36,7 +36,7 @@ func TestEnvironmentsOnAMachine(t *testing.T) {
 	t.Run("Together", func(t *testing.T) {
 		for name, test := range map[string]func(*testing.T){
 			"Life": testLife, "Hours": testHours, "DefaultImage": testDefaultImage, "Mistakes": testMistakes, "Isolation": testIsolation,
-			"Credentials": testCredentials, "Enter": testEnter,
+			"Credentials": testCredentials, "Commands": testCommands, "Enter": testEnter,
 		} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()

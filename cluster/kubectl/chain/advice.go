@@ -12,8 +12,7 @@ import (
 
 // help is the manual's entry for a reason.
 type help struct {
-	Means string `json:"means"`
-	Do    string `json:"do"`
+	Do string `json:"do"`
 }
 
 var manual = sync.OnceValue(func() (entries map[string]help) {
@@ -21,8 +20,5 @@ var manual = sync.OnceValue(func() (entries map[string]help) {
 	return entries
 })
 
-// helpFor returns a reason's entry as plain text. It is empty for reasons that are not Steading's.
-func helpFor(reason string) help {
-	h := manual()[reason]
-	return help{Means: strings.ReplaceAll(h.Means, "`", ""), Do: strings.ReplaceAll(h.Do, "`", "")}
-}
+// adviceFor says in plain text what to do about a reason. It is empty for reasons that are not Steading's.
+func adviceFor(reason string) string { return strings.ReplaceAll(manual()[reason].Do, "`", "") }

@@ -3,6 +3,7 @@ package chain
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
@@ -21,14 +22,13 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 	if end := path[len(path)-1]; vague && end.State == Broken && len(path) > 1 {
 		culprit = end
 	}
-	help := helpFor(culprit.Reason)
 	cause := &Cause{
-		State: cmp.Or(culprit.State, s.State), Reason: culprit.Reason, Advice: help.Do, Path: path,
-		Message: cmp.Or(culprit.Message, s.Message, help.Means, "the platform is working on it"),
+		State: cmp.Or(culprit.State, s.State), Reason: culprit.Reason, Advice: adviceFor(culprit.Reason), Path: path,
+		Message: cmp.Or(culprit.Message, s.Message, "the platform is working on it"),
 	}
 	switch xpv2.ConditionReason(cause.Reason) {
 	case steading.ReasonContainerCrashing, "CrashLoopBackOff", "Error":
-		cause.Advice = "Read its log: kubectl steading logs " + s.Tenant + "/" + s.Name
+		cause.Advice = "Read its log: kubectl steading logs " + s.Tenant + "/" + s.Name + componentFlag(path)
 	case steading.ReasonImagePull, "ErrImagePull", "ImagePullBackOff":
 		cause.Advice = "Check the image's name and tag (spec.runtime.image or spec.version), and whether its registry needs a login."
 	case "OOMKilled":
@@ -38,6 +38,19 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 	default:
 	}
 	return cause
+}
+
+// componentFlag selects the component that a path leads through, if any.
+func componentFlag(path []Part) string {
+	for _, p := range path {
+		if _, component, ok := strings.Cut(p.Name, "."); ok && p.Kind == "Release" {
+			return " --component " + component
+		}
+		if p.Kind == KindComponent {
+			return " --component " + p.Name
+		}
+	}
+	return ""
 }
 
 // worstCondition is the first of the most urgent conditions, or zero. Minor ones count only on a claim that is otherwise fine.

@@ -57,3 +57,12 @@ func TestCause(t *testing.T) {
 		})
 	}
 }
+
+func TestAdviceNamesTheComponentThatCrashes(t *testing.T) {
+	for kind, name := range map[string]string{KindComponent: "db", "Release": "acme-dev.db"} {
+		root := Part{Parts: []Part{{Kind: kind, Name: name, State: Broken, Reason: "ContainerCrashing"}}}
+		if got := causeOf(Summary{Tenant: "acme", Name: "dev", State: Broken}, nil, root).Advice; !strings.HasSuffix(got, "logs acme/dev --component db") {
+			t.Errorf("%s: %s", kind, got)
+		}
+	}
+}
