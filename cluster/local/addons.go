@@ -4,7 +4,6 @@ import (
 	"context"
 	"embed"
 	"fmt"
-	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -15,8 +14,6 @@ import (
 //
 //go:embed addons/*.yaml
 var addons embed.FS
-
-const addonTimeout = 3 * time.Minute
 
 // applyAddons applies the addons and waits for their rollout.
 func (p *Plane) applyAddons(ctx context.Context) error {
@@ -58,7 +55,7 @@ func (p *Plane) waitRolledOut(ctx context.Context, objects ...*unstructured.Unst
 		if o.GetKind() != "Deployment" && o.GetKind() != "DaemonSet" {
 			continue
 		}
-		err := p.waitFor(ctx, addonTimeout, func(ctx context.Context) (bool, error) {
+		err := p.waitFor(ctx, nodeTimeout, func(ctx context.Context) (bool, error) {
 			return true, p.rolledOut(ctx, o.GetKind(), client.ObjectKeyFromObject(o))
 		})
 		if err != nil {

@@ -21,9 +21,11 @@ import (
 
 const busybox = "/bin/busybox"
 
+var busyboxNeed = need{busybox, "busybox"}
+
 // PushBusybox makes the image local/busybox:1 from the machine's BusyBox, so that an example has a shell without the internet.
 func (r *Registry) PushBusybox(ctx context.Context, progress func(string)) error {
-	if err := provide(ctx, progress, "the example with a shell", []need{{busybox, "busybox"}}); err != nil {
+	if err := provide(ctx, progress, "the example with a shell", []need{busyboxNeed}); err != nil {
 		return err
 	}
 	files, err := busyboxArchive(ctx)

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/steading-dev/steading/cluster/local/toolchain"
 )
 
@@ -45,6 +47,7 @@ func (p *Plane) startReal(ctx context.Context, o Options) error {
 	if p.tools, err = toolchain.Get(ctx, toolchain.Options{FixedPorts: o.FixedPorts, Progress: p.progress}, tools...); err != nil {
 		return err
 	}
+	steps, ctx := errgroup.WithContext(ctx)
 	starting, cancel := context.WithTimeout(ctx, nodeTimeout)
 	defer cancel()
 	if err := p.startNamespaces(starting); err != nil {
@@ -55,11 +58,11 @@ func (p *Plane) startReal(ctx context.Context, o Options) error {
 			return err
 		}
 	}
-	steps := []func() error{func() error { return p.startCluster(starting, o, tools) }}
+	steps.Go(func() error { return p.startCluster(starting, o, tools) })
 	if o.Meanwhile != nil {
-		steps = append(steps, func() error { return o.Meanwhile(ctx, p) })
+		steps.Go(func() error { return o.Meanwhile(ctx, p) })
 	}
-	return p.together(steps...)
+	return steps.Wait()
 }
 
 // startCluster starts Kubernetes, the node, and the pods that every plane has.

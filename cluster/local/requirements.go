@@ -46,6 +46,14 @@ func CanRunNode(ctx context.Context, progress func(string)) error {
 	return provide(ctx, progress, "a real node", nodeNeeds)
 }
 
+// CanRunExamples is [CanRunNode] for a node that also has an uplink and the image of BusyBox.
+func CanRunExamples(ctx context.Context, progress func(string)) error {
+	if err := CanRunNode(ctx, progress); err != nil {
+		return err
+	}
+	return provide(ctx, progress, "a real node", []need{uplinkNeed, busyboxNeed})
+}
+
 // provide installs the missing packages. It takes a lock, because concurrent runs of apt-get fail.
 func provide(ctx context.Context, progress func(string), what string, needs []need) error {
 	dir, err := CacheDir("apt")

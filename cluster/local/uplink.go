@@ -6,7 +6,9 @@ import (
 	"os/exec"
 )
 
-// uplinkSetup runs on the node. Pods leave with the node's address, and nothing reaches a cloud's metadata service.
+var uplinkNeed = need{"/usr/bin/slirp4netns", "slirp4netns"}
+
+// uplinkSetup runs on the node. Pods leave with the node's address, and link-local addresses, such as clouds' metadata, stay closed.
 const uplinkSetup = `set -eu
 ip route add unreachable 169.254.0.0/16
 iptables -w -t nat -A POSTROUTING -o uplink -j MASQUERADE
@@ -19,14 +21,15 @@ case $file in /run/*) mkdir -p "${file%/*}" && touch "$file" ;; esac
 // startUplink lets the node and its pods reach what the machine reaches, except its loopback address. slirp4netns opens ordinary
 // sockets for them, so the machine needs neither forwarding nor packet filter rules.
 func (p *Plane) startUplink(ctx context.Context) error {
-	if err := provide(ctx, p.progress, "a real node", []need{{"/usr/bin/slirp4netns", "slirp4netns"}}); err != nil {
+	if err := provide(ctx, p.progress, "a real node", []need{uplinkNeed}); err != nil {
 		return err
 	}
 	if err := p.runOnNode(ctx, uplinkSetup, p.subnet.uplinkDNS()); err != nil {
 		return fmt.Errorf("cannot set up the node's uplink: %w", err)
 	}
 	p.forwardDNS = "forward . " + p.subnet.uplinkDNS()
-	const slirp = `exec slirp4netns --configure --disable-host-loopback --cidr="$2" --netns-type=path "/proc/$(cat "$1")/ns/net" uplink`
+	const slirp = `exec slirp4netns --configure --disable-host-loopback --enable-sandbox --enable-seccomp \
+		--cidr="$2" --netns-type=path "/proc/$(cat "$1")/ns/net" uplink`
 	return p.Supervisor.Start(ctx, Component{
 		Name: "uplink", Path: "/bin/sh", Args: []string{"-c", slirp, "sh", p.nodeFile("pid"), p.subnet.uplink()},
 		Ready: func(ctx context.Context) error { return p.runOnNode(ctx, "ip route show default | grep uplink") },

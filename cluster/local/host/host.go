@@ -17,6 +17,9 @@ import (
 const probe = `set -e
 test -c /dev/net/tun || { echo "there is no /dev/net/tun"; exit 1; }
 test -w /sys/fs/cgroup/cgroup.procs || test -w /sys/fs/cgroup/memory/cgroup.procs || { echo "cgroups are read-only"; exit 1; }
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/steading
+mkdir -p "$cache"
+test "$(stat -f -c %T "$cache")" != overlayfs || { echo "$cache is on overlayfs, where containerd cannot keep images"; exit 1; }
 unshare --mount --net --pid --fork --mount-proc true`
 
 // CanRunContainers returns nil if make up runs real containers here without being asked, and otherwise the reason.

@@ -35,6 +35,8 @@ func (p *Platform) StartPage(ctx context.Context) error {
 			return err
 		}
 	}
+	ctx, cancel := context.WithTimeout(ctx, providerReady)
+	defer cancel()
 	return p.run(ctx, local.Component{
 		Name: page, Path: plugin, Args: []string{"ui", "--no-browser", "--port=" + strconv.Itoa(p.pagePort)},
 		Env:   []string{"KUBECONFIG=" + p.Plane.Kubeconfig()},

@@ -33,7 +33,12 @@ func (c *loadCommand) Run(ctx context.Context, s *state) error {
 	if err != nil {
 		return fmt.Errorf("cannot read image %s: %w", c.Image, err)
 	}
-	to, err := name.NewTag(report.Registry + "/loaded/" + strings.TrimPrefix(from.RepositoryStr(), "library/") + ":" + from.TagStr())
+	digest, err := image.Digest()
+	if err != nil {
+		return fmt.Errorf("cannot read image %s: %w", c.Image, err)
+	}
+	// A rebuilt image gets a new tag. Under the old one, the node would go on using its cached copy.
+	to, err := name.NewTag(fmt.Sprintf("%s/loaded/%s:%s-%.8s", report.Registry, strings.TrimPrefix(from.RepositoryStr(), "library/"), from.TagStr(), digest.Hex))
 	if err != nil {
 		return err
 	}

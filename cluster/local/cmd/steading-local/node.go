@@ -17,11 +17,11 @@ func chooseNode(ctx context.Context, wanted local.Node, progress func(string)) (
 		return wanted, "NODE=kwok asks for it", nil
 	}
 	if wanted == local.NodeContainerd {
-		return wanted, "", local.CanRunNode(ctx, progress)
+		return wanted, "", local.CanRunExamples(ctx, progress)
 	}
 	obstacle := host.CanRunContainers(ctx)
 	if obstacle == nil {
-		obstacle = local.CanRunNode(ctx, progress)
+		obstacle = local.CanRunExamples(ctx, progress)
 	}
 	if obstacle == nil {
 		return local.NodeContainerd, "", nil

@@ -198,6 +198,9 @@ func (s *supervisor) startOrUpdate(ctx context.Context, wanted local.Node) error
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.platform = p
+	if err != nil && wanted == autoNode && node == local.NodeContainerd {
+		return fmt.Errorf("%w; if this machine cannot run containers, `make up NODE=kwok` simulates them", err)
+	}
 	return err
 }
 
