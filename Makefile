@@ -150,6 +150,7 @@ test-long: tools ## Run the long tests: every seed of faults, real Argo CD, upgr
 	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestThroughTheProvider ./test/process
 	@$(RUN_TESTS) upgrade $(TESTFLAGS) -rollback
 	$(GO) test -timeout 60m -tags 'node long' -count=1 ./providers/backup/recipe/servers
+	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestPage ./test/kubectl/scale
 	$(MAKE) test-previews
 	$(GO) run ./test/mutants/cmd
 

@@ -66,9 +66,11 @@ func (o options) run(cmd *cobra.Command, c *caller.Caller) error {
 			return fmt.Errorf("cannot write a start page for the browser: %w: use --no-browser", err)
 		}
 		defer os.Remove(path) //nolint:errcheck // The secret in it ends with this process.
+		// A sandboxed browser cannot read the file, and the opener does not notice.
+		_, _ = fmt.Fprintln(cmd.ErrOrStderr(), "If no page opens, paste the address into your browser.")
 		go func() {
 			if err := openBrowser(ctx, path); err != nil {
-				_, _ = fmt.Fprintf(cmd.ErrOrStderr(), "Cannot start a browser (%v): open the address yourself.\n", err)
+				_, _ = fmt.Fprintf(cmd.ErrOrStderr(), "Cannot start a browser: %v\n", err)
 			}
 		}()
 	}

@@ -1,0 +1,60 @@
+//go:build long && node
+
+package scale
+
+import (
+	"context"
+	"slices"
+	"strconv"
+	"testing"
+	"time"
+
+	"github.com/prometheus/procfs"
+
+	"github.com/steading-dev/steading/test/browser"
+)
+
+// TestPage times the way from the command's start to the list on a running browser's screen. It judges the command's memory, but only
+// logs the times, since other tests share the machine.
+func TestPage(t *testing.T) {
+	b := browser.Start(t)
+	b.Screen(t, 1280, 800, "light")
+	var times []time.Duration
+	var peak uint64
+	for range 11 {
+		sight, memory := visit(t, b)
+		times, peak = append(times, sight.Round(time.Millisecond)), max(peak, memory)
+	}
+	slices.Sort(times)
+	t.Logf("first sight: fastest %s, median %s, slowest %s; peak memory %.1f MiB", times[0], times[len(times)/2], times[len(times)-1], float64(peak)/(1<<20))
+	if peak > 50<<20 {
+		t.Error("the command needs more than 50 MiB")
+	}
+}
+
+// visit starts the command, opens the list, filters it and opens an environment. The memory is the peak resident size, in bytes.
+func visit(t *testing.T, b *browser.Browser) (sight time.Duration, memory uint64) {
+	t.Helper()
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	began, cmd := time.Now(), user.Command(ctx, "ui", "--no-browser")
+	b.Open(t, browser.Serve(t, cmd)+"environments")
+	b.See(t, ".pages", "1–100 of "+strconv.Itoa(environments))
+	b.Wait(t, `performance.getEntriesByName("first-contentful-paint").length`)
+	sight = time.Since(began)
+
+	b.Type(t, "/503")
+	b.Wait(t, `document.querySelectorAll(".row").length == 1`)
+	b.Type(t, "\r\r")
+	b.See(t, "[data-stream=live] h1", "team3/env-503")
+
+	process, err := procfs.NewProc(cmd.Process.Pid)
+	if err != nil {
+		t.Fatal(err)
+	}
+	status, err := process.NewStatus()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return sight, status.VmHWM
+}
