@@ -126,7 +126,8 @@ func (m mariaDB) Restore(ctx context.Context, r io.Reader) error {
 	if err := m.load(ctx, tables); err != nil {
 		return fmt.Errorf("the old databases are dropped, and the new ones are incomplete: %w", err)
 	}
-	if _, err := m.sql(ctx, rootProxy.ReplaceAllString(grantedPassword.ReplaceAllString(users, "$1"), "")); err != nil {
+	users = rootProxy.ReplaceAllString(grantedPassword.ReplaceAllString(users, "$1"), "")
+	if _, err := m.sql(ctx, tolerateStaleGrants(users)); err != nil {
 		return fmt.Errorf("the tables are restored, and users and views are incomplete: %w", err)
 	}
 	if err := m.target.run(ctx, tables.views(), nil, m.client()...); err != nil {

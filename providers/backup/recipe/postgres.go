@@ -138,6 +138,9 @@ func (p *postgres) Restore(ctx context.Context, r io.Reader) error {
 	if _, err := p.sql(ctx, p.database, createScratch); err != nil {
 		return err
 	}
+	if err := p.unsubscribe(ctx); err != nil {
+		return fmt.Errorf("cannot drop the old subscriptions: %w", err)
+	}
 	kept, err := p.sql(ctx, scratchDatabase, emptyServer)
 	if err != nil {
 		return fmt.Errorf("cannot drop the old databases and roles: %w", err)
@@ -156,6 +159,27 @@ func (p *postgres) Restore(ctx context.Context, r io.Reader) error {
 	}
 	_, err = p.sql(ctx, names[0], `DROP DATABASE :"scratch" WITH (FORCE)`)
 	return err
+}
+
+// dropSubscriptions leaves their slots to the publishers, which may be out of reach.
+const dropSubscriptions = `
+SELECT format('ALTER SUBSCRIPTION %I DISABLE', subname), format('ALTER SUBSCRIPTION %I SET (slot_name = NONE)', subname),
+	format('DROP SUBSCRIPTION %I', subname)
+FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE datname = current_database() \gexec
+`
+
+// unsubscribe ends logical replication, since a database with a subscription cannot be dropped.
+func (p *postgres) unsubscribe(ctx context.Context) error {
+	names, err := p.sql(ctx, scratchDatabase, "SELECT datname FROM pg_database WHERE oid IN (SELECT subdbid FROM pg_subscription)")
+	if err != nil {
+		return err
+	}
+	for _, name := range names {
+		if _, err := p.sql(ctx, name, dropSubscriptions); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // withoutRoles takes the lines out of pg_dumpall's script that create these roles and set their passwords and attributes. The

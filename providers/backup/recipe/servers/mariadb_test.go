@@ -18,6 +18,8 @@ const mariaDBState = "CHECKSUM TABLE noise, annex.items, `Bestellungen 注文` E
 	SHOW CREATE TABLE annex.items; SHOW CREATE VIEW annex.ids; SHOW CREATE FUNCTION twice; SHOW CREATE EVENT nightly;
 	SELECT TRIM(action_statement) FROM information_schema.triggers WHERE trigger_schema = 'shop';
 	SELECT user, host FROM mysql.global_priv ORDER BY 1, 2; SELECT * FROM mysql.roles_mapping ORDER BY 1, 2, 3;
+	SELECT * FROM information_schema.table_privileges WHERE table_name = 'narrowed' ORDER BY privilege_type;
+	SELECT * FROM information_schema.column_privileges WHERE table_name = 'narrowed' AND column_name <> 'dropped';
 	SHOW GRANTS FOR 'Jürgen'@'%'; SHOW GRANTS FOR reader; SELECT @@global.max_allowed_packet`
 
 func TestMariaDB(t *testing.T) {

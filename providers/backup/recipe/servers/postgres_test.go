@@ -19,6 +19,8 @@ func TestPostgres(t *testing.T) {
 	from, to := newComponent(d, stores.Postgres, old.Host, old.Env...), newComponent(d, stores.Postgres, fresh.Host, fresh.Env...)
 	old.SQL(t, "app", read(t, "testdata/postgres.sql"))
 	fresh.SQL(t, "app", "CREATE ROLE later; CREATE DATABASE later OWNER later; CREATE TABLE later ()")
+	// A database with a subscription cannot be dropped.
+	fresh.SQL(t, "later", "CREATE SUBSCRIPTION feed CONNECTION 'dbname=none' PUBLICATION news WITH (connect = false)")
 	b := from.dump(t)
 
 	t.Run("age and pg_restore open it", func(t *testing.T) {

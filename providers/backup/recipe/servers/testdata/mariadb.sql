@@ -27,3 +27,12 @@ CREATE DEFINER = 'Jürgen'@'%' VIEW annex.more_ids AS SELECT id FROM annex.ids;
 CREATE FUNCTION twice(n INT) RETURNS INT DETERMINISTIC RETURN n /* a comment */ * 2;
 CREATE TRIGGER priced BEFORE INSERT ON `Bestellungen 注文` FOR EACH ROW SET NEW.price = 1;
 CREATE EVENT nightly ON SCHEDULE EVERY 1 DAY STARTS '2037-01-01' DO DELETE FROM noise;
+
+-- Grants outlive their tables and columns.
+CREATE USER veteran;
+CREATE TABLE dropped (id INT);
+CREATE TABLE narrowed (`a, (b); ``c` INT, dropped INT);
+GRANT SELECT ON dropped TO veteran;
+GRANT DELETE, SHOW VIEW, SELECT (`a, (b); ``c`, dropped), UPDATE (dropped) ON narrowed TO veteran WITH GRANT OPTION;
+DROP TABLE dropped;
+ALTER TABLE narrowed DROP COLUMN dropped;
