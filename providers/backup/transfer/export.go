@@ -26,10 +26,9 @@ import (
 const maxClaims = 512 << 10
 
 func (t *transfers) setupExports(mgr manager.Manager) error {
-	unfinished := kit.Matching(t.client, func(e *v1alpha1.TenantExport, _ client.Object) bool { return !e.Status.Phase.Final() })
 	return kit.Controller[*v1alpha1.TenantExport]{
 		Name:    "export",
-		Watches: []source.Source{holders(mgr, v1alpha1.TenantExportKind), kit.Watch(mgr, &runtimev1.Task{}, unfinished, kit.Gone())},
+		Watches: []source.Source{holders(mgr, v1alpha1.TenantExportKind), t.vacancies(mgr)},
 		Reconciler: reconcile.Func(func(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 			export := &v1alpha1.TenantExport{}
 			return t.drive(ctx, req, export, func(ctx context.Context) (time.Duration, error) { return t.advanceExport(ctx, req, export) })

@@ -60,7 +60,7 @@ func (r *run) queued(ctx context.Context, from client.Reader) (bool, error) {
 	}
 	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, r.client, r.holder)
 	if err == nil && r.kind == v1alpha1.TenantExportKind && (exports >= config.MaxConcurrent || own >= max(1, config.MaxConcurrent-1)) {
-		r.wait(fmt.Sprintf("waiting for its turn: the platform runs %d exports at a time", config.MaxConcurrent))
+		r.wait(fmt.Sprintf("%s: the platform runs %d exports at a time", waitingForTurn, config.MaxConcurrent))
 		return true, nil
 	}
 	return false, client.IgnoreNotFound(err)
