@@ -79,7 +79,7 @@ func (r *run) beginAttempt(ctx context.Context, expected []runtimev1.StoreRefere
 		Spec: runtimev1.TaskSpec{ForProvider: runtimev1.TaskParameters{
 			Identity: of.Identity, Claim: of.Claim, Context: of.Context, Holder: r.holder.GetUID(), Purpose: r.purpose(),
 			RenewedUntil: metav1.NewTime(r.now.Add(lease)), UnitImage: r.catalog.Config.UnitImage, StorePort: r.catalog.Port(),
-			Declared: map[string][]steading.Store{}, Expected: expected,
+			StoreNetworks: r.catalog.Config.Destination.UnitNetworks, Declared: map[string][]steading.Store{}, Expected: expected,
 		}},
 	}
 	for _, c := range r.claim.Spec.Components {

@@ -45,6 +45,33 @@ func Egress(apiServerPorts ...uint16) []networkingv1.NetworkPolicyEgressRule {
 	return []networkingv1.NetworkPolicyEgressRule{{To: peers}, {Ports: ports}}
 }
 
+// Within returns the peers of [Egress] that are in these networks, or all of them if no network is given.
+func Within(cidrs []string) ([]networkingv1.NetworkPolicyPeer, error) {
+	if len(cidrs) == 0 {
+		return Egress()[0].To, nil
+	}
+	var common []string
+	for _, cidr := range cidrs {
+		given, err := netip.ParsePrefix(cidr)
+		if err != nil {
+			return nil, err
+		}
+		for _, network := range openNetworks() {
+			switch open := netip.MustParsePrefix(network); {
+			case !open.Overlaps(given):
+			case open.Bits() > given.Bits():
+				common = append(common, network)
+			default:
+				common = append(common, given.Masked().String())
+			}
+		}
+	}
+	if len(common) == 0 { // A rule without peers would allow every address.
+		return nil, fmt.Errorf("%v has only link-local addresses and metadata services, which pods may not reach", cidrs)
+	}
+	return blocks(common), nil
+}
+
 func port(protocol corev1.Protocol, number uint16) networkingv1.NetworkPolicyPort {
 	return networkingv1.NetworkPolicyPort{Protocol: &protocol, Port: new(intstr.FromInt32(int32(number)))}
 }

@@ -97,7 +97,7 @@ func (e *external) startStep(ctx context.Context, all workloads) error {
 		err = e.deployer.Get(ctx, client.ObjectKeyFromObject(copied), copied)
 	}
 	if err == nil && e.boundary.Network != nil && e.boundary.Network.Isolated {
-		err = client.IgnoreAlreadyExists(e.provider.Create(ctx, e.egress(copied)))
+		err = e.openEgress(ctx, copied)
 	}
 	if err == nil {
 		err = e.deployer.Create(ctx, job)
@@ -105,10 +105,13 @@ func (e *external) startStep(ctx context.Context, all workloads) error {
 	return errors.Wrap(err, "cannot start the step")
 }
 
-// egress lets a step's pod reach the object store's port. It allows the same addresses as for non-isolated environments, because those
-// of S3 services vary. The policy is garbage collected with the order.
-func (e *external) egress(order *corev1.Secret) *networkingv1.NetworkPolicy {
-	return &networkingv1.NetworkPolicy{
+// openEgress lets a step's pod reach the store. The policy is garbage collected with the order.
+func (e *external) openEgress(ctx context.Context, order *corev1.Secret) error {
+	peers, err := address.Within(e.want.StoreNetworks)
+	if err != nil {
+		return errors.Wrap(err, "an operator has to correct the destination's unitNetworks")
+	}
+	return client.IgnoreAlreadyExists(e.provider.Create(ctx, &networkingv1.NetworkPolicy{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: order.Namespace, Name: names.StepEgress(e.want.Step.ID),
 			OwnerReferences: []metav1.OwnerReference{{APIVersion: "v1", Kind: "Secret", Name: order.Name, UID: order.UID}},
@@ -117,10 +120,10 @@ func (e *external) egress(order *corev1.Secret) *networkingv1.NetworkPolicy {
 			PodSelector: metav1.LabelSelector{MatchLabels: map[string]string{names.LabelStep: e.want.Step.ID}},
 			PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeEgress},
 			Egress: []networkingv1.NetworkPolicyEgressRule{{
-				To: address.Egress()[0].To, Ports: []networkingv1.NetworkPolicyPort{{Port: new(intstr.FromInt32(e.want.StorePort))}},
+				To: peers, Ports: []networkingv1.NetworkPolicyPort{{Port: new(intstr.FromInt32(e.want.StorePort))}},
 			}},
 		},
-	}
+	}))
 }
 
 // follow notes the last report of a pod that has started.
