@@ -1,46 +1,52 @@
 package backups
 
 import (
-	"context"
-	"flag"
-	"regexp"
 	"strings"
-	"sync"
 	"testing"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/cluster/local/platform"
 	"github.com/steading-dev/steading/providers/backup/unit"
-	"github.com/steading-dev/steading/test/faults/proxy"
 	"github.com/steading-dev/steading/test/harness"
 )
 
-var killEvery = flag.Int("kill-every", 8, "kill a provider at every nth write that it loses")
+const storeNetwork = "192.0.2.0/24"
 
 func configure(t *testing.T, maxPause steading.Period, maxConcurrent int32) {
 	t.Helper()
 	config := &backupv1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: "default"}}
 	harness.Change(t, &suite, config, func(c *backupv1.ClusterProviderConfig) {
 		c.Spec.MaxPause, c.Spec.MaxConcurrent = maxPause, maxConcurrent
+		c.Spec.Destination.UnitNetworks = []string{storeNetwork}
 	})
 }
 
-// stall starts an export, and returns once the pod of its first dump is asked for.
+// stall starts an export, and returns once the pod of its first dump runs.
 func (w world) stall(t *testing.T, name string, e *steading.Environment) *backupv1.TenantExport {
 	t.Helper()
 	w.stalled.Store(e.Status.Namespace, unit.Dump)
 	export := NewExport(name, e)
 	suite.Create(t, export)
-	w.wantOrderWithoutKeys(t, e)
+	w.awaitStep(t, e.Status.Namespace)
 	return export
+}
+
+// awaitStep waits until a step's pod runs in an environment that is paused.
+func (w world) awaitStep(t *testing.T, namespace string) {
+	t.Helper()
+	task := &runtimev1.Task{ObjectMeta: inSystem(namespace)}
+	until(t, task, func() bool {
+		return task.Status.AtProvider.PausedAt != nil && task.GetCondition("Ready").Message == "running"
+	})
 }
 
 func (w world) pausesEnd(t *testing.T) {
@@ -48,14 +54,17 @@ func (w world) pausesEnd(t *testing.T) {
 	remove(t, w.stall(t, "deleted", e))
 	w.wantData(t, e, "one")
 
-	// What was copied before something ran does not count.
+	// An operator ends the pause while provider-runtime is down. What was copied until then does not count.
 	export := w.stall(t, "disturbed", e)
+	must(t, suite.Plane.Supervisor.Stop(platform.Provider))
 	harness.Change(t, &suite, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: e.Status.Namespace, Name: "pause-devops"}},
 		func(d *appsv1.Deployment) { d.Spec.Replicas = new(int32(1)) })
+	must(t, suite.Plane.Supervisor.Resume(t.Context(), platform.Provider))
 	until(t, export, func() bool { return export.Status.Environments[0].Attempts == 2 })
-	w.wantOrderWithoutKeys(t, e)
+	w.awaitStep(t, e.Status.Namespace)
 
-	// provider-backup dies, and its lease runs out.
+	// Both providers die, the lease runs out, and provider-runtime comes back alone.
+	must(t, suite.Plane.Supervisor.Stop(platform.Provider))
 	must(t, suite.Plane.Supervisor.Stop(platform.BackupProvider))
 	cfg, err := suite.Plane.ConfigFor("system:serviceaccount:steading-system:" + platform.BackupProvider)
 	must(t, err)
@@ -64,6 +73,7 @@ func (w world) pausesEnd(t *testing.T) {
 	task := &runtimev1.Task{ObjectMeta: inSystem("pause-dev")}
 	must(t, provider.Patch(t.Context(), task, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"forProvider":{"renewedUntil":"2020-01-01T00:00:00Z"}}}`))))
 	w.stalled.Delete(e.Status.Namespace)
+	must(t, suite.Plane.Supervisor.Resume(t.Context(), platform.Provider))
 	until(t, task, func() bool { return task.Status.AtProvider.Ended != nil && task.Status.AtProvider.PausedAt == nil })
 	until(t, e, func() bool { return e.Status.GetCondition(steading.ConditionPaused).Reason == steading.ReasonResumed })
 	must(t, suite.Plane.Supervisor.Resume(t.Context(), platform.BackupProvider))
@@ -104,62 +114,21 @@ func (w world) interruptedRestoreSavesAgain(t *testing.T) {
 		t.Errorf("the way back is %s, want %s", restore.Status.SafetyExport, intact)
 	}
 	saved := claim("twice", "saved", &steading.BackupSource{Export: intact + "-2", Environment: "dev"})
-	w.Run(t, saved, backupv1.Complete)
+	w.stalled.Store("twice-saved", unit.Restore)
+	suite.Create(t, saved)
+
+	// The unit dies halfway.
+	origin := &backupv1.Origin{ObjectMeta: inSystem("twice-saved")}
+	until(t, origin, func() bool { return strings.HasPrefix(origin.Status.AtProvider.Message, "restoring") })
+	w.awaitStep(t, "twice-saved")
+	until(t, saved, func() bool { return saved.Status.Namespace != "" })
+	w.write(t, saved, "half")
+	must(t, suite.Admin.DeleteAllOf(t.Context(), &corev1.Pod{}, client.InNamespace("twice-saved"), client.HasLabels{names.LabelStep}))
+	until(t, origin, func() bool { return origin.Status.AtProvider.Attempts == 2 })
+	if harness.Ready(harness.Get(t, &suite, saved)) {
+		t.Errorf("half a restore counts as done: %s", harness.Describe(saved))
+	}
+	w.stalled.Delete("twice-saved")
+	w.Await(t, saved, backupv1.Complete)
 	w.wantData(t, saved, "meanwhile")
-}
-
-// everyWriteIsLostOnce that records a step, after the step's work was done.
-func (w world) everyWriteIsLostOnce(t *testing.T) {
-	e := w.newEnvironment(t, "crash")
-	for _, provider := range []string{platform.Provider, platform.BackupProvider} {
-		loseWrites(t, provider)
-	}
-	export := NewExport("first", e)
-	w.Run(t, export, backupv1.Complete)
-	w.wantData(t, e, "one")
-	w.write(t, e, "two")
-	restore := NewRestore("undo", "first", e)
-	w.Run(t, restore, backupv1.Complete)
-	w.wantData(t, e, "one")
-	again := claim("crash", "again", &steading.BackupSource{Export: restore.Status.SafetyExport, Environment: "dev"})
-	w.Run(t, again, backupv1.Complete)
-	w.wantData(t, again, "two")
-}
-
-// loseWrites cuts every other write of a provider to the status of a Task, an export or a restore, until the test ends.
-func loseWrites(t *testing.T, provider string) {
-	t.Helper()
-	var mu sync.Mutex
-	var arm func()
-	lost := 0
-	recordsStep := func(r proxy.Request) bool {
-		// A reading begins again after a kill. If that were a write, its result would be the lost one each time.
-		return r.About("crash") && !r.About("reading the bundle") && regexp.MustCompile(`/(tasks|tenantexports|tenantrestores|origins)/.*/status`).MatchString(r.Path)
-	}
-	arm = func() {
-		fronts[provider].Arm(&proxy.Fault{Match: recordsStep, At: 2, Before: true, Cut: true, Do: func(proxy.Request) {
-			mu.Lock()
-			defer mu.Unlock()
-			if t.Context().Err() != nil {
-				return
-			}
-			arm()
-			if lost++; lost%*killEvery == 0 {
-				// Stopping and resuming skips the supervisor's backoff.
-				s := suite.Plane.Supervisor
-				if err := errors.Join(s.Kill(provider), s.Stop(provider), s.Resume(context.WithoutCancel(t.Context()), provider)); err != nil {
-					t.Error(err)
-				}
-			}
-		}})
-	}
-	arm()
-	t.Cleanup(func() {
-		mu.Lock()
-		defer mu.Unlock()
-		fronts[provider].Arm(nil)
-		if t.Logf("%s has lost %d writes, and was killed %d times", provider, lost, lost / *killEvery); lost < 20 {
-			t.Error("that is too few to show anything")
-		}
-	})
 }

@@ -42,6 +42,7 @@ func front(_, account, server string, ca []byte) (string, []byte, error) {
 func TestBackups(t *testing.T) {
 	w := newWorld(t, "early")
 	configure(t, "10m", 20)
+	t.Run("kills", w.providersDieAtEveryStep) // First, since a provider reconciles every environment when it starts.
 	t.Run("together", func(t *testing.T) {
 		for name, test := range map[string]func(*testing.T){
 			"round trip": w.roundTrip, "stopped": w.stoppedIsCopiedCold, "refusals": w.badBundlesAreRefused, "failure": w.failureSaysWhatIsOld,
@@ -56,7 +57,7 @@ func TestBackups(t *testing.T) {
 	})
 	t.Run("keys", w.keysRotate)
 	t.Run("pauses", w.pausesEnd)
-	t.Run("crashes", w.everyWriteIsLostOnce)
+	t.Run("secrecy", w.ownerLearnsNothing)
 
 	table := power.ReadTable(t, "../security/testdata/power.yaml")
 	accounts := []string{platform.Provider, platform.BackupProvider}

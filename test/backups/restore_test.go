@@ -3,8 +3,6 @@ package backups
 import (
 	"bytes"
 	"cmp"
-	"context"
-	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -12,9 +10,9 @@ import (
 	"testing"
 
 	"filippo.io/age"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -43,7 +41,7 @@ func (w world) roundTrip(t *testing.T) {
 	})
 	vacuum := &batchv1.CronJob{ObjectMeta: metav1.ObjectMeta{Namespace: e.Status.Namespace, Name: "vacuum"}}
 	until(t, vacuum, func() bool { return *vacuum.Spec.Suspend })
-	w.wantOrderWithoutKeys(t, e)
+	w.awaitStep(t, e.Status.Namespace)
 	second := NewExport("second", e)
 	suite.Create(t, second)
 	until(t, second, func() bool { return strings.Contains(second.Status.Message, "waiting for TenantExport all") })
@@ -82,34 +80,21 @@ func (w world) roundTrip(t *testing.T) {
 	w.wantData(t, again, "two")
 }
 
-// wantOrderWithoutKeys reads what the pod of a stalled dump has.
-func (w world) wantOrderWithoutKeys(t *testing.T, e *steading.Environment) {
-	t.Helper()
-	harness.Eventually(t, "the order of a dump", func(ctx context.Context) error {
-		l := &corev1.SecretList{}
-		if err := suite.Admin.List(ctx, l, client.InNamespace(e.Status.Namespace), client.HasLabels{names.LabelStep}); err != nil || len(l.Items) == 0 {
-			return cmp.Or(err, errors.New("there is none"))
-		}
-		order, err := unit.ParseOrder(l.Items[0].Data[names.OrderKey])
-		if order.Action != unit.Dump {
-			return cmp.Or(err, errors.New("it is another"))
-		}
-		text, err := json.Marshal(order)
-		for _, secret := range []string{w.SecretAccessKey, "AGE-SECRET-KEY", "fileKey"} {
-			if bytes.Contains(text, []byte(secret)) {
-				t.Errorf("the order has %s", secret)
-			}
-		}
-		return err
-	})
-}
-
 func (w world) dataMovesBetweenClusters(t *testing.T) {
 	near := w.newEnvironment(t, "move")
 	far := w.onContext(t, "move")
 	export := NewExport("both", near)
 	export.Spec.Environments = nil
-	w.Run(t, export, backupv1.Complete)
+	w.stalled.Store(far.Status.Namespace, unit.Dump)
+	suite.Create(t, export)
+	w.awaitStep(t, far.Status.Namespace)
+	step, policy := harness.Get(t, &suite, &runtimev1.Task{ObjectMeta: inSystem("move-far")}).Spec.ForProvider.Step, &networkingv1.NetworkPolicy{}
+	must(t, suite.EdgeClient(t).Get(t.Context(), client.ObjectKey{Namespace: far.Status.Namespace, Name: names.StepEgress(step.ID)}, policy))
+	if rule := policy.Spec.Egress[0]; len(rule.To) != 1 || rule.To[0].IPBlock.CIDR != storeNetwork || !strings.HasSuffix(w.Endpoint, ":"+rule.Ports[0].Port.String()) {
+		t.Errorf("the step of an isolated environment may reach %v", rule)
+	}
+	w.stalled.Delete(far.Status.Namespace)
+	w.Await(t, export, backupv1.Complete)
 	w.wantData(t, far, "far")
 	restore := NewRestore("over", "both", far)
 	restore.Spec.From.Environment = near.Name

@@ -49,9 +49,15 @@ spec:
   jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: db, image: db}]}}}}
 `
 
+const (
+	// private begins all data of environments, so that a leak can be found.
+	private  = "for the owner only: "
+	password = "hunter2hunter2"
+)
+
 type world struct {
 	Destination
-	*player
+	*players
 }
 
 func must(t *testing.T, err error) {
@@ -64,7 +70,7 @@ func must(t *testing.T, err error) {
 // newWorld also expects that an export waits while there is no destination, and goes on once there is.
 func newWorld(t *testing.T, tenant string) world {
 	t.Helper()
-	w := world{Destination{suite: &suite}, &player{dir: t.TempDir()}}
+	w := world{Destination{suite: &suite}, &players{dir: t.TempDir()}}
 	w.playOn(t, suite.Admin)
 	w.playOn(t, suite.EdgeClient(t))
 	offerDatabase(t)
@@ -113,7 +119,7 @@ func claim(tenant, name string, from *steading.BackupSource) *steading.Environme
 
 func values(tenant string) (*corev1.Secret, *corev1.ConfigMap) {
 	m := metav1.ObjectMeta{Namespace: names.TenantNamespace(tenant), Name: "db"}
-	return &corev1.Secret{ObjectMeta: m, StringData: map[string]string{"values.yaml": "password: hunter2hunter2"}},
+	return &corev1.Secret{ObjectMeta: m, StringData: map[string]string{"values.yaml": "password: " + password}},
 		&corev1.ConfigMap{ObjectMeta: m, Data: map[string]string{"values.yaml": "a: b"}}
 }
 
@@ -152,7 +158,7 @@ func (w world) files(t *testing.T, e *steading.Environment) (all []string) {
 	t.Helper()
 	tenant, _ := names.TenantOf(e.Namespace)
 	for _, name := range []string{names.HomeClaim(tenant), "data-" + tenant + "-db-0"}[:1+len(e.Spec.Components)] {
-		dir, err := w.volume(t.Context(), w.clusterOf(t, e), e.Status.Namespace, name)
+		dir, err := Player{Cluster: w.clusterOf(t, e), Dir: w.dir}.Volume(t.Context(), e.Status.Namespace, name)
 		must(t, err)
 		all = append(all, filepath.Join(dir, "file"))
 	}
@@ -162,7 +168,7 @@ func (w world) files(t *testing.T, e *steading.Environment) (all []string) {
 func (w world) write(t *testing.T, e *steading.Environment, text string) {
 	t.Helper()
 	for i, file := range w.files(t, e) {
-		must(t, os.WriteFile(file, fmt.Append(nil, text, i), 0o600))
+		must(t, os.WriteFile(file, fmt.Append(nil, private, text, i), 0o600))
 	}
 }
 
@@ -170,7 +176,7 @@ func (w world) wantData(t *testing.T, e *steading.Environment, text string) {
 	t.Helper()
 	w.AwaitResumed(t, e)
 	for i, file := range w.files(t, e) {
-		if have, err := os.ReadFile(file); string(have) != fmt.Sprint(text, i) {
+		if have, err := os.ReadFile(file); string(have) != fmt.Sprint(private, text, i) {
 			t.Fatalf("store %d of %s has %q (%v), want %q", i, e.Name, have, err, text)
 		}
 	}

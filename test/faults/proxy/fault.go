@@ -48,6 +48,9 @@ type Request struct {
 
 func (r Request) String() string { return r.Method + " " + r.Path + " by " + r.User }
 
+// Body of the request.
+func (r Request) Body() []byte { return r.body }
+
 // About reports whether the path or the body of the request has this word.
 func (r Request) About(word string) bool {
 	return strings.Contains(r.Path, word) || bytes.Contains(r.body, []byte(word))

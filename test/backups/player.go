@@ -1,0 +1,111 @@
+package backups
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/backup/unit"
+)
+
+// A Player runs the pods of steps in this process, with the order in their Secret and a folder for each volume.
+type Player struct {
+	Cluster client.Client
+	// Dir holds the volumes.
+	Dir string
+	// Before is called before each step that touches data, which waits while it returns an error. Optional.
+	Before func(Step) error
+}
+
+// A Step is a pod that is about to be played.
+type Step struct {
+	Pod         *corev1.Pod
+	Order       unit.Order
+	VolumeClaim string
+	// Beside are all pods of its namespace.
+	Beside []corev1.Pod
+}
+
+// Start plays the cluster's steps until stop is called.
+func (p Player) Start(ctx context.Context) (stop func(), _ error) {
+	// KWOK would end the pods of Jobs at once.
+	err := p.Cluster.Delete(ctx, &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": "kwok.x-k8s.io/v1alpha1", "kind": "Stage", "metadata": map[string]any{"name": "pod-complete"},
+	}})
+	if client.IgnoreNotFound(err) != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	stopped := make(chan struct{})
+	go func() {
+		defer close(stopped)
+		for played := map[types.UID]bool{}; ctx.Err() == nil; time.Sleep(200 * time.Millisecond) {
+			l := &corev1.PodList{}
+			_ = p.Cluster.List(ctx, l, client.HasLabels{names.LabelStep}) // The next round tries again.
+			for _, pod := range l.Items {
+				if pod.Status.Phase == corev1.PodRunning && !played[pod.UID] {
+					played[pod.UID] = p.play(ctx, &pod) == nil
+				}
+			}
+		}
+	}()
+	return func() { cancel(); <-stopped }, nil
+}
+
+// Volume returns the folder of a volume claim. A new claim of the same name gets an empty one.
+func (p Player) Volume(ctx context.Context, namespace, name string) (string, error) {
+	claim := &corev1.PersistentVolumeClaim{}
+	if err := p.Cluster.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, claim); err != nil {
+		return "", err
+	}
+	dir := filepath.Join(p.Dir, string(claim.UID))
+	return dir, os.MkdirAll(dir, 0o750)
+}
+
+func (p Player) play(ctx context.Context, pod *corev1.Pod) error {
+	s, err := p.read(ctx, pod)
+	if err == nil && p.Before != nil && s.Order.Action != unit.Reach {
+		err = p.Before(s)
+	}
+	if err != nil {
+		return err
+	}
+	u := &unit.Unit{Order: s.Order, Env: []string{"PATH=/usr/bin:/bin", "DATA=" + s.Order.Dir}, Patience: 10 * time.Second}
+	report := u.Run(ctx)
+	line, err := json.Marshal(report)
+	patch, end := client.MergeFrom(pod.DeepCopy()), &corev1.ContainerStateTerminated{Message: string(line)}
+	pod.Status.Phase, pod.Status.ContainerStatuses[0].State = corev1.PodSucceeded, corev1.ContainerState{Terminated: end}
+	if !report.Done {
+		pod.Status.Phase, end.ExitCode = corev1.PodFailed, 1
+	}
+	return cmp.Or(err, p.Cluster.Status().Patch(ctx, pod, patch))
+}
+
+func (p Player) read(ctx context.Context, pod *corev1.Pod) (Step, error) {
+	secret, beside := &corev1.Secret{}, &corev1.PodList{}
+	// The order is deleted before a hold is lifted, so it is read last.
+	err := cmp.Or(p.Cluster.List(ctx, beside, client.InNamespace(pod.Namespace)),
+		p.Cluster.Get(ctx, client.ObjectKey{Namespace: pod.Namespace, Name: pod.Spec.Volumes[0].Secret.SecretName}, secret))
+	if err != nil {
+		return Step{}, err
+	}
+	s := Step{Pod: pod, Beside: beside.Items}
+	if s.Order, err = unit.ParseOrder(secret.Data[names.OrderKey]); err != nil || s.Order.Action == unit.Reach {
+		return s, err
+	}
+	s.VolumeClaim = "data-" + s.Order.Host + "-0"
+	if s.Order.Host == "" {
+		s.VolumeClaim = pod.Spec.Volumes[len(pod.Spec.Volumes)-1].PersistentVolumeClaim.ClaimName
+	}
+	s.Order.Dir, err = p.Volume(ctx, pod.Namespace, s.VolumeClaim)
+	return s, err
+}
