@@ -27,7 +27,7 @@ import (
 )
 
 type options struct {
-	Only    string         `enum:",environments,runners,engines,backups" default:"" help:"Measure only the environments, the runners, the engines or the backups, and leave what was measured of the others as it is."`
+	Only    string         `enum:",environments,runners,engines,backups,night" default:"" help:"Measure only the environments, the runners, the engines, the backups or a night of backups, and leave what was measured of the others as it is."`
 	Rounds  int            `default:"20" help:"Rounds of each latency."`
 	Idle    []int          `default:"0,100" help:"How many idle environments there are while one at a time is measured, a step each, rising."`
 	Large   bool           `help:"Measure with 1,000 idle environments too."`
@@ -35,6 +35,7 @@ type options struct {
 	Runners runnersOptions `embed:""`
 	Engines enginesOptions `embed:""`
 	Backups backupsOptions `embed:""`
+	Night   nightOptions   `embed:""`
 	Out     string         `default:"docs/benchmarks.json" help:"File to write what was measured to."`
 }
 
@@ -48,6 +49,7 @@ const (
 	onlyRunners      = "runners"
 	onlyEngines      = "engines"
 	onlyBackups      = "backups"
+	onlyNight        = "night"
 )
 
 func main() {
@@ -80,10 +82,15 @@ func (o *options) run(ctx context.Context) error {
 			return err
 		}
 	}
-	if o.Only == onlyEngines || o.Only == onlyBackups {
+	if o.Only == "" || o.Only == onlyNight {
+		if before.Night, err = o.Night.measure(ctx); err != nil {
+			return err
+		}
+	}
+	if o.Only == onlyEngines || o.Only == onlyBackups || o.Only == onlyNight {
 		return before.Write(o.Out)
 	}
-	r := &figures.Run{Runners: before.Runners, Engines: before.Engines, Backups: before.Backups}
+	r := &figures.Run{Runners: before.Runners, Engines: before.Engines, Backups: before.Backups, Night: before.Night}
 	if o.Only == onlyRunners {
 		r = before
 	} else {

@@ -34,6 +34,8 @@ type Run struct {
 
 	// Runners is what was measured of runner pools.
 	Runners *Runners `json:"runners,omitempty"`
+	// Night is what was measured of scheduled backups.
+	Night *Night `json:"night,omitempty"`
 	// Backups is what was measured of the unit.
 	Backups *Backups `json:"backups,omitempty"`
 	// Engines is what was measured of provider-engine.

@@ -33,6 +33,7 @@ func (r *Run) Markdown(w io.Writer) error {
 	}
 	r.Runners.details(t)
 	r.Backups.details(t)
+	r.Night.details(t)
 	r.Engines.details(t)
 	_, err := io.WriteString(w, t.String())
 	return err

@@ -1,0 +1,38 @@
+package figures
+
+import (
+	"fmt"
+	"strings"
+)
+
+// A Night is the scheduled backup of many environments that are due at the same minute.
+type Night struct {
+	Circumstances
+	Environments int `json:"environments"`
+	// Seconds from that minute until all bundles are verified and all environments have resumed.
+	Seconds float64 `json:"seconds"`
+	// MedianPause and LongestPause are the seconds that the exports report.
+	MedianPause  int64 `json:"medianPause"`
+	LongestPause int64 `json:"longestPause"`
+	// Backup, Runtime and Crossplane are the requests of each for one environment, watches aside. Runtime includes the deployer's.
+	Backup     float64 `json:"backupRequests"`
+	Runtime    float64 `json:"runtimeRequests"`
+	Crossplane float64 `json:"crossplaneRequests"`
+	// ProviderMiB is provider-backup's memory at the end.
+	ProviderMiB float64 `json:"providerMiB"`
+}
+
+func (n *Night) details(t *strings.Builder) {
+	if n == nil {
+		return
+	}
+	fmt.Fprintf(t, "\n## Scheduled backups of %d environments\n\n", n.Environments)
+	t.WriteString("All are due at the same minute, and four run at a time. Each has a home with 1 MiB, and its pods are simulated: this is the\n" +
+		"platform's own cost. Requests leave out watches and Kubernetes' controllers. `BENCHFLAGS=--only=night` measures it.\n\n| what | measured |\n|---|---|\n")
+	fmt.Fprintf(t, "| until all are verified and have resumed | %.0f s |\n", n.Seconds)
+	fmt.Fprintf(t, "| pause of one environment | median %d s, at most %d s |\n", n.MedianPause, n.LongestPause)
+	fmt.Fprintf(t, "| API requests for each environment | %.0f (provider-backup %.0f, provider-runtime %.0f, Crossplane %.0f) |\n",
+		n.Backup+n.Runtime+n.Crossplane, n.Backup, n.Runtime, n.Crossplane)
+	fmt.Fprintf(t, "| memory of provider-backup at the end | %.0f MiB |\n", n.ProviderMiB)
+	n.circumstances(t, "1")
+}
