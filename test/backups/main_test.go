@@ -47,7 +47,7 @@ func TestBackups(t *testing.T) {
 		for name, test := range map[string]func(*testing.T){
 			"round trip": w.roundTrip, "stopped": w.stoppedIsCopiedCold, "refusals": w.badBundlesAreRefused, "failure": w.failureSaysWhatIsOld,
 			"adoption": w.operatorAdoptsBundles, "schedule": w.scheduleAndRetention, "mistakes": w.mistakesAreExplained, "context": w.dataMovesBetweenClusters,
-			"interrupted": w.interruptedRestoreSavesAgain,
+			"interrupted": w.interruptedRestoreSavesAgain, "warning": ignoredScheduleIsReported,
 		} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()

@@ -2,12 +2,16 @@ package backups
 
 import (
 	"cmp"
+	"context"
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"filippo.io/age"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -59,4 +63,17 @@ func (w world) scheduleAndRetention(t *testing.T) {
 	again := claim("night", "dev", &steading.BackupSource{})
 	w.Run(t, again, backupv1.Complete, "in export dev-20")
 	w.wantData(t, again, "one")
+}
+
+func ignoredScheduleIsReported(t *testing.T) {
+	e := claim("early", "dev", nil)
+	harness.Change(t, &suite, e, func(e *steading.Environment) { e.Spec.Backup = &steading.EnvironmentBackup{Schedule: "@daily"} })
+	harness.Eventually(t, "a warning on the claim", func(ctx context.Context) error {
+		l := &corev1.EventList{}
+		err := suite.Admin.List(ctx, l, client.InNamespace(e.Namespace), client.MatchingFields{"reason": string(steading.ReasonScheduleRefused)})
+		if len(l.Items) == 0 || !strings.Contains(l.Items[0].Message, "set spec.backup of the Tenant") {
+			return cmp.Or(err, errors.New("there is none"))
+		}
+		return nil
+	})
 }

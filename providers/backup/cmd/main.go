@@ -27,7 +27,7 @@ var provider = program.Provider{
 	Written:      map[string][]string{v1alpha1.BackupScheduleKind: {v1alpha1.TenantExportKind}},
 	Setup: func(mgr manager.Manager, o kit.Options) error {
 		catalogs := &catalog.Catalogs{Client: mgr.GetClient()}
-		return errors.Join(catalogs.Setup(mgr, o), transfer.Setup(mgr, o, catalogs), schedule.Setup(mgr, o, catalogs))
+		return errors.Join(catalogs.Setup(mgr, o), transfer.Setup(mgr, o, catalogs), schedule.Setup(mgr, o, catalogs), schedule.SetupWarnings(mgr, o))
 	},
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/policy"
+	"github.com/steading-dev/steading/providers/backup/transfer"
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
@@ -133,6 +134,9 @@ func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []reco
 		return s.Due(slices.MaxFunc(times, time.Time.Compare), p.now, p.settings.Window.Duration())
 	}
 	scheduled := newest(func(r record) bool { return r.Scheduled })
+	if scheduled != nil && scheduled.Reason == transfer.ReasonNotOnKubernetes {
+		return // One export has said so, and each further one would fail too.
+	}
 	due, busy := dueAfter(scheduled), scheduled != nil && !scheduled.Phase.Final()
 	if !due.At.IsZero() && !busy {
 		p.due[c.Name] = due.At

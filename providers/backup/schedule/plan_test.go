@@ -41,6 +41,9 @@ func byHand(e *v1alpha1.EnvironmentExport)      { e.Scheduled = false }
 func unread(e *v1alpha1.EnvironmentExport)      { e.VerifiedAt = nil }
 func predecessor(e *v1alpha1.EnvironmentExport) { e.UID = "earlier" }
 func small(e *v1alpha1.EnvironmentExport)       { e.Size = 10 }
+func onMachine(e *v1alpha1.EnvironmentExport) {
+	e.Phase, e.Reason, e.VerifiedAt = v1alpha1.Skipped, "NotOnKubernetes", nil
+}
 func dumped(e *v1alpha1.EnvironmentExport) {
 	e.Stores = []v1alpha1.StoreProgress{{StoreReference: runtimev1.StoreReference{Kind: stores.Postgres}}}
 }
@@ -61,6 +64,7 @@ func TestWhatIsDue(t *testing.T) {
 		"whatever a namesake had":           {now: at(2, 3), exports: exports{nightly(2, predecessor)}, due: at(2, 2)},
 		"a failure is reported":             {now: at(2, 3), exports: exports{nightly(2, failed)}, problem: steading.ReasonExportFailed},
 		"an export by hand clears it":       {now: at(3, 12), exports: exports{nightly(2, failed), nightly(3, byHand)}},
+		"a machine is tried only once":      {now: at(4, 2), exports: exports{nightly(2, onMachine)}},
 		"by its own schedule":               {own: "0 13 * * *", now: at(1, 12), due: at(1, 12)},
 		"unless that is too frequent":       {own: "0 * * * *", now: at(2, 3), due: at(2, 2), problem: steading.ReasonScheduleRefused},
 		"or cannot be read":                 {own: "nightly", now: at(2, 3), due: at(2, 2), problem: steading.ReasonScheduleRefused},

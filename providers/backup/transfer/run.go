@@ -32,9 +32,10 @@ const maxAttempts = 3
 
 // Reasons of exports and restores, in addition to those of bundles, units and Tasks.
 const (
-	reasonNoEnvironment   xpv2.ConditionReason = "NoEnvironment"
-	reasonNoData          xpv2.ConditionReason = "NoData"
-	reasonNotOnKubernetes xpv2.ConditionReason = "NotOnKubernetes"
+	reasonNoEnvironment xpv2.ConditionReason = "NoEnvironment"
+	reasonNoData        xpv2.ConditionReason = "NoData"
+	// ReasonNotOnKubernetes skips an environment on a machine.
+	ReasonNotOnKubernetes xpv2.ConditionReason = "NotOnKubernetes"
 	reasonClaimDiffers    xpv2.ConditionReason = "ClaimDiffers"
 )
 
@@ -150,7 +151,7 @@ func (r *run) readEnvironment(ctx context.Context, uid types.UID) error {
 func (r *run) withoutData() error {
 	switch {
 	case r.runtime.Name == "" && r.claim.Status.Power != "":
-		return fail(reasonNotOnKubernetes, "it runs on a machine without Kubernetes, which backups do not reach")
+		return fail(ReasonNotOnKubernetes, "it runs on a machine without Kubernetes, which backups do not reach")
 	case r.runtime.Name == "":
 		return fail(reasonNoData, "nothing of it is deployed")
 	case r.claim.Spec.From != nil && r.claim.Status.GetCondition(steading.ConditionRestored).Status != corev1.ConditionTrue:

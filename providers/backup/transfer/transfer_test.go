@@ -95,7 +95,7 @@ func TestExportDoesNotBegin(t *testing.T) {
 	if err := errors.Join(steading.AddToScheme(scheme), runtimev1.AddToScheme(scheme)); err != nil {
 		t.Fatal(err)
 	}
-	for release, want := range map[string]xpv2.ConditionReason{"acme-dev": steading.ReasonWindowMissed, "another": reasonNotOnKubernetes} {
+	for release, want := range map[string]xpv2.ConditionReason{"acme-dev": steading.ReasonWindowMissed, "another": ReasonNotOnKubernetes} {
 		c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(
 			&steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev"}, Status: steading.EnvironmentStatus{Power: steading.PowerRunning}},
 			&runtimev1.Release{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: release}},

@@ -1,0 +1,61 @@
+package schedule
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/catalog"
+	"github.com/steading-dev/steading/providers/internal/kit"
+)
+
+// SetupWarnings adds the controller that records an event on each environment whose own schedule is ignored. Its requests name
+// tenants, also those without a BackupSchedule.
+func SetupWarnings(mgr manager.Manager, o kit.Options) error {
+	c := mgr.GetClient()
+	warn := func(ctx context.Context, req reconcile.Request) (result reconcile.Result, _ error) {
+		tenant, claims := &steading.Tenant{}, &steading.EnvironmentList{}
+		if err := cmp.Or(c.Get(ctx, req.NamespacedName, tenant), c.List(ctx, claims, client.InNamespace(names.TenantNamespace(req.Name)))); err != nil {
+			return result, client.IgnoreNotFound(err)
+		}
+		for _, e := range claims.Items {
+			if why := whyIgnored(e, tenant.Spec.Backup); why != nil {
+				claim := kit.EnvironmentClaim(runtimev1.ClaimReference{Namespace: e.Namespace, Name: e.Name})
+				o.Claims.Event(ctx, claim, event.Warning(event.Reason(steading.ReasonScheduleRefused), why))
+				result.RequeueAfter = o.Poll.Ready // Events expire.
+			}
+		}
+		return result, nil
+	}
+	scheduled := predicate.NewPredicateFuncs(func(obj client.Object) bool {
+		e, ok := obj.(*steading.Environment)
+		return ok && e.Spec.Backup != nil
+	})
+	return kit.Controller[*v1alpha1.BackupSchedule]{Name: "schedule-warnings", Reconciler: reconcile.Func(warn), Watches: []source.Source{
+		kit.Watch(mgr, &steading.Environment{}, catalog.ToTenant, scheduled, predicate.GenerationChangedPredicate{}),
+	}}.Setup(mgr, o)
+}
+
+func whyIgnored(e steading.Environment, settings *steading.TenantBackup) error {
+	if e.Spec.Backup == nil {
+		return nil
+	}
+	if settings == nil {
+		return errors.New("spec.backup.schedule is ignored, and no backups are made: ask an operator to set spec.backup of the Tenant")
+	}
+	if p := (plan{settings: *settings}); p.ownSchedule(e) == nil {
+		return errors.New(p.problems[0].message)
+	}
+	return nil
+}
