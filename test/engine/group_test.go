@@ -82,11 +82,16 @@ func TestDrainAndReplace(t *testing.T) {
 	runsOn(moves, old)
 	runsOn(stays, old)
 
+	set(old, v1alpha1.NodePause)
+	ready(t, old)
+	change(t, moves, func(p *parameters) { p.MaxTasks = 100 })
+	ready(t, moves) // A paused node still serves its workloads: projecteru2/core#516.
 	set(old, v1alpha1.NodeDrain)
 	set(spare[0], v1alpha1.NodeActive)
 	runsOn(moves, spare[0])
 	onHost(t, moves, 0)
 	onHost(t, stays, 1)
+	says(t, old, xpv2.TypeReady, xpv2.ReasonAvailable, "draining, 1 left")
 
 	pinned := deploy(t, spare[0].Name, "pinned")
 	set(spare[1], v1alpha1.NodeActive)

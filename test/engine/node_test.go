@@ -46,6 +46,8 @@ func TestANodeFollowsItsCredentials(t *testing.T) {
 
 	stranger, err := suite.Plane.ConfigFor("stranger")
 	must(t, err)
+	set("tls.key", nil)
+	says(t, n, xpv2.TypeReady, steading.ReasonCredentialMissing, "has no key tls.key")
 	set("tls.key", stranger.KeyData)
 	says(t, n, xpv2.TypeReady, steading.ReasonCredentialMissing, "does not match")
 	set("tls.crt", stranger.CertData)

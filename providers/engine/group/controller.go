@@ -13,8 +13,6 @@ import (
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
-	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -28,21 +26,11 @@ import (
 func Setup(mgr manager.Manager, o kit.Options, engines *node.Engines) error {
 	c, pulled := mgr.GetClient(), &kit.Trigger{}
 	kept := &images{client: c, engines: engines, pulls: pull.New(pulled.EnqueueKey), now: o.Clock.Now, unused: utilcache.NewExpiring()}
-	itsGroups := func(_ context.Context, changed client.Object) []reconcile.Request {
-		switch obj := changed.(type) {
-		case *v1alpha1.EngineNode:
-			return kit.Requests(obj.Spec.ForProvider.Groups...)
-		case *v1alpha1.Workload:
-			return kit.Requests(obj.Spec.ForProvider.Group)
-		default:
-			return nil
-		}
-	}
 	return kit.Managed[*v1alpha1.EngineGroup]{
 		Connect: func(ctx context.Context, _ *v1alpha1.EngineGroup) (kit.External[*v1alpha1.EngineGroup], error) {
 			return &external{client: c, ledger: engines.Ledger, images: kept}, engines.Ledger.Load(ctx, c)
 		},
-		Watches: []source.Source{pulled, kit.Watch(mgr, &v1alpha1.EngineNode{}, itsGroups), kit.Watch(mgr, &v1alpha1.Workload{}, itsGroups, kit.Gone())},
+		Watches: append(watches(mgr), pulled),
 	}.Setup(mgr, o)
 }
 
@@ -76,7 +64,7 @@ func (e *external) Observe(ctx context.Context, g *v1alpha1.EngineGroup) (kit.St
 	e.RequeueAfter(min(pruneAfter(g), 10*time.Minute))
 	switch {
 	case len(members) == 0:
-		kit.MarkNotReady(g, v1alpha1.ReasonNoNodes, "no node is ready and Active: add "+g.Name+" to the groups of an EngineNode")
+		kit.MarkNotReady(g, v1alpha1.ReasonNoNodes, "no node is ready and Active: set one to Active, or add "+g.Name+" to the groups of an EngineNode")
 	case errors.Is(problem, pull.ErrUnderWay):
 		kit.MarkNotReady(g, v1alpha1.ReasonPulling, problem.Error())
 	case problem != nil:

@@ -1,8 +1,10 @@
 package node
 
 import (
+	"cmp"
 	"crypto/tls"
 	"errors"
+	"fmt"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -34,10 +36,23 @@ func report(n *v1alpha1.EngineNode, err error) {
 		seen.StaleSince = new(metav1.Now())
 	}
 	if !meta.WasDeleted(n) {
-		n.SetConditions(c)
+		n.SetConditions(c.WithMessage(cmp.Or(c.Message, drainProgress(n))))
 	}
 	c.Type = steading.ConditionReachable
 	n.SetConditions(c)
+}
+
+// drainProgress is empty unless the node is draining.
+func drainProgress(n *v1alpha1.EngineNode) string {
+	switch usage := n.Status.AtProvider.Usage; {
+	case n.Spec.ForProvider.Availability != v1alpha1.NodeDrain || usage == nil:
+		return ""
+	case usage.Workloads == 0:
+		return "the node is drained"
+	default:
+		return fmt.Sprintf("draining, %d left: a Workload moves once its group has room elsewhere; "+
+			"one that names this node, runs once, or has volumes or mounts stays until it is deleted", usage.Workloads)
+	}
 }
 
 // explain returns the reason for an error, and what to say before it.

@@ -112,7 +112,7 @@ func (e *external) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ kit.S
 func (e *external) Apply(context.Context, *v1alpha1.EngineNode) error { return nil }
 
 func (e *external) Delete(_ context.Context, n *v1alpha1.EngineNode) error {
-	kit.MarkDeletionBlocked(n, steading.ReasonWaitingForDependents, "drain the node, or delete its Workloads: "+e.workloads.String())
+	kit.MarkDeletionBlocked(n, steading.ReasonWaitingForDependents, "drain the node, and delete the Workloads that cannot move: "+e.workloads.String())
 	return nil
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -18,8 +19,12 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// recount is how long changes of a node's usage are gathered for one write.
-const recount = time.Second
+const (
+	// recount is how long changes of a node's usage are gathered for one write.
+	recount = time.Second
+	// recountSpacing is added for each other node that waits. A burst spreads over all nodes, and would cost a write for each workload.
+	recountSpacing = 250 * time.Millisecond
+)
 
 // Engines keeps one engine for each EngineNode, and turns its events into reconciles.
 type Engines struct {
@@ -32,6 +37,7 @@ type Engines struct {
 	client       client.Client
 	controlPlane string
 	recounts     sync.Map // names of nodes
+	recountsDue  atomic.Int64
 
 	mu   sync.Mutex
 	open map[string]*connection // by the node's name
@@ -90,7 +96,9 @@ func (e *Engines) refresh(ctx context.Context, n *v1alpha1.EngineNode) (*connect
 // recountLater enqueues a node whose usage has changed.
 func (e *Engines) recountLater(name string) {
 	if _, due := e.recounts.LoadOrStore(name, true); !due {
-		time.AfterFunc(recount, func() {
+		others := e.recountsDue.Add(1) - 1
+		time.AfterFunc(recount+time.Duration(others)*recountSpacing, func() {
+			e.recountsDue.Add(-1)
 			e.recounts.Delete(name)
 			e.nodes.Enqueue(name)
 		})

@@ -102,6 +102,11 @@ func (a access) mutualTLS() (*tls.Config, error) {
 	if err != nil {
 		return nil, err
 	}
+	for _, key := range []string{corev1.TLSCertKey, corev1.TLSPrivateKeyKey} {
+		if len(a.secret[key]) == 0 {
+			return nil, fmt.Errorf("%w: the Secret has no key %s: add the client's as --from-file=%[2]s=FILE", errCredential, key)
+		}
+	}
 	pair, err := tls.X509KeyPair(a.secret[corev1.TLSCertKey], a.secret[corev1.TLSPrivateKeyKey])
 	if err != nil {
 		return nil, fmt.Errorf("%w: the Secret's tls.crt and tls.key need a PEM client certificate and its key: %w", errCredential, err)

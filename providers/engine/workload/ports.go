@@ -28,7 +28,7 @@ func (e *external) allot(ctx context.Context, w *v1alpha1.Workload, at netip.Add
 	taken := map[string]bool{}
 	for _, key := range e.engines.Ledger.On(e.node.Name) {
 		other := &v1alpha1.Workload{}
-		if err := e.client.Get(ctx, key, other); client.IgnoreNotFound(err) != nil {
+		if err := e.client.Get(ctx, key, other, client.UnsafeDisableDeepCopy); client.IgnoreNotFound(err) != nil {
 			return nil, errors.Wrap(err, "cannot read the node's other Workloads")
 		}
 		for _, p := range other.Status.AtProvider.Ports {
