@@ -72,6 +72,12 @@ type Lifecycle interface {
 	Remove(ctx context.Context, ref Ref, o RemoveOptions) error
 }
 
+// A Finder is an engine that finds workloads by name, for a control plane that has lost their UIDs.
+type Finder interface {
+	// FindUID returns the UID that a workload was created with, or [ErrNotFound].
+	FindUID(ctx context.Context, namespace, name string) (string, error)
+}
+
 // Access reaches into workloads. A call returns when all output is written.
 type Access interface {
 	// Logs writes what a workload has printed. An engine that cannot tell the streams apart writes both to stdout.

@@ -80,7 +80,8 @@ func testOutage(t *testing.T) {
 	for _, e := range []*steading.Environment{stays, waits, lost} {
 		powered(t, e, steading.PowerRunning)
 	}
-	process := ask(t, stays, "/run")
+	process, orphan := ask(t, stays, "/run"), ask(t, lost, "/run")
+	equal(t, "writing to the home", ask(t, lost, "/write?/home/steading/note"), "<nil>")
 
 	must(t, host.Supervisor.Stop(local.Dockerd))
 	resume := sync.OnceFunc(func() { must(t, host.Supervisor.Resume(t.Context(), local.Dockerd)) })
@@ -106,6 +107,27 @@ func testOutage(t *testing.T) {
 	says(t, stays, steading.EnvironmentRunning, "")
 	equal(t, "the process after the outage", ask(t, stays, "/run"), process)
 	suite.WantUsage(t, suite.CompositeUID(t, "outage", "stays"), runtimev1.TransitionProvisioned)
+	w.adopts(t, lost.Name, uid, orphan)
+}
+
+// adopts applies an abandoned environment again. The machine then is as a new control plane finds it.
+func (w world) adopts(t *testing.T, name, composite, process string) {
+	t.Helper()
+	e := w.environment(name)
+	suite.Create(t, e)
+	says(t, e, steading.EnvironmentProvisioning, names.AnnotationAdoptFrom)
+	harness.Change(t, &suite, e, func(e *steading.Environment) {
+		metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationAdoptFrom, composite)
+	})
+	powered(t, e, steading.PowerRunning)
+	equal(t, "the adopted process", ask(t, e, "/run"), process)
+
+	change(t, e, func(s *settings) { s.Runtime.Args = []string{"replaced"} })
+	post(t, e, "/args", "", "replaced")
+	equal(t, "the adopted home", ask(t, e, "/read?/home/steading/note"), process)
+	suite.Delete(t, e)
+	suite.WantGone(t, e)
+	equal(t, "left of the adopted environment", onHost(t, e), 0)
 }
 
 // testPower compares the audit log with the table of rights: nothing beyond it was used, and all that it has for machines.

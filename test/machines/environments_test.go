@@ -25,6 +25,7 @@ func TestEnvironmentsOnAMachine(t *testing.T) {
 	guest := build.Program{Name: "guest", File: harness.Compile(t, "../engine/guest")}
 	push(t, guest, "workspace", "1")
 	push(t, guest, "workspace", "2")
+	push(t, guest, "workspace", "moving")
 	push(t, guest, "own/images-devops", "2")
 	devops := build.Program{Name: "devops", File: harness.Compile(t, "../../package/images/devops")}
 	push(t, devops, "devops", "1")
@@ -52,7 +53,7 @@ func testLife(t *testing.T) {
 	w := newWorld(t, "life", steading.TenantSpec{})
 	e, secret := w.environment("dev"), &corev1.Secret{ObjectMeta: w.named("settings"), StringData: map[string]string{"A": "secret", "B": "secret"}}
 	r := e.Spec.Runtime
-	r.WorkingDir = "/home/steading"
+	r.Image, r.WorkingDir = guestImage("moving"), "/home/steading"
 	r.Args, r.Env = []string{"$(A)", "a b"}, []steading.Variable{{Name: "B", Value: "claim"}}
 	r.EnvFrom = []steading.VariablesFrom{{Kind: "Secret", Name: "settings"}, {Kind: "ConfigMap", Name: "settings"}}
 	suite.Create(t, secret, &corev1.ConfigMap{ObjectMeta: w.named("settings"), Data: map[string]string{"C": "map"}}, e)
@@ -83,14 +84,18 @@ func testLife(t *testing.T) {
 	change(t, e, func(s *settings) { s.State = steading.StateStopped })
 	powered(t, e, steading.PowerStopped)
 	equal(t, "runs while stopped", inspect(t, e).State.Running, false)
+	// The tag moves on the host, and the next container still has the first image.
+	_, err = daemon.ContainerCommit(t.Context(), first.ID, moby.ContainerCommitOptions{Reference: guestImage("moving")})
+	must(t, err)
 	harness.Change(t, &suite, secret, func(s *corev1.Secret) { s.Data["A"] = []byte("changed") })
 	change(t, e, func(s *settings) { s.State = steading.StateRunning })
 	powered(t, e, steading.PowerRunning)
 	equal(t, "a changed variable", ask(t, e, "/env?A"), "changed")
+	equal(t, "the image after its tag has moved", inspect(t, e).Image, first.Image)
 
 	change(t, e, func(s *settings) { s.Runtime.Image = guestImage("2") })
 	until(t, e, "version 2", func() bool { return e.Status.DeployedVersion == "2" })
-	equal(t, "image", inspect(t, e).Config.Image, guestImage("2"))
+	equal(t, "image", pinnedTag(t, e), guestImage("2"))
 	equal(t, "address", e.Status.Address, address)
 	equal(t, "the home", ask(t, e, "/read?/home/steading/note"), "kept")
 
@@ -148,7 +153,7 @@ func testDefaultImage(t *testing.T) {
 	post(t, e, "/mcp", `{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"environment","arguments":{}}}`, `"tenant":"images"`)
 	change(t, e, func(s *settings) { s.Version = "2" })
 	until(t, e, "version 2", func() bool { return e.Status.DeployedVersion == "2" })
-	equal(t, "image", inspect(t, e).Config.Image, host.Registry.Host()+"/own/images-devops:2")
+	equal(t, "image", pinnedTag(t, e), host.Registry.Host()+"/own/images-devops:2")
 }
 
 func testMistakes(t *testing.T) {

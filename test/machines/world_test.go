@@ -170,3 +170,11 @@ func onHost(t *testing.T, e *steading.Environment) int {
 	must(t, err)
 	return len(containers.Items) + len(networks.Items) + len(volumes.Items)
 }
+
+// pinnedTag returns the container's image without the digest, which it has to have.
+func pinnedTag(t *testing.T, e *steading.Environment) string {
+	t.Helper()
+	tag, _, pinned := strings.Cut(inspect(t, e).Config.Image, "@sha256:")
+	equal(t, tag+" is pinned", pinned, true)
+	return tag
+}

@@ -54,6 +54,7 @@ func environment(t *testing.T) {
 	until(t, e, "stops", func() bool { return e.Status.Power == steading.PowerStopped })
 
 	w := harness.Get(t, &suite, &enginev1.Workload{ObjectMeta: named(names.Environment(tenant.Name, e.Name))})
+	contains(t, w.Status.AtProvider.PinnedImage, image+"@sha256:")
 	suite.Delete(t, tenant)
 	suite.WantGone(t, tenant)
 	refused(t, errOf(node.Inspect(t.Context(), engine.Ref{UID: string(w.UID)})), engine.ErrNotFound)

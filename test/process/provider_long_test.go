@@ -114,6 +114,13 @@ func bareMachine(t *testing.T) {
 		t.Error("the workload was restarted along with sshd")
 	}
 
+	must(t, suite.Plane.Supervisor.Kill(platform.EngineProvider))
+	harness.Change(t, &suite, web, func(w *v1alpha1.Workload) { w.Spec.ForProvider.MaxTasks = 512 })
+	await(t, "the next provider resizes it", func() bool { return w.inspect().Limits.Tasks == 512 })
+	if !w.inspect().StartedAt.Equal(first.StartedAt) {
+		t.Error("the workload was restarted along with the provider")
+	}
+
 	disturb(t, "sync; busybox reboot -f")
 	direct := &http.Client{Transport: &http.Transport{DialContext: root.DialContext, DisableKeepAlives: true}}
 	await(t, "it answers at the same address", func() bool {

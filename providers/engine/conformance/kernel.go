@@ -20,6 +20,11 @@ func stops(ctx context.Context, t *trial) {
 	}{{"sleep", time.Minute, 0}, {"stubborn", time.Second, 137}, {"stubborn", 0, 137}} {
 		w := t.start(ctx, t.spec(c.command))
 		t.await(ctx, "it handles signals", func() bool { return t.log(ctx, w, engine.LogOptions{}) != "" })
+		if c.grace == 0 {
+			brief, cancel := context.WithTimeout(ctx, 500*time.Millisecond)
+			t.fails("a stop that is cancelled during its grace", t.Engine.Stop(brief, w.id, time.Hour), context.DeadlineExceeded)
+			cancel()
+		}
 		t.must(t.Engine.Stop(ctx, w.id, c.grace))
 		equal(t, fmt.Sprintf("exit code of %s with a grace of %s", c.command, c.grace), t.wait(ctx, w), c.code)
 	}

@@ -37,6 +37,12 @@ func lifecycle(ctx context.Context, t *trial) {
 	}
 	t.must(e.Remove(ctx, namesake, engine.RemoveOptions{Force: true}))
 
+	if finder, ok := e.(engine.Finder); ok {
+		uid, err := finder.FindUID(ctx, w.ref.Namespace, w.ref.Name)
+		t.must(err)
+		equal(t, "the UID by its name", uid, w.ref.UID)
+		t.fails("that name in another namespace", errOf(finder.FindUID(ctx, "other", w.ref.Name)), engine.ErrNotFound)
+	}
 	step := func(what string, err error, want engine.State) {
 		t.Helper()
 		t.must(err)
@@ -57,6 +63,7 @@ func lifecycle(ctx context.Context, t *trial) {
 	step("a stop while suspended", e.Stop(ctx, w.id, time.Second), engine.Stopped)
 	step("a second start", e.Start(ctx, w.id), engine.Running)
 	equal(t, "limits after that", seen.Limits, larger)
+	t.must(e.Suspend(ctx, w.id))
 	t.must(e.Remove(ctx, w.ref, engine.RemoveOptions{Force: true}))
 	t.fails("starting a removed workload", e.Start(ctx, w.id), engine.ErrNotFound)
 }

@@ -34,6 +34,18 @@ func (e *Engine) Inspect(ctx context.Context, ref engine.Ref) (engine.Workload, 
 	return engine.Workload{}, err
 }
 
+// FindUID reads the labels of the container with that name.
+func (e *Engine) FindUID(ctx context.Context, namespace, name string) (string, error) {
+	c, err := e.inspect(ctx, names.Container(namespace, name))
+	if err != nil {
+		return "", err
+	}
+	if ref := refOf(c.Config.Labels); ref.Namespace == namespace && ref.Name == name {
+		return ref.UID, nil
+	}
+	return "", fmt.Errorf("workload %s: %w", name, engine.ErrNotFound)
+}
+
 // find returns the container that has the workload's name and labels.
 func (e *Engine) find(ctx context.Context, ref engine.Ref) (container.InspectResponse, error) {
 	c, err := e.inspect(ctx, nameOf(ref))

@@ -21,6 +21,11 @@ func (e *Engine) Inspect(ctx context.Context, ref engine.Ref) (engine.Workload, 
 	return get[engine.Workload](ctx, e, wire.Request{Op: wire.Inspect, Ref: ref})
 }
 
+// FindUID searches the records. Of several workloads with that name it takes the one that started last.
+func (e *Engine) FindUID(ctx context.Context, namespace, name string) (string, error) {
+	return get[string](ctx, e, wire.Request{Op: wire.FindUID, Ref: engine.Ref{Namespace: namespace, Name: name}})
+}
+
 // Start creates the unit, and returns once the command is executed.
 func (e *Engine) Start(ctx context.Context, id string) error {
 	return e.do(ctx, wire.Request{Op: wire.Start, ID: id})

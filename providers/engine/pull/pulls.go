@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"sync"
 	"time"
 
@@ -81,11 +82,19 @@ func (p *Pulls) fetch(ctx context.Context, on engine.Images, r Request, logins e
 
 // ImagesOf returns the images that a workload needs.
 func ImagesOf(w *v1alpha1.Workload) []string {
-	images := []string{w.Spec.ForProvider.Image}
+	images := []string{ImageOf(w)}
 	for _, f := range w.Spec.ForProvider.Files {
 		if f.FromImage != nil {
 			images = append(images, f.FromImage.Image)
 		}
 	}
 	return images
+}
+
+// ImageOf returns the image of a workload's container, with its digest once that is pinned.
+func ImageOf(w *v1alpha1.Workload) string {
+	if pinned := w.Status.AtProvider.PinnedImage; strings.HasPrefix(pinned, w.Spec.ForProvider.Image+"@") {
+		return pinned
+	}
+	return w.Spec.ForProvider.Image
 }

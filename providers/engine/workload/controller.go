@@ -30,9 +30,9 @@ func Setup(mgr manager.Manager, o kit.Options, engines *node.Engines) error {
 	steps := newPace()
 	return kit.Managed[*v1alpha1.Workload]{
 		Connect: func(ctx context.Context, w *v1alpha1.Workload) (kit.External[*v1alpha1.Workload], error) {
-			e := &external{client: c, uncached: mgr.GetAPIReader(), engines: engines, pulls: pulls, pace: steps, now: o.Clock.Now}
+			e := &external{client: c, uncached: mgr.GetAPIReader(), claims: o.Claims, engines: engines, pulls: pulls, pace: steps, now: o.Clock.Now}
 			if w.Spec.ForProvider.Environment != nil {
-				return ofEnvironment{e, o.Claims}, engines.Ledger.Load(ctx, c)
+				return ofEnvironment{e}, engines.Ledger.Load(ctx, c)
 			}
 			return e, engines.Ledger.Load(ctx, c)
 		},
@@ -46,6 +46,7 @@ type external struct {
 	kit.Requeue
 	client   client.Client
 	uncached client.Reader
+	claims   *kit.ClaimReporter
 	engines  *node.Engines
 	pulls    *pull.Pulls
 	pace     pace
@@ -119,7 +120,7 @@ func (e *external) observeDeleted(ctx context.Context, w *v1alpha1.Workload) (ki
 		return kit.Unknown, err
 	}
 	kit.MarkDeletionGoesOn(w)
-	if e.have, err = e.engine.Inspect(ctx, refOf(w)); errors.Is(err, engine.ErrNotFound) || errors.Is(err, engine.ErrNotOurs) {
+	if e.have, err = e.find(ctx, w); errors.Is(err, engine.ErrNotFound) || errors.Is(err, engine.ErrNotOurs) {
 		return kit.Missing, nil
 	}
 	return kit.Current, err
@@ -148,12 +149,17 @@ func (e *external) connect(ctx context.Context, w *v1alpha1.Workload) error {
 
 // inspect compares the container with the spec, and gathers what the next step needs.
 func (e *external) inspect(ctx context.Context, w *v1alpha1.Workload) (_ kit.State, err error) {
-	e.have, err = e.engine.Inspect(ctx, refOf(w))
+	before := refOf(w)
+	e.have, err = e.find(ctx, w)
 	missing, recorded := errors.Is(err, engine.ErrNotFound), w.Status.AtProvider.ID
 	if errors.Is(err, engine.ErrNotOurs) {
 		return kit.Unknown, waiting(steading.ReasonNotOurs, "%s", err)
 	} else if err != nil && !missing {
 		return kit.Unknown, err
+	}
+	if refOf(w) != before { // An adoption is stored before any step, since a step may remove the container that it was found by.
+		e.RequeueNow()
+		return kit.Unknown, waiting(v1alpha1.ReasonUpdating, "adopting the container")
 	}
 	e.want = wantedBy(w)
 	record(w, e.want, e.have)

@@ -24,10 +24,7 @@ import (
 const minReady = 5 * time.Second
 
 // ofEnvironment is one reconcile of a workload that an Environment composes. It tells the claim about a deletion.
-type ofEnvironment struct {
-	*external
-	claims *kit.ClaimReporter
-}
+type ofEnvironment struct{ *external }
 
 func claimOf(w *v1alpha1.Workload) kit.Claim {
 	return kit.EnvironmentClaim(cmp.Or(w.Spec.ForProvider.Environment, &v1alpha1.WorkloadEnvironment{}).Claim)

@@ -44,7 +44,7 @@ func (e *external) prepare(ctx context.Context, w *v1alpha1.Workload) (err error
 			return waiting(steading.ReasonImagePull, "%s", err)
 		}
 	}
-	return nil
+	return e.pin(ctx, w)
 }
 
 // logins includes the operator's registry logins only for the operator's own workloads, because a tenant can name any image.

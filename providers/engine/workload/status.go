@@ -71,7 +71,7 @@ const (
 func record(w *v1alpha1.Workload, want wanted, have engine.Workload) {
 	o := &w.Status.AtProvider
 	if have.State == engine.Incomplete {
-		*o = v1alpha1.WorkloadObservation{Node: o.Node, Granted: o.Granted, Ports: o.Ports}
+		*o = v1alpha1.WorkloadObservation{Node: o.Node, Granted: o.Granted, Ports: o.Ports, PinnedImage: o.PinnedImage, AdoptedUID: o.AdoptedUID}
 		return
 	}
 	o.ID, o.State, o.Ports, o.StartedAt = fmt.Sprintf("%.*s", maxID, have.ID), states[have.State], nil, nil

@@ -13,6 +13,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/pull"
 )
 
 const defaultStopSeconds = 10
@@ -26,6 +27,7 @@ func (e *external) create(ctx context.Context, w *v1alpha1.Workload) error {
 		return errors.Wrapf(err, "cannot use the address of EngineNode %s", e.node.Name)
 	}
 	spec := specOf(w.Spec.ForProvider, e.want)
+	spec.Image = pull.ImageOf(w)
 	if spec.Publish, err = e.allot(ctx, w, at); err != nil {
 		return err
 	}
@@ -42,7 +44,7 @@ func (e *external) create(ctx context.Context, w *v1alpha1.Workload) error {
 func specOf(p v1alpha1.WorkloadParameters, want wanted) engine.Spec {
 	host, capabilities := ptr.Deref(p.Host, v1alpha1.HostAccess{}), ptr.Deref(p.Capabilities, v1alpha1.Capabilities{})
 	spec := engine.Spec{
-		Revision: want.revision(), Group: p.Group, Image: p.Image, Command: p.Command, Args: p.Args, Env: want.sources.env,
+		Revision: want.revision(), Group: p.Group, Command: p.Command, Args: p.Args, Env: want.sources.env,
 		WorkingDir: p.WorkingDir, User: p.User, Once: p.RunOnce, Stdin: p.TTY, TTY: p.TTY, Volumes: map[string]string{},
 		CapDrop: capabilities.Drop, CapAdd: capabilities.Add, Setuid: p.AllowPrivilegeEscalation,
 		Privileged: host.Privileged, HostNetwork: host.Network, Raw: host.Raw,

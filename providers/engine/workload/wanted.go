@@ -30,7 +30,7 @@ type wanted struct {
 }
 
 func refOf(w *v1alpha1.Workload) engine.Ref {
-	return engine.Ref{Namespace: w.Namespace, Name: w.Name, UID: string(w.UID)}
+	return engine.Ref{Namespace: w.Namespace, Name: w.Name, UID: cmp.Or(w.Status.AtProvider.AdoptedUID, string(w.UID))}
 }
 
 func wantedBy(w *v1alpha1.Workload) wanted {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/process/internal/store"
@@ -20,6 +21,30 @@ func inspect(root store.Root, ref engine.Ref) (engine.Workload, error) {
 		return engine.Workload{State: engine.Incomplete}, nil
 	}
 	return engine.Workload{}, err
+}
+
+func findUID(root store.Root, ref engine.Ref) (uid string, _ error) {
+	all, err := root.Workloads()
+	if err != nil {
+		return "", err
+	}
+	var latest time.Time
+	for _, w := range all {
+		if w.Ref.Namespace != ref.Namespace || w.Ref.Name != ref.Name {
+			continue
+		}
+		status, err := w.Status()
+		if err != nil {
+			return "", err
+		}
+		if !status.StartedAt.Before(latest) {
+			uid, latest = w.Ref.UID, status.StartedAt
+		}
+	}
+	if uid == "" {
+		return "", fmt.Errorf("workload %s: %w", ref.Name, engine.ErrNotFound)
+	}
+	return uid, nil
 }
 
 // observe reads a few files, and starts no process.

@@ -51,6 +51,8 @@ func answer(ctx context.Context, root store.Root, r wire.Request, stream *wire.S
 		return nil, watch(ctx, root, stream)
 	case wire.Inspect:
 		return inspect(root, r.Ref)
+	case wire.FindUID:
+		return findUID(root, r.Ref)
 	case wire.Create:
 		return store.IDOf(r.Ref), create(ctx, &store.Workload{Root: root, ID: store.IDOf(r.Ref), Ref: r.Ref, Spec: r.Spec, Limits: r.Limits})
 	case wire.Remove:

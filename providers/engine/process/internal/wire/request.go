@@ -16,6 +16,7 @@ const (
 	Watch       Op = "watch" // answers an empty Ref, then one for each change
 	Create      Op = "create"
 	Inspect     Op = "inspect"
+	FindUID     Op = "findUID"
 	Start       Op = "start"
 	Stop        Op = "stop"
 	Suspend     Op = "suspend"

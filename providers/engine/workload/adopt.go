@@ -1,0 +1,43 @@
+package workload
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+
+	"github.com/steading-dev/steading/apis/engine/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/engine"
+)
+
+// wellFormedUID is checked because a tenant's machine may report anything.
+var wellFormedUID = regexp.MustCompile(`^[0-9a-f-]{36}$`)
+
+// find inspects a workload. An environment without a container adopts that of an earlier environment of its name, if an operator
+// allows it. The machine does not record composites, so any value of the annotation will do.
+func (e *external) find(ctx context.Context, w *v1alpha1.Workload) (engine.Workload, error) {
+	have, inspectErr := e.engine.Inspect(ctx, refOf(w))
+	absent := errors.Is(inspectErr, engine.ErrNotFound) || errors.Is(inspectErr, engine.ErrNotOurs)
+	finder, ok := e.engine.(engine.Finder)
+	if !absent || !ok || w.Spec.ForProvider.Environment == nil {
+		return have, inspectErr
+	}
+	uid, err := finder.FindUID(ctx, w.Namespace, w.Name)
+	if err != nil && !errors.Is(err, engine.ErrNotFound) {
+		return have, err
+	}
+	if !wellFormedUID.MatchString(uid) {
+		return have, inspectErr
+	}
+	allowed, err := e.claims.AdoptFrom(ctx, claimOf(w))
+	if err != nil {
+		return have, err
+	}
+	if allowed == "" {
+		return have, fmt.Errorf("the machine has the container of an earlier environment of this name, and %w: "+
+			"an operator adopts it and its home with the annotation %s: %s on the Environment", engine.ErrNotOurs, names.AnnotationAdoptFrom, uid)
+	}
+	w.Status.AtProvider.AdoptedUID = uid
+	return e.engine.Inspect(ctx, refOf(w))
+}

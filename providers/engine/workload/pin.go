@@ -1,0 +1,43 @@
+package workload
+
+import (
+	"context"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+
+	"github.com/steading-dev/steading/apis/engine/v1alpha1"
+	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/pull"
+)
+
+// maxDigests bounds the calls that a tenant's machine can cause.
+const maxDigests = 16
+
+// pin records the digest of an environment's image, so that a moved tag does not change what runs. The node resolves the tag,
+// because the control plane may have no route to the registry. An image that was built on the node has no digest.
+func (e *external) pin(ctx context.Context, w *v1alpha1.Workload) error {
+	name := pull.ImageOf(w)
+	if w.Spec.ForProvider.Environment == nil || name == w.Status.AtProvider.PinnedImage {
+		return nil
+	}
+	w.Status.AtProvider.PinnedImage = ""
+	if strings.Contains(name, "@") {
+		return nil
+	}
+	image, err := e.engine.Image(ctx, name)
+	if err != nil {
+		return err
+	}
+	// Some digests may be those of other repositories.
+	for _, digest := range image.Digests[:min(len(image.Digests), maxDigests)] {
+		pinned := name + "@" + digest
+		if _, err := e.engine.Image(ctx, pinned); err == nil {
+			w.Status.AtProvider.PinnedImage = pinned
+			return nil
+		} else if !errors.Is(err, engine.ErrNotFound) {
+			return err
+		}
+	}
+	return nil
+}
