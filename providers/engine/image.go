@@ -8,14 +8,12 @@ import (
 	"io/fs"
 	"maps"
 	"slices"
-
-	"github.com/distribution/reference"
 )
 
 // An Image that a node has.
 type Image struct {
 	ID string
-	// Names as [ParseImage] writes them.
+	// Names as package imagename writes them.
 	Names []string
 	// Digests that registries know it by: sha256:hex.
 	Digests []string
@@ -35,31 +33,6 @@ type Login struct{ Username, Password string }
 
 // Logins by the registry's host, such as docker.io or registry.example.com:5000.
 type Logins map[string]Login
-
-// For returns the login to an image's registry, or the zero one.
-func (l Logins) For(image reference.Named) Login { return l[reference.Domain(image)] }
-
-// ParseImage checks a name, and completes it: redis is docker.io/library/redis:latest.
-func ParseImage(name string) (reference.Named, error) {
-	named, err := reference.ParseDockerRef(name)
-	if err != nil {
-		return nil, fmt.Errorf("%w: %q is not the name of an image: %w", ErrInvalid, name, err)
-	}
-	return named, nil
-}
-
-// CheckNames checks the names of a new image.
-func CheckNames(names []string) error {
-	if len(names) == 0 {
-		return fmt.Errorf("%w: the image needs a name", ErrInvalid)
-	}
-	for _, name := range names {
-		if _, err := ParseImage(name); err != nil {
-			return err
-		}
-	}
-	return nil
-}
 
 // BuildContext returns a [Build.Context] of texts by path.
 func BuildContext(files map[string]string) (io.Reader, error) {

@@ -5,6 +5,7 @@ package process
 import (
 	"archive/tar"
 	"bytes"
+	"context"
 	"errors"
 	"net/http"
 	"net/http/httptest"
@@ -164,4 +165,28 @@ func TestPullsNeedTheLoginAndTheRightContent(t *testing.T) {
 	mended.Store(true)
 	must(t, e.Pull(t.Context(), private, logins))
 	await(t, "the failed pull has left nothing", func() bool { return shell(t, "ls /var/lib/steading/partial") == "" })
+}
+
+func TestAStalledPullEndsWithItsContext(t *testing.T) {
+	content := layer("file", "stalled")
+	digest, err := content.Digest()
+	must(t, errors.Join(err, push(registry.Host()+"/stalled:1", empty.Image, content)))
+	front := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if strings.HasSuffix(r.URL.Path, digest.Hex) {
+			<-r.Context().Done()
+			return
+		}
+		httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: registry.Host()}).ServeHTTP(w, r)
+	}))
+	defer front.Close()
+	address, o := front.Listener.Addr().String(), options("root")
+	o.PlainHTTPRegistries = []string{address}
+	e, ended := connect(t, o), make(chan error, 1)
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	go func() { ended <- e.Pull(ctx, address+"/stalled:1", nil) }()
+	await(t, "the machine unpacks", func() bool { return shell(t, "ls /var/lib/steading/partial") != "" })
+	cancel()
+	refused(t, <-ended, context.Canceled)
+	await(t, "the pull has left nothing", func() bool { return shell(t, "ls /var/lib/steading/partial") == "" })
 }

@@ -29,6 +29,9 @@ func TestWhatTheMachineShowsOfAWorkload(t *testing.T) {
 	await(t, "the journal has its output", func() bool { return strings.Contains(shell(t, "journalctl -o cat -t eru -u "+w.unit()), "asleep") })
 	shown := shell(t, "systemctl show "+w.unit()+"; busybox ps; cat /run/eru/workloads/"+w.id+".json")
 	contains(t, shown, "169.254.0.0/16", "DevicePolicy=closed", `"kind":"process"`, `"cgroup":"`+cgroup+`"`, `"journal_unit":"`+w.unit()+`"`)
+	contains(t, shown, "fd00:ec2::254/128", "DeviceAllow=/dev/net/tun rw", "RestrictNamespaces=cgroup ipc net mnt pid uts\n",
+		"RestrictAddressFamilies=AF_", "SystemCallFilter=~", " bpf ", " keyctl ", "SystemCallErrorNumber=1\n", "LimitNOFILESoft=65535")
+	contains(t, shell(t, "grep "+w.id+" /proc/mounts"), "lowerdir=/var/lib/steading/images/")
 	if strings.Contains(shown, "hunter2") {
 		t.Errorf("the variable shows in:\n%s", shown)
 	}
@@ -78,6 +81,13 @@ func TestAWorkloadHasItsOwnProcessesFilesAndNetwork(t *testing.T) {
 		out := &strings.Builder{}
 		must(t, errOf(node.Exec(t.Context(), w.id, engine.Command{Args: []string{"busybox", "nc", address, "22"}}, engine.Streams{Stdout: out, Stderr: out})))
 		contains(t, out.String(), want)
+	}
+	// This link-local address exists only in the emulated machine, and stands for a metadata service.
+	const standIn = "169.254.77.7"
+	contains(t, shell(t, "busybox ip address add "+standIn+"/32 dev lo; busybox nc "+standIn+" 22"), "SSH-2.0")
+	code, err := node.Exec(t.Context(), w.id, engine.Command{Args: []string{"busybox", "nc", "-w", "3", standIn, "22"}}, engine.Streams{})
+	if code != 1 || err != nil {
+		t.Errorf("connecting to a link-local address: exit code %d, %v", code, err)
 	}
 	shell(t, "systemd-run systemd-socket-activate --datagram --listen 127.0.0.1:53 /bin/touch /home/asked")
 	await(t, "a question reaches the machine's resolver", func() bool {
@@ -142,6 +152,42 @@ func TestOneOfManyCreatesWins(t *testing.T) {
 	must(t, node.Remove(t.Context(), ref, engine.RemoveOptions{}))
 }
 
+func TestCreatesAndRemovalsTakeTurns(t *testing.T) {
+	w := create(t, sleeper())
+	var calls sync.WaitGroup
+	for range 8 {
+		calls.Go(func() {
+			if _, err := node.Create(t.Context(), w.ref, sleeper(), limits); err != nil {
+				refused(t, err, engine.ErrConflict)
+			}
+			if err := node.Remove(t.Context(), w.ref, engine.RemoveOptions{}); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+	calls.Wait()
+	refused(t, errOf(node.Inspect(t.Context(), w.ref)), engine.ErrNotFound)
+}
+
+func TestABusyOverlayIsReplacedByAFreshOne(t *testing.T) {
+	w := create(t, sleeper())
+	w.write("/old", "old")
+	_, unread, err := node.CopyFrom(t.Context(), w.id, guest.Path)
+	must(t, err)
+	must(t, node.Remove(t.Context(), w.ref, engine.RemoveOptions{KeepVolumes: true}))
+	must(t, errOf(node.Create(t.Context(), w.ref, sleeper(), limits)))
+	w.write("/new", "fresh")
+	contains(t, w.read("/new")+w.read("/old"), "fresh", engine.ErrNotFound.Error())
+	must(t, unread.Close())
+}
+
+func TestCallsGoOnWhenSystemdAndItsBusRestart(t *testing.T) {
+	w := start(t, sleeper())
+	shell(t, "systemctl daemon-reexec; systemctl restart dbus")
+	await(t, "it is resized", func() bool { return node.SetLimits(t.Context(), w.id, engine.Limits{Tasks: 77}) == nil })
+	contains(t, w.run("limits"), "max max 77")
+}
+
 func TestBadArgumentsAreRefused(t *testing.T) {
 	for message, spec := range map[string]engine.Spec{
 		"name of a volume":  {Volumes: map[string]string{"../x": "/x"}},
@@ -162,7 +208,9 @@ func TestBadArgumentsAreRefused(t *testing.T) {
 		t.Errorf("after a failed start: %+v", seen)
 	}
 	refused(t, node.Start(t.Context(), "../workloads/"+w.id), engine.ErrNotFound)
-	refused(t, node.SetLimits(t.Context(), w.id, engine.Limits{CPUSet: "0\nUser=x"}), engine.ErrInvalid)
+	for _, cpus := range []string{"0\nUser=x", "3-1", "0-99999999999"} {
+		refused(t, node.SetLimits(t.Context(), w.id, engine.Limits{CPUSet: cpus}), engine.ErrInvalid)
+	}
 	w = create(t, engine.Spec{Image: image, Binds: []engine.Bind{{Source: "/home/absent", Target: "/x", ReadOnly: true}}})
 	refused(t, node.Start(t.Context(), w.id), nil, `cannot mount "/home/absent"`)
 }

@@ -15,11 +15,12 @@ import (
 	moby "github.com/moby/moby/client"
 
 	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/imagename"
 )
 
 // Build uses docker's classic builder, with fresh base images and no cache.
 func (e *Engine) Build(ctx context.Context, b engine.Build, log io.Writer) error {
-	if err := engine.CheckNames(b.Names); err != nil {
+	if err := imagename.Check(b.Names); err != nil {
 		return err
 	}
 	o := moby.ImageBuildOptions{
@@ -62,7 +63,7 @@ func follow(messages *json.Decoder, log io.Writer) error {
 
 // Commit keeps the container's command. Its variables, which may be secrets, are reset to the image's.
 func (e *Engine) Commit(ctx context.Context, id string, names []string) error {
-	if err := engine.CheckNames(names); err != nil {
+	if err := imagename.Check(names); err != nil {
 		return err
 	}
 	c, err := e.inspect(ctx, id)

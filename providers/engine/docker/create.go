@@ -15,6 +15,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/imagename"
 )
 
 // Create creates a network and a container in it.
@@ -22,7 +23,7 @@ func (e *Engine) Create(ctx context.Context, ref engine.Ref, spec engine.Spec, l
 	if spec.Raw {
 		return "", fmt.Errorf("%w: only a process node runs workloads on its own filesystem", engine.ErrNotImplemented)
 	}
-	if _, err := engine.ParseImage(spec.Image); err != nil {
+	if _, err := imagename.Parse(spec.Image); err != nil {
 		return "", err
 	}
 	volumes, err := e.volumesOf(ctx, spec)

@@ -10,11 +10,12 @@ import (
 	moby "github.com/moby/moby/client"
 
 	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/imagename"
 )
 
 // Image inspects an image.
 func (e *Engine) Image(ctx context.Context, name string) (engine.Image, error) {
-	if _, err := engine.ParseImage(name); err != nil { // The client puts the name into a URL's path as it is.
+	if _, err := imagename.Parse(name); err != nil { // The client puts the name into a URL's path as it is.
 		return engine.Image{}, err
 	}
 	got, err := e.api.ImageInspect(ctx, name)
@@ -33,7 +34,7 @@ func (e *Engine) ListImages(ctx context.Context) (all []engine.Image, _ error) {
 func imageOf(id string, tags, digests []string) engine.Image {
 	image := engine.Image{ID: id}
 	for _, tag := range tags {
-		if name, err := engine.ParseImage(tag); err == nil { // Not <none>.
+		if name, err := imagename.Parse(tag); err == nil { // Not <none>.
 			image.Names = append(image.Names, name.String())
 		}
 	}
@@ -85,17 +86,17 @@ func (e *Engine) Push(ctx context.Context, name string, logins engine.Logins) er
 
 // authFor returns the header with the login to an image's registry, and to no other.
 func authFor(name string, logins engine.Logins) (string, error) {
-	image, err := engine.ParseImage(name)
+	image, err := imagename.Parse(name)
 	if err != nil {
 		return "", err
 	}
-	login := logins.For(image)
+	login := imagename.Login(image, logins)
 	return authconfig.Encode(registry.AuthConfig{Username: login.Username, Password: login.Password})
 }
 
 // RemoveImage removes an image that no container uses.
 func (e *Engine) RemoveImage(ctx context.Context, name string) error {
-	if _, err := engine.ParseImage(name); err != nil { // An ID reads as a name with a tag.
+	if _, err := imagename.Parse(name); err != nil { // An ID reads as a name with a tag.
 		return err
 	}
 	_, err := e.api.ImageRemove(ctx, name, moby.ImageRemoveOptions{PruneChildren: true})

@@ -10,11 +10,12 @@ import (
 	"slices"
 
 	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/imagename"
 )
 
 // imageOf makes up the image of a name.
 func imageOf(name string) (engine.Image, error) {
-	named, err := engine.ParseImage(name)
+	named, err := imagename.Parse(name)
 	if err != nil {
 		return engine.Image{}, err
 	}
@@ -98,7 +99,7 @@ func (e *Engine) Commit(ctx context.Context, id string, names []string) error {
 }
 
 func (e *Engine) add(ctx context.Context, names ...string) error {
-	if err := engine.CheckNames(names); err != nil {
+	if err := imagename.Check(names); err != nil {
 		return err
 	}
 	return e.locked(ctx, func() error {

@@ -9,6 +9,7 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 
 	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/imagename"
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
@@ -17,7 +18,7 @@ func nameOrID(name string) (string, error) {
 	if _, err := v1.NewHash(name); err == nil {
 		return name, nil
 	}
-	named, err := engine.ParseImage(name)
+	named, err := imagename.Parse(name)
 	if err != nil {
 		return "", err
 	}
@@ -67,7 +68,7 @@ func (e *Engine) Commit(ctx context.Context, id string, names []string) error {
 	}
 	r := wire.Request{Op: wire.Commit, ID: id}
 	for _, name := range names {
-		named, err := engine.ParseImage(name)
+		named, err := imagename.Parse(name)
 		if err != nil {
 			return err
 		}

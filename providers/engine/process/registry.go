@@ -15,6 +15,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote/transport"
 
 	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/imagename"
 )
 
 func newRegistryTransport(dial Dialer) *http.Transport {
@@ -34,9 +35,9 @@ func (t tlsOnly) RoundTrip(r *http.Request) (*http.Response, error) {
 	return t.next.RoundTrip(r)
 }
 
-// locate returns where an image is, and how to get there. The reference prints as [engine.ParseImage] writes it.
+// locate returns where an image is, and how to get there. The reference prints as [imagename.Parse] writes it.
 func (e *Engine) locate(ctx context.Context, image string, logins engine.Logins) (name.Reference, []remote.Option, error) {
-	named, err := engine.ParseImage(image)
+	named, err := imagename.Parse(image)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -49,7 +50,7 @@ func (e *Engine) locate(ctx context.Context, image string, logins engine.Logins)
 		return nil, nil, fmt.Errorf("%w: %w", engine.ErrInvalid, err)
 	}
 	options := []remote.Option{remote.WithContext(ctx), remote.WithTransport(tlsOnly{smallManifests{e.registries}, e.options.PlainHTTPRegistries})}
-	if login := logins.For(named); login != (engine.Login{}) {
+	if login := imagename.Login(named, logins); login != (engine.Login{}) {
 		options = append(options, remote.WithAuth(&authn.Basic{Username: login.Username, Password: login.Password}))
 	}
 	return ref, options, nil

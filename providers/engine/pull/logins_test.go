@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/imagename"
 )
 
 const config = `{"auths": {"https://index.docker.io/v1/": {"auth": "dTpwOnE="}, "example.com:5000": {"username": "a", "password": "b"}}}`
@@ -12,8 +12,8 @@ const config = `{"auths": {"https://index.docker.io/v1/": {"auth": "dTpwOnE="}, 
 func TestALoginGoesOnlyToItsRegistry(t *testing.T) {
 	logins, _ := parseLogins([]byte(config))
 	for name, want := range map[string]string{"redis": "p:q", "example.com:5000/x:1": "b", "example.com/x": ""} {
-		if image, _ := engine.ParseImage(name); logins.For(image).Password != want {
-			t.Errorf("%s: got %v, want password %q", name, logins.For(image), want)
+		if image, _ := imagename.Parse(name); imagename.Login(image, logins).Password != want {
+			t.Errorf("%s: got %v, want password %q", name, imagename.Login(image, logins), want)
 		}
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 
+	"k8s.io/utils/cpuset"
+
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/process/internal/sandbox"
 	"github.com/steading-dev/steading/providers/engine/process/internal/store"
@@ -13,7 +15,7 @@ import (
 
 var (
 	volumeName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_.-]*$`)
-	numberList = regexp.MustCompile(`^(\d+(-\d+)?(,\d+(-\d+)?)*)?$`)
+	hugeNumber = regexp.MustCompile(`\d{5}`)
 	// The sandbox's own mounts would cover these.
 	reservedPath = regexp.MustCompile(`^/($|(dev|proc|sys)($|/))`)
 )
@@ -58,8 +60,16 @@ func checkLimits(l engine.Limits) error {
 	if l.MilliCPU < 0 || l.Memory < 0 || l.Tasks < 0 {
 		return invalid("a limit is negative")
 	}
-	if !numberList.MatchString(l.CPUSet) || !numberList.MatchString(l.MemoryNodes) {
+	if !isNumberList(l.CPUSet) || !isNumberList(l.MemoryNodes) {
 		return invalid("write CPUs and memory nodes as in 0-2,5")
 	}
 	return nil
+}
+
+func isNumberList(list string) bool {
+	if hugeNumber.MatchString(list) { // The parser expands ranges.
+		return false
+	}
+	_, err := cpuset.Parse(list)
+	return err == nil
 }

@@ -1,98 +1,123 @@
 package host
 
 import (
-	"bytes"
 	"context"
 	"fmt"
+	"maps"
+	"math"
 	"os"
-	"os/exec"
 	"strconv"
+
+	systemd "github.com/coreos/go-systemd/v22/dbus"
+	"k8s.io/utils/cpuset"
 
 	"github.com/steading-dev/steading/providers/engine/process/internal/store"
 )
 
-// confinement applies to every workload that is not privileged.
-var confinement = []string{
-	"DevicePolicy=closed",
-	"DeviceAllow=/dev/net/tun rw",
-	"RestrictNamespaces=~user",
-	"RestrictAddressFamilies=AF_UNIX AF_INET AF_INET6 AF_NETLINK AF_PACKET",
-	"SystemCallArchitectures=native",
-	"SystemCallErrorNumber=EPERM",
-	"SystemCallFilter=~@keyring @module @obsolete @raw-io @reboot @swap bpf io_uring_setup open_by_handle_at perf_event_open syslog userfaultfd",
-	// The metadata services of clouds.
-	"IPAddressDeny=169.254.0.0/16 fe80::/10 fd00:ec2::254 100.100.100.200",
-}
+const (
+	infinity  uint64 = math.MaxUint64
+	openFiles uint64 = 65535
+)
 
-// startUnit runs the supervisor as a transient service. Commands, variables and paths stay in the workload's record, so systemd
-// neither expands nor shows them.
+// startUnit runs the supervisor as a transient service, and returns once that has tried the command. Commands, variables and paths
+// stay in the workload's record, so systemd neither expands nor shows them.
 func startUnit(ctx context.Context, w *store.Workload) error {
 	shim, err := os.Executable()
 	if err != nil {
 		return err
 	}
-	properties := []string{
-		"SyslogIdentifier=eru", "RuntimeDirectory=steading/" + w.ID, "RuntimeDirectoryPreserve=restart", "StartLimitIntervalSec=0",
-		"KillMode=mixed", "OOMPolicy=continue", "TasksMax=infinity", "LimitNOFILE=65535",
+	p := properties{
+		"Description":              "Workload " + strconv.QuoteToASCII(w.Ref.Namespace+"/"+w.Ref.Name),
+		"Type":                     "notify",
+		"Slice":                    w.Slice(),
+		"CollectMode":              "inactive-or-failed",
+		"SyslogIdentifier":         "eru",
+		"RuntimeDirectory":         []string{"steading/" + w.ID},
+		"RuntimeDirectoryPreserve": "restart",
+		"StartLimitIntervalUSec":   uint64(0),
+		"TimeoutStartUSec":         infinity,
+		"KillMode":                 "mixed",
+		"OOMPolicy":                "continue",
+		"TasksMax":                 infinity,
+		"LimitNOFILE":              openFiles,
+		"LimitNOFILESoft":          openFiles,
 		// The supervisor counts against the workload's limits.
-		"Environment=GOMAXPROCS=1 GOGC=50",
-		// A command that executes /proc/self/exe must get no way to overwrite the shim.
-		"ReadOnlyPaths=" + shim,
+		"Environment": []string{"GOMAXPROCS=1", "GOGC=50"},
+		// A command that executes /proc/self/exe must get no way to overwrite the shim. This also gives the unit a mount
+		// namespace, without which the sandbox of slirp4netns would unmount the machine's filesystems.
+		"ReadOnlyPaths": []string{shim},
 	}
 	if !w.Spec.Once {
-		properties = append(properties, "Restart=on-failure")
+		p["Restart"] = "on-failure"
 	}
 	if !w.Spec.Privileged {
-		properties = append(properties, confinement...)
+		maps.Copy(p, confinement())
 	}
-	args := []string{"--quiet", "--collect", "--service-type=exec", "--unit=" + w.Unit(), "--slice=" + w.Slice(),
-		"--description=Workload " + strconv.QuoteToASCII(w.Ref.Namespace+"/"+w.Ref.Name)}
-	for _, p := range properties {
-		args = append(args, "--property="+p)
-	}
-	return run(ctx, "systemd-run", append(args, "--", shim, "supervise", string(w.Root), w.ID)...)
+	command := systemd.PropExecStart([]string{shim, "supervise", string(w.Root), w.ID}, false)
+	return runJob(ctx, "start "+w.Unit(), func(conn *systemd.Conn, ended chan<- string) (int, error) {
+		return conn.StartTransientUnitContext(ctx, w.Unit(), "fail", append(p.list(), command), ended)
+	})
 }
 
 func stopUnit(ctx context.Context, w *store.Workload) error {
 	if w.Active() {
-		// A unit that has just ended is unknown to systemctl.
-		if err := run(ctx, "systemctl", "stop", w.Unit()); err != nil && w.Active() {
+		// A unit that has just ended is unknown to systemd.
+		if err := stopByName(ctx, w.Unit()); err != nil && w.Active() {
 			return err
 		}
 	}
 	return os.RemoveAll(w.Runtime(""))
 }
 
-// limitSlice sets every property, since an empty one is what clears an earlier value.
-func limitSlice(ctx context.Context, w *store.Workload) error {
-	l, quota := w.Limits, ""
-	if l.MilliCPU > 0 {
-		quota = fmt.Sprintf("%d.%d%%", l.MilliCPU/10, l.MilliCPU%10)
-	}
-	return run(ctx, "systemctl", "set-property", "--runtime", w.Slice(), "CPUQuota="+quota, "MemoryMax="+orInfinity(l.Memory),
-		"MemorySwapMax=0", "TasksMax="+orInfinity(l.Tasks), "AllowedCPUs="+l.CPUSet, "AllowedMemoryNodes="+l.MemoryNodes)
+func stopByName(ctx context.Context, unit string) error {
+	return runJob(ctx, "stop "+unit, func(conn *systemd.Conn, ended chan<- string) (int, error) {
+		return conn.StopUnitContext(ctx, unit, "replace", ended)
+	})
 }
 
-func orInfinity(limit int64) string {
-	if limit == 0 {
-		return "infinity"
+// limitSlice sets every property, since an empty one is what clears an earlier value.
+func limitSlice(ctx context.Context, w *store.Workload) error {
+	conn, err := manager(ctx)
+	if err != nil {
+		return err
 	}
-	return strconv.FormatInt(limit, 10)
+	l := w.Limits
+	p := properties{
+		"CPUQuotaPerSecUSec": orInfinity(l.MilliCPU * 1000), "MemoryMax": orInfinity(l.Memory), "MemorySwapMax": uint64(0),
+		"TasksMax": orInfinity(l.Tasks), "AllowedCPUs": bitmask(l.CPUSet), "AllowedMemoryNodes": bitmask(l.MemoryNodes),
+	}
+	if err := conn.SetUnitPropertiesContext(ctx, w.Slice(), true, p.list()...); err != nil {
+		return fmt.Errorf("cannot set the limits of %s: %w", w.Slice(), err)
+	}
+	return nil
+}
+
+func orInfinity(limit int64) uint64 {
+	if limit <= 0 {
+		return infinity
+	}
+	return uint64(limit)
+}
+
+// bitmask encodes a list such as 0-2,5, which checkLimits has accepted.
+func bitmask(list string) []byte {
+	set, _ := cpuset.Parse(list)
+	var mask []byte
+	for _, n := range set.List() {
+		for len(mask) <= n/8 {
+			mask = append(mask, 0)
+		}
+		mask[n/8] |= 1 << (n % 8)
+	}
+	return mask
 }
 
 func removeSlice(ctx context.Context, w *store.Workload) error {
 	if store.Exists(w.Cgroup()) {
-		if err := run(ctx, "systemctl", "stop", w.Slice()); err != nil {
+		if err := stopByName(ctx, w.Slice()); err != nil {
 			return err
 		}
 	}
 	// systemctl revert would reload all units of the machine.
 	return os.RemoveAll("/run/systemd/system.control/" + w.Slice() + ".d")
-}
-
-func run(ctx context.Context, program string, args ...string) error {
-	if out, err := exec.CommandContext(ctx, program, args...).CombinedOutput(); err != nil { //nolint:gosec // No shell reads the arguments.
-		return fmt.Errorf("%s: %w: %s", program, err, bytes.TrimSpace(out))
-	}
-	return nil
 }

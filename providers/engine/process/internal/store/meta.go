@@ -1,8 +1,11 @@
 package store
 
 import (
+	"bytes"
+	"encoding/json"
 	"errors"
 	"maps"
+	"os"
 	"slices"
 	"strconv"
 )
@@ -26,5 +29,20 @@ func (w *Workload) WriteMeta() error {
 	if !w.Spec.Raw {
 		meta["root_directory"] = w.Merged()
 	}
-	return errors.Join(Save(w.Path("meta.json"), meta), Save(w.MetaCopy(), meta))
+	text, err := json.Marshal(meta)
+	if err != nil {
+		return err
+	}
+	return errors.Join(replace(w.Path("meta.json"), text), replace(w.MetaCopy(), text))
+}
+
+// replace writes a file unless it has that text. It does not wait for the disk, since the next start repairs what a crash leaves.
+func replace(name string, text []byte) error {
+	if old, _ := os.ReadFile(name); bytes.Equal(old, text) { //nolint:gosec // A file of the store.
+		return nil
+	}
+	if err := os.WriteFile(name+".tmp", text, 0o600); err != nil {
+		return err
+	}
+	return os.Rename(name+".tmp", name)
 }

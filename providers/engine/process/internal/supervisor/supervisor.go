@@ -16,6 +16,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/coreos/go-systemd/v22/daemon"
 	"golang.org/x/sys/unix"
 
 	"github.com/steading-dev/steading/providers/engine/process/internal/sandbox"
@@ -62,6 +63,9 @@ func Run(ctx context.Context, w *store.Workload) error {
 	begun, kills := time.Now(), w.Event("memory.events", "oom_kill")
 	failure := s.start(ctx)
 	close(s.started)
+	if _, err := daemon.SdNotify(false, daemon.SdNotifyReady); err != nil { // A failure is told by the status.
+		log.Printf("cannot notify systemd: %v", err)
+	}
 	code, stopped := cannotExecute, before.Runs == 0 // Start reports a first failure, and its caller decides.
 	if failure == nil {
 		go s.checkHealth()

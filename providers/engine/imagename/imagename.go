@@ -1,0 +1,38 @@
+// Package imagename parses the names of images. It is apart from package engine to keep its regular expressions out of the shim,
+// which would compile them twice at each start of a workload.
+package imagename
+
+import (
+	"fmt"
+
+	"github.com/distribution/reference"
+
+	"github.com/steading-dev/steading/providers/engine"
+)
+
+// Parse checks a name, and completes it: redis is docker.io/library/redis:latest.
+func Parse(name string) (reference.Named, error) {
+	named, err := reference.ParseDockerRef(name)
+	if err != nil {
+		return nil, fmt.Errorf("%w: %q is not the name of an image: %w", engine.ErrInvalid, name, err)
+	}
+	return named, nil
+}
+
+// Check checks the names of a new image.
+func Check(names []string) error {
+	if len(names) == 0 {
+		return fmt.Errorf("%w: the image needs a name", engine.ErrInvalid)
+	}
+	for _, name := range names {
+		if _, err := Parse(name); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Login returns the login to an image's registry, or the zero one.
+func Login(image reference.Named, logins engine.Logins) engine.Login {
+	return logins[reference.Domain(image)]
+}
