@@ -1,10 +1,12 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
+	"runtime"
 	"slices"
 	"strconv"
 	"time"
@@ -25,21 +27,46 @@ import (
 	"github.com/steading-dev/steading/test/versions"
 )
 
+// fleetSettling lets 100 nodes write their usage, which they delay during a burst.
+const fleetSettling = 40 * time.Second
+
 type enginesOptions struct {
-	MockNodes int `default:"100" help:"Mock nodes that the workloads are placed on."`
-	Workloads int `default:"5000" help:"Idle workloads that provider-engine's memory is measured with."`
+	EngineParts []string `enum:"docker,bare,fleet" default:"docker,bare,fleet" help:"Parts of the engines to measure: calls on docker, calls on a bare machine, mock nodes."`
+	MockNodes   int      `default:"100" help:"Mock nodes that the workloads are placed on."`
+	Workloads   int      `default:"5000" help:"Idle workloads that provider-engine's memory is measured with."`
 }
 
-// measureEngines runs a platform of its own, so that its many objects slow nothing else down.
-func (o *options) measureEngines(ctx context.Context) (_ *figures.Engines, err error) {
-	e := &figures.Engines{Rounds: o.Rounds, Nodes: o.Engines.MockNodes, Workloads: o.Engines.Workloads, QuietMinutes: o.Quiet.Minutes()}
+// measureEngines adds its parts to a run. With --only it writes the run after each, since the last takes long.
+func (o *options) measureEngines(ctx context.Context, r *figures.Run) (err error) {
+	r.Engines = cmp.Or(r.Engines, &figures.Engines{})
+	for _, part := range o.Engines.EngineParts {
+		switch {
+		case part == "fleet":
+			r.Engines.Fleet, err = o.measureFleet(ctx)
+		case os.Geteuid() != 0:
+			say("leaving out the part %s, which needs root", part)
+		case part == "docker":
+			r.Engines.Docker, err = measureDocker(ctx, o.Rounds)
+		case runtime.GOARCH != "amd64":
+			say("leaving out the part %s, which needs amd64", part)
+		default:
+			r.Engines.Bare, err = measureBare(ctx, o.Rounds)
+		}
+		if err == nil && o.Only == onlyEngines {
+			err = r.Write(o.Out)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// measureFleet runs a platform of its own, so that its many objects slow nothing else down.
+func (o *options) measureFleet(ctx context.Context) (*figures.Fleet, error) {
+	e := &figures.Fleet{Nodes: o.Engines.MockNodes, Workloads: o.Engines.Workloads, QuietMinutes: o.Quiet.Minutes()}
 	if e.Nodes < 1 || e.Workloads < 1 || e.Workloads > 1000*e.Nodes {
 		return nil, errors.New("cannot measure the engines: give at least one workload, and a mock node for each 1,000")
-	}
-	if os.Geteuid() != 0 {
-		say("leaving out the calls on docker, which need root")
-	} else if e.Calls, err = measureDocker(ctx, o.Rounds); err != nil {
-		return nil, err
 	}
 	// Each workload is polled while nothing happens.
 	p, err := platform.Start(ctx, platform.Options{
@@ -59,8 +86,9 @@ func (o *options) measureEngines(ctx context.Context) (_ *figures.Engines, err e
 	if err := fillFleet(ctx, p, e); err != nil {
 		return nil, err
 	}
+	say("leaving them alone for %s", fleetSettling+o.Quiet)
 	var seen [2]map[string]string
-	for i, d := range []time.Duration{settling, o.Quiet} {
+	for i, d := range []time.Duration{fleetSettling, o.Quiet} {
 		if err := pause(ctx, d); err != nil {
 			return nil, err
 		}
@@ -75,7 +103,7 @@ func (o *options) measureEngines(ctx context.Context) (_ *figures.Engines, err e
 }
 
 // fillFleet creates a group, its nodes and its workloads, and waits until all are ready.
-func fillFleet(ctx context.Context, p *platform.Platform, e *figures.Engines) error {
+func fillFleet(ctx context.Context, p *platform.Platform, e *figures.Fleet) error {
 	say("placing %d workloads on %d mock nodes", e.Workloads, e.Nodes)
 	c, err := harness.Client(p.Plane.Config())
 	if err != nil {
@@ -97,6 +125,7 @@ func fillFleet(ctx context.Context, p *platform.Platform, e *figures.Engines) er
 		w.Spec.ForProvider = v1alpha1.WorkloadParameters{Group: g.Name, Image: "registry.example.com/app:1", Publish: []int32{8080}, Resources: size}
 		all = append(all, w)
 	}
+	ready := 0
 	for batch := range slices.Chunk(all, burstSize) {
 		for _, obj := range batch {
 			if err := c.Create(ctx, obj); err != nil {
@@ -112,6 +141,8 @@ func fillFleet(ctx context.Context, p *platform.Platform, e *figures.Engines) er
 				return fmt.Errorf("%T %s is not ready: %w", obj, obj.GetName(), err)
 			}
 		}
+		ready += len(batch)
+		say("%d of %d objects are ready", ready, len(all))
 	}
 	return nil
 }

@@ -71,7 +71,7 @@ func (o *options) run(ctx context.Context) error {
 		return err
 	}
 	if o.Only == "" || o.Only == onlyEngines {
-		if before.Engines, err = o.measureEngines(ctx); err != nil {
+		if err := o.measureEngines(ctx, before); err != nil {
 			return err
 		}
 	}

@@ -6,49 +6,88 @@ import (
 	"strings"
 )
 
-// goalCall is the most that an engine's call may take, in times the docker CLI's.
+// goalCall is the most that an engine's call may take, in times the same by hand.
 const goalCall = 1.1
 
-// Engines is what was measured of provider-engine.
+// Engines is what was measured of provider-engine. Docker and Bare are absent without root.
 type Engines struct {
-	Circumstances
-	Rounds int `json:"rounds"`
-	// Calls on a docker daemon. They are absent without root.
-	Calls []Call `json:"calls,omitempty"`
-
-	// Nodes are mock ones. KiBEach includes what they keep of a workload.
-	Nodes     int     `json:"nodes"`
-	Workloads int     `json:"workloads"`
-	KiBEach   float64 `json:"KiBEach"`
-	// Changed objects within QuietMinutes.
-	Changed      int     `json:"changed"`
-	QuietMinutes float64 `json:"quietMinutes"`
+	Docker *Comparison `json:"docker,omitempty"`
+	Bare   *Comparison `json:"bare,omitempty"`
+	Fleet  *Fleet      `json:"fleet,omitempty"`
 }
 
-// A Call of the engine, and the same by the docker CLI.
+// A Comparison of an engine's calls with commands that do the same.
+type Comparison struct {
+	Circumstances
+
+	Rounds int    `json:"rounds"`
+	Calls  []Call `json:"calls"`
+}
+
+// A Call of an engine, and the same by hand.
 type Call struct {
 	Name   string      `json:"name"`
 	Engine Percentiles `json:"engine"`
-	CLI    Percentiles `json:"cli"`
+	ByHand Percentiles `json:"byHand"`
+	// Unconfined is by hand too, for a unit that has only a root directory and limits.
+	Unconfined *Percentiles `json:"unconfined,omitempty"`
+}
+
+// A Fleet of idle workloads on mock nodes.
+type Fleet struct {
+	Circumstances
+
+	Nodes     int `json:"nodes"`
+	Workloads int `json:"workloads"`
+	// KiBEach includes what the mock nodes keep of a workload.
+	KiBEach float64 `json:"KiBEach"`
+	// Changed objects within QuietMinutes.
+	Changed      int     `json:"changed"`
+	QuietMinutes float64 `json:"quietMinutes"`
 }
 
 func (e *Engines) goals(t *strings.Builder) {
 	if e == nil {
 		return
 	}
-	for _, c := range e.Calls {
-		ratio := c.Engine.P50 / c.CLI.P50
-		row(t, "engine call against the docker CLI, p50: "+c.Name, "<= 1.1",
-			fmt.Sprintf("%.2f (%.0f ms against %.0f ms)", ratio, 1000*c.Engine.P50, 1000*c.CLI.P50), ratio <= goalCall)
+	e.Docker.goals(t, "docker engine against the docker CLI")
+	e.Bare.goals(t, "process engine against ssh")
+	if f := e.Fleet; f != nil {
+		fleet := fmt.Sprintf("%d workloads on %d mock nodes", f.Workloads, f.Nodes)
+		row(t, "provider-engine's memory above its base, "+fleet, "< 50 KiB each", fmt.Sprintf("%.0f KiB each", f.KiBEach), f.KiBEach < goalMemory)
+		row(t, fmt.Sprintf("%s idle for %.1f min: changed resourceVersions", fleet, f.QuietMinutes), "0", strconv.Itoa(f.Changed), f.Changed == 0)
 	}
-	fleet := fmt.Sprintf("%d workloads on %d mock nodes", e.Workloads, e.Nodes)
-	row(t, "provider-engine's memory above its base, "+fleet, "< 50 KiB each", fmt.Sprintf("%.0f KiB each", e.KiBEach), e.KiBEach < goalMemory)
-	row(t, fmt.Sprintf("%s idle for %.1f min: changed resourceVersions", fleet, e.QuietMinutes), "0", strconv.Itoa(e.Changed), e.Changed == 0)
+}
+
+func (c *Comparison) goals(t *strings.Builder, what string) {
+	if c == nil {
+		return
+	}
+	for _, call := range c.Calls {
+		ratio := call.Engine.P50 / call.ByHand.P50
+		have := fmt.Sprintf("%.2f (%.0f ms against %.0f ms)", ratio, 1000*call.Engine.P50, 1000*call.ByHand.P50)
+		if call.Unconfined != nil {
+			have += fmt.Sprintf("; %.2f against an unconfined unit", call.Engine.P50/call.Unconfined.P50)
+		}
+		row(t, what+", p50: "+call.Name, "<= 1.1", have, ratio <= goalCall)
+	}
 }
 
 func (e *Engines) details(t *strings.Builder) {
-	if e != nil {
-		t.WriteString("\n## Circumstances of the engines\n")
-		e.circumstances(t, fmt.Sprintf("%d of each call", e.Rounds))
+	if e == nil {
+		return
+	}
+	e.Docker.details(t, "docker")
+	e.Bare.details(t, "process")
+	if e.Fleet != nil {
+		t.WriteString("\n## Circumstances of the mock nodes\n")
+		e.Fleet.circumstances(t, "1")
+	}
+}
+
+func (c *Comparison) details(t *strings.Builder, engine string) {
+	if c != nil {
+		fmt.Fprintf(t, "\n## Circumstances of the %s engine\n", engine)
+		c.circumstances(t, fmt.Sprintf("%d of each call", c.Rounds))
 	}
 }
