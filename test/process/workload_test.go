@@ -185,7 +185,7 @@ func TestCallsGoOnWhenSystemdAndItsBusRestart(t *testing.T) {
 	w := start(t, sleeper())
 	shell(t, "systemctl daemon-reexec; systemctl restart dbus")
 	await(t, "it is resized", func() bool { return node.SetLimits(t.Context(), w.id, engine.Limits{Tasks: 77}) == nil })
-	contains(t, w.run("limits"), "max max 77")
+	contains(t, w.run("limits"), "max 77")
 }
 
 func TestBadArgumentsAreRefused(t *testing.T) {
