@@ -6,10 +6,11 @@ import (
 	"testing"
 )
 
-// unaligned are the folders, or single modules in a folder, that keep versions of their own. make up builds none of them.
+// unaligned are the folders, or single modules in a folder, that keep versions of their own. They cost make up no second compilation.
 var unaligned = []string{
 	"argocd", "external-secrets", // Written for older Kubernetes libraries.
 	"crank github.com/crossplane/crossplane-runtime/v2", "crank github.com/mattn/go-runewidth", "openfga github.com/spf13/cast",
+	"addons github.com/coreos/go-systemd/v22", // Of ours only the shim imports it.
 }
 
 // One module at another version makes Go compile again all that imports it, which may be most of Kubernetes' libraries.
