@@ -28,7 +28,8 @@ func (p *Plane) startUplink(ctx context.Context) error {
 		return fmt.Errorf("cannot set up the node's uplink: %w", err)
 	}
 	p.forwardDNS = "forward . " + p.subnet.uplinkDNS()
-	const slirp = `exec slirp4netns --configure --disable-host-loopback --enable-sandbox --enable-seccomp \
+	// Where mounts are shared, as under systemd, its sandbox would unmount the machine's filesystems. unshare makes them private.
+	const slirp = `exec unshare --mount slirp4netns --configure --disable-host-loopback --enable-sandbox --enable-seccomp \
 		--cidr="$2" --netns-type=path "/proc/$(cat "$1")/ns/net" uplink`
 	return p.Supervisor.Start(ctx, Component{
 		Name: "uplink", Path: "/bin/sh", Args: []string{"-c", slirp, "sh", p.nodeFile("pid"), p.subnet.uplink()},
