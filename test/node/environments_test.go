@@ -18,6 +18,7 @@ func TestEnvironments(t *testing.T) { //nolint:tparallel // Later tests judge wh
 	for name, test := range map[string]func(*testing.T){
 		"two run":                               twoEnvironmentsRun,
 		"backup round trip":                     backupRoundTrip,
+		"owners get in":                         ownersGetIn,
 		"ordinary images":                       ordinaryImages,
 		"failures are told in their own words":  failuresInTheirOwnWords,
 		"a quota that is exceeded is told":      quotaExceeded,
