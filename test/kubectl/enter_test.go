@@ -106,6 +106,7 @@ func TestRelay(t *testing.T) {
 
 	getPods := "connect far -- " + kubectl + " get pods"
 	owner.Want(t, getPods, 0, "the platform relays", "walled-devops")
+	owner.Want(t, "connect far", 1, "add -- COMMAND, or --relay")
 	harness.Get(t, &suite, apiService(names.ClusterRelay))
 	suite.WantGone(t, apiService(names.MachineRelay))
 	wantRelayRefuses(t)

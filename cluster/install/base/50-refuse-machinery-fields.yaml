@@ -15,6 +15,11 @@ spec:
       apiVersions: ["*"]
       resources: [contexts, environments, runnerpools, tenants]
       operations: [CREATE, UPDATE]
+    # Neither an owner nor the provider could remove a finalizer from these.
+    - apiGroups: [runtime.steading.dev]
+      apiVersions: ["*"]
+      resources: [accessrequests]
+      operations: [CREATE]
   variables:
   - name: operator
     expression: "has(request.userInfo.groups) && request.userInfo.groups.exists(g, g in ['steading:operators', 'system:masters', 'kubeadm:cluster-admins'])"

@@ -65,6 +65,9 @@ func (v *visit) connect(cmd *cobra.Command, command []string) error {
 		ignoreInterrupt()
 		return runWith(ctx, cmd, config, command)
 	}
+	if s.relayed && !cmd.Flags().Changed("relay") { // A script must not hang here unexpectedly.
+		return errors.New("this computer does not reach the cluster: add -- COMMAND, or --relay for a kubeconfig that works until you press Ctrl-C")
+	}
 	if _, err := cmd.OutOrStdout().Write(config); err != nil || !s.relayed {
 		return err
 	}
@@ -112,7 +115,10 @@ func runWith(ctx context.Context, cmd *cobra.Command, config []byte, command []s
 	child.Env = append(os.Environ(), clientcmd.RecommendedConfigPathEnvVar+"="+file)
 	child.Stdin, child.Stdout, child.Stderr = cmd.InOrStdin(), cmd.OutOrStdout(), cmd.ErrOrStderr()
 	err = child.Run()
-	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.Exited() {
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
+		if status, ok := exit.Sys().(syscall.WaitStatus); ok && status.Signaled() {
+			return caller.Exit(128 + int(status.Signal()))
+		}
 		return caller.Exit(exit.ExitCode())
 	} else if err != nil {
 		return fmt.Errorf("%s: %w", command[0], err)

@@ -61,6 +61,11 @@ func execute(cmd *cobra.Command, p place, command []string, stdin, tty bool) err
 		s.Stdin = cmd.InOrStdin()
 	}
 	if in := descriptor(s.Stdin); tty && term.IsTerminal(in) {
+		if m, ok := p.(machine); ok { // Ctrl-C could not end this wait in a raw terminal.
+			if err := m.await(ctx); err != nil {
+				return err
+			}
+		}
 		before, err := term.MakeRaw(in)
 		if err != nil {
 			return fmt.Errorf("cannot set up the terminal: %w", err)

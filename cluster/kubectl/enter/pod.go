@@ -17,7 +17,7 @@ import (
 )
 
 var errSimulated = errors.New("this cluster only simulates pods, so there is nothing to enter: " +
-	"make up NODE=containerd runs real containers on the platform's own cluster")
+	"run make down and make up NODE=containerd; there, create environments with --on platform, since edge is always simulated")
 
 // A pod comes with the login that found it.
 type pod struct {

@@ -41,9 +41,11 @@ type registration struct {
 
 	// absent is set while the APIService is known not to exist.
 	absent bool
-	// deadline is when an unavailable APIService is withdrawn. It is zero until this process has applied it.
-	deadline    time.Time
-	pausedUntil time.Time
+	// applied is when this process last applied the APIService. It is zero after a withdrawal.
+	applied time.Time
+	// unavailableFor adds up across withdrawals, so that short requests cannot avoid the pause.
+	unavailableFor time.Duration
+	pausedUntil    time.Time
 }
 
 func apiService(group string, at service, f Flags) *unstructured.Unstructured {
@@ -122,14 +124,17 @@ func (r *registration) reconcile(ctx context.Context, now time.Time) error {
 		return err
 	}
 	ok, why := available(have)
-	if ok || r.deadline.IsZero() {
-		r.deadline = now.Add(patience)
+	if ok {
+		r.unavailableFor = 0
+	} else if !r.applied.IsZero() {
+		r.unavailableFor += now.Sub(r.applied)
 	}
-	if now.Before(r.deadline) {
+	r.applied = now
+	if r.unavailableFor < patience {
 		return nil
 	}
 	r.log.Info("Pausing the relay, which the API server cannot reach: open its port to the control plane", "pause", pause.String(), "cause", why)
-	r.pausedUntil = now.Add(pause)
+	r.pausedUntil, r.unavailableFor = now.Add(pause), 0
 	return r.withdraw(ctx)
 }
 
@@ -140,7 +145,7 @@ func (r *registration) withdraw(ctx context.Context) error {
 	if err := r.client.Delete(ctx, r.wanted.DeepCopy()); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("cannot delete APIService %s: %w", r.wanted.GetName(), err)
 	}
-	r.absent, r.deadline = true, time.Time{}
+	r.absent, r.applied = true, time.Time{}
 	return nil
 }
 

@@ -49,8 +49,15 @@ type Subresource struct {
 
 // Setup adds the server and its registration to the manager, whose scheme needs the kind AccessRequest.
 func (a API) Setup(mgr manager.Manager, f Flags, log logging.Logger) error {
-	if !f.Enabled() {
+	if f.TLSServerCertsDir == "" {
 		return nil
+	}
+	if !f.Enabled() { // A crash may have left the APIService before the relay was turned off.
+		return mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
+			r := &registration{wanted: apiService(a.Group, service{}, f), client: mgr.GetClient(), log: log}
+			r.report(r.withdraw(ctx))
+			return nil
+		}))
 	}
 	cert, at, err := f.load()
 	if err != nil {
