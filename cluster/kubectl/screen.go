@@ -61,7 +61,7 @@ func (s *screen) block(fit func(text string, width int) []string, table rows) {
 	for _, row := range table {
 		var start string
 		for i, cell := range row[:len(row)-1] {
-			start += fmt.Sprintf("%-*s", widths[i], caller.Plain(cell))
+			start += fmt.Sprintf("%-*s", widths[i], caller.Plain(cell)) //nolint:perfsprint // A few cells.
 		}
 		indent, lines := utf8.RuneCountInString(start), []string{caller.Plain(row[len(row)-1])}
 		if s.width > 0 {

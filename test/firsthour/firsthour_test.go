@@ -39,7 +39,7 @@ func TestFirstHour(t *testing.T) {
 		_, address, _ := strings.Cut(up, "\npage: ")
 		resp, err := http.Get(strings.TrimSpace(address))
 		must(t, err)
-		defer resp.Body.Close()
+		defer resp.Body.Close() //nolint:errcheck // Only read.
 		if body, _ := io.ReadAll(resp.Body); !strings.Contains(string(body), "globex") {
 			t.Errorf("got %s, want the tenant globex in:\n%s", resp.Status, body)
 		}
@@ -64,7 +64,7 @@ func TestFirstHour(t *testing.T) {
 		must(t, err)
 		server := &httptest.Server{Listener: l, Config: &http.Server{
 			ReadHeaderTimeout: time.Minute,
-			Handler:           http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, "beyond the node") }),
+			Handler:           http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = fmt.Fprint(w, "beyond the node") }),
 		}}
 		server.Start()
 		defer server.Close()

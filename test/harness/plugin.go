@@ -130,7 +130,7 @@ func (u PluginUser) WantLife(t *testing.T, name, flags string, phrases ...string
 	u.Want(t, "status "+name, 1, "not found")
 	u.Want(t, "create "+name+" "+flags, 0, "created", "✓ Running")
 	Eventually(t, "status shows the stages", func(context.Context) error {
-		if output := u.Run(t, "status", name); !stageTimes.MatchString(output) {
+		if output := u.Run(t, "status", name); !stageTimes.MatchString(output) { //nolint:contextcheck // Run uses the test's context.
 			return errors.New(output)
 		}
 		return nil

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-func TestOwnersAndOperatorsRunEnvironmentsOnBothClusters(t *testing.T) {
+func TestOwnersAndOperatorsRunEnvironmentsOnBothClusters(t *testing.T) { //nolint:tparallel // "Together" waits for its parallel subtests.
 	t.Parallel()
 	owner, op := newTenant(t, "lives", steading.TenantSpec{PlatformCluster: steading.PlatformClusterAllowed}), operator(t)
 	edge := suite.EdgeContext("lives", "edge", harness.BySecret("edge"))

@@ -42,6 +42,7 @@ func TestVisitorsStayInTheirEnvironment(t *testing.T) {
 			}
 			cfg := rest.AnonymousClientConfig(cluster)
 			cfg.BearerToken = visitorToken(t, owner, on)
+			wantNoFinalizer(t, owner, on)
 			visitor := clientOf(t, cfg)
 			harness.Eventually(t, "the token opens its namespace", func(ctx context.Context) error { return account(ctx, visitor) })
 
@@ -125,6 +126,16 @@ func clientOf(t *testing.T, cfg *rest.Config) client.Client {
 		t.Fatal(err)
 	}
 	return c
+}
+
+// wantNoFinalizer checks that an owner cannot create a request that nobody can delete.
+func wantNoFinalizer(t *testing.T, owner client.Client, environment string) {
+	t.Helper()
+	q := tokenRequest(environment, "")
+	q.Spec.Type, q.Finalizers = runtimev1.AccessRelay, []string{"example.org/stay"}
+	if err := owner.Create(t.Context(), q, client.DryRunAll); !kerrors.IsForbidden(err) || !strings.Contains(err.Error(), machinery) {
+		t.Errorf("a request with a finalizer: got %v, want a refusal by %s", err, machinery)
+	}
 }
 
 func tokenRequest(environment, recipient string) *runtimev1.AccessRequest {

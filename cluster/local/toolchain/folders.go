@@ -63,6 +63,6 @@ func (c *Cache) fill(ctx context.Context, name, dir string, write func(dir strin
 }
 
 func exists(path string) bool {
-	_, err := os.Stat(path)
+	_, err := os.Stat(path) //nolint:gosec // The user may name any folder.
 	return err == nil
 }

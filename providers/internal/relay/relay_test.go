@@ -194,6 +194,11 @@ func TestRelay(t *testing.T) {
 		w.after(t, r, -pause+patience, false)
 		w.after(t, r, patience-time.Second, false)
 		w.after(t, r, patience, true)
+		// The end of a request does not start the count again.
+		w.after(t, r, 2*patience-time.Second, true)
+		must(t, r.withdraw(t.Context()))
+		w.after(t, r, 3*patience, true)
+		w.after(t, r, 3*patience+time.Second, false)
 	})
 	t.Run("a leader that stops withdraws it", func(t *testing.T) {
 		w.after(t, r, 0, true)

@@ -74,7 +74,7 @@ func Stream(w http.ResponseWriter, r *http.Request, run func(context.Context, St
 	}()
 	err = run(ctx, Streams{Stdin: stdin, Stdout: to(remotecommand.StreamStdOut), Stderr: to(remotecommand.StreamStdErr), Resize: in.sizes})
 	_ = stdin.Close()
-	if json.NewEncoder(to(remotecommand.StreamErr)).Encode(statusOf(err)) != nil {
+	if err := json.NewEncoder(to(remotecommand.StreamErr)).Encode(statusOf(err)); err != nil {
 		_ = conn.CloseNow() // A normal closure without a status would read as success.
 		return
 	}
