@@ -31,7 +31,7 @@ func TestFirstHour(t *testing.T) {
 	sh := &shell{profile: fmt.Sprintf("platform() { %[1]s/steading-local --state-dir=%[1]s/state \"$@\"; }\n", dir)}
 	sh.want(t, "go build -buildvcs=false -o "+dir+" ../../cluster/local/cmd/steading-local")
 	t.Cleanup(func() { sh.want(t, "platform down") })
-	up := sh.want(t, "platform up --timeout=10m", "pods: real containers", "environment/hello", "\npage: ")
+	up := sh.want(t, "platform up --node=auto --timeout=10m", "pods: real containers", "environment/hello", "\npage: ")
 	t.Log(up)
 	sh.profile += strings.Join(regexp.MustCompile(`(?m)^export .*\n`).FindAllString(up, -1), "")
 

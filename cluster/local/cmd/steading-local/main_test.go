@@ -37,11 +37,11 @@ func TestPlatformOfAPerson(t *testing.T) {
 		t.Fatalf("up with a broken example: got exit code %d, want 1, with %q and reason BelowFloor in:\n%s", code, want, out)
 	}
 
-	if out, code = c.run("up", "--timeout=3m"); code != 0 || !strings.Contains(out, "export KUBECONFIG=") {
+	if out, code = c.run("up", "--node=auto", "--timeout=3m"); code != 0 || !strings.Contains(out, "export KUBECONFIG=") {
 		t.Fatalf("up: got exit code %d, want 0:\n%s", code, out)
 	}
 	if !strings.Contains(out, "pods: simulated") || !strings.Contains(out, "\npage: http://127.0.0.1:") {
-		t.Errorf("up without --node: want the platform to keep its node, and the address of the page:\n%s", out)
+		t.Errorf("up with --node=auto: want the platform to keep its node, and the address of the page:\n%s", out)
 	}
 	if out, code = c.run("up", "--node=containerd"); code != 1 || !strings.Contains(out, "run `make down` first") {
 		t.Errorf("up with another node: got exit code %d, want 1:\n%s", code, out)
