@@ -134,7 +134,7 @@ func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []reco
 		return s.Due(slices.MaxFunc(times, time.Time.Compare), p.now, p.settings.Window.Duration())
 	}
 	scheduled := newest(func(r record) bool { return r.Scheduled })
-	if scheduled != nil && scheduled.Reason == transfer.ReasonNotOnKubernetes {
+	if scheduled != nil && scheduled.Reason == transfer.ReasonNotOnKubernetes && c.Status.Namespace == "" {
 		return // One export has said so, and each further one would fail too.
 	}
 	due, busy := dueAfter(scheduled), scheduled != nil && !scheduled.Phase.Final()
