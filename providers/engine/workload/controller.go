@@ -120,7 +120,8 @@ func (e *external) observeDeleted(ctx context.Context, w *v1alpha1.Workload) (ki
 		return kit.Unknown, err
 	}
 	kit.MarkDeletionGoesOn(w)
-	if e.have, err = e.find(ctx, w); errors.Is(err, engine.ErrNotFound) || errors.Is(err, engine.ErrNotOurs) {
+	// A deletion adopts nothing: it would destroy the home of an earlier environment.
+	if e.have, err = e.engine.Inspect(ctx, refOf(w)); errors.Is(err, engine.ErrNotFound) || errors.Is(err, engine.ErrNotOurs) {
 		return kit.Missing, nil
 	}
 	return kit.Current, err
