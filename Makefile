@@ -31,8 +31,8 @@ help: ## List the commands.
 # Gets the programs of a control plane and shows progress. GOGC makes the compiler faster.
 PREPARE = @echo 'Checking the programs. The first time, Go begins by compiling its standard library.'; GOGC=400 $(GO) run ./cluster/local/cmd/prepare
 
-# The local platform is compiled without inlining and debug information, which shortens its first start: docs/operate/programs.md.
-up down status load: export STEADING_GCFLAGS ?= -dwarf=false -l
+# Compiler flags for the local platform: docs/operate/programs.md.
+up down status load: export STEADING_GCFLAGS ?=
 LOCAL = @$(GO) run -gcflags="all=$$STEADING_GCFLAGS" -gcflags=std= ./cluster/local/cmd/steading-local
 
 .PHONY: up

@@ -66,7 +66,7 @@ func (c *Cache) build(ctx context.Context, tools []Tool, dirs map[Tool]string) e
 	return nil
 }
 
-// flagsVariable holds compiler flags for everything but the standard library. make up sets it, to compile faster.
+// flagsVariable holds compiler flags for everything but the standard library.
 const flagsVariable = "STEADING_GCFLAGS"
 
 // BuildFlags are the flags of the go command for the programs of Steading that a local platform runs.
