@@ -12,7 +12,7 @@ import (
 func TestNodeOfARunningPlatformStays(t *testing.T) {
 	s := &supervisor{node: local.NodeKWOK, platform: &platform.Platform{}}
 	m := s.install(t.Context(), upRequest{Node: local.NodeContainerd})
-	if !m.Last || !strings.Contains(m.Error, "cannot have containerd run the pods: kwok does") || !strings.Contains(m.Error, "make down") {
+	if !m.Last || !strings.Contains(m.Error, "cannot switch to NODE=containerd while the platform runs with kwok: run `make down` first") || !strings.Contains(m.Error, "make down") {
 		t.Errorf("got %+v", m)
 	}
 }
