@@ -12,8 +12,9 @@ import (
 )
 
 // registered is a Context that stands for the edge, and the Secret with its token.
-func registered(t *testing.T, tenant, name string) []client.Object {
+func registered(t *testing.T, tenant string) []client.Object {
 	t.Helper()
+	const name = "edge"
 	return []client.Object{
 		harness.TokenSecret(tenant, name, suite.EdgeToken(t, tenant+"-"+name)),
 		suite.EdgeContext(tenant, name, harness.BySecret(name)),

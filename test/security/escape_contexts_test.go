@@ -24,7 +24,7 @@ func allowTargets(t *testing.T, cidrs ...string) {
 func TestContextsReachNoInsides(t *testing.T) {
 	suite.NewTenant(t, "insides", steading.TenantSpec{})
 	allowTargets(t)
-	objects := registered(t, "insides", "edge")
+	objects := registered(t, "insides")
 	suite.Create(t, objects...)
 	port := suite.Edge.Config().Host[strings.LastIndex(suite.Edge.Config().Host, ":"):]
 	cases := map[string]struct{ server, says string }{

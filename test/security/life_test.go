@@ -39,7 +39,7 @@ func live(t *testing.T) map[string]bool {
 	}})
 	b := suite.NewTenant(t, "lifeb", steading.TenantSpec{Owners: owners, DeletionPolicy: steading.DeletionRetain})
 
-	objects := registered(t, "lifea", "edge")
+	objects := registered(t, "lifea")
 	c, ok := objects[1].(*steading.Context)
 	if !ok {
 		t.Fatalf("%T is no context", objects[1])

@@ -26,7 +26,7 @@ import (
 // TestVisitorsStayInTheirEnvironment uses the tokens of kubectl steading connect, on the platform's cluster and on a Context.
 func TestVisitorsStayInTheirEnvironment(t *testing.T) {
 	suite.NewTenant(t, "guest", steading.TenantSpec{Owners: []steading.Subject{{Kind: "Group", Name: "life-owners"}}, PlatformCluster: steading.PlatformClusterAllowed})
-	suite.Create(t, registered(t, "guest", "edge")...)
+	suite.Create(t, registered(t, "guest")...)
 	owner := ownerOfLife(t)
 	for on, cluster := range map[string]*rest.Config{steading.PlatformContext: suite.Plane.Config(), "edge": suite.Edge.Config()} {
 		t.Run(on, func(t *testing.T) {
