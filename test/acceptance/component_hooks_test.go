@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// commonTemplate has what public charts have: a migration, a monitor, and no limits.
+// commonTemplate has what public charts have: a migration, a monitor, a binding without its Role, and no limits.
 const commonTemplate = `apiVersion: batch/v1
 kind: Job
 metadata: {name: migrate, annotations: {helm.sh/hook: "pre-install,pre-upgrade"}}
@@ -36,6 +36,12 @@ spec:
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata: {name: shop}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: shop}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: "{{ .Release.Name }}"}
+subjects: [{kind: ServiceAccount, name: default}]
 `
 
 func TestCommonChart(t *testing.T) {
@@ -52,6 +58,7 @@ func TestCommonChart(t *testing.T) {
 		})
 	}
 	says(steading.ComponentRunning, "ServiceMonitor")
+	says(steading.ComponentRunning, "a RoleBinding was left out")
 	job := harness.Get(t, &suite, &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "compcommon-dev", Name: "migrate"}})
 	if job.Status.Succeeded != 1 {
 		t.Errorf("the hook has not run: %+v", job.Status)

@@ -22,9 +22,7 @@ func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s observatio
 		st.Digests = nil
 	}
 	all := []string{e.droppedNulls(ctx, p), e.movedInRegistry(ctx, mg)}
-	if kinds := s.history.last().leftOut; kinds != "" {
-		all = append(all, "left out, since the cluster does not serve the kind or charts may not make it: "+strings.ReplaceAll(kinds, ".", ", "))
-	}
+	all = append(all, leftOutNotes(s.history.last().leftOut)...)
 	pods := &corev1.PodList{}
 	if listIn(ctx, e.cache, p, pods) != nil {
 		pods.Items = nil
@@ -42,6 +40,18 @@ func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s observatio
 		}
 	}
 	return kit.CleanMessage(strings.Join(slices.DeleteFunc(distinct(all), func(note string) bool { return note == "" }), "; "))
+}
+
+// leftOutNotes explains a value of [labelLeftOut].
+func leftOutNotes(label string) (notes []string) {
+	kinds := strings.FieldsFunc(label, func(r rune) bool { return r == '.' })
+	if i := slices.Index(kinds, kindRoleBinding); i >= 0 {
+		kinds, notes = slices.Delete(kinds, i, i+1), []string{"a RoleBinding was left out, since the chart does not make its Role"}
+	}
+	if len(kinds) > 0 {
+		notes = append(notes, "left out, since the cluster does not serve the kind or charts may not make it: "+strings.Join(kinds, ", "))
+	}
+	return notes
 }
 
 // outOfMemory returns advice for a container that was last OOM-killed, or "".

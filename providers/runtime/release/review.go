@@ -26,7 +26,7 @@ var monitors = []string{"PodMonitor", "Probe", "PrometheusRule", "ServiceMonitor
 type review struct {
 	// objects and hooks that passed, stamped.
 	objects, hooks []*unstructured.Unstructured
-	// leftOut are the kinds of monitors that cannot be made.
+	// leftOut are the kinds of the objects that cannot be made, and that the chart runs without.
 	leftOut  []string
 	refusals []refusal
 }
@@ -53,6 +53,10 @@ func (e *helmEngine) review(ctx context.Context, rendered *render.Rendered) (*re
 	r := &review{}
 	if rendered.CRD != "" {
 		r.refuse("", fmt.Sprintf("the chart brings the CustomResourceDefinition in %s; an environment's charts may bring none", rendered.CRD))
+	}
+	if idle := e.idleBindings(ctx, slices.Concat(objs, hooks)); len(idle) > 0 {
+		isIdle := func(obj *unstructured.Unstructured) bool { return idle[obj] }
+		objs, hooks, r.leftOut = slices.DeleteFunc(objs, isIdle), slices.DeleteFunc(hooks, isIdle), []string{kindRoleBinding}
 	}
 	permitted := func(obj *unstructured.Unstructured) error { return e.permitted(ctx, allowed, obj) }
 	if r.objects, err = r.sift(objs, e.object, permitted); err != nil {
@@ -136,17 +140,21 @@ func (e *helmEngine) foresee(ctx context.Context, obj *unstructured.Unstructured
 
 // forbidden is why the API server forbids an object in a dry run. Other errors are left to the real request.
 func (e *helmEngine) forbidden(ctx context.Context, obj *unstructured.Unstructured) string {
-	if e.rest == nil {
-		return ""
-	}
-	c, err := client.New(e.rest, client.Options{Scheme: scheme.Scheme, Mapper: e.mapper})
-	if err == nil {
-		err = c.Create(ctx, obj.DeepCopy(), client.DryRunAll)
-	}
-	if kerrors.IsForbidden(err) {
+	if err := e.dryRun(ctx, obj); kerrors.IsForbidden(err) {
 		return err.Error()
 	}
 	return ""
+}
+
+func (e *helmEngine) dryRun(ctx context.Context, obj *unstructured.Unstructured) error {
+	if e.rest == nil {
+		return nil
+	}
+	c, err := client.New(e.rest, client.Options{Scheme: scheme.Scheme, Mapper: e.mapper})
+	if err != nil {
+		return err
+	}
+	return client.NewNamespacedClient(c, e.namespace).Create(ctx, obj.DeepCopy(), client.DryRunAll)
 }
 
 func distinct(all []string) []string { return slices.Compact(slices.Sorted(slices.Values(all))) }

@@ -9,11 +9,14 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	authorizationv1 "k8s.io/api/authorization/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
+
+const kindRoleBinding = "RoleBinding"
 
 // rights are what the deployer may do in its namespace. The API server enforces them; here they only explain a refusal early.
 type rights []authorizationv1.ResourceRule
@@ -95,4 +98,23 @@ func (r rights) lacking(obj *unstructured.Unstructured) (beyond []string) {
 		}
 	}
 	return beyond
+}
+
+// idleBindings finds RoleBindings for a Role that is named after the release, but neither rendered nor there. They would grant nothing,
+// and only an administrator may create them. A Role of another name may still come with another component.
+func (e *helmEngine) idleBindings(ctx context.Context, rendered []*unstructured.Unstructured) map[*unstructured.Unstructured]bool {
+	roles, idle := map[string]bool{}, map[*unstructured.Unstructured]bool{}
+	for _, obj := range rendered {
+		if obj.GetKind() == "Role" {
+			roles[obj.GetName()] = true
+		}
+	}
+	for _, obj := range rendered {
+		to, _, _ := unstructured.NestedStringMap(obj.Object, "roleRef")
+		unrendered := obj.GetKind() == kindRoleBinding && to["kind"] == "Role" && strings.HasPrefix(to["name"], e.name) && !roles[to["name"]]
+		if unrendered && kerrors.IsNotFound(e.dryRun(ctx, obj)) {
+			idle[obj] = true
+		}
+	}
+	return idle
 }
