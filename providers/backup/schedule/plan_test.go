@@ -50,10 +50,10 @@ func dumped(e *v1alpha1.EnvironmentExport) {
 
 func TestWhatIsDue(t *testing.T) {
 	for name, tc := range map[string]struct {
-		own      string
-		exports  exports
-		now, due time.Time
-		problem  xpv2.ConditionReason
+		own, namespace string
+		exports        exports
+		now, due       time.Time
+		problem        xpv2.ConditionReason
 	}{
 		"a new schedule waits for its time": {now: at(1, 4)},
 		"in the tenant's zone":              {now: at(2, 2), due: at(2, 2)},
@@ -65,13 +65,14 @@ func TestWhatIsDue(t *testing.T) {
 		"a failure is reported":             {now: at(2, 3), exports: exports{nightly(2, failed)}, problem: steading.ReasonExportFailed},
 		"an export by hand clears it":       {now: at(3, 12), exports: exports{nightly(2, failed), nightly(3, byHand)}},
 		"a machine is tried only once":      {now: at(4, 2), exports: exports{nightly(2, onMachine)}},
+		"but a cluster's environment again": {namespace: "acme-dev", now: at(3, 2), exports: exports{nightly(2, onMachine)}, due: at(3, 2)},
 		"by its own schedule":               {own: "0 13 * * *", now: at(1, 12), due: at(1, 12)},
 		"unless that is too frequent":       {own: "0 * * * *", now: at(2, 3), due: at(2, 2), problem: steading.ReasonScheduleRefused},
 		"or cannot be read":                 {own: "nightly", now: at(2, 3), due: at(2, 2), problem: steading.ReasonScheduleRefused},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dev := steading.Environment{ObjectMeta: metav1.ObjectMeta{Name: "dev", UID: "uid"}, Status: steading.EnvironmentStatus{Power: steading.PowerRunning}}
-			if tc.own != "" {
+			if dev.Status.Namespace = tc.namespace; tc.own != "" {
 				dev.Spec.Backup = &steading.EnvironmentBackup{Schedule: tc.own}
 			}
 			p := plan{since: at(1, 3), now: tc.now, settings: steading.TenantBackup{Schedule: "0 3 * * *", TimeZone: "Europe/Berlin", Window: "4h", MinInterval: "12h"}}
