@@ -31,8 +31,8 @@ help: ## List the commands.
 # Gets the programs of a control plane and shows progress. GOGC makes the compiler faster.
 PREPARE = @echo 'Checking the programs. The first time, Go begins by compiling its standard library.'; GOGC=400 $(GO) run ./cluster/local/cmd/prepare
 
-# Compiler flags for the local platform: docs/operate/programs.md.
-up down status load: export STEADING_GCFLAGS ?=
+# Compiler flags that shorten the first start: docs/operate/programs.md.
+up down status load: export STEADING_GCFLAGS ?= -dwarf=false -l
 LOCAL = @$(GO) run -gcflags="all=$$STEADING_GCFLAGS" -gcflags=std= ./cluster/local/cmd/steading-local
 
 .PHONY: up
@@ -57,7 +57,7 @@ build: ## Compile everything.
 	$(GO) build ./...
 
 .PHONY: generate
-generate: ## Generate deep copies, CRDs, XRDs, the chart's floor, contexts' guard and the documents' tables from their sources.
+generate: ## Generate deep copies, CRDs, XRDs, the chart's floor, contexts' admission policies and the documents' tables from their sources.
 	rm -rf $(BUILD)/crds && mkdir -p $(BUILD)/crds $(PROVIDERS:%=package/provider-%/crds)
 	$(GO) tool -modfile=apis/generators.mod controller-gen object paths=./apis/...
 	for p in $(PROVIDERS); do $(GO) tool -modfile=apis/generators.mod angryjet generate-methodsets ./apis/$$p/...; done

@@ -28,7 +28,7 @@ func TestTheToolsUseOurVersionsOfModules(t *testing.T) {
 		check(t, err)
 		for module, got := range theirs {
 			if want := ours[module]; want != "" && got != want && !slices.Contains(unaligned, name+" "+module) {
-				t.Errorf("cluster/local/tools/%s requires %s %s, want %s as in go.mod: see docs/operate/programs.md", name, module, got, want)
+				t.Errorf("cluster/local/tools/%s requires %s %s, want %s as in go.mod: see contributing/versions.md", name, module, got, want)
 			}
 		}
 	}

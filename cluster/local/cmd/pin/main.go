@@ -22,7 +22,7 @@ func main() {
 
 func run() error {
 	if len(os.Args) > 1 {
-		return errors.New("it takes no arguments: see docs/operate/programs.md")
+		return errors.New("it takes no arguments: see contributing/versions.md")
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
