@@ -21,6 +21,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 
 	"github.com/steading-dev/steading/cluster/local/host"
+	"github.com/steading-dev/steading/test/harness"
 )
 
 func TestFirstHour(t *testing.T) {
@@ -69,6 +70,10 @@ func TestFirstHour(t *testing.T) {
 		server.Start()
 		defer server.Close()
 		sh.want(t, "kubectl steading exec hello -- wget -qO- "+server.URL, "beyond the node")
+	})
+	t.Run("the first backup", func(t *testing.T) {
+		sh.want(t, harness.Documented(t, "../../docs/use/backups.md", "## The first backup")[0])
+		sh.want(t, "kubectl wait tenantexport/before-upgrade -n tenant-globex --for=jsonpath={.status.phase}=Complete --timeout=10m")
 	})
 }
 
