@@ -64,7 +64,7 @@ func (p *Plane) startCrossplane(ctx context.Context, args []string) error {
 	if err := p.waitAggregated(ctx); err != nil {
 		return err
 	}
-	return p.together(func() error { return p.startCrossplaneCore(ctx, args) }, func() error { return p.startRBACManager(ctx) })
+	return Together(func() error { return p.startCrossplaneCore(ctx, args) }, func() error { return p.startRBACManager(ctx) })
 }
 
 // initCrossplane makes certificates and singletons, as an init container would.

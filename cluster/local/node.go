@@ -67,16 +67,16 @@ func (p *Plane) startReal(ctx context.Context, o Options) error {
 
 // startCluster starts Kubernetes, the node, and the pods that every plane has.
 func (p *Plane) startCluster(ctx context.Context, o Options, tools []Tool) error {
-	if err := p.together(func() error { return p.startKubernetes(ctx) }, func() error { return p.pushNodeImages(ctx, tools...) }); err != nil {
+	if err := Together(func() error { return p.startKubernetes(ctx) }, func() error { return p.pushNodeImages(ctx, tools...) }); err != nil {
 		return err
 	}
-	if err := p.together(func() error { return p.startControllers(ctx) }, func() error { return p.startNode(ctx) }); err != nil {
+	if err := Together(func() error { return p.startControllers(ctx) }, func() error { return p.startNode(ctx) }); err != nil {
 		return err
 	}
 	if !o.Crossplane {
 		return p.applyAddons(ctx)
 	}
-	return p.together(func() error { return p.applyAddons(ctx) }, func() error { return p.installCrossplane(ctx, o.CrossplaneArgs) })
+	return Together(func() error { return p.applyAddons(ctx) }, func() error { return p.installCrossplane(ctx, o.CrossplaneArgs) })
 }
 
 // nodeFile returns the path of a node's file as the machine sees it.
@@ -125,7 +125,7 @@ func (p *Plane) startNode(ctx context.Context) error {
 	if err := p.startContainerd(ctx); err != nil {
 		return err
 	}
-	if err := p.together(func() error { return p.startKubelet(ctx) }, func() error { return p.startKubeProxy(ctx) }); err != nil {
+	if err := Together(func() error { return p.startKubelet(ctx) }, func() error { return p.startKubeProxy(ctx) }); err != nil {
 		return err
 	}
 	return p.waitNodeReady(ctx, func(context.Context) error { return nil })

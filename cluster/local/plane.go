@@ -151,9 +151,9 @@ func (p *Plane) start(ctx context.Context, o Options) error {
 		return err
 	}
 	if !o.Crossplane {
-		return p.together(func() error { return p.startWorkload(ctx) })
+		return p.startWorkload(ctx)
 	}
-	return p.together(func() error { return p.startWorkload(ctx) }, func() error { return p.startCrossplane(ctx, o.CrossplaneArgs) })
+	return Together(func() error { return p.startWorkload(ctx) }, func() error { return p.startCrossplane(ctx, o.CrossplaneArgs) })
 }
 
 // startKubernetes starts etcd and the API server, and creates the clients.
@@ -186,12 +186,12 @@ func (p *Plane) startKubernetes(ctx context.Context) error {
 
 // startWorkload starts the controllers, the scheduler and the fake node.
 func (p *Plane) startWorkload(ctx context.Context) error {
-	return p.together(func() error { return p.startControllers(ctx) }, func() error { return p.startKWOK(ctx) })
+	return Together(func() error { return p.startControllers(ctx) }, func() error { return p.startKWOK(ctx) })
 }
 
 func (p *Plane) startControllers(ctx context.Context) error {
 	p.progress("starting kube-controller-manager and kube-scheduler")
-	err := p.together(func() error { return p.startControllerManager(ctx) }, func() error { return p.startScheduler(ctx) })
+	err := Together(func() error { return p.startControllerManager(ctx) }, func() error { return p.startScheduler(ctx) })
 	if err != nil {
 		return err
 	}
@@ -272,8 +272,8 @@ func (p *Plane) ReservePort() (int, error) { return p.ports.reserve() }
 
 func (p *Plane) file(path string) string { return filepath.Join(p.dir, filepath.FromSlash(path)) }
 
-// together runs steps at the same time.
-func (p *Plane) together(steps ...func() error) error {
+// Together runs steps at the same time, and returns the errors of all.
+func Together(steps ...func() error) error {
 	errs := make([]error, len(steps))
 	var wg sync.WaitGroup
 	for i, step := range steps {

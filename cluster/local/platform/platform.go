@@ -198,7 +198,7 @@ func (p *Platform) start(ctx context.Context) error {
 		return err
 	}
 	var built built
-	err = together(
+	err = local.Together(
 		func() error { return p.startPlanes(ctx) },
 		func() (err error) { built, err = p.build(ctx); return err },
 	)
@@ -219,7 +219,7 @@ func (p *Platform) startPlanes(ctx context.Context) error {
 	if !p.options.Edge {
 		return plane()
 	}
-	return together(plane, func() error { return p.startEdge(ctx, "") })
+	return local.Together(plane, func() error { return p.startEdge(ctx, "") })
 }
 
 // startEdge starts the edge at an address of this machine that the provider reaches.
@@ -267,7 +267,7 @@ func (p *Platform) install(ctx context.Context, b built) error {
 			return err
 		}
 	}
-	err := together(
+	err := local.Together(
 		func() error { return p.runFunction(ctx, b) },
 		func() error { return p.runProviders(ctx, b) },
 		func() error { return p.waitOffered(ctx) },
@@ -315,7 +315,7 @@ func (p *Platform) Stop() error {
 			stops = append(stops, plane.Stop)
 		}
 	}
-	err := together(stops...)
+	err := local.Together(stops...)
 	if p.Store != nil {
 		p.Store.Stop()
 	}
@@ -326,15 +326,4 @@ func (p *Platform) Stop() error {
 		err = errors.Join(err, os.RemoveAll(p.dir))
 	}
 	return err
-}
-
-// together runs steps at the same time.
-func together(steps ...func() error) error {
-	errs := make([]error, len(steps))
-	var wg sync.WaitGroup
-	for i, step := range steps {
-		wg.Go(func() { errs[i] = step() })
-	}
-	wg.Wait()
-	return errors.Join(errs...)
 }

@@ -54,7 +54,7 @@ func (p *Platform) runProviders(ctx context.Context, b built) error {
 		}
 		steps = append(steps, func() error { return p.runProvider(ctx, b, name) })
 	}
-	return together(steps...)
+	return local.Together(steps...)
 }
 
 // runProvider installs a provider and, if it is asked for, starts it as its own ServiceAccount.

@@ -44,7 +44,7 @@ func (p *Platform) publishAndStartEdge(ctx context.Context, plane *local.Plane) 
 	if p.options.Edge {
 		steps = append(steps, func() error { return p.startEdge(ctx, plane.Address()) })
 	}
-	return together(steps...)
+	return local.Together(steps...)
 }
 
 // installPackages installs the chart of cluster/install, then the Configuration, then the ClusterProviderConfigs.
