@@ -80,7 +80,7 @@ spec:
                     type: string
                   externalSecret:
                     description: ExternalSecret fetches the same keys from a secret
-                      store of the tenant, through the External Secrets operator.
+                      store of the tenant, through External Secrets.
                     properties:
                       key:
                         description: 'Key in the store. It has the properties that
@@ -142,8 +142,9 @@ spec:
                   rule: '[has(self.secretRef), has(self.externalSecret), has(self.age)].exists_one(x,
                     x)'
               drain:
-                description: Drain keeps the environments that the context has, but
-                  places no more there until it is false again. Default false.
+                description: |-
+                  Drain keeps the environments that the context has, but places no more there until it is false again. Unlike
+                  kubectl drain, it evicts nothing. Default false.
                 type: boolean
               ingress:
                 description: |-
@@ -346,16 +347,16 @@ spec:
                 - used
                 type: object
               guarded:
-                description: Guarded is whether the guard policies are installed on
-                  the cluster. Absent for a machine.
+                description: Guarded is whether the admission policies are installed
+                  on the cluster. Absent for a machine.
                 type: boolean
               message:
                 description: Message says what is wrong. Absent when all is well.
                 type: string
               phase:
                 description: |-
-                  Phase sums up the context in a word. While it is being deleted, the status no longer says how full it is, nor whether it is
-                  guarded.
+                  Phase sums up the context in a word. While it is being deleted, the status no longer says how full it is, nor whether it has
+                  the admission policies.
                 enum:
                 - Pending
                 - Running

@@ -8,7 +8,7 @@ const (
 	ConditionAdmitted xpv2.ConditionType = "Admitted"
 	// ConditionPlaced is true when a context was chosen.
 	ConditionPlaced xpv2.ConditionType = "Placed"
-	// ConditionBoundaryReady is true when the namespace and its guard rails stand.
+	// ConditionBoundaryReady is true when the namespace and its policies, quota and limits exist.
 	ConditionBoundaryReady xpv2.ConditionType = "BoundaryReady"
 	// ConditionDeployed is true when the runtime is rolled out at the version asked for.
 	ConditionDeployed xpv2.ConditionType = "Deployed"
@@ -60,17 +60,17 @@ const (
 
 // Condition types of a Tenant and a Context, besides those above.
 const (
-	// ConditionHomeReady is true when the tenant's namespace and what guards it stand.
+	// ConditionHomeReady is true when the tenant's namespace and its quota and role bindings exist.
 	ConditionHomeReady xpv2.ConditionType = "HomeReady"
 	// ConditionReachable is true when the context's API server answers with the credential given.
 	ConditionReachable xpv2.ConditionType = "Reachable"
-	// ConditionGuarded is true when the guard policies are installed on the context's cluster.
+	// ConditionGuarded is true when the admission policies are installed on the context's cluster.
 	ConditionGuarded xpv2.ConditionType = "Guarded"
 )
 
 // Condition types of a RunnerPool, besides those above.
 const (
-	// ConditionQueueWatched is true when the last look at the server's queue succeeded.
+	// ConditionQueueWatched is true when the last poll of the server's queue succeeded.
 	ConditionQueueWatched xpv2.ConditionType = "QueueWatched"
 	// ConditionRunnersMade is true when nothing keeps the pool from making the runners that its queue needs, but maxRunners.
 	ConditionRunnersMade xpv2.ConditionType = "RunnersMade"

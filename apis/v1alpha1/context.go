@@ -87,7 +87,8 @@ type ContextSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?([.][A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?)+[.]?$')",message="write a DNS name such as services.example.com, without https:// or *., and an international name as xn--"
 	Zone string `json:"zone,omitempty"`
 
-	// Drain keeps the environments that the context has, but places no more there until it is false again. Default false.
+	// Drain keeps the environments that the context has, but places no more there until it is false again. Unlike
+	// kubectl drain, it evicts nothing. Default false.
 	// +optional
 	Drain bool `json:"drain,omitempty"`
 }
@@ -116,7 +117,7 @@ type ContextCredentials struct {
 	// +optional
 	SecretRef *LocalSecretReference `json:"secretRef,omitempty"`
 
-	// ExternalSecret fetches the same keys from a secret store of the tenant, through the External Secrets operator.
+	// ExternalSecret fetches the same keys from a secret store of the tenant, through External Secrets.
 	// +optional
 	ExternalSecret *ExternalCredential `json:"externalSecret,omitempty"`
 
@@ -128,7 +129,7 @@ type ContextCredentials struct {
 	Age string `json:"age,omitempty"`
 }
 
-// ExternalCredential says where the External Secrets operator finds a credential.
+// ExternalCredential says where External Secrets finds a credential.
 type ExternalCredential struct {
 	// StoreRef names a SecretStore of the tenant's namespace.
 	StoreRef StoreReference `json:"storeRef"`
@@ -214,8 +215,8 @@ const (
 type ContextStatus struct {
 	xpv2.ConditionedStatus `json:",inline"`
 
-	// Phase sums up the context in a word. While it is being deleted, the status no longer says how full it is, nor whether it is
-	// guarded.
+	// Phase sums up the context in a word. While it is being deleted, the status no longer says how full it is, nor whether it has
+	// the admission policies.
 	// +optional
 	Phase ContextPhase `json:"phase,omitempty"`
 
@@ -231,7 +232,7 @@ type ContextStatus struct {
 	// +optional
 	Environments *ContextUse `json:"environments,omitempty"`
 
-	// Guarded is whether the guard policies are installed on the cluster. Absent for a machine.
+	// Guarded is whether the admission policies are installed on the cluster. Absent for a machine.
 	// +optional
 	Guarded *bool `json:"guarded,omitempty"`
 }

@@ -86,7 +86,7 @@ type RunnerPoolSpec struct {
 	MaxRunners int32 `json:"maxRunners"`
 
 	// Schedule replaces minRunners in windows of time. If windows overlap, the first in the list counts. A window that cannot
-	// be read is left out, and status.reasons names it. Default: none. A change applies from the next look at the queue on.
+	// be read is left out, and status.reasons names it. Default: none. A change applies from the next poll on.
 	// +optional
 	// +kubebuilder:validation:MaxItems=16
 	// +listType=atomic
@@ -121,7 +121,7 @@ type RunnerPoolSpec struct {
 	JobTimeoutSeconds int32 `json:"jobTimeoutSeconds"`
 
 	// IdleTimeoutSeconds is how long a runner may wait for a job when neither the queue nor minRunners needs it, for example
-	// after its job was cancelled or a window of the schedule ended. Then it is drained. Default 0: it waits until
+	// after its job was cancelled or a window of the schedule ended. Then it is retired. Default 0: it waits until
 	// jobTimeoutSeconds are over. A change also applies to existing runners.
 	// +optional
 	// +kubebuilder:default=0
@@ -144,7 +144,7 @@ type RunnerPoolSpec struct {
 	// +kubebuilder:validation:Maximum=100
 	FailedJobsHistoryLimit int32 `json:"failedJobsHistoryLimit"`
 
-	// Suspend stops making runners, and drains those without a job, until it is false again. Default false.
+	// Suspend stops making runners, and retires those without a job, until it is false again. Default false.
 	// +optional
 	Suspend bool `json:"suspend,omitempty"`
 
@@ -407,7 +407,7 @@ type RunnerPoolObservation struct {
 	// +optional
 	Available int32 `json:"available"`
 
-	// Active runners have a job in hand.
+	// Active runners are running a job.
 	// +optional
 	Active int32 `json:"active"`
 
@@ -429,7 +429,7 @@ type RunnerPoolObservation struct {
 	// +optional
 	NextTryTime *metav1.Time `json:"nextTryTime,omitempty"`
 
-	// LastPoll tells how the last look at the queue went.
+	// LastPoll tells how the last poll of the queue went.
 	// +optional
 	LastPoll *RunnerPoolPoll `json:"lastPoll,omitempty"`
 
@@ -444,11 +444,11 @@ type RunnerPoolObservation struct {
 	Recent []EndedRunner `json:"recent,omitempty"`
 }
 
-// RunnerPoolPoll tells how a look at the queue went.
+// RunnerPoolPoll tells how a poll of the queue went.
 type RunnerPoolPoll struct {
-	// Outcome of the last look.
+	// Outcome of the last poll.
 	Outcome PollOutcome `json:"outcome"`
-	// Since when looks have gone this way.
+	// Since when polls have gone this way.
 	Since metav1.Time `json:"since"`
 	// Version of the server.
 	// +optional
@@ -458,11 +458,11 @@ type RunnerPoolPoll struct {
 	Message string `json:"message,omitempty"`
 }
 
-// PollOutcome is how a look at the queue went.
+// PollOutcome is how a poll of the queue went.
 // +kubebuilder:validation:Enum=Succeeded;Failed
 type PollOutcome string
 
-// Outcomes of a look at the queue.
+// Outcomes of a poll of the queue.
 const (
 	PollSucceeded PollOutcome = "Succeeded"
 	PollFailed    PollOutcome = "Failed"

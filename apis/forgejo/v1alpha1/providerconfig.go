@@ -9,7 +9,7 @@ import (
 type ProviderConfigSpec struct {
 	// RunnerImage is the image with the program /bin/forgejo-runner, for pools that name none. Give it by digest:
 	// the image behind a tag may change unseen, and the program in it gets the credential of every runner. Default: none,
-	// and such pools say RunnerImageMissing. A change applies to runners made from then on, and drains idle ones.
+	// and such pools say RunnerImageMissing. A change applies to runners made from then on, and retires idle ones.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	RunnerImage string `json:"runnerImage,omitempty"`

@@ -62,7 +62,7 @@ type RunnerInstanceParameters struct {
 	// runner may take another one.
 	// +optional
 	Job *QueuedJob `json:"job,omitempty"`
-	// Drain ends the runner, unless it has a job. Its pool sets it.
+	// Drain retires the runner, unless it has a job. Its pool sets it.
 	// +optional
 	Drain bool `json:"drain,omitempty"`
 }
@@ -149,7 +149,7 @@ type RunnerReason string
 const (
 	// RunnerConsumed took its job and reported it, whatever the job's result. Completed.
 	RunnerConsumed RunnerReason = "RunnerConsumed"
-	// Drained had no job in hand when its pool did not want it any more. Completed.
+	// Drained was retired by its pool without a job. Completed.
 	Drained RunnerReason = "Drained"
 	// JobGone ended since the one job that it was to take does not wait any more: it was cancelled, or another runner took it.
 	// Completed.
@@ -160,7 +160,7 @@ const (
 	StartupTimeout RunnerReason = "StartupTimeout"
 	// RunnerExited ended without having reported a job. Failed.
 	RunnerExited RunnerReason = "RunnerExited"
-	// RunnerLost ended with a job in hand. Failed.
+	// RunnerLost ended during a job. Failed.
 	RunnerLost RunnerReason = "RunnerLost"
 	// RegistrationLost was deleted on the server before it had a job. Failed.
 	RegistrationLost RunnerReason = "RegistrationLost"
@@ -181,7 +181,7 @@ const (
 	StateOffline ForgejoState = "Offline"
 	// StateIdle waits for a job; or has taken one within the last second or so.
 	StateIdle ForgejoState = "Idle"
-	// StateActive has a job in hand.
+	// StateActive is running a job.
 	StateActive ForgejoState = "Active"
 	// StateGone is not registered any more.
 	StateGone ForgejoState = "Gone"

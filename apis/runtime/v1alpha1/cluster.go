@@ -7,7 +7,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Cluster is the target cluster behind a Context: its last good credential, whether it is reached, and the guard
+// A Cluster is the cluster behind a Context: its last good credential, whether it is reached, and the admission
 // policies on it. It is kept until nothing is placed on it any more.
 //
 // +kubebuilder:object:root=true
@@ -78,7 +78,7 @@ type ClusterObservation struct {
 	// Reachable is whether the API server answers, and accepts the credential that is kept.
 	// +optional
 	Reachable bool `json:"reachable,omitempty"`
-	// Guarded is whether the guard policies are installed.
+	// Guarded is whether the admission policies are installed.
 	// +optional
 	Guarded bool `json:"guarded,omitempty"`
 	// GuardMessage says why they are not.

@@ -127,8 +127,7 @@ spec:
                             type: string
                           externalSecret:
                             description: ExternalSecret fetches the same keys from
-                              a secret store of the tenant, through the External Secrets
-                              operator.
+                              a secret store of the tenant, through External Secrets.
                             properties:
                               key:
                                 description: 'Key in the store. It has the properties

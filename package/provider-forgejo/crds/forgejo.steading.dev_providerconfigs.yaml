@@ -69,7 +69,7 @@ spec:
                 description: |-
                   RunnerImage is the image with the program /bin/forgejo-runner, for pools that name none. Give it by digest:
                   the image behind a tag may change unseen, and the program in it gets the credential of every runner. Default: none,
-                  and such pools say RunnerImageMissing. A change applies to runners made from then on, and drains idle ones.
+                  and such pools say RunnerImageMissing. A change applies to runners made from then on, and retires idle ones.
                 maxLength: 512
                 type: string
             type: object

@@ -407,8 +407,8 @@ spec:
                     - message: a runner keeps the config that it was made with
                       rule: self == oldSelf
                   drain:
-                    description: Drain ends the runner, unless it has a job. Its pool
-                      sets it.
+                    description: Drain retires the runner, unless it has a job. Its
+                      pool sets it.
                     type: boolean
                   identity:
                     description: Identity of the tenant; the UID is the pool's composite's.

@@ -350,7 +350,7 @@ spec:
                         default: 0
                         description: |-
                           IdleTimeoutSeconds is how long a runner may wait for a job when neither the queue nor minRunners needs it, for example
-                          after its job was cancelled or a window of the schedule ended. Then it is drained. Default 0: it waits until
+                          after its job was cancelled or a window of the schedule ended. Then it is retired. Default 0: it waits until
                           jobTimeoutSeconds are over. A change also applies to existing runners.
                         format: int32
                         maximum: 604800
@@ -461,7 +461,7 @@ spec:
                       schedule:
                         description: |-
                           Schedule replaces minRunners in windows of time. If windows overlap, the first in the list counts. A window that cannot
-                          be read is left out, and status.reasons names it. Default: none. A change applies from the next look at the queue on.
+                          be read is left out, and status.reasons names it. Default: none. A change applies from the next poll on.
                         items:
                           description: A ScheduledMinimum is a window of time with
                             a minRunners of its own.
@@ -523,7 +523,7 @@ spec:
                         minimum: 0
                         type: integer
                       suspend:
-                        description: Suspend stops making runners, and drains those
+                        description: Suspend stops making runners, and retires those
                           without a job, until it is false again. Default false.
                         type: boolean
                       vm:
@@ -585,7 +585,7 @@ spec:
                 description: AtProvider is what was seen.
                 properties:
                   active:
-                    description: Active runners have a job in hand.
+                    description: Active runners are running a job.
                     format: int32
                     type: integer
                   available:
@@ -601,19 +601,19 @@ spec:
                     format: int32
                     type: integer
                   lastPoll:
-                    description: LastPoll tells how the last look at the queue went.
+                    description: LastPoll tells how the last poll of the queue went.
                     properties:
                       message:
                         description: Message says what went wrong and what to do.
                         type: string
                       outcome:
-                        description: Outcome of the last look.
+                        description: Outcome of the last poll.
                         enum:
                         - Succeeded
                         - Failed
                         type: string
                       since:
-                        description: Since when looks have gone this way.
+                        description: Since when polls have gone this way.
                         format: date-time
                         type: string
                       version:

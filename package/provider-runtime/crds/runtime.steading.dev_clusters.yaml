@@ -39,7 +39,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A Cluster is the target cluster behind a Context: its last good credential, whether it is reached, and the guard
+          A Cluster is the cluster behind a Context: its last good credential, whether it is reached, and the admission
           policies on it. It is kept until nothing is placed on it any more.
         properties:
           apiVersion:
@@ -99,7 +99,7 @@ spec:
                         type: string
                       externalSecret:
                         description: ExternalSecret fetches the same keys from a secret
-                          store of the tenant, through the External Secrets operator.
+                          store of the tenant, through External Secrets.
                         properties:
                           key:
                             description: 'Key in the store. It has the properties
@@ -344,7 +344,7 @@ spec:
                     description: GuardMessage says why they are not.
                     type: string
                   guarded:
-                    description: Guarded is whether the guard policies are installed.
+                    description: Guarded is whether the admission policies are installed.
                     type: boolean
                   reachable:
                     description: Reachable is whether the API server answers, and
