@@ -166,8 +166,8 @@ IssueFailed:
   do: Check the issuer.
 NotGuarded:
   conditions: [Guarded]
-  means: The admission policies could not be installed. Environments still run.
-  do: Let the credential manage ValidatingAdmissionPolicies and their bindings.
+  means: The admission policies could not be installed. Environments are still placed there.
+  do: Use Kubernetes 1.30 or newer, and let the credential manage ValidatingAdmissionPolicies and their bindings.
 CredentialMissing:
   conditions: [Reachable]
   means: The credential is missing or in the wrong form, such as a kubeconfig.

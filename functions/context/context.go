@@ -7,6 +7,7 @@ import (
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/version"
 
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -90,13 +91,21 @@ func conditions(c *runtimev1.Cluster) []xpv2.Condition {
 	}
 	guarded := compose.True(steading.ConditionGuarded, steading.ReasonGuarded, "")
 	if !c.Status.AtProvider.Guarded {
-		why := c.Status.AtProvider.GuardMessage
+		why := cmp.Or(tooOld(c.Status.AtProvider.Version), c.Status.AtProvider.GuardMessage)
 		if why == "" && !runs(c) {
 			why = "the guard is looked at once the cluster is reached"
 		}
 		guarded = compose.False(steading.ConditionGuarded, steading.ReasonNotGuarded, why)
 	}
 	return []xpv2.Condition{reachable, guarded}
+}
+
+// tooOld returns a warning for a version before 1.30, or "". The Context stays ready, since an operator's own runtime chart may need less.
+func tooOld(kubernetes string) string {
+	if v, err := version.ParseGeneric(kubernetes); err != nil || v.AtLeast(version.MajorMinor(1, 30)) {
+		return ""
+	}
+	return "the cluster runs Kubernetes " + kubernetes + ", but Steading's runtime chart and admission policies need 1.30: upgrade it before you deploy environments there"
 }
 
 // runs reports whether the cluster is reachable, possibly only with the last good credential.

@@ -59,7 +59,15 @@ func TestCompose(t *testing.T) {
 			message: "the credential may not write admission policies",
 			edit: func(c *runtimev1.Cluster) {
 				c.SetConditions(xpv2.Available(), xpv2.ReconcileSuccess())
-				c.Status.AtProvider = runtimev1.ClusterObservation{Reachable: true, GuardMessage: "the credential may not write admission policies"}
+				c.Status.AtProvider = runtimev1.ClusterObservation{Reachable: true, Version: "v1.30.0-eks-1", GuardMessage: "the credential may not write admission policies"}
+			},
+		},
+		"TooOld": {
+			reason: "A cluster before 1.30 stays ready, and the message says to upgrade it.", phase: steading.ContextRunning, ready: true,
+			message: "the cluster runs Kubernetes v1.29.15+k3s1, but Steading's runtime chart and admission policies need 1.30: upgrade it before you deploy environments there",
+			edit: func(c *runtimev1.Cluster) {
+				c.SetConditions(xpv2.Available(), xpv2.ReconcileSuccess())
+				c.Status.AtProvider = runtimev1.ClusterObservation{Reachable: true, Version: "v1.29.15+k3s1", GuardMessage: "could not find the requested resource"}
 			},
 		},
 		"Unreachable": {

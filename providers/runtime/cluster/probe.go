@@ -55,7 +55,7 @@ func (e Endpoint) probe(ctx context.Context, c *http.Client) (answer, error) {
 	}
 	user := review.Status.UserInfo.Username
 	if review.Kind != "SelfSubjectReview" || user == "" {
-		return answer{}, problem(steading.ReasonWrongAnswer, "it answers, but not as the API server of Kubernetes 1.28 or newer does: check spec.server")
+		return answer{}, problem(steading.ReasonWrongAnswer, "it answers, but not as the API server of Kubernetes does: check spec.server")
 	}
 	if user == anonymous {
 		return answer{}, problem(steading.ReasonCredentialRefused, "the API server does not recognize the %s and treats it as anonymous (%s): provide a valid credential", e.Credential, anonymous)
@@ -157,7 +157,7 @@ func (e Endpoint) judge(res *http.Response, body []byte) error {
 	case code == http.StatusForbidden:
 		return problem(steading.ReasonCredentialRefused, "the API server does not let the %s ask who it is (403 Forbidden): %s", e.Credential, kit.CleanMessage(said.Message))
 	case code == http.StatusNotFound:
-		return problem(steading.ReasonWrongAnswer, "it has no SelfSubjectReview, which API servers of Kubernetes 1.28 and newer have: check spec.server, or upgrade the cluster")
+		return problem(steading.ReasonWrongAnswer, "it has no SelfSubjectReview, so it is too old or no API server: check spec.server, or upgrade the cluster to Kubernetes 1.30 or newer")
 	case code >= 300:
 		return problem(steading.ReasonWrongAnswer, "it answers with %d %s: check spec.server", code, http.StatusText(code))
 	}

@@ -93,11 +93,11 @@ func TestProbe(t *testing.T) {
 			},
 		},
 		"OtherJSON": {
-			reason: "Neither is any JSON API.", want: steading.ReasonWrongAnswer, message: "not as the API server of Kubernetes 1.28",
+			reason: "Neither is any JSON API.", want: steading.ReasonWrongAnswer, message: "not as the API server of Kubernetes does",
 			answer: func(w http.ResponseWriter, _ *http.Request) { reply(w, 200, map[string]string{"hello": "world"}) },
 		},
 		"TooOld": {
-			reason: "A server without SelfSubjectReview is too old.", want: steading.ReasonWrongAnswer, message: "Kubernetes 1.28",
+			reason: "A server without SelfSubjectReview is too old.", want: steading.ReasonWrongAnswer, message: "Kubernetes 1.30",
 			answer: func(w http.ResponseWriter, _ *http.Request) {
 				reply(w, 404, map[string]any{"kind": "Status", "code": 404})
 			},
