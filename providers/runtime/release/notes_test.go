@@ -57,3 +57,17 @@ func TestTagMovedInTheRegistry(t *testing.T) {
 	w.mg.Spec.ForProvider.Version = "2"
 	w.wantNote("")
 }
+
+func TestClaimedTagIsCheckedOnlyInTheTenantsRegistry(t *testing.T) {
+	for image, want := range map[string]bool{"r/acme/shop:1": true, "r/acme/shop:1@sha256:a": false, "r/acme2/shop:1": false, "nginx:1": false} {
+		w := newWorld(t)
+		w.mg.Spec.ForProvider.Registry = &steading.Registry{Prefix: "r/acme"}
+		w.mg.Status.AtProvider.Image = &steading.ChosenImage{Ref: image, Choice: steading.ImageClaim, Reason: imageRequested}
+		w.published = "sha256:a"
+		first := w.e.movedInRegistry(t.Context(), w.mg)
+		w.published = "sha256:b"
+		if second := w.e.movedInRegistry(t.Context(), w.mg); first != "" || (second != "") != want {
+			t.Errorf("%s: got %q and then %q, want a note after the move: %t", image, first, second, want)
+		}
+	}
+}

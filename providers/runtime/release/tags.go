@@ -10,6 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
 const (
@@ -46,11 +47,10 @@ func movedOnNode(st *v1alpha1.ReleaseObservation, c corev1.ContainerStatus) stri
 	return fmt.Sprintf("tag %s has moved: it first ran as %.19s, and now runs as %.19s", c.Image, remembered(st, c.Image), digest)
 }
 
-// movedInRegistry returns a warning if the tag of a tenant's own runtime image was overwritten. Other images are not checked: the
-// operator did not choose their registry, or it did not answer before.
+// movedInRegistry returns a warning if the tag of a runtime image in the tenant's registry was overwritten.
 func (e *external) movedInRegistry(ctx context.Context, mg *v1alpha1.Release) string {
 	st := &mg.Status.AtProvider
-	if st.Image == nil || st.Image.Reason != imageConfirmed {
+	if st.Image == nil || !tagOfTenant(st.Image, mg.Spec.ForProvider.Registry) {
 		return ""
 	}
 	// A node and the registry may report different digests for the same image.
@@ -59,7 +59,15 @@ func (e *external) movedInRegistry(ctx context.Context, mg *v1alpha1.Release) st
 	if digest == "" || firstDigest(st, key, digest) == digest {
 		return ""
 	}
-	return fmt.Sprintf("tag %s has moved in its registry from %.19s to %.19s, which nodes that have the old image do not pull: publish it as a new version", st.Image.Ref, remembered(st, key), digest)
+	return fmt.Sprintf("tag %s has moved in its registry from %.19s to %.19s, which nodes that have the old image may not pull: publish it as a new version", st.Image.Ref, remembered(st, key), digest)
+}
+
+// tagOfTenant reports whether an image is a tag in the tenant's registry. Only nodes contact the other registries that a claim may name.
+func tagOfTenant(i *steading.ChosenImage, r *steading.Registry) bool {
+	if i.Reason == imageRequested {
+		return r != nil && strings.HasPrefix(i.Ref, r.Prefix+"/") && !strings.Contains(i.Ref, "@")
+	}
+	return i.Reason == imageConfirmed
 }
 
 func (r registries) published(ctx context.Context, p v1alpha1.ReleaseParameters, image string, fresh bool) string {
