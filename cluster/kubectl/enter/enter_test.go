@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
@@ -87,4 +88,12 @@ func FuzzParseTarget(f *testing.F) {
 			t.Errorf("%q is the service %q and the port %q", target, service, port)
 		}
 	})
+}
+
+func TestACommandsExitCodeIsPassedOn(t *testing.T) {
+	for script, want := range map[string]error{"true": nil, "exit 3": caller.Exit(3), "kill -KILL $$": caller.Exit(128 + 9)} {
+		if err := runWith(t.Context(), &cobra.Command{}, nil, []string{"sh", "-c", script}); !errors.Is(err, want) {
+			t.Errorf("%s: got %#v, want %#v", script, err, want)
+		}
+	}
 }

@@ -200,6 +200,20 @@ func TestRelay(t *testing.T) {
 		w.after(t, r, 3*patience, true)
 		w.after(t, r, 3*patience+time.Second, false)
 	})
+	t.Run("a disabled relay withdraws it", func(t *testing.T) {
+		w.after(t, r, 0, true)
+		mgr, err := manager.New(w.plane.Config(), manager.Options{Scheme: w.client.Scheme(), Metrics: metricsserver.Options{BindAddress: "0"}})
+		must(t, err)
+		must(t, API{Group: group}.Setup(mgr, Flags{RelayAddress: "0", TLSServerCertsDir: w.flags.TLSServerCertsDir}, logging.NewNopLogger()))
+		ctx := t.Context()
+		go func() { _ = mgr.Start(ctx) }()
+		harness.Eventually(t, "the withdrawal", func(context.Context) error {
+			if w.registered(t) {
+				return errors.New("it is still registered")
+			}
+			return nil
+		})
+	})
 	t.Run("a leader that stops withdraws it", func(t *testing.T) {
 		w.after(t, r, 0, true)
 		ctx, stop := context.WithCancel(t.Context())

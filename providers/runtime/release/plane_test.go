@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -15,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/cluster/local"
 	"github.com/steading-dev/steading/providers/runtime/render"
 	"github.com/steading-dev/steading/providers/runtime/target"
@@ -47,6 +49,7 @@ func TestChartsOnAPlane(t *testing.T) { //nolint:tparallel // Other tests of the
 		cluster, err = targets.Get(ctx, "platform")
 		return err
 	})
+	t.Run("config", func(t *testing.T) { configSetsTheWaits(t, targets) })
 	for name, test := range map[string]func(*testing.T, site){
 		"rollback": rollbackLeavesNothing, "hooks": hooksRunInOrder, "stopped": hooksWaitForAStart, "failing": failedHookSaysWhy,
 		"endless": endlessHookIsEnded, "foreign": hookTakesNothingOfOthers, "cleanup": failedInstallIsCleanedUp, "job": changedJobIsReplaced,
@@ -57,6 +60,24 @@ func TestChartsOnAPlane(t *testing.T) { //nolint:tparallel // Other tests of the
 			t.Parallel()
 			test(t, siteOn(t, p, cluster, name))
 		})
+	}
+}
+
+func configSetsTheWaits(t *testing.T, targets *target.Targets) {
+	w := newWorld(t, &v1alpha1.ClusterProviderConfig{
+		ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig},
+		Spec:       v1alpha1.ProviderConfigSpec{SchedulingPatience: "3m", HookTimeout: "2h"},
+	})
+	c := &connector{o: Options{Targets: targets}, client: w}
+	connected, err := c.Connect(t.Context(), w.mg)
+	must(t, err)
+	e, ok := connected.(*external)
+	if !ok {
+		t.Fatalf("got %T, want a connection", connected)
+	}
+	hooks := e.circumstancesOf(client.ObjectKeyFromObject(w.mg), observation{}).wait
+	if e.patience != 3*time.Minute || hooks.patience != 3*time.Minute || hooks.timeout != 2*time.Hour {
+		t.Errorf("pods wait %s for a node, hooks wait %s and run for %s; want 3m, 3m and 2h", e.patience, hooks.patience, hooks.timeout)
 	}
 }
 
