@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/rand"
 
@@ -203,7 +205,7 @@ func (o *plan) show(cmd *cobra.Command, e *steading.Environment, steps []string)
 	} else {
 		s, table := newScreen(cmd.OutOrStdout()), rows{{"For " + caller.TenantOf(e) + "/" + e.Name + ", the platform would:"}}
 		for i, step := range steps {
-			table.add(strconv.Itoa(i+1)+".", step)
+			table.add(strconv.Itoa(i+1)+".", readable(step))
 		}
 		s.block(wrap, table)
 		err = s.flush()
@@ -212,4 +214,23 @@ func (o *plan) show(cmd *cobra.Command, e *steading.Environment, steps []string)
 		return caller.Exit(1)
 	}
 	return err
+}
+
+var (
+	mebibytes  = regexp.MustCompile(` \d{4,12}Mi\b`)
+	placements = strings.NewReplacer(
+		"("+string(steading.PlacementPlatformFallback)+")", "(the default for a tenant without clusters)",
+		"("+string(steading.PlacementFirstWithRoom)+")", "(the first with room)",
+		"("+string(steading.PlacementRequested)+")", "(as requested)",
+	)
+)
+
+// readable rewords a step for people. A refusal keeps its exact amounts, since rounding could hide the excess.
+func readable(step string) string {
+	if strings.HasPrefix(step, "refuse ") {
+		return step
+	}
+	return mebibytes.ReplaceAllStringFunc(placements.Replace(step), func(amount string) string {
+		return " " + chain.Short(new(resource.MustParse(amount[1:])))
+	})
 }

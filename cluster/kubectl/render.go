@@ -34,9 +34,19 @@ func (s *screen) why(c *chain.Chain) {
 	if c.Cause == nil {
 		s.block(wrap, rows{{fmt.Sprintf("%s %s is %s. Nothing is wrong.", marks[c.State], title(c), c.Phase)}})
 	} else {
-		s.block(cut, tree(nested(c.Cause.Path), "", "", c.Cause))
+		root := nested(c.Cause.Path)
+		root.Reason += refusedChange(c)
+		s.block(cut, tree(root, "", "", c.Cause))
 	}
 	s.cause(c)
+}
+
+// refusedChange explains why an environment that runs is marked as broken.
+func refusedChange(c *chain.Chain) string {
+	if c.Phase == string(steading.EnvironmentRunning) && c.Refused() {
+		return ", change refused"
+	}
+	return ""
 }
 
 func nested(path []chain.Part) chain.Part {
@@ -55,7 +65,7 @@ func title(c *chain.Chain) string {
 }
 
 func (s *screen) headline(c *chain.Chain) {
-	s.block(cut, rows{{title(c), marks[c.State] + " " + c.Phase, "created " + s.age(c.Created) + " ago"}})
+	s.block(cut, rows{{title(c), marks[c.State] + " " + c.Phase + refusedChange(c), "created " + s.age(c.Created) + " ago"}})
 }
 
 func (s *screen) cause(c *chain.Chain) {
@@ -72,7 +82,8 @@ func (s *screen) cause(c *chain.Chain) {
 			label = "Warning"
 		}
 		table.add(label, cause.Message)
-		if cause.Advice != "" {
+		// A refusal that names a field already says what to do with it.
+		if said := c.Refused() && strings.Contains(cause.Message, "spec."); cause.Advice != "" && !said {
 			table.add("To do", cause.Advice)
 		}
 	}

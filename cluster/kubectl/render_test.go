@@ -7,6 +7,8 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/cluster/kubectl/chain"
 )
@@ -55,5 +57,31 @@ func TestTheOverviewCountsWhatItLeavesOut(t *testing.T) {
 	s.overview(entries, true)
 	if !strings.Contains(s.blocks[0], "and 5 Pending; --all") || strings.Count(s.blocks[1], "Pending") != len(entries) {
 		t.Error(s.blocks)
+	}
+}
+
+func TestWhyNamesARefusedChangeAndItsRemedyOnce(t *testing.T) {
+	for condition, refused := range map[xpv2.ConditionType]bool{steading.ConditionAdmitted: true, steading.ConditionDeployed: false} {
+		e := &steading.Environment{Status: steading.EnvironmentStatus{Phase: steading.EnvironmentRunning}}
+		e.Status.SetConditions(xpv2.Condition{Type: condition, Status: "False", Reason: "TooSmall"})
+		s := &screen{}
+		s.why(&chain.Chain{Claim: e, Summary: chain.Summarize(e), Cause: &chain.Cause{
+			Reason: "TooSmall", Message: "raise spec.size.memory", Advice: "Raise it.", Path: []chain.Part{{State: chain.Broken, Reason: "Running"}},
+		}})
+		if text := strings.Join(s.blocks, ""); strings.Contains(text, "Running, change refused") != refused || strings.Contains(text, "To do") == refused {
+			t.Errorf("%s:\n%s", condition, text)
+		}
+	}
+}
+
+func TestPlanStepsAreReadable(t *testing.T) {
+	for step, want := range map[string]string{
+		"use 28800Mi of 40Gi, and 512Mi":                "use 28.1Gi of 40Gi, and 512Mi",
+		"refuse 20481Mi of 20Gi":                        "refuse 20481Mi of 20Gi",
+		`stay on context "platform" (PlatformFallback)`: `stay on context "platform" (the default for a tenant without clusters)`,
+	} {
+		if got := readable(step); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
 	}
 }

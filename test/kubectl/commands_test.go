@@ -73,7 +73,7 @@ func TestWhyLeadsToTheCause(t *testing.T) {
 	owner.Want(t, "stop crash", 0, "stopped")
 	owner.Want(t, "start crash", 1, "cannot read the settings")
 
-	owner.Want(t, "create huge --image nginx --cpu 17", 1, "Admitted ✗ OverEnvironmentCap", "1 too much", "To do")
+	owner.Want(t, "create huge --image nginx --cpu 17", 1, "Admitted ✗ OverEnvironmentCap", "1 too much", "spec.size.cpu")
 	op.Want(t, "why causes/huge -o json", 0, `"kind": "Placement"`, `"reason": "OverEnvironmentCap"`)
 
 	lost := suite.EdgeContext("causes", "lost", harness.BySecret("missing"))

@@ -38,6 +38,9 @@ func (r *reading) composites(ctx context.Context) []Part {
 	var parts []Part
 	for _, composite := range list[object](ctx, r, ref) {
 		p := composite.part()
+		if p.Reason == string(xpv2.ReasonCreating) { // Crossplane says so of any composite that is not ready, however old.
+			p.Reason = "NotReady"
+		}
 		for _, child := range composite.Spec.ResourceRefs {
 			resource, _ := meta.UnsafeGuessKindToResource(child.GroupVersionKind())
 			ref := caller.Ref{Resource: resource, Namespace: cmp.Or(child.Namespace, names.SystemNamespace), Fields: "metadata.name=" + child.Name}

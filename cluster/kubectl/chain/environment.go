@@ -3,8 +3,10 @@ package chain
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -64,6 +66,14 @@ func (r *reading) place(ctx context.Context, e *steading.Environment) {
 		name = c.Name + ", " + Target(&c)
 	}
 	r.fact("Context", name)
+}
+
+// Refused reports whether the cause is that admission refuses what an environment asks for.
+func (c *Chain) Refused() bool {
+	e, ok := c.Claim.(*steading.Environment)
+	return ok && c.Cause != nil && slices.ContainsFunc(e.Status.Conditions, func(one xpv2.Condition) bool {
+		return (one.Type == steading.ConditionAdmitted || one.Type == steading.ConditionPlaced) && StateOf(one) == Broken && string(one.Reason) == c.Cause.Reason
+	})
 }
 
 // stagesOf returns the stages that the claim records, and the one that is under way.
