@@ -93,7 +93,7 @@ func conditions(c *runtimev1.Cluster) []xpv2.Condition {
 	if !c.Status.AtProvider.Guarded {
 		why := cmp.Or(tooOld(c.Status.AtProvider.Version), c.Status.AtProvider.GuardMessage)
 		if why == "" && !runs(c) {
-			why = "the guard is looked at once the cluster is reached"
+			why = "the admission policies are checked once the cluster is reached"
 		}
 		guarded = compose.False(steading.ConditionGuarded, steading.ReasonNotGuarded, why)
 	}

@@ -63,7 +63,7 @@ func conditions(spec steading.RunnerPoolSpec, r *forgejov1.Runner) []xpv2.Condit
 	if made.Reason == steading.ReasonSuspended && !spec.Suspend {
 		made = compose.False(steading.ConditionRunnersMade, steading.ReasonPendingDecision, undecided)
 	}
-	return []xpv2.Condition{condition(r, steading.ConditionQueueWatched, "the queue was not looked at yet"), made}
+	return []xpv2.Condition{condition(r, steading.ConditionQueueWatched, "the queue was not polled yet"), made}
 }
 
 func condition(r *forgejov1.Runner, t xpv2.ConditionType, before string) xpv2.Condition {
@@ -146,7 +146,7 @@ func transition(before, now steading.RunnerPoolStatus, cs []xpv2.Condition) *com
 	case steading.RunnerPoolReady:
 		return &compose.Event{Reason: "Ready", Message: "the queue is watched, and runners are made for its jobs"}
 	case steading.RunnerPoolSuspended:
-		return &compose.Event{Reason: "Suspended", Message: "no more runners are made; those with a job in hand finish it"}
+		return &compose.Event{Reason: "Suspended", Message: "no more runners are made; those that run a job finish it"}
 	case steading.RunnerPoolBackingOff:
 		return &compose.Event{Warning: true, Reason: "BackingOff", Message: now.Message}
 	case steading.RunnerPoolUnreachable:

@@ -97,11 +97,11 @@ func TestPhaseAndMessage(t *testing.T) {
 	}{
 		"New": {
 			reason: "A pool whose Runner is not there yet is pending.", spec: settings(),
-			phase: steading.RunnerPoolPending, message: "the queue was not looked at yet",
+			phase: steading.RunnerPoolPending, message: "the queue was not polled yet",
 		},
 		"Silent": {
 			reason: "So is one whose Runner has nothing to say yet.", spec: settings(), edit: func(*forgejov1.Runner) {},
-			phase: steading.RunnerPoolPending, message: "the queue was not looked at yet",
+			phase: steading.RunnerPoolPending, message: "the queue was not polled yet",
 		},
 		"Ready": {
 			reason: "A watched queue with room for runners is ready, and says so once.", spec: settings(), edit: saying(polled, making),

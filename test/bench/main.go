@@ -31,7 +31,7 @@ type options struct {
 	Rounds  int            `default:"20" help:"Rounds of each latency."`
 	Idle    []int          `default:"0,100" help:"How many idle environments there are while one at a time is measured, a step each, rising."`
 	Large   bool           `help:"Measure with 1,000 idle environments too."`
-	Quiet   time.Duration  `default:"5m" help:"How long to leave the idle environments alone and look for what changes."`
+	Quiet   time.Duration  `default:"5m" help:"How long to leave the idle environments alone and check what changes."`
 	Runners runnersOptions `embed:""`
 	Engines enginesOptions `embed:""`
 	Backups backupsOptions `embed:""`

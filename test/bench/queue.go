@@ -108,7 +108,7 @@ func (b *runnersBench) long(ctx context.Context) (*figures.Queue, error) {
 	q.PeakRegistrations, q.PeakChildren = b.forgejo.PeakRegistrations(), b.children.peak()
 	q.Calls, q.Requests = sum(b.called())/float64(len(all)), float64(sent[account{names.SystemNamespace, names.ProviderForgejo}])/float64(len(all))
 	q.Spawn = b.spawned(ids, all[:min(most, n, len(all))])
-	say("%d of %d jobs ran once in %.1f s, on %d runners; at once %d registrations, %d children; children p50 %.2f s, p95 %.2f s after the look; %.1f calls and %.0f requests a runner",
+	say("%d of %d jobs ran once in %.1f s, on %d runners; at once %d registrations, %d children; children p50 %.2f s, p95 %.2f s after the poll; %.1f calls and %.0f requests a runner",
 		q.Once, n, q.Seconds, q.Runners, q.PeakRegistrations, q.PeakChildren, q.Spawn.P50, q.Spawn.P95, q.Calls, q.Requests)
 	return q, errors.Join(b.quiet(ctx), b.resize(ctx, loadedMax))
 }

@@ -45,7 +45,7 @@ const (
 )
 
 type runnersOptions struct {
-	Poll       time.Duration `default:"5s" help:"How often runner pools look at their queue, in whole seconds, at least 5."`
+	Poll       time.Duration `default:"5s" help:"How often runner pools poll their queue, in whole seconds, at least 5."`
 	Pools      []int         `default:"1,10,100" help:"How many runner pools there are while the calls of Forgejo's API are counted, a step each, rising."`
 	Window     time.Duration `default:"1m" help:"How long calls are counted, idle and under load each."`
 	Jobs       int           `default:"1000" help:"Jobs in the long queue."`

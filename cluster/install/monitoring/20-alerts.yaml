@@ -35,7 +35,7 @@ spec:
       annotations:
         summary: "A cluster that environments run on does not answer."
         description: >-
-          {{ $value }} targets of kind {{ $labels.target }} are not asked, because they did not answer. Their Contexts say why.
+          {{ $value }} clusters of kind {{ $labels.target }} get no requests, because they did not answer. Their Contexts say why.
     - alert: SteadingEdgeRemainders
       expr: >-
         max(steading_edge_remainders) > 0
@@ -62,7 +62,7 @@ spec:
       annotations:
         summary: "A registry does not answer as it should, or refuses the credential."
         description: >-
-          Questions of kind {{ $labels.operation }} end with {{ $labels.outcome }}.
+          Requests of kind {{ $labels.operation }} end with {{ $labels.outcome }}.
     - alert: SteadingQueueNotWatched
       expr: >-
         max by (tenant, pool) (steading_runners_poll_age_seconds) > 3900
@@ -71,7 +71,7 @@ spec:
       annotations:
         summary: "The queue of a runner pool was not seen for more than an hour."
         description: >-
-          No look at the server of pool {{ $labels.pool }} of tenant {{ $labels.tenant }} succeeded. The claim's condition QueueWatched says why.
+          No poll of the server of pool {{ $labels.pool }} of tenant {{ $labels.tenant }} succeeded. The claim's condition QueueWatched says why.
     - alert: SteadingRunnersFail
       expr: >-
         sum by (tenant, pool) (increase(steading_runners_verdicts_total{reason=~"StartupTimeout|RunnerExited|RegistrationLost|CredentialsLost|CreateFailed"}[1h])) > 2

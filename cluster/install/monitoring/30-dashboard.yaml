@@ -1,4 +1,4 @@
-# Environments, admission, Helm, targets, registries, edges, runner pools and backups on one page. Grafana's sidecar finds it by its
+# Environments, admission, Helm, clusters, registries, edges, runner pools and backups on one page. Grafana's sidecar finds it by its
 # label; without a sidecar, import the JSON.
 apiVersion: v1
 kind: ConfigMap
@@ -369,7 +369,7 @@ data:
         },
         {
           "id": 11,
-          "title": "Requests to targets",
+          "title": "Requests to clusters",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -401,7 +401,7 @@ data:
         },
         {
           "id": 12,
-          "title": "Targets that are not asked",
+          "title": "Unreachable clusters",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -434,7 +434,7 @@ data:
         },
         {
           "id": 13,
-          "title": "Questions to registries",
+          "title": "Requests to registries",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -780,7 +780,7 @@ data:
               "legendFormat": "{{tenant}}/{{pool}} active"
             }
           ],
-          "description": "Jobs that wait, runners that are not finished, and those with a job in hand."
+          "description": "Jobs that wait, runners that are not finished, and those that run a job."
         },
         {
           "id": 23,
@@ -923,7 +923,7 @@ data:
         },
         {
           "id": 27,
-          "title": "Age of the last good look",
+          "title": "Age of the last successful poll",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",

@@ -78,7 +78,7 @@ func OfWorkload(w *enginev1.Workload) State {
 	case synced.Status == corev1.ConditionFalse:
 		s.Phase, s.Message = Starting, synced.Message
 	case len(w.Status.Conditions) == 0:
-		s.Phase, s.Message = Starting, "provider-engine has not looked at its Workload yet"
+		s.Phase, s.Message = Starting, "provider-engine has not reconciled its Workload yet"
 	default:
 		s.Phase, s.Message = Starting, ready.Message
 	}

@@ -175,7 +175,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 				}
 				w.later(10 * time.Second)
 			},
-			want: v1alpha1.RunnerLost, message: "it ended with a job in hand: it ended with exit code 137",
+			want: v1alpha1.RunnerLost, message: "it ended during a job: it ended with exit code 137",
 		},
 		"LastReport": {
 			reason: "its last report arrives after its pod was seen to have ended",

@@ -206,7 +206,7 @@ func (e *external) judge(ctx context.Context, mg *v1alpha1.RunnerInstance) (verd
 	}
 	// Deregister before the verdict, so that the runner cannot take a job in between.
 	if err := s.Deregister(ctx, st.Registration.ID); err != nil {
-		return verdict{}, errors.Wrap(err, "cannot drain the runner")
+		return verdict{}, errors.Wrap(err, "cannot retire the runner")
 	}
 	st.State = v1alpha1.StateGone
 	return v, nil

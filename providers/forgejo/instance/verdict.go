@@ -106,7 +106,7 @@ func (s evidence) ended() (verdict, bool) {
 	case s.endedFor < grace:
 		return verdict{again: grace - s.endedFor}, true
 	default:
-		return verdict{reason: v1alpha1.RunnerLost, message: explain("it ended with a job in hand", s.ending())}, true
+		return verdict{reason: v1alpha1.RunnerLost, message: explain("it ended during a job", s.ending())}, true
 	}
 }
 

@@ -93,7 +93,7 @@ func TestVerdicts(t *testing.T) {
 		"LostItsJob": {
 			reason:   "it is listed still, so the job was not reported; by now the server calls it idle",
 			evidence: evidence{state: v1alpha1.StateIdle, online: true, active: true, child: crashed, endedFor: 10 * time.Second},
-			want:     verdict{reason: v1alpha1.RunnerLost, message: "it ended with a job in hand: it ended with exit code 1"},
+			want:     verdict{reason: v1alpha1.RunnerLost, message: "it ended during a job: it ended with exit code 1"},
 		},
 		"JobTooOld": {
 			reason:   "it is wedged, with a job",

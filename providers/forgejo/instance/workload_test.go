@@ -37,9 +37,9 @@ func TestVerdictsOnWorkloads(t *testing.T) {
 			w.take()
 			w.container(enginev1.WorkloadExited, 137, "out of memory")
 		}},
-		"exit code 1":                    {v1alpha1.RunnerExited, func(w *world) { w.container(enginev1.WorkloadExited, 1, "") }},
-		"no node has room":               {v1alpha1.StartupTimeout, func(w *world) { w.container("", 0, "no node has room"); w.later(10 * time.Minute) }},
-		"provider-engine has not looked": {v1alpha1.StartupTimeout, func(w *world) { w.later(10 * time.Minute) }},
+		"exit code 1":                        {v1alpha1.RunnerExited, func(w *world) { w.container(enginev1.WorkloadExited, 1, "") }},
+		"no node has room":                   {v1alpha1.StartupTimeout, func(w *world) { w.container("", 0, "no node has room"); w.later(10 * time.Minute) }},
+		"provider-engine has not reconciled": {v1alpha1.StartupTimeout, func(w *world) { w.later(10 * time.Minute) }},
 		"did not want it": {v1alpha1.Drained, func(w *world) {
 			w.drain()
 			w.container(enginev1.WorkloadRunning, 0, "")

@@ -86,7 +86,7 @@ func (p *reconciliation) drain(ctx context.Context) error {
 		before := i.DeepCopy()
 		i.Spec.ForProvider.Drain = true
 		if err := p.client.Patch(ctx, i, client.MergeFrom(before)); client.IgnoreNotFound(err) != nil {
-			errs = append(errs, errors.Wrapf(err, "cannot drain RunnerInstance %s", i.Name))
+			errs = append(errs, errors.Wrapf(err, "cannot retire RunnerInstance %s", i.Name))
 		}
 	}
 	return errors.Join(errs...)

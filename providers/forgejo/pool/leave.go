@@ -38,7 +38,7 @@ func (p *reconciliation) leave(ctx context.Context) (reconcile.Result, error) {
 	}
 	p.sweepLast(ctx)
 	if err := p.policies.Release(ctx, p.pool); err != nil {
-		return reconcile.Result{}, errors.Join(errors.Wrap(err, "cannot take the guard rails off the job namespace"), p.blocked(ctx, steading.ReasonGuardRailsNotWritten, err.Error()))
+		return reconcile.Result{}, errors.Join(errors.Wrap(err, "cannot remove the quota and policies from the job namespace"), p.blocked(ctx, steading.ReasonGuardRailsNotWritten, err.Error()))
 	}
 	if err := p.rights.Take(ctx, tokenReader(p.pool)); err != nil {
 		return reconcile.Result{}, err

@@ -16,36 +16,36 @@ var (
 
 	waitingGauge = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "steading_runners_waiting_jobs",
-		Help: "Waiting jobs that a pool claims, at the last look at its server, less those that its runners took since. Not told while the server cannot be looked at.",
+		Help: "Jobs assigned to a pool at its last poll, and not taken since. Absent while polls fail.",
 	}, byPool)
 	oldestWait = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "steading_runners_oldest_wait_seconds",
-		Help: "Time since the job that waits longest was first seen waiting, at the last look at a pool's server. Not told while the server cannot be looked at.",
+		Help: "Longest observed wait of a queued job at the last poll. Absent while polls fail.",
 	}, byPool)
 	liveRunners = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "steading_runners_live",
-		Help: "Runners of a pool that are not finished, which maxRunners limits.",
+		Help: "Unfinished runners, which maxRunners limits.",
 	}, byPool)
 	availableRunners = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "steading_runners_available",
-		Help: "Runners of a pool that can still take a job.",
+		Help: "Runners that can still take a job.",
 	}, byPool)
 	activeRunners = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "steading_runners_active",
-		Help: "Runners of a pool that have a job in hand.",
+		Help: "Runners that are running a job.",
 	}, byPool)
 	verdicts = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "steading_runners_verdicts_total",
-		Help: "Runners of a pool that ended, by the reason of their verdict.",
+		Help: "Runners that ended.",
 	}, []string{"tenant", "pool", "reason"})
 	spawnSeconds = prometheus.NewHistogram(prometheus.HistogramOpts{
 		Name:    "steading_runners_spawn_seconds",
-		Help:    "Time from the beginning of the look that saw a job until its runner was registered and had its Job or virtual machine.",
+		Help:    "Time from a poll's start until a job's runner was registered and created.",
 		Buckets: prometheus.ExponentialBuckets(0.05, 2, 12),
 	})
 	runnerSeconds = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "steading_runners_runner_seconds_total",
-		Help: "Time that runners of a pool ran, from their Job's or virtual machine's start to their verdict.",
+		Help: "Time from the start of runners' Jobs or virtual machines until they ended.",
 	}, byPool)
 )
 

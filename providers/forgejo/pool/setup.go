@@ -44,7 +44,7 @@ func Setup(mgr manager.Manager, o Options) error {
 		return errors.Wrap(err, "cannot make a client that watches tokens")
 	}
 	if err := metrics.Registry.Register(o.Servers); err != nil {
-		return errors.Wrap(err, "cannot register the age of looks")
+		return errors.Wrap(err, "cannot register the metric of the last poll")
 	}
 	trigger := &kit.Trigger{}
 	pools := newReconciler(mgr.GetClient(), mgr.GetAPIReader(), o)

@@ -29,7 +29,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// TestSetup adds the controller to a manager of which all kinds are known, and tells the age of looks from then on; a second one
+// TestSetup adds the controller to a manager of which all kinds are known, and tells the metric of the last poll from then on; a second one
 // is refused.
 func TestSetup(t *testing.T) {
 	s := runtime.NewScheme()
@@ -66,7 +66,7 @@ func TestSetup(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := Setup(mgr, o); err == nil {
-		t.Error("the age of looks is told twice")
+		t.Error("the metric of the last poll is told twice")
 	}
 }
 

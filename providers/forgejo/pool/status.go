@@ -132,7 +132,7 @@ func (p *reconciliation) watched(failed error) xpv2.Condition {
 	case p.session == nil && failed != nil:
 		return condition(steading.ConditionQueueWatched, false, steading.ReasonPendingDecision, failed.Error())
 	case p.session == nil:
-		return condition(steading.ConditionQueueWatched, false, steading.ReasonPendingDecision, "the queue was not looked at yet")
+		return condition(steading.ConditionQueueWatched, false, steading.ReasonPendingDecision, "the queue was not polled yet")
 	}
 	switch poll := p.session.Poll(); poll.Outcome {
 	case steading.PollSucceeded:
@@ -140,7 +140,7 @@ func (p *reconciliation) watched(failed error) xpv2.Condition {
 	case steading.PollFailed:
 		return condition(steading.ConditionQueueWatched, false, server.ReasonOf(poll.Err), poll.Err.Error())
 	default:
-		return condition(steading.ConditionQueueWatched, false, steading.ReasonPendingDecision, "the queue was not looked at yet")
+		return condition(steading.ConditionQueueWatched, false, steading.ReasonPendingDecision, "the queue was not polled yet")
 	}
 }
 

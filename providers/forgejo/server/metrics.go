@@ -19,7 +19,7 @@ var requests = prometheus.NewCounterVec(prometheus.CounterOpts{
 
 // pollAge is computed at scrape time, because it grows while nothing happens.
 var pollAge = prometheus.NewDesc("steading_runners_poll_age_seconds",
-	"Time since the last look at a pool's server that succeeded, or since the pool is watched if none did.", []string{"tenant", "pool"}, nil)
+	"Time since the last successful poll, or else since polling began.", []string{"tenant", "pool"}, nil)
 
 // Describe implements prometheus.Collector.
 func (s *Servers) Describe(ch chan<- *prometheus.Desc) { ch <- pollAge }

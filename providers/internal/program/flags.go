@@ -15,8 +15,8 @@ import (
 
 // Flags of a provider binary, parsed by kong. The API server is found by KUBECONFIG or from inside the cluster.
 type Flags struct {
-	PollInterval         time.Duration `help:"How often to look at what is ready, as a fallback to watching it. Jittered by a tenth." default:"10m" env:"POLL_INTERVAL"`
-	PollIntervalNotReady time.Duration `help:"How often to look at what is not ready, as a fallback to watching it." default:"5s" env:"POLL_INTERVAL_NOT_READY"`
+	PollInterval         time.Duration `help:"How often to reconcile what is ready, as a fallback to watching it. Jittered by a tenth." default:"10m" env:"POLL_INTERVAL"`
+	PollIntervalNotReady time.Duration `help:"How often to reconcile what is not ready, as a fallback to watching it." default:"5s" env:"POLL_INTERVAL_NOT_READY"`
 	DeletionBackoff      time.Duration `help:"How long to wait before deletion that is held up is tried again. Doubles up to --max-deletion-backoff." default:"5m" env:"DELETION_BACKOFF"`
 	MaxDeletionBackoff   time.Duration `help:"Longest time between two tries of a deletion that is held up." default:"2h" env:"MAX_DELETION_BACKOFF"`
 	MaxReconciles        int           `help:"Reconciles at a time, for each controller." default:"10" env:"MAX_RECONCILES"`

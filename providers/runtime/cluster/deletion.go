@@ -148,7 +148,7 @@ func (e *external) abandoned(ctx context.Context, mg *v1alpha1.Cluster, why erro
 		return true, nil
 	}
 	return false, e.blocked(ctx, mg, target.ReasonOf(why), fmt.Sprintf(
-		"what guards the cluster cannot be removed from it: %s. If that cannot be repaired, an operator sets the annotation %s: %s on the Context", why, names.AnnotationAbandon, f.Identity.UID))
+		"the admission policies and roles cannot be removed from the cluster: %s. If that cannot be repaired, an operator sets the annotation %s: %s on the Context", why, names.AnnotationAbandon, f.Identity.UID))
 }
 
 // left warns that roles and policies may remain on the cluster.

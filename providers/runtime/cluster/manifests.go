@@ -33,7 +33,7 @@ var parsed = sync.OnceValues(func() ([]*unstructured.Unstructured, error) {
 			return all, nil
 		}
 		if err != nil {
-			return nil, errors.Wrap(err, "cannot read the guard's manifests")
+			return nil, errors.Wrap(err, "cannot read the manifests of the admission policies")
 		}
 		if len(u.Object) > 0 {
 			all = append(all, u)

@@ -37,7 +37,7 @@ func Setup(mgr manager.Manager, o kit.Options, targets *target.Targets) error {
 	credentialWatches := referred.NewWatches(watcher, held.trigger.Enqueue)
 	for _, r := range []manager.Runnable{held, credentialWatches} {
 		if err := mgr.Add(r); err != nil {
-			return errors.Wrap(err, "cannot add the lines to clusters")
+			return errors.Wrap(err, "cannot add the connections to clusters")
 		}
 	}
 	targets.OnExcess(held.trigger.Enqueue) // A Cluster's name is also its key in targets.

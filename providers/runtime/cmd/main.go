@@ -74,7 +74,7 @@ func setup(mgr manager.Manager, o kit.Options, r relay.Flags) error {
 		return err
 	}
 	if err := mgr.Add(targets); err != nil {
-		return errors.Wrap(err, "cannot add the targets to the manager")
+		return errors.Wrap(err, "cannot add the clusters to the manager")
 	}
 	if err := metrics.Registry.Register(targets); err != nil {
 		return errors.Wrap(err, "cannot register the metric of open breakers")

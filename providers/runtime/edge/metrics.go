@@ -9,20 +9,20 @@ import (
 var (
 	verdicts = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "steading_edge_verdicts_total",
-		Help: "Verdicts of edges that changed, by what they are about (exposed, certificate) and their new reason.",
+		Help: "Changes of Edges' conditions (exposed, certificate), by new reason.",
 	}, []string{"verdict", "reason"})
 	sinceCreation = prometheus.NewHistogramVec(prometheus.HistogramOpts{
 		Name:    "steading_edge_seconds",
-		Help:    "Time from the creation of an edge to a good verdict, by what it is about (exposed, certificate).",
+		Help:    "Time until a new Edge had its routes (exposed) or its certificate.",
 		Buckets: prometheus.ExponentialBuckets(0.25, 2, 15),
 	}, []string{"verdict"})
 	cleanups = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "steading_edge_cleanups_total",
-		Help: "Edges that are gone, by outcome: clean, remainder when something was left after a minute; and remainders that ended, by outcome: cleaned, superseded by a new edge of the same environment.",
+		Help: "Deleted Edges (clean, or remainder if something was left) and ended EdgeRemainders (cleaned, or superseded by a new Edge).",
 	}, []string{"outcome"})
 	remainders = prometheus.NewGauge(prometheus.GaugeOpts{
 		Name: "steading_edge_remainders",
-		Help: "Remainders of edges that are still to be cleaned up.",
+		Help: "EdgeRemainders that await cleanup.",
 	})
 )
 

@@ -17,7 +17,7 @@ const (
 
 var requests = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Name: "steading_registry_operations_total",
-	Help: "Questions to OCI registries, by operation and outcome (ok, missing, the class of the HTTP status, or error).",
+	Help: "Requests to OCI registries, by outcome (ok, missing, HTTP status class, error).",
 }, []string{"operation", "outcome"})
 
 func init() { metrics.Registry.MustRegister(requests) }

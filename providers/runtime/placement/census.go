@@ -24,7 +24,7 @@ const countWithin = 5 * time.Second
 
 var environments = prometheus.NewGaugeVec(prometheus.GaugeOpts{
 	Name: "steading_environments",
-	Help: "Environments by phase (Registered, Pending, Provisioning, Running, Failed, Expired, Deleting, DeletionBlocked). Only the provider that leads counts them.",
+	Help: "Environments by phase (Registered, Pending, Provisioning, Running, Failed, Expired, Deleting, DeletionBlocked). Only the leader counts them.",
 }, []string{"phase"})
 
 // A census counts environments from the cache at each scrape. Only the leader reports, so that sums across replicas are correct.

@@ -9,7 +9,7 @@ import (
 var (
 	decisions = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "steading_admission_decisions_total",
-		Help: "Decisions of admission that changed what an environment holds or is refused for, by outcome (granted, refused, planned, deleted) and by reason of the refusal.",
+		Help: "Changed admission decisions, by outcome (granted, refused, planned, deleted) and reason for refusal.",
 	}, []string{"outcome", "reason"})
 	seconds = prometheus.NewHistogram(prometheus.HistogramOpts{
 		Name:    "steading_admission_seconds",
@@ -18,7 +18,7 @@ var (
 	})
 	conflicts = prometheus.NewCounter(prometheus.CounterOpts{
 		Name: "steading_ledger_conflicts_total",
-		Help: "Writes of a tenant's ledger that lost against another writer and were decided again.",
+		Help: "Ledger writes that were retried after a conflict.",
 	})
 )
 

@@ -16,7 +16,7 @@ var (
 	}, []string{"kind", "outcome"})
 	readySeconds = prometheus.NewHistogram(prometheus.HistogramOpts{
 		Name:    "steading_environment_ready_seconds",
-		Help:    "Time from the creation of an environment's claim, which is known to the second, until it was ready for the first time.",
+		Help:    "Time until a new Environment was first ready, accurate to a second.",
 		Buckets: []float64{1, 2, 3, 4, 6, 8, 12, 16, 24, 32, 64, 128, 256, 512, 1024},
 	})
 )

@@ -121,7 +121,7 @@ func (r referredValues) version(ctx context.Context, p v1alpha1.ReleaseParameter
 	m := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: from.Kind}}
 	err := r.reader.Get(ctx, client.ObjectKey{Namespace: p.Claim.Namespace, Name: from.Name}, m)
 	if client.IgnoreNotFound(err) != nil {
-		return "", errors.Wrapf(err, "cannot look at %s %s, which values come from", from.Kind, from.Name)
+		return "", errors.Wrapf(err, "cannot check %s %s, which values come from", from.Kind, from.Name)
 	}
 	return strings.Join([]string{from.Kind, from.Name, keyOfValues(from), string(m.UID), m.ResourceVersion}, "/"), nil
 }

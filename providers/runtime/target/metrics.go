@@ -7,12 +7,12 @@ import (
 
 var requests = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Name: "steading_target_requests_total",
-	Help: "Requests to the API servers that environments run on, by kind of target and outcome: the class of the HTTP status, error, canceled, or broken when the target's breaker was open.",
+	Help: "Requests to environments' clusters, by kind of cluster and outcome (HTTP status class, error, canceled, or broken if held back).",
 }, []string{"target", "outcome"})
 
 // breakersOpen is computed at each scrape, so that removed or replaced clusters drop out.
 var breakersOpen = prometheus.NewDesc("steading_target_breakers_open",
-	"Targets that are not asked because they did not answer, by kind of target.", []string{"target"}, nil)
+	"Unreachable clusters, whose requests are held back, by kind of cluster.", []string{"target"}, nil)
 
 // Describe implements prometheus.Collector.
 func (t *Targets) Describe(ch chan<- *prometheus.Desc) { ch <- breakersOpen }

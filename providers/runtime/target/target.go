@@ -207,7 +207,7 @@ func (t *Target) Refresh() {
 }
 
 // ErrNotYet means that a cluster is not registered or synced yet, as is normal just after a start.
-var ErrNotYet = errors.New("it was not looked at yet since the provider started")
+var ErrNotYet = errors.New("it has not been checked since the provider started")
 
 var errUnknownContext = errors.New("no such context is registered")
 
