@@ -22,8 +22,8 @@ type state struct {
 }
 
 const (
-	nobodyLooked = "nobody has looked at it yet"
-	nobodySince  = "it was changed, and nobody has looked at that yet"
+	unreconciled = "it has not been reconciled yet"
+	changeWaits  = "its change has not been reconciled yet"
 	notSince     = "it was changed, and is not known to be ready since"
 )
 
@@ -31,11 +31,11 @@ const (
 func TestHealthOfWhatIsReconciled(t *testing.T) {
 	boom := says("Synced", "False", "ReconcileError", "cannot: boom")
 	states := map[string]state{
-		"new":                         {[]edit{unseen}, health{progressing, nobodyLooked}},
-		"seen and nothing said":       {[]edit{field([]any{}, "status", "conditions")}, health{progressing, nobodyLooked}},
-		"ready but not synced yet":    {[]edit{silent("Synced")}, health{progressing, nobodyLooked}},
+		"new":                         {[]edit{unseen}, health{progressing, unreconciled}},
+		"seen and nothing said":       {[]edit{field([]any{}, "status", "conditions")}, health{progressing, unreconciled}},
+		"ready but not synced yet":    {[]edit{silent("Synced")}, health{progressing, unreconciled}},
 		"synced but not ready yet":    {[]edit{silent("Ready")}, health{progressing, "not ready yet"}},
-		"changed":                     {[]edit{changed}, health{progressing, nobodySince}},
+		"changed":                     {[]edit{changed}, health{progressing, changeWaits}},
 		"changed and only synced":     {[]edit{changed, says("Synced", "True", "ReconcileSuccess", "")}, health{progressing, notSince}},
 		"coming":                      {[]edit{says("Ready", "False", "Creating", "almost there")}, health{progressing, "almost there"}},
 		"pulling":                     {[]edit{says("Ready", "False", "Pulling", "")}, health{progressing, "Pulling"}},
@@ -43,7 +43,7 @@ func TestHealthOfWhatIsReconciled(t *testing.T) {
 		"not ready for a reason":      {[]edit{says("Ready", "False", "ImagePull", "no such image")}, health{degraded, "no such image"}},
 		"failing and once ready":      {[]edit{boom}, health{degraded, "cannot: boom"}},
 		"the same, said last":         {[]edit{boom, backwards}, health{degraded, "cannot: boom"}},
-		"failed before it changed":    {[]edit{boom, changed}, health{progressing, nobodySince}},
+		"failed before it changed":    {[]edit{boom, changed}, health{progressing, changeWaits}},
 		"paused":                      {[]edit{pausedBy}, health{suspended, "paused"}},
 		"paused and said":             {[]edit{says("Synced", "False", "ReconcilePaused", "")}, health{suspended, "paused"}},
 		"paused, changed":             {[]edit{pausedBy, changed}, health{suspended, "paused"}},
@@ -107,7 +107,7 @@ func TestHealthOfEnvironments(t *testing.T) {
 		},
 		"refused before it changed": {
 			[]edit{waits, says("Admitted", "False", "BelowFloor", "15Gi short"), changed, says("Synced", "True", "ReconcileSuccess", "")},
-			health{progressing, nobodySince},
+			health{progressing, changeWaits},
 		},
 		"not decided": {
 			[]edit{waits, says("Admitted", "False", "PendingDecision", "admission has not decided yet")},
@@ -204,7 +204,7 @@ func TestHealthOfOtherKinds(t *testing.T) {
 			"suspended and without a token": {[]edit{says("Ready", "False", "Waiting", ""), says("RunnersMade", "False", "Suspended", "as asked"), says("QueueWatched", "False", "TokenMissing", "no Secret")}, health{degraded, "no Secret"}},
 		},
 		"RunnerInstance": {
-			"":           {nil, health{healthy, "has a job in hand"}},
+			"":           {nil, health{healthy, "runs a job"}},
 			"new":        {[]edit{unseen}, health{progressing, "starting"}},
 			"waits":      {[]edit{field("Idle", "status", "atProvider", "state")}, health{healthy, "waits for a job"}},
 			"cannot run": {[]edit{field("Offline", "status", "atProvider", "state"), field("no such image", "status", "atProvider", "message")}, health{progressing, "no such image"}},
@@ -236,7 +236,7 @@ func TestHealthOfOtherKinds(t *testing.T) {
 		"Configuration": {
 			"":           {nil, health{healthy, ""}},
 			"new":        {[]edit{unseen}, health{progressing, "Installed is not known yet"}},
-			"upgraded":   {[]edit{changed}, health{progressing, nobodySince}},
+			"upgraded":   {[]edit{changed}, health{progressing, changeWaits}},
 			"unknown":    {[]edit{unknown}, health{progressing, "Healthy is not True yet"}},
 			"begins":     {[]edit{begins}, health{progressing, "Healthy is not True yet"}},
 			"ill":        {[]edit{ill}, health{degraded, "cannot resolve dependencies"}},

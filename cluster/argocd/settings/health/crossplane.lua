@@ -59,7 +59,7 @@ for _, kind in ipairs(order) do
   if c == nil then
     waits = waits or kind .. " is not known yet"
   elseif not current(c) then
-    waits = waits or "it was changed, and nobody has looked at that yet"
+    waits = waits or "its change has not been reconciled yet"
   elseif c.status ~= "True" then
     if c.reason == "InactivePackageRevision" then
       return { status = "Suspended", message = "its revision waits to be activated by hand" }

@@ -110,9 +110,9 @@ if paused then
 end
 
 if synced == nil then
-  return is("Progressing", "nobody has looked at it yet")
+  return is("Progressing", "it has not been reconciled yet")
 elseif not current(synced) then
-  return is("Progressing", "it was changed, and nobody has looked at that yet")
+  return is("Progressing", "its change has not been reconciled yet")
 elseif synced.status ~= "True" then
   return is("Degraded", said(synced))
 end
@@ -137,7 +137,7 @@ if own ~= nil and not waiting[own.reason] then
   if current(own) then
     return is("Degraded", faults())
   end
-  return is("Progressing", "it was changed, and nobody has looked at that yet")
+  return is("Progressing", "its change has not been reconciled yet")
 elseif status.phase == "Failed" or status.phase == "Unreachable" then
   return is("Degraded", status.phase, status.message or "")
 elseif ready == nil then

@@ -28,6 +28,6 @@ elseif synced ~= nil and synced.status == "False" then
 elseif seen.state == "Idle" then
   return { status = "Healthy", message = "waits for a job" }
 elseif seen.state == "Active" then
-  return { status = "Healthy", message = "has a job in hand" }
+  return { status = "Healthy", message = "runs a job" }
 end
 return { status = "Progressing", message = said ~= "" and said or "starting" }
