@@ -31,7 +31,7 @@ EnvironmentLimitReached:
 NeedsCluster:
   conditions: [Admitted]
   means: A machine cannot do what the claim asks for.
-  do: Remove the settings that the message names, or create the environment on a cluster.
+  do: Remove the named settings, or create the environment on a cluster.
 DockerDenied:
   conditions: [Admitted]
   means: The Tenant does not allow the docker sidecar.
@@ -43,7 +43,7 @@ ImageDenied:
 HomeCannotShrink:
   conditions: [Admitted]
   means: The size in `spec.runtime.home` is less than the volume has.
-  do: Set it to the size in the message, or remove it.
+  do: Use the volume's size, or remove it.
 BelowFloor:
   conditions: [Admitted]
   means: The size is too small for the runtime and components.
@@ -258,11 +258,11 @@ WaitingForDependents:
 DefinitionsOutdated:
   conditions: [DefinitionsCurrent, DeletionBlocked]
   means: A CRD or XRD is older than the software.
-  do: Update the package that the message names.
+  do: Update the named package.
 DefinitionsNotReady:
   conditions: [DefinitionsCurrent, DeletionBlocked]
   means: A kind is not installed yet.
-  do: If this lasts, install the package that the message names.
+  do: If this lasts, install the named package.
 Current:
   conditions: [DefinitionsCurrent, RepositoryCurrent, Scheduled, VariablesCurrent]
   means: It is up to date again.
@@ -276,7 +276,7 @@ TokenMissing:
 TokenRefused:
   conditions: [QueueWatched]
   means: Forgejo refuses the token.
-  do: Store one with the scope that the message names.
+  do: Store one with the named scope.
 ScopeGone:
   conditions: [QueueWatched]
   means: The organization or repository is missing or hidden, or has Actions off.
@@ -311,7 +311,7 @@ JobNamespaceRefused:
 TemplateRefused:
   conditions: [RunnersMade]
   means: The template is invalid or asks for too much.
-  do: Change the field that the message names.
+  do: Change the named field.
 ScheduleRefused:
   conditions: [BackedUp, RunnersMade, Scheduled]
   means: A cron expression, time zone or time is invalid. A pool ignores that window.
@@ -326,8 +326,8 @@ KubeVirtMissing:
   do: Install it, or use `spec.pod`.
 EngineGroupRefused:
   conditions: [RunnersMade]
-  means: The claim has `spec.engine`, and provider-engine is not installed, or the EngineGroup does not exist or is not open to the job namespace.
-  do: Have an operator open a group to the job namespace, and name that in `spec.engine.group`. It goes on by itself.
+  means: provider-engine or the EngineGroup is missing, or the group is closed to the job namespace.
+  do: Have an operator open a group to it, and name that in `spec.engine.group`.
 GuardRailsNotWritten:
   conditions: [RunnersMade]
   means: The job namespace could not be prepared.
@@ -348,13 +348,13 @@ BundleRefused:
   do: Correct `spec.from`, or what the message names. Remove `spec.from` to start empty.
 Restoring:
   conditions: [Restored]
-  means: The bundle is being checked or copied. The message says how far that is.
+  means: The bundle is being checked or copied.
 Restored:
   conditions: [Restored]
   means: The bundle's data is in place.
 PartiallyRestored:
   conditions: [Restored]
-  means: The message names what the bundle has and the environment has no place for. The rest is in place.
+  means: All was restored except the named data, which has no place in the environment.
   do: Add the component, and create a TenantRestore.
 DataKept:
   conditions: [Restored]
@@ -380,7 +380,7 @@ RehearsalFailed:
   do: Correct what the message says. The next rehearsal that passes clears it.
 BundleShrunk:
   conditions: [BackedUp]
-  means: An environment's bundle has less than half of its former size, so none of its bundles expires.
+  means: An environment's bundle shrank by more than half, so none of its bundles expires.
   do: If no data was lost, annotate the TenantExport with `steading.dev/size-accepted=true`.
 UseUnknown:
   conditions: [Scheduled]
@@ -388,13 +388,13 @@ UseUnknown:
   do: See the claim's events, and whether `kubectl exec` works there. With the docker sidecar, use hours instead.
 InUse:
   conditions: [VariablesCurrent]
-  means: A Secret or ConfigMap of `spec.runtime.envFrom` has changed, and the restart waits until nobody uses the runtime.
+  means: The data of `spec.runtime.envFrom` has changed, and the restart waits until nobody uses the runtime.
   do: Close shells and connections, or stop and start the environment.
 NotCheckedOut:
   conditions: [RepositoryCurrent]
-  means: The runtime started with the working tree as it was, because the checkout of `spec.repository.ref` failed or would have lost work.
+  means: The working tree is unchanged, because checking out `spec.repository.ref` failed or would have lost work.
   do: Do what the message says, then stop and start the environment.
 Expired:
   conditions: [Admitted, Placed, BoundaryReady, Deployed, ComponentsDeployed, Exposed, CertificateReady]
-  means: The environment has expired. Its namespace and data are deleted.
+  means: The environment's namespace and data are deleted.
   do: Delete the claim. Apply it again for a new, empty environment.

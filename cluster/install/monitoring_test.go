@@ -199,7 +199,7 @@ func TestAlertsSayWhatTheyAreAbout(t *testing.T) {
 		if d, err := time.ParseDuration(a.For); err != nil || d < 5*time.Minute {
 			t.Errorf("alert %s: for %q, want some minutes: %v", a.Alert, a.For, err)
 		}
-		if row := fmt.Sprintf("| `%s` | `%s` for %s |", a.Alert, a.Expr, a.For); !strings.Contains(string(page), row) {
+		if row := fmt.Sprintf("| `%s` | %s |", a.Alert, a.For); !strings.Contains(string(page), row) {
 			t.Errorf("docs/reference/metrics.md has no row that begins with\n%s", row)
 		}
 	}

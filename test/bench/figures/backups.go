@@ -46,7 +46,7 @@ func (b *Backups) goals(t *strings.Builder) {
 
 func (b *Backups) details(t *strings.Builder) {
 	if b != nil {
-		t.WriteString("\n## Circumstances of the backups\n")
+		t.WriteString("\n## Backups\n")
 		b.circumstances(t, fmt.Sprintf("%d pairs", b.Pairs))
 	}
 }

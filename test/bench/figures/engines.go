@@ -50,7 +50,7 @@ func (e *Engines) goals(t *strings.Builder) {
 	if e == nil {
 		return
 	}
-	e.Docker.goals(t, "docker engine against the docker CLI")
+	e.Docker.goals(t, "docker engine against its CLI")
 	e.Bare.goals(t, "process engine against ssh")
 	if f := e.Fleet; f != nil {
 		fleet := fmt.Sprintf("%d workloads on %d mock nodes", f.Workloads, f.Nodes)
@@ -80,14 +80,14 @@ func (e *Engines) details(t *strings.Builder) {
 	e.Docker.details(t, "docker")
 	e.Bare.details(t, "process")
 	if e.Fleet != nil {
-		t.WriteString("\n## Circumstances of the mock nodes\n")
+		t.WriteString("\n## The mock nodes\n")
 		e.Fleet.circumstances(t, "1")
 	}
 }
 
 func (c *Comparison) details(t *strings.Builder, engine string) {
 	if c != nil {
-		fmt.Fprintf(t, "\n## Circumstances of the %s engine\n", engine)
+		fmt.Fprintf(t, "\n## The %s engine\n", engine)
 		c.circumstances(t, fmt.Sprintf("%d of each call", c.Rounds))
 	}
 }

@@ -1,6 +1,7 @@
 package figures
 
 import (
+	"errors"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -60,11 +61,11 @@ func TestRunIsReadAsItWasWritten(t *testing.T) {
 // What misses its goal is said to.
 func TestMissedGoalsAreSaid(t *testing.T) {
 	out := &strings.Builder{}
-	r := &Run{Ready: []Latency{{Added: Percentiles{P95: 2.5}}}, Gone: []Latency{{Added: Percentiles{P95: 2.5}}}}
+	r := &Run{Ready: []Latency{{Platform: Percentiles{P95: 4}, Added: Percentiles{P95: 2.5}}}, Gone: []Latency{{Platform: Percentiles{P95: 4}, Added: Percentiles{P95: 2.5}}}}
 	if err := r.Markdown(out); err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"| 2.50 s | **missed** |", "| 2.50 s | met |"} {
+	for _, want := range []string{"| 2.50 s of 4.00 s | **missed** |", "| 2.50 s of 4.00 s | met |"} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("no %q in\n%s", want, out)
 		}
@@ -106,7 +107,7 @@ func TestGoalsOfRunners(t *testing.T) {
 	}{
 		"Spawn":         {"less than 300 ms is met", Runners{Spawn: Percentiles{P50: 0.1, P95: 0.29}}, "| < 0.3 s | 0.29 s (p50 0.10 s) | met |"},
 		"SpawnSlow":     {"300 ms are not", Runners{Spawn: Percentiles{P50: 0.1, P95: 0.3}}, "| < 0.3 s | 0.30 s (p50 0.10 s) | **missed** |"},
-		"Calls":         {"a minute of polls every 30 s may have three", Runners{PollSeconds: 30, Calls: []Calls{calls(3)}}, "listings of jobs a poll interval, by 10 pools of one server, under load | 1 | 1.50 (10 calls a minute in all) | met |"},
+		"Calls":         {"a minute of polls every 30 s may have three", Runners{PollSeconds: 30, Calls: []Calls{calls(3)}}, "job listings per poll interval, 10 pools, under load | 1 | 1.50 (10 calls a minute in all) | met |"},
 		"CallsTooMany":  {"four are one too many", Runners{PollSeconds: 30, Calls: []Calls{calls(4)}}, "| 1 | 2.00 (11 calls a minute in all) | **missed** |"},
 		"Peak":          {"as many as the maximum is met", Runners{Queue: &Queue{Jobs: 9, Max: 3, PeakRegistrations: 3, PeakChildren: 3}}, "| <= 3 | 3; 3 | met |"},
 		"PeakExceeded":  {"one more registration is not", Runners{Queue: &Queue{Jobs: 9, Max: 3, PeakRegistrations: 4, PeakChildren: 3}}, "| <= 3 | 4; 3 | **missed** |"},
@@ -117,7 +118,8 @@ func TestGoalsOfRunners(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			out := &strings.Builder{}
-			if err := (&Run{Runners: &tc.of}).Markdown(out); err != nil {
+			r := &Run{Runners: &tc.of}
+			if err := errors.Join(r.Markdown(out), r.Breakdown(out)); err != nil {
 				t.Fatal(err)
 			}
 			if !strings.Contains(out.String(), tc.want) {
@@ -130,7 +132,7 @@ func TestGoalsOfRunners(t *testing.T) {
 func TestCallsAreShownByRoute(t *testing.T) {
 	out := &strings.Builder{}
 	r := &Run{Runners: &Runners{PollSeconds: 5, Calls: []Calls{{Pools: 1, Minutes: 1, Jobs: 60, Idle: map[string]float64{"jobs": 12}, Load: map[string]float64{"jobs": 12, "runner": 60.5}}}}}
-	if err := r.Markdown(out); err != nil {
+	if err := r.Breakdown(out); err != nil {
 		t.Fatal(err)
 	}
 	for _, want := range []string{"| pools | | jobs run | jobs | runner | in all |", "| 1 | idle | 0 | 12.0 | 0.0 | 12.0 |", "| 1 | under load | 60 | 12.0 | 60.5 | 72.5 |"} {
@@ -146,7 +148,7 @@ func TestRunnersAloneHaveNoOtherCircumstances(t *testing.T) {
 	if err := (&Run{Runners: &Runners{Circumstances: Circumstances{Date: "2026-01-02"}}}).Markdown(out); err != nil {
 		t.Fatal(err)
 	}
-	if n := strings.Count(out.String(), "| date |"); n != 1 {
+	if n := strings.Count(out.String(), "Measured on"); n != 1 {
 		t.Errorf("%d dates in\n%s", n, out)
 	}
 }

@@ -64,20 +64,26 @@ func (r *Runners) goals(t *strings.Builder) {
 	if r == nil {
 		return
 	}
-	row(t, "job seen in the queue to runner registered and its child created, p95", "< 0.3 s", fmt.Sprintf("%s (p50 %s)", seconds(r.Spawn.P95), seconds(r.Spawn.P50)), r.Spawn.P95 < goalSpawn)
+	row(t, "job seen in the queue to runner registered and created, p95", "< 0.3 s", fmt.Sprintf("%s (p50 %s)", seconds(r.Spawn.P95), seconds(r.Spawn.P50)), r.Spawn.P95 < goalSpawn)
+	if q := r.Queue; q != nil {
+		row(t, fmt.Sprintf("%d jobs at once: registrations at once, and children", q.Jobs), fmt.Sprintf("<= %d", q.Max),
+			fmt.Sprintf("%d; %d", q.PeakRegistrations, q.PeakChildren), max(q.PeakRegistrations, q.PeakChildren) <= q.Max)
+		row(t, fmt.Sprintf("%d jobs at once: run, each on one runner", q.Jobs), "all", fmt.Sprintf("%d in %.0f s, on %d runners", q.Once, q.Seconds, q.Runners), q.Once == q.Jobs)
+	}
+}
+
+func (r *Runners) listings(t *strings.Builder) {
+	if r == nil {
+		return
+	}
 	for _, c := range r.Calls {
 		for what, calls := range c.each() {
 			// One more than the time has in it, since the window may open just before one.
 			polls := c.Minutes*60/r.PollSeconds + 1
 			n := calls[routeJobs] * c.Minutes
-			row(t, fmt.Sprintf("listings of jobs a poll interval, by %s of one server, %s", plural(c.Pools, "pool"), what), "1",
+			row(t, fmt.Sprintf("job listings per poll interval, %s, %s", plural(c.Pools, "pool"), what), "1",
 				fmt.Sprintf("%.2f (%.0f calls a minute in all)", n/(polls-1), sum(calls)), n <= polls)
 		}
-	}
-	if q := r.Queue; q != nil {
-		row(t, fmt.Sprintf("%d jobs at once: registrations at once, and children", q.Jobs), fmt.Sprintf("<= %d", q.Max),
-			fmt.Sprintf("%d; %d", q.PeakRegistrations, q.PeakChildren), max(q.PeakRegistrations, q.PeakChildren) <= q.Max)
-		row(t, fmt.Sprintf("%d jobs at once: run, each on one runner", q.Jobs), "all", fmt.Sprintf("%d in %.0f s, on %d runners", q.Once, q.Seconds, q.Runners), q.Once == q.Jobs)
 	}
 }
 
@@ -93,9 +99,8 @@ func (r *Runners) details(t *strings.Builder) {
 		return
 	}
 	t.WriteString("\n## Runner pools\n")
-	r.calls(t)
 	if q := r.Queue; q != nil {
-		fmt.Fprintf(t, "\nOf the long queue the first %d children were there %s after the look at it (p50; p95 %s). A runner cost %.1f calls of the server and %.0f requests to the API server of Kubernetes, those of its pool included.\n",
+		fmt.Fprintf(t, "\nThe long queue's first %d runners existed %s after the poll (p50; p95 %s). A runner cost %.1f requests to Forgejo and %.0f to Kubernetes, including its pool's.\n",
 			q.Max, seconds(q.Spawn.P50), seconds(q.Spawn.P95), q.Calls, q.Requests)
 	}
 	r.circumstances(t, fmt.Sprintf("%d; pools poll every %.0f s", r.Rounds, r.PollSeconds))
@@ -103,7 +108,7 @@ func (r *Runners) details(t *strings.Builder) {
 
 // calls a minute, a column for each route that was called.
 func (r *Runners) calls(t *strings.Builder) {
-	if len(r.Calls) == 0 {
+	if r == nil || len(r.Calls) == 0 {
 		return
 	}
 	called := map[string]bool{}
@@ -115,7 +120,7 @@ func (r *Runners) calls(t *strings.Builder) {
 		}
 	}
 	routes := slices.Sorted(maps.Keys(called))
-	t.WriteString("\nCalls of the server's API a minute:\n\n| pools | | jobs run | " + strings.Join(routes, " | ") + " | in all |\n|---|---|---|---|" + strings.Repeat("---|", len(routes)) + "\n")
+	t.WriteString("\nCalls of Forgejo's API a minute:\n\n| pools | | jobs run | " + strings.Join(routes, " | ") + " | in all |\n|---|---|---|---|" + strings.Repeat("---|", len(routes)) + "\n")
 	for _, c := range r.Calls {
 		for what, calls := range c.each() {
 			ran := 0

@@ -24,17 +24,26 @@ const (
 func (r *Run) Markdown(w io.Writer) error {
 	t := &strings.Builder{}
 	r.goals(t)
-	r.latencies(t, "From claim applied to Environment ready", r.Ready)
-	r.latencies(t, "From claim deleted to claim gone", r.Gone)
-	r.requests(t)
 	if r.Date != "" {
-		t.WriteString("\n## Circumstances\n")
+		t.WriteString("\n## Environments\n")
 		r.circumstances(t, fmt.Sprintf("%d of each latency", r.Sizes.Rounds))
 	}
 	r.Runners.details(t)
 	r.Backups.details(t)
 	r.Night.details(t)
 	r.Engines.details(t)
+	_, err := io.WriteString(w, t.String())
+	return err
+}
+
+// Breakdown writes the tables of contributing/benchmarks.md, which say where the time and the requests go.
+func (r *Run) Breakdown(w io.Writer) error {
+	t := &strings.Builder{}
+	r.innerGoals(t)
+	r.latencies(t, "From claim applied to Environment ready", r.Ready)
+	r.latencies(t, "From claim deleted to claim gone", r.Gone)
+	r.requests(t)
+	r.Runners.calls(t)
 	_, err := io.WriteString(w, t.String())
 	return err
 }
@@ -64,35 +73,43 @@ func (r *Run) Headlines(w io.Writer) error {
 	return err
 }
 
+const goalsHeader = "| what | goal | measured | |\n|---|---|---|---|\n"
+
 func (r *Run) goals(t *strings.Builder) {
-	t.WriteString("| what | goal | measured | |\n|---|---|---|---|\n")
+	t.WriteString(goalsHeader)
 	for _, l := range r.Ready {
-		row(t, fmt.Sprintf("claim applied to Environment ready minus outside, %d idle, p95", l.Idle), "< 2 s", seconds(l.Added.P95), l.Added.P95 < goalReady)
+		row(t, fmt.Sprintf("added until ready, %d idle, p95", l.Idle), "< 2 s", seconds(l.Added.P95)+" of "+seconds(l.Platform.P95), l.Added.P95 < goalReady)
 	}
 	for _, l := range r.Gone {
-		row(t, fmt.Sprintf("claim deleted to claim gone minus outside, %d idle, p95", l.Idle), "< 3 s", seconds(l.Added.P95), l.Added.P95 < goalGone)
-	}
-	for _, k := range r.Tokens {
-		row(t, fmt.Sprintf("tokens of Crossplane's breaker that making an environment costs, %d idle, at most", k.Idle), "<= 50", fmt.Sprintf("%.0f (mean %.0f)", k.Max, k.Mean), k.Max <= goalTokens)
+		row(t, fmt.Sprintf("added until gone, %d idle, p95", l.Idle), "< 3 s", seconds(l.Added.P95)+" of "+seconds(l.Platform.P95), l.Added.P95 < goalGone)
 	}
 	for _, b := range r.Bursts {
-		row(t, fmt.Sprintf("burst of %d, %d idle: throughput against the bare loop", b.Environments, b.Idle), ">= 0.5",
+		row(t, fmt.Sprintf("burst of %d, %d idle: throughput against outside", b.Environments, b.Idle), ">= 0.5",
 			fmt.Sprintf("%.2f (%s against %s; %d breakers opened)", b.Ratio, seconds(b.Platform), seconds(b.Outside), b.Breakers), b.Ratio >= goalBurst)
 	}
 	for _, q := range r.Quiet {
 		row(t, fmt.Sprintf("%d environments idle for %.1f min: changed resourceVersions; breakers opened", q.Environments, r.Sizes.QuietMinutes), "0; 0",
 			fmt.Sprintf("%d of %d objects; %d", q.Changed, q.Objects, q.Breakers), q.Changed == 0 && q.Breakers == 0)
 	}
-	if f := r.Function; f != nil {
-		row(t, fmt.Sprintf("one function call, %d children, p99 in process", f.Children), "< 2 ms", fmt.Sprintf("%.2f ms", f.P99Milliseconds), f.P99Milliseconds < goalFunction)
-	}
 	for _, m := range r.Memory {
 		row(t, fmt.Sprintf("provider memory above its base, %d managed resources", m.ManagedResources), "< 50 KiB each",
-			fmt.Sprintf("%.0f KiB each (%.0f MiB, base %.0f MiB)", m.KiBEach, m.MiB, m.BaseMiB), m.KiBEach < goalMemory)
+			fmt.Sprintf("%.0f KiB (%.0f MiB, base %.0f MiB)", m.KiBEach, m.MiB, m.BaseMiB), m.KiBEach < goalMemory)
 	}
 	r.Runners.goals(t)
 	r.Backups.goals(t)
 	r.Engines.goals(t)
+}
+
+// innerGoals are those of single parts, which users do not see.
+func (r *Run) innerGoals(t *strings.Builder) {
+	t.WriteString(goalsHeader)
+	for _, k := range r.Tokens {
+		row(t, fmt.Sprintf("most circuit breaker tokens per creation, %d idle", k.Idle), "<= 50", fmt.Sprintf("%.0f (mean %.0f)", k.Max, k.Mean), k.Max <= goalTokens)
+	}
+	if f := r.Function; f != nil {
+		row(t, fmt.Sprintf("one function call, %d children, p99 in process", f.Children), "< 2 ms", fmt.Sprintf("%.2f ms", f.P99Milliseconds), f.P99Milliseconds < goalFunction)
+	}
+	r.Runners.listings(t)
 }
 
 func row(t *strings.Builder, what, goal, have string, met bool) {
@@ -118,7 +135,7 @@ func (r *Run) requests(t *strings.Builder) {
 	if !slices.ContainsFunc(r.Bursts, func(b Burst) bool { return b.Requests.Crossplane > 0 }) {
 		return // Older figures do not have them.
 	}
-	t.WriteString("\n## What a burst asks of the API server\n\nRequests for each environment, watches aside. Most of the time that a burst takes is the API server's.\n\n")
+	t.WriteString("\n## Requests\n\nRequests to the API server for each environment of a burst, watches aside. Most of the time that a burst takes is the API server's.\n\n")
 	t.WriteString("| burst of | idle | Crossplane | provider-runtime | Helm, as deployer | together | the bare loop |\n|---|---|---|---|---|---|---|\n")
 	for _, b := range r.Bursts {
 		q := b.Requests
@@ -127,14 +144,12 @@ func (r *Run) requests(t *strings.Builder) {
 }
 
 func (c *Circumstances) circumstances(t *strings.Builder, rounds string) {
-	t.WriteString("\n| | |\n|---|---|\n")
-	fmt.Fprintf(t, "| date | %s |\n", c.Date)
-	fmt.Fprintf(t, "| machine | %s, %d cores, %.0f GiB, Linux %s |\n", c.Machine.CPU, c.Machine.Cores, c.Machine.MemoryGiB, c.Machine.Kernel)
-	fmt.Fprintf(t, "| load average | %s at the start, %s at the end |\n", c.Machine.LoadAtStart, c.Machine.LoadAtEnd)
-	fmt.Fprintf(t, "| rounds | %s |\n", rounds)
+	m := c.Machine
+	fmt.Fprintf(t, "\nMeasured on %s with %s, %d cores, %.0f GiB, Linux %s", c.Date, m.CPU, m.Cores, m.MemoryGiB, m.Kernel)
 	for _, name := range slices.Sorted(maps.Keys(c.Versions)) {
-		fmt.Fprintf(t, "| %s | %s |\n", name, c.Versions[name])
+		fmt.Fprintf(t, ", %s %s", name, c.Versions[name])
 	}
+	fmt.Fprintf(t, ".\nThe load average went from %s to %s. Rounds: %s.\n", m.LoadAtStart, m.LoadAtEnd, rounds)
 }
 
 func seconds(s float64) string { return fmt.Sprintf("%.2f s", s) }

@@ -41,6 +41,7 @@ var tables = map[string]func(top string) (string, error){
 	"docs/reference/conditions.md":  reasonsTable,
 	"docs/reference/metrics.md":     metricsTable,
 	"docs/reference/performance.md": figuresTable((*figures.Run).Markdown),
+	"contributing/benchmarks.md":    figuresTable((*figures.Run).Breakdown),
 
 	"docs/reference/fields/tenant.md":      fieldTables("xrds/tenant.yaml"),
 	"docs/reference/fields/environment.md": fieldTables("xrds/environment.yaml"),
