@@ -106,7 +106,7 @@ func (p *reconciliation) readState(ctx context.Context) error {
 
 // readConfig returns the config for new runners, or nil if no runner image is set.
 func (p *reconciliation) readConfig(ctx context.Context) (*forgejov1.RunnerConfig, error) {
-	operators, err := kit.ConfigOf[forgejov1.ProviderConfigSpec](ctx, p.client, p.pool)
+	operators, err := kit.ConfigOf[forgejov1.ProviderConfigSpec](ctx, p.client, p.pool) // A Runner cannot name a config, so this is the default one.
 	if client.IgnoreNotFound(err) != nil {
 		return nil, err
 	}
