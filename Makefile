@@ -23,6 +23,8 @@ NODE ?= auto
 # Registry and path that packages are for, and their version.
 REGISTRY ?= ghcr.io/steading-dev
 VERSION ?= v0.1.0
+# Architectures of the nodes that packages are for.
+PLATFORMS ?= linux/amd64,linux/arm64
 
 .PHONY: help
 help: ## List the commands.
@@ -171,13 +173,13 @@ gremlins: ## Mutate the operators in DECIDERS one by one, and list the changes t
 	GO='$(GO)' .ci/gremlins $(DECIDERS)
 
 .PHONY: packages
-packages: ## Build packages, charts and image for REGISTRY and VERSION, for amd64 and arm64, into dist.
+packages: ## Build packages, charts and image for REGISTRY, VERSION and PLATFORMS into dist.
 	rm -rf dist
-	$(GO) run ./package/cmd/build --registry '$(REGISTRY)' --version '$(VERSION)' save dist
+	$(GO) run ./package/cmd/build --registry '$(REGISTRY)' --version '$(VERSION)' --platform '$(PLATFORMS)' save dist
 
 .PHONY: publish
 publish: ## Build the same and push it to REGISTRY.
-	$(GO) run ./package/cmd/build --registry '$(REGISTRY)' --version '$(VERSION)' push
+	$(GO) run ./package/cmd/build --registry '$(REGISTRY)' --version '$(VERSION)' --platform '$(PLATFORMS)' push
 
 PLUGIN_PLATFORMS ?= linux/amd64,linux/arm64,darwin/amd64,darwin/arm64,windows/amd64
 
