@@ -129,7 +129,7 @@ test-upgrade: ## Upgrade from the last release on a real node, and uninstall. Ne
 
 .PHONY: test-ci
 test-ci: tools ## Run test, test-node, test-engine, test-process, test-recipes, test-page and test-upgrade side by side.
-	@$(RUN_TESTS) node,upgrade,firsthour,process,unit,suites,recipes,engine,page $(TESTFLAGS)
+	@$(RUN_TESTS) node,upgrade,suites,process,engine,firsthour,recipes,page,unit $(TESTFLAGS)
 
 # The oldest Kubernetes that Steading supports, as conda-forge has it. The newest is the pinned release.
 OLDEST := 1.32.3

@@ -9,7 +9,7 @@ import (
 type mode struct {
 	// forced runs a suite although it passed.
 	forced bool
-	// parallel is how many suites run at a time. Zero is one for each core.
+	// parallel is how many suites run at a time. Zero is the default.
 	parallel int
 	// verbose prints all that tests say, and json prints it as Go's events.
 	verbose, json bool

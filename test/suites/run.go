@@ -35,8 +35,6 @@ type Suite struct {
 	OwnTestsOnly bool
 	// SystemPrograms count as inputs. Those that a test function finds by PATH need not be named.
 	SystemPrograms []string
-	// Serial suites run one after the other, beside the rest.
-	Serial bool
 }
 
 // Options of a run.
@@ -148,26 +146,18 @@ func (r *run) compile(ctx context.Context, jobs []job) {
 	_, _ = output(ctx, r.Root, r.Go, args...) // A suite that does not compile says so itself.
 }
 
+// runAll runs one suite more than there are cores, since suites often wait.
 func (r *run) runAll(ctx context.Context, jobs []job) {
-	batches := make(chan []job, len(jobs)+1)
-	batches <- slices.DeleteFunc(slices.Clone(jobs), func(j job) bool { return !j.Serial })
+	slots := make(chan struct{}, max(1, cmp.Or(r.mode.parallel, runtime.GOMAXPROCS(0)+1)))
+	var running sync.WaitGroup
 	for _, j := range jobs {
-		if !j.Serial {
-			batches <- []job{j}
-		}
-	}
-	close(batches)
-	var workers sync.WaitGroup
-	for range max(1, cmp.Or(r.mode.parallel, runtime.GOMAXPROCS(0))) {
-		workers.Go(func() {
-			for batch := range batches {
-				for _, j := range batch {
-					r.runOne(ctx, j)
-				}
-			}
+		slots <- struct{}{}
+		running.Go(func() {
+			defer func() { <-slots }()
+			r.runOne(ctx, j)
 		})
 	}
-	workers.Wait()
+	running.Wait()
 }
 
 func (r *run) runOne(ctx context.Context, j job) {

@@ -38,7 +38,7 @@ func group(ctx context.Context, goCommand, name string) ([]suites.Suite, error) 
 		}
 		return all, nil
 	case "node", "upgrade", "firsthour":
-		return []suites.Suite{{Dir: "test/" + name, Tags: "node", Timeout: time.Hour, OwnTestsOnly: true, SystemPrograms: nodePrograms, Serial: true}}, nil
+		return []suites.Suite{{Dir: "test/" + name, Tags: "node", Timeout: time.Hour, OwnTestsOnly: true, SystemPrograms: nodePrograms}}, nil
 	case "process":
 		return []suites.Suite{{Dir: "test/process", Tags: "node", Timeout: time.Hour, OwnTestsOnly: true, SystemPrograms: []string{"/usr/bin/qemu-system-x86_64"}}}, nil
 	case "engine":
