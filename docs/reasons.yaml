@@ -201,7 +201,7 @@ RollingOut:
   means: Helm is deploying, or pods are starting.
 DeployFailed:
   conditions: [ComponentsDeployed, Deployed]
-  means: Helm failed, and will be retried.
+  means: Helm or the start of a container failed, and will be retried.
   do: Correct what the message says.
 RolledBack:
   conditions: [ComponentsDeployed, Deployed]

@@ -92,6 +92,7 @@ var claimReasons = map[xpv2.ConditionReason]xpv2.ConditionReason{
 	enginev1.ReasonNodeNotReady:  steading.ReasonTargetUnreachable,
 	enginev1.ReasonSourceMissing: steading.ReasonValuesUnusable,
 	enginev1.ReasonUnplaced:      steading.ReasonUnschedulable,
+	enginev1.ReasonFailed:        steading.ReasonDeployFailed,
 	enginev1.ReasonUnsupported:   steading.ReasonDeployFailed,
 }
 

@@ -72,6 +72,13 @@ type Lifecycle interface {
 	Remove(ctx context.Context, ref Ref, o RemoveOptions) error
 }
 
+// A Checker is an engine that refuses some settings. Ask it before removing a workload to replace it.
+type Checker interface {
+	// Check returns the error that Create, or CopyTo of the files, would refuse their arguments with. It may create a workload as
+	// scratch, which never runs, and is left only if the call is interrupted.
+	Check(ctx context.Context, scratch Ref, spec Spec, limits Limits, files []File) error
+}
+
 // A Finder is an engine that finds workloads by name, for a control plane that has lost their UIDs.
 type Finder interface {
 	// FindUID returns the UID that a workload was created with, or [ErrNotFound].

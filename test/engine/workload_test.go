@@ -104,11 +104,17 @@ func TestFailuresAreExplained(t *testing.T) {
 	says(t, w, xpv2.TypeReady, steading.ReasonImagePull, "is not the name of an image")
 	equal(t, "process while there is no new image", ask(t, w, "/run"), first)
 
-	change(t, w, func(p *parameters) { p.Image, p.Args = image, []string{"fail"} })
+	change(t, w, func(p *parameters) { p.Image, p.Host = image, &v1alpha1.HostAccess{Raw: true} })
+	says(t, w, xpv2.TypeSynced, xpv2.ReasonReconcileError, "only a process node")
+	change(t, w, func(p *parameters) { p.Host, p.Capabilities = nil, &v1alpha1.Capabilities{Drop: []string{"FLY"}} })
+	says(t, w, xpv2.TypeSynced, xpv2.ReasonReconcileError, "FLY")
+	equal(t, "process after refused changes", ask(t, w, "/run"), first)
+
+	change(t, w, func(p *parameters) { p.Capabilities, p.Args = nil, []string{"fail"} })
 	says(t, w, xpv2.TypeReady, steading.ReasonContainerCrashing, "exited with code 3")
 	change(t, w, func(p *parameters) { p.Command = []string{"/absent"} })
 	says(t, w, xpv2.TypeSynced, xpv2.ReasonReconcileError, "/absent")
-	says(t, w, xpv2.TypeReady, v1alpha1.ReasonUpdating, "/absent")
+	says(t, w, xpv2.TypeReady, v1alpha1.ReasonFailed, "/absent")
 	remove(t, w)
 	onHost(t, w, 0)
 }

@@ -207,6 +207,7 @@ func testIsolation(t *testing.T) {
 	}
 	equal(t, "another's published port", ask(t, a, "/dial?"+b.Status.Address), "closed")
 	equal(t, "the host's daemon", ask(t, a, "/dial?"+strings.TrimPrefix(host.Endpoint, "tcp://")), "closed")
+	equal(t, "a metadata address", ask(t, a, "/dial?"+serveMetadata(t, c.Image)), "closed")
 	equal(t, "the registry, beyond the host", ask(t, a, "/dial?"+host.Registry.Host()), "open")
 	if c.HostConfig.Privileged || len(c.HostConfig.CapAdd) > 0 || len(c.Mounts) != 1 || c.Mounts[0].Type != "volume" {
 		t.Errorf("the container has more than its home: %+v, %+v", c.HostConfig, c.Mounts)

@@ -31,7 +31,8 @@ func TestAJobRunsOnADockerHost(t *testing.T) {
 	t.Parallel()
 	p := newPool(t)
 	neighbour, dockerd := p.neighbour(t), strings.TrimPrefix(host.Endpoint, "tcp://")
-	job := p.queue(t, fmt.Sprintf("dial: [%q, %q, %q]", p.address, neighbour, dockerd))
+	metadata := serveMetadata(t, p.claim.Spec.Engine.Image)
+	job := p.queue(t, fmt.Sprintf("dial: [%q, %q, %q, %q]", p.address, neighbour, dockerd, metadata))
 
 	p.says(t, "openTo: {tenant: builds, namespaces: [builds-ci]}")
 	if r := p.forgejo.Registrations(); len(r) > 0 {
@@ -46,7 +47,7 @@ func TestAJobRunsOnADockerHost(t *testing.T) {
 	w := p.ended(t, forgejov1.RunnerConsumed)
 	log, err := p.forgejo.Log(job)
 	must(t, err)
-	if j, want := p.forgejo.Jobs()[0], []string{p.address + " open", neighbour + " closed", dockerd + " closed"}; j.Status != forgejo.StatusSuccess || !slices.Equal(log, want) {
+	if j, want := p.forgejo.Jobs()[0], []string{p.address + " open", neighbour + " closed", dockerd + " closed", metadata + " closed"}; j.Status != forgejo.StatusSuccess || !slices.Equal(log, want) {
 		t.Errorf("the job is %s with the log %q, want %q", j.Status, log, want)
 	}
 	runnerIsConfined(t, w)

@@ -28,7 +28,7 @@ func TestWhatTheMachineShowsOfAWorkload(t *testing.T) {
 	cgroup := "/sys/fs/cgroup/eru.slice/eru-ci_large.slice/eru-ci_large-" + w.id + ".slice"
 	await(t, "the journal has its output", func() bool { return strings.Contains(shell(t, "journalctl -o cat -t eru -u "+w.unit()), "asleep") })
 	shown := shell(t, "systemctl show "+w.unit()+"; busybox ps; cat /run/eru/workloads/"+w.id+".json")
-	contains(t, shown, "169.254.0.0/16", "DevicePolicy=closed", `"kind":"process"`, `"cgroup":"`+cgroup+`"`, `"journal_unit":"`+w.unit()+`"`)
+	contains(t, shown, "169.254.0.0/16", "168.63.129.16/32", "DevicePolicy=closed", `"kind":"process"`, `"cgroup":"`+cgroup+`"`, `"journal_unit":"`+w.unit()+`"`)
 	contains(t, shown, "fd00:ec2::254/128", "DeviceAllow=/dev/net/tun rw", "RestrictNamespaces=cgroup ipc net mnt pid uts\n",
 		"RestrictAddressFamilies=AF_", "SystemCallFilter=~", " bpf ", " keyctl ", "SystemCallErrorNumber=1\n", "LimitNOFILESoft=65535")
 	contains(t, shell(t, "grep "+w.id+" /proc/mounts"), "lowerdir=/var/lib/steading/images/")
@@ -188,7 +188,23 @@ func TestCallsGoOnWhenSystemdAndItsBusRestart(t *testing.T) {
 	contains(t, w.run("limits"), "max 77")
 }
 
+func TestAnotherRootLeavesAWorkloadAlone(t *testing.T) {
+	shell(t, "mkdir /home/other; ln -s /var/lib/steading/bin /home/other")
+	o := options("root")
+	o.Root = "/home/other"
+	other := connect(t, o)
+	for state, w := range map[engine.State]workload{engine.Running: start(t, sleeper()), engine.Stopped: create(t, sleeper())} {
+		refused(t, errOf(other.Inspect(t.Context(), w.ref)), engine.ErrConflict, "spec.process.root")
+		refused(t, other.Remove(t.Context(), w.ref, engine.RemoveOptions{Force: true}), engine.ErrConflict)
+		refused(t, errOf(other.Create(t.Context(), w.ref, sleeper(), limits)), engine.ErrConflict)
+		if seen := w.inspect(); seen.State != state {
+			t.Errorf("got %+v", seen)
+		}
+	}
+}
+
 func TestBadArgumentsAreRefused(t *testing.T) {
+	must(t, node.Check(t.Context(), newRef(), sleeper(), limits, nil))
 	for message, spec := range map[string]engine.Spec{
 		"name of a volume":  {Volumes: map[string]string{"../x": "/x"}},
 		`at "/x/../proc/1"`: {Volumes: map[string]string{"x": "/x/../proc/1"}},
@@ -199,6 +215,7 @@ func TestBadArgumentsAreRefused(t *testing.T) {
 	} {
 		ref := newRef()
 		spec.Image = image
+		refused(t, node.Check(t.Context(), ref, spec, limits, nil), engine.ErrInvalid, message)
 		refused(t, errOf(node.Create(t.Context(), ref, spec, limits)), engine.ErrInvalid, message)
 		refused(t, errOf(node.Inspect(t.Context(), ref)), engine.ErrNotFound)
 	}

@@ -20,10 +20,7 @@ import (
 
 // Create creates a network and a container in it.
 func (e *Engine) Create(ctx context.Context, ref engine.Ref, spec engine.Spec, limits engine.Limits) (string, error) {
-	if spec.Raw {
-		return "", fmt.Errorf("%w: only a process node runs workloads on its own filesystem", engine.ErrNotImplemented)
-	}
-	if _, err := imagename.Parse(spec.Image); err != nil {
+	if err := checkSpec(spec); err != nil {
 		return "", err
 	}
 	volumes, err := e.volumesOf(ctx, spec)
@@ -40,6 +37,30 @@ func (e *Engine) Create(ctx context.Context, ref engine.Ref, spec engine.Spec, l
 	}
 	got, err := e.api.ContainerCreate(ctx, moby.ContainerCreateOptions{Name: nameOf(ref), Config: configOf(ref, spec), HostConfig: host})
 	return got.ID, failure(ctx, err, "create the container")
+}
+
+// Check creates and removes a container without a network, since docker has no dry run.
+func (e *Engine) Check(ctx context.Context, scratch engine.Ref, spec engine.Spec, limits engine.Limits, _ []engine.File) error {
+	if err := cmp.Or(checkSpec(spec), e.Remove(ctx, scratch, engine.RemoveOptions{})); err != nil {
+		return err
+	}
+	host := hostConfigOf(scratch, spec)
+	host.Resources, host.LogConfig, host.NetworkMode = resourcesOf(limits), e.logConfig(scratch), network.NetworkNone
+	for _, m := range host.Mounts {
+		if m.VolumeOptions != nil {
+			m.VolumeOptions.NoCopy = true
+		}
+	}
+	_, err := e.api.ContainerCreate(ctx, moby.ContainerCreateOptions{Name: nameOf(scratch), Config: configOf(scratch, spec), HostConfig: host})
+	return cmp.Or(failure(ctx, err, "create the container"), e.Remove(ctx, scratch, engine.RemoveOptions{}))
+}
+
+func checkSpec(spec engine.Spec) error {
+	if spec.Raw {
+		return fmt.Errorf("%w: only a process node runs workloads on its own filesystem", engine.ErrNotImplemented)
+	}
+	_, err := imagename.Parse(spec.Image)
+	return err
 }
 
 func configOf(ref engine.Ref, spec engine.Spec) *container.Config {

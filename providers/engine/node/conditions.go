@@ -51,7 +51,7 @@ func drainProgress(n *v1alpha1.EngineNode) string {
 		return "the node is drained"
 	default:
 		return fmt.Sprintf("draining, %d left: a Workload moves once its group has room elsewhere; "+
-			"one that names this node, runs once, or has volumes or mounts stays until it is deleted", usage.Workloads)
+			"one that names this node, runs once, is a virtual machine, or has volumes or mounts stays until it is deleted", usage.Workloads)
 	}
 }
 

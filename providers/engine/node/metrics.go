@@ -20,9 +20,9 @@ const scrapeTimeout = 5 * time.Second
 var (
 	nodeUp  = prometheus.NewDesc("steading_engine_node_up", "Whether an engine node answers.", []string{"node"}, nil)
 	cpuUsed = prometheus.NewDesc("steading_workload_cpu_seconds_total",
-		"CPU time that the workloads of a docker node have used between scrapes.", []string{"node"}, nil)
+		"CPU time that the workloads of a docker or process node have used between scrapes.", []string{"node"}, nil)
 	memoryUsed = prometheus.NewDesc("steading_workload_memory_bytes",
-		"Working set of the running workloads of a docker node.", []string{"node"}, nil)
+		"Working set of the running workloads of a docker or process node.", []string{"node"}, nil)
 )
 
 // meters asks the nodes at each scrape. In a status these figures would cost a write each time.

@@ -82,3 +82,8 @@ func (e *Engine) CopyFrom(ctx context.Context, id, path string) (f engine.File, 
 	content, err = e.download(ctx, wire.Request{Op: wire.CopyFrom, ID: id, File: engine.File{Path: path}}, &f)
 	return f, content, err
 }
+
+// Usage reads the counters of the workload's slice.
+func (e *Engine) Usage(ctx context.Context, id string) (engine.Usage, error) {
+	return get[engine.Usage](ctx, e, wire.Request{Op: wire.Usage, ID: id})
+}

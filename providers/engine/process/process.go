@@ -59,7 +59,11 @@ type Engine struct {
 	closed  bool
 }
 
-var _ engine.Engine = (*Engine)(nil)
+var (
+	_ engine.Engine  = (*Engine)(nil)
+	_ engine.Checker = (*Engine)(nil)
+	_ engine.Meter   = (*Engine)(nil)
+)
 
 // ErrPrivateKey means that the private key is missing or unusable.
 var ErrPrivateKey = errors.New("ssh-privatekey has to be a private key without a passphrase")

@@ -69,7 +69,7 @@ func (t targets) builder(ctx context.Context, group string) (on target, _ error)
 		return on, errors.Errorf("group %q has no docker node that is ready and Active: add one, or set spec.build.group of the provider config", group)
 	}
 	left := func(n *v1alpha1.EngineNode) int64 {
-		return n.Status.AtProvider.CPUs*1000 - t.engines.Ledger.Usage(n.Name).CPU.MilliValue()
+		return n.Status.AtProvider.CPUs*1000 - t.ledger.Usage(n.Name).CPU.MilliValue()
 	}
 	on.node = *slices.MaxFunc(able, func(a, b *v1alpha1.EngineNode) int { return cmp.Compare(left(a), left(b)) })
 	on.engine, err = t.engines.Of(ctx, &on.node)

@@ -48,7 +48,7 @@ type kind[T xpresource.ModernManaged] struct {
 
 // Setup adds the three controllers to the manager.
 func Setup(mgr manager.Manager, o kit.Options, engines *node.Engines) error {
-	t := targets{client: mgr.GetClient(), engines: engines}
+	t := targets{client: mgr.GetClient(), engines: engines, ledger: engines.Ledger}
 	return errors.Join(t.executions().setup(mgr, o), t.builds().setup(mgr, o), t.rawOperations().setup(mgr, o))
 }
 

@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
@@ -47,26 +49,37 @@ func (t targets) prepareExecution(ctx context.Context, x *v1alpha1.Execution) (j
 		}
 		code, err := in.engine.Exec(ctx, in.id, command, streams)
 		if err != nil {
-			return err
+			return t.awaitExit(ctx, x, err)
 		}
 		return exited(x, code)
 	}, nil
 }
 
-// resumeExecution gets the exit code from the node. The output is lost.
 func (t targets) resumeExecution(ctx context.Context, x *v1alpha1.Execution, _ io.Writer) error {
+	return t.awaitExit(ctx, x, errInterrupted)
+}
+
+// awaitExit asks the node for the exit code of an interrupted command, until the timeout. Further output is lost. It returns the
+// interruption if the node does not know the command.
+func (t targets) awaitExit(ctx context.Context, x *v1alpha1.Execution, interruption error) error {
 	if x.Status.AtProvider.ID == "" {
-		return errInterrupted
+		return interruption
 	}
-	in, err := t.find(ctx, x.Spec.ForProvider.Workload)
-	if err != nil {
-		return fmt.Errorf("%w: %w", errInterrupted, err)
-	}
-	code, err := in.engine.WaitExec(ctx, in.id, x.Status.AtProvider.ID)
-	if err != nil {
-		return fmt.Errorf("%w: %w", errInterrupted, err)
-	}
-	return exited(x, code)
+	return wait.PollUntilContextCancel(ctx, recheck, true, func(ctx context.Context) (bool, error) {
+		var code int
+		in, err := t.find(ctx, x.Spec.ForProvider.Workload)
+		if err == nil {
+			code, err = in.engine.WaitExec(ctx, in.id, x.Status.AtProvider.ID)
+		}
+		switch {
+		case err == nil:
+			return true, exited(x, code)
+		case errors.Is(err, engine.ErrNotFound), kerrors.IsNotFound(err):
+			return true, interruption
+		default:
+			return false, nil
+		}
+	})
 }
 
 func exited(x *v1alpha1.Execution, code int) error {

@@ -9,13 +9,17 @@ import (
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/ledger"
 	"github.com/steading-dev/steading/providers/engine/node"
 )
 
 // targets finds what runs act on.
 type targets struct {
 	client  client.Client
-	engines *node.Engines
+	engines interface {
+		Of(ctx context.Context, n *v1alpha1.EngineNode) (engine.Engine, error)
+	}
+	ledger *ledger.Ledger
 }
 
 // A target is a workload that has a container.

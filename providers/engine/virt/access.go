@@ -89,8 +89,8 @@ func (*Engine) WaitExec(context.Context, string, string) (int, error) {
 
 // CopyTo writes a file. yavirtd sets neither owner nor mode, so only what it gives by itself is accepted.
 func (e *Engine) CopyTo(ctx context.Context, id string, f engine.File, content io.Reader) error {
-	if f.UID != 0 || f.GID != 0 || f.Mode != 0o644 || f.Size > maxFile {
-		return lacks("a file in a virtual machine belongs to root, has mode 0644, and at most 16Mi")
+	if err := checkFile(f); err != nil {
+		return err
 	}
 	rest := &bytes.Buffer{}
 	if _, err := io.CopyN(rest, content, f.Size); err != nil {
@@ -109,6 +109,13 @@ func (e *Engine) CopyTo(ctx context.Context, id string, f engine.File, content i
 		err = errors.New(answer.GetMessage())
 	}
 	return e.failed(ctx, "write "+f.Path, err)
+}
+
+func checkFile(f engine.File) error {
+	if f.UID != 0 || f.GID != 0 || f.Mode != 0o644 || f.Size > maxFile {
+		return lacks("a file in a virtual machine belongs to root, has mode 0644, and at most 16Mi")
+	}
+	return nil
 }
 
 // CopyFrom reads a file of a running guest. Its owner and mode are not known.

@@ -34,6 +34,15 @@ func (e *Engine) Create(ctx context.Context, ref engine.Ref, spec engine.Spec, l
 	return created.GetId(), e.failed(ctx, "create the guest", err)
 }
 
+// Check refuses what a guest cannot have.
+func (*Engine) Check(_ context.Context, _ engine.Ref, spec engine.Spec, limits engine.Limits, files []engine.File) error {
+	err := cmp.Or(checkSpec(spec), checkLimits(limits))
+	for _, f := range files {
+		err = cmp.Or(err, checkFile(f))
+	}
+	return err
+}
+
 // checkSpec refuses every setting but the image, including fields that are added to Spec later.
 func checkSpec(spec engine.Spec) error {
 	for field, value := range reflect.ValueOf(spec).Fields() {

@@ -120,7 +120,11 @@ func (e *external) observeDeleted(ctx context.Context, w *v1alpha1.Workload) (ki
 		return kit.Unknown, err
 	}
 	kit.MarkDeletionGoesOn(w)
-	// A deletion adopts nothing: it would destroy the home of an earlier environment.
+	return e.inspectDeleted(ctx, w)
+}
+
+// inspectDeleted adopts nothing: the deletion would destroy the home of an earlier environment.
+func (e *external) inspectDeleted(ctx context.Context, w *v1alpha1.Workload) (_ kit.State, err error) {
 	if e.have, err = e.engine.Inspect(ctx, refOf(w)); errors.Is(err, engine.ErrNotFound) || errors.Is(err, engine.ErrNotOurs) {
 		return kit.Missing, nil
 	}

@@ -66,12 +66,16 @@ func donorOf(w *v1alpha1.Workload) engine.Ref {
 	return engine.Ref{Namespace: w.Namespace, Name: w.Name + "_files", UID: digest([]byte(w.UID))}
 }
 
-// copyFromImage never starts the donor, which therefore needs no network of its own.
+// donorSpec has no network of its own, since a donor never starts.
+func donorSpec(image string) engine.Spec {
+	return engine.Spec{Image: image, Command: []string{"/dev/null"}, Once: true, HostNetwork: true}
+}
+
 func (e *external) copyFromImage(ctx context.Context, donor engine.Ref, from v1alpha1.ImageFile, to engine.File) (err error) {
 	if err := e.engine.Remove(ctx, donor, engine.RemoveOptions{}); err != nil {
 		return err
 	}
-	id, err := e.engine.Create(ctx, donor, engine.Spec{Image: from.Image, Command: []string{"/dev/null"}, Once: true, HostNetwork: true}, e.want.limits)
+	id, err := e.engine.Create(ctx, donor, donorSpec(from.Image), e.want.limits)
 	if err != nil {
 		return err
 	}

@@ -113,13 +113,16 @@ func (e *external) grant(ctx context.Context, w *v1alpha1.Workload) error {
 }
 
 // movable reports whether a workload would lose no data and repeat no work on another node.
-func movable(w *v1alpha1.Workload) bool {
+func (e *external) movable(w *v1alpha1.Workload) bool {
+	if e.node.Status.AtProvider.Type == "virt" && w.Status.AtProvider.ID != "" {
+		return false // A virtual machine keeps its data on its disk.
+	}
 	p := w.Spec.ForProvider
 	return p.Group != "" && len(p.Volumes) == 0 && (p.Host == nil || len(p.Host.Mounts) == 0) && (!p.RunOnce || w.Status.AtProvider.ID == "")
 }
 
 func (e *external) draining(w *v1alpha1.Workload) bool {
-	return e.node.Spec.ForProvider.Availability == v1alpha1.NodeDrain && movable(w)
+	return e.node.Spec.ForProvider.Availability == v1alpha1.NodeDrain && e.movable(w)
 }
 
 // refuge reserves room for a workload that has to leave its node. Until there is some, the workload stays and runs.
@@ -141,7 +144,7 @@ func (e *external) move(ctx context.Context, w *v1alpha1.Workload) error {
 // leaveGone does what can be done without the workload's machine.
 func (e *external) leaveGone(ctx context.Context, w *v1alpha1.Workload) error {
 	switch {
-	case movable(w):
+	case e.movable(w):
 		return e.place(ctx, w)
 	case w.Spec.ForProvider.RunOnce:
 		e.exited(w, lost, "EngineNode "+e.node.Name+" is gone")

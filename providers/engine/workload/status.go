@@ -28,6 +28,8 @@ func report(w *v1alpha1.Workload, want wanted, have engine.Workload, now time.Ti
 	switch {
 	case next == resize && kit.IsReady(w):
 		// It stays ready, for the generation before.
+	case next == start && synced.Reason == xpv2.ReasonReconcileError:
+		kit.MarkNotReady(w, v1alpha1.ReasonFailed, synced.Message)
 	case next != nothing && synced.Reason == xpv2.ReasonReconcileError: // Runners and environments show only Ready.
 		kit.MarkNotReady(w, v1alpha1.ReasonUpdating, synced.Message)
 	case next != nothing:

@@ -34,11 +34,32 @@ func (e *external) create(ctx context.Context, w *v1alpha1.Workload) error {
 	if e.config.Docker.LocalDNS && e.node.Status.AtProvider.Type == "docker" && !at.IsLoopback() {
 		spec.DNS = []netip.Addr{at}
 	}
+	if err := e.checkReplacement(ctx, w, spec); err != nil {
+		return errors.Wrap(err, "cannot apply the change, so the container stays as it is")
+	}
 	if err := e.remove(ctx, w, engine.RemoveOptions{KeepVolumes: true}); err != nil {
 		return err
 	}
 	_, err = e.engine.Create(ctx, refOf(w), spec, e.want.limits)
 	return err
+}
+
+// checkReplacement asks whether the node takes the new container, while the old one still exists.
+func (e *external) checkReplacement(ctx context.Context, w *v1alpha1.Workload, spec engine.Spec) error {
+	checker, ok := e.engine.(engine.Checker)
+	if !ok || e.have.ID == "" {
+		return nil
+	}
+	var files []engine.File
+	for _, f := range w.Spec.ForProvider.Files {
+		files = append(files, engine.File{Path: f.Path, Mode: modeOf(f), Size: int64(len(e.want.sources.files[f.Path]))})
+		if f.FromImage != nil {
+			if err := checker.Check(ctx, donorOf(w), donorSpec(f.FromImage.Image), e.want.limits, nil); err != nil {
+				return errors.Wrapf(err, "cannot copy from image %s", f.FromImage.Image)
+			}
+		}
+	}
+	return checker.Check(ctx, donorOf(w), spec, e.want.limits, files)
 }
 
 func specOf(p v1alpha1.WorkloadParameters, want wanted) engine.Spec {
@@ -87,7 +108,7 @@ func (e *external) stop(ctx context.Context) error {
 }
 
 func (e *external) remove(ctx context.Context, w *v1alpha1.Workload, o engine.RemoveOptions) error {
-	if e.have.ID != "" && e.have.StartedAt.IsZero() { // A copy may have been interrupted.
+	if e.have.ID != "" { // A copy or a check may have been interrupted.
 		if err := e.engine.Remove(ctx, donorOf(w), engine.RemoveOptions{}); err != nil {
 			return err
 		}

@@ -95,6 +95,8 @@ func (w wanted) next(have engine.Workload) step {
 		return resume
 	case !w.once && !strings.HasPrefix(have.Revision, w.revision()):
 		return create
+	case have.Limits != w.limits && !w.once && have.State == engine.Stopped && have.StartedAt.IsZero():
+		return create // yavirtd cannot resize a guest that never ran, and such a workload has nothing to lose.
 	case have.Limits != w.limits:
 		return resize
 	case !slices.Equal(w.networks, slices.Sorted(maps.Keys(have.Networks))):

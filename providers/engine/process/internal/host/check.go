@@ -1,6 +1,7 @@
 package host
 
 import (
+	"errors"
 	"fmt"
 	"path"
 	"regexp"
@@ -22,6 +23,29 @@ var (
 
 func invalid(format string, args ...any) error {
 	return fmt.Errorf("%w: %s", engine.ErrInvalid, fmt.Sprintf(format, args...))
+}
+
+// check refuses a new workload that cannot run, and fills in its image.
+func check(w *store.Workload) error {
+	if err := errors.Join(checkSpec(w), checkLimits(w.Limits)); err != nil {
+		return err
+	}
+	image, err := w.Root.Image(w.Spec.Image)
+	if err != nil {
+		return err
+	}
+	if w.Image = *image; len(w.Main().Args) == 0 {
+		return invalid("the image names no command: give one")
+	}
+	return nil
+}
+
+// checkRoot refuses a workload that the machine has below another root. Here it would start again with empty volumes.
+func checkRoot(w *store.Workload) error {
+	if !store.Exists(w.Path("")) && (w.Active() || store.Exists(w.MetaCopy())) {
+		return fmt.Errorf("%w: the workload has its files below another root than %s: set spec.process.root of the provider config back", engine.ErrConflict, w.Root)
+	}
+	return nil
 }
 
 func checkSpec(w *store.Workload) error {

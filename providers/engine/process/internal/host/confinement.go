@@ -21,7 +21,9 @@ func confinement() properties {
 			"bpf", "io_uring_setup", "open_by_handle_at", "perf_event_open", "syslog", "userfaultfd",
 		}},
 		// The metadata services of clouds.
-		"IPAddressDeny": []network{networkOf("169.254.0.0/16"), networkOf("fe80::/10"), networkOf("fd00:ec2::254/128"), networkOf("100.100.100.200/32")},
+		"IPAddressDeny": []network{
+			networkOf("169.254.0.0/16"), networkOf("fe80::/10"), networkOf("fd00:ec2::254/128"), networkOf("100.100.100.200/32"), networkOf("168.63.129.16/32"),
+		},
 	}
 }
 

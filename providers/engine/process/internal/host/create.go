@@ -12,9 +12,6 @@ import (
 )
 
 func create(ctx context.Context, w *store.Workload) error {
-	if err := errors.Join(checkSpec(w), checkLimits(w.Limits)); err != nil {
-		return err
-	}
 	unlock, err := w.Root.Lock(ctx, w.ID)
 	if err != nil {
 		return err
@@ -22,6 +19,9 @@ func create(ctx context.Context, w *store.Workload) error {
 	defer unlock()
 	if store.Exists(w.Record()) {
 		return fmt.Errorf("the workload exists: %w", engine.ErrConflict)
+	}
+	if err := checkRoot(w); err != nil {
+		return err
 	}
 	if err := deleteFiles(w); err != nil {
 		return err
@@ -38,12 +38,8 @@ func createFiles(ctx context.Context, w *store.Workload) error {
 		return err
 	}
 	defer unlock()
-	image, err := w.Root.Image(w.Spec.Image)
-	if err != nil {
+	if err := check(w); err != nil {
 		return err
-	}
-	if w.Image = *image; len(w.Main().Args) == 0 {
-		return fmt.Errorf("%w: the image names no command: give one", engine.ErrInvalid)
 	}
 	if err := os.MkdirAll(w.Path("logs"), 0o700); err != nil {
 		return err
@@ -81,7 +77,8 @@ func remove(ctx context.Context, root store.Root, id string, o engine.RemoveOpti
 	defer unlock()
 	w, err := root.Workload(id)
 	if errors.Is(err, engine.ErrNotFound) {
-		w, err = &store.Workload{Root: root, ID: id}, nil
+		w = &store.Workload{Root: root, ID: id}
+		err = checkRoot(w)
 	} else if err == nil {
 		err = removeUnits(ctx, w, o.Force)
 	}

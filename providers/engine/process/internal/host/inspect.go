@@ -17,6 +17,9 @@ func inspect(root store.Root, ref engine.Ref) (engine.Workload, error) {
 		return observe(w)
 	}
 	rest := store.Workload{Root: root, ID: store.IDOf(ref)}
+	if err := checkRoot(&rest); err != nil {
+		return engine.Workload{}, err
+	}
 	if errors.Is(err, engine.ErrNotFound) && (store.Exists(rest.Path("")) || store.Exists(rest.Volume(""))) {
 		return engine.Workload{State: engine.Incomplete}, nil
 	}

@@ -53,6 +53,8 @@ func answer(ctx context.Context, root store.Root, r wire.Request, stream *wire.S
 		return inspect(root, r.Ref)
 	case wire.FindUID:
 		return findUID(root, r.Ref)
+	case wire.Check:
+		return nil, check(&store.Workload{Root: root, Spec: r.Spec, Limits: r.Limits})
 	case wire.Create:
 		return store.IDOf(r.Ref), create(ctx, &store.Workload{Root: root, ID: store.IDOf(r.Ref), Ref: r.Ref, Spec: r.Spec, Limits: r.Limits})
 	case wire.Remove:
@@ -104,6 +106,8 @@ func access(ctx context.Context, root store.Root, r wire.Request, stream *wire.S
 	switch r.Op {
 	case wire.Wait:
 		return wait(ctx, w)
+	case wire.Usage:
+		return usage(w), nil
 	case wire.Logs:
 		return nil, logs(ctx, w, r.Logs, stream)
 	case wire.Attach:

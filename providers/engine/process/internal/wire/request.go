@@ -14,6 +14,7 @@ const (
 	Ping        Op = "ping"
 	Node        Op = "node"
 	Watch       Op = "watch" // answers an empty Ref, then one for each change
+	Check       Op = "check"
 	Create      Op = "create"
 	Inspect     Op = "inspect"
 	FindUID     Op = "findUID"
@@ -24,6 +25,7 @@ const (
 	Wait        Op = "wait"
 	SetLimits   Op = "setLimits"
 	Remove      Op = "remove"
+	Usage       Op = "usage"
 	Logs        Op = "logs"
 	Attach      Op = "attach"
 	Exec        Op = "exec"
