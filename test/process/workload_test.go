@@ -38,6 +38,7 @@ func TestWhatTheMachineShowsOfAWorkload(t *testing.T) {
 	if got := shell(t, "cd /var/lib/steading/workloads; grep -rl --exclude-dir=merged hunter2 /run/systemd . | busybox xargs stat -c '%a %n'"); got != "600 ./"+w.id+"/workload.json" {
 		t.Errorf("the variable is in: %s", got)
 	}
+	contains(t, shell(t, "cat /var/lib/steading/workloads/"+w.id+"/status.json"), `"startedAt"`, `"exitCode":137`) // What a power loss leaves.
 	contains(t, w.run("read", "/proc/self/cgroup"), w.unit())
 
 	must(t, node.SetLimits(t.Context(), w.id, engine.Limits{MilliCPU: 1255, Memory: 64 << 20, Tasks: 99, CPUSet: "0", MemoryNodes: "0"}))
@@ -50,7 +51,7 @@ func TestWhatTheMachineShowsOfAWorkload(t *testing.T) {
 
 	must(t, node.Remove(t.Context(), w.ref, engine.RemoveOptions{Force: true}))
 	await(t, "nothing is left", func() bool {
-		return !strings.Contains(shell(t, "cat /proc/mounts; systemctl list-units --full 'eru*'; ls -R /run/steading /run/eru /run/systemd/system.control /var/lib/steading/[vw]*"), w.id)
+		return !strings.Contains(shell(t, "cat /proc/mounts; systemctl list-units --full 'eru*'; ls -R /run/steading /run/eru /run/systemd /var/lib/steading/[vw]* || true"), w.id)
 	})
 }
 
@@ -70,6 +71,8 @@ func TestAWorkloadHasItsOwnProcessesFilesAndNetwork(t *testing.T) {
 	contains(t, w.run("read", "/home/private"), "no such file")
 	contains(t, w.run("append", "/shown/file", "x"), "read-only file system")
 	contains(t, w.read("/etc/resolv.conf"), "nameserver 127.0.0.9")
+	contains(t, w.run("read", "/etc/resolv.conf")+w.run("read", "/etc/hosts"), "nameserver 127.0.0.9", w.id[:12])
+	refused(t, node.CopyTo(t.Context(), w.id, engine.File{Path: "/etc/hosts"}, nil), engine.ErrInvalid)
 	w.write("/made/file", "kept")
 
 	// The machine's sshd listens on all its addresses. One that it gets only now stands for another machine.
@@ -113,6 +116,7 @@ func TestAnOperatorCanOpenTheHost(t *testing.T) {
 func TestRunningOutOfMemoryIsReported(t *testing.T) {
 	w := start(t, engine.Spec{Image: image, Args: []string{"read", "/dev/zero"}, Once: true, HostNetwork: true})
 	must(t, errOf(node.Wait(t.Context(), w.id)))
+	shell(t, "rm /run/steading/status-"+w.id) // As a reboot does.
 	if seen := w.inspect(); seen.ExitCode != 137 || !seen.OutOfMemory {
 		t.Errorf("got %+v", seen)
 	}

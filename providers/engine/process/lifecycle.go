@@ -16,12 +16,12 @@ func (e *Engine) Create(ctx context.Context, ref engine.Ref, spec engine.Spec, l
 	return get[string](ctx, e, wire.Request{Op: wire.Create, Ref: ref, Spec: spec, Limits: limits})
 }
 
-// Check has the shim check the arguments of Create.
-func (e *Engine) Check(ctx context.Context, _ engine.Ref, spec engine.Spec, limits engine.Limits, _ []engine.File) (err error) {
+// Check has the shim check the arguments of Create and CopyTo.
+func (e *Engine) Check(ctx context.Context, _ engine.Ref, spec engine.Spec, limits engine.Limits, files []engine.File) (err error) {
 	if spec.Image, err = nameOrID(spec.Image); err != nil {
 		return err
 	}
-	return e.do(ctx, wire.Request{Op: wire.Check, Spec: spec, Limits: limits})
+	return e.do(ctx, wire.Request{Op: wire.Check, Spec: spec, Limits: limits, Files: files})
 }
 
 // Inspect returns a workload. After a reboot it is stopped.

@@ -26,7 +26,12 @@ func invalid(format string, args ...any) error {
 }
 
 // check refuses a new workload that cannot run, and fills in its image.
-func check(w *store.Workload) error {
+func check(w *store.Workload, files ...engine.File) error {
+	for _, f := range files {
+		if err := checkFile(w, f); err != nil {
+			return err
+		}
+	}
 	if err := errors.Join(checkSpec(w), checkLimits(w.Limits)); err != nil {
 		return err
 	}
@@ -78,6 +83,13 @@ func checkSpec(w *store.Workload) error {
 	}
 	_, err := sandbox.Capabilities(spec)
 	return err
+}
+
+func checkFile(w *store.Workload, f engine.File) error {
+	if _, ok := w.NetworkFiles()[path.Join("/", f.Path)]; ok {
+		return invalid("the node writes %s itself: choose another path", f.Path)
+	}
+	return nil
 }
 
 func checkLimits(l engine.Limits) error {

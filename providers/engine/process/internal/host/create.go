@@ -105,7 +105,7 @@ func removeUnits(ctx context.Context, w *store.Workload, force bool) error {
 
 // deleteFiles deletes all but the volumes.
 func deleteFiles(w *store.Workload) error {
-	if err := errors.Join(os.RemoveAll(w.Record()), os.RemoveAll(w.MetaCopy()), unmount(w)); err != nil {
+	if err := errors.Join(os.RemoveAll(w.Record()), os.RemoveAll(w.MetaCopy()), os.RemoveAll(w.LiveStatus()), unmount(w)); err != nil {
 		return err
 	}
 	return os.RemoveAll(w.Path(""))

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path"
 	"slices"
 	"strings"
 
@@ -47,9 +48,9 @@ func unmount(w *store.Workload) error {
 	return errors.Join(os.RemoveAll(mountedMark(w)), rootfs.Unmount(w.Path("")))
 }
 
-// binds returns all that is mounted into the overlay, parents first.
+// binds returns the mounts and volumes, parents first.
 func binds(w *store.Workload) []engine.Bind {
-	all := append([]engine.Bind{{Source: w.Path("hosts"), Target: "/etc/hosts"}, {Source: w.Path("resolv.conf"), Target: "/etc/resolv.conf"}}, w.Spec.Binds...)
+	all := slices.Clone(w.Spec.Binds)
 	for name, target := range w.Spec.Volumes {
 		all = append(all, engine.Bind{Source: w.Volume(name), Target: target})
 	}
@@ -92,16 +93,24 @@ func withFiles(ctx context.Context, w *store.Workload, f func(root string) error
 }
 
 func copyTo(ctx context.Context, w *store.Workload, f engine.File, stream *wire.Stream) error {
+	if err := checkFile(w, f); err != nil {
+		return err
+	}
 	return withFiles(ctx, w, func(root string) error { return rootfs.Write(root, f, stream.File()) })
 }
 
 func copyFrom(ctx context.Context, w *store.Workload, name string, stream *wire.Stream) error {
 	return withFiles(ctx, w, func(root string) error {
-		f, content, err := rootfs.Open(root, name)
+		inRoot := name
+		if source, ok := w.NetworkFiles()[path.Join("/", name)]; ok {
+			root, inRoot = path.Split(source)
+		}
+		f, content, err := rootfs.Open(root, inRoot)
 		if err != nil {
 			return err
 		}
 		defer content.Close() //nolint:errcheck // Only read.
+		f.Path = name
 		if err := stream.SendJSON(wire.Message, f); err != nil {
 			return err
 		}

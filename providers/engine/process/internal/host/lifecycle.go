@@ -25,7 +25,7 @@ func start(ctx context.Context, w *store.Workload) error {
 	if err := errors.Join(thaw(w), stopUnit(ctx, w)); err != nil {
 		return err
 	}
-	err = errors.Join(mount(w), w.WriteMeta(), limitSlice(ctx, w), w.SetStatus(store.Status{Phase: store.Starting, StartedAt: o.StartedAt, ExitCode: o.ExitCode}))
+	err = errors.Join(mount(w), w.WriteMeta(), startSlice(ctx, w), w.SetStatus(store.Status{Phase: store.Starting, StartedAt: o.StartedAt, ExitCode: o.ExitCode}))
 	if err != nil {
 		return err
 	}

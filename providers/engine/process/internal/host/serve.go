@@ -54,7 +54,7 @@ func answer(ctx context.Context, root store.Root, r wire.Request, stream *wire.S
 	case wire.FindUID:
 		return findUID(root, r.Ref)
 	case wire.Check:
-		return nil, check(&store.Workload{Root: root, Spec: r.Spec, Limits: r.Limits})
+		return nil, check(&store.Workload{Root: root, Spec: r.Spec, Limits: r.Limits}, r.Files...)
 	case wire.Create:
 		return store.IDOf(r.Ref), create(ctx, &store.Workload{Root: root, ID: store.IDOf(r.Ref), Ref: r.Ref, Spec: r.Spec, Limits: r.Limits})
 	case wire.Remove:

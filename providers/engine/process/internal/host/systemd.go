@@ -75,21 +75,42 @@ func stopByName(ctx context.Context, unit string) error {
 	})
 }
 
-// limitSlice sets every property, since an empty one is what clears an earlier value.
+// startSlice makes a transient slice, which systemd loads once and from one file. An existing slice only gets the limits.
+func startSlice(ctx context.Context, w *store.Workload) error {
+	conn, err := manager(ctx)
+	if err != nil {
+		return err
+	}
+	if !store.Exists(w.Cgroup()) && !store.Exists(dropIns(w)) {
+		// The service's job waits for this one.
+		if _, err := conn.StartTransientUnitContext(ctx, w.Slice(), "fail", limitsOf(w), nil); err == nil {
+			return nil
+		}
+	}
+	return limitSlice(ctx, w)
+}
+
+// dropIns is the folder with the limits of a slice that is not transient.
+func dropIns(w *store.Workload) string { return "/run/systemd/system.control/" + w.Slice() + ".d" }
+
 func limitSlice(ctx context.Context, w *store.Workload) error {
 	conn, err := manager(ctx)
 	if err != nil {
 		return err
 	}
-	l := w.Limits
-	p := properties{
-		"CPUQuotaPerSecUSec": orInfinity(l.MilliCPU * 1000), "MemoryMax": orInfinity(l.Memory), "MemorySwapMax": uint64(0),
-		"TasksMax": orInfinity(l.Tasks), "AllowedCPUs": bitmask(l.CPUSet), "AllowedMemoryNodes": bitmask(l.MemoryNodes),
-	}
-	if err := conn.SetUnitPropertiesContext(ctx, w.Slice(), true, p.list()...); err != nil {
+	if err := conn.SetUnitPropertiesContext(ctx, w.Slice(), true, limitsOf(w)...); err != nil {
 		return fmt.Errorf("cannot set the limits of %s: %w", w.Slice(), err)
 	}
 	return nil
+}
+
+// limitsOf has every property, since an empty one is what clears an earlier value.
+func limitsOf(w *store.Workload) []systemd.Property {
+	l := w.Limits
+	return properties{
+		"CPUQuotaPerSecUSec": orInfinity(l.MilliCPU * 1000), "MemoryMax": orInfinity(l.Memory), "MemorySwapMax": uint64(0),
+		"TasksMax": orInfinity(l.Tasks), "AllowedCPUs": bitmask(l.CPUSet), "AllowedMemoryNodes": bitmask(l.MemoryNodes),
+	}.list()
 }
 
 func orInfinity(limit int64) uint64 {
@@ -119,5 +140,5 @@ func removeSlice(ctx context.Context, w *store.Workload) error {
 		}
 	}
 	// systemctl revert would reload all units of the machine.
-	return os.RemoveAll("/run/systemd/system.control/" + w.Slice() + ".d")
+	return os.RemoveAll(dropIns(w))
 }

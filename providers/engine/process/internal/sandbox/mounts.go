@@ -35,8 +35,8 @@ func mountAll(w *store.Workload) error {
 		return err
 	}
 	defer cgroup.Close() //nolint:errcheck // Only a handle.
-	if err := pivot(w.Merged()); err != nil {
-		return fmt.Errorf("cannot change the root: %w", err)
+	if err := enterRoot(w); err != nil {
+		return err
 	}
 	sys := uintptr(inert | unix.MS_RDONLY)
 	if w.Spec.Privileged {
@@ -48,6 +48,23 @@ func mountAll(w *store.Workload) error {
 		return err
 	}
 	return protectKernel()
+}
+
+// enterRoot changes to the workload's root, and takes its network files along.
+func enterRoot(w *store.Workload) (err error) {
+	files := map[string]*os.File{}
+	for target, source := range w.NetworkFiles() {
+		if files[target], err = rootfs.Detached(source); err != nil {
+			return err
+		}
+	}
+	if err := pivot(w.Merged()); err != nil {
+		return fmt.Errorf("cannot change the root: %w", err)
+	}
+	for target, file := range files {
+		err = errors.Join(err, rootfs.Attach(file, target, false), file.Close())
+	}
+	return err
 }
 
 func pivot(root string) error {

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"encoding/json"
 	"errors"
 	"io/fs"
 	"time"
@@ -37,17 +38,31 @@ type Status struct {
 	Failure *wire.Error `json:"failure,omitzero"`
 }
 
+// LiveStatus is the file with the latest status, until a reboot.
+func (w *Workload) LiveStatus() string { return RuntimeFolder + "/status-" + w.ID }
+
 // Status reads the workload's status.
 func (w *Workload) Status() (Status, error) {
 	s := Status{Phase: Ended}
-	if err := Load(w.Path("status.json"), &s); !errors.Is(err, fs.ErrNotExist) {
-		return s, err
+	for _, name := range []string{w.LiveStatus(), w.Path("status.json")} {
+		if err := Load(name, &s); !errors.Is(err, fs.ErrNotExist) {
+			return s, err
+		}
 	}
 	return s, nil
 }
 
-// SetStatus writes it, and tells watchers.
+// SetStatus writes a status that a reboot may forget, and tells watchers.
 func (w *Workload) SetStatus(s Status) error {
 	defer w.Announce()
-	return Save(w.Path("status.json"), s)
+	text, err := json.Marshal(s)
+	if err != nil {
+		return err
+	}
+	return replace(w.LiveStatus(), text)
+}
+
+// SaveStatus is SetStatus for the beginning and the end of a run, which have to be on disk.
+func (w *Workload) SaveStatus(s Status) error {
+	return errors.Join(Save(w.Path("status.json"), s), w.SetStatus(s))
 }

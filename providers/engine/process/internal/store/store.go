@@ -6,6 +6,7 @@
 //	ROOT/workloads/ID             workload.json, status.json, meta.json, logs, and the overlay
 //	ROOT/partial                  what is being unpacked
 //	/run/steading/ID              the supervisor's socket; systemd keeps this folder while the unit is active
+//	/run/steading/status-ID       the latest status; status.json has only the beginning or the end of the last run
 //	/run/eru/workloads/ID.json    a copy of meta.json, where eru-agent looks for it
 package store
 

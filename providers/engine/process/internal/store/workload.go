@@ -121,3 +121,16 @@ func (w *Workload) Event(file, key string) string {
 
 // OwnNetwork reports whether the workload gets a network namespace.
 func (w *Workload) OwnNetwork() bool { return !w.Spec.HostNetwork && !w.Spec.Raw }
+
+// NetworkFiles maps /etc/hosts and /etc/resolv.conf to their sources, unless the workload mounts its own. Only the sandbox mounts
+// them, because systemd loads several units for each mount that it sees.
+func (w *Workload) NetworkFiles() map[string]string {
+	if w.Spec.Raw {
+		return nil
+	}
+	files := map[string]string{"/etc/hosts": w.Path("hosts"), "/etc/resolv.conf": w.Path("resolv.conf")}
+	for _, b := range w.Spec.Binds {
+		delete(files, filepath.Clean(b.Target))
+	}
+	return files
+}

@@ -177,7 +177,10 @@ func (s *supervisor) update(change func(*store.Status)) error {
 	if change(&s.status); s.status == before {
 		return nil
 	}
-	return s.workload.SetStatus(s.status)
+	if s.status.Phase == store.Running && s.status.StartedAt.Equal(before.StartedAt) {
+		return s.workload.SetStatus(s.status)
+	}
+	return s.workload.SaveStatus(s.status)
 }
 
 // report is update for what has already happened. A full disk is no reason to end the workload.

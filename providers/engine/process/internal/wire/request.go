@@ -54,6 +54,7 @@ type Request struct {
 	Remove  engine.RemoveOptions `json:"remove,omitzero"`
 	Logs    engine.LogOptions    `json:"logs,omitzero"`
 	File    engine.File          `json:"file,omitzero"`
+	Files   []engine.File        `json:"files,omitzero"`
 	Command Command              `json:"command,omitzero"`
 	Image   Image                `json:"image,omitzero"`
 	Layers  int                  `json:"layers,omitzero"`
