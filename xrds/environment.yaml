@@ -292,6 +292,11 @@ spec:
                     as 90m or 14d; for no limit, leave the field out
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               expireAt:
+                allOf:
+                - anyOf:
+                  - enum:
+                    - 'a date with time and zone: 2027-01-31T18:00:00Z'
+                  - minLength: 20
                 description: 'ExpireAt is like expireAfter, with a time: 2027-01-31T18:00:00Z.
                   If both are set, the earlier one holds. Default: none.'
                 format: date-time
@@ -624,7 +629,8 @@ spec:
                             as 500Mi or 10Gi
                           rule: string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')
                         - message: 'write a number and its unit without a space or
-                            a final B: 2, 500m, 512Mi, 4Gi'
+                            a final B, and with capitals as here: 2, 500m, 512Mi,
+                            4Gi'
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                     type: object
                   image:
@@ -703,7 +709,7 @@ spec:
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: 'write a number and its unit without a space or a final
-                        B: 2, 500m, 512Mi, 4Gi'
+                        B, and with capitals as here: 2, 500m, 512Mi, 4Gi'
                       rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                   memory:
                     allOf:
@@ -719,7 +725,7 @@ spec:
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: 'write a number and its unit without a space or a final
-                        B: 2, 500m, 512Mi, 4Gi'
+                        B, and with capitals as here: 2, 500m, 512Mi, 4Gi'
                       rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                   storage:
                     allOf:
@@ -735,7 +741,7 @@ spec:
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: 'write a number and its unit without a space or a final
-                        B: 2, 500m, 512Mi, 4Gi'
+                        B, and with capitals as here: 2, 500m, 512Mi, 4Gi'
                       rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                 required:
                 - cpu

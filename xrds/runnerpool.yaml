@@ -167,7 +167,8 @@ spec:
                           rule: string(self).matches('^[0-9.]{1,12}m?$') && isQuantity(string(self))
                             && !quantity(string(self)).isLessThan(quantity('10m'))
                         - message: 'write a number and its unit without a space or
-                            a final B: 2, 500m, 512Mi, 4Gi'
+                            a final B, and with capitals as here: 2, 500m, 512Mi,
+                            4Gi'
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                       memory:
                         allOf:
@@ -186,7 +187,8 @@ spec:
                           rule: string(self).matches('^[0-9.]{1,15}([kKMGT]i?)?$')
                             && isQuantity(string(self)) && !quantity(string(self)).isLessThan(quantity('6Mi'))
                         - message: 'write a number and its unit without a space or
-                            a final B: 2, 500m, 512Mi, 4Gi'
+                            a final B, and with capitals as here: 2, 500m, 512Mi,
+                            4Gi'
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                     required:
                     - cpu

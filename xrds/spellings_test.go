@@ -10,6 +10,8 @@ func TestRefusalsSayWhatToWrite(t *testing.T) {
 	for _, tc := range []struct{ kind, spec, want string }{
 		{"Environment", `{type: runtime, size: {cpu: 8.5, memory: 20Gi, storage: 40Gi}}`, "a fraction in quotes"},
 		{"Environment", `{type: runtime, size: {cpu: "8", memory: 20 GB, storage: 40Gi}}`, "without a space or a final B"},
+		{"Environment", `{type: runtime, size: {cpu: "8", memory: 20gi, storage: 40Gi}}`, "with capitals"},
+		{"Environment", `{type: runtime, expireAt: "2027-01-31"}`, "a date with time and zone"},
 		{"Environment", `{type: runtime, version: "node:22"}`, "only the image's tag"},
 		{"Environment", `{type: runtime, runtime: {workingDir: ~/app}}`, "an absolute path"},
 		{"Environment", `{type: runtime, runtime: {env: [{name: A=b}]}}`, "only the variable's name"},

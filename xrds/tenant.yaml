@@ -375,7 +375,8 @@ spec:
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
                         - message: 'write a number and its unit without a space or
-                            a final B: 2, 500m, 512Mi, 4Gi'
+                            a final B, and with capitals as here: 2, 500m, 512Mi,
+                            4Gi'
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                       memory:
                         allOf:
@@ -391,7 +392,8 @@ spec:
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
                         - message: 'write a number and its unit without a space or
-                            a final B: 2, 500m, 512Mi, 4Gi'
+                            a final B, and with capitals as here: 2, 500m, 512Mi,
+                            4Gi'
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                       storage:
                         allOf:
@@ -407,7 +409,8 @@ spec:
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
                         - message: 'write a number and its unit without a space or
-                            a final B: 2, 500m, 512Mi, 4Gi'
+                            a final B, and with capitals as here: 2, 500m, 512Mi,
+                            4Gi'
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                     required:
                     - cpu
@@ -443,7 +446,8 @@ spec:
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
                         - message: 'write a number and its unit without a space or
-                            a final B: 2, 500m, 512Mi, 4Gi'
+                            a final B, and with capitals as here: 2, 500m, 512Mi,
+                            4Gi'
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                       memory:
                         allOf:
@@ -459,7 +463,8 @@ spec:
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
                         - message: 'write a number and its unit without a space or
-                            a final B: 2, 500m, 512Mi, 4Gi'
+                            a final B, and with capitals as here: 2, 500m, 512Mi,
+                            4Gi'
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                       storage:
                         allOf:
@@ -475,7 +480,8 @@ spec:
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
                         - message: 'write a number and its unit without a space or
-                            a final B: 2, 500m, 512Mi, 4Gi'
+                            a final B, and with capitals as here: 2, 500m, 512Mi,
+                            4Gi'
                           rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                     required:
                     - cpu

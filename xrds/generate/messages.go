@@ -14,7 +14,7 @@ const objectName = "write a name of lower-case letters, digits, hyphens and dots
 
 // messages say in words what each pattern asks for.
 var messages = map[string]string{
-	quantityPattern:                      "write a number and its unit without a space or a final B: 2, 500m, 512Mi, 4Gi",
+	quantityPattern:                      "write a number and its unit without a space or a final B, and with capitals as here: 2, 500m, 512Mi, 4Gi",
 	`^/`:                                 "write an absolute path, such as /home/node/app",
 	`^[-._a-zA-Z0-9]+$`:                  "write a key of letters, digits, hyphens, underscores and dots",
 	`^[A-Za-z0-9_][A-Za-z0-9._+-]*$`:     "write one exact version, such as 1.2.0, not a range",
@@ -40,10 +40,15 @@ func explain(path string, s *extv1.JSONSchemaProps) error {
 		value := "self"
 		if s.Pattern == quantityPattern {
 			value = "string(self)"
-			explainFractions(s)
+			// A schema cannot take both fractions and strings.
+			advise(s, extv1.JSONSchemaProps{MultipleOf: new(1.0)}, "a whole number, or a fraction in quotes: '0.5'")
 		}
 		s.XValidations = append(s.XValidations, extv1.ValidationRule{Rule: value + ".matches(" + strconv.Quote(s.Pattern) + ")", Message: message})
 		s.Pattern = ""
+	}
+	if s.Format == "date-time" {
+		const shortest = "2027-01-31T18:00:00Z"
+		advise(s, extv1.JSONSchemaProps{MinLength: new(int64(len(shortest)))}, "a date with time and zone: "+shortest)
 	}
 	for name, p := range s.Properties {
 		if err := explain(path+"."+name, &p); err != nil {
@@ -57,9 +62,9 @@ func explain(path string, s *extv1.JSONSchemaProps) error {
 	return nil
 }
 
-// explainFractions adds advice to the refusal of cpu: 0.5. A schema cannot take both fractions and strings, and no rule runs on a
-// value of the wrong type. But a value that is no multiple of 1 fails both alternatives here, and the API server prints the enum.
-func explainFractions(s *extv1.JSONSchemaProps) {
-	advice := extv1.JSON{Raw: []byte(`"a whole number, or a fraction in quotes: '0.5'"`)}
-	s.AllOf = append(s.AllOf, extv1.JSONSchemaProps{AnyOf: []extv1.JSONSchemaProps{{Enum: []extv1.JSON{advice}}, {MultipleOf: new(1.0)}}})
+// advise adds advice to the refusal of a value of the wrong type or format, on which no rule runs. A value that is not valid fails
+// both alternatives here, and the API server prints the enum.
+func advise(s *extv1.JSONSchemaProps, valid extv1.JSONSchemaProps, advice string) {
+	printed := extv1.JSONSchemaProps{Enum: []extv1.JSON{{Raw: []byte(strconv.Quote(advice))}}}
+	s.AllOf = append(s.AllOf, extv1.JSONSchemaProps{AnyOf: []extv1.JSONSchemaProps{printed, valid}})
 }
