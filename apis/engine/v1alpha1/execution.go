@@ -63,7 +63,7 @@ type ExecutionParameters struct {
 	// Stdin is the command's input.
 	// +optional
 	Stdin string `json:"stdin,omitempty"`
-	// TimeoutSeconds ends the wait for the command. Docker cannot kill it.
+	// TimeoutSeconds ends the wait for the command, which goes on until it exits or its workload stops.
 	// +optional
 	// +kubebuilder:default=600
 	// +kubebuilder:validation:Minimum=1

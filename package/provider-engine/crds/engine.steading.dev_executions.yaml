@@ -83,8 +83,8 @@ spec:
                     type: string
                   timeoutSeconds:
                     default: 600
-                    description: TimeoutSeconds ends the wait for the command. Docker
-                      cannot kill it.
+                    description: TimeoutSeconds ends the wait for the command, which
+                      goes on until it exits or its workload stops.
                     format: int32
                     minimum: 1
                     type: integer
