@@ -68,12 +68,7 @@ func (e *external) observeBackends(ctx context.Context, p v1alpha1.EdgeParameter
 func find(s v1alpha1.ExposedService, all []corev1.Service) (*corev1.Service, corev1.ServicePort, error) {
 	i := slices.IndexFunc(all, func(o corev1.Service) bool { return o.Name == s.Service })
 	if i < 0 {
-		var others []string
-		for _, o := range all {
-			others = append(others, o.Name)
-		}
-		return nil, corev1.ServicePort{}, fmt.Errorf("there is no Service %s (the namespace has %s): correct %s in spec.expose.services",
-			s.Service, cmp.Or(strings.Join(others, ", "), "none"), s.Name)
+		return nil, corev1.ServicePort{}, noService(s, all)
 	}
 	ports := slices.DeleteFunc(slices.Clone(all[i].Spec.Ports), func(p corev1.ServicePort) bool { return p.Protocol != corev1.ProtocolTCP })
 	wanted := []string{s.Port}
@@ -91,6 +86,22 @@ func find(s v1alpha1.ExposedService, all []corev1.Service) (*corev1.Service, cor
 	}
 	return nil, corev1.ServicePort{}, fmt.Errorf("the Service %s has no port %s: write %s in spec.expose.services",
 		s.Service, wanted[0], cmp.Or(strings.Join(choices, " or "), "a service with a TCP port"))
+}
+
+// noService says what to write instead. Many charts add their own name to that of the release.
+func noService(s v1alpha1.ExposedService, all []corev1.Service) error {
+	var others, longer []string
+	for _, o := range all {
+		others = append(others, o.Name)
+		if rest, ok := strings.CutPrefix(o.Name, s.Service+"-"); ok {
+			longer = append(longer, s.Name+"-"+rest)
+		}
+	}
+	advice := "correct " + s.Name
+	if len(longer) > 0 {
+		advice = "write " + strings.Join(longer, " or ")
+	}
+	return fmt.Errorf("there is no Service %s (the namespace has %s): %s in spec.expose.services", s.Service, cmp.Or(strings.Join(others, ", "), "none"), advice)
 }
 
 // installing reports whether a Release of the environment may be about to make Services.

@@ -100,7 +100,7 @@ func (s stamp) object(obj *unstructured.Unstructured) error {
 	if mapping.Scope.Name() == meta.RESTScopeNameRoot {
 		hint := ""
 		if gvk.Group == rbacv1.GroupName {
-			hint = ": look for a value such as rbac.namespaced or rbac.create"
+			hint = ": look for a value such as rbac.namespaced or rbac.create, in subcharts too"
 		}
 		return refuse("the chart wants %s, which is not of a namespace; an environment's charts may make namespaced objects only%s", describe(obj), hint)
 	}
