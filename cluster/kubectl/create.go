@@ -95,5 +95,8 @@ func (o *change) submit(ctx context.Context, e *steading.Environment) error {
 	if kerrors.IsNotFound(err) {
 		return fmt.Errorf("this cluster has no tenant %s that is ready; kubectl steading status lists yours: %w", caller.TenantOf(e), err)
 	}
+	if kerrors.IsAlreadyExists(err) {
+		return fmt.Errorf("%w; to change it: kubectl edit environment %s -n %s", err, e.Name, e.Namespace)
+	}
 	return err
 }

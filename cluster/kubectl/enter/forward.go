@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"regexp"
 	"strconv"
 )
 
@@ -33,10 +34,20 @@ func (v *visit) forward(ctx context.Context, l net.Listener, carry carrier) erro
 			ctx, cancel := context.WithCancel(ctx)
 			defer cancel()
 			if err := unlessDone(ctx, carry(ctx, local{conn: conn, broken: cancel})); err != nil {
-				v.say("A connection failed: %v", err)
+				v.say("A connection failed: %s", briefly(err))
 			}
 		}()
 	}
+}
+
+// refusedInPod matches containerd's long report of a closed port.
+var refusedInPod = regexp.MustCompile(`error forwarding port (\d+) to pod .*connection refused`)
+
+func briefly(err error) string {
+	if m := refusedInPod.FindStringSubmatch(err.Error()); m != nil {
+		return "nothing listens on port " + m[1] + "; see kubectl steading logs"
+	}
+	return err.Error()
 }
 
 // unlessDone drops an error that comes from the end of ctx, as by Ctrl-C.
