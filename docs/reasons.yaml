@@ -202,7 +202,7 @@ RollingOut:
 DeployFailed:
   conditions: [ComponentsDeployed, Deployed]
   means: Helm or the start of a container failed, and will be retried.
-  do: Correct what the message says.
+  do: Correct what the message says, for a component in its `values`.
 RolledBack:
   conditions: [ComponentsDeployed, Deployed]
   means: The change failed, and the previous version runs.
