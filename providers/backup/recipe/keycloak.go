@@ -175,6 +175,10 @@ func (k keycloak) Restore(ctx context.Context, r io.Reader) error {
 	if err := add(object{"clients": realm["clients"], "roles": realm["roles"], "groups": realm["groups"], "identityProviders": realm["identityProviders"]}); err != nil {
 		return err
 	}
+	// The realm's own users are the service accounts. Importing a client does not bring its account's roles.
+	if err := add(object{"users": realm["users"]}); err != nil {
+		return err
+	}
 	return batches(dump, keycloakPage, func(users []json.RawMessage) error { return add(object{"users": users}) })
 }
 

@@ -44,6 +44,25 @@ func (o *openBao) Login(ctx context.Context) error {
 	return nil
 }
 
+// MayRestore waits for a sealed server, and tries the token.
+func (o *openBao) MayRestore(ctx context.Context) error {
+	const lostKeys = "if a restore into this new server was interrupted, nobody has its keys, and it needs an empty volume"
+	if !o.seal.Initialized {
+		return nil
+	}
+	if o.seal.Sealed {
+		return fmt.Errorf("%w: it is sealed; %s; otherwise unseal it", ErrAway, lostKeys)
+	}
+	switch err := o.call(ctx, "GET /v1/cubbyhole/steading-restore", nil, nil); statusOf(err) {
+	case http.StatusNotFound:
+		return nil
+	case http.StatusForbidden:
+		return fmt.Errorf("the server is initialized; %s; otherwise %w", lostKeys, explainBao(err))
+	default:
+		return explainBao(err)
+	}
+}
+
 // Check accepts a sealed server, because after a restore it waits for its old unseal keys.
 func (o *openBao) Check(context.Context) error {
 	if !o.seal.Initialized {

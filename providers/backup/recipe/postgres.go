@@ -117,7 +117,8 @@ SELECT format('DROP DATABASE %I WITH (FORCE)', datname) FROM pg_database WHERE d
 SELECT 'REASSIGN OWNED BY ' || roles || ' TO CURRENT_USER', 'DROP OWNED BY ' || roles, 'DROP ROLE ' || roles FROM (
 	SELECT string_agg(quote_ident(rolname), ', ') AS roles FROM pg_roles
 	WHERE rolname !~ '^pg_' AND oid <> 10 AND rolname NOT IN (current_user, :'chart_user')) AS others \gexec
-SELECT format('ALTER ROLE %I RESET ALL', rolname) FROM pg_roles WHERE rolname !~ '^pg_' \gexec
+SELECT format('ALTER ROLE %I RESET ALL', rolname), format('ALTER ROLE %I CONNECTION LIMIT -1', rolname)
+FROM pg_roles WHERE rolname !~ '^pg_' \gexec
 SELECT quote_ident(rolname) FROM pg_roles WHERE rolname !~ '^pg_';
 `
 
@@ -145,7 +146,7 @@ func (p *postgres) Restore(ctx context.Context, r io.Reader) error {
 	if err != nil {
 		return fmt.Errorf("cannot drop the old databases and roles: %w", err)
 	}
-	if _, err := p.sql(ctx, scratchDatabase, withoutRoles(roles, kept)); err != nil {
+	if _, err := p.sql(ctx, scratchDatabase, keepingLogins(roles, kept)); err != nil {
 		return fmt.Errorf("the old databases are dropped, and the roles cannot be restored: %w", err)
 	}
 	for i, name := range names {
@@ -182,13 +183,15 @@ func (p *postgres) unsubscribe(ctx context.Context) error {
 	return nil
 }
 
-// withoutRoles takes the lines out of pg_dumpall's script that create these roles and set their passwords and attributes. The
-// chart's Secret has to stay valid. Their settings and memberships are restored.
-func withoutRoles(script string, quoted []string) string {
+// locksOut matches the attributes of a role that could make the chart's Secret useless.
+var locksOut = regexp.MustCompile(`\b(NOSUPERUSER|NOLOGIN|(PASSWORD|VALID UNTIL) '[^']*')`)
+
+// keepingLogins edits pg_dumpall's script for roles that exist: they are not created, and get all attributes but those of locksOut.
+func keepingLogins(script string, quoted []string) string {
 	for _, role := range quoted {
 		if before, rest, found := strings.Cut(script, "\nCREATE ROLE "+role+";\nALTER ROLE "+role+" WITH "); found {
-			_, after, _ := strings.Cut(rest, "\n")
-			script = before + "\n" + after
+			attributes, after, _ := strings.Cut(rest, "\n")
+			script = before + "\nALTER ROLE " + role + " WITH " + locksOut.ReplaceAllString(attributes, "") + "\n" + after
 		}
 	}
 	return script

@@ -30,6 +30,12 @@ type Recipe interface {
 	Check(ctx context.Context) error
 }
 
+// A Guarded recipe needs more for a restore than its login shows.
+type Guarded interface {
+	// MayRestore follows Login, and changes nothing.
+	MayRestore(ctx context.Context) error
+}
+
 // A Target is a store and how to reach it.
 type Target struct {
 	Store stores.Store

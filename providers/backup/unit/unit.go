@@ -15,6 +15,7 @@ import (
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/recipe"
+	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
 // A Unit carries out one order.
@@ -59,12 +60,18 @@ func (u *Unit) run(ctx context.Context) error {
 	}
 	b := bucket{transport, cmp.Or(u.Patience, 2*time.Minute)}
 	target := recipe.Target{Store: o.Store, Host: o.Host, Dir: o.Dir, Env: u.Env}
+	if o.Action == Check && o.Store.Recipe == stores.Volume && len(o.Store.Check) > 0 {
+		return target.Check(ctx) // It runs in the component's image, with the volumes at their usual paths.
+	}
 	r, err := recipe.For(target)
 	if err != nil {
 		return failedError{InvalidOrder, err}
 	}
 	err = retry(ctx, b.patience, func() (bool, error) {
 		err := r.Login(ctx)
+		if guarded, ok := r.(recipe.Guarded); ok && err == nil && o.Action == Restore {
+			err = guarded.MayRestore(ctx)
+		}
 		return errors.Is(err, recipe.ErrAway), err
 	})
 	if err != nil {

@@ -37,11 +37,12 @@ type Group struct {
 	Path string `json:"path"`
 }
 
-// A User is a person.
+// A User is a person, or the service account of a client.
 type User struct {
 	ID          string              `json:"id"`
 	Name        string              `json:"username"`
 	Enabled     bool                `json:"enabled"`
+	AccountOf   string              `json:"serviceAccountClientId,omitempty"`
 	Password    string              `json:"-"`
 	Groups      []string            `json:"groups,omitempty"`
 	RealmRoles  []string            `json:"realmRoles,omitempty"`
@@ -146,6 +147,7 @@ func (m *Realm) export() Realm {
 	for _, c := range m.Clients {
 		export.Clients = append(export.Clients, Client{c.ID, mask})
 	}
+	export.Users = slices.DeleteFunc(slices.Clone(m.Users), func(u User) bool { return u.AccountOf == "" })
 	return export
 }
 

@@ -22,6 +22,7 @@ func shopRealm() keycloak.Realm {
 	realm := keycloak.Realm{
 		Name: "the shop", SMTP: map[string]string{"host": "mail"},
 		Clients: []keycloak.Client{{ID: "web", Secret: "its-secret"}}, Groups: []keycloak.Group{{Path: "/büro"}},
+		Users: []keycloak.User{{ID: "robot", Name: "service-account-web", AccountOf: "web", RealmRoles: []string{"seller"}}},
 	}
 	for i := range 200 {
 		realm.Users = append(realm.Users, keycloak.User{
@@ -50,7 +51,8 @@ func TestKeycloakStandIn(t *testing.T) {
 		t.Fatalf("a new server: -want, +got:\n%s", diff)
 	}
 
-	fake.Realm.Users, fake.Realm.Groups, fake.Realm.Clients = fake.Realm.Users[:1], nil, nil
+	fake.Realm.Users, fake.Realm.Groups, fake.Realm.Clients = fake.Realm.Users[1:2], nil, nil
+	want.Users[0], want.Users[1] = want.Users[1], want.Users[0]
 	fake.Realm.Users[0].Password, want.Users[0].Password = "kept", "kept"
 	c.restore(t, b)
 	if diff := cmp.Diff(want, fake.Realm, cmpopts.IgnoreFields(keycloak.User{}, "ID")); diff != "" {

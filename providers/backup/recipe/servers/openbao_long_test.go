@@ -3,12 +3,14 @@
 package servers
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/steading-dev/steading/providers/backup/unit"
 	"github.com/steading-dev/steading/providers/internal/stores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"
@@ -65,6 +67,19 @@ func TestOpenBao(t *testing.T) {
 	wantSame(t, "in place", "map[code:größe]", fmt.Sprint(old.call(t, "GET /v1/kv/door", "")["data"]))
 
 	newComponent(d, stores.OpenBao, fresh.host).restore(t, b)
+	// A second attempt finds a server whose keys it lacks.
+	wantUnchanged := func(words string) {
+		impatient := func(ctx context.Context, o unit.Order) unit.Report {
+			return (&unit.Unit{Order: o, Patience: time.Second}).Run(ctx)
+		}
+		r := bundles.ReportOf(d.Restore(t.Context(), impatient, b, newComponent(d, stores.OpenBao, fresh.host).order))
+		if r.Reason != unit.LoginFailed || r.Changed || !strings.Contains(r.Message, words) || !strings.Contains(r.Message, "was interrupted") {
+			t.Errorf("got %+v, want %q", r, words)
+		}
+	}
 	unseal(t, fresh, key)
 	wantSame(t, "a new server", "map[code:größe]", fmt.Sprint(fresh.call(t, "GET /v1/kv/door", "")["data"]))
+	wantUnchanged("BAO_TOKEN")
+	fresh.call(t, "PUT /v1/sys/seal", "")
+	wantUnchanged("it is sealed")
 }

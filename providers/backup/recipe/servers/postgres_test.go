@@ -21,6 +21,7 @@ func TestPostgres(t *testing.T) {
 	fresh.SQL(t, "app", "CREATE ROLE later; CREATE DATABASE later OWNER later; CREATE TABLE later ()")
 	// A database with a subscription cannot be dropped.
 	fresh.SQL(t, "later", "CREATE SUBSCRIPTION feed CONNECTION 'dbname=none' PUBLICATION news WITH (connect = false)")
+	old.SQL(t, "app", "ALTER ROLE app NOCREATEDB CONNECTION LIMIT 50")
 	b := from.dump(t)
 
 	t.Run("age and pg_restore open it", func(t *testing.T) {
@@ -50,6 +51,7 @@ func TestPostgres(t *testing.T) {
 			t.Fatalf("the dump to compare with is incomplete, with %d bytes", len(want))
 		}
 		wantSame(t, "pg_dumpall", want, shell(t, fresh.ClientEnv, all))
+		wantSame(t, "the chart's user", "f|50\n", shell(t, fresh.ClientEnv, `psql -XAt app -c 'SELECT rolcreatedb, rolconnlimit FROM pg_roles WHERE rolname = user'`))
 		wantSame(t, "what a restored role reads", "2\n",
 			shell(t, fresh.ClientEnv, `PGPASSWORD=his-password psql -XAt -U Jürgen app -c 'SELECT count(*) FROM "Bestellungen 注文"'`))
 	})
