@@ -355,7 +355,7 @@ Restored:
 PartiallyRestored:
   conditions: [Restored]
   means: All was restored except the named data, which has no place in the environment.
-  do: Add the component, and create a TenantRestore.
+  do: Add the component or start the environment, and create a TenantRestore.
 DataKept:
   conditions: [Restored]
   means: The environment was adopted with its data, or `spec.from` was removed, so nothing was restored.

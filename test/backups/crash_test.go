@@ -128,6 +128,10 @@ func (w world) interruptedRestoreSavesAgain(t *testing.T) {
 	if harness.Ready(harness.Get(t, &suite, saved)) {
 		t.Errorf("half a restore counts as done: %s", harness.Describe(saved))
 	}
+	home := harness.Get(t, &suite, &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "twice-saved", Name: names.HomeClaim("twice")}})
+	if mark := home.Annotations[names.AnnotationRestoredFrom]; mark != "unfinished:"+string(origin.UID) {
+		t.Errorf("after half a restore the home records %q", mark)
+	}
 	w.stalled.Delete("twice-saved")
 	w.Await(t, saved, backupv1.Complete)
 	w.wantData(t, saved, "meanwhile")

@@ -1,6 +1,7 @@
 package backups
 
 import (
+	"sync"
 	"testing"
 
 	"github.com/steading-dev/steading/cluster/local/platform"
@@ -44,15 +45,15 @@ func TestBackups(t *testing.T) {
 	configure(t, "10m", 20)
 	t.Run("kills", w.providersDieAtEveryStep) // First, since a provider reconciles every environment when it starts.
 	t.Run("together", func(t *testing.T) {
+		// With t.Parallel, the schedule could wait for a free slot first, and then alone for its two full minutes.
+		var all sync.WaitGroup
+		defer all.Wait()
 		for name, test := range map[string]func(*testing.T){
 			"round trip": w.roundTrip, "stopped": w.stoppedIsCopiedCold, "refusals": w.badBundlesAreRefused, "failure": w.failureSaysWhatIsOld,
 			"adoption": w.operatorAdoptsBundles, "schedule": w.scheduleAndRetention, "mistakes": w.mistakesAreExplained, "context": w.dataMovesBetweenClusters,
-			"interrupted": w.interruptedRestoreSavesAgain, "warning": ignoredScheduleIsReported,
+			"interrupted": w.interruptedRestoreSavesAgain, "warning": ignoredScheduleIsReported, "stores": w.otherStoresLoseNothing,
 		} {
-			t.Run(name, func(t *testing.T) {
-				t.Parallel()
-				test(t)
-			})
+			all.Go(func() { t.Run(name, test) })
 		}
 	})
 	t.Run("keys", w.keysRotate)

@@ -107,5 +107,8 @@ func (p Player) read(ctx context.Context, pod *corev1.Pod) (Step, error) {
 		s.VolumeClaim = pod.Spec.Volumes[len(pod.Spec.Volumes)-1].PersistentVolumeClaim.ClaimName
 	}
 	s.Order.Dir, err = p.Volume(ctx, pod.Namespace, s.VolumeClaim)
+	if s.Order.Host != "" {
+		err = client.IgnoreNotFound(err) // A server need not have a volume.
+	}
 	return s, err
 }

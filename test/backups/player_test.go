@@ -51,7 +51,7 @@ func wantHeld(t *testing.T, beside []corev1.Pod, host, claim string) {
 			return p.Labels[names.LabelStep] == "" && p.Labels[names.LabelComponent] == component
 		})
 	}
-	if runs("") || strings.HasPrefix(claim, "data-") && runs("db") != (host != "") {
+	if runs("") || strings.HasSuffix(claim, "-db-0") && runs("db") != (host != "") {
 		t.Errorf("%s is copied by host %q; the runtime runs: %t, the database runs: %t", claim, host, runs(""), runs("db"))
 	}
 }

@@ -198,31 +198,33 @@ func (w world) operatorAdoptsBundles(t *testing.T) {
 	w.exported(t, "lost")
 	uid := string(harness.Get(t, &suite, &runtimev1.Home{ObjectMeta: inSystem("lost")}).Spec.ForProvider.Identity.UID)
 	remove(t, harness.Tenant("lost", steading.TenantSpec{}))
-	for name, refusal := range map[string]string{"lost": names.AnnotationAdoptFrom + ": " + uid, "heir": "no operator has allowed it"} {
-		tenant, e := suite.NewTenant(t, name, steading.TenantSpec{}), claim(name, "dev", &steading.BackupSource{Tenant: "lost"})
+	adopt := func(name, export, refusal string) {
+		tenant, e := suite.NewTenant(t, name, steading.TenantSpec{}), claim(name, "dev", &steading.BackupSource{Tenant: "lost", Export: export})
 		w.Run(t, e, backupv1.Failed, refusal)
 		harness.Change(t, &suite, tenant, func(x *steading.Tenant) { metav1.SetMetaDataAnnotation(&x.ObjectMeta, names.AnnotationAdoptFrom, uid) })
 		w.wantData(t, suite.WaitFor(t, e, "restored", harness.Ready), "one")
 	}
+	adopt("lost", "", names.AnnotationAdoptFrom+": "+uid)
 	found := awaitExport(t, "tenant-lost", func(x *backupv1.TenantExport) bool { return x.Spec.Trigger == backupv1.TriggerFound })
-	if found.Status.Environments[0].VerifiedAt == nil || ClaimOf(t, found).Spec.From.Export != "first" {
+	if found.Status.Environments[0].VerifiedAt == nil || ClaimOf(t, found).Spec.From.Export != found.Name {
 		t.Errorf("the bundle was found as %+v", found.Status)
 	}
+	adopt("heir", found.Name, "no operator has allowed it") // The heir has no TenantExport of that name.
 }
 
 func (w world) keysRotate(t *testing.T) {
-	e, _ := w.exported(t, "keys")
+	e := suite.WaitFor(t, claim("early", "dev", nil), "ready", harness.Ready)
 	w.write(t, e, "two")
 	next, err := age.GenerateX25519Identity()
 	must(t, err)
 	old := string(w.Keys.Data["identity"])
 	harness.Change(t, &suite, w.Keys, func(s *corev1.Secret) { s.Data["identity"] = []byte(next.String()) })
-	refused := NewRestore("without", "first", e)
+	refused := NewRestore("without", "early", e)
 	if w.Run(t, refused, backupv1.Failed); string(refused.Status.Reason) != string(bundle.WrongKey) {
 		t.Errorf("the reason is %s", refused.Status.Reason)
 	}
 	harness.Change(t, &suite, w.Keys, func(s *corev1.Secret) { s.Data["identity"] = []byte(next.String() + "\n" + old) })
-	restore := NewRestore("with", "first", e)
+	restore := NewRestore("with", "early", e)
 	w.Run(t, restore, backupv1.Complete)
 	w.wantData(t, e, "one")
 	w.wantToOpen(t, restore.Status.Safety.Bundle, next)

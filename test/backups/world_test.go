@@ -49,6 +49,23 @@ spec:
   jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: db, image: db}]}}}}
 `
 
+// cache is a chart without a volume.
+const cache = `
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: {{ .Release.Name }} }
+spec:
+  selector: {matchLabels: {app: cache}}
+  template:
+    metadata: {labels: {app: cache}}
+    spec: {containers: [{name: cache, image: cache}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: {{ .Release.Name }} }
+spec: {selector: {app: cache}, ports: [{port: 6379}]}
+`
+
 const (
 	// private begins all data of environments, so that a leak can be found.
 	private  = "for the owner only: "
@@ -86,6 +103,7 @@ func offerDatabase(t *testing.T) {
 	t.Helper()
 	prefix := suite.Registry.Host() + "/others"
 	harness.PushChart(t, prefix+"/database", "database", "1.0.0", database)
+	harness.PushChart(t, prefix+"/cache", "cache", "1.0.0", cache)
 	suite.Configure(t, func(c *runtimev1.ProviderConfigSpec) {
 		c.Components = []runtimev1.ComponentRepository{{Prefix: prefix}}
 	})
@@ -124,10 +142,13 @@ func values(tenant string) (*corev1.Secret, *corev1.ConfigMap) {
 }
 
 // newEnvironment is called dev, in a new tenant that a user of the same name owns. Its home and its database hold "one".
-func (w world) newEnvironment(t *testing.T, tenant string) *steading.Environment {
+func (w world) newEnvironment(t *testing.T, tenant string, edits ...func(*steading.Environment)) *steading.Environment {
 	t.Helper()
 	suite.NewTenant(t, tenant, steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: tenant}}})
 	e := claim(tenant, "dev", nil)
+	for _, edit := range edits {
+		edit(e)
+	}
 	secret, settings := values(tenant)
 	suite.Create(t, secret, settings, e)
 	w.write(t, suite.WaitFor(t, e, "ready", harness.Ready), "one")
@@ -157,7 +178,7 @@ func (w world) exported(t *testing.T, tenant string) (*steading.Environment, *ba
 func (w world) files(t *testing.T, e *steading.Environment) (all []string) {
 	t.Helper()
 	tenant, _ := names.TenantOf(e.Namespace)
-	for _, name := range []string{names.HomeClaim(tenant), "data-" + tenant + "-db-0"}[:1+len(e.Spec.Components)] {
+	for _, name := range []string{names.HomeClaim(tenant), "data-" + tenant + "-db-0"}[:min(2, 1+len(e.Spec.Components))] {
 		dir, err := Player{Cluster: w.clusterOf(t, e), Dir: w.dir}.Volume(t.Context(), e.Status.Namespace, name)
 		must(t, err)
 		all = append(all, filepath.Join(dir, "file"))

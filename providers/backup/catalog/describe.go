@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/yaml"
 
@@ -36,6 +37,21 @@ func Describe(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 	for _, o := range m.NotIncluded {
 		e.NotIncluded = append(e.NotIncluded, runtimev1.Omission(o))
 	}
+}
+
+// claimFrom returns a bundle's claim with another spec.from.export.
+func claimFrom(claim []byte, export string) ([]byte, error) {
+	if len(claim) == 0 {
+		return claim, nil
+	}
+	u := &unstructured.Unstructured{}
+	if err := u.UnmarshalJSON(claim); err != nil {
+		return nil, err
+	}
+	if err := unstructured.SetNestedField(u.Object, export, "spec", "from", "export"); err != nil {
+		return nil, err
+	}
+	return u.MarshalJSON()
 }
 
 // Size writes a number of bytes for people.

@@ -85,6 +85,11 @@ func (c *Catalog) matching(ctx context.Context, from steading.BackupSource) (ids
 		}
 	}
 	entries, err := bundle.List(ctx, c.Bucket, path.Join(from.Tenant, from.Export))
+	if err == nil && len(entries) == 0 && strings.Contains(from.Export, ".") {
+		// The name of a found export works without its TenantExport too.
+		entries, err = bundle.List(ctx, c.Bucket, from.Tenant)
+		entries = slices.DeleteFunc(entries, func(e bundle.Entry) bool { return foundName(e.ID) != from.Export })
+	}
 	for _, e := range entries {
 		if _, environment, _ := names.BundleOf(e.ID); e.Complete && environment == from.Environment {
 			ids = append(ids, e.ID)

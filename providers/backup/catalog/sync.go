@@ -124,6 +124,10 @@ func (s syncer) adopt(ctx context.Context, c *Catalog, id string) error {
 		return errors.Wrapf(err, "cannot create a TenantExport for bundle %s", id)
 	}
 	e := v1alpha1.EnvironmentExport{}
+	// The name that the bundle was exported under may be another export's by now.
+	if b.Claim, err = claimFrom(b.Claim, export.Name); err != nil {
+		return errors.Wrapf(err, "cannot read the claim of bundle %s", id)
+	}
 	Describe(b.Manifest, &e)
 	if !verified.IsZero() {
 		e.VerifiedAt = new(metav1.NewTime(verified))

@@ -21,20 +21,32 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// planDump names the bundle of this attempt and chooses its stores. A cold copy takes the volumes of servers instead of their dumps.
-func (r *run) planDump(e *v1alpha1.EnvironmentExport, export string, cold bool) {
+// planDump names the bundle of this attempt and chooses its stores. A cold copy takes the volumes of servers instead of their dumps,
+// except in the components that keep running.
+func (r *run) planDump(e *v1alpha1.EnvironmentExport, export string, cold bool, running ...string) {
 	inventory := r.task.Status.AtProvider.Inventory
 	e.Bundle = names.Bundle(r.catalog.Tenant.Tenant, export, e.Name, r.now, string(r.task.UID))
 	e.Phase, e.StartedAt = v1alpha1.Running, cmp.Or(e.StartedAt, new(metav1.NewTime(r.now)))
-	e.Stores, e.NotIncluded = nil, slices.Clone(inventory.NotIncluded)
+	e.NotIncluded = slices.DeleteFunc(slices.Clone(inventory.NotIncluded), func(o runtimev1.Omission) bool {
+		return cold && o.Reason == stores.FurtherReplica && !slices.ContainsFunc(inventory.Stores, func(s runtimev1.FoundStore) bool {
+			return o.Name == "volume "+s.VolumeClaim && slices.Contains(running, s.Component)
+		})
+	})
+	// Some dumps come first, since they need servers that are stopped afterwards.
+	var first, rest []v1alpha1.StoreProgress
 	for _, s := range inventory.Stores {
-		switch {
-		case cold && s.Kind == stores.Volume, !cold && !s.Covered:
-			e.Stores = append(e.Stores, v1alpha1.StoreProgress{StoreReference: s.StoreReference, State: v1alpha1.StoreWaiting})
-		case cold && s.Capacity == 0:
-			e.NotIncluded = append(e.NotIncluded, runtimev1.Omission{Name: s.Describe(), Reason: "NoVolume", Message: "a cold copy takes volumes, and this store has none"})
+		p := v1alpha1.StoreProgress{StoreReference: s.StoreReference, State: v1alpha1.StoreWaiting}
+		switch dumped := !cold || slices.Contains(running, s.Component); {
+		case s.Kind == stores.Check:
+		case dumped && (s.Kind == stores.Keycloak || withoutVolume(s)):
+			first = append(first, p)
+		case dumped && !s.Covered, !dumped && s.Kind == stores.Volume:
+			rest = append(rest, p)
+		case withoutVolume(s):
+			e.NotIncluded = append(e.NotIncluded, runtimev1.Omission{Name: s.Describe(), Reason: noVolume, Message: "a cold copy takes volumes, and this store has none"})
 		}
 	}
+	e.Stores = slices.Concat(first, rest)
 }
 
 // dump takes the next step towards a sealed bundle. The caller has asked for the hold.
@@ -61,6 +73,9 @@ func (r *run) dumpStore(ctx context.Context, id string, s *v1alpha1.StoreProgres
 		upload, err := bucket.Begin(ctx, key)
 		if err != nil {
 			return err
+		}
+		if r.kind == v1alpha1.TenantRestoreKind && s.Kind == stores.Volume {
+			o.Store.Options = nil // The restore removes excluded files too, so its safety export takes them.
 		}
 		secret[uploadKey], o.Key, o.Recipients = []byte(upload), key, r.catalog.Recipients()
 		o.Upload, err = bucket.PresignParts(ctx, key, upload, found.Capacity, r.urlLife())

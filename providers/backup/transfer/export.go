@@ -96,9 +96,8 @@ func (r *run) export(ctx context.Context, e *v1alpha1.EnvironmentExport) error {
 	if listed, err := r.readTask(ctx); !listed {
 		return err
 	}
-	stopped := r.runtime.Spec.ForProvider.Power == steading.PowerStopped
 	if e.Bundle == "" {
-		r.planDump(e, r.holder.GetName(), stopped)
+		r.planDump(e, r.holder.GetName(), r.stopped())
 		return nil
 	}
 	if len(e.Stores) == 0 {
@@ -107,7 +106,7 @@ func (r *run) export(ctx context.Context, e *v1alpha1.EnvironmentExport) error {
 	if reached, err := r.preflight(ctx); !reached {
 		return err
 	}
-	r.hold(r.catalog.Config.MaxPause, e.Stores)
+	r.hold(r.catalog.Config.MaxPause, r.servedForDump(e.Stores))
 	return r.dump(ctx, e)
 }
 

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strings"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/utils/ptr"
@@ -18,7 +19,6 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/unit"
-	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
 // accept finds the bundle, checks it against the claim, and reads all of it. Only then does the progress name it.
@@ -90,45 +90,47 @@ func (r *run) beginLoad(ctx context.Context) error {
 	return r.beginAttempt(ctx, expected)
 }
 
-// planLoad leaves out what the environment has no place for, and puts what needs no server first.
+// planLoad leaves out what the environment has no place for, and puts what needs no server first. Servers without a volume come
+// last, since their data may be in another.
 func (r *run) planLoad() error {
-	var files, servers []v1alpha1.StoreProgress
+	var files, servers, last []v1alpha1.StoreProgress
 	for _, s := range r.Stores {
 		switch f := r.found(s.StoreReference); {
 		case f == nil:
 			r.NotIncluded = append(r.NotIncluded, runtimev1.Omission{Name: s.Describe(), Reason: "NoSuchStore", Message: "the bundle has it, and the environment does not"})
 		case f.Host == "":
 			files = append(files, s)
+		case withoutVolume(*f):
+			last = append(last, s)
 		default:
 			servers = append(servers, s)
 		}
 	}
-	if r.Stores = slices.Concat(files, servers); len(r.Stores) == 0 {
+	if r.Stores = slices.Concat(files, servers, last); len(r.Stores) == 0 {
 		return fail(reasonClaimDiffers, "the environment has none of the bundle's stores")
 	}
 	return nil
 }
 
-// load takes the next step: it restores each store, asks each server whether it works, and records the bundle.
-func (r *run) load(ctx context.Context) error {
+func (r *run) restores(ref runtimev1.StoreReference) bool {
+	return slices.ContainsFunc(r.Stores, func(s v1alpha1.StoreProgress) bool { return s.StoreReference == ref })
+}
+
+// load takes the next step: it restores each store, runs the checks, and records the bundle. Saved are the safety export's stores.
+func (r *run) load(ctx context.Context, saved []v1alpha1.StoreProgress) error {
 	for i := range r.Stores {
 		switch s := &r.Stores[i]; s.State {
 		case v1alpha1.StoreWaiting:
 			s.State = v1alpha1.StoreCopying // The status says so before any data changes.
 			return nil
 		case v1alpha1.StoreCopying:
+			r.hold(r.catalog.Config.MaxRestore, r.servedForLoad(r.found(s.StoreReference), saved))
 			return r.loadStore(ctx, s)
 		default:
 		}
 	}
-	for i, s := range r.Stores {
-		if f := r.found(s.StoreReference); s.State == v1alpha1.StoreCopied && (f.Host != "" && f.Kind != stores.Command || len(f.Declaration.Check) > 0) {
-			report, err := r.take(ctx, step{action: unit.Check, store: f, doing: "checking " + s.Describe()})
-			if report.Done {
-				r.Stores[i].State = v1alpha1.StoreChecked
-			}
-			return err
-		}
+	if passed, err := r.check(ctx); !passed {
+		return err
 	}
 	r.task.Spec.ForProvider.RestoredFrom = r.Bundle
 	if r.task.Status.AtProvider.RestoredFrom != r.Bundle {
@@ -141,11 +143,6 @@ func (r *run) load(ctx context.Context) error {
 
 func (r *run) loadStore(ctx context.Context, s *v1alpha1.StoreProgress) error {
 	found := r.found(s.StoreReference)
-	if found.Host == "" {
-		r.hold(r.catalog.Config.MaxRestore, nil)
-	} else {
-		r.hold(r.catalog.Config.MaxRestore, r.Stores)
-	}
 	report, err := r.take(ctx, step{action: unit.Restore, store: found, doing: "restoring " + s.Describe(), prepare: func(o *unit.Order, _ map[string][]byte) error {
 		b, err := r.catalog.Bundle(ctx, r.Bundle)
 		if err != nil {
@@ -176,5 +173,15 @@ func (r *run) restored() {
 	r.finish(v1alpha1.Complete, steading.ReasonRestored, fmt.Sprintf("restored from environment %s in export %s", environment, export))
 	for _, o := range r.NotIncluded {
 		r.Reason, r.Message = steading.ReasonPartiallyRestored, r.Message+"; there is no place for "+o.Name
+	}
+	for _, s := range r.Stores {
+		if withoutVolume(*r.found(s.StoreReference)) && r.stopped() {
+			const why = "has no volume and its server stops now: if it comes back empty, create a TenantRestore while the environment runs"
+			r.NotIncluded = append(r.NotIncluded, runtimev1.Omission{Name: s.Describe(), Reason: noVolume, Message: "it " + why})
+			r.Reason, r.Message = steading.ReasonPartiallyRestored, r.Message+"; "+s.Describe()+" "+why
+		}
+	}
+	if unchecked := r.unchecked(); r.rehearses() && len(unchecked) > 0 {
+		r.Message += "; not checked, since they declare no check: " + strings.Join(unchecked, ", ")
 	}
 }

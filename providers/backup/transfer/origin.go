@@ -21,6 +21,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
 func (t *transfers) setupOrigins(mgr manager.Manager) error {
@@ -119,11 +120,8 @@ func (r *run) restoreNew(ctx context.Context, mg *v1alpha1.Origin) error {
 	if listed, err := r.readTask(ctx); !listed {
 		return err
 	}
-	seen := r.task.Status.AtProvider
-	adopted := r.claim.Annotations[names.AnnotationAdoptFrom] != "" && seen.Inventory.HomeCreated.Before(&mg.CreationTimestamp)
-	if !touched(r.Stores) && (seen.RestoredFrom != "" || adopted) {
-		r.finish(v1alpha1.Complete, steading.ReasonDataKept, "the environment was adopted with its data, so nothing was restored")
-		return nil
+	if marked, err := r.markHome(mg); !marked {
+		return err
 	}
 	if err := r.planLoad(); err != nil {
 		return err
@@ -131,7 +129,26 @@ func (r *run) restoreNew(ctx context.Context, mg *v1alpha1.Origin) error {
 	if reached, err := r.preflight(ctx); !reached {
 		return err
 	}
-	return r.load(ctx)
+	return r.load(ctx, nil)
+}
+
+// markHome reports whether the home records that this Origin is filling it. It ends the restore if the data is older than the Origin.
+func (r *run) markHome(mg *v1alpha1.Origin) (bool, error) {
+	want, seen, mark := &r.task.Spec.ForProvider, r.task.Status.AtProvider, stores.Unfinished+string(mg.UID)
+	adopted := r.claim.Annotations[names.AnnotationAdoptFrom] != "" && seen.Inventory.HomeCreated.Before(&mg.CreationTimestamp)
+	switch {
+	case seen.RestoredFrom == mark, want.RestoredFrom == r.Bundle:
+		return true, nil
+	case strings.HasPrefix(seen.RestoredFrom, stores.Unfinished):
+		// Its owner may have removed spec.from and worked on, so the data is not overwritten.
+		return false, fail(steading.ReasonRestoreFailed, "an earlier restore into these volumes did not finish; to start with what they hold, remove spec.from")
+	case !touched(r.Stores) && (seen.RestoredFrom != "" || adopted):
+		r.finish(v1alpha1.Complete, steading.ReasonDataKept, "the environment was adopted with its data, so nothing was restored")
+	default:
+		want.RestoredFrom = mark
+		r.wait("recording that the restore begins")
+	}
+	return false, nil
 }
 
 // installed reports whether the runtime and every component of the claim are deployed.

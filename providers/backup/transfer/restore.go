@@ -91,7 +91,7 @@ func (r *run) restoreInPlace(ctx context.Context, restore *v1alpha1.TenantRestor
 	if status.Safety == nil || status.Safety.Phase != v1alpha1.Complete {
 		return r.exportForSafety(ctx, restore)
 	}
-	return r.load(ctx)
+	return r.load(ctx, status.Safety.Stores)
 }
 
 // exportForSafety makes a cold copy, which also works for a database that no longer starts.
@@ -100,12 +100,12 @@ func (r *run) exportForSafety(ctx context.Context, restore *v1alpha1.TenantResto
 	if r.Attempts > 1 {
 		name = fmt.Sprint(name, "-", r.Attempts)
 	}
-	r.hold(r.catalog.Config.MaxRestore, nil)
 	switch {
 	case status.Safety == nil:
 		status.Safety = &v1alpha1.EnvironmentExport{Name: r.claim.Name, UID: r.claim.UID}
-		r.planDump(status.Safety, name, true)
+		r.planDump(status.Safety, name, true, r.keptRunning()...)
 	case status.Safety.Phase == v1alpha1.Running:
+		r.hold(r.catalog.Config.MaxRestore, r.servedForDump(status.Safety.Stores))
 		return r.dump(ctx, status.Safety)
 	default:
 		if err := r.verifyDump(ctx, status.Safety); err != nil || status.Safety.Phase != v1alpha1.Complete {

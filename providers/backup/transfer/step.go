@@ -36,11 +36,19 @@ type step struct {
 	prepare func(*unit.Order, map[string][]byte) error
 }
 
+func (r *run) idOf(s step) string {
+	return fmt.Sprintf("%.6x", sha256.Sum256([]byte(string(r.task.UID)+s.doing)))
+}
+
+// ordered reports whether the Task has this step now.
+func (r *run) ordered(s step) bool {
+	return ptr.Deref(r.task.Spec.ForProvider.Step, runtimev1.Step{}).ID == r.idOf(s)
+}
+
 // take asks for a step, and returns its last report. A unit that has failed is an error.
 func (r *run) take(ctx context.Context, s step) (unit.Report, error) {
-	id := fmt.Sprintf("%.6x", sha256.Sum256([]byte(string(r.task.UID)+s.doing)))
-	want, seen := r.task.Spec.ForProvider.Step, ptr.Deref(r.task.Status.AtProvider.Step, runtimev1.StepObservation{})
-	if want == nil || want.ID != id {
+	id, seen := r.idOf(s), ptr.Deref(r.task.Status.AtProvider.Step, runtimev1.StepObservation{})
+	if !r.ordered(s) {
 		r.wait(s.doing)
 		return unit.Report{}, r.order(ctx, id, s)
 	}

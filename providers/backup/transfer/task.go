@@ -153,17 +153,6 @@ func (r *run) found(ref runtimev1.StoreReference) *runtimev1.FoundStore {
 	return nil
 }
 
-// hold asks the Task to scale everything to zero, except the servers of these stores.
-func (r *run) hold(limit steading.Period, served []v1alpha1.StoreProgress) {
-	hold := &runtimev1.Hold{Limit: metav1.Duration{Duration: limit.Duration()}}
-	for _, s := range served {
-		if f := r.found(s.StoreReference); f.Host != "" {
-			hold.Up = append(hold.Up, f.Workload)
-		}
-	}
-	r.task.Spec.ForProvider.Hold = hold
-}
-
 func (r *run) writeTask(ctx context.Context) error {
 	if r.task == nil || equality.Semantic.DeepEqual(r.task.Spec, r.taskBefore.Spec) {
 		return nil

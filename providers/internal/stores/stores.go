@@ -29,6 +29,15 @@ const (
 // Command is the kind of a store that brings its own commands.
 const Command = "command"
 
+// Check is the kind under which an inventory lists the check of a store with the recipe volume. It has no data of its own.
+const Check = "check"
+
+// FurtherReplica is the reason why a dump leaves out the volume of a replica other than the first.
+const FurtherReplica = "FurtherReplica"
+
+// Unfinished begins the record on a home's volume claim while a new environment is being filled.
+const Unfinished = "unfinished:"
+
 const (
 	maxText   = 16 << 10
 	maxStores = 16

@@ -52,7 +52,7 @@ func (e *external) hold(ctx context.Context, all workloads) (string, error) {
 	running, err := e.runningPods(ctx)
 	for _, w := range all {
 		switch {
-		case w.settled(running):
+		case w.settled(running), e.up(w) && e.worksOnFiles():
 		case e.up(w):
 			return "waiting for " + w.ref() + " to be ready", err
 		default:
@@ -60,6 +60,15 @@ func (e *external) hold(ctx context.Context, all workloads) (string, error) {
 		}
 	}
 	return "", err
+}
+
+// worksOnFiles reports whether the step needs no server. A server that stays up meanwhile may be unready, since its database is down.
+func (e *external) worksOnFiles() bool {
+	if e.want.Step == nil || e.want.Step.Store == nil {
+		return false
+	}
+	s := find(e.seen.Inventory.Stores, *e.want.Step.Store)
+	return s != nil && s.Host == ""
 }
 
 func (e *external) up(w workload) bool { return slices.Contains(e.want.Hold.Up, w.ref()) }

@@ -170,13 +170,16 @@ func (in contents) volumeName(component, claim string) string {
 	return cmp.Or(strings.Trim(short, "-"), component)
 }
 
-// declare adds a store, and marks the volumes that it covers. The recipe volume only gives them its options.
+// declare adds a store, and marks the volumes that it covers. The recipe volume only gives them its options and its check.
 func (in contents) declare(found *v1alpha1.Inventory, component string, s stores.Store) error {
 	if err := s.Validate(); err != nil {
 		return err
 	}
 	ref := v1alpha1.StoreReference{Component: component, Name: s.Name, Kind: s.Kind()}
-	if s.Recipe != stores.Volume && find(found.Stores, ref) != nil {
+	if s.Recipe == stores.Volume {
+		ref.Kind = stores.Check
+	}
+	if find(found.Stores, ref) != nil {
 		return errors.New("the store is declared twice")
 	}
 	fit := in.workloads.where(func(w workload) bool {
@@ -198,16 +201,28 @@ func (in contents) declare(found *v1alpha1.Inventory, component string, s stores
 	}
 	for i := range found.Stores {
 		v := &found.Stores[i]
-		if name := w.volumeOf(v.VolumeClaim); name == "" || v.Component != component || len(s.Volumes) > 0 && !slices.Contains(s.Volumes, name) {
+		name := w.volumeOf(v.VolumeClaim)
+		if name == "" || v.Component != component || len(s.Volumes) > 0 && !slices.Contains(s.Volumes, name) {
 			continue
 		}
-		if s.Recipe == stores.Volume {
+		further := w.ofFurtherReplica(v.VolumeClaim)
+		switch mounted := slices.ContainsFunc(container.VolumeMounts, func(m corev1.VolumeMount) bool { return m.Name == name }); {
+		case s.Recipe == stores.Volume:
 			v.Declaration.Options = s.Options
-		} else {
+		case s.Down && (further || !mounted): // The commands never see this volume.
+		case s.Recipe == stores.Keycloak: // The dump has one realm and no passwords, so it replaces no volume.
+			declared.Capacity += v.Capacity
+		default:
+			if further && !v.Covered {
+				found.NotIncluded = append(found.NotIncluded, v1alpha1.Omission{
+					Name: "volume " + v.VolumeClaim, Reason: stores.FurtherReplica,
+					Message: "store " + s.Name + " is dumped from one server; if the replicas hold different data, use the recipe volume",
+				})
+			}
 			v.Covered, declared.Capacity = true, declared.Capacity+v.Capacity
 		}
 	}
-	if s.Recipe != stores.Volume {
+	if s.Recipe != stores.Volume || len(s.Check) > 0 {
 		found.Stores = append(found.Stores, declared)
 	}
 	return nil

@@ -53,7 +53,9 @@ func TestEveryVolumeIsCopiedCoveredOrNamed(t *testing.T) {
 		"{name: a, recipe: volume}":   volumes,
 		"{name: a, recipe: postgres}": "devops/home db/a@sql DockerVolume",
 		"{name: a, recipe: postgres, volumes: [data], workload: '{release}', service: '{release}-rw'}": "db/db devops/home db/a@acme-db-rw DockerVolume",
-		"{name: a, dump: [x], restore: [x], down: true}":                                               "devops/home db/a DockerVolume",
+		"{name: a, dump: [x], restore: [x], down: true}":                                               "db/db devops/home db/a DockerVolume",
+		"{name: a, recipe: keycloak, options: {realm: r}}":                                             "db/db devops/home db/data-0 db/a@sql DockerVolume",
+		"{name: a, recipe: volume, check: [x]}":                                                        "db/db devops/home db/data-0 db/a DockerVolume",
 		"{name: a, recipe: postgress}":                                                                 volumes + " StoreInvalid",
 		"{name: a, recipe: postgres, workload: typo}":                                                  volumes + " StoreInvalid",
 		"{name: a, recipe: postgres, container: typo}":                                                 volumes + " StoreInvalid",
@@ -70,6 +72,18 @@ func TestEveryVolumeIsCopiedCoveredOrNamed(t *testing.T) {
 		}
 		if strings.Join(have, " ") != want {
 			t.Errorf("%s: %q, want %s", declared, have, want)
+		}
+	}
+}
+
+func TestAFurtherReplicaIsCopiedOrNamed(t *testing.T) {
+	for declared, copied := range map[string]bool{"[{name: a, dump: [x], restore: [x], down: true}]": true, "[{name: a, recipe: postgres}]": false} {
+		in := environment(t, declared)
+		in.claims = parse[[]corev1.PersistentVolumeClaim](t, "[{metadata: {name: data-acme-db-0}}, {metadata: {name: data-acme-db-10}}]")
+		found := in.inventory()
+		named := len(found.NotIncluded) == 1 && found.NotIncluded[0].Name == "volume data-acme-db-10"
+		if !found.Stores[0].Covered || found.Stores[1].Covered == copied || named == copied {
+			t.Errorf("%s: %+v", declared, found)
 		}
 	}
 }

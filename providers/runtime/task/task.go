@@ -17,6 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/stores"
 	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
@@ -184,7 +185,7 @@ func (e *external) releases(ctx context.Context) ([]v1alpha1.Release, error) {
 // AnnotationRestoredComponents on a home's volume claim lists the components that were restored, separated by spaces.
 const AnnotationRestoredComponents = "steading.dev/restored-components"
 
-// markRestored records the bundle on the home's volume claim, where it outlives the control plane.
+// markRestored records the bundle, or that a restore is unfinished, on the home's volume claim, where it outlives the control plane.
 func (e *external) markRestored(ctx context.Context, _ workloads) (string, error) {
 	if e.want.RestoredFrom == "" || e.want.RestoredFrom == e.seen.RestoredFrom {
 		return "", nil
@@ -192,8 +193,9 @@ func (e *external) markRestored(ctx context.Context, _ workloads) (string, error
 	home := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: names.HomeClaim(e.want.Identity.Tenant), Namespace: e.boundary.Namespace}}
 	patch := client.MergeFrom(home.DeepCopy())
 	var components []string
+	finished := !strings.HasPrefix(e.want.RestoredFrom, stores.Unfinished)
 	for _, s := range e.want.Expected {
-		if find(e.seen.Inventory.Stores, s) != nil && !slices.Contains(components, s.Component) {
+		if finished && find(e.seen.Inventory.Stores, s) != nil && !slices.Contains(components, s.Component) {
 			components = append(components, s.Component)
 		}
 	}

@@ -84,6 +84,13 @@ func (w workload) volumeOf(claim string) string {
 	return ""
 }
 
+// ofFurtherReplica reports whether a volume claim belongs to a replica other than the first.
+func (w workload) ofFurtherReplica(claim string) bool {
+	return slices.ContainsFunc(w.templates, func(t corev1.PersistentVolumeClaim) bool {
+		return t.Name == w.volumeOf(claim) && claim != w.claimOf(t, "0")
+	})
+}
+
 // claimOf names the volume claim that a StatefulSet makes from a template.
 func (w workload) claimOf(template corev1.PersistentVolumeClaim, ordinal string) string {
 	return template.Name + "-" + w.GetName() + "-" + ordinal

@@ -1,0 +1,68 @@
+package transfer
+
+import (
+	"context"
+	"slices"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/backup/unit"
+	"github.com/steading-dev/steading/providers/internal/stores"
+)
+
+func (r *run) rehearses() bool { return r.claim.Labels[names.LabelRehearsal] != "" }
+
+// checks returns the steps that ask the restored components whether they work, those on files first. Only a rehearsal checks a
+// store that came back as volumes: elsewhere, the cold copy of a broken database has to come back too.
+func (r *run) checks() []step {
+	var files, servers []step
+	for _, f := range r.task.Status.AtProvider.Inventory.Stores {
+		filled := slices.ContainsFunc(r.Stores, func(s v1alpha1.StoreProgress) bool { return s.Component == f.Component })
+		due := r.restores(f.StoreReference) || filled && (f.Kind == stores.Check || r.rehearses() && !withoutVolume(f))
+		s := step{action: unit.Check, store: &f, doing: "checking " + f.Describe()}
+		if f.Kind == stores.Check {
+			s.doing = "running " + f.Describe()
+		}
+		switch declared := len(f.Declaration.Check) > 0; {
+		case due && f.Host == "" && declared:
+			files = append(files, s)
+		case due && f.Host != "" && (declared || f.Kind != stores.Command):
+			servers = append(servers, s)
+		}
+	}
+	return slices.Concat(files, servers)
+}
+
+// check reports whether all checks have passed. It goes on from the Task's step, which follows only checks that passed.
+func (r *run) check(ctx context.Context) (bool, error) {
+	all := r.checks()
+	current := slices.IndexFunc(all, r.ordered)
+	for i, s := range all {
+		if i >= current {
+			if s.store.Host != "" && r.rehearses() {
+				r.hold(r.catalog.Config.MaxRestore, r.allStores())
+			}
+			if report, err := r.take(ctx, s); !report.Done {
+				return false, err
+			}
+		}
+		for j := range r.Stores {
+			if r.Stores[j].StoreReference == s.store.StoreReference {
+				r.Stores[j].State = v1alpha1.StoreChecked
+			}
+		}
+	}
+	return true, nil
+}
+
+// unchecked returns the restored components that no check covers.
+func (r *run) unchecked() (components []string) {
+	checks := r.checks()
+	for _, s := range r.Stores {
+		checked := slices.ContainsFunc(checks, func(c step) bool { return c.store.Component == s.Component })
+		if !checked && s.Component != names.RuntimeContainer && !slices.Contains(components, s.Component) {
+			components = append(components, s.Component)
+		}
+	}
+	return components
+}
