@@ -192,6 +192,15 @@ func TestCallsGoOnWhenSystemdAndItsBusRestart(t *testing.T) {
 	contains(t, w.run("limits"), "max 77")
 }
 
+func TestAReplacementHasItsOwnLimits(t *testing.T) {
+	w := start(t, sleeper())
+	must(t, node.SetLimits(t.Context(), w.id, engine.Limits{Tasks: 77}))
+	must(t, node.Remove(t.Context(), w.ref, engine.RemoveOptions{Force: true}))
+	must(t, errOf(node.Create(t.Context(), w.ref, sleeper(), limits)))
+	must(t, node.Start(t.Context(), w.id))
+	contains(t, w.run("limits"), "100000 134217728 256")
+}
+
 func TestAnotherRootLeavesAWorkloadAlone(t *testing.T) {
 	shell(t, "mkdir /home/other; ln -s /var/lib/steading/bin /home/other")
 	o := options("root")

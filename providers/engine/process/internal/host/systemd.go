@@ -77,17 +77,18 @@ func stopByName(ctx context.Context, unit string) error {
 
 // startSlice makes a transient slice, which systemd loads once and from one file. An existing slice only gets the limits.
 func startSlice(ctx context.Context, w *store.Workload) error {
+	if store.Exists(w.Cgroup()) || store.Exists(dropIns(w)) {
+		return limitSlice(ctx, w)
+	}
 	conn, err := manager(ctx)
 	if err != nil {
 		return err
 	}
-	if !store.Exists(w.Cgroup()) && !store.Exists(dropIns(w)) {
-		// The service's job waits for this one.
-		if _, err := conn.StartTransientUnitContext(ctx, w.Slice(), "fail", limitsOf(w), nil); err == nil {
-			return nil
-		}
+	// The service's job waits for this one.
+	if _, err := conn.StartTransientUnitContext(ctx, w.Slice(), "fail", limitsOf(w), nil); err != nil {
+		return fmt.Errorf("cannot start %s: %w", w.Slice(), err)
 	}
-	return limitSlice(ctx, w)
+	return nil
 }
 
 // dropIns is the folder with the limits of a slice that is not transient.
