@@ -57,6 +57,9 @@ func (r *run) servedForDump(planned []v1alpha1.StoreProgress) (served []v1alpha1
 // servedForLoad returns the stores whose servers run while one is restored. A server that has run through the safety export
 // stops only if files of its component are replaced.
 func (r *run) servedForLoad(next *runtimev1.FoundStore, saved []v1alpha1.StoreProgress) []v1alpha1.StoreProgress {
+	if next.Host != "" && withoutVolume(*next) { // Its database may have come back as files.
+		return r.allStores()
+	}
 	if next.Host != "" {
 		return slices.Concat(saved, r.Stores)
 	}

@@ -141,7 +141,8 @@ func (r *run) markHome(mg *v1alpha1.Origin) (bool, error) {
 		return true, nil
 	case strings.HasPrefix(seen.RestoredFrom, stores.Unfinished):
 		// Its owner may have removed spec.from and worked on, so the data is not overwritten.
-		return false, fail(steading.ReasonRestoreFailed, "an earlier restore into these volumes did not finish; to start with what they hold, remove spec.from")
+		return false, fail(steading.ReasonRestoreFailed,
+			"an earlier restore into these volumes did not finish; to keep what they hold, remove spec.from, since deleting the claim destroys it")
 	case !touched(r.Stores) && (seen.RestoredFrom != "" || adopted):
 		r.finish(v1alpha1.Complete, steading.ReasonDataKept, "the environment was adopted with its data, so nothing was restored")
 	default:

@@ -90,6 +90,15 @@ func TestWhichServersRun(t *testing.T) {
 	}
 }
 
+func TestADatabaseThatCameBackAsFilesRunsForItsClient(t *testing.T) {
+	r := runWith(stores.Postgres, stores.OpenFGA)
+	r.Stores = r.planned(true, r.keptRunning()...) // A safety export begins with the client's dump.
+	r.hold("1h", r.servedForLoad(r.found(r.Stores[0].StoreReference), nil))
+	if up := r.task.Spec.ForProvider.Hold.Up; !slices.Contains(up, stores.Postgres) {
+		t.Errorf("only %v run while %s is restored", up, r.Stores[0].Describe())
+	}
+}
+
 func TestOnlyARehearsalAsksTheServersOfAColdCopy(t *testing.T) {
 	r := runWith(stores.Postgres, stores.MariaDB, stores.Command)
 	r.Stores = r.planned(true)

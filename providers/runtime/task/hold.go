@@ -52,7 +52,7 @@ func (e *external) hold(ctx context.Context, all workloads) (string, error) {
 	running, err := e.runningPods(ctx)
 	for _, w := range all {
 		switch {
-		case w.settled(running), e.up(w) && e.worksOnFiles():
+		case w.settled(running), e.up(w) && !e.needs(w, running):
 		case e.up(w):
 			return "waiting for " + w.ref() + " to be ready", err
 		default:
@@ -62,13 +62,20 @@ func (e *external) hold(ctx context.Context, all workloads) (string, error) {
 	return "", err
 }
 
-// worksOnFiles reports whether the step needs no server. A server that stays up meanwhile may be unready, since its database is down.
-func (e *external) worksOnFiles() bool {
+// needs reports whether the step waits for a server that stays up. Others may be unready for good, since their database is down or
+// has yet to be restored.
+func (e *external) needs(server workload, running []corev1.Pod) bool {
 	if e.want.Step == nil || e.want.Step.Store == nil {
-		return false
+		return true
 	}
-	s := find(e.seen.Inventory.Stores, *e.want.Step.Store)
-	return s != nil && s.Host == ""
+	switch s := find(e.seen.Inventory.Stores, *e.want.Step.Store); {
+	case s == nil || s.Host == "":
+		return false
+	case s.Workload == server.ref():
+		return true
+	default: // A store without a volume may keep its data in any other server.
+		return s.Capacity == 0 && !server.failing(running)
+	}
 }
 
 func (e *external) up(w workload) bool { return slices.Contains(e.want.Hold.Up, w.ref()) }
@@ -83,7 +90,7 @@ func (e *external) scale(ctx context.Context, all workloads) (changed bool, _ er
 		if w.replicas == want {
 			continue
 		}
-		if held && want == 0 {
+		if held && want == 0 && before > 0 { // From zero, it was this Task that scaled it up.
 			e.end(v1alpha1.ReasonInterrupted, "something scaled "+w.ref()+" up during the pause")
 			return true, nil
 		}
@@ -114,9 +121,13 @@ func (e *external) lift(ctx context.Context) (back bool, _ error) {
 		if held {
 			err = errors.Join(err, e.set(ctx, w.Object, "replicas", before, nil))
 		}
-		back = back && !held && (w.settled(running) || slices.ContainsFunc(running, func(p corev1.Pod) bool { return w.owns(p) && broken(p) }))
+		back = back && !held && (w.settled(running) || w.failing(running))
 	}
 	return back, errors.Join(err, e.suspendCronJobs(ctx, false))
+}
+
+func (w workload) failing(running []corev1.Pod) bool {
+	return slices.ContainsFunc(running, func(p corev1.Pod) bool { return w.owns(p) && broken(p) })
 }
 
 // broken reports whether a pod is failing rather than slow. The hold then ends, so that its Release can report it.
