@@ -40,7 +40,7 @@ func DecodeComposite[T any](in Input) (*T, error) {
 func DecodeChild[T any](in Input, name string) (*T, error) {
 	u, ok := in.Children[name]
 	if !ok {
-		return nil, nil //nolint:nilnil // Absent is an answer here, not an error.
+		return nil, nil //nolint:nilnil // Nil means not found.
 	}
 	out := new(T)
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, out); err != nil {

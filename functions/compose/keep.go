@@ -28,7 +28,7 @@ func Keep(observed client.Object) (client.Object, error) {
 	}
 	out.SetLabels(labels)
 	if labels[names.LabelRehearsal] != "" {
-		out.Object["spec"] = raw["spec"] // It is a claim: no provider would remove a finalizer.
+		out.Object["spec"] = raw["spec"] // A rehearsal's child is a claim, so it gets no finalizer: no provider would remove it.
 		return out, nil
 	}
 	// Crossplane removes a field that it applied earlier unless the field is still desired.

@@ -83,7 +83,6 @@ type stages struct {
 	components map[string]*runtimev1.Release
 }
 
-// observe decodes the composite and its children.
 func observe(in compose.Input) (*stages, error) {
 	m, tenant, err := compose.TenantOf(in.Composite, "environment")
 	if err != nil {
@@ -119,7 +118,7 @@ func observe(in compose.Input) (*stages, error) {
 	return s, err
 }
 
-// grant is what admission granted, or nil.
+// grant returns admission's grant, or nil.
 func (s *stages) grant() *runtimev1.Grant {
 	if s.placement == nil {
 		return nil

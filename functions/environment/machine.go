@@ -118,7 +118,7 @@ func (s *stages) addresses() []steading.PortAddress {
 	}
 	bound := s.workload.Status.AtProvider.Ports
 	if _, known := s.workspace(); len(bound) > 0 && (!known || s.env.Spec.State == steading.StatePlanned) {
-		return s.env.Status.Ports // The claim's ports may not be those that run.
+		return s.env.Status.Ports // The claim's ports may differ from the running container's.
 	}
 	var all []steading.PortAddress
 	ports, _ := s.published()

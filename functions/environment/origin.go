@@ -15,7 +15,8 @@ import (
 // origin is the name of the child that restores spec.from.
 const origin = "origin"
 
-// restores reports whether the environment starts from a backup. One that had a namespace before, or is on a machine, never does.
+// restores reports whether the environment starts from a backup. It is false on a machine, and if the environment had a namespace
+// before.
 func (s *stages) restores() bool {
 	unfinished := s.env.Status.GetCondition(steading.ConditionRestored).Status == corev1.ConditionFalse
 	return s.env.Spec.From != nil && !s.onMachine() && (s.origin != nil || unfinished || s.boundary == nil && s.env.Spec.State != steading.StatePlanned)
@@ -31,7 +32,7 @@ func (s *stages) restore() backupv1.Progress {
 // awaitsData reports whether the environment has to stay stopped, since it would start empty.
 func (s *stages) awaitsData() bool { return s.restores() && s.restore().Phase != backupv1.Complete }
 
-// awaitsBundle reports whether nothing may be granted yet, since no bundle was accepted.
+// awaitsBundle reports whether admission has to wait until a bundle is accepted.
 func (s *stages) awaitsBundle() bool {
 	return s.restores() && s.boundary == nil && s.restore().Bundle == ""
 }

@@ -24,7 +24,7 @@ func (s *stages) requestSchedule() *runtimev1.ScheduleRequest {
 	return &runtimev1.ScheduleRequest{Schedule: spec.Schedule, ExpireAt: spec.ExpireAt, AwakeUntil: awake}
 }
 
-// schedule is admission's answer, or nil.
+// schedule returns admission's decision on the schedule, or nil.
 func (s *stages) schedule() *steading.ScheduleStatus {
 	if s.placement == nil {
 		return nil
@@ -32,7 +32,7 @@ func (s *stages) schedule() *steading.ScheduleStatus {
 	return s.placement.Status.AtProvider.Schedule
 }
 
-// givenBack reports whether others may be using the environment's CPU and memory.
+// givenBack reports whether the environment's CPU and memory were returned to the tenant's quota.
 func (s *stages) givenBack() bool { return s.grant() != nil && s.grant().GivenBack }
 
 // givesBack reports whether the tenant's policy frees the CPU and memory of stopped environments.

@@ -39,7 +39,7 @@ func (s *stages) times() []steading.Stage {
 	return all
 }
 
-// stage never has a negative length, although its times come from different clocks.
+// stage returns a stage whose duration is at least zero, although its times come from different clocks.
 func stage(name string, start, end metav1.Time) steading.Stage {
 	if start.IsZero() || end.Before(&start) {
 		start = end

@@ -95,7 +95,7 @@ func (s *stages) workloadOf(g runtimev1.Grant) enginev1.WorkloadParameters {
 
 func homePath(r steading.Runtime) string { return cmp.Or(r.Home, &steading.HomeVolume{}).Path }
 
-// variables are the platform's and the claim's, sorted by name.
+// variables returns the platform's and the claim's environment variables, sorted by name.
 func (s *stages) variables(r steading.Runtime, version string) []enginev1.EnvVar {
 	values := map[string]string{
 		"STEADING_TENANT": s.id.Tenant, "STEADING_ENVIRONMENT": s.id.Environment, "STEADING_VERSION": version,

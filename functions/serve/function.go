@@ -109,7 +109,6 @@ func (f *Function) kinds() string {
 	return strings.Join(ks, ", ")
 }
 
-// observedChildren decodes the composed resources that exist.
 func observedChildren(req *fnv1.RunFunctionRequest) map[string]*unstructured.Unstructured {
 	children := make(map[string]*unstructured.Unstructured, len(req.GetObserved().GetResources()))
 	for name, r := range req.GetObserved().GetResources() {

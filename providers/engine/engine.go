@@ -62,7 +62,7 @@ type Lifecycle interface {
 	Stop(ctx context.Context, id string, grace time.Duration) error
 	// Suspend freezes a running workload's processes.
 	Suspend(ctx context.Context, id string) error
-	// Resume thaws them.
+	// Resume thaws a suspended workload's processes.
 	Resume(ctx context.Context, id string) error
 	// Wait returns the exit code once the workload does not run. A signal gives 128 plus its number.
 	Wait(ctx context.Context, id string) (int, error)
@@ -103,11 +103,11 @@ type Access interface {
 	CopyFrom(ctx context.Context, id, path string) (File, io.ReadCloser, error)
 }
 
-// Images are those that a node keeps. A malformed name is an [ErrInvalid].
+// Images manages a node's images. A malformed name is an [ErrInvalid].
 type Images interface {
-	// Image returns one that Create can use, or [ErrNotFound].
+	// Image returns an image that Create can use, or [ErrNotFound].
 	Image(ctx context.Context, name string) (Image, error)
-	// ListImages returns all.
+	// ListImages returns the node's images.
 	ListImages(ctx context.Context) ([]Image, error)
 	// RemoteDigest asks the registry for an image's digest, as sha256:hex.
 	RemoteDigest(ctx context.Context, name string, logins Logins) (string, error)
@@ -125,13 +125,13 @@ type Images interface {
 	Commit(ctx context.Context, id string, names []string) error
 }
 
-// Networks are those of a node that workloads can join beside their own.
+// Networks manages the shared networks of a node, which workloads can join in addition to their own.
 type Networks interface {
-	// ListNetworks returns all.
+	// ListNetworks returns the node's shared networks.
 	ListNetworks(ctx context.Context) ([]Network, error)
 	// Connect adds a workload to a network. The zero address lets the node choose.
 	Connect(ctx context.Context, id, network string, address netip.Addr) error
-	// Disconnect takes it out again.
+	// Disconnect removes a workload from a network.
 	Disconnect(ctx context.Context, id, network string) error
 }
 

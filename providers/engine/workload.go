@@ -40,7 +40,7 @@ type Spec struct {
 	// Setuid lets programs gain privileges, as sudo does.
 	Setuid bool
 
-	// The rest opens the host to the workload.
+	// The remaining fields give the workload access to the host.
 	Binds                   []Bind
 	Privileged, HostNetwork bool
 	// Raw runs on the host's filesystem, in the folder of the unpacked image.
@@ -75,7 +75,7 @@ type Limits struct {
 type RemoveOptions struct {
 	// Force kills a workload that runs, which is an [ErrConflict] otherwise.
 	Force bool
-	// KeepVolumes leaves them for the next Create. The workload is [Incomplete] meanwhile, if it has any.
+	// KeepVolumes keeps the volumes for the next Create. A workload that has volumes is [Incomplete] meanwhile.
 	KeepVolumes bool
 }
 

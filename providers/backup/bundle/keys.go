@@ -29,7 +29,7 @@ const maxRecipients = 20
 // Keys open and sign bundles.
 type Keys struct {
 	Identities []age.Identity
-	// Signer is nil for those who only read. Its own signatures always count.
+	// Signer is nil for read-only use. Its own signatures are always trusted.
 	Signer  ed25519.PrivateKey
 	Trusted []ed25519.PublicKey
 }

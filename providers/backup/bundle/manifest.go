@@ -74,7 +74,7 @@ type Artifact struct {
 	HeaderSHA256 string `json:"headerSha256"`
 }
 
-// An Omission is something of the environment that the bundle lacks.
+// An Omission is a part of the environment that the bundle lacks.
 type Omission struct {
 	Name    string `json:"name"`
 	Reason  string `json:"reason"`

@@ -75,7 +75,7 @@ func readManifest(ctx context.Context, s Source, keys *Keys, id string) ([]byte,
 	return plain, nil
 }
 
-// BelongsTo refuses a bundle whose tenant has none of the UIDs.
+// BelongsTo returns an error unless the bundle's tenant has one of the UIDs.
 func (b *Bundle) BelongsTo(tenantUIDs ...string) error {
 	if !slices.Contains(tenantUIDs, b.TenantUID) {
 		return refuse(AnotherTenant, "bundle %s belongs to another tenant, or to an earlier one of the same name: an operator has to adopt it", b.ID)

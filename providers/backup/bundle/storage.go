@@ -14,7 +14,7 @@ import (
 	"strings"
 )
 
-// A Source has the files of bundles.
+// A Source reads the files of bundles.
 type Source interface {
 	// Get returns fs.ErrNotExist for a key that is not there.
 	Get(ctx context.Context, key string) (io.ReadCloser, error)
@@ -22,7 +22,7 @@ type Source interface {
 	List(ctx context.Context, dir string) ([]string, error)
 }
 
-// A Sink takes the files of bundles.
+// A Sink stores the files of bundles.
 type Sink interface {
 	Put(ctx context.Context, key string, r io.Reader, size int64) error
 }

@@ -40,7 +40,7 @@ func checkContent(a Artifact, plain io.Reader) error {
 			return err
 		}
 	}
-	_, err = io.Copy(io.Discard, struct{ io.Reader }{data}) // Its WriteTo cannot go on where Read has stopped.
+	_, err = io.Copy(io.Discard, struct{ io.Reader }{data}) // The wrapper hides WriteTo, which cannot continue after a Read.
 	return err
 }
 

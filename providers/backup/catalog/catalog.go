@@ -41,7 +41,7 @@ type Catalog struct {
 	Config v1alpha1.ProviderConfigSpec
 	Bucket *store.Bucket
 	Keys   *bundle.Keys
-	// Tenant and its Settings, which are zero without spec.backup.
+	// Tenant is the catalog's tenant. Its Settings are zero without spec.backup.
 	Tenant   runtimev1.Identity
 	Settings steading.TenantBackup
 

@@ -16,7 +16,7 @@ import (
 // SecretsKind is the kind of the artifact with the Secrets and ConfigMaps that a claim names.
 const SecretsKind = "secrets"
 
-// StoreOf names the store that an artifact has.
+// StoreOf returns the store that an artifact was made from.
 func StoreOf(a bundle.Artifact) runtimev1.StoreReference {
 	return runtimev1.StoreReference{Component: a.Component, Name: a.Name, Kind: a.Kind}
 }
@@ -54,7 +54,7 @@ func claimFrom(claim []byte, export string) ([]byte, error) {
 	return u.MarshalJSON()
 }
 
-// Size writes a number of bytes for people.
+// Size formats a number of bytes for messages.
 func Size(n int64) string {
 	amount, units := float64(n)/1024, "KMGTPE"
 	for amount >= 1024 {

@@ -124,7 +124,7 @@ func (s syncer) adopt(ctx context.Context, c *Catalog, id string) error {
 		return errors.Wrapf(err, "cannot create a TenantExport for bundle %s", id)
 	}
 	e := v1alpha1.EnvironmentExport{}
-	// The name that the bundle was exported under may be another export's by now.
+	// Another export may have taken the bundle's original name.
 	if b.Claim, err = claimFrom(b.Claim, export.Name); err != nil {
 		return errors.Wrapf(err, "cannot read the claim of bundle %s", id)
 	}

@@ -49,7 +49,7 @@ func (k Keep) Decide(backups []Backup, loc *time.Location) Decision {
 		}
 	}
 	for i, b := range slices.Backward(good) {
-		// An accepted size has to outlive the larger backups before it.
+		// A backup with SizeAccepted expires only after all older ones, or the drop in size would be reported again.
 		if i >= max(k.Last, 1) && !kept[i] && (!b.SizeAccepted || len(d.Expired) == len(good)-1-i) {
 			d.Expired = append(d.Expired, b.ID)
 		}

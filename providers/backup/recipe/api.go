@@ -35,7 +35,7 @@ func newAPI(t Target, usualPort string) (*api, error) {
 	}}
 	if file := t.Store.Options["ca"]; file != "" {
 		roots := x509.NewCertPool()
-		if pem, err := os.ReadFile(file); err != nil || !roots.AppendCertsFromPEM(pem) { //nolint:gosec // In the component's own container.
+		if pem, err := os.ReadFile(file); err != nil || !roots.AppendCertsFromPEM(pem) { //nolint:gosec // The file is in the component's own container.
 			return nil, fmt.Errorf("option ca: %s is no file with certificates in the component's container", file)
 		}
 		a.base, a.transport.TLSClientConfig = "https://"+address, &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12}
@@ -62,7 +62,7 @@ func statusOf(err error) int {
 	return refused.status
 }
 
-// stream sends a request such as "GET /path", and gives a successful answer to read.
+// stream sends a request such as "GET /path", and passes the body of a successful response to read.
 func (a *api) stream(ctx context.Context, request, contentType string, body io.Reader, read func(io.Reader) error) error {
 	method, path, _ := strings.Cut(request, " ")
 	r, err := http.NewRequestWithContext(ctx, method, a.base+path, nil)
@@ -70,7 +70,7 @@ func (a *api) stream(ctx context.Context, request, contentType string, body io.R
 		return err
 	}
 	if body != nil {
-		// The transport may go on reading after an early answer, and our caller's reader is not made for that.
+		// The transport may keep reading the body after an early response, which is unsafe for the caller's reader.
 		piped, w := io.Pipe()
 		copied := make(chan error)
 		go func() {

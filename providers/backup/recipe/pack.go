@@ -22,7 +22,7 @@ type inode struct{ device, number uint64 }
 type packer struct {
 	archive *tar.Writer
 	exclude []string
-	// links has the first path of each file with several.
+	// links has the first path of each file that has several hard links.
 	links  map[inode]string
 	buffer []byte
 }

@@ -18,7 +18,7 @@ const scratchDatabase = "steading_restore"
 // postgres dumps a whole server: INDEX with the databases' names, roles.sql, and N.pgc in pg_dump's custom format for each.
 type postgres struct {
 	target Target
-	// database is one that the login has reached.
+	// database names a database that Login could connect to.
 	database string
 	// chartUser keeps its password, like the login.
 	chartUser string
@@ -37,7 +37,7 @@ func newPostgres(t Target) *postgres {
 	)}
 }
 
-// in names the database by a variable. As an argument, a name with = in it would be read as a connection string.
+// in selects the database through an environment variable. As an argument, a name with = in it would be read as a connection string.
 func (p *postgres) in(database string) Target { return p.target.with("PGDATABASE=" + database) }
 
 func (p *postgres) sql(ctx context.Context, database, script string) ([]string, error) {

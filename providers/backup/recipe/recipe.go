@@ -30,7 +30,7 @@ type Recipe interface {
 	Check(ctx context.Context) error
 }
 
-// A Guarded recipe needs more for a restore than its login shows.
+// A Guarded recipe has preconditions for a restore that Login does not check.
 type Guarded interface {
 	// MayRestore follows Login, and changes nothing.
 	MayRestore(ctx context.Context) error
@@ -100,7 +100,7 @@ func (t Target) address(usualPort string) (host, port string) {
 	return host, cmp.Or(t.Store.Options["port"], port, usualPort)
 }
 
-// with returns the target with further variables, which win.
+// with returns the target with further variables, which override its own.
 func (t Target) with(env ...string) Target {
 	t.Env = slices.Concat(t.Env, env)
 	return t

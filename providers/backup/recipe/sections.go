@@ -61,7 +61,7 @@ func pieceName(section string, i int) string { return fmt.Sprintf("%s/%08d", sec
 // sections reads an archive's sections in the order in which they were written.
 type sections struct {
 	archive *tar.Reader
-	member  string // The piece that the archive stands at, or "" at its end.
+	member  string // The current piece, or "" at the end of the archive.
 	section string
 	count   int
 }

@@ -101,10 +101,10 @@ func derived(o *unstructured.Unstructured) bool {
 		slices.Contains([]string{names.OrderType, string(corev1.SecretTypeServiceAccountToken), "helm.sh/release.v1"}, text(o, "type")))
 }
 
-// transient matches the annotations that were meant for the old object alone.
+// transient matches the annotations that must not be copied to the recreated object.
 var transient = regexp.MustCompile(`crossplane\.io/|^steading\.dev/(abandon|break-glass)$`)
 
-// prepare turns an object into one that a new control plane takes.
+// prepare edits an object so that it can be created on a new control plane.
 func prepare(ctx context.Context, c client.Reader, o *unstructured.Unstructured) error {
 	annotations := map[string]string{}
 	maps.Copy(annotations, o.GetAnnotations())

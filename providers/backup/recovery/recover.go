@@ -25,7 +25,7 @@ type Recovery struct {
 	Client client.Client
 	// Bundles are those in the bucket.
 	Bundles []bundle.Entry
-	// Patience is how long a tenant's namespace may take.
+	// Patience is how long to wait for a tenant's namespace.
 	Patience time.Duration
 	// Say gets a line for each object, except for usage events.
 	Say func(string)

@@ -31,7 +31,8 @@ type record struct {
 
 func (r record) begun() time.Time { return cmp.Or(r.StartedAt, &r.export.CreationTimestamp).Time }
 
-// recordsOf exports, the newest first. An export that has no status yet counts for the environments that it names.
+// recordsOf returns the records of exports, newest first. An export that has no status yet counts for the environments that it
+// names.
 func recordsOf(exports []v1alpha1.TenantExport) (all []record) {
 	for i := range exports {
 		x := &exports[i]
@@ -76,7 +77,7 @@ type plan struct {
 	rehearsalFailed float64
 }
 
-// decide for each environment that has data.
+// decide plans the backups of each environment that has data.
 func (p *plan) decide(claims []steading.Environment, records []record) {
 	p.due = map[string]time.Time{}
 	var common *policy.Schedule
@@ -102,7 +103,7 @@ func (p *plan) problem(reason xpv2.ConditionReason, format string, args ...any) 
 	p.problems = append(p.problems, problem{reason, fmt.Sprintf(format, args...)})
 }
 
-// ownSchedule of an environment, if it has one that the tenant allows.
+// ownSchedule returns an environment's own schedule, if the tenant allows it.
 func (p *plan) ownSchedule(c steading.Environment) *policy.Schedule {
 	if c.Spec.Backup == nil {
 		return nil
@@ -135,7 +136,7 @@ func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []reco
 	}
 	scheduled := newest(func(r record) bool { return r.Scheduled })
 	if scheduled != nil && scheduled.Reason == transfer.ReasonNotOnKubernetes && c.Status.Namespace == "" {
-		return // One export has said so, and each further one would fail too.
+		return // An export has reported that the environment is on a machine. Further exports would fail too.
 	}
 	due, busy := dueAfter(scheduled), scheduled != nil && !scheduled.Phase.Final()
 	if !due.At.IsZero() && !busy {

@@ -56,7 +56,7 @@ func (p *plan) beginRehearsal(seen *v1alpha1.BackupScheduleObservation, of recor
 		Type: was.Type, Version: was.Version, Runtime: was.Runtime, Components: was.Components, Size: was.Size, ContextRef: was.ContextRef, From: was.From,
 		State: steading.StateStopped, Network: &steading.Network{Isolated: true}, Expose: steading.Expose{Enabled: new(false)},
 	})
-	// Nobody can guess the name, so Crossplane takes over no claim of the tenant's.
+	// The name is unpredictable, so Crossplane cannot take over one of the tenant's claims.
 	seen.Scratch = &v1alpha1.Scratch{Name: names.Scratch(rand.Text()), Spec: string(spec), Of: of.Name, StartedAt: metav1.NewTime(p.now)}
 	if cmp.Or(err, encoding) != nil || was.From == nil {
 		endRehearsal(seen, false, "TenantExport "+of.export.Name+" does not have its claim")

@@ -12,8 +12,8 @@ import (
 
 func (r *run) rehearses() bool { return r.claim.Labels[names.LabelRehearsal] != "" }
 
-// checks returns the steps that ask the restored components whether they work, those on files first. Only a rehearsal checks a
-// store that came back as volumes: elsewhere, the cold copy of a broken database has to come back too.
+// checks returns the steps that check the restored components, file checks first. A store that was restored from its volumes is
+// checked only in a rehearsal: a real restore must also bring back the cold copy of a broken database.
 func (r *run) checks() []step {
 	var files, servers []step
 	for _, f := range r.task.Status.AtProvider.Inventory.Stores {
@@ -33,7 +33,7 @@ func (r *run) checks() []step {
 	return slices.Concat(files, servers)
 }
 
-// check reports whether all checks have passed. It goes on from the Task's step, which follows only checks that passed.
+// check reports whether all checks have passed. It resumes at the Task's current step, because all earlier checks have passed.
 func (r *run) check(ctx context.Context) (bool, error) {
 	all := r.checks()
 	current := slices.IndexFunc(all, r.ordered)

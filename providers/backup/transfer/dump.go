@@ -124,7 +124,8 @@ func (r *run) seal(ctx context.Context, e *v1alpha1.EnvironmentExport) (err erro
 	return bundle.Seal(ctx, r.catalog.Bucket, r.catalog.Keys, m)
 }
 
-// restoringClaim is a claim as somebody applies it to get the environment back. A date of expiry would have passed by then.
+// restoringClaim returns the claim that a user applies to restore the environment. It omits the expiry date, which would have passed
+// by then.
 func restoringClaim(claim *steading.Environment, export string) ([]byte, error) {
 	spec := claim.Spec
 	spec.From, spec.ExpireAt = &steading.BackupSource{Export: export, Environment: claim.Name}, nil

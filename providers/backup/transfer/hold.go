@@ -32,7 +32,7 @@ func (r *run) hold(limit steading.Period, served []v1alpha1.StoreProgress) {
 	r.task.Spec.ForProvider.Hold = hold
 }
 
-// allStores of the inventory, for a hold that stops no server.
+// allStores returns all stores of the inventory, for a hold that stops no server.
 func (r *run) allStores() (all []v1alpha1.StoreProgress) {
 	for _, s := range r.task.Status.AtProvider.Inventory.Stores {
 		all = append(all, v1alpha1.StoreProgress{StoreReference: s.StoreReference})

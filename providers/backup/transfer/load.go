@@ -90,8 +90,8 @@ func (r *run) beginLoad(ctx context.Context) error {
 	return r.beginAttempt(ctx, expected)
 }
 
-// planLoad leaves out what the environment has no place for, and puts what needs no server first. Servers without a volume come
-// last, since their data may be in another.
+// planLoad skips the stores that the environment lacks, and puts those that need no server first. Servers without a volume come
+// last, since their data may be in another server.
 func (r *run) planLoad() error {
 	var files, servers, last []v1alpha1.StoreProgress
 	for _, s := range r.Stores {
@@ -121,7 +121,7 @@ func (r *run) load(ctx context.Context, saved []v1alpha1.StoreProgress) error {
 	for i := range r.Stores {
 		switch s := &r.Stores[i]; s.State {
 		case v1alpha1.StoreWaiting:
-			s.State = v1alpha1.StoreCopying // The status says so before any data changes.
+			s.State = v1alpha1.StoreCopying // The status records this state before any data changes.
 			return nil
 		case v1alpha1.StoreCopying:
 			r.hold(r.catalog.Config.MaxRestore, r.servedForLoad(r.found(s.StoreReference), saved))

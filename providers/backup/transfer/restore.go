@@ -73,7 +73,7 @@ func (r *run) restoreInPlace(ctx context.Context, restore *v1alpha1.TenantRestor
 		return r.accept(ctx, restore.Spec.From)
 	}
 	if r.Task == "" {
-		// The environment has run since the last attempt, so each has its own safety export. The status names the last intact one.
+		// The environment has run since the last attempt, so each attempt makes its own safety export. The status names the last intact one.
 		if status.Safety = nil; !touched(r.Stores) {
 			status.SafetyExport = ""
 		}

@@ -51,7 +51,7 @@ func fail(reason xpv2.ConditionReason, format string, args ...any) error {
 	return &failedError{reason, fmt.Sprintf(format, args...)}
 }
 
-// reasonOf an error that ends an attempt. It is empty for others.
+// reasonOf returns the reason of an error that ends an attempt, or "" for other errors.
 func reasonOf(err error) xpv2.ConditionReason {
 	var failed *failedError
 	switch {
@@ -80,7 +80,7 @@ type run struct {
 	claim   *steading.Environment
 	// runtime is the Release of the environment's runtime.
 	runtime *runtimev1.Release
-	// task as it should be, and as it was read.
+	// task is the desired Task. The other field holds it as it was read.
 	task, taskBefore *runtimev1.Task
 	// again is the time until the next step.
 	again time.Duration

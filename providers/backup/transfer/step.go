@@ -70,7 +70,7 @@ func (r *run) take(ctx context.Context, s step) (unit.Report, error) {
 	return report, nil
 }
 
-// order writes the step's order, which goes with the Task. One that a crash has left stays.
+// order writes the step's order, which is deleted with the Task. It keeps an order that was written before a crash.
 func (r *run) order(ctx context.Context, id string, s step) (err error) {
 	order, next := unit.Order{Action: s.action, CA: []byte(r.catalog.Config.Destination.CABundle)}, &runtimev1.Step{ID: id}
 	if s.store != nil {

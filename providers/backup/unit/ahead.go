@@ -52,7 +52,7 @@ func (a *aheadReader) Read(b []byte) (int, error) {
 		}
 		a.current, a.offset = <-a.filled, 0
 		if err := a.failure(); err != nil {
-			a.current.content = nil // Nothing more of a broken file is used.
+			a.current.content = nil // Discard the rest of a broken file.
 		}
 	}
 	n := copy(b, a.current.content[a.offset:])

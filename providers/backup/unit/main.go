@@ -52,7 +52,7 @@ func install(destination string) error {
 		return err
 	}
 	defer func() { _ = self.Close() }()
-	file, err := os.Create(destination) //nolint:gosec // The caller's choice.
+	file, err := os.Create(destination) //nolint:gosec // The caller chooses the path.
 	if err != nil {
 		return err
 	}
@@ -63,7 +63,7 @@ func install(destination string) error {
 func runFile(path string) Report {
 	debug.SetMemoryLimit(memoryLimit)
 	var order Order
-	file, err := os.ReadFile(path) //nolint:gosec // The caller's choice.
+	file, err := os.ReadFile(path) //nolint:gosec // The caller chooses the path.
 	if err == nil {
 		order, err = ParseOrder(file)
 	}

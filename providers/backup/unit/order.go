@@ -42,7 +42,7 @@ type Order struct {
 	Dir string `json:"dir,omitempty"`
 	// CA has the bucket's certificate authorities in PEM, if it has its own.
 	CA []byte `json:"ca,omitempty"`
-	// Key is that of the artifact in the bucket.
+	// Key is the artifact's key in the bucket.
 	Key        string    `json:"key,omitempty"`
 	Recipients []string  `json:"recipients,omitempty"`
 	Upload     *Upload   `json:"upload,omitempty"`

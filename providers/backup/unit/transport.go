@@ -15,7 +15,7 @@ import (
 // maxSilence ends a connection on which nothing moves. A transfer as a whole has no time limit.
 const maxSilence = 2 * time.Minute
 
-// Transport returns one for talking to a bucket. The certificates and the dialer are optional.
+// Transport returns an HTTP transport for a bucket. The certificates and the dialer are optional.
 func Transport(ca []byte, dial func(ctx context.Context, network, address string) (net.Conn, error)) (*http.Transport, error) {
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
 	if len(ca) > 0 {

@@ -147,7 +147,7 @@ func (c *counter) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// retry calls try until it wants no further call, or has failed for longer than patience.
+// retry calls try for as long as it asks for a retry, up to patience.
 func retry(ctx context.Context, patience time.Duration, try func() (again bool, err error)) error {
 	again, err := try()
 	deadline := time.Now().Add(patience)

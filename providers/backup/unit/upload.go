@@ -18,7 +18,7 @@ type uploader struct {
 	Upload
 	put     func(url string, part *io.SectionReader, header http.Header) error
 	buffers [2]buffer
-	part    int // The one that is being filled, from 0.
+	part    int // The index of the part that is being filled.
 	filled  int64
 	sending chan error
 	err     error

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/conformance/guest"
 )
 
-// noise returns a MiB that is no text.
+// noise returns 1 MiB of binary data.
 func noise() string {
 	b := make([]byte, 1<<20)
 	_, _ = rand.Read(b)

@@ -78,7 +78,7 @@ func (e *Engine) Commit(ctx context.Context, id string, names []string) error {
 	if base.Config != nil {
 		config.Env = base.Config.Env
 	}
-	for _, v := range c.Config.Env { // Docker copies each that is not overridden.
+	for _, v := range c.Config.Env { // Docker copies each variable that is not overridden.
 		name, _, _ := strings.Cut(v, "=")
 		if !slices.ContainsFunc(config.Env, func(v string) bool { return strings.HasPrefix(v, name+"=") }) {
 			config.Env = append(config.Env, name+"=")

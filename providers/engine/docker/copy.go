@@ -17,7 +17,7 @@ import (
 // CopyTo has the daemon unpack an archive of one entry, which it does within the container's root.
 func (e *Engine) CopyTo(ctx context.Context, id string, f engine.File, content io.Reader) error {
 	r, w := io.Pipe()
-	defer r.Close() //nolint:errcheck // It ends the writer when the daemon refuses.
+	defer r.Close() //nolint:errcheck // Closing unblocks the writer if the daemon refuses the archive.
 	go func() { w.CloseWithError(archive(w, f, content)) }()
 	_, err := e.api.CopyToContainer(ctx, id, moby.CopyToContainerOptions{DestinationPath: "/", Content: r})
 	return failure(ctx, err, "write "+f.Path)

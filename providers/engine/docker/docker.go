@@ -68,7 +68,7 @@ func (e *Engine) Watch(ctx context.Context, started func(), changed func(engine.
 	if _, err := e.api.Ping(ctx, moby.PingOptions{NegotiateAPIVersion: true}); err != nil {
 		return failure(ctx, err, "reach docker")
 	}
-	// The daemon answers before it subscribes. Since covers that gap with the events that it has kept.
+	// The daemon responds before it subscribes. The option Since replays its stored events, which covers that gap.
 	stream := e.api.Events(ctx, moby.EventsListOptions{Since: "1", Filters: moby.Filters{}.Add("type", "container").
 		Add("label", names.LabelWorkloadUID).Add("event", "start", "die", "stop", "destroy", "update", "pause", "unpause", "health_status")})
 	started()

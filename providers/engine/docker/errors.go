@@ -21,7 +21,7 @@ func (e typedError) Unwrap() []error { return []error{e.cause, e.kind} }
 // failure says what could not be done, and gives docker's error its type. It returns nil for nil.
 func failure(ctx context.Context, err error, what string) error {
 	if request, ok := errors.AsType[*url.Error](err); ok {
-		err = request.Err // Its URL says http, since TLS is the dialer's.
+		err = request.Err // The URL would say http, because the dialer does the TLS.
 	}
 	switch {
 	case err == nil:

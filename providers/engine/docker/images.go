@@ -34,7 +34,7 @@ func (e *Engine) ListImages(ctx context.Context) (all []engine.Image, _ error) {
 func imageOf(id string, tags, digests []string) engine.Image {
 	image := engine.Image{ID: id}
 	for _, tag := range tags {
-		if name, err := imagename.Parse(tag); err == nil { // Not <none>.
+		if name, err := imagename.Parse(tag); err == nil { // This skips the tag <none>.
 			image.Names = append(image.Names, name.String())
 		}
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// bridgePrefix is what the host's firewall knows the interfaces of workloads by. An interface's name has at most 15 bytes.
+// bridgePrefix lets the host's firewall match the interfaces of workloads. An interface's name has at most 15 bytes.
 const bridgePrefix = "stead-"
 
 // networks returns a workload's networks. Before Docker 25 names are not unique, so a repeated request can leave two.

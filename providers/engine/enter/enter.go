@@ -57,7 +57,7 @@ func (s *server) subresource(verb string, serve func(http.ResponseWriter, *http.
 		if err != nil {
 			return err
 		}
-		defer e.Close() //nolint:errcheck // The caller has its answer.
+		defer e.Close() //nolint:errcheck // The response is complete.
 		found, err := e.Inspect(ctx, ref)
 		if err != nil {
 			return fmt.Errorf("cannot find the container of environment %s: %w", name, err)

@@ -40,7 +40,7 @@ func logOptions(query url.Values, now time.Time) (engine.LogOptions, error) {
 		if o.Tail, err = strconv.Atoi(query.Get("tailLines")); err != nil || o.Tail < 0 {
 			return o, kerrors.NewBadRequest("tailLines must be 0 or more")
 		}
-		if o.Tail == 0 { // To an engine that means all.
+		if o.Tail == 0 { // An engine treats a Tail of 0 as all lines.
 			o.Since = now
 		}
 	}

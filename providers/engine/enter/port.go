@@ -107,7 +107,7 @@ func (c container) upload(ctx context.Context, shim string) error {
 	if err != nil {
 		return err
 	}
-	defer f.Close() //nolint:errcheck // Only read.
+	defer f.Close() //nolint:errcheck // It was only read.
 	info, err := f.Stat()
 	if err != nil {
 		return err

@@ -40,7 +40,7 @@ type external struct {
 	ledger *ledger.Ledger
 	images *images
 
-	workloads kit.Standing // that a deletion waits for
+	workloads kit.Standing // the Workloads that block the deletion
 }
 
 func (e *external) Observe(ctx context.Context, g *v1alpha1.EngineGroup) (kit.State, error) {
@@ -59,7 +59,7 @@ func (e *external) Observe(ctx context.Context, g *v1alpha1.EngineGroup) (kit.St
 		problem = cmp.Or(problem, errors.Wrapf(e.images.keep(ctx, g, active[name]), "EngineNode %s", name))
 	}
 	g.Status.AtProvider = v1alpha1.EngineGroupObservation{
-		Nodes: int32(len(members)), Capacity: capacity.Resources(), Usage: e.ledger.Usage(members...), //nolint:gosec // A count of objects.
+		Nodes: int32(len(members)), Capacity: capacity.Resources(), Usage: e.ledger.Usage(members...), //nolint:gosec // A count of objects fits into an int32.
 	}
 	e.RequeueAfter(min(pruneAfter(g), 10*time.Minute))
 	switch {

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// recount is how long changes of nodes and workloads are gathered. Each write of a group's status has all Workloads searched for
+// recount is how long changes of nodes and workloads are batched. Each write of a group's status causes a scan of all Workloads for
 // those that wait for room.
 const recount = time.Second
 

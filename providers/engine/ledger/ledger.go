@@ -63,7 +63,7 @@ func New(changed func(node string)) *Ledger {
 	return &Ledger{entries: map[client.ObjectKey]entry{}, byNode: map[string]map[client.ObjectKey]Amount{}, changed: changed}
 }
 
-// Load reads what all Workloads hold, unless it has done so before.
+// Load reads the reservations of all Workloads, once.
 func (l *Ledger) Load(ctx context.Context, r client.Reader) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -81,7 +81,7 @@ func (l *Ledger) Load(ctx context.Context, r client.Reader) error {
 	return nil
 }
 
-// Set records what a workload holds, whether it fits or not. The empty node forgets the workload.
+// Set records a workload's reservation, even if it does not fit. An empty node name removes the reservation.
 func (l *Ledger) Set(workload client.ObjectKey, node string, amount Amount) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/imagename"
 )
 
-// imageOf makes up the image of a name.
+// imageOf returns a fake image for a name.
 func imageOf(name string) (engine.Image, error) {
 	named, err := imagename.Parse(name)
 	if err != nil {
@@ -37,7 +37,7 @@ func (e *Engine) Image(ctx context.Context, name string) (engine.Image, error) {
 	})
 }
 
-// ListImages returns all of them.
+// ListImages returns the recorded images.
 func (e *Engine) ListImages(ctx context.Context) ([]engine.Image, error) {
 	e.mu.Lock()
 	defer e.mu.Unlock()

@@ -66,7 +66,7 @@ func (e *Engine) Inspect(ctx context.Context, ref engine.Ref) (seen engine.Workl
 	return seen, err
 }
 
-// Start begins to play a workload's process.
+// Start simulates a workload's process.
 func (e *Engine) Start(ctx context.Context, id string) error {
 	return e.with(ctx, id, func(w *workload) error {
 		if w.State != engine.Stopped {
@@ -79,7 +79,7 @@ func (e *Engine) Start(ctx context.Context, id string) error {
 	})
 }
 
-// Stop ends it at once.
+// Stop ends the simulated process at once.
 func (e *Engine) Stop(ctx context.Context, id string, _ time.Duration) error {
 	return e.with(ctx, id, func(w *workload) error {
 		e.end(w, killed)
@@ -92,7 +92,7 @@ func (e *Engine) Suspend(ctx context.Context, id string) error {
 	return e.turn(ctx, id, engine.Running, engine.Suspended)
 }
 
-// Resume changes it back.
+// Resume only changes the state.
 func (e *Engine) Resume(ctx context.Context, id string) error {
 	return e.turn(ctx, id, engine.Suspended, engine.Running)
 }

@@ -75,7 +75,7 @@ func (e *Engine) end(w *workload, code int) {
 	e.enter(w, engine.Stopped)
 }
 
-// Exec plays a command.
+// Exec simulates a command.
 func (e *Engine) Exec(ctx context.Context, id string, c engine.Command, s engine.Streams) (int, error) {
 	var execID string
 	env, p := map[string]string{}, &process{done: make(chan struct{})}

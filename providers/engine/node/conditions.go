@@ -23,7 +23,7 @@ import (
 
 var errGone = errors.New("an operator has declared the machine gone: delete its remaining Workloads, and then the node")
 
-// report sets Reachable and Ready. Workloads go by Reachable, since they still need a node whose Ready says Deleting.
+// report sets Reachable and Ready. Workloads check Reachable, because they still need a node that is being deleted.
 func report(n *v1alpha1.EngineNode, err error) {
 	c := xpv2.Available().WithObservedGeneration(n.Generation)
 	if err != nil {
@@ -55,7 +55,7 @@ func drainProgress(n *v1alpha1.EngineNode) string {
 	}
 }
 
-// explain returns the reason for an error, and what to say before it.
+// explain returns the condition reason for an error, and a prefix for its message.
 func explain(err error, endpoint string) (xpv2.ConditionReason, string) {
 	if problem, ok := errors.AsType[*credential.UnreachedError](err); ok {
 		return problem.Reason, ""

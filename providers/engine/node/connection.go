@@ -39,7 +39,7 @@ func (c *connection) get() (engine.Engine, error) {
 
 // follow watches the node until ctx is done. It calls turned when a watch starts, and when the node fails in a new way.
 func (c *connection) follow(ctx context.Context, turned func(), changed func(engine.Ref)) {
-	defer c.engine.Close() //nolint:errcheck // Nobody is left to tell.
+	defer c.engine.Close() //nolint:errcheck // No caller is left to report the error to.
 	for pause := time.Second; ; pause = min(2*pause, sweep) {
 		var started atomic.Bool
 		err := c.watch(ctx, func() {

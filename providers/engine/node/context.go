@@ -45,7 +45,7 @@ func (e *tenantNode) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ kit
 			return e.remains(ctx, n)
 		}
 	}
-	// A node that is being deleted takes a new credential too: its workloads may not go without it.
+	// A node that is being deleted accepts a new credential too, because removing its workloads may need it.
 	refused := e.renew(ctx, n)
 	if refused != nil {
 		e.RequeueAfter(sweep)
@@ -82,7 +82,8 @@ func (e *tenantNode) Delete(ctx context.Context, n *v1alpha1.EngineNode) error {
 	return e.claims.Deleting(ctx, claimOf(n))
 }
 
-// waitForEnvironments says on the claim what is still on the machine. The deletion is blocked while somebody has to act.
+// waitForEnvironments lists the machine's remaining environments on the claim. The deletion counts as blocked while somebody has to
+// act.
 func (e *tenantNode) waitForEnvironments(ctx context.Context, n *v1alpha1.EngineNode) error {
 	var all, staying kit.Standing
 	for _, name := range e.workloads {

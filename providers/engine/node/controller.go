@@ -78,7 +78,7 @@ type external struct {
 	engines  *Engines
 	uncached client.Reader
 
-	workloads kit.Standing // that a deletion waits for
+	workloads kit.Standing // the Workloads that block the deletion
 }
 
 func (e *external) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ kit.State, err error) {

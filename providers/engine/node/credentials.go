@@ -84,7 +84,7 @@ func (e *tenantNode) renew(ctx context.Context, n *v1alpha1.EngineNode) error {
 // offer reads the claim's credential, and watches it. It has only the keys that the endpoint needs.
 func (e *tenantNode) offer(ctx context.Context, n *v1alpha1.EngineNode) (of credential.Offer, _ error) {
 	c := claimed(n)
-	// Ciphertext needs no right, but the variables of environments do.
+	// Ciphertext needs no RoleBinding, but reading the variables of environments does.
 	if err := e.rights.Give(ctx, readerOf(n), c.Identity, claimOf(n)); err != nil {
 		return of, err
 	}
@@ -122,7 +122,7 @@ func (e *tenantNode) try(ctx context.Context, n *v1alpha1.EngineNode, of credent
 	if err != nil {
 		return err
 	}
-	defer on.Close() //nolint:errcheck // It was only asked.
+	defer on.Close() //nolint:errcheck // The connection was only a probe.
 	ctx, cancel := context.WithTimeout(ctx, tryTimeout)
 	defer cancel()
 	return on.Ping(ctx)

@@ -22,7 +22,8 @@ import (
 const (
 	// recount is how long changes of a node's usage are gathered for one write.
 	recount = time.Second
-	// recountSpacing is added for each other node that waits. A burst spreads over all nodes, and would cost a write for each workload.
+	// recountSpacing is the extra delay for each other node with a pending recount. A burst spreads over all nodes, and would otherwise
+	// cost a write for each workload.
 	recountSpacing = 250 * time.Millisecond
 )
 

@@ -22,7 +22,7 @@ func Reachable(n *v1alpha1.EngineNode) bool {
 	return n.GetCondition(steading.ConditionReachable).Status == corev1.ConditionTrue && n.Spec.ForProvider.Availability != v1alpha1.NodeGone
 }
 
-// Active returns the nodes of a group that take workloads, by name. They are the cache's own, and must not be changed.
+// Active returns the nodes of a group that accept workloads, by name. They are the cache's own objects, and must not be modified.
 func Active(ctx context.Context, r client.Reader, group string) (map[string]*v1alpha1.EngineNode, error) {
 	all, active := &v1alpha1.EngineNodeList{}, map[string]*v1alpha1.EngineNode{}
 	err := r.List(ctx, all, client.InNamespace(names.SystemNamespace), client.UnsafeDisableDeepCopy)

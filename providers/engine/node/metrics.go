@@ -25,7 +25,7 @@ var (
 		"Working set of the running workloads of a docker or process node.", []string{"node"}, nil)
 )
 
-// meters asks the nodes at each scrape. In a status these figures would cost a write each time.
+// meters queries the nodes at each scrape. Keeping these figures in a status would cost a write for each change.
 type meters struct {
 	engines *Engines
 
@@ -33,7 +33,7 @@ type meters struct {
 	nodes map[string]*nodeUse
 }
 
-// nodeUse sums a node's workloads. A series for each workload would be one for each runner's job.
+// nodeUse sums the usage of a node's workloads. Series by workload would grow with each runner's job.
 type nodeUse struct {
 	mu          sync.Mutex
 	cpu, memory float64

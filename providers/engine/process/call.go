@@ -82,7 +82,7 @@ func (e *Engine) open(ctx context.Context, r wire.Request, send upload) (*call, 
 		fail(nil)
 		return nil, err
 	}
-	response, err := conn.shim.RoundTrip(request) //nolint:bodyclose // The call's end does.
+	response, err := conn.shim.RoundTrip(request) //nolint:bodyclose // The body is closed when the call ends.
 	if err != nil {
 		defer fail(nil)
 		return nil, explain(err)
@@ -111,7 +111,7 @@ func requestBody(ctx context.Context, r wire.Request, send upload, fail context.
 	return body
 }
 
-// explained is a reader with better errors.
+// explained is a reader that passes its errors through explain.
 type explained struct {
 	reader  io.Reader
 	explain func(error) error

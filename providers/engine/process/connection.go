@@ -39,7 +39,7 @@ func (a *attempt) broken() bool {
 	}
 }
 
-// connection returns the one in use, or makes another.
+// connection returns the current connection, or opens a new one.
 func (e *Engine) connection(ctx context.Context) (*attempt, error) {
 	a, err := e.currentAttempt(ctx)
 	if err != nil {

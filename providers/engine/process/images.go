@@ -25,7 +25,7 @@ func nameOrID(name string) (string, error) {
 	return named.String(), nil
 }
 
-// Image returns one that the node has unpacked.
+// Image returns an image that the node has unpacked.
 func (e *Engine) Image(ctx context.Context, name string) (engine.Image, error) {
 	image, err := e.findImage(ctx, name)
 	return image.Image, err
@@ -39,7 +39,7 @@ func (e *Engine) findImage(ctx context.Context, name string) (wire.Image, error)
 	return get[wire.Image](ctx, e, wire.Request{Op: wire.FindImage, Name: name})
 }
 
-// ListImages returns all, by ID.
+// ListImages returns the node's images, sorted by ID.
 func (e *Engine) ListImages(ctx context.Context) ([]engine.Image, error) {
 	index, err := get[map[string]engine.Image](ctx, e, wire.Request{Op: wire.ListImages})
 	var all []engine.Image
@@ -49,7 +49,7 @@ func (e *Engine) ListImages(ctx context.Context) ([]engine.Image, error) {
 	return all, err
 }
 
-// RemoveImage removes a name, and the files with the last one.
+// RemoveImage removes a name. The image's files are deleted with its last name.
 func (e *Engine) RemoveImage(ctx context.Context, name string) error {
 	name, err := nameOrID(name)
 	if err != nil {

@@ -49,7 +49,7 @@ func (e *Engine) Suspend(ctx context.Context, id string) error {
 	return e.do(ctx, wire.Request{Op: wire.Suspend, ID: id})
 }
 
-// Resume thaws it.
+// Resume thaws the workload's slice.
 func (e *Engine) Resume(ctx context.Context, id string) error {
 	return e.do(ctx, wire.Request{Op: wire.Resume, ID: id})
 }

@@ -94,7 +94,7 @@ func (e *Engine) Node(ctx context.Context) (engine.Node, error) {
 	return get[engine.Node](ctx, e, wire.Request{Op: wire.Node})
 }
 
-// Ping has the shim answer.
+// Ping checks that the shim responds.
 func (e *Engine) Ping(ctx context.Context) error { return e.do(ctx, wire.Request{Op: wire.Ping}) }
 
 // Watch reports changes, also those made with systemctl.

@@ -99,11 +99,11 @@ func sendLayer(stream *wire.Stream, image v1.Image, d v1.Descriptor) error {
 	if err != nil {
 		return err
 	}
-	defer blob.Close() //nolint:errcheck // Only read.
+	defer blob.Close() //nolint:errcheck // It was only read.
 	archive, err := decompress(blob)
 	if err != nil {
 		return err
 	}
-	defer archive.Close() //nolint:errcheck // Only read.
+	defer archive.Close() //nolint:errcheck // It was only read.
 	return stream.SendFile(archive)
 }

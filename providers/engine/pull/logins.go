@@ -34,7 +34,7 @@ func Logins(ctx context.Context, r client.Reader, namespace string, secrets ...s
 	return all, nil
 }
 
-// parseLogins returns no error, which might quote the Secret.
+// parseLogins returns false instead of an error, because the error might quote the Secret.
 func parseLogins(config []byte) (engine.Logins, bool) {
 	var file struct {
 		Auths map[string]struct {

@@ -30,7 +30,7 @@ type Request struct {
 	Node, Image string
 }
 
-// Pulls are those of one controller.
+// Pulls runs and tracks the image pulls of one controller.
 type Pulls struct {
 	enqueue func(client.ObjectKey)
 	recent  sync.Map // errors by Request

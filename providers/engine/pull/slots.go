@@ -6,10 +6,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// maxPulls run on one node at a time.
+// maxPulls limits the concurrent pulls on one node.
 const maxPulls = 4
 
-// slots limit the pulls of each node. An object that gets none asks again, so that images it no longer names are not queued.
+// slots limits the concurrent pulls of each node. An object that gets no slot asks again later, so no pull is queued for an image
+// that it no longer needs.
 type slots struct {
 	mu      sync.Mutex
 	taken   map[string]int

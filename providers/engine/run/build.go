@@ -27,7 +27,7 @@ func (t targets) builds() kind[*v1alpha1.ImageBuild] {
 }
 
 type build struct {
-	on     target // without a workload for a Dockerfile
+	on     target // has no workload when building from a Dockerfile
 	names  []string
 	logins engine.Logins
 }

@@ -75,7 +75,7 @@ type external[T xpresource.ModernManaged] struct {
 	kind   kind[T]
 	client client.Client
 	ended  *kit.Trigger
-	jobs   *sync.Map // of launched jobs, by UID
+	jobs   *sync.Map // launched jobs, by UID
 
 	next job[T]
 }

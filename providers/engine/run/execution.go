@@ -83,7 +83,7 @@ func (t targets) awaitExit(ctx context.Context, x *v1alpha1.Execution, interrupt
 }
 
 func exited(x *v1alpha1.Execution, code int) error {
-	x.Status.AtProvider.ExitCode = new(int32(code)) //nolint:gosec // An exit code.
+	x.Status.AtProvider.ExitCode = new(int32(code)) //nolint:gosec // An exit code fits into an int32.
 	if code != 0 {
 		return errors.Errorf("the command exited with code %d: see status.atProvider.output", code)
 	}

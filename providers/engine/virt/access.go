@@ -87,7 +87,7 @@ func (*Engine) WaitExec(context.Context, string, string) (int, error) {
 	return 0, fmt.Errorf("the result of an interrupted command: %w", engine.ErrNotFound)
 }
 
-// CopyTo writes a file. yavirtd sets neither owner nor mode, so only what it gives by itself is accepted.
+// CopyTo writes a file. It accepts only yavirtd's default owner and mode, because yavirtd cannot set them.
 func (e *Engine) CopyTo(ctx context.Context, id string, f engine.File, content io.Reader) error {
 	if err := checkFile(f); err != nil {
 		return err

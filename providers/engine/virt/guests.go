@@ -64,7 +64,7 @@ func (e *Engine) guestsOf(ctx context.Context, ref engine.Ref) ([]*yavirt.Guest,
 	return append(used, unused...), err
 }
 
-// guests reads those whose owner is wanted or not known yet. yavirtd cannot filter.
+// guests returns the guests whose owner is wanted. yavirtd cannot filter, so it also reads each guest whose owner is not cached.
 func (e *Engine) guests(ctx context.Context, wanted func(engine.Ref) bool) ([]*yavirt.Guest, error) {
 	list, err := e.api.GetGuestIDList(ctx, &yavirt.Nothing{})
 	if err != nil {
@@ -96,7 +96,7 @@ func (e *Engine) guest(ctx context.Context, id string) (*yavirt.Guest, error) {
 	return g, nil
 }
 
-// ownerOf goes by labels, since yavirtd chooses IDs itself and has no names.
+// ownerOf reads a guest's owner from its labels, since yavirtd chooses IDs itself and has no names.
 func ownerOf(g *yavirt.Guest) engine.Ref {
 	labels := g.GetLabels()
 	return engine.Ref{Namespace: labels[names.LabelWorkloadNamespace], Name: labels[names.LabelWorkload], UID: labels[names.LabelWorkloadUID]}
@@ -109,7 +109,7 @@ func (e *Engine) owner(id string) (engine.Ref, bool) {
 	return ref, known
 }
 
-// forgetAllBut waits until many guests are gone, since the event of a removal still needs the owner.
+// forgetAllBut drops the cached owners of other guests, but only once there are many: a removal's event still needs the owner.
 func (e *Engine) forgetAllBut(ids []string) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -126,7 +126,7 @@ func (e *Engine) Watch(ctx context.Context, started func(), changed func(engine.
 	if err != nil {
 		return e.failed(ctx, "watch the guests", err)
 	}
-	// yavirtd does not confirm a watch. A later answer on the same connection comes closest.
+	// yavirtd does not confirm a watch. A ping on the same connection is the best evidence that it has started.
 	if err := e.Ping(ctx); err != nil {
 		return err
 	}
@@ -137,7 +137,7 @@ func (e *Engine) Watch(ctx context.Context, started func(), changed func(engine.
 		}
 		ref, known := e.owner(event.GetId())
 		if !known {
-			g, _ := e.guest(ctx, event.GetId()) // One that cannot be read has no owner.
+			g, _ := e.guest(ctx, event.GetId()) // An unreadable guest has no owner.
 			ref = ownerOf(g)
 		}
 		if ref.UID != "" {

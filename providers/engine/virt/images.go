@@ -26,7 +26,7 @@ func fullName(name string) (string, error) {
 	}
 }
 
-// Image returns one that the host has.
+// Image returns an image that the host has.
 func (e *Engine) Image(ctx context.Context, name string) (engine.Image, error) {
 	name, err := fullName(name)
 	if err != nil {
@@ -39,7 +39,7 @@ func (e *Engine) Image(ctx context.Context, name string) (engine.Image, error) {
 	return engine.Image{}, cmp.Or(err, fmt.Errorf("image %s: %w", name, engine.ErrNotFound))
 }
 
-// ListImages returns all.
+// ListImages returns the host's images.
 func (e *Engine) ListImages(ctx context.Context) ([]engine.Image, error) {
 	list, err := e.api.ListImage(ctx, &yavirt.Nothing{})
 	var all []engine.Image

@@ -11,7 +11,7 @@ import (
 var (
 	// yavirtd has calls to join and leave networks, but they do nothing.
 	errNetworks = lacks("further networks")
-	// yavirtd uses an image hub of its own, and answers no digest from there.
+	// yavirtd uses its own image hub, and reports no digests from it.
 	errRegistry = lacks("images in registries")
 )
 

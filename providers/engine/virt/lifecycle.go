@@ -107,7 +107,7 @@ func (e *Engine) Suspend(ctx context.Context, id string) error {
 	return e.control(ctx, id, "suspend", false)
 }
 
-// Resume continues it.
+// Resume unpauses a guest.
 func (e *Engine) Resume(ctx context.Context, id string) error {
 	return e.control(ctx, id, "resume", false)
 }

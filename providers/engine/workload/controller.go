@@ -53,8 +53,8 @@ type external struct {
 	now      func() time.Time
 
 	node   v1alpha1.EngineNode
-	config v1alpha1.ProviderConfigSpec // the node's
-	engine engine.Engine               // nil while the node is away
+	config v1alpha1.ProviderConfigSpec // the node's provider config
+	engine engine.Engine               // nil while the node is unreachable
 	want   wanted
 	have   engine.Workload
 }

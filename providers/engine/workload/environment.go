@@ -46,14 +46,14 @@ func (e ofEnvironment) Observe(ctx context.Context, w *v1alpha1.Workload) (kit.S
 	state, err := e.external.Observe(ctx, w)
 	// The node's clock may be ahead.
 	if ran := e.now().Sub(e.have.StartedAt); before.Status != corev1.ConditionTrue && kit.IsReady(w) && e.have.State == engine.Running && ran.Abs() < minReady {
-		w.SetConditions(before) // This keeps its time if it said the same.
+		w.SetConditions(before) // This keeps the transition time if the condition is unchanged.
 		kit.MarkNotReady(w, v1alpha1.ReasonUpdating, "the container is starting")
 		e.RequeueAfter(minReady - ran)
 	}
 	return state, err
 }
 
-// observeLeaving gives up a container that could not be removed, once an operator says so.
+// observeLeaving stops waiting for a container that cannot be removed, once an operator has abandoned it.
 func (e ofEnvironment) observeLeaving(ctx context.Context, w *v1alpha1.Workload) (kit.State, error) {
 	if w.GetCondition(steading.ConditionDeletionBlocked).Status == corev1.ConditionTrue {
 		abandoned, err := e.claims.Abandoned(ctx, claimOf(w), w.Spec.ForProvider.Environment.Identity.UID)

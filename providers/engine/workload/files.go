@@ -28,7 +28,7 @@ func (e *external) furnish(ctx context.Context, w *v1alpha1.Workload) error {
 	for _, v := range p.Volumes {
 		if uid == 0 {
 			break
-		} // Root writes anywhere, and the image may have given the folder to a user that it changes to.
+		} // Root can write anywhere, and the image may have given the folder to a user that its entrypoint switches to.
 		if err := e.engine.CopyTo(ctx, e.have.ID, engine.File{Path: v.Path, UID: uid, GID: gid, Mode: fs.ModeDir | 0o755}, nil); err != nil {
 			return err
 		}

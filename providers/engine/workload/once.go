@@ -35,7 +35,7 @@ func (e *external) observeOnce(ctx context.Context, w *v1alpha1.Workload, record
 }
 
 func (e *external) exited(w *v1alpha1.Workload, code int, message string) {
-	w.Status.AtProvider.State, w.Status.AtProvider.ExitCode = v1alpha1.WorkloadExited, new(int32(code)) //nolint:gosec // An exit code.
+	w.Status.AtProvider.State, w.Status.AtProvider.ExitCode = v1alpha1.WorkloadExited, new(int32(code)) //nolint:gosec // An exit code fits into an int32.
 	e.hold(w, ledger.Amount{})
 	kit.MarkNotReady(w, v1alpha1.ReasonExited, kit.CleanMessage(message))
 }

@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// quickSteps are more than a change takes on a node that does what it confirms.
+	// quickSteps exceeds the number of steps that any change takes on a working node.
 	quickSteps = 16
 	atOnce     = time.Millisecond
 )
@@ -25,7 +25,8 @@ type generation struct {
 
 func newPace() pace { return pace{cache.NewExpiring()} }
 
-// next counts a step, and returns the time until the next: after the quick ones a second, doubling to about a minute.
+// next counts a step, and returns the delay before the next one. After quickSteps the delay starts at a second, and doubles up to
+// about a minute.
 func (p pace) next(w *v1alpha1.Workload) time.Duration {
 	key := generation{w.UID, w.Generation}
 	last, _ := p.counts.Get(key)

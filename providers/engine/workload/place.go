@@ -90,7 +90,7 @@ func (e *external) groupOf(ctx context.Context, w *v1alpha1.Workload) (*v1alpha1
 	return g, errors.Wrap(err, "cannot read the EngineGroup")
 }
 
-// grant holds what the spec asks for, or what the container still has if that is more. Without room, the limits stay as granted.
+// grant reserves the spec's resources, or the container's current ones if they are larger. Without room, the limits stay as granted.
 func (e *external) grant(ctx context.Context, w *v1alpha1.Workload) error {
 	p, seen := w.Spec.ForProvider, w.Status.AtProvider
 	held, need := ledger.AmountOf(seen.Granted), ledger.AmountOf(&p.Resources).Max(ledger.AmountOf(seen.Resources))
@@ -141,7 +141,7 @@ func (e *external) move(ctx context.Context, w *v1alpha1.Workload) error {
 	return err
 }
 
-// leaveGone does what can be done without the workload's machine.
+// leaveGone handles a workload whose machine is gone: it moves the workload if possible, and ends a single run as lost.
 func (e *external) leaveGone(ctx context.Context, w *v1alpha1.Workload) error {
 	switch {
 	case e.movable(w):

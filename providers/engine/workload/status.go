@@ -27,7 +27,7 @@ func report(w *v1alpha1.Workload, want wanted, have engine.Workload, now time.Ti
 	synced := w.GetCondition(xpv2.TypeSynced)
 	switch {
 	case next == resize && kit.IsReady(w):
-		// It stays ready, for the generation before.
+		// The workload stays ready, at its previous generation.
 	case next == start && synced.Reason == xpv2.ReasonReconcileError:
 		kit.MarkNotReady(w, v1alpha1.ReasonFailed, synced.Message)
 	case next != nothing && synced.Reason == xpv2.ReasonReconcileError: // Runners and environments show only Ready.

@@ -84,7 +84,7 @@ func specOf(p v1alpha1.WorkloadParameters, want wanted) engine.Spec {
 
 func seconds(n int32) time.Duration { return time.Duration(n) * time.Second }
 
-// start furnishes a container that never ran, so that an interrupted copy is repeated.
+// start starts a container. If it never ran, its files are written first, so that an interrupted copy is repeated.
 func (e *external) start(ctx context.Context, w *v1alpha1.Workload) error {
 	fresh := e.have.StartedAt.IsZero()
 	if fresh {

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// wanted is what a container is compared with.
+// wanted is a container's desired state.
 type wanted struct {
 	// settings identifies all that cannot change in place.
 	settings string
@@ -59,7 +59,7 @@ func digest(text []byte) string {
 	return hex.EncodeToString(sum[:16])
 }
 
-// revision begins with the settings, and goes on with the sources once they are read.
+// revision returns the settings' digest, followed by the sources' digest once they are read.
 func (w wanted) revision() string {
 	if w.sources == nil {
 		return w.settings
@@ -67,7 +67,7 @@ func (w wanted) revision() string {
 	return w.settings + digest(fmt.Appendf(nil, "%q %q", w.sources.env, w.sources.files))
 }
 
-// A step is what has to be done to a container, in the words of a message.
+// A step is an action on a container, worded for use in a message.
 type step string
 
 const (

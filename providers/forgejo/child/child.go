@@ -28,9 +28,9 @@ var (
 type Registration struct {
 	// ID on the server.
 	ID int64
-	// UUID that the runner names itself by.
+	// UUID identifies the runner.
 	UUID string
-	// Token that proves it.
+	// Token authenticates the runner.
 	Token string
 }
 

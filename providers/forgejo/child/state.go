@@ -23,7 +23,7 @@ const (
 	Missing Phase = "Missing"
 	// Starting has a child whose runner does not run yet.
 	Starting Phase = "Starting"
-	// Running has a runner that runs.
+	// Running means that the runner's process runs.
 	Running Phase = "Running"
 	// Ended means that the runner has exited or will never start. Other containers of its pod may still run.
 	Ended Phase = "Ended"

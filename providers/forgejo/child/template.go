@@ -51,7 +51,7 @@ func checkTemplate(field string, raw []byte) error {
 	}
 	var template any
 	if err := json.UnmarshalCaseSensitivePreserveInts(raw, &template); err != nil {
-		return nil //nolint:nilerr // Told by the reader.
+		return nil //nolint:nilerr // The typed decoder reports invalid JSON.
 	}
 	if err := amounts.Check(template); err != nil {
 		return refused(field, "%s", err)

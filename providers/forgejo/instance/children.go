@@ -50,7 +50,7 @@ func (c children) state(ctx context.Context, mg *v1alpha1.RunnerInstance) (child
 		return child.State{}, errors.Wrapf(err, "cannot read what the runner runs in, %s", child.Key(mg))
 	}
 	if made := mg.Status.AtProvider.Child; made != nil && s.Phase != child.Missing && s.UID != made.UID {
-		// Somebody made another of the same name.
+		// Somebody recreated the child under the same name.
 		return child.Gone(), nil
 	}
 	return s, nil
@@ -77,11 +77,11 @@ func (c children) readJob(ctx context.Context, mg *v1alpha1.RunnerInstance) (*ba
 	}
 	switch {
 	case absent(err):
-		return nil, nil //nolint:nilnil // Nil is what there is.
+		return nil, nil //nolint:nilnil // Nil means not found.
 	case err != nil:
 		return nil, err
 	case !child.Ours(mg, j):
-		return nil, nil //nolint:nilnil // Somebody else's is none.
+		return nil, nil //nolint:nilnil // A Job with another owner counts as not found.
 	}
 	return j, nil
 }
@@ -205,11 +205,11 @@ func (c children) credentials(ctx context.Context, mg *v1alpha1.RunnerInstance) 
 	err := c.uncached.Get(ctx, child.CredentialsKey(mg), s)
 	switch {
 	case absent(err):
-		return nil, nil //nolint:nilnil // Nil is what there is.
+		return nil, nil //nolint:nilnil // Nil means not found.
 	case err != nil:
 		return nil, errors.Wrapf(err, "cannot read the runner's credential %s", child.CredentialsKey(mg))
 	case !child.Ours(mg, s):
-		return nil, nil //nolint:nilnil // Somebody else's are none.
+		return nil, nil //nolint:nilnil // A Secret with another owner counts as not found.
 	}
 	return s, nil
 }

@@ -30,7 +30,6 @@ type Options struct {
 	LetGoAfter time.Duration
 }
 
-// letGoAfter is the default of [Options.LetGoAfter].
 const letGoAfter = 2 * time.Minute
 
 // Outside returns the built-in kinds that runners run in.

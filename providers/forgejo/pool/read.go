@@ -112,7 +112,7 @@ func (p *reconciliation) readConfig(ctx context.Context) (*forgejov1.RunnerConfi
 	}
 	c := configOf(p.pool.Spec.ForProvider.Settings, operators.RunnerImage)
 	if c.Pod != nil && c.Pod.RunnerImage == "" || c.Engine != nil && c.Engine.RunnerImage == "" {
-		return nil, nil //nolint:nilnil // That no image is known is told by the gate.
+		return nil, nil //nolint:nilnil // The gate reports the missing image.
 	}
 	return &c, nil
 }
@@ -241,5 +241,5 @@ func (b *bounded) Go(f func()) {
 	})
 }
 
-// Wait for all.
+// Wait blocks until all functions have returned.
 func (b *bounded) Wait() { b.wait.Wait() }

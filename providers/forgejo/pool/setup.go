@@ -23,7 +23,6 @@ import (
 	"github.com/steading-dev/steading/providers/internal/referred"
 )
 
-// name of the controller.
 const name = "pool"
 
 // Options of the controller.

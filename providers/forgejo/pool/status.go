@@ -44,8 +44,8 @@ func (p *reconciliation) writeStatus(ctx context.Context, failed error) (wait ti
 	return 0, nil
 }
 
-// pressing reports whether a change must be written at once. Others wait for the conditions, and the verdict count and namespaces
-// must not be lost.
+// pressing reports whether a change must be written at once. That holds for conditions, which other controllers wait for, and for
+// the verdict count and namespaces, which must not be lost.
 func pressing(last, want *forgejov1.RunnerStatus) bool {
 	return last == nil || last.Counted != want.Counted || !slices.Equal(last.Namespaces, want.Namespaces) || !last.Equal(&want.ConditionedStatus)
 }

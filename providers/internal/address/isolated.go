@@ -58,7 +58,7 @@ func peersOf(d steading.Destination) []networkingv1.NetworkPolicyPeer {
 	}
 	network, err := netip.ParsePrefix(d.CIDR)
 	if err != nil || network.Addr().Is4In6() {
-		return nil // The schema refuses both.
+		return nil // The schema rejects invalid and IPv4-mapped CIDRs.
 	}
 	return blocks(without(network.Masked(), metadataNetworks()))
 }

@@ -88,7 +88,7 @@ func (s Source) externalSecret(ctx context.Context, c Context, m *meta.RESTMappi
 	key := client.ObjectKey{Namespace: c.Claim.Namespace, Name: names.ExternalCredential(c.Claim.Name)}
 	err := s.Reader.Get(ctx, key, u)
 	if kerrors.IsNotFound(err) {
-		return nil, nil //nolint:nilnil // Nil is what there is.
+		return nil, nil //nolint:nilnil // Nil means not found.
 	}
 	return u, errors.Wrapf(err, "cannot read ExternalSecret %s", key)
 }

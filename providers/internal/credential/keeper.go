@@ -45,7 +45,7 @@ func (k Keeper) Read(ctx context.Context, c Context) (*corev1.Secret, error) {
 	}
 	err := k.Claims.Ours(ctx, s, c.Identity, kit.ContextClaim(c.Claim))
 	if c.Owner.GetDeletionTimestamp() != nil && errors.As(err, new(*kit.NotOursError)) {
-		return nil, nil //nolint:nilnil // Nothing is kept for this one.
+		return nil, nil //nolint:nilnil // The Secret belongs to another Context, so it counts as not found.
 	}
 	if err != nil {
 		return nil, err

@@ -54,7 +54,7 @@ func (g gate[T]) Reconcile(ctx context.Context, req reconcile.Request) (reconcil
 	case v.Holds():
 		return reconcile.Result{RequeueAfter: crds.Recheck}, nil
 	case wrote:
-		return reconcile.Result{RequeueAfter: firstRetry}, nil // The cache has the write by then.
+		return reconcile.Result{RequeueAfter: firstRetry}, nil // The cache will show the write by then.
 	default:
 		return g.Reconciler.Reconcile(ctx, req)
 	}

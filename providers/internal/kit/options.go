@@ -64,5 +64,5 @@ func (p Poll) After(ready bool) time.Duration {
 	if !ready {
 		return p.NotReady
 	}
-	return p.Ready + time.Duration((rand.Float64()-0.5)*0.2*float64(p.Ready)) //nolint:gosec // Jitter is no secret.
+	return p.Ready + time.Duration((rand.Float64()-0.5)*0.2*float64(p.Ready)) //nolint:gosec // Jitter needs no secure randomness.
 }

@@ -24,7 +24,7 @@ import (
 // trustAge is how long the API server's settings are cached.
 const trustAge = time.Minute
 
-// A guard admits requests that the API server has proxied, of users whom RBAC allows them.
+// A guard admits a request only if the API server proxied it and RBAC allows it for the user.
 type guard struct {
 	client client.Client
 	reader client.Reader // uncached

@@ -20,9 +20,9 @@ import (
 )
 
 const (
-	// maxStreams is for one tenant on one replica.
+	// maxStreams limits one tenant's concurrent streams on one replica.
 	maxStreams = 64
-	// maxDuration bounds how long somebody who has lost the right keeps a stream.
+	// maxDuration limits how long a stream outlives its user's permission.
 	maxDuration = 12 * time.Hour
 )
 
@@ -89,7 +89,7 @@ func (h *handler) count(tenant string, change int) int {
 	return h.streams[tenant]
 }
 
-// statusOf blames what lies behind the relay, unless the error has a status of its own.
+// statusOf converts an error to a Status. An error without a status of its own becomes 502 Bad Gateway.
 func statusOf(err error) metav1.Status {
 	status := metav1.Status{Status: metav1.StatusSuccess}
 	if known, ok := errors.AsType[*kerrors.StatusError](err); ok {

@@ -21,7 +21,7 @@ import (
 )
 
 const (
-	// RequestLife is how long an AccessRequest counts.
+	// RequestLife is how long an AccessRequest is valid.
 	RequestLife = 5 * time.Minute
 	// recheck is the time between two checks of the APIService while it is needed.
 	recheck = 5 * time.Second
@@ -59,7 +59,7 @@ func apiService(group string, at service, f Flags) *unstructured.Unstructured {
 		},
 	}}
 	u.SetName(names.RelayAPIService(group))
-	if f.RevisionName != "" && f.RevisionUID != "" { // It then goes with the package, even if the provider is killed.
+	if f.RevisionName != "" && f.RevisionUID != "" { // The APIService is then deleted with the package, even if the provider is killed.
 		u.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "pkg.crossplane.io/v1", Kind: "ProviderRevision", Name: f.RevisionName, UID: types.UID(f.RevisionUID)}})
 	}
 	return u
@@ -96,7 +96,7 @@ func (r *registration) watch(ctx context.Context, mgr manager.Manager) <-chan st
 		default:
 		}
 	}}
-	_ = wait.PollUntilContextCancel(ctx, recheck, true, func(ctx context.Context) (bool, error) { // It fails only with ctx.
+	_ = wait.PollUntilContextCancel(ctx, recheck, true, func(ctx context.Context) (bool, error) { // It fails only when ctx is done.
 		informer, err := mgr.GetCache().GetInformer(ctx, &v1alpha1.AccessRequest{})
 		if err == nil {
 			_, err = informer.AddEventHandler(notify)

@@ -50,7 +50,7 @@ func Exited(code int) error {
 func Stream(w http.ResponseWriter, r *http.Request, run func(context.Context, Streams) error) {
 	conn, err := websocket.Accept(w, r, &websocket.AcceptOptions{Subprotocols: []string{remotecommand.StreamProtocolV5Name}})
 	if err != nil {
-		return // Accept has answered.
+		return // Accept has written the response.
 	}
 	conn.SetReadLimit(-1)
 	ctx, cancel := context.WithCancel(r.Context())

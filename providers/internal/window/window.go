@@ -4,7 +4,7 @@ package window
 import (
 	"fmt"
 	"time"
-	// Time zones, where the image has none.
+	// The provider's image has no time zones.
 	_ "time/tzdata"
 
 	"github.com/robfig/cron/v3"

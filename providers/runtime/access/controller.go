@@ -45,7 +45,7 @@ type reconciler struct {
 	busy sync.Map
 }
 
-// Reconcile answers a request once, and later deletes it. Somebody waits for the answer, so a failure is an answer too.
+// Reconcile answers a request once, and later deletes it. A failure is reported in the answer, because a user is waiting.
 func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	q := &v1alpha1.AccessRequest{}
 	if err := r.client.Get(ctx, req.NamespacedName, q); err != nil || q.DeletionTimestamp != nil {

@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	// tokenSeconds is the least that Kubernetes issues.
+	// tokenSeconds is the shortest token lifetime that Kubernetes allows.
 	tokenSeconds int64 = 600
 	// maxToken bounds the bytes that a tenant's cluster can put into a status.
 	maxToken = 16 << 10
@@ -59,8 +59,8 @@ func (r *reconciler) issue(ctx context.Context, id v1alpha1.Identity, on, recipi
 	return issued, err
 }
 
-// visitorToken also makes the account, so that an environment that nobody enters costs nothing. It goes with the namespace, and
-// its tokens with it.
+// visitorToken creates the ServiceAccount on demand, so that an environment that nobody enters costs nothing. Deleting the namespace
+// deletes the account and revokes its tokens.
 func visitorToken(ctx context.Context, t *target.Target, id v1alpha1.Identity) (*authenticationv1.TokenRequestStatus, error) {
 	namespace := &corev1.Namespace{}
 	if err := t.Client.Get(ctx, client.ObjectKey{Name: names.EnvironmentNamespace(id.Tenant, id.Environment)}, namespace); err != nil {

@@ -11,8 +11,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/cluster"
 )
 
-// tunnel relays TCP to the API server of a Context. The caller speaks TLS with that server and shows a token of its own, so the
-// provider lends only its place in the network.
+// tunnel relays TCP to the API server of a Context. The caller speaks TLS with that server and uses its own token, so the provider
+// supplies only the network path.
 func tunnel(endpoints cluster.Endpoints) relay.API {
 	serve := func(w http.ResponseWriter, r *http.Request, tenant, name string) error {
 		at, err := endpoints.Of(r.Context(), tenant, name)
@@ -25,7 +25,7 @@ func tunnel(endpoints cluster.Endpoints) relay.API {
 	return relay.API{Group: names.ClusterRelay, Resource: "contexts", Subresources: map[string]relay.Subresource{"portforward": {Verb: "create", Serve: serve}}}
 }
 
-// carry copies both ways until either side ends. TLS tells the caller whether that was too early.
+// carry copies in both directions until either side ends. The caller's TLS detects a truncated stream.
 func carry(ctx context.Context, at cluster.Endpoint, s relay.Streams) error {
 	conn, err := at.Dial(ctx)
 	if err != nil {

@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
-// Setup adds the controller of Boundaries. Targets are added to the manager by the caller.
+// Setup adds the controller of Boundaries. The caller adds clusterSet to the manager.
 func Setup(mgr ctrl.Manager, o kit.Options, targets *target.Targets) error {
 	c := &connector{
 		o:       o,

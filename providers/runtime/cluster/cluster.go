@@ -84,7 +84,7 @@ func (e *external) use(ctx context.Context, mg *v1alpha1.Cluster) error {
 		e.seen.problem = e.kept.replaced()
 	}
 	e.describe(mg)
-	if err := e.offerTarget(mg); err != nil { //nolint:contextcheck // Targets outlive a reconcile.
+	if err := e.offerTarget(mg); err != nil { //nolint:contextcheck // A cluster's watches outlive the reconcile.
 		return err
 	}
 	e.explain(mg)

@@ -138,4 +138,4 @@ func (e Endpoint) client() (*http.Client, error) {
 	return &http.Client{Transport: target.RefuseRedirects(t)}, nil
 }
 
-func noProxy(*http.Request) (*url.URL, error) { return nil, nil } //nolint:nilnil // No proxy is what nil says.
+func noProxy(*http.Request) (*url.URL, error) { return nil, nil } //nolint:nilnil // A nil URL means no proxy.

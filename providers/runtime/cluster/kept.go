@@ -16,7 +16,7 @@ import (
 )
 
 // secretType is the type of stored credentials. The provider may write no other Secrets in steading-system.
-const secretType corev1.SecretType = "steading.dev/context-credential" //nolint:gosec // The type of a Secret, not one.
+const secretType corev1.SecretType = "steading.dev/context-credential" //nolint:gosec // This names a Secret type, and is not a credential.
 
 // The stored Secret has these keys in addition to the credential's.
 const (

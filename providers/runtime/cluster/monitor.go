@@ -36,10 +36,10 @@ func (s state) same(o state) bool {
 type pace struct {
 	// first and most bound the backoff for an unreachable endpoint, which only the monitor retries.
 	first, most time.Duration
-	// blind applies if the credential may watch nothing.
+	// blind is the probe interval if the credential lacks permission to watch.
 	blind time.Duration
-	// proof applies during a watch. The API server authenticates a watch only at its start, and serves it for up to an hour after the
-	// credential is revoked.
+	// proof is the probe interval during a watch. The API server authenticates a watch only at its start, and serves it for up to an
+	// hour after the credential is revoked.
 	proof time.Duration
 }
 
@@ -232,5 +232,5 @@ func pause(ctx context.Context, d time.Duration) {
 
 // jittered varies d by up to 10%.
 func jittered(d time.Duration) time.Duration {
-	return d + time.Duration((rand.Float64()-0.5)*0.2*float64(d)) //nolint:gosec // Jitter is no secret.
+	return d + time.Duration((rand.Float64()-0.5)*0.2*float64(d)) //nolint:gosec // Jitter needs no secure randomness.
 }

@@ -16,7 +16,7 @@ import (
 
 // A place is an environment's namespace, with clients for its cluster.
 type place struct {
-	// namespace, is nil if it does not exist.
+	// namespace is nil if it does not exist.
 	namespace *corev1.Namespace
 	// provider reads the cluster, and annotates the namespace.
 	provider client.Client

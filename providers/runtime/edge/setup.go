@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
-// Setup adds the controllers of Edges and of their remainders. Targets are added to the manager by the caller.
+// Setup adds the controllers of Edges and of their remainders. The caller adds clusterSet to the manager.
 func Setup(mgr manager.Manager, o kit.Options, targets *target.Targets) error {
 	if err := mgr.GetFieldIndexer().IndexField(context.Background(), &v1alpha1.Edge{}, hostIndex, indexed); err != nil {
 		return errors.Wrap(err, "cannot index edges by their hosts")

@@ -154,7 +154,7 @@ func (e *external) waitFor(ctx context.Context, h *v1alpha1.Home, standing kit.S
 		fmt.Sprintf("; the deletion policy is Retain, so delete what the tenant has: kubectl delete environments,contexts,runnerpools --all -n %s", h.Spec.ForProvider.Namespace))
 }
 
-// deleteNamespace, deletes the namespace and reports any blockers.
+// deleteNamespace deletes the namespace and reports any blockers.
 func (e *external) deleteNamespace(ctx context.Context, h *v1alpha1.Home) error {
 	if e.ns.DeletionTimestamp == nil {
 		if err := keep.Delete(ctx, e.client, e.ns); err != nil {

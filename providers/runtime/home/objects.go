@@ -113,7 +113,7 @@ func quotaOf(h *v1alpha1.Home) *corev1.ResourceQuota {
 		quotaOfContexts:     20,
 		quotaOfRunnerPools:  50,
 		quotaOfRequests:     200,
-		// Each environment may have some of its own.
+		// Each environment may need its own Secret and ConfigMap.
 		quotaOfSecrets:    256 + int64(limit),
 		quotaOfConfigMaps: 256 + int64(limit),
 	} {
@@ -139,7 +139,7 @@ func counts(q *corev1.ResourceQuota) bool {
 	return true
 }
 
-// isolation: returns a deny-all policy, as a precaution: no pod should run in a tenant's namespace.
+// isolation returns a deny-all policy, as a precaution: no pod should run in a tenant's namespace.
 func isolation(m metav1.ObjectMeta) client.Object {
 	return &networkingv1.NetworkPolicy{
 		TypeMeta:   typeMeta(networkingv1.SchemeGroupVersion.String(), "NetworkPolicy"),

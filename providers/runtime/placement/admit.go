@@ -111,7 +111,7 @@ func (t *tally) remedy(a Applicant, name string, least resource.Quantity) string
 // raise says how to ask for more of a resource.
 func (t *tally) raise(a Applicant, name string) string {
 	if a.Request.Size != nil {
-		// Docker's 512m is half a byte here, and a bare 4 is four bytes.
+		// Units are easy to get wrong: Docker's 512m is half a byte in Kubernetes, and a bare 4 is four bytes.
 		if q := amountOf(*a.Request.Size, name); name != "cpu" && q.Sign() > 0 && q.Value() < 1<<20 {
 			return "write spec.size." + name + " in Mi or Gi: a bare number is bytes, and m is thousandths of a byte"
 		}

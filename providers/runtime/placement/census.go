@@ -121,7 +121,7 @@ func phaseOf(p *v1alpha1.Placement, r *v1alpha1.Release, w *enginev1.Workload, b
 		return steading.EnvironmentPending
 	case r == nil && record(request):
 		return steading.EnvironmentRegistered
-	case grant.Context == "": // A record that now asks to run, and was refused.
+	case grant.Context == "": // The environment was only recorded, and its request to run was refused.
 		return steading.EnvironmentPending
 	case r == nil:
 		return steading.EnvironmentProvisioning

@@ -11,8 +11,8 @@ import (
 // defaultMemories are the limits that containers without one may get, largest first. 2Gi hold a Java heap of 1G.
 var defaultMemories = []int64{2 << 30, 1 << 30, 512 << 20}
 
-// defaultMemory shares half of the environment's free memory among the components whose containers set no limit. Another limit
-// restarts them, so a component keeps what it has while that fits, and gets more only when it changes anyway.
+// defaultMemory shares half of the environment's free memory among the components whose containers set no limit. Changing a limit
+// restarts them, so a component keeps its limit while that fits, and gets more only when it changes anyway.
 func (t *tally) defaultMemory(a Applicant, v *verdict) *v1alpha1.Refusal {
 	free := t.freeMemory(a, v.grant)
 	var changed []Candidate
@@ -55,7 +55,7 @@ func (t *tally) freeMemory(a Applicant, g v1alpha1.Grant) int64 {
 	return left.Memory.Value() - runtime.Memory.Value()
 }
 
-// raise grants the largest default up to most that costs no more than room, and returns its cost. It lowers none.
+// raise grants the largest default limit, up to most, whose cost fits into room, and returns that cost. It never lowers a limit.
 func (c *Candidate) raise(g *v1alpha1.Grant, most, room int64) int64 {
 	granted := g.Component(c.Request.Name)
 	i := slices.IndexFunc(defaultMemories, func(limit int64) bool { return limit <= most && c.extra(*g, limit) <= room })

@@ -19,7 +19,6 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
-// name of the controller.
 const name = "placement"
 
 // Setup adds the controller of Placements to the manager. Charts are resolved with ask.

@@ -38,7 +38,7 @@ type boundedSecrets struct {
 func (b boundedSecrets) Get(ctx context.Context, name string, o metav1.GetOptions) (*corev1.Secret, error) {
 	s, err := b.SecretInterface.Get(ctx, name, o)
 	if err != nil {
-		return nil, err //nolint:wrapcheck // Helm asks what kind of error it is.
+		return nil, err //nolint:wrapcheck // Helm inspects the error's type.
 	}
 	return s, checkRecord(s)
 }
@@ -48,7 +48,7 @@ func (b boundedSecrets) List(ctx context.Context, o metav1.ListOptions) (*corev1
 	o.Limit = maxRecords
 	l, err := b.SecretInterface.List(ctx, o)
 	if err != nil {
-		return nil, err //nolint:wrapcheck // Helm asks what kind of error it is.
+		return nil, err //nolint:wrapcheck // Helm inspects the error's type.
 	}
 	if l.Continue != "" {
 		return nil, errors.Errorf("more than %d Secrets match %s, and Helm keeps %d records of a release: something in the namespace makes others; delete those", maxRecords, o.LabelSelector, historyMax)
@@ -65,7 +65,7 @@ func (b boundedSecrets) List(ctx context.Context, o metav1.ListOptions) (*corev1
 func checkRecord(s *corev1.Secret) error {
 	packed, err := base64.StdEncoding.DecodeString(string(s.Data["release"]))
 	if err != nil {
-		return nil //nolint:nilerr // Helm says what is wrong with it.
+		return nil //nolint:nilerr // Helm reports the malformed record.
 	}
 	r, err := gzip.NewReader(bytes.NewReader(packed))
 	if err != nil {

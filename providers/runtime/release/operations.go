@@ -31,7 +31,7 @@ const (
 type operations struct {
 	clock   clock.Clock
 	enqueue func(types.NamespacedName)
-	ctx     context.Context //nolint:containedctx // Of all operations, which outlive the reconcile that begins them.
+	ctx     context.Context //nolint:containedctx // Operations outlive the reconcile that starts them.
 	end     context.CancelFunc
 	wg      sync.WaitGroup
 

@@ -39,7 +39,7 @@ type external struct {
 	patience, hookTimeout time.Duration
 	// system reads the control plane, uncached.
 	system client.Reader
-	// boundaries, is the control plane's cache, for watched objects: Boundaries, Tasks and the metadata of claims.
+	// boundaries is the control plane's cache, for watched objects: Boundaries, Tasks and the metadata of claims.
 	boundaries client.Reader
 
 	// Clients of the environment's cluster.

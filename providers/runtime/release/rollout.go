@@ -99,9 +99,9 @@ type rollout struct {
 	done bool
 	// pod is a running pod of a finished rollout, or nil.
 	pod *corev1.Pod
-	// missing: is true if workloads were deleted.
+	// missing is true if workloads were deleted.
 	missing bool
-	// failing: is true if the rollout is unlikely to finish without intervention.
+	// failing is true if the rollout is unlikely to finish without intervention.
 	failing bool
 	// reason and message when not done.
 	reason  xpv2.ConditionReason

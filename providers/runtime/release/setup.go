@@ -36,7 +36,7 @@ const RollbackAfter = time.Minute
 // Options of the controller of Releases.
 type Options struct {
 	kit.Options
-	// Targets to deploy to. They are added to the manager by the caller.
+	// Targets holds the clusters to deploy to. The caller adds it to the manager.
 	Targets *target.Targets
 	// Charts caches pulled charts. It may be shared with admission.
 	Charts *oci.ChartCache

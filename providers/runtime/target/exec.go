@@ -45,16 +45,16 @@ func (t *Target) Exec(ctx context.Context, namespace, pod, container string, com
 }
 
 func exec(ctx context.Context, transport http.RoundTripper, address string) ([]byte, error) {
-	// Canceled, not timed out: one slow node must not count against the whole cluster in the breaker.
+	// The context is canceled instead of timing out, so that one slow node does not trip the whole cluster's breaker.
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer time.AfterFunc(execTimeout, cancel).Stop()
-	//nolint:bodyclose // The connection is the body.
+	//nolint:bodyclose // Closing the connection closes the body.
 	conn, _, err := websocket.Dial(ctx, address, &websocket.DialOptions{HTTPClient: &http.Client{Transport: transport}, Subprotocols: []string{execProtocol}})
 	if err != nil {
 		return nil, err
 	}
-	defer conn.CloseNow() //nolint:errcheck // Only read.
+	defer conn.CloseNow() //nolint:errcheck // It was only read.
 	conn.SetReadLimit(mostOutput)
 	var out []byte
 	for len(out) <= mostOutput {

@@ -119,7 +119,7 @@ func (g *gathering) list(ctx context.Context, o metav1.ListOptions) (runtime.Obj
 	page, err := g.from.ListWithContext(ctx, o)
 	g.judge(err)
 	if err != nil {
-		return nil, err //nolint:wrapcheck // The informer asks what kind of error it is.
+		return nil, err //nolint:wrapcheck // The informer inspects the error's type.
 	}
 	if err := meta.EachListItem(page, func(obj runtime.Object) error { return g.gather(obj) }); err != nil {
 		return nil, err
@@ -142,12 +142,12 @@ func (g *gathering) judge(err error) {
 	g.refused.Store(&refusal{g, err})
 }
 
-// watch, starts a watch and accounts for its initial events, if any were requested.
+// watch starts a watch and accounts for its initial events, if any were requested.
 func (g *gathering) watch(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
 	g.done()
 	w, err := g.from.WatchWithContext(ctx, o)
 	if err != nil || o.SendInitialEvents == nil || !*o.SendInitialEvents {
-		return w, err //nolint:wrapcheck // The informer asks what kind of error it is.
+		return w, err //nolint:wrapcheck // The informer inspects the error's type.
 	}
 	complete := false
 	return watch.Filter(w, func(e watch.Event) (watch.Event, bool) {

@@ -46,7 +46,7 @@ const (
 
 // A Target holds the clients and caches of one cluster.
 type Target struct {
-	// Name of the context.
+	// Name is the cluster's name from [NameOf].
 	Name string
 	// Client acts as the provider, uncached.
 	Client client.Client

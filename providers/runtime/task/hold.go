@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/pods"
 )
 
-// hold scales the workloads to zero, or up where the Task needs them, and waits until they are there.
+// hold scales the workloads to zero, or up where the Task needs them, and waits until they have scaled.
 func (e *external) hold(ctx context.Context, all workloads) (string, error) {
 	if e.want.Hold == nil {
 		return "", nil
@@ -90,7 +90,7 @@ func (e *external) scale(ctx context.Context, all workloads) (changed bool, _ er
 		if w.replicas == want {
 			continue
 		}
-		if held && want == 0 && before > 0 { // From zero, it was this Task that scaled it up.
+		if held && want == 0 && before > 0 { // If it had zero replicas before, this Task scaled it up itself.
 			e.end(v1alpha1.ReasonInterrupted, "something scaled "+w.ref()+" up during the pause")
 			return true, nil
 		}

@@ -24,7 +24,7 @@ import (
 // maxStores bounds an inventory, and with it the status of Tasks and exports.
 const maxStores = 64
 
-// contents are what an environment's namespace has.
+// contents holds the objects of an environment's namespace.
 type contents struct {
 	tenant     string
 	components []component
@@ -164,7 +164,8 @@ func (in contents) volume(c corev1.PersistentVolumeClaim, others []v1alpha1.Foun
 	}
 }
 
-// volumeName is a claim's name without its release's, so that it is the same for every tenant: acme-devops-home is home.
+// volumeName strips the release's name from a volume claim's name, so that it is the same for every tenant: acme-devops-home becomes
+// home.
 func (in contents) volumeName(component, claim string) string {
 	short := strings.Replace("-"+claim+"-", "-"+names.ComponentRelease(in.tenant, component)+"-", "-", 1)
 	return cmp.Or(strings.Trim(short, "-"), component)

@@ -41,13 +41,13 @@ type external struct {
 	seen     *v1alpha1.TaskObservation
 	boundary v1alpha1.BoundaryParameters
 
-	// The cluster as the provider, and the environment's namespace as its deployer.
+	// provider accesses the cluster as the provider. The other clients act as the namespace's deployer.
 	provider client.Client
 	deployer client.Client
 	logs     kubernetes.Interface
 }
 
-// Observe ends a Task whose time or environment is gone, and says whether there is anything to do or to undo.
+// Observe ends a Task that has expired or lost its environment, and reports whether there is anything to do or to undo.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.Task) (kit.State, error) {
 	b := &v1alpha1.Boundary{}
 	if err := e.system.Get(ctx, client.ObjectKeyFromObject(mg), b); client.IgnoreNotFound(err) != nil {

@@ -57,11 +57,11 @@ func (s *Sample) processes(proc procfs.FS, self int) error {
 }
 
 func (s *Sample) sockets(proc procfs.FS, healthPort uint64) error {
-	all, err := proc.NetTCP() //nolint:staticcheck // Netlink, which it advises, pays for thousands of sockets only.
+	all, err := proc.NetTCP() //nolint:staticcheck // The suggested replacement, netlink, pays off only with thousands of sockets.
 	if err != nil {
 		return err
 	}
-	v6, err := proc.NetTCP6() //nolint:staticcheck // Likewise.
+	v6, err := proc.NetTCP6() //nolint:staticcheck // See NetTCP above.
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}

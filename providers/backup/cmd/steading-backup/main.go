@@ -110,7 +110,7 @@ func (c *cli) destination(ctx context.Context) (_ *recovery.Destination, err err
 
 // writeNew overwrites no file, and leaves none after a failure.
 func writeNew(path string, write func(io.Writer) error) error {
-	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) //nolint:gosec // The user's choice.
+	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) //nolint:gosec // The user chooses the path.
 	if err != nil {
 		return err
 	}

@@ -20,7 +20,7 @@ const (
 // linger is how long the server may go on after the input has ended. Docker does not end a command whose caller has left.
 const linger = time.Minute
 
-// Run greets, and connects in and out to a port on the loopback interface. A port that refuses is no error.
+// Run writes the greeting, and connects in and out to a port on the loopback interface. A refused connection is not an error.
 func Run(ctx context.Context, port string, in io.Reader, out io.Writer) error {
 	conn := dial(ctx, port)
 	if conn == nil {

@@ -11,7 +11,7 @@ func confinement() properties {
 	return properties{
 		"DevicePolicy": "closed",
 		"DeviceAllow":  []struct{ Path, Access string }{{"/dev/net/tun", "rw"}},
-		// These are the allowed ones. User namespaces are not among them.
+		// This is an allow list. It excludes user namespaces.
 		"RestrictNamespaces":      uint64(unix.CLONE_NEWCGROUP | unix.CLONE_NEWIPC | unix.CLONE_NEWNET | unix.CLONE_NEWNS | unix.CLONE_NEWPID | unix.CLONE_NEWUTS),
 		"RestrictAddressFamilies": filter{Allow: true, Names: []string{"AF_UNIX", "AF_INET", "AF_INET6", "AF_NETLINK", "AF_PACKET"}},
 		"SystemCallArchitectures": []string{"native"},

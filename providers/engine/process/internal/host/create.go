@@ -33,7 +33,7 @@ func create(ctx context.Context, w *store.Workload) error {
 }
 
 func createFiles(ctx context.Context, w *store.Workload) error {
-	unlock, err := w.Root.LockImages(ctx) // Until the record says that the image is in use.
+	unlock, err := w.Root.LockImages(ctx) // The lock is held until the record marks the image as in use.
 	if err != nil {
 		return err
 	}

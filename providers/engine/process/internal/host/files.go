@@ -71,7 +71,7 @@ func writeNetworkFiles(w *store.Workload) error {
 	for _, address := range w.Spec.DNS {
 		resolvers = fmt.Appendf(resolvers, "nameserver %s\n", address)
 	}
-	return errors.Join(os.WriteFile(w.Path("hosts"), hosts, 0o644), os.WriteFile(w.Path("resolv.conf"), resolvers, 0o644)) //nolint:gosec // For any user of the workload.
+	return errors.Join(os.WriteFile(w.Path("hosts"), hosts, 0o644), os.WriteFile(w.Path("resolv.conf"), resolvers, 0o644)) //nolint:gosec // Any user of the workload must be able to read them.
 }
 
 // pathOf names an open folder, even after it was unmounted.
@@ -109,7 +109,7 @@ func copyFrom(ctx context.Context, w *store.Workload, name string, stream *wire.
 		if err != nil {
 			return err
 		}
-		defer content.Close() //nolint:errcheck // Only read.
+		defer content.Close() //nolint:errcheck // It was only read.
 		f.Path = name
 		if err := stream.SendJSON(wire.Message, f); err != nil {
 			return err

@@ -31,7 +31,7 @@ func importImage(ctx context.Context, root store.Root, image wire.Image, layers 
 	})
 }
 
-// addImage has fill write an image's files, and lists the image once they are on disk.
+// addImage calls fill to write an image's files, and adds the image to the index once they are on disk.
 func addImage(ctx context.Context, root store.Root, image wire.Image, fill func(folder string) error) error {
 	partial := root.Path("partial", rand.Text())
 	unlock, err := root.Lock(ctx, partial)
@@ -80,7 +80,7 @@ func commit(ctx context.Context, w *store.Workload, names []string) error {
 	if err != nil {
 		return err
 	}
-	defer files.Close() //nolint:errcheck // Only a handle.
+	defer files.Close() //nolint:errcheck // Nothing is written through this handle.
 	id := fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(rand.Text())))
 	return addImage(ctx, w.Root, wire.Image{Image: engine.Image{ID: id, Names: names}, Config: w.Image.Config}, func(folder string) (err error) {
 		if !frozen(w) {
@@ -159,7 +159,7 @@ func forget(ctx context.Context, root store.Root, choose func(x store.Index, use
 	return errors.Join(root.UpdateImages(ctx, func(x store.Index) error { return discardUnlisted(root, x) }), deletePartial(ctx, root))
 }
 
-// discardUnlisted only moves folders, since Create waits meanwhile.
+// discardUnlisted moves aside the image folders that the index lacks. Deleting them here would keep Create waiting.
 func discardUnlisted(root store.Root, x store.Index) error {
 	listed := map[string]bool{}
 	for id := range x {

@@ -52,7 +52,7 @@ func findUID(root store.Root, ref engine.Ref) (uid string, _ error) {
 
 // observe reads a few files, and starts no process.
 func observe(w *store.Workload) (engine.Workload, error) {
-	active := w.Active() // First, because the status is final once the unit is gone.
+	active := w.Active() // Read this first, because the status is final once the unit is gone.
 	status, err := w.Status()
 	o := engine.Workload{
 		ID: w.ID, Revision: w.Spec.Revision, Limits: w.Limits, User: w.Main().User, Ports: w.Spec.Publish,
@@ -71,7 +71,7 @@ func observe(w *store.Workload) (engine.Workload, error) {
 	return o, err
 }
 
-// require returns a conflict unless the workload is in one of some states.
+// require returns a conflict unless the workload is in one of the given states.
 func require(w *store.Workload, otherwise string, states ...engine.State) error {
 	o, err := observe(w)
 	if err == nil && !slices.Contains(states, o.State) {

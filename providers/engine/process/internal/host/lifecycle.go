@@ -46,7 +46,7 @@ func start(ctx context.Context, w *store.Workload) error {
 	})
 }
 
-// stop leaves the grace to the supervisor, so that it also runs out when the provider is gone.
+// stop lets the supervisor time the grace period, so that it expires even if the provider is gone.
 func stop(ctx context.Context, w *store.Workload, grace time.Duration) error {
 	if err := thaw(w); err != nil {
 		return err

@@ -35,7 +35,7 @@ func logs(ctx context.Context, w *store.Workload, o engine.LogOptions, stream *w
 		}
 	}
 	return store.Poll(ctx, func() (bool, error) {
-		state, err := observe(w) // First, because the log is complete once the workload has ended.
+		state, err := observe(w) // Read this first, because the log is complete once the workload has ended.
 		last := !o.Follow || !alive(state) || late(time.Now())
 		return last, errors.Join(err, log.Each(send), buffer.Flush())
 	})

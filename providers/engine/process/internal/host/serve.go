@@ -23,7 +23,7 @@ func Serve(root store.Root) error {
 		return err
 	}
 	var calls sync.RWMutex
-	server := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { //nolint:gosec // Its one client has logged in.
+	server := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { //nolint:gosec // The only client has logged in over SSH.
 		calls.RLock()
 		defer calls.RUnlock()
 		stream, request := &wire.Stream{In: r.Body, Out: flusher{w}}, wire.Request{}

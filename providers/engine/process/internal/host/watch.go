@@ -14,14 +14,14 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// watch reports changes without polling. A workload's runtime directory and unit file show those of its unit, and its meta record
-// shows Create and Remove.
+// watch reports changes without polling. It watches a workload's runtime directory and unit file for changes of its unit, and its
+// meta record for Create and Remove.
 func watch(ctx context.Context, root store.Root, stream *wire.Stream) error {
 	watcher, err := fsnotify.NewWatcher()
 	if err != nil {
 		return err
 	}
-	defer watcher.Close() //nolint:errcheck // Only read.
+	defer watcher.Close() //nolint:errcheck // It was only read.
 	if err := errors.Join(watcher.Add(store.RuntimeFolder), watcher.Add(store.UnitFolder), watcher.Add(store.MetaFolder)); err != nil {
 		return fmt.Errorf("cannot watch the units: %w", err)
 	}

@@ -66,7 +66,7 @@ func (r *Reader) readFile(visit func(Record) error) error {
 	if err != nil {
 		return err
 	}
-	defer f.Close() //nolint:errcheck // Only read.
+	defer f.Close() //nolint:errcheck // It was only read.
 	if _, err := f.Seek(r.offset, io.SeekStart); err != nil {
 		return err
 	}

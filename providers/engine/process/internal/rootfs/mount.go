@@ -25,7 +25,7 @@ func Overlay(lower, dir string) error {
 
 // Unmount detaches all that is mounted at and below dir/merged. Once it succeeds, deleting dir cannot reach into a bind.
 func Unmount(dir string) error {
-	_ = unix.Unmount(dir+"/merged", unix.MNT_DETACH) // Rmdir fails if that was needed and did not work.
+	_ = unix.Unmount(dir+"/merged", unix.MNT_DETACH) // If the mount remains, Rmdir fails below.
 	if err := unix.Rmdir(dir + "/merged"); err != nil && !errors.Is(err, unix.ENOENT) {
 		return fmt.Errorf("cannot unmount %s/merged: %w", dir, err)
 	}
@@ -47,7 +47,7 @@ func Bind(root string, b engine.Bind) error {
 	if err != nil {
 		return err
 	}
-	defer source.Close() //nolint:errcheck // Only a handle.
+	defer source.Close() //nolint:errcheck // Nothing is written through this handle.
 	return Within(root, func() error { return Attach(source, b.Target, b.ReadOnly) })
 }
 

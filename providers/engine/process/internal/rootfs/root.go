@@ -8,7 +8,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// The main thread cannot end, so it must never be the one that changes its root.
+// The main thread cannot exit, so it must never change its root directory.
 func init() { runtime.LockOSThread() }
 
 // Within runs f on a thread whose root directory is root. The kernel then keeps every ".." and symlink inside, whatever a workload

@@ -59,7 +59,7 @@ func restrict(spec engine.Spec) error {
 		if keep&(1<<number) != 0 {
 			continue
 		}
-		// EINVAL is a number that the kernel does not have.
+		// EINVAL means that the kernel lacks this capability.
 		if err := unix.Prctl(unix.PR_CAPBSET_DROP, number, 0, 0, 0); err != nil && !errors.Is(err, unix.EINVAL) {
 			return fmt.Errorf("cannot drop capabilities: %w", err)
 		}

@@ -67,7 +67,7 @@ func readTable(name string) string {
 	if err != nil {
 		return ""
 	}
-	defer f.Close()                                    //nolint:errcheck // Only read.
+	defer f.Close()                                    //nolint:errcheck // It was only read.
 	_ = f.SetReadDeadline(time.Now().Add(time.Second)) // It may be a link to a file in /proc that blocks.
 	text, _ := io.ReadAll(io.LimitReader(f, 1<<20))
 	return string(text)

@@ -34,7 +34,7 @@ func mountAll(w *store.Workload) error {
 	if err != nil {
 		return err
 	}
-	defer cgroup.Close() //nolint:errcheck // Only a handle.
+	defer cgroup.Close() //nolint:errcheck // Nothing is written through this handle.
 	if err := enterRoot(w); err != nil {
 		return err
 	}

@@ -27,7 +27,7 @@ func (r Root) Images() (Index, error) {
 	return index, nil
 }
 
-// LockImages keeps the index as it is.
+// LockImages blocks changes to the index.
 func (r Root) LockImages(ctx context.Context) (unlock func(), err error) {
 	return r.Lock(ctx, "images")
 }

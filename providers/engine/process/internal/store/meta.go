@@ -38,7 +38,7 @@ func (w *Workload) WriteMeta() error {
 
 // replace writes a file unless it has that text. It does not wait for the disk, since the next start repairs what a crash leaves.
 func replace(name string, text []byte) error {
-	if old, _ := os.ReadFile(name); bytes.Equal(old, text) { //nolint:gosec // A file of the store.
+	if old, _ := os.ReadFile(name); bytes.Equal(old, text) { //nolint:gosec // The store builds the path.
 		return nil
 	}
 	if err := os.WriteFile(name+".tmp", text, 0o600); err != nil {

@@ -20,7 +20,7 @@ const (
 	Ended      Phase = "ended"
 )
 
-// Killed is the exit code of a run whose end nobody saw.
+// Killed is the exit code of a run whose exit was not recorded.
 const Killed = 137
 
 // Status is written by the supervisor while the unit is active, and by Start before that.

@@ -39,7 +39,7 @@ func (r Root) Path(parts ...string) string { return filepath.Join(string(r), fil
 // Prepare creates the folders. Only root may enter those with secrets or setuid programs.
 func (r Root) Prepare() (err error) {
 	for _, name := range []string{RuntimeFolder, UnitFolder, MetaFolder} { // systemd makes its own only for the first transient unit.
-		err = errors.Join(err, os.MkdirAll(name, 0o755)) //nolint:gosec // Raw workloads pass through.
+		err = errors.Join(err, os.MkdirAll(name, 0o755)) //nolint:gosec // Raw workloads have to traverse these folders.
 	}
 	for _, name := range []string{"images", "volumes", "workloads", "partial"} {
 		err = errors.Join(err, os.MkdirAll(r.Path(name), 0o700))
@@ -89,7 +89,7 @@ func Exists(name string) bool {
 
 // Load reads a JSON file.
 func Load(name string, value any) error {
-	text, err := os.ReadFile(name) //nolint:gosec // A file of the store.
+	text, err := os.ReadFile(name) //nolint:gosec // The store builds the path.
 	if err != nil {
 		return err
 	}
@@ -101,7 +101,7 @@ func Load(name string, value any) error {
 
 // Save replaces a JSON file, so that a crash leaves the old or the new one. Writers of one file have to take turns.
 func Save(name string, value any) error {
-	f, err := os.OpenFile(name+".tmp", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600) //nolint:gosec // A file of the store.
+	f, err := os.OpenFile(name+".tmp", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600) //nolint:gosec // The store builds the path.
 	if err != nil {
 		return err
 	}

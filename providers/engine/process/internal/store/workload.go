@@ -65,7 +65,7 @@ func (r Root) Workloads() ([]*Workload, error) {
 // Path returns a path in the workload's folder.
 func (w *Workload) Path(name string) string { return w.Root.Path("workloads", w.ID, name) }
 
-// Record is the file of w.
+// Record returns the path of the workload's record.
 func (w *Workload) Record() string { return w.Path("workload.json") }
 
 // Merged is where the workload's files are mounted.
@@ -110,7 +110,7 @@ func (w *Workload) group() string {
 
 // Event returns a value of a cgroup's file of events, such as frozen in cgroup.events. It is 0 without the cgroup.
 func (w *Workload) Event(file, key string) string {
-	text, _ := os.ReadFile(filepath.Join(w.Cgroup(), file)) //nolint:gosec // The kernel's.
+	text, _ := os.ReadFile(filepath.Join(w.Cgroup(), file)) //nolint:gosec // The path is in the workload's cgroup.
 	for line := range strings.Lines(string(text)) {
 		if value, ok := strings.CutPrefix(line, key+" "); ok {
 			return strings.TrimSpace(value)

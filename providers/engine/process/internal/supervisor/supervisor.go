@@ -29,7 +29,7 @@ const (
 	shutdownGrace = 10 * time.Second
 	firstBackoff  = 100 * time.Millisecond
 	maxBackoff    = time.Minute
-	// A run of this length is no crash loop.
+	// A run of this length does not count as a crash loop.
 	steadyAfter = 10 * time.Second
 )
 
@@ -41,7 +41,7 @@ type supervisor struct {
 	// started is closed once the command runs or has failed to.
 	started chan struct{}
 	stops   chan time.Duration
-	// answering is held for reading by each command, so that the last ones get their results.
+	// answering is read-locked by each command, so that the supervisor sends all results before it exits.
 	answering sync.RWMutex
 	execs     sync.Map // by ID: *execution
 
@@ -63,7 +63,7 @@ func Run(ctx context.Context, w *store.Workload) error {
 	begun, kills := time.Now(), w.Event("memory.events", "oom_kill")
 	failure := s.start(ctx)
 	close(s.started)
-	if _, err := daemon.SdNotify(false, daemon.SdNotifyReady); err != nil { // A failure is told by the status.
+	if _, err := daemon.SdNotify(false, daemon.SdNotifyReady); err != nil { // The status reports a failed start.
 		log.Printf("cannot notify systemd: %v", err)
 	}
 	code, stopped := cannotExecute, before.Runs == 0 // Start reports a first failure, and its caller decides.
@@ -183,7 +183,7 @@ func (s *supervisor) update(change func(*store.Status)) error {
 	return s.workload.SaveStatus(s.status)
 }
 
-// report is update for what has already happened. A full disk is no reason to end the workload.
+// report is like update, but only logs an error: a full disk must not end the workload.
 func (s *supervisor) report(change func(*store.Status)) {
 	if err := s.update(change); err != nil {
 		log.Printf("cannot save the status: %v", err)
