@@ -18,25 +18,25 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/target"
+	"github.com/steading-dev/steading/providers/runtime/clusters"
 )
 
 // Setup adds the controller of Boundaries. The caller adds clusterSet to the manager.
-func Setup(mgr ctrl.Manager, o kit.Options, targets *target.Targets) error {
+func Setup(mgr ctrl.Manager, o kit.Options, clusterSet *clusters.Set) error {
 	c := &connector{
-		o:       o,
-		system:  mgr.GetAPIReader(),
-		cache:   mgr.GetClient(),
-		targets: targets,
+		o:          o,
+		system:     mgr.GetAPIReader(),
+		cache:      mgr.GetClient(),
+		clusterSet: clusterSet,
 	}
 	watches := []source.Source{kit.Watch(mgr, &v1alpha1.Release{}, kit.ToEnvironment, kit.Gone()), tasks(mgr)}
 	for _, made := range []client.Object{
 		&corev1.Namespace{}, &corev1.ResourceQuota{}, &corev1.LimitRange{}, &corev1.ServiceAccount{},
 		&networkingv1.NetworkPolicy{}, &rbacv1.RoleBinding{},
 	} {
-		watches = append(watches, targets.Subscribe(made, boundaryOf))
+		watches = append(watches, clusterSet.Subscribe(made, boundaryOf))
 	}
-	return kit.Managed[*v1alpha1.Boundary]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: target.ByTenant(clusterOf)}.Setup(mgr, o)
+	return kit.Managed[*v1alpha1.Boundary]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusters.ByTenant(clusterOf)}.Setup(mgr, o)
 }
 
 // boundaryOf maps a namespace, or one of Steading's objects in it, to the Boundary of the same name. It ignores the objects of charts.
@@ -48,10 +48,10 @@ func boundaryOf(_ string, obj client.Object) []reconcile.Request {
 }
 
 type connector struct {
-	o       kit.Options
-	system  client.Reader
-	cache   client.Reader
-	targets *target.Targets
+	o          kit.Options
+	system     client.Reader
+	cache      client.Reader
+	clusterSet *clusters.Set
 }
 
 // Connect returns a client for the Boundary's cluster. During deletion it leaves connection errors to Observe, which reports them as
@@ -61,9 +61,9 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Boundary) (kit.Ext
 		Reader: c.system,
 		Kinds:  []schema.GroupVersionKind{v1alpha1.GroupVersion.WithKind(v1alpha1.ReleaseKind)},
 	}}
-	t, err := c.targets.Get(ctx, clusterOf(mg))
+	t, err := c.clusterSet.Get(ctx, clusterOf(mg))
 	if err != nil {
-		if crossplane.WasDeleted(mg) || errors.Is(err, target.ErrNotYet) {
+		if crossplane.WasDeleted(mg) || errors.Is(err, clusters.ErrNotYet) {
 			return unreached{e, err}, nil
 		}
 		return nil, err
@@ -81,14 +81,14 @@ type unreached struct {
 
 // Observe waits for the cluster, or reports that it blocks the deletion.
 func (u unreached) Observe(ctx context.Context, mg *v1alpha1.Boundary) (kit.State, error) {
-	if errors.Is(u.err, target.ErrNotYet) {
+	if errors.Is(u.err, clusters.ErrNotYet) {
 		return kit.Unknown, nil
 	}
 	return u.unreachable(ctx, mg, u.err)
 }
 
 func clusterOf(mg *v1alpha1.Boundary) string {
-	return target.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
+	return clusters.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }
 
 func claimOf(mg *v1alpha1.Boundary) kit.Claim { return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim) }

@@ -18,7 +18,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/address"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/target"
+	"github.com/steading-dev/steading/providers/runtime/clusters"
 )
 
 // external holds the state of one reconcile of a Cluster.
@@ -84,7 +84,7 @@ func (e *external) use(ctx context.Context, mg *v1alpha1.Cluster) error {
 		e.seen.problem = e.kept.replaced()
 	}
 	e.describe(mg)
-	if err := e.offerTarget(mg); err != nil { //nolint:contextcheck // A cluster's watches outlive the reconcile.
+	if err := e.registerCluster(mg); err != nil { //nolint:contextcheck // A cluster's watches outlive the reconcile.
 		return err
 	}
 	e.explain(mg)
@@ -93,11 +93,11 @@ func (e *external) use(ctx context.Context, mg *v1alpha1.Cluster) error {
 
 // explain passes the reason for an outage on to the other controllers.
 func (e *external) explain(mg *v1alpha1.Cluster) {
-	var why target.Cause
+	var why clusters.Cause
 	if p := e.seen.problem; p != nil {
 		why = p
 	}
-	e.targets.Explain(clusterOf(mg), why)
+	e.clusterSet.Explain(clusterOf(mg), why)
 }
 
 // offered obtains access to the claim's credential and reads it.
@@ -242,8 +242,8 @@ func (e *external) mark(mg *v1alpha1.Cluster) {
 }
 
 // excess returns the watch limit that the cluster exceeds, or nil.
-func (e *external) excess(mg *v1alpha1.Cluster) *target.ExcessError {
-	return e.targets.Excess(clusterOf(mg))
+func (e *external) excess(mg *v1alpha1.Cluster) *clusters.ExcessError {
+	return e.clusterSet.Excess(clusterOf(mg))
 }
 
 // notReached reports why no credential works yet. A new reason also becomes an event on the claim.

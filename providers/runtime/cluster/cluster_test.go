@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/target"
+	"github.com/steading-dev/steading/providers/runtime/clusters"
 )
 
 func synced(err error) xpv2.Condition {
@@ -63,7 +63,7 @@ func TestACredentialIsProvedThenKept(t *testing.T) {
 	if k == nil || string(k.Data["token"]) != goodToken || k.Type != secretType || len(k.Finalizers) != 1 || !metav1.IsControlledBy(k, mg) || *k.OwnerReferences[0].BlockOwnerDeletion {
 		t.Errorf("kept %+v", k)
 	}
-	if _, err := w.c.targets.Get(t.Context(), "acme-edge"); err != nil && strings.Contains(err.Error(), "no such context") {
+	if _, err := w.c.clusterSet.Get(t.Context(), "acme-edge"); err != nil && strings.Contains(err.Error(), "no such context") {
 		t.Errorf("the context is no target: %v", err)
 	}
 	if n := w.server.objects.count(); n != 12 {
@@ -192,7 +192,7 @@ func TestAnotherClusterBehindTheURL(t *testing.T) {
 			mg := w.until("refused", func(mg *v1alpha1.Cluster, err error) bool {
 				return err != nil && strings.Contains(err.Error(), "another cluster answers at "+w.server.URL+" than the one that the context's environments are on: bound; ") && !kit.IsReady(mg)
 			})
-			if _, err := w.c.targets.Get(t.Context(), "acme-edge"); err == nil || !strings.HasSuffix(err.Error(), mg.GetCondition(xpv2.TypeReady).Message) || string(w.kept().Data["token"]) != goodToken {
+			if _, err := w.c.clusterSet.Get(t.Context(), "acme-edge"); err == nil || !strings.HasSuffix(err.Error(), mg.GetCondition(xpv2.TypeReady).Message) || string(w.kept().Data["token"]) != goodToken {
 				t.Errorf("what is placed on it says %v", err)
 			}
 			if err := w.kube.Delete(t.Context(), boundary); err != nil {
@@ -209,7 +209,7 @@ func TestAnotherClusterBehindTheURL(t *testing.T) {
 func TestAnotherClusterIsNotBelieved(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
-	edge, _ := w.c.targets.Get(t.Context(), "acme-edge") // It is not watched.
+	edge, _ := w.c.clusterSet.Get(t.Context(), "acme-edge") // It is not watched.
 	get := func() error {
 		_, err := edge.Metadata.Resource(corev1.SchemeGroupVersion.WithResource("namespaces")).Get(t.Context(), "acme-bound", metav1.GetOptions{})
 		return err
@@ -220,7 +220,7 @@ func TestAnotherClusterIsNotBelieved(t *testing.T) {
 	w.server.mu.Lock()
 	w.server.uid = "green"
 	w.server.mu.Unlock()
-	if err := get(); target.ReasonOf(err) != steading.ReasonWrongAnswer || !strings.Contains(err.Error(), "another cluster answers at "+w.server.URL) {
+	if err := get(); clusters.ReasonOf(err) != steading.ReasonWrongAnswer || !strings.Contains(err.Error(), "another cluster answers at "+w.server.URL) {
 		t.Errorf("of another cluster it is said: %v", err)
 	}
 }
@@ -265,7 +265,7 @@ func TestAClusterGoesAndComesBack(t *testing.T) {
 	w.server.answerWith(overloaded)
 	w.server.cut()
 	mg := w.until("down", not(steading.ReasonTargetUnreachable, "503"))
-	if _, err := w.c.targets.Get(t.Context(), "acme-edge"); err == nil || !strings.Contains(err.Error(), "not able to answer now (503") {
+	if _, err := w.c.clusterSet.Get(t.Context(), "acme-edge"); err == nil || !strings.Contains(err.Error(), "not able to answer now (503") {
 		t.Errorf("what is placed on it says %v", err)
 	}
 	if o := mg.Status.AtProvider; o.Reachable || o.Version != "v1.35.4" || w.kept() == nil {
@@ -278,7 +278,7 @@ func TestAClusterGoesAndComesBack(t *testing.T) {
 	}
 	w.server.answerWith(nil)
 	w.until("up", ready)
-	if _, err := w.c.targets.Get(t.Context(), "acme-edge"); err == nil || strings.Contains(err.Error(), "503") {
+	if _, err := w.c.clusterSet.Get(t.Context(), "acme-edge"); err == nil || strings.Contains(err.Error(), "503") {
 		t.Errorf("what is placed on it still says %v", err)
 	}
 }
@@ -371,8 +371,8 @@ func TestAClusterThatSaysTooMuchIsNotReached(t *testing.T) {
 		}
 	})
 	woken := make(chan string, 10)
-	w.c.targets.OnExcess(func(name string) { woken <- name })
-	go func() { _ = w.c.targets.Start(t.Context()) }()
+	w.c.clusterSet.OnExcess(func(name string) { woken <- name })
+	go func() { _ = w.c.clusterSet.Start(t.Context()) }()
 	mg := w.until("too much", not(steading.ReasonWrongAnswer, "sends a watch an event that would take more than 4 MiB of memory"))
 	if name := <-woken; mg.Status.AtProvider.Reachable || name != mg.Name {
 		t.Errorf("%s is woken, and it is said of the cluster: %+v", name, mg.Status.AtProvider)

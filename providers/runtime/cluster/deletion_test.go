@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/target"
+	"github.com/steading-dev/steading/providers/runtime/clusters"
 )
 
 func overloaded(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusServiceUnavailable) }
@@ -61,7 +61,7 @@ func TestDeletionWaitsForWhateverNamesTheContext(t *testing.T) {
 			if w.kept() == nil || w.server.objects.count() != 12 {
 				t.Error("what is on the context cannot be taken down any more")
 			}
-			if _, err := w.c.targets.Get(t.Context(), "acme-edge"); err != nil && strings.Contains(err.Error(), "no such context") {
+			if _, err := w.c.clusterSet.Get(t.Context(), "acme-edge"); err != nil && strings.Contains(err.Error(), "no such context") {
 				t.Errorf("the context is no target any more: %v", err)
 			}
 			if err := w.kube.Delete(t.Context(), o); err != nil {
@@ -103,8 +103,8 @@ func TestDeletionLeavesNothing(t *testing.T) {
 	if err := w.kube.List(t.Context(), l); err != nil || len(l.Items) != 0 {
 		t.Errorf("bindings %v, %v", l.Items, err)
 	}
-	unknown := new(target.UnreachableError)
-	if _, err := w.c.targets.Get(t.Context(), "acme-edge"); !errors.As(err, &unknown) {
+	unknown := new(clusters.UnreachableError)
+	if _, err := w.c.clusterSet.Get(t.Context(), "acme-edge"); !errors.As(err, &unknown) {
 		t.Errorf("the context is still a target: %v", err)
 	}
 	if s := tokenIn("edge-admin", ""); w.kube.Get(t.Context(), client.ObjectKeyFromObject(s), s) != nil {

@@ -24,7 +24,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/address"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/internal/pasted"
-	"github.com/steading-dev/steading/providers/runtime/target"
+	"github.com/steading-dev/steading/providers/runtime/clusters"
 )
 
 // longestAnswer limits a response body, in bytes.
@@ -184,7 +184,7 @@ func kindOf(res *http.Response) string {
 func (e Endpoint) failed(err error) error {
 	var (
 		known     *UnreachedError
-		redirect  *target.RedirectError
+		redirect  *clusters.RedirectError
 		refused   *address.RefusedError
 		remote    *net.OpError
 		record    tls.RecordHeaderError

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/credential"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/internal/referred"
-	"github.com/steading-dev/steading/providers/runtime/target"
+	"github.com/steading-dev/steading/providers/runtime/clusters"
 )
 
 const (
@@ -27,8 +27,8 @@ const (
 	soon = time.Minute
 )
 
-// Setup adds the Cluster controller to the manager. It registers each cluster in targets under [target.NameOf].
-func Setup(mgr manager.Manager, o kit.Options, targets *target.Targets) error {
+// Setup adds the Cluster controller to the manager. It registers each cluster in clusterSet under [clusters.NameOf].
+func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set) error {
 	watcher, err := metadata.NewForConfig(mgr.GetConfig())
 	if err != nil {
 		return errors.Wrap(err, "cannot make a client that watches credentials")
@@ -40,7 +40,7 @@ func Setup(mgr manager.Manager, o kit.Options, targets *target.Targets) error {
 			return errors.Wrap(err, "cannot add the connections to clusters")
 		}
 	}
-	targets.OnExcess(held.trigger.Enqueue) // A Cluster's name is also its key in targets.
+	clusterSet.OnExcess(held.trigger.Enqueue) // A Cluster's name is also its key in clusterSet.
 	c := &connector{
 		o:            o,
 		client:       mgr.GetClient(),
@@ -49,7 +49,7 @@ func Setup(mgr manager.Manager, o kit.Options, targets *target.Targets) error {
 		offers:       credential.Source{Provider: fieldOwner, Client: mgr.GetClient(), Reader: mgr.GetAPIReader(), Mapper: mgr.GetRESTMapper(), Claims: o.Claims},
 		monitors:     held,
 		informed:     credentialWatches,
-		targets:      targets,
+		clusterSet:   clusterSet,
 		registered:   &registry{keys: map[string]string{}},
 		controlPlane: mgr.GetConfig().Host,
 	}
@@ -57,7 +57,7 @@ func Setup(mgr manager.Manager, o kit.Options, targets *target.Targets) error {
 	for _, of := range []client.Object{&v1alpha1.Placement{}, &v1alpha1.Boundary{}, &v1alpha1.Release{}, &v1alpha1.Edge{}} {
 		watches = append(watches, kit.Watch(mgr, of, toContext, kit.Gone()))
 	}
-	return kit.Managed[*v1alpha1.Cluster]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: target.ByTenant(clusterOf)}.Setup(mgr, o)
+	return kit.Managed[*v1alpha1.Cluster]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusters.ByTenant(clusterOf)}.Setup(mgr, o)
 }
 
 type connector struct {
@@ -68,7 +68,7 @@ type connector struct {
 	offers     credential.Source
 	monitors   *monitors
 	informed   *referred.Watches
-	targets    *target.Targets
+	clusterSet *clusters.Set
 	registered *registry
 	// controlPlane is the address of the platform's API server.
 	controlPlane string
@@ -96,15 +96,15 @@ func (c *connector) policy(ctx context.Context, mg *v1alpha1.Cluster) (address.P
 	return p, err
 }
 
-// offerTarget registers the stored endpoint for the other controllers, if it has changed.
-func (e *external) offerTarget(mg *v1alpha1.Cluster) error {
+// registerCluster registers the stored endpoint for the other controllers, if it has changed.
+func (e *external) registerCluster(mg *v1alpha1.Cluster) error {
 	key := e.kept.endpoint.key() + string(e.kept.cluster)
 	if !e.registered.changes(mg.Name, key) {
 		return nil
 	}
 	cfg, to := e.kept.endpoint.Config(), *e.kept
 	cfg.Wrap(func(rt http.RoundTripper) http.RoundTripper { return identityCheck{rt, to} })
-	if err := e.targets.Add(clusterOf(mg), target.Context, cfg); err != nil {
+	if err := e.clusterSet.Add(clusterOf(mg), clusters.Context, cfg); err != nil {
 		return err
 	}
 	e.registered.set(mg.Name, key)
@@ -136,7 +136,7 @@ func (r *registry) forget(cluster string) {
 }
 
 func clusterOf(mg *v1alpha1.Cluster) string {
-	return target.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
+	return clusters.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }
 
 func claimOf(mg *v1alpha1.Cluster) kit.Claim { return kit.ContextClaim(mg.Spec.ForProvider.Claim) }

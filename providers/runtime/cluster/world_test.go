@@ -31,7 +31,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/credential"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/internal/referred"
-	"github.com/steading-dev/steading/providers/runtime/target"
+	"github.com/steading-dev/steading/providers/runtime/clusters"
 )
 
 // A world is a control plane with one Cluster, acme's edge, and the API server behind it.
@@ -67,7 +67,7 @@ func newWorld(t *testing.T, objects ...client.Object) *world {
 		o:      kit.Options{Log: logging.NewNopLogger(), Clock: clock.RealClock{}, Deletion: kit.Backoff{First: time.Hour}, Claims: claims},
 		client: w.kube, reader: w.kube, keeper: credential.Keeper{Type: secretType, Client: w.kube, Reader: w.kube, Claims: claims},
 		offers:   credential.Source{Provider: fieldOwner, Client: w.kube, Reader: w.kube, Mapper: w.mapper, Claims: claims},
-		monitors: held, informed: watches, targets: target.New(), registered: &registry{keys: map[string]string{}},
+		monitors: held, informed: watches, clusterSet: clusters.New(), registered: &registry{keys: map[string]string{}},
 		controlPlane: "https://10.96.0.1:443",
 	}
 	return w

@@ -23,13 +23,13 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/access"
 	"github.com/steading-dev/steading/providers/runtime/boundary"
 	"github.com/steading-dev/steading/providers/runtime/cluster"
+	"github.com/steading-dev/steading/providers/runtime/clusters"
 	"github.com/steading-dev/steading/providers/runtime/edge"
 	"github.com/steading-dev/steading/providers/runtime/home"
 	"github.com/steading-dev/steading/providers/runtime/oci"
 	"github.com/steading-dev/steading/providers/runtime/placement"
 	"github.com/steading-dev/steading/providers/runtime/release"
 	"github.com/steading-dev/steading/providers/runtime/render"
-	"github.com/steading-dev/steading/providers/runtime/target"
 	"github.com/steading-dev/steading/providers/runtime/task"
 )
 
@@ -69,30 +69,30 @@ func setup(mgr manager.Manager, o kit.Options, r relay.Flags) error {
 	if err := placement.Setup(mgr, o, (&charts{reader: mgr.GetAPIReader(), pulled: pulled, render: renderer}).resolve); err != nil {
 		return err
 	}
-	targets := target.New()
-	if err := targets.Add(steading.PlatformContext, target.Platform, mgr.GetConfig()); err != nil {
+	clusterSet := clusters.New()
+	if err := clusterSet.Add(steading.PlatformContext, clusters.Platform, mgr.GetConfig()); err != nil {
 		return err
 	}
-	if err := mgr.Add(targets); err != nil {
+	if err := mgr.Add(clusterSet); err != nil {
 		return errors.Wrap(err, "cannot add the clusters to the manager")
 	}
-	if err := metrics.Registry.Register(targets); err != nil {
+	if err := metrics.Registry.Register(clusterSet); err != nil {
 		return errors.Wrap(err, "cannot register the metric of open breakers")
 	}
-	if err := cluster.Setup(mgr, o, targets); err != nil {
+	if err := cluster.Setup(mgr, o, clusterSet); err != nil {
 		return err
 	}
-	if err := boundary.Setup(mgr, o, targets); err != nil {
+	if err := boundary.Setup(mgr, o, clusterSet); err != nil {
 		return err
 	}
-	if err := access.Setup(mgr, o, targets, r); err != nil {
+	if err := access.Setup(mgr, o, clusterSet, r); err != nil {
 		return err
 	}
-	if err := task.Setup(mgr, o, targets, release.Puller(mgr.GetAPIReader(), pulled)); err != nil {
+	if err := task.Setup(mgr, o, clusterSet, release.Puller(mgr.GetAPIReader(), pulled)); err != nil {
 		return err
 	}
-	if err := edge.Setup(mgr, o, targets); err != nil {
+	if err := edge.Setup(mgr, o, clusterSet); err != nil {
 		return err
 	}
-	return release.Setup(mgr, release.Options{Options: o, Targets: targets, Charts: pulled, Render: renderer})
+	return release.Setup(mgr, release.Options{Options: o, ClusterSet: clusterSet, Charts: pulled, Render: renderer})
 }

@@ -18,11 +18,11 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/target"
+	"github.com/steading-dev/steading/providers/runtime/clusters"
 )
 
 // Setup adds the controllers of Edges and of their remainders. The caller adds clusterSet to the manager.
-func Setup(mgr manager.Manager, o kit.Options, targets *target.Targets) error {
+func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set) error {
 	if err := mgr.GetFieldIndexer().IndexField(context.Background(), &v1alpha1.Edge{}, hostIndex, indexed); err != nil {
 		return errors.Wrap(err, "cannot index edges by their hosts")
 	}
@@ -30,37 +30,37 @@ func Setup(mgr manager.Manager, o kit.Options, targets *target.Targets) error {
 	if err != nil {
 		return err
 	}
-	if err := setupEdges(mgr, o, targets, ops); err != nil {
+	if err := setupEdges(mgr, o, clusterSet, ops); err != nil {
 		return err
 	}
-	return setupRemainders(mgr, o, targets, ops)
+	return setupRemainders(mgr, o, clusterSet, ops)
 }
 
-func setupEdges(mgr manager.Manager, o kit.Options, targets *target.Targets, ops *operators) error {
+func setupEdges(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set, ops *operators) error {
 	// Connect does not contact the environment's cluster, so that Observe can report an outage in the verdicts.
 	connect := func(context.Context, *v1alpha1.Edge) (kit.External[*v1alpha1.Edge], error) {
-		return &external{o: o, control: mgr.GetClient(), system: mgr.GetAPIReader(), cache: mgr.GetCache(), operators: ops, reach: reachBy(targets)}, nil
+		return &external{o: o, control: mgr.GetClient(), system: mgr.GetAPIReader(), cache: mgr.GetCache(), operators: ops, reach: reachBy(clusterSet)}, nil
 	}
 	w := enqueuer{cache: mgr.GetCache()}
 	watches := []source.Source{
 		kit.Watch(mgr, &v1alpha1.Edge{}, w.rivals, hostsChanged()),
 		kit.Watch(mgr, &v1alpha1.Release{}, kit.ToEnvironment, servicesMayChange()),
 		ops.Subscribe(w.operators),
-		targets.Subscribe(&networkingv1.NetworkPolicy{}, w.route),
-		targets.Subscribe(&corev1.Namespace{}, w.namespace),
-		targets.Subscribe(&corev1.ServiceAccount{}, w.account),
-		targets.Subscribe(&networkingv1.Ingress{}, w.ingress),
-		targets.Subscribe(target.HTTPRoute(), w.route),
+		clusterSet.Subscribe(&networkingv1.NetworkPolicy{}, w.route),
+		clusterSet.Subscribe(&corev1.Namespace{}, w.namespace),
+		clusterSet.Subscribe(&corev1.ServiceAccount{}, w.account),
+		clusterSet.Subscribe(&networkingv1.Ingress{}, w.ingress),
+		clusterSet.Subscribe(clusters.HTTPRoute(), w.route),
 	}
 	// Poll unready Edges slowly. They may wait indefinitely for objects that are watched anyway, and each poll loads two clusters.
 	o.Poll.NotReady = max(o.Poll.NotReady, time.Minute)
-	return kit.Managed[*v1alpha1.Edge]{Claim: claimOf, Connect: connect, Watches: watches, Share: target.ByTenant(clusterOf)}.Setup(mgr, o)
+	return kit.Managed[*v1alpha1.Edge]{Claim: claimOf, Connect: connect, Watches: watches, Share: clusters.ByTenant(clusterOf)}.Setup(mgr, o)
 }
 
-func setupRemainders(mgr manager.Manager, o kit.Options, targets *target.Targets, ops *operators) error {
+func setupRemainders(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set, ops *operators) error {
 	const name = "edgeremainder"
 	t := &tidier{
-		cleaner: cleaner{control: mgr.GetClient(), system: mgr.GetAPIReader(), reach: reachBy(targets)},
+		cleaner: cleaner{control: mgr.GetClient(), system: mgr.GetAPIReader(), reach: reachBy(clusterSet)},
 		cache:   mgr.GetCache(),
 		claims:  o.Claims,
 		clock:   o.Clock,
@@ -68,7 +68,7 @@ func setupRemainders(mgr manager.Manager, o kit.Options, targets *target.Targets
 		log:     o.Log.WithValues("controller", name),
 	}
 	w := enqueuer{cache: mgr.GetCache()}
-	watches := []source.Source{ops.Subscribe(w.remaindersOfObject), targets.Subscribe(&corev1.Namespace{}, w.remaindersOfNamespace)}
+	watches := []source.Source{ops.Subscribe(w.remaindersOfObject), clusterSet.Subscribe(&corev1.Namespace{}, w.remaindersOfNamespace)}
 	return kit.Controller[*v1alpha1.EdgeRemainder]{Name: name, Watches: watches, Reconciler: t}.Setup(mgr, o)
 }
 
@@ -198,7 +198,7 @@ func (w enqueuer) remaindersOf(ctx context.Context, which func(*v1alpha1.EdgeRem
 }
 
 func clusterOf(mg *v1alpha1.Edge) string {
-	return target.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
+	return clusters.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }
 
 func claimOf(mg *v1alpha1.Edge) kit.Claim { return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim) }

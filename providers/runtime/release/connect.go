@@ -15,15 +15,15 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/clusters"
 	"github.com/steading-dev/steading/providers/runtime/render"
-	"github.com/steading-dev/steading/providers/runtime/target"
 )
 
 // A getter connects Helm to a cluster as the deployer. Discovery needs no permissions, so it is shared.
 type getter struct {
 	namespace string
 	config    *rest.Config
-	target    *target.Target
+	cluster   *clusters.Cluster
 }
 
 // ToRESTConfig returns the deployer's config.
@@ -31,11 +31,11 @@ func (g getter) ToRESTConfig() (*rest.Config, error) { return rest.CopyConfig(g.
 
 // ToDiscoveryClient returns the cluster's shared discovery client.
 func (g getter) ToDiscoveryClient() (discovery.CachedDiscoveryInterface, error) {
-	return g.target.Discovery, nil
+	return g.cluster.Discovery, nil
 }
 
 // ToRESTMapper returns the cluster's shared REST mapper.
-func (g getter) ToRESTMapper() (meta.RESTMapper, error) { return g.target.Mapper, nil }
+func (g getter) ToRESTMapper() (meta.RESTMapper, error) { return g.cluster.Mapper, nil }
 
 // ToRawKubeConfigLoader supplies the default namespace.
 func (g getter) ToRawKubeConfigLoader() clientcmd.ClientConfig {
@@ -45,7 +45,7 @@ func (g getter) ToRawKubeConfigLoader() clientcmd.ClientConfig {
 }
 
 // connectHelm returns Helm for a release, acting as the deployer of its namespace.
-func connectHelm(ctx context.Context, t *target.Target, r *render.Renderer, p v1alpha1.ReleaseParameters) (*helmEngine, error) {
+func connectHelm(ctx context.Context, t *clusters.Cluster, r *render.Renderer, p v1alpha1.ReleaseParameters) (*helmEngine, error) {
 	cfg, err := t.Deployer(ctx, p.Namespace)
 	if err != nil {
 		return nil, err
@@ -64,7 +64,7 @@ func connectHelm(ctx context.Context, t *target.Target, r *render.Renderer, p v1
 	if err != nil {
 		return nil, errors.Wrap(err, "cannot make the deployer's client")
 	}
-	g := getter{namespace: p.Namespace, config: cfg, target: t}
+	g := getter{namespace: p.Namespace, config: cfg, cluster: t}
 	kc := kube.New(g)
 	kc.Namespace = p.Namespace
 	// Hooks may take longer than the context lasts. Each request has a timeout of its own.
@@ -91,7 +91,7 @@ func connectHelm(ctx context.Context, t *target.Target, r *render.Renderer, p v1
 }
 
 // deployerHistory reads a release's records as the deployer of its namespace.
-func deployerHistory(ctx context.Context, t *target.Target, p v1alpha1.ReleaseParameters) (history, error) {
+func deployerHistory(ctx context.Context, t *clusters.Cluster, p v1alpha1.ReleaseParameters) (history, error) {
 	cfg, err := t.Deployer(ctx, p.Namespace)
 	if err != nil {
 		return nil, err

@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/cluster/local"
+	"github.com/steading-dev/steading/providers/runtime/clusters"
 	"github.com/steading-dev/steading/providers/runtime/render"
-	"github.com/steading-dev/steading/providers/runtime/target"
 	"github.com/steading-dev/steading/test/harness"
 )
 
@@ -41,15 +41,15 @@ func TestChartsOnAPlane(t *testing.T) { //nolint:tparallel // Other tests of the
 		}
 	})
 	must(t, p.ApplyFiles(t.Context(), "../../../cluster/install/base/20-clusterrole-environment-deployer.yaml"))
-	targets := target.New()
-	must(t, targets.Add("platform", target.Platform, p.Config()))
-	go func() { _ = targets.Start(t.Context()) }()
-	var cluster *target.Target
+	clusterSet := clusters.New()
+	must(t, clusterSet.Add("platform", clusters.Platform, p.Config()))
+	go func() { _ = clusterSet.Start(t.Context()) }()
+	var cluster *clusters.Cluster
 	harness.Eventually(t, "the cluster is known", func(ctx context.Context) (err error) {
-		cluster, err = targets.Get(ctx, "platform")
+		cluster, err = clusterSet.Get(ctx, "platform")
 		return err
 	})
-	t.Run("config", func(t *testing.T) { configSetsTheWaits(t, targets) })
+	t.Run("config", func(t *testing.T) { configSetsTheWaits(t, clusterSet) })
 	for name, test := range map[string]func(*testing.T, site){
 		"rollback": rollbackLeavesNothing, "hooks": hooksRunInOrder, "stopped": hooksWaitForAStart, "failing": failedHookSaysWhy,
 		"endless": endlessHookIsEnded, "foreign": hookTakesNothingOfOthers, "cleanup": failedInstallIsCleanedUp, "job": changedJobIsReplaced,
@@ -63,12 +63,12 @@ func TestChartsOnAPlane(t *testing.T) { //nolint:tparallel // Other tests of the
 	}
 }
 
-func configSetsTheWaits(t *testing.T, targets *target.Targets) {
+func configSetsTheWaits(t *testing.T, clusterSet *clusters.Set) {
 	w := newWorld(t, &v1alpha1.ClusterProviderConfig{
 		ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig},
 		Spec:       v1alpha1.ProviderConfigSpec{SchedulingPatience: "3m", HookTimeout: "2h"},
 	})
-	c := &connector{o: Options{Targets: targets}, client: w}
+	c := &connector{o: Options{ClusterSet: clusterSet}, client: w}
 	connected, err := c.Connect(t.Context(), w.mg)
 	must(t, err)
 	e, ok := connected.(*external)
@@ -81,7 +81,7 @@ func configSetsTheWaits(t *testing.T, targets *target.Targets) {
 	}
 }
 
-func siteOn(t *testing.T, plane *local.Plane, cluster *target.Target, namespace string) site {
+func siteOn(t *testing.T, plane *local.Plane, cluster *clusters.Cluster, namespace string) site {
 	t.Helper()
 	deployer := metav1.ObjectMeta{Namespace: namespace, Name: names.Deployer}
 	for _, obj := range []client.Object{

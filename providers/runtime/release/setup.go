@@ -23,9 +23,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/internal/referred"
+	"github.com/steading-dev/steading/providers/runtime/clusters"
 	"github.com/steading-dev/steading/providers/runtime/oci"
 	"github.com/steading-dev/steading/providers/runtime/render"
-	"github.com/steading-dev/steading/providers/runtime/target"
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
@@ -36,8 +36,8 @@ const RollbackAfter = time.Minute
 // Options of the controller of Releases.
 type Options struct {
 	kit.Options
-	// Targets holds the clusters to deploy to. The caller adds it to the manager.
-	Targets *target.Targets
+	// ClusterSet holds the clusters to deploy to. The caller adds it to the manager.
+	ClusterSet *clusters.Set
 	// Charts caches pulled charts. It may be shared with admission.
 	Charts *oci.ChartCache
 	// Render renders charts. May be shared likewise. Nil: a renderer with the default limits.
@@ -91,9 +91,9 @@ func Setup(mgr ctrl.Manager, o Options) error {
 		&corev1.Namespace{}, &corev1.ServiceAccount{}, &corev1.Pod{}, &corev1.PersistentVolumeClaim{},
 		&appsv1.Deployment{}, &appsv1.ReplicaSet{}, &appsv1.StatefulSet{},
 	} {
-		watches = append(watches, o.Targets.Subscribe(seen, w.object))
+		watches = append(watches, o.ClusterSet.Subscribe(seen, w.object))
 	}
-	return kit.Managed[*v1alpha1.Release]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: target.ByTenant(clusterOf)}.Setup(mgr, o.Options)
+	return kit.Managed[*v1alpha1.Release]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusters.ByTenant(clusterOf)}.Setup(mgr, o.Options)
 }
 
 // becameReady selects a Boundary that has become ready.
@@ -172,9 +172,9 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Release) (kit.Exte
 		o: c.o.Options, operations: c.operations, rollbackAfter: c.o.RollbackAfter, system: c.system, boundaries: c.client,
 		usage: usage.Log{Client: c.client, Reader: c.system}, values: c.values, meters: &c.meters,
 	}
-	t, err := c.o.Targets.Get(ctx, clusterOf(mg))
+	t, err := c.o.ClusterSet.Get(ctx, clusterOf(mg))
 	if err != nil {
-		if crossplane.WasDeleted(mg) || errors.Is(err, target.ErrNotYet) {
+		if crossplane.WasDeleted(mg) || errors.Is(err, clusters.ErrNotYet) {
 			return unreached{e, err}, nil
 		}
 		return nil, err
@@ -195,16 +195,16 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Release) (kit.Exte
 
 // helmOn implements helmOf for a cluster.
 type helmOn struct {
-	*target.Target
+	*clusters.Cluster
 	renderer *render.Renderer
 }
 
 func (h helmOn) history(ctx context.Context, p v1alpha1.ReleaseParameters) (history, error) {
-	return deployerHistory(ctx, h.Target, p)
+	return deployerHistory(ctx, h.Cluster, p)
 }
 
 func (h helmOn) engine(ctx context.Context, p v1alpha1.ReleaseParameters) (*helmEngine, error) {
-	return connectHelm(ctx, h.Target, h.renderer, p)
+	return connectHelm(ctx, h.Cluster, h.renderer, p)
 }
 
 // unreached handles a Release whose cluster is not registered yet, or is unreachable during deletion.
@@ -215,14 +215,14 @@ type unreached struct {
 
 // Observe waits for the cluster, or reports that it blocks the deletion.
 func (u unreached) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State, error) {
-	if errors.Is(u.err, target.ErrNotYet) {
+	if errors.Is(u.err, clusters.ErrNotYet) {
 		return kit.Unknown, nil
 	}
 	return u.unreachable(ctx, mg, u.err)
 }
 
 func clusterOf(mg *v1alpha1.Release) string {
-	return target.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
+	return clusters.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }
 
 func claimOf(mg *v1alpha1.Release) kit.Claim { return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim) }

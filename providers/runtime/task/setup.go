@@ -17,14 +17,14 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/target"
+	"github.com/steading-dev/steading/providers/runtime/clusters"
 )
 
 // A ChartPuller returns the archive of a Release's chart.
 type ChartPuller func(context.Context, v1alpha1.ProviderConfigSpec, v1alpha1.ReleaseParameters) ([]byte, error)
 
 // Setup adds the controller of Tasks.
-func Setup(mgr manager.Manager, o kit.Options, targets *target.Targets, pull ChartPuller) error {
+func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set, pull ChartPuller) error {
 	watches := []source.Source{
 		kit.Watch(mgr, &v1alpha1.Boundary{}, kit.ToEnvironment, kit.Gone()),
 		kit.Watch(mgr, &v1alpha1.Release{}, kit.ToEnvironment, kit.Changed(func(before, now *v1alpha1.Release) bool {
@@ -32,15 +32,15 @@ func Setup(mgr manager.Manager, o kit.Options, targets *target.Targets, pull Cha
 		})),
 	}
 	for _, kind := range []client.Object{&corev1.Pod{}, &appsv1.Deployment{}, &appsv1.StatefulSet{}} {
-		watches = append(watches, targets.Subscribe(kind, existing(mgr.GetClient())))
+		watches = append(watches, clusterSet.Subscribe(kind, existing(mgr.GetClient())))
 	}
 	connect := func(_ context.Context, mg *v1alpha1.Task) (kit.External[*v1alpha1.Task], error) {
 		return &external{
-			system: mgr.GetClient(), targets: targets, pull: pull, now: o.Clock.Now(),
+			system: mgr.GetClient(), clusterSet: clusterSet, pull: pull, now: o.Clock.Now(),
 			task: mg, want: mg.Spec.ForProvider, seen: &mg.Status.AtProvider,
 		}, nil
 	}
-	return kit.Managed[*v1alpha1.Task]{Connect: connect, Watches: watches, Share: target.ByTenant(clusterOf)}.Setup(mgr, o)
+	return kit.Managed[*v1alpha1.Task]{Connect: connect, Watches: watches, Share: clusters.ByTenant(clusterOf)}.Setup(mgr, o)
 }
 
 // existing maps an object to the Task of its namespace. Most have none, and would only use up the provider's rate of reconciles.
@@ -55,5 +55,5 @@ func existing(cache client.Reader) func(string, client.Object) []reconcile.Reque
 }
 
 func clusterOf(mg *v1alpha1.Task) string {
-	return target.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
+	return clusters.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/internal/stores"
-	"github.com/steading-dev/steading/providers/runtime/target"
+	"github.com/steading-dev/steading/providers/runtime/clusters"
 )
 
 const (
@@ -31,10 +31,10 @@ const (
 // external is one Task and its environment during one reconcile.
 type external struct {
 	kit.Requeue
-	system  client.Client
-	targets *target.Targets
-	pull    ChartPuller
-	now     time.Time
+	system     client.Client
+	clusterSet *clusters.Set
+	pull       ChartPuller
+	now        time.Time
 
 	task     *v1alpha1.Task
 	want     v1alpha1.TaskParameters
@@ -139,7 +139,7 @@ func (e *external) Delete(ctx context.Context, _ *v1alpha1.Task) error {
 }
 
 func (e *external) connect(ctx context.Context) error {
-	t, err := e.targets.Get(ctx, clusterOf(e.task))
+	t, err := e.clusterSet.Get(ctx, clusterOf(e.task))
 	if err != nil {
 		return err
 	}

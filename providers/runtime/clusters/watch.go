@@ -1,4 +1,4 @@
-package target
+package clusters
 
 import (
 	"context"
@@ -76,32 +76,32 @@ func slim(in any) (any, error) {
 }
 
 // watch runs the informers until ctx is done or a memory limit is exceeded.
-func (t *Target) watch(ctx context.Context) {
-	t.watched.Store(new(t.Mapper.clock.Now()))
+func (c *Cluster) watch(ctx context.Context) {
+	c.watched.Store(new(c.Mapper.clock.Now()))
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	go func() {
 		select {
-		case <-t.exceeded:
+		case <-c.exceeded:
 			cancel()
 		case <-ctx.Done():
 		}
 	}()
-	defer closeIdle(t.anonymous.Transport)
-	defer t.kept.giveBack()
+	defer closeIdle(c.anonymous.Transport)
+	defer c.kept.giveBack()
 	for _, obj := range watched() {
-		t.inform(ctx, obj)
+		c.inform(ctx, obj)
 	}
-	go t.inform(ctx, HTTPRoute())
-	_ = t.informers.Start(ctx) // It returns when ctx is done.
+	go c.inform(ctx, HTTPRoute())
+	_ = c.informers.Start(ctx) // It returns when ctx is done.
 }
 
 // inform adds the event handler for a kind, retrying until the kind is discovered.
-func (t *Target) inform(ctx context.Context, obj client.Object) {
+func (c *Cluster) inform(ctx context.Context, obj client.Object) {
 	for ctx.Err() == nil {
-		i, err := t.informers.GetInformer(ctx, obj, cache.BlockUntilSynced(false))
+		i, err := c.informers.GetInformer(ctx, obj, cache.BlockUntilSynced(false))
 		if err == nil {
-			if _, err = i.AddEventHandler(t.handler()); err == nil {
+			if _, err = i.AddEventHandler(c.handler()); err == nil {
 				return
 			}
 		}
@@ -112,19 +112,19 @@ func (t *Target) inform(ctx context.Context, obj client.Object) {
 	}
 }
 
-func (t *Target) handler() toolscache.ResourceEventHandler {
+func (c *Cluster) handler() toolscache.ResourceEventHandler {
 	notify := func(in any) {
 		if obj, ok := in.(client.Object); ok {
-			t.dispatch(t.Name, obj)
+			c.dispatch(c.Name, obj)
 		}
 	}
 	return toolscache.ResourceEventHandlerFuncs{
 		AddFunc: func(in any) {
-			t.kept.store(nil, in)
+			c.kept.store(nil, in)
 			notify(in)
 		},
 		UpdateFunc: func(before, after any) {
-			t.kept.store(before, after)
+			c.kept.store(before, after)
 			b, ok1 := before.(client.Object)
 			a, ok2 := after.(client.Object)
 			if ok1 && ok2 && b.GetResourceVersion() == a.GetResourceVersion() {
@@ -136,9 +136,9 @@ func (t *Target) handler() toolscache.ResourceEventHandler {
 			if gone, ok := in.(toolscache.DeletedFinalStateUnknown); ok {
 				in = gone.Obj
 			}
-			t.kept.store(in, nil)
+			c.kept.store(in, nil)
 			if gone, ok := in.(*corev1.Namespace); ok {
-				t.tokens.drop(gone.Name)
+				c.tokens.drop(gone.Name)
 			}
 			notify(in)
 		},

@@ -1,4 +1,4 @@
-package target
+package clusters
 
 import (
 	"context"
@@ -18,56 +18,56 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Targets holds the clusters that environments run on, by [NameOf]. Add it to the manager, which starts the watches.
-type Targets struct {
+// A Set holds the clusters that environments run on, by [NameOf]. Add it to the manager, which starts the watches.
+type Set struct {
 	mu          sync.Mutex
 	run         context.Context //nolint:containedctx // Watches outlive the caller of Add. Nil until started.
 	started     time.Time
-	byContext   map[string]*running
+	byName      map[string]*running
 	subscribers []subscriber
-	onExcess    []func(context string)
+	onExcess    []func(name string)
 	rest        func(context.Context) // waits before watches restart after an exceeded limit
 }
 
 type running struct {
-	*Target
+	*Cluster
 	cancel context.CancelFunc
-	// anew recreates the Target with empty caches.
-	anew func() (*Target, error)
+	// anew recreates the Cluster with empty caches.
+	anew func() (*Cluster, error)
 }
 
 // A subscriber receives the events of one kind from all clusters.
 type subscriber struct {
 	kind   string
-	notify func(context string, obj client.Object)
+	notify func(name string, obj client.Object)
 }
 
 // New returns an empty set of clusters.
-func New() *Targets { return &Targets{byContext: map[string]*running{}, rest: pause} }
+func New() *Set { return &Set{byName: map[string]*running{}, rest: pause} }
 
 // Add registers a cluster, replacing any of the same name.
-func (t *Targets) Add(name string, kind Kind, cfg *rest.Config) error {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	h := t.holdingsOf(name)
-	anew := func() (*Target, error) { return newTarget(name, kind, cfg, h, t.dispatch) }
-	tg, err := anew()
+func (s *Set) Add(name string, kind Kind, cfg *rest.Config) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	h := s.holdingsOf(name)
+	anew := func() (*Cluster, error) { return newCluster(name, kind, cfg, h, s.dispatch) }
+	cl, err := anew()
 	if err != nil {
 		return fmt.Errorf("cannot set up the cluster of context %s: %w", name, err)
 	}
-	t.stop(name)
-	r := &running{Target: tg, anew: anew}
-	t.byContext[name] = r
-	if t.run != nil {
-		t.start(r)
+	s.stop(name)
+	r := &running{Cluster: cl, anew: anew}
+	s.byName[name] = r
+	if s.run != nil {
+		s.start(r)
 	}
 	return nil
 }
 
 // holdingsOf returns the memory counters that the cluster shares with its tenant's other clusters.
-func (t *Targets) holdingsOf(name string) *holdings {
+func (s *Set) holdingsOf(name string) *holdings {
 	tenant, _ := tenantOf(name)
-	for other, r := range t.byContext {
+	for other, r := range s.byName {
 		if of, _ := tenantOf(other); of == tenant && r.holdings != nil {
 			return r.holdings
 		}
@@ -76,29 +76,29 @@ func (t *Targets) holdingsOf(name string) *holdings {
 }
 
 // Remove unregisters a cluster and stops its watches.
-func (t *Targets) Remove(name string) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.stop(name)
-	delete(t.byContext, name)
+func (s *Set) Remove(name string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.stop(name)
+	delete(s.byName, name)
 }
 
 // Get returns a cluster after waiting briefly for its cache to sync.
-func (t *Targets) Get(ctx context.Context, name string) (*Target, error) {
-	t.mu.Lock()
-	r, ok := t.byContext[name]
-	t.mu.Unlock()
+func (s *Set) Get(ctx context.Context, name string) (*Cluster, error) {
+	s.mu.Lock()
+	r, ok := s.byName[name]
+	s.mu.Unlock()
 	if !ok {
-		return nil, &UnreachableError{Context: name, Err: t.unknown()}
+		return nil, &UnreachableError{Context: name, Err: s.unknown()}
 	}
-	return r.Target, r.synced(ctx)
+	return r.Cluster, r.synced(ctx)
 }
 
 // Explain sets why a cluster is unreachable, so that all controllers report the same cause as its Cluster. Nil clears it.
-func (t *Targets) Explain(name string, why Cause) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	r, ok := t.byContext[name]
+func (s *Set) Explain(name string, why Cause) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	r, ok := s.byName[name]
 	switch {
 	case !ok:
 	case why == nil:
@@ -112,34 +112,34 @@ func (t *Targets) Explain(name string, why Cause) {
 const registering = 30 * time.Second
 
 // unknown returns the error for an unregistered cluster.
-func (t *Targets) unknown() error {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.run == nil || time.Since(t.started) < registering {
+func (s *Set) unknown() error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.run == nil || time.Since(s.started) < registering {
 		return ErrNotYet
 	}
 	return errUnknownContext
 }
 
 // Start runs the clusters' watches until ctx is done.
-func (t *Targets) Start(ctx context.Context) error {
-	t.mu.Lock()
-	t.run, t.started = ctx, time.Now()
-	for _, r := range t.byContext {
-		t.start(r) //nolint:contextcheck // It uses t.run, which is ctx.
+func (s *Set) Start(ctx context.Context) error {
+	s.mu.Lock()
+	s.run, s.started = ctx, time.Now()
+	for _, r := range s.byName {
+		s.start(r) //nolint:contextcheck // It uses s.run, which is ctx.
 	}
-	t.mu.Unlock()
+	s.mu.Unlock()
 	<-ctx.Done()
 	return nil
 }
 
 // NeedLeaderElection returns true, because only the leader reconciles.
-func (t *Targets) NeedLeaderElection() bool { return true }
+func (s *Set) NeedLeaderElection() bool { return true }
 
-func (t *Targets) start(r *running) {
-	ctx, cancel := context.WithCancel(t.run)
+func (s *Set) start(r *running) {
+	ctx, cancel := context.WithCancel(s.run)
 	r.cancel = cancel
-	go t.watch(ctx, r)
+	go s.watch(ctx, r)
 }
 
 // resting is how long a cluster stays unwatched after exceeding a memory limit.
@@ -147,13 +147,13 @@ const resting = 5 * time.Minute
 
 // watch watches a cluster until ctx is done. If it exceeds a memory limit, its caches are dropped and the watches restart after a
 // pause.
-func (t *Targets) watch(ctx context.Context, r *running) {
-	for t.round(ctx, r); ctx.Err() == nil; t.round(ctx, r) {
-		if r = t.replace(r); r == nil {
+func (s *Set) watch(ctx context.Context, r *running) {
+	for s.round(ctx, r); ctx.Err() == nil; s.round(ctx, r) {
+		if r = s.replace(r); r == nil {
 			return
 		}
-		t.notify(r.Name)
-		t.rest(ctx)
+		s.notify(r.Name)
+		s.rest(ctx)
 	}
 }
 
@@ -165,65 +165,65 @@ func pause(ctx context.Context) {
 }
 
 // round watches until ctx is done or a limit is exceeded. A successful sync clears the previous ExcessError.
-func (t *Targets) round(ctx context.Context, r *running) {
+func (s *Set) round(ctx context.Context, r *running) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	if before := r.excess.Load(); before != nil {
 		go func() {
 			if r.informers.WaitForCacheSync(ctx) && r.excess.CompareAndSwap(before, nil) {
-				t.notify(r.Name)
+				s.notify(r.Name)
 			}
 		}()
 	}
 	r.watch(ctx)
 }
 
-// replace swaps a Target for a fresh one. It returns nil if the cluster was removed or replaced meanwhile.
-func (t *Targets) replace(r *running) *running {
-	tg, err := r.anew()
+// replace swaps a Cluster for a fresh one. It returns nil if the cluster was removed or replaced meanwhile.
+func (s *Set) replace(r *running) *running {
+	cl, err := r.anew()
 	if err != nil {
 		return nil // Not expected: the same arguments worked before.
 	}
-	tg.excess.Store(r.excess.Load())
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.byContext[r.Name] != r {
+	cl.excess.Store(r.excess.Load())
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.byName[r.Name] != r {
 		return nil
 	}
-	tg.breaker.cause.Store(r.breaker.cause.Load())
-	n := &running{Target: tg, cancel: r.cancel, anew: r.anew}
-	t.byContext[r.Name] = n
+	cl.breaker.cause.Store(r.breaker.cause.Load())
+	n := &running{Cluster: cl, cancel: r.cancel, anew: r.anew}
+	s.byName[r.Name] = n
 	return n
 }
 
 // Excess returns the limit that a cluster's watches last exceeded, or nil.
-func (t *Targets) Excess(name string) *ExcessError {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if r, ok := t.byContext[name]; ok {
+func (s *Set) Excess(name string) *ExcessError {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if r, ok := s.byName[name]; ok {
 		return r.excess.Load()
 	}
 	return nil
 }
 
-// OnExcess registers f to be called when the result of [Targets.Excess] changes.
-func (t *Targets) OnExcess(f func(context string)) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.onExcess = append(t.onExcess, f)
+// OnExcess registers f to be called when the result of [Set.Excess] changes.
+func (s *Set) OnExcess(f func(name string)) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.onExcess = append(s.onExcess, f)
 }
 
-func (t *Targets) notify(name string) {
-	t.mu.Lock()
-	onExcess := t.onExcess
-	t.mu.Unlock()
+func (s *Set) notify(name string) {
+	s.mu.Lock()
+	onExcess := s.onExcess
+	s.mu.Unlock()
 	for _, f := range onExcess {
 		f(name)
 	}
 }
 
-func (t *Targets) stop(name string) {
-	if r, ok := t.byContext[name]; ok && r.cancel != nil {
+func (s *Set) stop(name string) {
+	if r, ok := s.byName[name]; ok && r.cancel != nil {
 		r.cancel()
 	}
 }
@@ -234,11 +234,11 @@ const settling = 50 * time.Millisecond
 
 // Subscribe returns a source that enqueues the result of mapped for each event of a kind on any cluster. Except for Namespaces, only
 // objects with an environment label are watched.
-func (t *Targets) Subscribe(kind client.Object, mapped func(context string, obj client.Object) []reconcile.Request) source.Source {
+func (s *Set) Subscribe(kind client.Object, mapped func(name string, obj client.Object) []reconcile.Request) source.Source {
 	return source.Func(func(_ context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
-		t.mu.Lock()
-		defer t.mu.Unlock()
-		t.subscribers = append(t.subscribers, subscriber{kind: typeName(kind), notify: func(name string, obj client.Object) {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.subscribers = append(s.subscribers, subscriber{kind: typeName(kind), notify: func(name string, obj client.Object) {
 			for _, r := range mapped(name, obj) {
 				queue.AddAfter(r, settling)
 			}
@@ -247,13 +247,13 @@ func (t *Targets) Subscribe(kind client.Object, mapped func(context string, obj 
 	})
 }
 
-func (t *Targets) dispatch(name string, obj client.Object) {
-	t.mu.Lock()
-	subscribers := t.subscribers
-	t.mu.Unlock()
-	for _, s := range subscribers {
-		if s.kind == typeName(obj) {
-			s.notify(name, obj)
+func (s *Set) dispatch(name string, obj client.Object) {
+	s.mu.Lock()
+	subscribers := s.subscribers
+	s.mu.Unlock()
+	for _, sub := range subscribers {
+		if sub.kind == typeName(obj) {
+			sub.notify(name, obj)
 		}
 	}
 }
@@ -266,7 +266,7 @@ func typeName(obj client.Object) string {
 	return fmt.Sprintf("%T", obj)
 }
 
-// NameOf returns a cluster's key in [Targets]: "<tenant>-<context>", or "platform" for the platform's own. Keys are unambiguous,
+// NameOf returns a cluster's key in a [Set]: "<tenant>-<context>", or "platform" for the platform's own. Keys are unambiguous,
 // because tenant names have no hyphen.
 func NameOf(tenant, context string) string {
 	if context == steading.PlatformContext {

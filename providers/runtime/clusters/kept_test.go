@@ -1,4 +1,4 @@
-package target
+package clusters
 
 import (
 	"context"
@@ -70,13 +70,13 @@ func TestWhatIsWatchedHasACap(t *testing.T) {
 
 // The limit is per tenant, because a tenant can point many Contexts at one hostile server.
 func TestATenantsContextsShareWhatTheyMayTake(t *testing.T) {
-	targets := New()
+	clusterSet := New()
 	for _, name := range []string{"acme-a", "acme-b", "globex-a"} {
-		if err := targets.Add(name, Context, &rest.Config{Host: "https://127.0.0.1:1"}); err != nil {
+		if err := clusterSet.Add(name, Context, &rest.Config{Host: "https://127.0.0.1:1"}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	a, b, other := targets.byContext["acme-a"], targets.byContext["acme-b"], targets.byContext["globex-a"]
+	a, b, other := clusterSet.byName["acme-a"], clusterSet.byName["acme-b"], clusterSet.byName["globex-a"]
 	most := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{"a": strings.Repeat("a", mostKept/3*2)}}}
 	a.kept.store(nil, most)
 	other.kept.store(nil, most)

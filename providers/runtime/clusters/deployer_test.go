@@ -1,4 +1,4 @@
-package target
+package clusters
 
 import (
 	"context"
@@ -102,29 +102,29 @@ func TestDeployerTokens(t *testing.T) {
 // A recreated namespace has a new ServiceAccount.
 func TestTokensGoWithTheirNamespace(t *testing.T) {
 	tk, _ := issuing(time.Hour, nil)
-	tg := &Target{tokens: tokens{client: tk.client, byNamespace: map[string]*token{}}, dispatch: func(string, client.Object) {}}
+	cl := &Cluster{tokens: tokens{client: tk.client, byNamespace: map[string]*token{}}, dispatch: func(string, client.Object) {}}
 	for _, namespace := range []string{"acme-dev", "acme-test"} {
-		if _, err := tg.tokens.get(t.Context(), namespace); err != nil {
+		if _, err := cl.tokens.get(t.Context(), namespace); err != nil {
 			t.Fatal(err)
 		}
 	}
-	tg.handler().OnDelete(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "acme-test", Name: "acme-test"}})
-	tg.handler().OnDelete(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "acme-dev"}})
-	if _, kept := tg.tokens.byNamespace["acme-test"]; !kept || len(tg.tokens.byNamespace) != 1 {
-		t.Errorf("there are tokens of %v", tg.tokens.byNamespace)
+	cl.handler().OnDelete(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "acme-test", Name: "acme-test"}})
+	cl.handler().OnDelete(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "acme-dev"}})
+	if _, kept := cl.tokens.byNamespace["acme-test"]; !kept || len(cl.tokens.byNamespace) != 1 {
+		t.Errorf("there are tokens of %v", cl.tokens.byNamespace)
 	}
 }
 
-// TestDeployerIsNobodyElse has the provider's own credential in the target's config.
+// TestDeployerIsNobodyElse has the provider's own credential in the cluster's config.
 func TestDeployerIsNobodyElse(t *testing.T) {
 	tk, _ := issuing(time.Hour, nil)
-	tg := &Target{Name: "platform", tokens: tokens{client: tk.client, byNamespace: map[string]*token{}}}
+	cl := &Cluster{Name: "platform", tokens: tokens{client: tk.client, byNamespace: map[string]*token{}}}
 	var err error
 	of := &rest.Config{Host: "https://127.0.0.1:1", BearerToken: "provider", Username: "u", Password: "p", Impersonate: rest.ImpersonationConfig{UserName: "root"}}
-	if tg.anonymous, err = anonymously(of, Bounded); err != nil {
+	if cl.anonymous, err = anonymously(of, Bounded); err != nil {
 		t.Fatal(err)
 	}
-	cfg, err := tg.Deployer(context.Background(), "acme-dev")
+	cfg, err := cl.Deployer(context.Background(), "acme-dev")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -155,11 +155,11 @@ func TestDeployerIsNobodyElse(t *testing.T) {
 func TestDeployersFollowTheBreaker(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusUnauthorized) }))
 	defer server.Close()
-	targets := New()
-	if err := targets.Add("acme-edge", Context, &rest.Config{Host: server.URL}); err != nil {
+	clusterSet := New()
+	if err := clusterSet.Add("acme-edge", Context, &rest.Config{Host: server.URL}); err != nil {
 		t.Fatal(err)
 	}
-	tg := targets.byContext["acme-edge"]
+	cl := clusterSet.byName["acme-edge"]
 	ask := func(rt http.RoundTripper) error {
 		res, err := rt.RoundTrip(httptest.NewRequestWithContext(t.Context(), http.MethodGet, server.URL, nil))
 		if err != nil {
@@ -169,7 +169,7 @@ func TestDeployersFollowTheBreaker(t *testing.T) {
 	}
 	fails := roundTrip(func(*http.Request) (*http.Response, error) { return nil, context.DeadlineExceeded })
 	for range breakerFailures {
-		_ = ask(tg.breaker.follow(fails))
+		_ = ask(cl.breaker.follow(fails))
 	}
 	counted := func() float64 {
 		m := &dto.Metric{}
@@ -179,16 +179,16 @@ func TestDeployersFollowTheBreaker(t *testing.T) {
 		return m.GetCounter().GetValue()
 	}
 	before := counted()
-	if err := ask(tg.anonymous.Transport); err != nil {
+	if err := ask(cl.anonymous.Transport); err != nil {
 		t.Errorf("got %v, want the 401 itself, even after deployers' timeouts", err)
 	}
 	if counted() == before {
 		t.Error("the request is not counted")
 	}
 	for range breakerFailures {
-		_ = ask(tg.breaker.wrap(fails))
+		_ = ask(cl.breaker.wrap(fails))
 	}
-	if err := ask(tg.anonymous.Transport); !errors.Is(err, errBreakerOpen) {
+	if err := ask(cl.anonymous.Transport); !errors.Is(err, errBreakerOpen) {
 		t.Errorf("got %v with an open breaker", err)
 	}
 }
@@ -264,9 +264,9 @@ func TestDeployersShareConnections(t *testing.T) {
 	}
 	s.StartTLS()
 	t.Cleanup(s.Close)
-	tg := deploys(t, s, (&net.Dialer{}).DialContext)
+	cl := deploys(t, s, (&net.Dialer{}).DialContext)
 	for range 10 {
-		cfg, err := tg.Deployer(t.Context(), "acme-dev")
+		cfg, err := cl.Deployer(t.Context(), "acme-dev")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -283,18 +283,18 @@ func TestDeployersShareConnections(t *testing.T) {
 	}
 }
 
-// deploys returns a Target for the test server that can issue deployer tokens.
-func deploys(t *testing.T, s *httptest.Server, dial func(context.Context, string, string) (net.Conn, error)) *Target {
+// deploys returns a Cluster for the test server that can issue deployer tokens.
+func deploys(t *testing.T, s *httptest.Server, dial func(context.Context, string, string) (net.Conn, error)) *Cluster {
 	t.Helper()
 	cfg := trusting(s)
 	cfg.Dial, cfg.Proxy = dial, http.ProxyURL(nil)
-	tg, err := newTarget("acme-edge", Context, cfg, &holdings{}, nil)
+	cl, err := newCluster("acme-edge", Context, cfg, &holdings{}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	tk, _ := issuing(time.Hour, nil)
-	tg.tokens.client = tk.client
-	return tg
+	cl.tokens.client = tk.client
+	return cl
 }
 
 // The deployers' shared transport still refuses redirects, checks addresses and limits memory.
@@ -318,8 +318,8 @@ func TestDeployersAreKeptFromElsewhere(t *testing.T) {
 			t.Setenv("HTTPS_PROXY", "http://127.0.0.1:1")
 			s := httptest.NewTLSServer(tc.answer)
 			t.Cleanup(s.Close)
-			tg := deploys(t, s, tc.policy.Dialer(time.Second).DialContext)
-			cfg, err := tg.Deployer(t.Context(), "acme-dev")
+			cl := deploys(t, s, tc.policy.Dialer(time.Second).DialContext)
+			cfg, err := cl.Deployer(t.Context(), "acme-dev")
 			if err != nil {
 				t.Fatal(err)
 			}

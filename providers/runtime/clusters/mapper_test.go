@@ -1,4 +1,4 @@
-package target
+package clusters
 
 import (
 	"context"
@@ -11,7 +11,7 @@ import (
 )
 
 // Registering an unresponsive cluster must not block.
-func TestATargetIsSetUpWithoutAskingIt(t *testing.T) {
+func TestAClusterIsSetUpWithoutAskingIt(t *testing.T) {
 	l, err := net.Listen("tcp", "127.0.0.1:0") // It takes connections and says nothing.
 	if err != nil {
 		t.Fatal(err)
@@ -19,13 +19,13 @@ func TestATargetIsSetUpWithoutAskingIt(t *testing.T) {
 	t.Cleanup(func() { _ = l.Close() })
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	targets := New()
-	go func() { _ = targets.Start(ctx) }()
+	clusterSet := New()
+	go func() { _ = clusterSet.Start(ctx) }()
 	began := time.Now()
-	if err := targets.Add("acme-edge", Context, &rest.Config{Host: "http://" + l.Addr().String()}); err != nil {
+	if err := clusterSet.Add("acme-edge", Context, &rest.Config{Host: "http://" + l.Addr().String()}); err != nil {
 		t.Errorf("it cannot be made known: %v", err)
 	}
-	targets.Remove("acme-edge")
+	clusterSet.Remove("acme-edge")
 	if took := time.Since(began); took >= requestTimeout {
 		t.Errorf("it took %s", took)
 	}

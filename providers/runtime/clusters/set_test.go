@@ -1,4 +1,4 @@
-package target
+package clusters
 
 import (
 	"context"
@@ -47,19 +47,19 @@ func TestASlowStartSaysNothing(t *testing.T) {
 	t.Cleanup(s.Close)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	targets := New()
-	if err := targets.Add("acme-edge", Context, trusting(s)); err != nil {
+	clusterSet := New()
+	if err := clusterSet.Add("acme-edge", Context, trusting(s)); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := targets.Get(ctx, "acme-edge"); !errors.Is(err, ErrNotYet) {
+	if _, err := clusterSet.Get(ctx, "acme-edge"); !errors.Is(err, ErrNotYet) {
 		t.Errorf("before it is watched: %v", err)
 	}
-	go func() { _ = targets.Start(ctx) }()
-	if _, err := targets.Get(ctx, "acme-edge"); !errors.Is(err, ErrNotYet) {
+	go func() { _ = clusterSet.Start(ctx) }()
+	if _, err := clusterSet.Get(ctx, "acme-edge"); !errors.Is(err, ErrNotYet) {
 		t.Errorf("while it is read: %v", err)
 	}
-	targets.byContext["acme-edge"].watched.Store(new(time.Now().Add(-registering)))
-	if _, err := targets.Get(ctx, "acme-edge"); errors.Is(err, ErrNotYet) || ReasonOf(err) != steading.ReasonTargetUnreachable {
+	clusterSet.byName["acme-edge"].watched.Store(new(time.Now().Add(-registering)))
+	if _, err := clusterSet.Get(ctx, "acme-edge"); errors.Is(err, ErrNotYet) || ReasonOf(err) != steading.ReasonTargetUnreachable {
 		t.Errorf("half a minute later: %v", err)
 	}
 }
@@ -78,23 +78,23 @@ func TestWhatMayNotBeWatchedIsSaid(t *testing.T) {
 	t.Cleanup(s.Close)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	targets := New()
-	go func() { _ = targets.Start(ctx) }()
-	if err := targets.Add("acme-edge", Context, trusting(s)); err != nil {
+	clusterSet := New()
+	go func() { _ = clusterSet.Start(ctx) }()
+	if err := clusterSet.Add("acme-edge", Context, trusting(s)); err != nil {
 		t.Fatal(err)
 	}
-	edge := targets.byContext["acme-edge"]
+	edge := clusterSet.byName["acme-edge"]
 	for edge.kept.refused.Load() == nil && ctx.Err() == nil {
 		time.Sleep(time.Millisecond)
 	}
 	edge.watched.Store(new(time.Now().Add(-registering)))
-	if _, err := targets.Get(ctx, "acme-edge"); ReasonOf(err) != steading.ReasonCredentialRefused || !strings.Contains(err.Error(), "cannot list ingresses") {
+	if _, err := clusterSet.Get(ctx, "acme-edge"); ReasonOf(err) != steading.ReasonCredentialRefused || !strings.Contains(err.Error(), "cannot list ingresses") {
 		t.Errorf("%s: %v", ReasonOf(err), err)
 	}
 }
 
 // A refused address must be reported as such, not as an outage.
-func TestWhyATargetIsNotReached(t *testing.T) {
+func TestWhyAClusterIsNotReached(t *testing.T) {
 	allowed := []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
 	for name, tc := range map[string]struct {
 		policy address.Policy
@@ -107,13 +107,13 @@ func TestWhyATargetIsNotReached(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			ctx, cancel := context.WithCancel(t.Context())
 			defer cancel()
-			targets := New()
-			go func() { _ = targets.Start(ctx) }()
+			clusterSet := New()
+			go func() { _ = clusterSet.Start(ctx) }()
 			cfg := &rest.Config{Host: "https://127.0.0.1:1", Dial: tc.policy.Dialer(time.Second).DialContext}
-			if err := targets.Add("acme-edge", Context, cfg); err != nil {
+			if err := clusterSet.Add("acme-edge", Context, cfg); err != nil {
 				t.Fatal(err)
 			}
-			_, err := targets.Get(ctx, "acme-edge")
+			_, err := clusterSet.Get(ctx, "acme-edge")
 			if !errors.As(err, new(*UnreachableError)) || ReasonOf(err) != tc.want || !strings.Contains(err.Error(), tc.says) {
 				t.Errorf("%s: %v", ReasonOf(err), err)
 			}
@@ -169,10 +169,10 @@ func (f found) ConditionReason() xpv2.ConditionReason { return xpv2.ConditionRea
 func TestWhatIsKnownOfAContextIsSaid(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	targets := New()
-	go func() { _ = targets.Start(ctx) }()
-	targets.Explain("acme-edge", found(steading.ReasonCAMismatch)) // The cluster is not registered yet.
-	if err := targets.Add("acme-edge", Context, &rest.Config{Host: "https://127.0.0.1:1"}); err != nil {
+	clusterSet := New()
+	go func() { _ = clusterSet.Start(ctx) }()
+	clusterSet.Explain("acme-edge", found(steading.ReasonCAMismatch)) // The cluster is not registered yet.
+	if err := clusterSet.Add("acme-edge", Context, &rest.Config{Host: "https://127.0.0.1:1"}); err != nil {
 		t.Fatal(err)
 	}
 	for _, tc := range []struct {
@@ -183,8 +183,8 @@ func TestWhatIsKnownOfAContextIsSaid(t *testing.T) {
 		{found(steading.ReasonCAMismatch), steading.ReasonCAMismatch, "found CAMismatch"},
 		{nil, steading.ReasonTargetUnreachable, "context edge: it"}, // It is either not synced yet or unreachable.
 	} {
-		targets.Explain("acme-edge", tc.why)
-		_, err := targets.Get(ctx, "acme-edge")
+		clusterSet.Explain("acme-edge", tc.why)
+		_, err := clusterSet.Get(ctx, "acme-edge")
 		if !errors.As(err, new(*UnreachableError)) || ReasonOf(err) != tc.want || !strings.Contains(err.Error(), tc.says) {
 			t.Errorf("%s: %v", ReasonOf(err), err)
 		}
@@ -193,7 +193,7 @@ func TestWhatIsKnownOfAContextIsSaid(t *testing.T) {
 
 // No request is sent during a known outage, because a different cluster might answer. The error is always the same, which avoids
 // status writes.
-func TestNobodyAsksATargetThatIsNotReached(t *testing.T) {
+func TestNobodyAsksAClusterThatIsNotReached(t *testing.T) {
 	for name, known := range map[string]bool{"Known": true, "JustFound": false} {
 		t.Run(name, func(t *testing.T) {
 			b := newBreaker("acme-edge", Context)

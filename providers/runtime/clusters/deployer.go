@@ -1,4 +1,4 @@
-package target
+package clusters
 
 import (
 	"context"
@@ -22,13 +22,13 @@ const tokenLife = time.Hour
 
 // Deployer returns a config that authenticates only as a namespace's steading-deployer account. Its short-lived token is cached and
 // renewed. The error is NotFound if the account does not exist.
-func (t *Target) Deployer(ctx context.Context, namespace string) (*rest.Config, error) {
-	if _, err := t.tokens.get(ctx, namespace); err != nil {
+func (c *Cluster) Deployer(ctx context.Context, namespace string) (*rest.Config, error) {
+	if _, err := c.tokens.get(ctx, namespace); err != nil {
 		return nil, fmt.Errorf("cannot act as the account %s of namespace %s: %w", names.Deployer, namespace, err)
 	}
-	cfg := rest.CopyConfig(t.anonymous)
+	cfg := rest.CopyConfig(c.anonymous)
 	cfg.Wrap(func(rt http.RoundTripper) http.RoundTripper {
-		return &bearer{inner: rt, tokens: &t.tokens, namespace: namespace}
+		return &bearer{inner: rt, tokens: &c.tokens, namespace: namespace}
 	})
 	return cfg, nil
 }

@@ -1,4 +1,4 @@
-package target
+package clusters
 
 import (
 	"encoding/json"
@@ -64,20 +64,20 @@ func (g *growing) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_ = json.NewEncoder(w).Encode(out) //nolint:errchkjson // A test's own.
 }
 
-// serving returns a target that a growing server answers for, and the clock that the target has.
-func serving(t *testing.T) (*Target, *growing, *clocktesting.FakePassiveClock) {
+// serving returns a cluster that a growing server answers for, and the clock that the cluster has.
+func serving(t *testing.T) (*Cluster, *growing, *clocktesting.FakePassiveClock) {
 	t.Helper()
 	g := &growing{kinds: map[string]metav1.APIResourceList{}}
 	g.install("apps/v1", "Deployment", "deployments")
 	s := httptest.NewServer(g)
 	t.Cleanup(s.Close)
-	tg, err := newTarget("acme-edge", Context, &rest.Config{Host: s.URL}, &holdings{}, nil)
+	cl, err := newCluster("acme-edge", Context, &rest.Config{Host: s.URL}, &holdings{}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	c := clocktesting.NewFakePassiveClock(time.Now())
-	tg.Mapper.clock = c
-	return tg, g, c
+	cl.Mapper.clock = c
+	return cl, g, c
 }
 
 var (
@@ -88,34 +88,34 @@ var (
 
 // TestAKindThatWasInstalledLaterIsFound: a cluster is given the Gateway API, or an operator, after its kinds were read.
 func TestAKindThatWasInstalledLaterIsFound(t *testing.T) {
-	tg, g, c := serving(t)
-	if _, err := tg.Mapper.RESTMapping(deployment); err != nil {
+	cl, g, c := serving(t)
+	if _, err := cl.Mapper.RESTMapping(deployment); err != nil {
 		t.Fatal(err)
 	}
 	g.install("gateway.networking.k8s.io/v1", "HTTPRoute", "httproutes")
-	if _, err := tg.Mapper.RESTMapping(route, "v1"); err != nil {
+	if _, err := cl.Mapper.RESTMapping(route, "v1"); err != nil {
 		t.Errorf("it is not found: %v", err)
 	}
 	read := g.times()
 	g.install("example.org/v1", "Widget", "widgets")
-	if _, err := tg.Mapper.ResourceFor(widgets); !meta.IsNoMatchError(err) {
+	if _, err := cl.Mapper.ResourceFor(widgets); !meta.IsNoMatchError(err) {
 		t.Errorf("got %v, want it not known", err)
 	}
 	if g.times() != read {
 		t.Error("a server is asked for its kinds as often as somebody wants one that it has not")
 	}
 	c.SetTime(c.Now().Add(refreshPause))
-	if r, err := tg.Mapper.ResourceFor(widgets); err != nil || r.Version != "v1" {
+	if r, err := cl.Mapper.ResourceFor(widgets); err != nil || r.Version != "v1" {
 		t.Errorf("half a minute later it is %v, %v", r, err)
 	}
 }
 
 // TestChartsAreToldOfKindsThatWereInstalledLater, in .Capabilities.
 func TestChartsAreToldOfKindsThatWereInstalledLater(t *testing.T) {
-	tg, g, c := serving(t)
+	cl, g, c := serving(t)
 	has := func(gv string) bool {
 		t.Helper()
-		caps, err := tg.Capabilities()
+		caps, err := cl.Capabilities()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -135,7 +135,7 @@ func TestChartsAreToldOfKindsThatWereInstalledLater(t *testing.T) {
 	}
 	g.install("gateway.networking.k8s.io/v1", "HTTPRoute", "httproutes")
 	c.SetTime(c.Now().Add(refreshPause))
-	if _, err := tg.Mapper.RESTMapping(route); err != nil {
+	if _, err := cl.Mapper.RESTMapping(route); err != nil {
 		t.Fatal(err)
 	}
 	if !has("gateway.networking.k8s.io/v1") {

@@ -1,4 +1,4 @@
-package target
+package clusters
 
 import (
 	"context"
@@ -47,7 +47,7 @@ func TestOneOfAllThatAreHeldUpSpeaks(t *testing.T) {
 		t.Helper()
 		for range 3 {
 			for what, mg := range parts {
-				if _, herr := HoldUp(t.Context(), claims, mg, kit.EnvironmentClaim(v1alpha1.ClaimReference{Namespace: e.Namespace, Name: e.Name}), "uid", what, err); herr != nil {
+				if _, herr := ReportBlocked(t.Context(), claims, mg, kit.EnvironmentClaim(v1alpha1.ClaimReference{Namespace: e.Namespace, Name: e.Name}), "uid", what, err); herr != nil {
 					t.Fatal(herr)
 				}
 				if said := mg.GetCondition(steading.ConditionDeletionBlocked).Message; said != what+": "+err.Error() {

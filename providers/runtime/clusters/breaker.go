@@ -1,4 +1,4 @@
-package target
+package clusters
 
 import (
 	"context"
@@ -23,7 +23,7 @@ type breaker struct {
 	state *gobreaker.TwoStepCircuitBreaker[struct{}]
 	// refused is set if the address policy rejected the last dial.
 	refused *atomic.Pointer[address.RefusedError]
-	// cause is the outage reported through [Targets.Explain], or nil.
+	// cause is the outage reported through [Set.Explain], or nil.
 	cause *atomic.Pointer[Cause]
 	inner http.RoundTripper
 }
@@ -127,14 +127,14 @@ func (f follower) RoundTrip(req *http.Request) (*http.Response, error) {
 func (f follower) CloseIdleConnections() { closeIdle(f.inner) }
 
 // unreachable returns an UnreachableError with the best known cause: a reported outage, a refused address, or else the given error.
-func (b *breaker) unreachable(looks error) error {
+func (b *breaker) unreachable(fallback error) error {
 	if c := b.cause.Load(); c != nil {
 		return &UnreachableError{Context: b.name, Err: *c}
 	}
 	if r := b.refused.Load(); r != nil {
 		return &UnreachableError{Context: b.name, Err: r}
 	}
-	return &UnreachableError{Context: b.name, Err: looks}
+	return &UnreachableError{Context: b.name, Err: fallback}
 }
 
 // A credentialRefusedError stands for a 401, as after the credential was revoked.

@@ -1,4 +1,4 @@
-package target
+package clusters
 
 // ByTenant groups managed resources by the tenant whose cluster they are on, for kit.Managed's Share: one tenant's slow clusters
 // then leave workers for the others. The platform's own cluster has no limit. At returns the name that [NameOf] gives.

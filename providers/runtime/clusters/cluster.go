@@ -1,4 +1,4 @@
-package target
+package clusters
 
 import (
 	"context"
@@ -44,8 +44,8 @@ const (
 	versionAge = 5 * time.Minute
 )
 
-// A Target holds the clients and caches of one cluster.
-type Target struct {
+// A Cluster holds the clients and caches of one cluster.
+type Cluster struct {
 	// Name is the cluster's name from [NameOf].
 	Name string
 	// Client acts as the provider, uncached.
@@ -77,17 +77,17 @@ type Target struct {
 	checked      time.Time
 }
 
-func newTarget(name string, kind Kind, cfg *rest.Config, h *holdings, dispatch func(string, client.Object)) (*Target, error) {
-	t := &Target{Name: name, breaker: newBreaker(name, kind), dispatch: dispatch, exceeded: make(chan struct{})}
-	wrap, watched := t.bounds(kind, h)
-	anonymous, err := anonymously(cfg, transport.Wrappers(t.breaker.follow, wrap))
+func newCluster(name string, kind Kind, cfg *rest.Config, h *holdings, dispatch func(string, client.Object)) (*Cluster, error) {
+	c := &Cluster{Name: name, breaker: newBreaker(name, kind), dispatch: dispatch, exceeded: make(chan struct{})}
+	wrap, watched := c.bounds(kind, h)
+	anonymous, err := anonymously(cfg, transport.Wrappers(c.breaker.follow, wrap))
 	if err != nil {
 		return nil, err
 	}
-	t.anonymous = anonymous
+	c.anonymous = anonymous
 	cfg = rest.CopyConfig(cfg)
 	cfg.Wrap(RefuseRedirects)
-	cfg.Wrap(t.breaker.wrap)
+	cfg.Wrap(c.breaker.wrap)
 	// Leave fairness to the API server. A client-side limiter would make tenants wait for each other.
 	cfg.QPS, cfg.RateLimiter = -1, nil
 
@@ -100,30 +100,30 @@ func newTarget(name string, kind Kind, cfg *rest.Config, h *holdings, dispatch f
 	if err != nil {
 		return nil, err
 	}
-	t.Discovery = memory.NewMemCacheClient(dc)
-	t.Mapper = newMapper(t.Discovery, clock.RealClock{})
-	if t.Client, err = client.New(cfg, client.Options{Scheme: scheme.Scheme, Mapper: t.Mapper}); err != nil {
+	c.Discovery = memory.NewMemCacheClient(dc)
+	c.Mapper = newMapper(c.Discovery, clock.RealClock{})
+	if c.Client, err = client.New(cfg, client.Options{Scheme: scheme.Scheme, Mapper: c.Mapper}); err != nil {
 		return nil, err
 	}
-	if t.Metadata, err = metadata.NewForConfig(cfg); err != nil {
+	if c.Metadata, err = metadata.NewForConfig(cfg); err != nil {
 		return nil, err
 	}
 	// The cache uses the mapper that does not refresh, so a cluster without HTTPRoutes causes no repeated discovery. Their watch
 	// starts once another caller discovers the kind.
-	mapper, err := newStaticMapper(t.Mapper.DeferredDiscoveryRESTMapper)
+	mapper, err := newStaticMapper(c.Mapper.DeferredDiscoveryRESTMapper)
 	if err != nil {
 		return nil, err
 	}
-	if t.informers, err = newCache(watching, mapper, t.kept); err != nil {
+	if c.informers, err = newCache(watching, mapper, c.kept); err != nil {
 		return nil, err
 	}
-	t.Cache = t.informers
-	t.tokens = tokens{client: t.Client, byNamespace: map[string]*token{}}
-	return t, nil
+	c.Cache = c.informers
+	c.tokens = tokens{client: c.Client, byNamespace: map[string]*token{}}
+	return c, nil
 }
 
 // bounds returns the transport wrappers that enforce memory limits on a tenant's cluster.
-func (t *Target) bounds(kind Kind, h *holdings) (requests, watches transport.WrapperFunc) {
+func (c *Cluster) bounds(kind Kind, h *holdings) (requests, watches transport.WrapperFunc) {
 	if kind != Context {
 		none := func(rt http.RoundTripper) http.RoundTripper { return rt }
 		return none, none
@@ -131,37 +131,37 @@ func (t *Target) bounds(kind Kind, h *holdings) (requests, watches transport.Wra
 	var once sync.Once
 	onExcess := func(over *ExcessError) {
 		once.Do(func() {
-			t.excess.Store(over)
-			close(t.exceeded)
+			c.excess.Store(over)
+			close(c.exceeded)
 		})
 	}
-	t.holdings, t.kept = h, newKept(h, onExcess)
+	c.holdings, c.kept = h, newKept(h, onExcess)
 	return h.answers.bound(nil), h.answers.bound(onExcess)
 }
 
 // synced waits up to syncTimeout for the cache to sync.
-func (t *Target) synced(ctx context.Context) error {
-	if over := t.excess.Load(); over != nil && t.watched.Load() == nil {
-		return t.breaker.unreachable(over)
+func (c *Cluster) synced(ctx context.Context) error {
+	if over := c.excess.Load(); over != nil && c.watched.Load() == nil {
+		return c.breaker.unreachable(over)
 	}
 	ctx, cancel := context.WithTimeout(ctx, syncTimeout)
 	defer cancel()
-	if !t.informers.WaitForCacheSync(ctx) {
-		if over := t.excess.Load(); over != nil {
-			return t.breaker.unreachable(over)
+	if !c.informers.WaitForCacheSync(ctx) {
+		if over := c.excess.Load(); over != nil {
+			return c.breaker.unreachable(over)
 		}
-		return t.breaker.unreachable(t.syncError())
+		return c.breaker.unreachable(c.syncError())
 	}
 	return nil
 }
 
 // syncError explains an unsynced cache. It returns ErrNotYet while the first sync may still be in progress.
-func (t *Target) syncError() error {
-	if since := t.watched.Load(); !t.breaker.open() && (since == nil || t.Mapper.clock.Since(*since) < registering) {
+func (c *Cluster) syncError() error {
+	if since := c.watched.Load(); !c.breaker.open() && (since == nil || c.Mapper.clock.Since(*since) < registering) {
 		return ErrNotYet
 	}
-	if t.kept != nil {
-		if r := t.kept.refused.Load(); r != nil {
+	if c.kept != nil {
+		if r := c.kept.refused.Load(); r != nil {
 			return fmt.Errorf("its API server does not let it be watched: %w", r.err)
 		}
 	}
@@ -170,40 +170,40 @@ func (t *Target) syncError() error {
 
 // Capabilities returns the cluster's version and kinds for charts. Both can change, so they are reread after versionAge or a discovery
 // refresh.
-func (t *Target) Capabilities() (*chartutil.Capabilities, error) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	old := t.Mapper.clock.Since(t.checked) >= versionAge
-	if t.capabilities != nil && !old && !t.Mapper.since(t.checked) {
-		return t.capabilities.Copy(), nil
+func (c *Cluster) Capabilities() (*chartutil.Capabilities, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	old := c.Mapper.clock.Since(c.checked) >= versionAge
+	if c.capabilities != nil && !old && !c.Mapper.since(c.checked) {
+		return c.capabilities.Copy(), nil
 	}
-	version, err := t.Discovery.ServerVersion()
+	version, err := c.Discovery.ServerVersion()
 	if err != nil {
-		return nil, &UnreachableError{Context: t.Name, Err: err}
+		return nil, &UnreachableError{Context: c.Name, Err: err}
 	}
-	if t.capabilities != nil && old {
-		t.Mapper.Reset()
+	if c.capabilities != nil && old {
+		c.Mapper.Reset()
 	}
-	checked := t.Mapper.clock.Now()
-	apis, err := action.GetVersionSet(t.Discovery)
+	checked := c.Mapper.clock.Now()
+	apis, err := action.GetVersionSet(c.Discovery)
 	if err != nil {
-		return nil, fmt.Errorf("cannot read what kinds the cluster of context %s knows: %w", contextOf(t.Name), err)
+		return nil, fmt.Errorf("cannot read what kinds the cluster of context %s knows: %w", contextOf(c.Name), err)
 	}
-	t.capabilities = &chartutil.Capabilities{
+	c.capabilities = &chartutil.Capabilities{
 		APIVersions: apis,
 		KubeVersion: chartutil.KubeVersion{Version: version.GitVersion, Major: version.Major, Minor: version.Minor},
 		HelmVersion: chartutil.DefaultCapabilities.HelmVersion,
 	}
-	t.checked = checked
-	return t.capabilities.Copy(), nil
+	c.checked = checked
+	return c.capabilities.Copy(), nil
 }
 
 // Refresh invalidates the cached kinds and capabilities.
-func (t *Target) Refresh() {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.capabilities = nil
-	t.Mapper.Reset()
+func (c *Cluster) Refresh() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.capabilities = nil
+	c.Mapper.Reset()
 }
 
 // ErrNotYet means that a cluster is not registered or synced yet, as is normal just after a start.

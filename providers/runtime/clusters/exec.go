@@ -1,4 +1,4 @@
-package target
+package clusters
 
 import (
 	"context"
@@ -23,9 +23,9 @@ const (
 )
 
 // Exec runs a short command in a container, as the deployer of its namespace, and returns its output. Unlike client-go's executor
-// it uses the target's transport, which checks addresses and refuses redirects.
-func (t *Target) Exec(ctx context.Context, namespace, pod, container string, command []string) ([]byte, error) {
-	cfg, err := t.Deployer(ctx, namespace)
+// it uses the cluster's transport, which checks addresses and refuses redirects.
+func (c *Cluster) Exec(ctx context.Context, namespace, pod, container string, command []string) ([]byte, error) {
+	cfg, err := c.Deployer(ctx, namespace)
 	if err != nil {
 		return nil, err
 	}

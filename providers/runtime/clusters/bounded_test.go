@@ -1,4 +1,4 @@
-package target
+package clusters
 
 import (
 	"compress/gzip"
@@ -187,19 +187,19 @@ func TestATenantsServerExhaustsNothing(t *testing.T) {
 			t.Cleanup(s.Close)
 			ctx, cancel := context.WithCancel(t.Context())
 			defer cancel()
-			targets := New()
+			clusterSet := New()
 			rested := make(chan struct{})
-			targets.rest = func(ctx context.Context) {
+			clusterSet.rest = func(ctx context.Context) {
 				select {
 				case <-ctx.Done():
 				case <-rested:
 				}
 			}
 			onExcess := make(chan string, 100)
-			targets.OnExcess(func(name string) { onExcess <- name })
-			go func() { _ = targets.Start(ctx) }()
+			clusterSet.OnExcess(func(name string) { onExcess <- name })
+			go func() { _ = clusterSet.Start(ctx) }()
 			grown := growth(t)
-			if err := targets.Add("acme-edge", Context, trusting(s)); err != nil {
+			if err := clusterSet.Add("acme-edge", Context, trusting(s)); err != nil {
 				t.Fatal(err)
 			}
 			select {
@@ -213,19 +213,19 @@ func TestATenantsServerExhaustsNothing(t *testing.T) {
 			if most := grown(); most > mostGrowth {
 				t.Errorf("the heap has grown by %d MiB", most>>20)
 			}
-			if over := targets.Excess("acme-edge"); over == nil || !strings.Contains(over.Error(), tc.says) {
+			if over := clusterSet.Excess("acme-edge"); over == nil || !strings.Contains(over.Error(), tc.says) {
 				t.Errorf("it is said that %v", over)
 			}
-			_, err := targets.Get(ctx, "acme-edge")
+			_, err := clusterSet.Get(ctx, "acme-edge")
 			if !errors.As(err, new(*UnreachableError)) || ReasonOf(err) != steading.ReasonWrongAnswer || !strings.Contains(err.Error(), tc.says) {
 				t.Errorf("who uses it is told %s: %v", ReasonOf(err), err)
 			}
 			mended.Store(true)
 			close(rested)
-			for targets.Excess("acme-edge") != nil && !t.Failed() {
+			for clusterSet.Excess("acme-edge") != nil && !t.Failed() {
 				<-onExcess
 			}
-			if _, err := targets.Get(ctx, "acme-edge"); err != nil {
+			if _, err := clusterSet.Get(ctx, "acme-edge"); err != nil {
 				t.Errorf("mended, it is not reached: %v", err)
 			}
 		})
@@ -246,12 +246,12 @@ func TestWhoAsksATenantsServerIsTold(t *testing.T) {
 				hostile[name].answer(w, r)
 			}))
 			t.Cleanup(s.Close)
-			tg, err := newTarget("acme-edge", Context, trusting(s), &holdings{}, nil)
+			cl, err := newCluster("acme-edge", Context, trusting(s), &holdings{}, nil)
 			if err != nil {
 				t.Fatal(err)
 			}
 			grown := growth(t)
-			err = tg.Client.List(t.Context(), &corev1.NamespaceList{})
+			err = cl.Client.List(t.Context(), &corev1.NamespaceList{})
 			if over := (*ExcessError)(nil); !errors.As(err, &over) {
 				t.Errorf("got %v", err)
 			}

@@ -1,4 +1,4 @@
-package target
+package clusters
 
 import (
 	corev1 "k8s.io/api/core/v1"

@@ -1,4 +1,4 @@
-package target
+package clusters
 
 import (
 	"github.com/prometheus/client_golang/prometheus"
@@ -15,18 +15,18 @@ var breakersOpen = prometheus.NewDesc("steading_target_breakers_open",
 	"Unreachable clusters, whose requests are held back, by kind of cluster.", []string{"target"}, nil)
 
 // Describe implements prometheus.Collector.
-func (t *Targets) Describe(ch chan<- *prometheus.Desc) { ch <- breakersOpen }
+func (s *Set) Describe(ch chan<- *prometheus.Desc) { ch <- breakersOpen }
 
 // Collect reports the number of open breakers by kind of cluster.
-func (t *Targets) Collect(ch chan<- prometheus.Metric) {
+func (s *Set) Collect(ch chan<- prometheus.Metric) {
 	open := map[Kind]int{Platform: 0, Context: 0}
-	t.mu.Lock()
-	for _, r := range t.byContext {
+	s.mu.Lock()
+	for _, r := range s.byName {
 		if r.breaker.open() {
 			open[r.breaker.kind]++
 		}
 	}
-	t.mu.Unlock()
+	s.mu.Unlock()
 	for kind, n := range open {
 		ch <- prometheus.MustNewConstMetric(breakersOpen, prometheus.GaugeValue, float64(n), string(kind))
 	}

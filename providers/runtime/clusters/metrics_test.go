@@ -1,4 +1,4 @@
-package target
+package clusters
 
 import (
 	"errors"
@@ -11,24 +11,24 @@ import (
 )
 
 // The breaker of a replaced or removed cluster is no longer counted, even with requests in flight.
-func TestOpenBreakersAreThoseOfTheTargetsThatThereAre(t *testing.T) {
+func TestOpenBreakersAreThoseOfTheClustersThatThereAre(t *testing.T) {
 	fails := roundTrip(func(*http.Request) (*http.Response, error) { return nil, errors.New("connection refused") })
-	targets := New()
+	clusterSet := New()
 	add := func(name string, kind Kind) {
 		t.Helper()
-		if err := targets.Add(name, kind, &rest.Config{Host: "https://127.0.0.1:1"}); err != nil {
+		if err := clusterSet.Add(name, kind, &rest.Config{Host: "https://127.0.0.1:1"}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	breaks := func(name string) {
-		ask := asking(t, targets.byContext[name].breaker.wrap(fails))
+		ask := asking(t, clusterSet.byName[name].breaker.wrap(fails))
 		for range breakerFailures {
 			_ = ask()
 		}
 	}
 	is := func(when string, want map[string]float64) {
 		t.Helper()
-		if diff := cmp.Diff(want, open(t, targets)); diff != "" {
+		if diff := cmp.Diff(want, open(t, clusterSet)); diff != "" {
 			t.Errorf("%s: -want, +got:\n%s", when, diff)
 		}
 	}
@@ -41,15 +41,15 @@ func TestOpenBreakersAreThoseOfTheTargetsThatThereAre(t *testing.T) {
 	is("two do not answer", map[string]float64{"platform": 0, "context": 2})
 	add("acme-edge", Context)
 	is("one is corrected", map[string]float64{"platform": 0, "context": 1})
-	targets.Remove("acme-far")
+	clusterSet.Remove("acme-far")
 	is("the other is removed", map[string]float64{"platform": 0, "context": 0})
 }
 
 // open returns the gauge of open breakers by kind of cluster.
-func open(t *testing.T, targets *Targets) map[string]float64 {
+func open(t *testing.T, clusterSet *Set) map[string]float64 {
 	t.Helper()
 	r := prometheus.NewPedanticRegistry()
-	if err := r.Register(targets); err != nil {
+	if err := r.Register(clusterSet); err != nil {
 		t.Fatal(err)
 	}
 	all, err := r.Gather()
