@@ -44,10 +44,10 @@ type Assignments struct {
 // assignments holds the pools and jobs of one server.
 type assignments struct {
 	pools map[client.ObjectKey]Bidder
-	jobs  map[jobKey]claim
+	jobs  map[jobKey]assignment
 }
 
-type claim struct {
+type assignment struct {
 	pool client.ObjectKey
 	// held is whether the pool has a runner for the job or room for one.
 	held bool
@@ -63,7 +63,7 @@ func (c *Assignments) Bid(server string, b Bidder) []api.Job {
 	c.leave(b.Pool, server)
 	s := c.servers[server]
 	if s == nil {
-		s = &assignments{pools: map[client.ObjectKey]Bidder{}, jobs: map[jobKey]claim{}}
+		s = &assignments{pools: map[client.ObjectKey]Bidder{}, jobs: map[jobKey]assignment{}}
 		c.servers[server] = s
 	}
 	s.pools[b.Pool] = b
@@ -88,7 +88,7 @@ func (c *Assignments) Close(pool client.ObjectKey, pinned map[jobKey]bool) {
 		}
 		b.Session, b.Open, b.Room, b.Waiting, b.Pinned = "", false, 0, nil, pinned
 		s.pools[pool] = b
-		maps.DeleteFunc(s.jobs, func(k jobKey, have claim) bool { return have.pool == pool && !pinned[k] })
+		maps.DeleteFunc(s.jobs, func(k jobKey, have assignment) bool { return have.pool == pool && !pinned[k] })
 	}
 }
 
@@ -190,7 +190,7 @@ func (s *assignments) rooms() map[client.ObjectKey]int {
 }
 
 // choose picks the pool for a job that b sees. kept means that b held the job before this bid.
-func (s *assignments) choose(k jobKey, j api.Job, b Bidder, room map[client.ObjectKey]int, kept bool) claim {
+func (s *assignments) choose(k jobKey, j api.Job, b Bidder, room map[client.ObjectKey]int, kept bool) assignment {
 	if have, ok := s.jobs[k]; ok && have.held {
 		room[have.pool]++ // The caller subtracts it again.
 		return have
@@ -198,23 +198,23 @@ func (s *assignments) choose(k jobKey, j api.Job, b Bidder, room map[client.Obje
 	candidates := slices.DeleteFunc(s.sorted(), func(p Bidder) bool { return !serves(p.Labels, j.RunsOn) || !p.sees(k, b) })
 	for _, p := range candidates {
 		if p.Pinned[k] {
-			return claim{pool: p.Pool, held: true}
+			return assignment{pool: p.Pool, held: true}
 		}
 	}
 	if kept && b.Open && room[b.Pool] > 0 {
-		return claim{pool: b.Pool, held: true}
+		return assignment{pool: b.Pool, held: true}
 	}
 	for _, p := range candidates {
 		if p.Open && room[p.Pool] > 0 {
-			return claim{pool: p.Pool, held: true}
+			return assignment{pool: p.Pool, held: true}
 		}
 	}
 	for _, p := range candidates {
 		if p.Open {
-			return claim{pool: p.Pool}
+			return assignment{pool: p.Pool}
 		}
 	}
-	return claim{pool: candidates[0].Pool}
+	return assignment{pool: candidates[0].Pool}
 }
 
 // sees reports whether p also sees one of b's jobs: they share a session, or p's own bid has it.

@@ -24,7 +24,7 @@ func bidder(name string, n int, edit ...func(*Bidder)) Bidder {
 	return b
 }
 
-func TestOnePoolClaimsAJob(t *testing.T) {
+func TestAJobIsAssignedToOnePool(t *testing.T) {
 	closed := func(b *Bidder) { b.Open = false }
 	room := func(n int) func(*Bidder) { return func(b *Bidder) { b.Room = n } }
 	labels := func(l ...string) func(*Bidder) { return func(b *Bidder) { b.Labels = l } }
@@ -71,7 +71,7 @@ func TestOnePoolClaimsAJob(t *testing.T) {
 	}
 }
 
-func TestClaimsOfAPoolThatLeavesAreFree(t *testing.T) {
+func TestJobsOfAPoolThatLeavesAreFree(t *testing.T) {
 	c := NewAssignments()
 	waiting := func(b *Bidder) { b.Waiting = jobs(2) }
 	c.Bid("https://git.example.com", bidder("a-old", 0, waiting))

@@ -100,17 +100,17 @@ func (p *reconciliation) readState(ctx context.Context) error {
 	p.state.Gate = p.gate(ctx, config, id)
 	p.ask(ctx, id)
 	p.noteOffline(listing)
-	p.claim(listing)
+	p.bidForJobs(listing)
 	return nil
 }
 
 // readConfig returns the config for new runners, or nil if no runner image is set.
 func (p *reconciliation) readConfig(ctx context.Context) (*forgejov1.RunnerConfig, error) {
-	operators, err := kit.ConfigOf[forgejov1.ProviderConfigSpec](ctx, p.client, p.pool) // A Runner cannot name a config, so this is the default one.
+	defaults, err := kit.ConfigOf[forgejov1.ProviderConfigSpec](ctx, p.client, p.pool) // A Runner cannot name a config, so this is the default one.
 	if client.IgnoreNotFound(err) != nil {
 		return nil, err
 	}
-	c := configOf(p.pool.Spec.ForProvider.Settings, operators.RunnerImage)
+	c := configOf(p.pool.Spec.ForProvider.Settings, defaults.RunnerImage)
 	if c.Pod != nil && c.Pod.RunnerImage == "" || c.Engine != nil && c.Engine.RunnerImage == "" {
 		return nil, nil //nolint:nilnil // The gate reports the missing image.
 	}
@@ -166,8 +166,8 @@ func (p *reconciliation) noteOffline(listing *server.Listing) {
 	p.memory.offline, p.state.Offline = since, since
 }
 
-// claim bids for the waiting jobs and stores this pool's share in the state.
-func (p *reconciliation) claim(listing *server.Listing) {
+// bidForJobs bids for the waiting jobs and stores this pool's share in the state.
+func (p *reconciliation) bidForJobs(listing *server.Listing) {
 	if listing == nil {
 		return
 	}

@@ -30,8 +30,8 @@ type Subject struct {
 // Watches enqueue a managed resource when an object that its claim refers to changes. Each object is watched by name and as
 // metadata only, so the provider does not cache a namespace's Secrets. Add Watches to the manager, which stops them.
 type Watches struct {
-	client metadata.Interface
-	wake   func(name string)
+	client  metadata.Interface
+	enqueue func(name string)
 
 	mu     sync.Mutex
 	ended  bool
@@ -39,8 +39,8 @@ type Watches struct {
 }
 
 // NewWatches returns an empty set of watches. The callback enqueues a managed resource by name.
-func NewWatches(c metadata.Interface, wake func(name string)) *Watches {
-	return &Watches{client: c, wake: wake, byName: map[string]map[Subject]context.CancelFunc{}}
+func NewWatches(c metadata.Interface, enqueue func(name string)) *Watches {
+	return &Watches{client: c, enqueue: enqueue, byName: map[string]map[Subject]context.CancelFunc{}}
 }
 
 // Empty reports whether nothing is watched.
@@ -87,12 +87,12 @@ func (w *Watches) start(ctx context.Context, name string, s Subject) context.Can
 		o.FieldSelector = fields.OneTermEqualSelector(metav1.ObjectNameField, s.Key.Name).String()
 	}
 	informer := metadatainformer.NewFilteredMetadataInformer(w.client, s.Resource, s.Key.Namespace, 0, cache.Indexers{}, only).Informer()
-	wake := func() { w.wake(name) }
+	enqueue := func() { w.enqueue(name) }
 	// This fails only on a stopped informer.
 	_, _ = informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
-		AddFunc:    func(any) { wake() },
-		UpdateFunc: func(any, any) { wake() },
-		DeleteFunc: func(any) { wake() },
+		AddFunc:    func(any) { enqueue() },
+		UpdateFunc: func(any, any) { enqueue() },
+		DeleteFunc: func(any) { enqueue() },
 	})
 	go informer.RunWithContext(ctx)
 	return cancel

@@ -163,7 +163,7 @@ func (b *bench) create(t *testing.T, obj client.Object) {
 	}
 }
 
-// define the kinds of an operator.
+// define the kinds of an addon.
 func (b *bench) define(t *testing.T, m edgeoperators.Module) {
 	t.Helper()
 	crds, err := edgeoperators.Definitions(t.Context(), m)
@@ -271,7 +271,7 @@ func (b *bench) wantNothingOwned(t *testing.T, id v1alpha1.Identity) {
 		l.SetAPIVersion(kind[:i])
 		l.SetKind(kind[i+1:] + "List")
 		if err := b.List(t.Context(), l, client.MatchingLabels{names.LabelComposite: string(id.UID)}); err != nil {
-			continue // An operator that is gone.
+			continue // The addon is gone.
 		}
 		for _, o := range l.Items {
 			t.Errorf("left behind: %s %s/%s", o.GetKind(), o.GetNamespace(), o.GetName())

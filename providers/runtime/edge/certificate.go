@@ -45,7 +45,7 @@ func (e *external) observeCertificate(ctx context.Context, mg *v1alpha1.Edge, ta
 	if c := config.Certificates; c != nil {
 		issuer, is.asked = c.IssuerRef, true
 	}
-	installed, err := e.operators.Installed(ctx, certificateKind)
+	installed, err := e.addons.Installed(ctx, certificateKind)
 	if err != nil {
 		return nil, err
 	}

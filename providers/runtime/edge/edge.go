@@ -26,12 +26,12 @@ type installer interface {
 // external holds the state of one reconcile of an Edge.
 type external struct {
 	kit.Requeue
-	o         kit.Options
-	control   client.Client
-	system    client.Reader // uncached
-	cache     client.Reader
-	operators installer
-	reach     reach
+	o       kit.Options
+	control client.Client
+	system  client.Reader // uncached
+	cache   client.Reader
+	addons  installer
+	reach   reach
 
 	// todo holds the changes that Observe planned for Apply.
 	todo []change

@@ -30,7 +30,7 @@ import (
 // TestOnAPlane installs, breaks and removes external-dns and cert-manager on a real control plane.
 func TestOnAPlane(t *testing.T) {
 	b := newBench(t)
-	if !t.Run("operators that are missing are a verdict, and noticed when they come", b.testOperatorsCome) {
+	if !t.Run("operators that are missing are a verdict, and noticed when they come", b.testAddonsCome) {
 		return
 	}
 	t.Run("what drifts is repaired", b.testDrift)
@@ -39,10 +39,10 @@ func TestOnAPlane(t *testing.T) {
 	t.Run("routes by a gateway", b.testGateway)
 	t.Run("names that external-dns does not delete lead nowhere", b.testUpsertOnly)
 	t.Run("what cannot be cleaned up within a minute goes to a remainder", b.testRemainder)
-	t.Run("operators that go do not hold up a deletion", b.testOperatorsGo)
+	t.Run("operators that go do not hold up a deletion", b.testAddonsGo)
 }
 
-func (b *bench) testOperatorsCome(t *testing.T) {
+func (b *bench) testAddonsCome(t *testing.T) {
 	e := b.edge(t, "first")
 	b.wait(t, e, "OperatorMissing", "OperatorMissing")
 	var err error
@@ -357,8 +357,8 @@ func (b *bench) testRemainder(t *testing.T) {
 	b.wantNothingOwned(t, e.Spec.ForProvider.Identity)
 }
 
-// testOperatorsGo deletes one Edge whose operators do not run, and one whose operators' kinds are gone.
-func (b *bench) testOperatorsGo(t *testing.T) {
+// testAddonsGo deletes one Edge whose addons do not run, and one whose addons' kinds are gone.
+func (b *bench) testAddonsGo(t *testing.T) {
 	idle, gone := b.edge(t, "idle"), b.edge(t, "gone")
 	b.wait(t, idle, "Exposed", "Issued")
 	b.wait(t, gone, "Exposed", "Issued")

@@ -22,7 +22,7 @@ const dnsGrace = 150 * time.Second
 // whether the records reached the zone.
 func (e *external) observeRecords(ctx context.Context, mg *v1alpha1.Edge, services []v1alpha1.ExposedService) ([]change, *problem, error) {
 	p := mg.Spec.ForProvider
-	installed, err := e.operators.Installed(ctx, dnsEndpointKind)
+	installed, err := e.addons.Installed(ctx, dnsEndpointKind)
 	if err != nil {
 		return nil, nil, err
 	}

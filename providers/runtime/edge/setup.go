@@ -26,26 +26,26 @@ func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set) error {
 	if err := mgr.GetFieldIndexer().IndexField(context.Background(), &v1alpha1.Edge{}, hostIndex, indexed); err != nil {
 		return errors.Wrap(err, "cannot index edges by their hosts")
 	}
-	ops, err := newOperators(mgr, o)
+	addonWatch, err := newAddons(mgr, o)
 	if err != nil {
 		return err
 	}
-	if err := setupEdges(mgr, o, clusterSet, ops); err != nil {
+	if err := setupEdges(mgr, o, clusterSet, addonWatch); err != nil {
 		return err
 	}
-	return setupRemainders(mgr, o, clusterSet, ops)
+	return setupRemainders(mgr, o, clusterSet, addonWatch)
 }
 
-func setupEdges(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set, ops *operators) error {
+func setupEdges(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set, addonWatch *addons) error {
 	// Connect does not contact the environment's cluster, so that Observe can report an outage in the verdicts.
 	connect := func(context.Context, *v1alpha1.Edge) (kit.External[*v1alpha1.Edge], error) {
-		return &external{o: o, control: mgr.GetClient(), system: mgr.GetAPIReader(), cache: mgr.GetCache(), operators: ops, reach: reachBy(clusterSet)}, nil
+		return &external{o: o, control: mgr.GetClient(), system: mgr.GetAPIReader(), cache: mgr.GetCache(), addons: addonWatch, reach: reachBy(clusterSet)}, nil
 	}
 	w := enqueuer{cache: mgr.GetCache()}
 	watches := []source.Source{
 		kit.Watch(mgr, &v1alpha1.Edge{}, w.rivals, hostsChanged()),
 		kit.Watch(mgr, &v1alpha1.Release{}, kit.ToEnvironment, servicesMayChange()),
-		ops.Subscribe(w.operators),
+		addonWatch.Subscribe(w.addons),
 		clusterSet.Subscribe(&networkingv1.NetworkPolicy{}, w.route),
 		clusterSet.Subscribe(&corev1.Namespace{}, w.namespace),
 		clusterSet.Subscribe(&corev1.ServiceAccount{}, w.account),
@@ -57,7 +57,7 @@ func setupEdges(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set, op
 	return kit.Managed[*v1alpha1.Edge]{Claim: claimOf, Connect: connect, Watches: watches, Share: clusters.ByTenant(clusterOf)}.Setup(mgr, o)
 }
 
-func setupRemainders(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set, ops *operators) error {
+func setupRemainders(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set, addonWatch *addons) error {
 	const name = "edgeremainder"
 	t := &tidier{
 		cleaner: cleaner{control: mgr.GetClient(), system: mgr.GetAPIReader(), reach: reachBy(clusterSet)},
@@ -68,7 +68,7 @@ func setupRemainders(mgr manager.Manager, o kit.Options, clusterSet *clusters.Se
 		log:     o.Log.WithValues("controller", name),
 	}
 	w := enqueuer{cache: mgr.GetCache()}
-	watches := []source.Source{ops.Subscribe(w.remaindersOfObject), clusterSet.Subscribe(&corev1.Namespace{}, w.remaindersOfNamespace)}
+	watches := []source.Source{addonWatch.Subscribe(w.remaindersOfObject), clusterSet.Subscribe(&corev1.Namespace{}, w.remaindersOfNamespace)}
 	return kit.Controller[*v1alpha1.EdgeRemainder]{Name: name, Watches: watches, Reconciler: t}.Setup(mgr, o)
 }
 
@@ -132,7 +132,7 @@ func (w enqueuer) rivals(ctx context.Context, obj client.Object) []reconcile.Req
 	return out
 }
 
-func (w enqueuer) operators(ctx context.Context, obj client.Object) []reconcile.Request {
+func (w enqueuer) addons(ctx context.Context, obj client.Object) []reconcile.Request {
 	if name, ok := environmentOf(obj); ok {
 		return kit.Requests(name)
 	}

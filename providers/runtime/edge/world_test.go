@@ -76,7 +76,7 @@ func newWorld(t *testing.T, objs ...client.Object) *world {
 		Log: logging.NewNopLogger(), Clock: w.clock, Poll: kit.Poll{Ready: time.Hour, NotReady: time.Hour},
 		Claims: kit.NewClaimReporter(w, w, w.events), Record: event.NewNopRecorder(),
 	}
-	w.e = &external{o: o, control: w, system: w, cache: w, operators: w, reach: w.reach}
+	w.e = &external{o: o, control: w, system: w, cache: w, addons: w, reach: w.reach}
 	return w
 }
 
@@ -123,7 +123,7 @@ func (w *world) intercept() interceptor.Funcs {
 
 var noMatch = kindUnknown()
 
-// Installed says which operators there are.
+// Installed says which addons there are.
 func (w *world) Installed(_ context.Context, kind schema.GroupVersionKind) (bool, error) {
 	return !w.absent[kind], nil
 }

@@ -39,9 +39,9 @@ var definitionKind = schema.GroupVersionKind{Group: "apiextensions.k8s.io", Vers
 // unserved is the retry interval for watching a kind whose CRD is new.
 const unserved = time.Second
 
-// operators watches the CRDs of external-dns and cert-manager and, while they exist, their objects in steading-edge. Both are
+// addons watches the CRDs of external-dns and cert-manager and, while they exist, their objects in steading-edge. Both are
 // optional, and installing them later needs no restart.
-type operators struct {
+type addons struct {
 	log logging.Logger
 	// definitions caches the metadata of CRDs.
 	definitions cache.Cache
@@ -53,8 +53,8 @@ type operators struct {
 	subscribers []func(obj client.Object)
 }
 
-// newOperators adds the watches to the manager.
-func newOperators(mgr manager.Manager, o kit.Options) (*operators, error) {
+// newAddons adds the watches to the manager.
+func newAddons(mgr manager.Manager, o kit.Options) (*addons, error) {
 	mine := labels.SelectorFromSet(labels.Set{names.LabelManagedBy: names.ManagedBy})
 	secret := &metav1.PartialObjectMetadata{}
 	secret.SetGroupVersionKind(secretKind)
@@ -68,21 +68,21 @@ func newOperators(mgr manager.Manager, o kit.Options) (*operators, error) {
 	if err != nil {
 		return nil, errors.Wrap(err, "cannot make the cache of namespace "+names.EdgeNamespace)
 	}
-	ops := &operators{
+	addonWatch := &addons{
 		log: o.Log.WithValues("controller", "operators"), definitions: mgr.GetCache(), objects: objects,
 		watched: map[schema.GroupVersionKind]context.CancelFunc{},
 	}
-	return ops, errors.Wrap(mgr.Add(ops), "cannot add the watch of DNS and certificate operators")
+	return addonWatch, errors.Wrap(mgr.Add(addonWatch), "cannot add the watch of DNS and certificate operators")
 }
 
 // Installed reports whether the kind's CRD exists on the control plane.
-func (o *operators) Installed(ctx context.Context, kind schema.GroupVersionKind) (bool, error) {
+func (a *addons) Installed(ctx context.Context, kind schema.GroupVersionKind) (bool, error) {
 	for name, k := range definitions {
 		if k != kind {
 			continue
 		}
 		d := newMetadata(definitionKind)
-		err := o.definitions.Get(ctx, client.ObjectKey{Name: name}, d)
+		err := a.definitions.Get(ctx, client.ObjectKey{Name: name}, d)
 		if kerrors.IsNotFound(err) {
 			return false, nil
 		}
@@ -98,40 +98,40 @@ func newMetadata(kind schema.GroupVersionKind) *metav1.PartialObjectMetadata {
 }
 
 // NeedLeaderElection returns true, because only the leader reconciles.
-func (o *operators) NeedLeaderElection() bool { return true }
+func (a *addons) NeedLeaderElection() bool { return true }
 
 // Start watches until ctx is done.
-func (o *operators) Start(ctx context.Context) error {
-	informer, err := o.definitions.GetInformer(ctx, newMetadata(definitionKind), cache.BlockUntilSynced(false))
+func (a *addons) Start(ctx context.Context) error {
+	informer, err := a.definitions.GetInformer(ctx, newMetadata(definitionKind), cache.BlockUntilSynced(false))
 	if err != nil {
 		return errors.Wrap(err, "cannot watch for the kinds of DNS and certificate operators")
 	}
 	_, err = informer.AddEventHandler(eventHandler(func(obj client.Object, gone bool) {
 		if kind, ok := definitions[obj.GetName()]; ok {
-			o.defined(ctx, kind, !gone && obj.GetDeletionTimestamp() == nil)
-			o.notify(obj)
+			a.defined(ctx, kind, !gone && obj.GetDeletionTimestamp() == nil)
+			a.notify(obj)
 		}
 	}))
 	if err != nil {
 		return errors.Wrap(err, "cannot watch for the kinds of DNS and certificate operators")
 	}
-	go o.watch(ctx, newMetadata(secretKind))
-	return o.objects.Start(ctx)
+	go a.watch(ctx, newMetadata(secretKind))
+	return a.objects.Start(ctx)
 }
 
 // defined starts or ends the watch of a kind's objects.
-func (o *operators) defined(ctx context.Context, kind schema.GroupVersionKind, there bool) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	cancel, watched := o.watched[kind]
+func (a *addons) defined(ctx context.Context, kind schema.GroupVersionKind, there bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	cancel, watched := a.watched[kind]
 	switch {
 	case there && !watched:
 		ctx, cancel := context.WithCancel(ctx)
-		o.watched[kind] = cancel
-		go o.watch(ctx, observable(kind))
+		a.watched[kind] = cancel
+		go a.watch(ctx, observable(kind))
 	case !there && watched:
 		cancel()
-		delete(o.watched, kind)
+		delete(a.watched, kind)
 	}
 }
 
@@ -146,17 +146,17 @@ func observable(kind schema.GroupVersionKind) client.Object {
 }
 
 // watch watches a kind until ctx is done. It retries, because a new CRD is not served immediately.
-func (o *operators) watch(ctx context.Context, obj client.Object) {
+func (a *addons) watch(ctx context.Context, obj client.Object) {
 	for ctx.Err() == nil {
-		informer, err := o.objects.GetInformer(ctx, obj, cache.BlockUntilSynced(false))
+		informer, err := a.objects.GetInformer(ctx, obj, cache.BlockUntilSynced(false))
 		if err == nil {
-			_, err = informer.AddEventHandler(eventHandler(func(obj client.Object, _ bool) { o.notify(obj) }))
+			_, err = informer.AddEventHandler(eventHandler(func(obj client.Object, _ bool) { a.notify(obj) }))
 		}
 		if err == nil {
 			break
 		}
 		if !apimeta.IsNoMatchError(err) {
-			o.log.Info("Cannot watch an operator's objects", "kind", obj.GetObjectKind().GroupVersionKind().Kind, "error", err)
+			a.log.Info("Cannot watch an operator's objects", "kind", obj.GetObjectKind().GroupVersionKind().Kind, "error", err)
 		}
 		select {
 		case <-ctx.Done():
@@ -164,15 +164,15 @@ func (o *operators) watch(ctx context.Context, obj client.Object) {
 		}
 	}
 	<-ctx.Done()
-	_ = o.objects.RemoveInformer(context.WithoutCancel(ctx), obj) // The informer may never have started.
+	_ = a.objects.RemoveInformer(context.WithoutCancel(ctx), obj) // The informer may never have started.
 }
 
 // Subscribe returns a source that enqueues the result of mapped for each event on the watched CRDs and objects.
-func (o *operators) Subscribe(mapped func(ctx context.Context, obj client.Object) []reconcile.Request) source.Source {
+func (a *addons) Subscribe(mapped func(ctx context.Context, obj client.Object) []reconcile.Request) source.Source {
 	return source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
-		o.mu.Lock()
-		defer o.mu.Unlock()
-		o.subscribers = append(o.subscribers, func(obj client.Object) {
+		a.mu.Lock()
+		defer a.mu.Unlock()
+		a.subscribers = append(a.subscribers, func(obj client.Object) {
 			for _, r := range mapped(ctx, obj) {
 				queue.Add(r)
 			}
@@ -181,10 +181,10 @@ func (o *operators) Subscribe(mapped func(ctx context.Context, obj client.Object
 	})
 }
 
-func (o *operators) notify(obj client.Object) {
-	o.mu.Lock()
-	subscribers := o.subscribers
-	o.mu.Unlock()
+func (a *addons) notify(obj client.Object) {
+	a.mu.Lock()
+	subscribers := a.subscribers
+	a.mu.Unlock()
 	for _, s := range subscribers {
 		s(obj)
 	}
