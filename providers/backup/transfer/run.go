@@ -80,7 +80,7 @@ type run struct {
 	claim   *steading.Environment
 	// runtime is the Release of the environment's runtime.
 	runtime *runtimev1.Release
-	// task is the desired Task. The other field holds it as it was read.
+	// task is the desired Task, and taskBefore the Task as it was read.
 	task, taskBefore *runtimev1.Task
 	// again is the time until the next step.
 	again time.Duration

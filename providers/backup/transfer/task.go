@@ -33,8 +33,8 @@ func (r *run) taskKey() client.ObjectKey {
 	return client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Environment(tenant, r.environment.Name)}
 }
 
-// queued reports whether the run has to wait, because its environment has a Task or the config's limit of Tasks is reached. One
-// tenant never gets all slots, since its clusters may be unreachable.
+// queued reports whether the run has to wait, because its environment has another Task or the limit of concurrent exports is
+// reached. A tenant leaves one slot free for the others, since its own clusters may be unreachable.
 func (r *run) queued(ctx context.Context, from client.Reader) (bool, error) {
 	tasks := &runtimev1.TaskList{}
 	if err := from.List(ctx, tasks, client.InNamespace(names.SystemNamespace)); err != nil {
