@@ -66,7 +66,8 @@ func (c *cluster) as(t *testing.T, u user) client.Client {
 	t.Helper()
 	config := c.plane.Config()
 	config.Impersonate = rest.ImpersonationConfig{UserName: u.name, Groups: append([]string{"system:authenticated"}, u.groups...)}
-	cl, err := client.New(config, client.Options{Scheme: testScheme})
+	// With a mapper of its own, each of hundreds of attempts would discover all kinds again.
+	cl, err := client.New(config, client.Options{Scheme: testScheme, Mapper: c.plane.Client().RESTMapper()})
 	if err != nil {
 		t.Fatal(err)
 	}
