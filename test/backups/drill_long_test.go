@@ -44,7 +44,7 @@ func TestDrill(t *testing.T) {
 	run("kit kit.age --recipient " + identity.Recipient().String())
 
 	rebuild(t)
-	w.playOn(t, suite.Admin)
+	w.playOn(t, suite.Admin, suite.Plane.Config())
 	offerDatabase(t)
 	run("--kit kit.age -i kit.key verify drill")
 	run("--kit kit.age -i kit.key recover")

@@ -20,6 +20,8 @@ import (
 // A Player runs the pods of steps in this process, with the order in their Secret and a folder for each volume.
 type Player struct {
 	Cluster client.Client
+	// Cache, if set, is asked for the pods of steps in place of Cluster.
+	Cache client.Reader
 	// Dir holds the volumes.
 	Dir string
 	// Before is called before each step that touches data, which waits while it returns an error. Optional.
@@ -45,12 +47,16 @@ func (p Player) Start(ctx context.Context) (stop func(), _ error) {
 		return nil, err
 	}
 	ctx, cancel := context.WithCancel(ctx)
+	pods := p.Cache
+	if pods == nil {
+		pods = p.Cluster
+	}
 	stopped := make(chan struct{})
 	go func() {
 		defer close(stopped)
 		for played := map[types.UID]bool{}; ctx.Err() == nil; time.Sleep(200 * time.Millisecond) {
 			l := &corev1.PodList{}
-			_ = p.Cluster.List(ctx, l, client.HasLabels{names.LabelStep}) // The next round tries again.
+			_ = pods.List(ctx, l, client.HasLabels{names.LabelStep}) // The next round tries again.
 			for _, pod := range l.Items {
 				if pod.Status.Phase == corev1.PodRunning && !played[pod.UID] {
 					played[pod.UID] = p.play(ctx, &pod) == nil

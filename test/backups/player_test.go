@@ -8,6 +8,9 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/client-go/rest"
+	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -23,9 +26,9 @@ type players struct {
 }
 
 // playOn plays the steps of a cluster until the test ends.
-func (p *players) playOn(t *testing.T, c client.Client) {
+func (p *players) playOn(t *testing.T, c client.Client, cfg *rest.Config) {
 	t.Helper()
-	stop, err := Player{Cluster: c, Dir: p.dir, Before: func(s Step) error {
+	stop, err := Player{Cluster: c, Cache: watchSteps(t, cfg), Dir: p.dir, Before: func(s Step) error {
 		if action, _ := p.stalled.Load(s.Pod.Namespace); action == s.Order.Action {
 			return errors.New("stalled")
 		}
@@ -42,6 +45,17 @@ func (p *players) playOn(t *testing.T, c client.Client) {
 	}}.Start(t.Context())
 	must(t, err)
 	t.Cleanup(stop)
+}
+
+// watchSteps caches the pods of steps until the test ends, which spares the API server five lists a second.
+func watchSteps(t *testing.T, cfg *rest.Config) client.Reader {
+	t.Helper()
+	steps, err := labels.Parse(names.LabelStep)
+	must(t, err)
+	pods, err := ctrlcache.New(cfg, ctrlcache.Options{DefaultLabelSelector: steps})
+	must(t, err)
+	go pods.Start(t.Context()) //nolint:errcheck // It fails only when started twice.
+	return pods
 }
 
 // wantHeld expects that the runtime is down, and that the database is up for its dump and down for a copy of its files.

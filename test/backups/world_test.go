@@ -88,8 +88,8 @@ func must(t *testing.T, err error) {
 func newWorld(t *testing.T, tenant string) world {
 	t.Helper()
 	w := world{Destination{suite: &suite}, &players{dir: t.TempDir()}}
-	w.playOn(t, suite.Admin)
-	w.playOn(t, suite.EdgeClient(t))
+	w.playOn(t, suite.Admin, suite.Plane.Config())
+	w.playOn(t, suite.EdgeClient(t), suite.Edge.Config())
 	offerDatabase(t)
 	early := NewExport("early", w.newEnvironment(t, tenant))
 	suite.Create(t, early)
