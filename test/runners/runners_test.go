@@ -113,7 +113,7 @@ func (w *world) wantHistory(t *testing.T, pool string, records int) {
 func TestTheTokenStaysWhereItIs(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, "secretive")
-	w.queue(t, 1, "sleep: 3s")
+	w.queue(t, 1, "sleep: 10s") // The credential goes with the job, and has to be seen before.
 	suite.Create(t, w.pool(1))
 	harness.Eventually(t, "a runner is made", func(ctx context.Context) error {
 		return w.wantCredential(ctx, t)
