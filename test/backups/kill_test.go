@@ -15,11 +15,14 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/cluster/local/platform"
 	"github.com/steading-dev/steading/test/faults/proxy"
+	"github.com/steading-dev/steading/test/harness"
 )
 
 // providersDieAtEveryStep of an export, a restore in place, and a restore into a new environment.
 func (w world) providersDieAtEveryStep(t *testing.T) {
-	e := w.newEnvironment(t, "crash")
+	// An environment of its own would be one more to reconcile at every restart. This one ends with the data that it has now.
+	e := suite.WaitFor(t, claim("early", "dev", nil), "ready", harness.Ready)
+	w.wantData(t, e, "one")
 	for _, provider := range []string{platform.Provider, platform.BackupProvider} {
 		killAtEveryStep(t, provider)
 	}
@@ -29,7 +32,7 @@ func (w world) providersDieAtEveryStep(t *testing.T) {
 	restore := NewRestore("undo", "first", e)
 	w.Run(t, restore, backupv1.Complete)
 	w.wantData(t, e, "one")
-	again := claim("crash", "again", &steading.BackupSource{Export: restore.Status.SafetyExport, Environment: "dev"})
+	again := claim("early", "again", &steading.BackupSource{Export: restore.Status.SafetyExport, Environment: "dev"})
 	w.Run(t, again, backupv1.Complete)
 	w.wantData(t, again, "two")
 }
@@ -79,11 +82,11 @@ var (
 	stepFields = regexp.MustCompile(`"(purpose|phase|state|attempts|id|exited|replicas|suspend)":[^,}]+|"(bundle|task|safetyExport|inventory|pausedAt|ended|restoredFrom)":`)
 )
 
-// stepOf identifies what a write of tenant crash persists: a record, a part of a hold, or a step's Job. It is empty for other writes.
+// stepOf identifies what a write of tenant early persists: a record, a part of a hold, or a step's Job. It is empty for other writes.
 func stepOf(r proxy.Request) string {
 	fields := stepFields.FindAll(r.Body(), -1)
 	switch record := recordPath.FindString(r.Path); {
-	case !r.About("crash"):
+	case !r.About("early"):
 		return ""
 	case record != "" && (len(fields) > 0 || r.Method == http.MethodDelete):
 		return fmt.Sprintf("%s %s %s", r.Method, record, fields)
