@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-var thisVersion *build.Artifacts
+var thisVersion, installed *build.Artifacts
 
 // published returns this version, and publishes it at the first call.
 func published(t *testing.T) *build.Artifacts {
@@ -33,7 +33,11 @@ func published(t *testing.T) *build.Artifacts {
 // install a version, and wait until no pod of another is left. All that happens afterwards is this version's work.
 func install(t *testing.T, a *build.Artifacts) {
 	t.Helper()
-	must(t, suite.InstallRelease(t.Context(), a))
+	if a != installed {
+		installed = nil // A failure leaves neither version.
+		must(t, suite.InstallRelease(t.Context(), a))
+		installed = a
+	}
 	for _, process := range platform.Processes() {
 		pkg, ok := a.Packages[process]
 		if !ok {
