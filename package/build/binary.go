@@ -7,10 +7,16 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 )
+
+// Binary builds a command into a static program for this machine. It reads only RepoDir and BuildFlags.
+func (o Options) Binary(ctx context.Context, pkg string) ([]byte, error) {
+	return o.binary(ctx, pkg, v1.Platform{OS: runtime.GOOS, Architecture: runtime.GOARCH})
+}
 
 // binary builds a command reproducibly. The result depends only on the sources, the Go version and BuildFlags, not on paths, git or
 // the caller's environment.
@@ -21,14 +27,13 @@ func (o Options) binary(ctx context.Context, pkg string, p v1.Platform) ([]byte,
 	}
 	defer os.RemoveAll(dir) //nolint:errcheck // A temporary folder.
 	out := filepath.Join(dir, "binary")
-	args := append([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags", "-s -w -buildid=", "-o", out}, o.BuildFlags...)
-	cmd := exec.CommandContext(ctx, "go", append(args, pkg)...) //nolint:gosec // G204: a package of ours.
+	// Unlike go build, go run caches the linked program. With -exec=cp it copies the program and does not run it.
+	args := append([]string{"run", "-exec=cp", "-trimpath", "-buildvcs=false", "-ldflags=-s -w"}, o.BuildFlags...)
+	cmd := exec.CommandContext(ctx, "go", append(args, pkg, out)...) //nolint:gosec // G204: a package of ours.
 	cmd.Dir = o.RepoDir
-	cmd.Env = goEnvironment(os.Environ(), p)
-	log := &bytes.Buffer{}
-	cmd.Stdout, cmd.Stderr = log, log
-	if err := cmd.Run(); err != nil {
-		return nil, fmt.Errorf("cannot build %s for %s: %w\n%s", pkg, p.String(), err, strings.TrimSpace(log.String()))
+	cmd.Env = goEnvironment(cmd.Environ(), p)
+	if log, err := cmd.CombinedOutput(); err != nil {
+		return nil, fmt.Errorf("cannot build %s for %s: %w\n%s", pkg, p.String(), err, bytes.TrimSpace(log))
 	}
 	b, err := os.ReadFile(out) //nolint:gosec // G304: just made.
 	if err != nil {

@@ -36,6 +36,8 @@ type Options struct {
 	External bool
 	// BuildFlags are further flags of go build. A release has none.
 	BuildFlags []string
+	// Uncompressed stores programs in their layers as they are. That is faster for a registry on this machine.
+	Uncompressed bool
 	// Progress gets a line for each step. Optional.
 	Progress func(what string)
 }

@@ -1,6 +1,7 @@
 package build
 
 import (
+	"compress/gzip"
 	"context"
 	"errors"
 	"fmt"
@@ -75,20 +76,24 @@ func (o Options) runtimeImage(ctx context.Context, pkg, command string, p v1.Pla
 	if err != nil {
 		return nil, err
 	}
-	return programImage(command, b, p, more...)
+	return o.programImage(command, b, p, more...)
 }
 
 // programImage builds an image from baseEntries, the program and any further entries.
-func programImage(command string, program []byte, p v1.Platform, more ...entry) (v1.Image, error) {
+func (o Options) programImage(command string, program []byte, p v1.Platform, more ...entry) (v1.Image, error) {
 	base, err := layer(baseEntries()...)
 	if err != nil {
 		return nil, err
 	}
 	entrypoint := path.Join("/usr/local/bin", command)
-	bin, err := layer(append([]entry{
+	level := gzip.BestSpeed
+	if o.Uncompressed {
+		level = gzip.NoCompression
+	}
+	bin, err := gzipLayer(level, append([]entry{
 		{name: "usr/", mode: 0o755}, {name: "usr/local/", mode: 0o755}, {name: "usr/local/bin/", mode: 0o755},
 		{name: entrypoint[1:], mode: 0o755, content: program},
-	}, more...)...)
+	}, more...))
 	if err != nil {
 		return nil, err
 	}

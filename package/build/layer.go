@@ -3,6 +3,7 @@ package build
 import (
 	"archive/tar"
 	"bytes"
+	"compress/gzip"
 	"fmt"
 	"io"
 	"time"
@@ -48,13 +49,19 @@ func archive(entries []entry) ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-func layer(entries ...entry) (v1.Layer, error) {
+func layer(entries ...entry) (v1.Layer, error) { return gzipLayer(gzip.BestSpeed, entries) }
+
+func gzipLayer(level int, entries []entry) (v1.Layer, error) {
 	t, err := archive(entries)
 	if err != nil {
 		return nil, err
 	}
 	open := func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(t)), nil }
-	l, err := tarball.LayerFromOpener(open, tarball.WithMediaType(types.OCILayer), tarball.WithCompressedCaching)
+	options := []tarball.LayerOption{tarball.WithMediaType(types.OCILayer), tarball.WithCompressionLevel(level)}
+	if level != gzip.NoCompression {
+		options = append(options, tarball.WithCompressedCaching)
+	}
+	l, err := tarball.LayerFromOpener(open, options...)
 	if err != nil {
 		return nil, fmt.Errorf("cannot make a layer: %w", err)
 	}

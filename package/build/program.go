@@ -25,7 +25,7 @@ type Program struct {
 	Folders map[string]string
 }
 
-// ProgramImage builds an image of a program for this machine's architecture, named below/p.Name:local.
+// ProgramImage builds an uncompressed image of a program for this machine's architecture, named below/p.Name:local.
 func ProgramImage(below string, p Program) (Artifact, error) {
 	img, err := p.image()
 	if err != nil {
@@ -57,7 +57,7 @@ func (p Program) image() (v1.Image, error) {
 		}
 		files = append(files, entry{name: strings.TrimPrefix(path.Dir(to), "/") + "/", mode: 0o755}, entry{name: strings.TrimPrefix(to, "/"), mode: 0o755, content: b})
 	}
-	return programImage(p.Name, b, v1.Platform{OS: "linux", Architecture: runtime.GOARCH}, files...)
+	return Options{Uncompressed: true}.programImage(p.Name, b, v1.Platform{OS: "linux", Architecture: runtime.GOARCH}, files...)
 }
 
 // entries of the program's folders.

@@ -2,9 +2,7 @@ package harness
 
 import (
 	"context"
-	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 
 	"github.com/steading-dev/steading/package/build"
@@ -16,13 +14,12 @@ func PushGuest(ctx context.Context, registry string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	defer os.RemoveAll(dir)                                                                                                                     //nolint:errcheck // A temporary folder.
-	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-ldflags=-s", "-o", dir, "github.com/steading-dev/steading/test/engine/guest") //nolint:gosec // Our own.
-	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("cannot build guest: %w: %s", err, out)
+	defer os.RemoveAll(dir) //nolint:errcheck // A temporary folder.
+	file := filepath.Join(dir, "guest")
+	if err := compile(ctx, "github.com/steading-dev/steading/test/engine/guest", file); err != nil {
+		return "", err
 	}
-	a, err := build.ProgramImage(registry, build.Program{Name: "guest", File: filepath.Join(dir, "guest")})
+	a, err := build.ProgramImage(registry, build.Program{Name: "guest", File: file})
 	if err != nil {
 		return "", err
 	}

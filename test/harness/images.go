@@ -1,9 +1,11 @@
 package harness
 
 import (
-	"os/exec"
+	"context"
+	"os"
 	"path"
 	"path/filepath"
+	"syscall"
 	"testing"
 
 	"github.com/steading-dev/steading/package/build"
@@ -13,12 +15,24 @@ import (
 func Compile(t *testing.T, command string) string {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), path.Base(command))
-	b := exec.CommandContext(t.Context(), "go", "build", "-trimpath", "-o", file, command) //nolint:gosec // A command of ours.
-	b.Env = append(b.Environ(), "CGO_ENABLED=0")
-	if out, err := b.CombinedOutput(); err != nil {
-		t.Fatalf("cannot build %s: %v: %s", command, err, out)
+	if err := compile(t.Context(), command, file); err != nil {
+		t.Fatal(err)
 	}
 	return file
+}
+
+func compile(ctx context.Context, command, file string) error {
+	b, err := build.Options{}.Binary(ctx, command)
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+		return err
+	}
+	// A child that is forked meanwhile would keep the file open for writing, and running it would fail with "text file busy".
+	syscall.ForkLock.RLock()
+	defer syscall.ForkLock.RUnlock()
+	return os.WriteFile(file, b, 0o755) //nolint:gosec // A program has to be executable.
 }
 
 // PushImage pushes a program's image to the platform's registry as steading-dev/name:tag.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
-	"fmt"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -25,13 +24,15 @@ type PluginUser struct {
 	Program string
 }
 
+const pluginCommand = "github.com/steading-dev/steading/cluster/cmd/kubectl-steading"
+
 // plugins has, for the path of each plane's plugin, the function that builds it once.
 var plugins sync.Map
 
 // NewPluginUser logs a user in to a plane. The files go with the plane's folder.
 func NewPluginUser(ctx context.Context, p *local.Plane, name string, groups ...string) (PluginUser, error) {
 	u := PluginUser{Program: filepath.Join(p.Dir(), "plugin", "kubectl-steading")}
-	build, _ := plugins.LoadOrStore(u.Program, sync.OnceValue(func() error { return buildPlugin(ctx, u.Program) }))
+	build, _ := plugins.LoadOrStore(u.Program, sync.OnceValue(func() error { return compile(ctx, pluginCommand, u.Program) }))
 	if err := build.(func() error)(); err != nil { //nolint:forcetypeassert // Stored above.
 		return u, err
 	}
@@ -46,16 +47,6 @@ func NewPluginUser(ctx context.Context, p *local.Plane, name string, groups ...s
 		Contexts:       map[string]*api.Context{"platform": {Cluster: "platform", AuthInfo: name}},
 		CurrentContext: "platform",
 	}, u.Kubeconfig)
-}
-
-func buildPlugin(ctx context.Context, file string) error {
-	const main = "github.com/steading-dev/steading/cluster/cmd/kubectl-steading"
-	b := exec.CommandContext(ctx, "go", "build", "-trimpath", "-ldflags=-s -w", "-o", file, main) //nolint:gosec // A command of ours.
-	b.Env = append(b.Environ(), "CGO_ENABLED=0")
-	if out, err := b.CombinedOutput(); err != nil {
-		return fmt.Errorf("cannot build the plugin: %w: %s", err, out)
-	}
-	return nil
 }
 
 // PluginUser logs a user in to the platform.

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"path"
 
-	"github.com/steading-dev/steading/cluster/local/toolchain"
 	"github.com/steading-dev/steading/package/build"
 )
 
@@ -28,15 +27,9 @@ type pushed struct {
 // them to the registry.
 func (p *Platform) publish(ctx context.Context) (pushed, error) {
 	p.say("building packages, chart and image")
-	a, err := build.PushAll(ctx, build.Options{
-		RepoDir:    p.source,
-		Registry:   p.Registry.Host(),
-		Repository: repository,
-		Version:    packageVersion,
-		ImageTags:  p.options.ImageTags,
-		External:   true,
-		BuildFlags: toolchain.BuildFlags(),
-	})
+	o := p.buildOptions()
+	o.Version, o.External = packageVersion, true
+	a, err := build.PushAll(ctx, o)
 	if err != nil {
 		return pushed{}, fmt.Errorf("cannot publish: %w", err)
 	}

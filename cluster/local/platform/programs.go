@@ -3,16 +3,14 @@ package platform
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"maps"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"runtime"
 	"slices"
 
-	"github.com/steading-dev/steading/cluster/local"
 	"github.com/steading-dev/steading/cluster/local/toolchain"
+	"github.com/steading-dev/steading/package/build"
 )
 
 // programs are the paths of our own binaries, by component.
@@ -39,31 +37,14 @@ func (p *Platform) buildPrograms(ctx context.Context) (programs, error) {
 	return built, nil
 }
 
-// buildProgram builds into the user's cache folder, so that an unchanged program is not linked again. It returns a copy, so that
-// another build cannot replace a running program.
+// buildProgram builds a program into the platform's folder. It leaves the file alone if the program has not changed.
 func (p *Platform) buildProgram(ctx context.Context, name, pkg string) (string, error) {
-	cache, err := local.CacheDir("bin")
+	b, err := build.Options{RepoDir: p.source, BuildFlags: toolchain.BuildFlags()}.Binary(ctx, pkg)
 	if err != nil {
 		return "", err
-	}
-	built := filepath.Join(cache, name)
-	unlock, err := local.Lock(ctx, built+".lock", func() { p.say("waiting for another process that builds " + name) })
-	if err != nil {
-		return "", err
-	}
-	defer unlock()
-	args := slices.Concat([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-w", "-o", built}, toolchain.BuildFlags(), []string{pkg})
-	cmd := exec.CommandContext(ctx, "go", args...) //nolint:gosec // A package of ours.
-	cmd.Dir = p.source
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("cannot build %s from %s: %w: %s", name, pkg, err, bytes.TrimSpace(out))
 	}
 	path := filepath.Join(p.Bin(), name)
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
-		return "", err
-	}
-	b, err := os.ReadFile(built) //nolint:gosec // Just built.
-	if err != nil {
 		return "", err
 	}
 	if old, err := os.ReadFile(path); err == nil && bytes.Equal(old, b) { //nolint:gosec // What was built before.

@@ -100,7 +100,7 @@ func newCommand(t *testing.T) *command {
 		state:  filepath.Join(dir, strings.Repeat("deep", 20), strings.Repeat("down", 20)),
 		broken: filepath.Join(dir, "broken.yaml"),
 	}
-	if out, err := exec.Command("go", "build", "-o", c.path, ".").CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "build", "-ldflags=-s", "-o", c.path, ".").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
 	if err := os.WriteFile(c.broken, []byte(brokenExample), 0o600); err != nil {
