@@ -289,6 +289,7 @@ func clearField(t *testing.T, es []*steading.Environment) {
 // new numbers.
 func TestQuotaRaised(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	s := countOf("raised")
 	x := suite.NewTenant(t, "raised", steading.TenantSpec{Quota: s.quota})
 	es := s.compete(t, "raised", 0)
@@ -329,6 +330,7 @@ func TestQuotaRaised(t *testing.T) {
 // next: another environment, or more for this one.
 func TestQuotaLowered(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	x := suite.NewTenant(t, "lowered", steading.TenantSpec{})
 	e, r := harness.Environment("lowered", "dev"), harness.Environment("lowered", "laptop")
 	r.Spec.Type = steading.TypeLocalAgent

@@ -46,6 +46,7 @@ subjects: [{kind: ServiceAccount, name: default}]
 
 func TestCommonChart(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	pushComponent(t, "common", "1.0.0", commonTemplate)
 	suite.NewTenant(t, "compcommon", steading.TenantSpec{})
 	e := harness.Environment("compcommon", "dev")

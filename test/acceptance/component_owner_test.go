@@ -32,6 +32,7 @@ data: {of: {{ .Release.Name | quote }}}
 // so, however far it had come with its install, and takes nothing of it when it goes.
 func TestComponentsOfOneObject(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	pushComponent(t, "sharing", "1.0.0", sharedTemplate)
 	suite.NewTenant(t, "compshare", steading.TenantSpec{})
 	e := harness.Environment("compshare", "dev")

@@ -95,6 +95,7 @@ func waitTold(t *testing.T, namespace, release, key, want string) {
 // change of what it refers to reaches it at once, and what is missing or broken is said and leaves what runs.
 func TestComponent(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	pushComponent(t, "plain", "1.0.0", componentTemplate)
 	suite.NewTenant(t, "comp", steading.TenantSpec{})
 	low := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-comp", Name: "low"}, Data: map[string]string{"values.yaml": "told: low\nlevel: low\n"}}
@@ -164,6 +165,7 @@ func deploymentNamed(t *testing.T, namespace, name string) *appsv1.Deployment {
 // TestComponentsStopAndStart with their environment, are removed without it, and are no usage of their own.
 func TestComponentsStopAndStart(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	pushComponent(t, "power", "1.0.0", componentTemplate)
 	suite.NewTenant(t, "compower", steading.TenantSpec{})
 	e := harness.Environment("compower", "dev")
@@ -254,6 +256,7 @@ func TestComponentsRefused(t *testing.T) {
 // TestComponentUpgradeRollsBack: a version that the cluster does not take is undone, and the one before serves.
 func TestComponentUpgradeRollsBack(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	pushComponent(t, "upgraded", "1.0.0", componentTemplate)
 	pushComponent(t, "upgraded", "1.1.0", strings.Replace(componentTemplate, `"nothing"`, `"better"`, 1)+"---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: Not_A_Name}\n")
 	pushComponent(t, "upgraded", "1.2.0", strings.Replace(componentTemplate, `"nothing"`, `"best"`, 1))
@@ -285,6 +288,7 @@ func TestComponentUpgradeRollsBack(t *testing.T) {
 // version before has, nor an object that it has not.
 func TestComponentRollbackLeavesNothing(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	const more = `---
 apiVersion: apps/v1
 kind: Deployment

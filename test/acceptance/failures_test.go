@@ -70,6 +70,7 @@ func TestFailuresInTheirOwnWords(t *testing.T) {
 // TestFailedUpgradeRollsBack: a new version that does not come up is undone without anybody's help, and the claim says so.
 func TestFailedUpgradeRollsBack(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	playFailures(t)
 	suite.NewTenant(t, "rolls", steading.TenantSpec{})
 	e := harness.Environment("rolls", "dev")

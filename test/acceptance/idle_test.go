@@ -26,6 +26,7 @@ const (
 // TestIdle: once everything of a tenant is as it was asked for, nothing of it is written any more, by nobody.
 func TestIdle(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	suite.NewTenant(t, "idle", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "ann"}}})
 	for name, edit := range map[string]func(*steading.EnvironmentSpec){
 		"dev":     func(*steading.EnvironmentSpec) {},

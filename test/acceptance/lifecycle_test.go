@@ -27,6 +27,7 @@ import (
 // recorded once.
 func TestStopAndStart(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	x := suite.NewTenant(t, "power", steading.TenantSpec{})
 	e := harness.Environment("power", "dev")
 	suite.Create(t, e)
@@ -119,6 +120,7 @@ func deploymentOf(t *testing.T, namespace string) *appsv1.Deployment {
 // TestVersion: a new version of an environment that runs is rolled out, by one action of Helm's.
 func TestVersion(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	suite.NewTenant(t, "versions", steading.TenantSpec{})
 	e := harness.Environment("versions", "dev")
 	suite.Create(t, e)
@@ -139,6 +141,7 @@ func TestVersion(t *testing.T) {
 // TestSize: a new size of an environment that runs reaches its quota, be it larger or smaller.
 func TestSize(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	suite.NewTenant(t, "sizes", steading.TenantSpec{})
 	for name, size := range map[string]*steading.Resources{"larger": steading.MustResources("16", "24Gi", "60Gi"), "smaller": steading.MustResources("4", "16Gi", "2Gi")} {
 		t.Run(name, func(t *testing.T) {
@@ -159,6 +162,7 @@ func TestSize(t *testing.T) {
 // TestSizeRefused keeps what runs, as it runs.
 func TestSizeRefused(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	suite.NewTenant(t, "keeping", steading.TenantSpec{})
 	cases := map[string]struct {
 		size   *steading.Resources
@@ -194,6 +198,7 @@ func TestSizeRefused(t *testing.T) {
 // TestTypeIsImmutable, which the schema says.
 func TestTypeIsImmutable(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	suite.NewTenant(t, "types", steading.TenantSpec{})
 	e := harness.Environment("types", "laptop")
 	e.Spec.Type = steading.TypeLocalAgent
@@ -207,6 +212,7 @@ func TestTypeIsImmutable(t *testing.T) {
 // TestPlanned says what would happen, by the rules of admission, and composes nothing; on what runs it changes nothing.
 func TestPlanned(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	suite.NewTenant(t, "plans", steading.TenantSpec{})
 	e, no := harness.Environment("plans", "dev"), harness.Environment("plans", "huge")
 	e.Spec.State, no.Spec.State = steading.StatePlanned, steading.StatePlanned
@@ -254,6 +260,7 @@ func TestPlanned(t *testing.T) {
 // TestRecords are counted, stay Registered, and nothing is made for them.
 func TestRecords(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	suite.NewTenant(t, "records", steading.TenantSpec{})
 	for name, edit := range map[string]func(*steading.EnvironmentSpec){
 		"laptop":  func(s *steading.EnvironmentSpec) { s.Type = steading.TypeLocalAgent },
@@ -275,6 +282,7 @@ func TestRecords(t *testing.T) {
 // TestOwnersChange reaches the tenant's namespace and all of its environments.
 func TestOwnersChange(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	x := suite.NewTenant(t, "owners", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "ann"}}})
 	e := harness.Environment("owners", "dev")
 	suite.Create(t, e)

@@ -22,6 +22,7 @@ var ageOf = regexp.MustCompile(`(?m)[0-9]+[smhd]([0-9]+[smhd])?[ ]*$`)
 // TestColumns: what kubectl get shows tells the state of a tenant and of its environments without describe.
 func TestColumns(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	playFailures(t)
 	label := func(m map[string]string) map[string]string {
 		if m == nil {

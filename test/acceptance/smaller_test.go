@@ -16,6 +16,7 @@ import (
 // that holds is in nobody else's budget until it is gone, and then at once.
 func TestWhatIsInUseIsNotFree(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	suite.NewTenant(t, "smaller", steading.TenantSpec{Quota: steading.Quota{Total: steading.MustResources("160", "360Gi", "72Gi")}})
 	a := harness.Environment("smaller", "a")
 	a.Spec.Size = steading.MustResources("8", "20Gi", "64Gi")

@@ -168,6 +168,7 @@ func breakGlass(t *testing.T, o client.Object) {
 // TestBoundaryDeletedAlone: nobody may, unless glass is broken; then what runs in it goes first, and both are made anew.
 func TestBoundaryDeletedAlone(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	suite.NewTenant(t, "alone", steading.TenantSpec{})
 	e := harness.Environment("alone", "dev")
 	suite.Create(t, e)
@@ -216,6 +217,7 @@ func TestBoundaryDeletedAlone(t *testing.T) {
 // TestEnvironmentOfTheSameName can be made as soon as the old one is gone, and is another one.
 func TestEnvironmentOfTheSameName(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	suite.NewTenant(t, "same", steading.TenantSpec{Quota: steading.Quota{MaxEnvironments: new(int32(1))}})
 	e := harness.Environment("same", "dev")
 	suite.Create(t, e)

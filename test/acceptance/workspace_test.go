@@ -37,6 +37,7 @@ func powered(p steading.Power) func(*steading.Environment) bool {
 // TestWorkspaceOfTheExample runs the documented example on a Context, where its Secrets have to be carried to.
 func TestWorkspaceOfTheExample(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	suite.NewTenant(t, "work", steading.TenantSpec{})
 	c := suite.EdgeContext("work", "edge", harness.BySecret("edge-admin"))
 	suite.Create(t, harness.TokenSecret("work", "edge-admin", suite.EdgeToken(t, "work-admin")), c)
@@ -94,6 +95,7 @@ func TestWorkspaceOfTheExample(t *testing.T) {
 // TestWorkspacesTakeTurns in a budget for one: the first gives it back outside its hours, and gets it again when the second expires.
 func TestWorkspacesTakeTurns(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	suite.NewTenant(t, "turns", steading.TenantSpec{
 		Quota:        steading.Quota{Total: steading.MustResources("250m", "1Gi", "9Gi")},
 		Environments: &steading.EnvironmentPolicy{WhileStopped: steading.StoppedGiveBack},

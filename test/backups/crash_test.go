@@ -50,6 +50,7 @@ func (w world) awaitStep(t *testing.T, namespace string) {
 }
 
 func (w world) pausesEnd(t *testing.T) {
+	harness.Keep(t)
 	e := w.newEnvironment(t, "pause")
 	remove(t, w.stall(t, "deleted", e))
 	w.wantData(t, e, "one")
@@ -98,6 +99,7 @@ func (w world) pausesEnd(t *testing.T) {
 }
 
 func (w world) interruptedRestoreSavesAgain(t *testing.T) {
+	harness.Keep(t)
 	e, _ := w.exported(t, "twice")
 	w.stalled.Store(e.Status.Namespace, unit.Restore)
 	restore := NewRestore("undo", "first", e)

@@ -28,6 +28,7 @@ import (
 )
 
 func (w world) roundTrip(t *testing.T) {
+	harness.Keep(t)
 	e := w.newEnvironment(t, "trip")
 	cfg, err := suite.Plane.ConfigFor("trip")
 	must(t, err)
@@ -103,6 +104,7 @@ func (w world) dataMovesBetweenClusters(t *testing.T) {
 }
 
 func (w world) stoppedIsCopiedCold(t *testing.T) {
+	harness.Keep(t)
 	e, _ := w.exported(t, "cold")
 	w.write(t, e, "two")
 	harness.Change(t, &suite, e, func(e *steading.Environment) { e.Spec.State = steading.StateStopped })
@@ -122,6 +124,7 @@ func (w world) stoppedIsCopiedCold(t *testing.T) {
 }
 
 func (w world) badBundlesAreRefused(t *testing.T) {
+	harness.Keep(t)
 	e, export := w.exported(t, "bad")
 	w.write(t, e, "two")
 	dir := filepath.Join(w.Objects, export.Status.Environments[0].Bundle)
@@ -150,6 +153,7 @@ func (w world) badBundlesAreRefused(t *testing.T) {
 }
 
 func (w world) failureSaysWhatIsOld(t *testing.T) {
+	harness.Keep(t)
 	e, export := w.exported(t, "fail")
 	w.write(t, e, "two")
 	must(t, os.WriteFile(filepath.Join(w.files(t, e)[1], "../full"), nil, 0o600))
@@ -213,6 +217,7 @@ func (w world) operatorAdoptsBundles(t *testing.T) {
 }
 
 func (w world) keysRotate(t *testing.T) {
+	harness.Keep(t)
 	e := suite.WaitFor(t, claim("early", "dev", nil), "ready", harness.Ready)
 	w.write(t, e, "two")
 	next, err := age.GenerateX25519Identity()

@@ -23,7 +23,7 @@ import (
 // EdgeClient is the administrator's client of the edge.
 func (s *Suite) EdgeClient(t *testing.T) client.Client {
 	t.Helper()
-	c, err := Client(s.Edge.Config())
+	c, err := client.New(s.Edge.Config(), client.Options{Scheme: scheme(), Mapper: s.Edge.Client().RESTMapper()})
 	if err != nil {
 		t.Fatal(err)
 	}

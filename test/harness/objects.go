@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"reflect"
 	"testing"
-	"time"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -13,43 +12,16 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Within is how long a condition may take. It is generous, since it is only reached when something is wrong.
-// Deleting a tenant takes longest: Kubernetes empties two namespaces in a row, kind by kind, which has taken over three minutes
-// beside two other platforms.
-const Within = 8 * time.Minute
-
-// Eventually waits until check returns nil.
-func Eventually(t *testing.T, what string, check func(ctx context.Context) error) {
-	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), Within)
-	defer cancel()
-	var last error
-	for {
-		err := check(ctx)
-		if err == nil {
-			return
-		}
-		if last == nil || ctx.Err() == nil {
-			last = err // The timeout must not replace the real failure.
-		}
-		select {
-		case <-ctx.Done():
-			t.Fatalf("%s: not within %s: %v", what, Within, last)
-		case <-time.After(100 * time.Millisecond):
-		}
-	}
-}
-
-// Create makes objects and removes them when the test is over.
+// Create makes objects and removes them when the test is over, unless the test called [Keep].
 func (s *Suite) Create(t *testing.T, objects ...client.Object) {
 	t.Helper()
 	for _, o := range objects {
 		if err := s.Admin.Create(t.Context(), o); err != nil {
 			t.Fatalf("cannot create %T %s: %v", o, o.GetName(), err)
 		}
-		t.Cleanup(func() {
-			_ = s.Admin.Delete(context.Background(), o)
-		})
+		if !keeps(t.Name(), o) {
+			t.Cleanup(func() { _ = s.Admin.Delete(context.Background(), o) })
+		}
 	}
 }
 

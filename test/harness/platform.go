@@ -7,6 +7,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"sync"
 	"testing"
 	"time"
 
@@ -78,6 +79,10 @@ func NoPolling() []string {
 
 // Client of an API server, uncached, that knows our kinds and Kubernetes' own.
 func Client(cfg *rest.Config) (client.Client, error) {
+	return client.New(cfg, client.Options{Scheme: scheme()})
+}
+
+var scheme = sync.OnceValue(func() *runtime.Scheme {
 	s := runtime.NewScheme()
 	utilruntime.Must(clientgoscheme.AddToScheme(s))
 	utilruntime.Must(steading.AddToScheme(s))
@@ -85,5 +90,5 @@ func Client(cfg *rest.Config) (client.Client, error) {
 	utilruntime.Must(backupv1.AddToScheme(s))
 	utilruntime.Must(enginev1.AddToScheme(s))
 	utilruntime.Must(forgejov1.AddToScheme(s))
-	return client.New(cfg, client.Options{Scheme: s})
-}
+	return s
+})

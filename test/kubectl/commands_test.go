@@ -22,6 +22,7 @@ import (
 
 func TestOwnersAndOperatorsRunEnvironmentsOnBothClusters(t *testing.T) { //nolint:tparallel // "Together" waits for its parallel subtests.
 	t.Parallel()
+	harness.Keep(t)
 	owner, op := newTenant(t, "lives", steading.TenantSpec{PlatformCluster: steading.PlatformClusterAllowed}), operator(t)
 	edge := suite.EdgeContext("lives", "edge", harness.BySecret("edge"))
 	suite.Create(t, harness.TokenSecret("lives", "edge", suite.EdgeToken(t, "lives")), edge)
@@ -125,6 +126,7 @@ func applyAs(t *testing.T, manager string, claim client.Object, kind, spec strin
 
 func TestPlansAndDryRunsChangeNothing(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	owner := newTenant(t, "plans", steading.TenantSpec{Quota: steading.Quota{MaxEnvironments: new(int32(1)), Total: steading.MustResources("4", "8Gi", "20Gi")}})
 	e := harness.Environment("plans", "shop")
 	applyAs(t, "argocd-controller", e, "Environment", fmt.Sprintf(`{type: runtime, state: Running, runtime: {image: nginx}, size: {cpu: 3, memory: 4Gi, storage: 20Gi},

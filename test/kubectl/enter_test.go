@@ -53,6 +53,7 @@ func kubectlWithoutCache(t *testing.T) string {
 
 func TestConnect(t *testing.T) {
 	t.Parallel()
+	harness.Keep(t)
 	owner, kubectl := newTenant(t, "visit", steading.TenantSpec{PlatformCluster: steading.PlatformClusterAllowed}), kubectlWithoutCache(t)
 	registerEdge(t, "visit", suite.Edge.Config().Host)
 	near, far := environmentOn(t, "visit", "near", steading.PlatformContext), environmentOn(t, "visit", "far", "edge")

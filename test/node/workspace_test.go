@@ -17,6 +17,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -109,12 +110,16 @@ func hoursEndAndBegin(t *testing.T, e *steading.Environment) {
 		}
 	})
 	suite.WaitFor(t, e, "stopped", func(e *steading.Environment) bool { return harness.Ready(e) && e.Status.Power == steading.PowerStopped })
-	suite.WaitFor(t, e, "started", func(e *steading.Environment) bool {
-		if !harness.Ready(e) || e.Spec.State != steading.StateRunning {
+	// More often than WaitFor, so that a short drop of Ready is seen.
+	err := wait.PollUntilContextTimeout(t.Context(), 100*time.Millisecond, harness.Within, true, func(ctx context.Context) (bool, error) {
+		if suite.Reload(ctx, e) == nil && (!harness.Ready(e) || e.Spec.State != steading.StateRunning) {
 			t.Fatalf("state %s, %s", e.Spec.State, harness.Describe(e))
 		}
-		return e.Status.Power == steading.PowerRunning
+		return e.Status.Power == steading.PowerRunning, nil
 	})
+	if err != nil {
+		t.Fatalf("not started: %v: %s", err, harness.Describe(e))
+	}
 	wantPage(t, e, " 1000 ")
 }
 

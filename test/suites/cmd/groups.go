@@ -19,8 +19,8 @@ const (
 
 // platforms are the suites that start whole platforms, the longest first.
 var platforms = []string{
-	"test/acceptance", "test/faults", "test/security", "test/backups", "test/docs", "test/runners", "test/kubectl", "test/crossplane",
-	"cluster/install", "cluster/local/cmd/steading-local",
+	"test/acceptance", "test/backups", "test/security", "test/faults", "test/runners", "test/kubectl", "cluster/install", "test/crossplane",
+	"cluster/local/cmd/steading-local", "test/docs",
 }
 
 // nodePrograms are what a real node takes from the system.

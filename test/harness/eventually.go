@@ -1,0 +1,47 @@
+package harness
+
+import (
+	"context"
+	"sync/atomic"
+	"testing"
+	"time"
+)
+
+// Within is how long a condition may take. It is generous, since it is only reached when something is wrong.
+// Deleting a tenant takes longest: Kubernetes empties two namespaces in a row, kind by kind, which has taken over three minutes
+// beside two other platforms.
+const Within = 8 * time.Minute
+
+// waiting counts the calls of [Eventually] that have not returned.
+var waiting atomic.Int64
+
+// Eventually waits until check returns nil.
+func Eventually(t *testing.T, what string, check func(ctx context.Context) error) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), Within)
+	defer cancel()
+	waiting.Add(1)
+	defer waiting.Add(-1)
+	var last error
+	for {
+		began := time.Now()
+		err := check(ctx)
+		if err == nil {
+			return
+		}
+		if last == nil || ctx.Err() == nil {
+			last = err // The timeout must not replace the real failure.
+		}
+		select {
+		case <-ctx.Done():
+			t.Fatalf("%s: not within %s: %v", what, Within, last)
+		case <-time.After(pause(waiting.Load(), time.Since(began))):
+		}
+	}
+}
+
+// pause is the time between two checks, at most a second. Checks take CPU from the platform that they wait for, so all waiters share ten
+// checks a second, and a slow check runs less often.
+func pause(waiters int64, checkTook time.Duration) time.Duration {
+	return min(time.Second, max(time.Duration(waiters)*100*time.Millisecond, 3*checkTook))
+}
