@@ -16,7 +16,7 @@ import (
 const origin = "origin"
 
 // restores reports whether the environment starts from a backup. It is false on a machine, and if the environment had a namespace
-// before.
+// before spec.from was set.
 func (s *stages) restores() bool {
 	unfinished := s.env.Status.GetCondition(steading.ConditionRestored).Status == corev1.ConditionFalse
 	return s.env.Spec.From != nil && !s.onMachine() && (s.origin != nil || unfinished || s.boundary == nil && s.env.Spec.State != steading.StatePlanned)

@@ -30,8 +30,8 @@ func (t *transfers) vacancies(mgr manager.Manager) source.Source {
 	}, predicate.Or(deleted, kit.Gone()))
 }
 
-// nextInLine returns the exports that have no Task, but at most two queued ones, so that they do not all compete for one free slot.
-// It picks the oldest of two different tenants, since one tenant may have used up its share.
+// nextInLine returns the unfinished exports that have no Task, but at most two queued ones: each would query the API server and the
+// bucket for the one free slot. It picks the oldest of two different tenants, since one tenant may have used up its share.
 func nextInLine(exports []v1alpha1.TenantExport) (next []reconcile.Request) {
 	exports = slices.DeleteFunc(exports, func(x v1alpha1.TenantExport) bool {
 		return x.Status.Phase.Final() || slices.ContainsFunc(x.Status.Environments, func(e v1alpha1.EnvironmentExport) bool { return e.Task != "" })

@@ -23,7 +23,7 @@ import (
 
 var errGone = errors.New("an operator has declared the machine gone: delete its remaining Workloads, and then the node")
 
-// report sets Reachable and Ready. Workloads check Reachable, because they still need a node that is being deleted.
+// report sets Reachable and Ready. Workloads check Reachable, because they still need a node whose Ready says Deleting.
 func report(n *v1alpha1.EngineNode, err error) {
 	c := xpv2.Available().WithObservedGeneration(n.Generation)
 	if err != nil {

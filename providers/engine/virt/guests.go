@@ -64,7 +64,7 @@ func (e *Engine) guestsOf(ctx context.Context, ref engine.Ref) ([]*yavirt.Guest,
 	return append(used, unused...), err
 }
 
-// guests returns the guests whose owner is wanted. yavirtd cannot filter, so it also reads each guest whose owner is not cached.
+// guests returns the guests whose owner is wanted or not cached yet. yavirtd cannot filter, so the caller must check the owners.
 func (e *Engine) guests(ctx context.Context, wanted func(engine.Ref) bool) ([]*yavirt.Guest, error) {
 	list, err := e.api.GetGuestIDList(ctx, &yavirt.Nothing{})
 	if err != nil {

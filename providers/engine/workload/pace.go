@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// quickSteps exceeds the number of steps that any change takes on a working node.
+	// quickSteps exceeds the number of steps that a change takes, unless the node confirms steps without carrying them out.
 	quickSteps = 16
 	atOnce     = time.Millisecond
 )

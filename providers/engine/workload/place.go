@@ -141,7 +141,7 @@ func (e *external) move(ctx context.Context, w *v1alpha1.Workload) error {
 	return err
 }
 
-// leaveGone handles a workload whose machine is gone: it moves the workload if possible, and ends a single run as lost.
+// leaveGone handles a workload whose machine is gone. It moves the workload if possible, or else ends a RunOnce workload as lost.
 func (e *external) leaveGone(ctx context.Context, w *v1alpha1.Workload) error {
 	switch {
 	case e.movable(w):

@@ -113,7 +113,7 @@ func quotaOf(h *v1alpha1.Home) *corev1.ResourceQuota {
 		quotaOfContexts:     20,
 		quotaOfRunnerPools:  50,
 		quotaOfRequests:     200,
-		// Each environment may need its own Secret and ConfigMap.
+		// Each environment may have Secrets and ConfigMaps of its own.
 		quotaOfSecrets:    256 + int64(limit),
 		quotaOfConfigMaps: 256 + int64(limit),
 	} {

@@ -41,7 +41,7 @@ type supervisor struct {
 	// started is closed once the command runs or has failed to.
 	started chan struct{}
 	stops   chan time.Duration
-	// answering is read-locked by each command, so that the supervisor sends all results before it exits.
+	// answering is read-locked by each command, so that the supervisor can wait for the last results before it exits.
 	answering sync.RWMutex
 	execs     sync.Map // by ID: *execution
 
