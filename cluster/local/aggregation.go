@@ -5,7 +5,7 @@ import "strconv"
 // frontProxy is the name under which the API server calls aggregated APIs.
 const frontProxy = "front-proxy"
 
-// makeFrontProxy uses an authority of its own, because whoever has this certificate can claim to be any user.
+// makeFrontProxy issues the front proxy's certificate from a separate CA, because its holder can impersonate any user.
 func (p *Plane) makeFrontProxy() error {
 	ca, err := newAuthority(frontProxy + "-ca")
 	if err != nil {
@@ -26,7 +26,8 @@ func (p *Plane) forAggregation() []string {
 		"--requestheader-client-ca-file=" + ca, "--requestheader-allowed-names=" + frontProxy,
 		"--requestheader-username-headers=X-Remote-User", "--requestheader-group-headers=X-Remote-Group",
 		"--requestheader-extra-headers-prefix=X-Remote-Extra-",
-		// It calls real pods directly, since it runs beside no kube-proxy. Processes have ExternalName Services, which that rules out.
+		// With a real node, the API server calls pods directly, because no kube-proxy runs beside it. Local processes have ExternalName
+		// Services, which do not work with this flag.
 		"--enable-aggregator-routing=" + strconv.FormatBool(p.subnet != nil),
 	}
 }

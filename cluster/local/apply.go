@@ -23,12 +23,11 @@ import (
 
 const (
 	fieldOwner = client.FieldOwner("steading-local")
-	// serveTimeout is how long a new kind may take until it is served.
+	// serveTimeout is how long to wait for the API server to serve a new kind.
 	serveTimeout = 2 * time.Minute
 )
 
-// Apply objects in the order given, by server-side apply. CRDs are waited for
-// before anything that follows them.
+// Apply applies objects in order, with server-side apply. It waits for CRDs before it applies the objects that follow them.
 func (p *Plane) Apply(ctx context.Context, objects ...*unstructured.Unstructured) error {
 	var fresh []string
 	for _, o := range objects {
@@ -150,7 +149,7 @@ func yamlFiles(path string) ([]string, error) {
 
 // ReadObjects reads the objects of a YAML file.
 func ReadObjects(path string) ([]*unstructured.Unstructured, error) {
-	b, err := os.ReadFile(path) //nolint:gosec // What the caller names.
+	b, err := os.ReadFile(path) //nolint:gosec // The caller chooses the path.
 	if err != nil {
 		return nil, fmt.Errorf("cannot read manifests: %w", err)
 	}
@@ -172,7 +171,7 @@ func parseObjects(manifests []byte) ([]*unstructured.Unstructured, error) {
 			return nil, err
 		}
 		if len(o.Object) == 0 {
-			continue // Comments only.
+			continue // The document has only comments.
 		}
 		if o.GetKind() == "" || o.GetName() == "" {
 			return nil, fmt.Errorf("object %d has no kind or no name", len(objects)+1)

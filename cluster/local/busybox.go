@@ -59,7 +59,7 @@ func busyboxArchive(ctx context.Context) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	libraries, _ := exec.CommandContext(ctx, "ldd", busybox).Output() // It fails for a static program, which has none.
+	libraries, _ := exec.CommandContext(ctx, "ldd", busybox).Output() // ldd fails for a static program, which needs no libraries.
 	var b bytes.Buffer
 	w := tar.NewWriter(&b)
 	add := func(h tar.Header, content []byte) { // Close returns the first error.
@@ -71,7 +71,7 @@ func busyboxArchive(ctx context.Context) ([]byte, error) {
 	add(tar.Header{Name: "etc/passwd", Mode: 0o644}, []byte("root:x:0:0:root:/:/bin/sh\n"))
 	for file := range strings.FieldsSeq(busybox + " " + string(libraries)) {
 		if inImage, isPath := strings.CutPrefix(file, "/"); isPath {
-			content, err := os.ReadFile(file) //nolint:gosec // BusyBox or a library of it.
+			content, err := os.ReadFile(file) //nolint:gosec // The file is BusyBox or one of its libraries.
 			if err != nil {
 				return nil, err
 			}

@@ -46,7 +46,7 @@ func makeCgroups(dir string) error {
 		return err
 	}
 	for _, h := range all {
-		if err := os.MkdirAll(filepath.Join(h, cgroupOf(dir)), 0o755); err != nil { //nolint:gosec // As all cgroups are.
+		if err := os.MkdirAll(filepath.Join(h, cgroupOf(dir)), 0o755); err != nil { //nolint:gosec // This is the usual mode of a cgroup.
 			return fmt.Errorf("cannot make the node's cgroup: %w", err)
 		}
 	}
@@ -58,7 +58,7 @@ func makeCgroups(dir string) error {
 func RemoveCgroups(dir string) error {
 	all, err := hierarchies()
 	if err != nil {
-		return nil //nolint:nilerr // Where there are none, none were left.
+		return nil //nolint:nilerr // A machine without cgroups has nothing to remove.
 	}
 	deadline := time.Now().Add(cgroupsTimeout)
 	for _, h := range all {

@@ -94,7 +94,7 @@ func (p *Plane) forNode() []string {
 	if p.subnet == nil {
 		return []string{
 			"--authorization-mode=RBAC", "--service-cluster-ip-range=10.96.0.0/16",
-			// Endpoints may not be loopback addresses, and no pod runs that would ask for them.
+			// Endpoints cannot be loopback addresses, and simulated pods do not need them.
 			"--endpoint-reconciler-type=none",
 		}
 	}
@@ -121,7 +121,7 @@ func (p *Plane) startControllerManager(ctx context.Context) error {
 				"--tls-cert-file=" + cert, "--tls-private-key-file=" + key,
 				"--use-service-account-credentials", "--service-account-private-key-file=" + p.file("pki/sa.key"), "--root-ca-file=" + ca,
 				"--leader-elect=false", "--profiling=false",
-				// A machine that sleeps, or has too much to do, must not lose its node.
+				// The node must stay ready when the machine is suspended or overloaded.
 				"--node-monitor-grace-period=10m",
 				// The defaults of 20 and 30 are made for clusters with several masters.
 				"--kube-api-qps=200", "--kube-api-burst=400",
@@ -214,7 +214,7 @@ func (p *Plane) makeCertificates() error {
 	return writeServiceAccountKey(p.file("pki/sa.key"), p.file("pki/sa.pub"))
 }
 
-// tls is the paths of a certificate, its key and the authority's certificate.
+// tls returns the paths of a certificate, its key and the CA certificate.
 func (p *Plane) tls(name string) (cert, key, ca string) {
 	dir := p.file("pki/" + name)
 	return filepath.Join(dir, "tls.crt"), filepath.Join(dir, "tls.key"), filepath.Join(dir, "ca.crt")
@@ -222,11 +222,11 @@ func (p *Plane) tls(name string) (cert, key, ca string) {
 
 func (p *Plane) writeUserKubeconfig(user, path string) error {
 	cert, key, _ := p.tls(user)
-	c, err := os.ReadFile(cert) //nolint:gosec // Our own.
+	c, err := os.ReadFile(cert) //nolint:gosec // The plane wrote this file.
 	if err != nil {
 		return err
 	}
-	k, err := os.ReadFile(key) //nolint:gosec // Our own.
+	k, err := os.ReadFile(key) //nolint:gosec // The plane wrote this file.
 	if err != nil {
 		return err
 	}
@@ -258,7 +258,7 @@ func get(ctx context.Context, c *http.Client, url string) error {
 	if err != nil {
 		return err
 	}
-	defer resp.Body.Close() //nolint:errcheck // Nothing is lost.
+	defer resp.Body.Close() //nolint:errcheck // It was only read.
 	if body, _ := io.ReadAll(io.LimitReader(resp.Body, 1<<10)); resp.StatusCode != http.StatusOK {
 		return fmt.Errorf("%s says %s: %s", url, resp.Status, tail(string(body), 5))
 	}

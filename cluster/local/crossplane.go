@@ -24,7 +24,7 @@ import (
 // CrossplaneNamespace is where Crossplane is installed.
 const CrossplaneNamespace = "crossplane-system"
 
-// Names that Crossplane's chart gives, or its code expects.
+// Crossplane's chart or code fixes these names.
 const (
 	crossplaneAccount  = "crossplane"
 	rbacManagerAccount = "rbac-manager"
@@ -70,7 +70,7 @@ func (p *Plane) startCrossplane(ctx context.Context, args []string) error {
 // initCrossplane makes certificates and singletons, as an init container would.
 func (p *Plane) initCrossplane(ctx context.Context) error {
 	return p.waitFor(ctx, time.Minute, func(ctx context.Context) (bool, error) {
-		cmd := exec.CommandContext(ctx, p.tools.Path(Crossplane), "core", "init", //nolint:gosec // A tool of ours.
+		cmd := exec.CommandContext(ctx, p.tools.Path(Crossplane), "core", "init", //nolint:gosec // The path comes from the toolchain.
 			"--namespace="+CrossplaneNamespace, "--service-account="+crossplaneAccount,
 			"--cr-ds-path="+p.tools.Asset(Crossplane, "cluster/crds"),
 			"--webhook-configurations-path="+p.tools.Asset(Crossplane, "cluster/webhookconfigurations"), "--enable-webhooks=false",

@@ -17,7 +17,8 @@ const Dockerd = "dockerd"
 
 const dockerdProgram = "/usr/sbin/dockerd"
 
-// dockerSettings keep containers running while the daemon is away. Docker 20.10 would write its key to /etc/docker.
+// dockerSettings keep containers running while the daemon is down. Without them, Docker 20.10 would also write its key to
+// /etc/docker.
 const dockerSettings = `{
   "hosts": ["tcp://${NODE_ADDRESS}:2376", "unix://${INSIDE}/docker.sock"],
   "tlsverify": true, "tlscacert": "${INSIDE}/tls/ca.crt", "tlscert": "${INSIDE}/tls/tls.crt", "tlskey": "${INSIDE}/tls/tls.key",
@@ -32,7 +33,7 @@ const dockerSettings = `{
 type DockerHost struct {
 	// Supervisor runs [Dockerd].
 	Supervisor *Supervisor
-	// Address of the host, and Endpoint of its daemon there.
+	// Address is the host's address, and Endpoint is its daemon's.
 	Address, Endpoint string
 	// Credentials for Endpoint: ca.crt, tls.crt and tls.key.
 	Credentials map[string][]byte
@@ -77,7 +78,7 @@ func (h *DockerHost) start(ctx context.Context) error {
 	if _, err := h.Shell(ctx, machines.Firewall); err != nil {
 		return err
 	}
-	// A pid file that a killed daemon left may name a process that is not reaped yet.
+	// A killed daemon leaves its pid file behind, and its process may not be reaped yet.
 	daemon := p.onNode(Dockerd, "/bin/sh", "-c", `rm -f /run/docker.pid; exec "$0" --config-file="$1"`, dockerdProgram, inside+"/daemon.json")
 	daemon.Ready = h.ping
 	return p.Supervisor.Start(ctx, daemon)

@@ -11,7 +11,7 @@ import (
 	"helm.sh/helm/v3/pkg/storage/driver"
 )
 
-// InstallChart installs a chart, or upgrades what was installed, as the administrator, like Helm's own command.
+// InstallChart installs or upgrades a Helm release as the administrator.
 func (p *Plane) InstallChart(ctx context.Context, namespace, name string, c *chart.Chart, values map[string]any) error {
 	settings := cli.New()
 	settings.KubeConfig = p.Kubeconfig()

@@ -18,7 +18,7 @@ import (
 // NodeName names the plane's only node, real or simulated.
 const NodeName = "node-0"
 
-// fakeNode is big enough for what benchmarks put on a plane.
+// fakeNode has enough capacity for the benchmarks.
 const fakeNode = `apiVersion: v1
 kind: Node
 metadata:

@@ -131,7 +131,7 @@ func (p *Plane) startNode(ctx context.Context) error {
 	return p.waitNodeReady(ctx, func(context.Context) error { return nil })
 }
 
-// onNode is a component that runs in the node's namespaces. Its paths are the node's.
+// onNode returns a component that runs in the node's namespaces. Paths are resolved on the node.
 func (p *Plane) onNode(name, program string, args ...string) Component {
 	enter := `pid=$(cat "$1"); shift; exec nsenter --target "$pid" --mount --net --pid="/proc/$pid/ns/pid_for_children" -- "$@"`
 	return Component{Name: name, Path: "/bin/sh", Args: append([]string{"-c", enter, "sh", p.nodeFile("pid"), program}, args...)}

@@ -47,7 +47,7 @@ type Options struct {
 	// FixedPorts allows Crossplane's release binary, which listens on port 8080. Only
 	// one of a machine's planes can run it.
 	FixedPorts bool
-	// Uplink lets a real node and its pods reach what this machine reaches. Without it they get no further than the machine.
+	// Uplink gives a real node and its pods this machine's network access. Without it, they reach only the machine.
 	Uplink bool
 	// Meanwhile runs while a plane with a real node starts. It may use the plane's Address and Registry. Optional.
 	Meanwhile func(context.Context, *Plane) error
@@ -91,8 +91,8 @@ type Plane struct {
 	workers sync.WaitGroup
 }
 
-// Start a plane, building its tools if need be, and wait until it is usable.
-// Stop it when done; it also ends with this process.
+// Start starts a plane and waits until it is usable. It gets missing tools first. Stop the plane when done; it also ends with this
+// process.
 func Start(ctx context.Context, o Options) (*Plane, error) {
 	p, err := newPlane(o)
 	if err != nil {
@@ -243,8 +243,8 @@ func (p *Plane) ConfigFor(user string, groups ...string) (*rest.Config, error) {
 	return unlimited(config), nil
 }
 
-// Client is the administrator's, uncached. It knows the kinds of Kubernetes,
-// CustomResourceDefinitions, and Crossplane's packages and XRDs.
+// Client returns the administrator's uncached client. Its scheme has the built-in kinds, CustomResourceDefinitions, and
+// Crossplane's packages and XRDs.
 func (p *Plane) Client() client.Client { return p.client }
 
 // Kubeconfig is the path of the administrator's kubeconfig.
@@ -256,8 +256,7 @@ func (p *Plane) AuditLog() string { return p.file("audit/audit.log") }
 // CA returns the API server's CA certificate as PEM.
 func (p *Plane) CA() []byte { return p.ca.pem }
 
-// Address of this machine that the API server listens on. Pods of a real node
-// reach the machine by it.
+// Address returns the address that the API server listens on. Pods of a real node reach this machine there.
 func (p *Plane) Address() string { return p.host }
 
 // Registry returns the registry that a real node pulls from, or nil with KWOK.
@@ -272,7 +271,7 @@ func (p *Plane) ReservePort() (int, error) { return p.ports.reserve() }
 
 func (p *Plane) file(path string) string { return filepath.Join(p.dir, filepath.FromSlash(path)) }
 
-// Together runs steps at the same time, and returns the errors of all.
+// Together runs steps concurrently, and joins their errors.
 func Together(steps ...func() error) error {
 	errs := make([]error, len(steps))
 	var wg sync.WaitGroup

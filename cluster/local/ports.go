@@ -36,7 +36,7 @@ func newPorts() (*ports, error) {
 
 func (p *ports) reserve() (int, error) {
 	for range 1000 {
-		port := firstPort + rand.IntN(lastPort-firstPort+1) //nolint:gosec // No secret.
+		port := firstPort + rand.IntN(lastPort-firstPort+1) //nolint:gosec // A port number needs no secure randomness.
 		f, err := flock.Try(filepath.Join(p.dir, strconv.Itoa(port)))
 		if errors.Is(err, flock.ErrLocked) {
 			continue

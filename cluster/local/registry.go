@@ -29,7 +29,7 @@ func startRegistryAt(dir, address string) (*Registry, error) {
 	if err := os.MkdirAll(blobs, 0o700); err != nil {
 		return nil, fmt.Errorf("cannot make the registry's folder: %w", err)
 	}
-	f, err := os.OpenFile(filepath.Join(dir, "registry.log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600) //nolint:gosec // Below the folder the caller names.
+	f, err := os.OpenFile(filepath.Join(dir, "registry.log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600) //nolint:gosec // The caller chooses the folder.
 	if err != nil {
 		return nil, fmt.Errorf("cannot open the registry's log: %w", err)
 	}

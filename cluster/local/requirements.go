@@ -22,7 +22,7 @@ const cniPlugins = "/usr/lib/cni"
 // A need is a program and the Debian package that provides it.
 type need struct{ program, debian string }
 
-// nodeNeeds are the programs of a real node that are not built from Go modules, by Debian's package.
+// nodeNeeds lists the programs that a real node gets from Debian packages.
 var nodeNeeds = []need{
 	{"/usr/bin/containerd", "containerd"},
 	{"/usr/sbin/runc", "runc"},
@@ -98,7 +98,7 @@ func aptInstall(ctx context.Context, packages []string) error {
 	}
 	defer policy()
 	for _, args := range [][]string{{"update"}, append([]string{"install", "--yes", "--no-install-recommends"}, packages...)} {
-		cmd := exec.CommandContext(ctx, "apt-get", args...) //nolint:gosec // Packages that we name.
+		cmd := exec.CommandContext(ctx, "apt-get", args...) //nolint:gosec // The package names are fixed in the source.
 		cmd.Env = append(os.Environ(), "DEBIAN_FRONTEND=noninteractive")
 		if out, err := cmd.CombinedOutput(); err != nil {
 			return fmt.Errorf("apt-get %s: %w: %s", args[0], err, tail(string(bytes.TrimSpace(out)), 5))
@@ -114,7 +114,7 @@ func keepStopped() (func(), error) {
 	if exists(path) {
 		return func() {}, nil
 	}
-	if err := os.WriteFile(path, []byte("#!/bin/sh\nexit 101\n"), 0o755); err != nil { //nolint:gosec // A program, for Debian's tools.
+	if err := os.WriteFile(path, []byte("#!/bin/sh\nexit 101\n"), 0o755); err != nil { //nolint:gosec // Debian's tools have to execute it.
 		return nil, fmt.Errorf("cannot keep daemons from being started: %w", err)
 	}
 	return func() { _ = os.Remove(path) }, nil

@@ -101,8 +101,7 @@ func (p *Plane) waitHealthy(ctx context.Context, pkg xppkgv1.Package, name strin
 	return p.WaitPackage(ctx, pkg, name, "")
 }
 
-// WaitPackage waits until Crossplane finds a package healthy, and installed from
-// a source if one is given.
+// WaitPackage waits until Crossplane reports a package as healthy. If source is set, the package must be installed from it.
 func (p *Plane) WaitPackage(ctx context.Context, pkg xppkgv1.Package, name, source string) error {
 	err := p.waitFor(ctx, healthyTimeout, func(ctx context.Context) (bool, error) {
 		if err := p.client.Get(ctx, client.ObjectKey{Name: name}, pkg); err != nil {

@@ -118,7 +118,7 @@ type route struct {
 // readRoutes parses /proc/net/route. The columns are interface, destination, gateway, flags, three counters and mask. Addresses
 // are little-endian hexadecimal.
 func readRoutes(path string) ([]route, error) {
-	b, err := os.ReadFile(path) //nolint:gosec // The kernel's.
+	b, err := os.ReadFile(path) //nolint:gosec // The path names the kernel's routing table.
 	if err != nil {
 		return nil, err
 	}
@@ -144,5 +144,5 @@ func readRoutes(path string) ([]route, error) {
 }
 
 func littleEndian(n uint64) []byte {
-	return []byte{byte(n), byte(n >> 8), byte(n >> 16), byte(n >> 24)} //nolint:gosec // G115: the byte is what is wanted.
+	return []byte{byte(n), byte(n >> 8), byte(n >> 16), byte(n >> 24)} //nolint:gosec // G115: the truncation is intended.
 }

@@ -53,7 +53,7 @@ type Supervisor struct {
 // NewSupervisor returns a supervisor which writes its components' logs to a
 // folder.
 func NewSupervisor(logs string) (*Supervisor, error) {
-	if err := os.MkdirAll(logs, 0o700); err != nil { //nolint:gosec // What the caller names.
+	if err := os.MkdirAll(logs, 0o700); err != nil { //nolint:gosec // The caller chooses the folder.
 		return nil, fmt.Errorf("cannot make the folder for logs: %w", err)
 	}
 	s := &Supervisor{logs: logs, spawn: make(chan func()), done: make(chan struct{})}
@@ -103,8 +103,7 @@ func (s *Supervisor) Start(ctx context.Context, c Component) error {
 	return nil
 }
 
-// Kill a component with SIGKILL, as a crash would. It is started again like
-// after any crash; WaitReady waits for that.
+// Kill simulates a component's crash with SIGKILL. The supervisor restarts the component; WaitReady waits for that.
 func (s *Supervisor) Kill(name string) error {
 	ch, err := s.child(name)
 	if err != nil {
@@ -311,7 +310,7 @@ func (c *child) launch() (*process, error) {
 		return nil, fmt.Errorf("cannot open the log of %s: %w", c.Name, err)
 	}
 	defer log.Close()                      //nolint:errcheck // The child has its own descriptor.
-	cmd := exec.Command(c.Path, c.Args...) //nolint:gosec,noctx // Running programs, until they are stopped, is what this is for.
+	cmd := exec.Command(c.Path, c.Args...) //nolint:gosec,noctx // The caller chooses the program, which runs until it is stopped.
 	cmd.Dir = c.Dir
 	cmd.Env = append(inherited(), c.Env...)
 	cmd.Stdout, cmd.Stderr = log, log
@@ -385,7 +384,7 @@ func (c *child) kill() error {
 	return nil
 }
 
-// stop the component: SIGTERM first, SIGKILL when the grace has passed.
+// stop sends the component SIGTERM, and SIGKILL after the grace period.
 func (c *child) stop(grace time.Duration) {
 	c.mu.Lock()
 	p, quit, done := c.process, c.quit, c.done
@@ -415,7 +414,7 @@ func (c *child) running() *process {
 	return c.process
 }
 
-// ended notes in the log that a process is gone, and when the next comes.
+// ended logs a process's exit and the delay before its restart.
 func (c *child) ended(p *process, backoff time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -427,7 +426,7 @@ func (c *child) ended(p *process, backoff time.Duration) {
 	if err != nil {
 		return
 	}
-	defer log.Close() //nolint:errcheck // A note only.
+	defer log.Close() //nolint:errcheck // Losing this log line is harmless.
 	_, _ = fmt.Fprintf(log, "--- ended (%v), starts again in %s\n", exitError(p.err), backoff)
 }
 
@@ -468,7 +467,7 @@ func inherited() []string {
 }
 
 func tailFile(path string, lines int) string {
-	b, err := os.ReadFile(path) //nolint:gosec // A log of ours.
+	b, err := os.ReadFile(path) //nolint:gosec // The supervisor builds the path.
 	if err != nil {
 		return err.Error()
 	}

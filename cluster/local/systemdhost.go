@@ -22,7 +22,8 @@ import (
 const (
 	qemuProgram = "/usr/bin/qemu-system-x86_64"
 	bootTimeout = 10 * time.Minute
-	// Without random addresses qemu translates each library once. A busy machine would fail the kernel's check of its timer.
+	// Address randomization is off, so that qemu translates each library only once. The kernel's timer check is off, because it fails
+	// on a busy machine.
 	kernelArguments = "root=/dev/nvme0n1 rootwait rw init=/lib/systemd/systemd console=ttyS0 quiet " +
 		"mitigations=off norandmaps nokaslr no_timer_check cryptomgr.notests"
 )
@@ -30,9 +31,9 @@ const (
 //go:embed systemdhost.sh
 var systemdHostScript string
 
-// A SystemdHost is an emulated Debian 12 machine with systemd, cgroup v2 and sshd. It can connect to nothing but itself.
+// A SystemdHost is an emulated Debian 12 machine with systemd, cgroup v2 and sshd. It has no outbound network access.
 type SystemdHost struct {
-	// Address of its sshd. The users are root, admin who may use sudo, and visitor who may not.
+	// Address is where sshd listens. The users are root, admin (with sudo) and visitor (without).
 	Address string
 	// HostKey is one of its two host keys, as "type base64".
 	HostKey string

@@ -22,7 +22,7 @@ const (
 	tokenRenewal = tokenLifetime / 2
 )
 
-// tokens keeps files with tokens of ServiceAccounts fresh.
+// tokens renews the token files of ServiceAccounts.
 type tokens struct {
 	plane *Plane
 

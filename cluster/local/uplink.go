@@ -8,7 +8,7 @@ import (
 
 var uplinkNeed = need{"/usr/bin/slirp4netns", "slirp4netns"}
 
-// uplinkSetup runs on the node. Pods leave with the node's address, and link-local addresses, such as clouds' metadata, stay closed.
+// uplinkSetup runs on the node. It masquerades the pods' traffic, and blocks link-local addresses such as cloud metadata services.
 const uplinkSetup = `set -eu
 ip route add unreachable 169.254.0.0/16
 iptables -w -t nat -A POSTROUTING -o uplink -j MASQUERADE
@@ -28,7 +28,8 @@ func (p *Plane) startUplink(ctx context.Context) error {
 		return fmt.Errorf("cannot set up the node's uplink: %w", err)
 	}
 	p.forwardDNS = "forward . " + p.subnet.uplinkDNS()
-	// Where mounts are shared, as under systemd, its sandbox would unmount the machine's filesystems. unshare makes them private.
+	// unshare makes the mounts private. With shared mounts, as under systemd, slirp4netns's sandbox would unmount the machine's
+	// filesystems.
 	const slirp = `exec unshare --mount slirp4netns --configure --disable-host-loopback --enable-sandbox --enable-seccomp \
 		--cidr="$2" --netns-type=path "/proc/$(cat "$1")/ns/net" uplink`
 	return p.Supervisor.Start(ctx, Component{

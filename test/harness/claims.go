@@ -70,12 +70,12 @@ func Ready(e *steading.Environment) bool {
 	return c.Status == corev1.ConditionTrue && c.ObservedGeneration == e.Generation
 }
 
-// Describe an environment in a line, for a failure.
+// Describe summarizes an environment in one line, for failure messages.
 func Describe(e *steading.Environment) string {
 	return fmt.Sprintf("phase %s, power %s, version %s, message %q, conditions %+v", e.Status.Phase, e.Status.Power, e.Status.DeployedVersion, e.Status.Message, e.Status.Conditions)
 }
 
-// Condition of an environment by type.
+// Condition returns an environment's condition of the given type.
 func Condition(e *steading.Environment, kind string) (status, reason, message string) {
 	for _, c := range e.Status.Conditions {
 		if string(c.Type) == kind {

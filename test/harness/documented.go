@@ -17,7 +17,7 @@ import (
 // Documented returns the commands in the sh blocks of a page's section, subsections included. Such blocks hold no output.
 func Documented(t *testing.T, page, heading string) []string {
 	t.Helper()
-	raw, err := os.ReadFile(page) //nolint:gosec // A page of ours.
+	raw, err := os.ReadFile(page) //nolint:gosec // The page is in this repository.
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,7 +54,7 @@ func documented(page, heading string) (commands []string) {
 
 // A Reader runs commands from the docs as a cluster's administrator.
 type Reader struct {
-	// Top of the source tree, where commands are run.
+	// Top is the root of the source tree, where commands run.
 	Top string
 	// Kubectl is the path of the program.
 	Kubectl string
@@ -83,7 +83,7 @@ func (r Reader) run(ctx context.Context, command string) (string, error) {
 	if words := strings.Fields(command); words[0] == "helm" {
 		return "", r.helm(words[1:])
 	}
-	cmd := exec.CommandContext(ctx, "bash", "-c", command) //nolint:gosec // It is in a page of ours.
+	cmd := exec.CommandContext(ctx, "bash", "-c", command) //nolint:gosec // The command comes from this repository's docs.
 	cmd.Dir = r.Top
 	cmd.Env = append(os.Environ(), "KUBECONFIG="+r.Kubeconfig, "PATH="+filepath.Dir(r.Kubectl)+":"+os.Getenv("PATH"))
 	out, err := cmd.CombinedOutput()

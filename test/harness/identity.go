@@ -70,7 +70,7 @@ func WantNothingOfOurs(t *testing.T, cfg *rest.Config, given ...string) {
 	})
 }
 
-// An object of any kind, by its metadata.
+// An object holds the metadata of an object of any kind.
 type object struct {
 	group, kind string
 	*metav1.PartialObjectMetadata
@@ -168,7 +168,8 @@ func (s *Suite) ContextUID(t *testing.T, tenant, context string) string {
 	return c.Labels[names.LabelComposite]
 }
 
-// onlyRelaysFailed reports whether discovery missed only relays. Other tests make them come and go, and they store nothing.
+// onlyRelaysFailed reports whether discovery failed only for relays. Other tests register and remove relays, which store no
+// objects.
 func onlyRelaysFailed(err error) bool {
 	failed, partial := discovery.GroupDiscoveryFailedErrorGroups(err)
 	for gv := range failed {

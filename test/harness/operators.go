@@ -48,7 +48,7 @@ func (s *Suite) Define(t *testing.T, modules ...edgeoperators.Module) {
 	}
 }
 
-// IssueCertificates has the platform's config name an issuer, until the test is over.
+// IssueCertificates sets an issuer in the platform's config until the test ends.
 func (s *Suite) IssueCertificates(t *testing.T) {
 	t.Helper()
 	s.Configure(t, func(p *runtimev1.ProviderConfigSpec) {

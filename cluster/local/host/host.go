@@ -13,7 +13,7 @@ import (
 	"strings"
 )
 
-// probe tries what a node does first. Root in an unprivileged container fails here.
+// probe tries the first steps of a node's start. It fails for root in an unprivileged container.
 const probe = `set -e
 test -c /dev/net/tun || { echo "there is no /dev/net/tun"; exit 1; }
 test -w /sys/fs/cgroup/cgroup.procs || test -w /sys/fs/cgroup/memory/cgroup.procs || { echo "cgroups are read-only"; exit 1; }
@@ -22,7 +22,7 @@ mkdir -p "$cache"
 test "$(stat -f -c %T "$cache")" != overlayfs || { echo "$cache is on overlayfs, where containerd cannot keep images"; exit 1; }
 unshare --mount --net --pid --fork --mount-proc true`
 
-// CanRunContainers returns nil if make up runs real containers here without being asked, and otherwise the reason.
+// CanRunContainers returns nil if make up defaults to real containers on this machine. Otherwise the error says why it does not.
 func CanRunContainers(ctx context.Context) error {
 	if os.Geteuid() != 0 {
 		return errors.New("real containers need root on Debian 12")

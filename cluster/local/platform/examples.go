@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// examples reads the objects at path. A real node also gets those in the folder "containers" below it, and the image that they run.
+// examples reads the objects at path. With a real node, it adds those in the subfolder "containers" and pushes their image.
 func (p *Platform) examples(ctx context.Context, path string) ([]*unstructured.Unstructured, error) {
 	all, err := objectsOf(path)
 	if err != nil {

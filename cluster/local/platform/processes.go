@@ -57,7 +57,7 @@ func (p *Platform) runProviders(ctx context.Context, b built) error {
 	return local.Together(steps...)
 }
 
-// runProvider installs a provider and, if it is asked for, starts it as its own ServiceAccount.
+// runProvider installs a provider. If the options list the provider, it also starts it under its own ServiceAccount.
 func (p *Platform) runProvider(ctx context.Context, b built, name string) error {
 	if err := p.installPackage(ctx, "Provider", name, b.pushed.packages[name]); err != nil {
 		return err
@@ -210,7 +210,7 @@ func ready(url string) func(context.Context) error {
 		if err != nil {
 			return err
 		}
-		defer resp.Body.Close() //nolint:errcheck // Nothing is lost.
+		defer resp.Body.Close() //nolint:errcheck // It was only read.
 		if resp.StatusCode != http.StatusOK {
 			return fmt.Errorf("%s says %s", url, resp.Status)
 		}

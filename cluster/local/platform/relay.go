@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/cluster/local"
 )
 
-// relayArgs gives a provider's process what Crossplane gives its pod for the relay: a certificate and a Service.
+// relayArgs returns the flags for a provider's relay. It supplies a certificate and a Service, as Crossplane does for a pod.
 func (p *Platform) relayArgs(ctx context.Context, provider, process string) ([]string, error) {
 	if provider != Provider && provider != EngineProvider {
 		return nil, nil

@@ -75,7 +75,7 @@ func (p *Platform) upgrade(ctx context.Context, pkg xppkgv1.Package, to build.Ar
 	return nil
 }
 
-// Installed is what Crossplane calls a package that it installs as a dependency.
+// Installed returns the name that Crossplane gives a package when it installs it as a dependency.
 func Installed(a build.Artifact) string {
 	return strings.ReplaceAll(path.Join(repository, path.Base(a.Repository)), "/", "-")
 }

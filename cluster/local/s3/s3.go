@@ -19,7 +19,7 @@ import (
 
 // Options of a server.
 type Options struct {
-	// Dir gets the objects and the log. A server finds the objects that an earlier one left there.
+	// Dir holds the objects and the log. A new server keeps the objects that are already there.
 	Dir string
 	// Address to listen on. Port 0 is a free one. The default is 127.0.0.1:0.
 	Address string

@@ -12,11 +12,11 @@ import (
 	"time"
 )
 
-// goCommand is the go command in a folder. The user's environment wins over defaults.
+// goCommand returns a go command that runs in dir. The user's environment overrides defaults.
 func goCommand(ctx context.Context, dir string, defaults []string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, "go", args...) //nolint:gosec // Our own arguments.
 	cmd.Dir = dir
-	// What a user sets for another module must not change these builds. Without cgo a program runs in an image with nothing else.
+	// The user's GOFLAGS and GOWORK must not affect these builds. Cgo is off, so that the programs run in scratch images.
 	cmd.Env = slices.Concat(defaults, os.Environ(), []string{"GOFLAGS=", "GOWORK=off", "CGO_ENABLED=0"})
 	return cmd
 }

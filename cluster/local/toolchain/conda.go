@@ -11,8 +11,8 @@ import (
 	"runtime"
 )
 
-// installFactor times Cache.patience is the timeout of a conda installer. We cannot probe its channel, whose address only it
-// knows, and micromamba overruns its own timeout on a silent one. Other programs compile meanwhile.
+// installFactor times Cache.patience is the timeout of a conda installer. We cannot probe the channel, because only the installer
+// knows its address, and micromamba overruns its own timeout if the channel does not respond. Other programs compile meanwhile.
 const installFactor = 180
 
 // fetchConda puts conda-forge's programs of the project into dir.

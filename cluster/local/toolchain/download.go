@@ -48,7 +48,7 @@ func (c *Cache) download(ctx context.Context, name, address, file string) error 
 	if err != nil {
 		return err
 	}
-	defer resp.Body.Close() //nolint:errcheck // Only read.
+	defer resp.Body.Close() //nolint:errcheck // It was only read.
 	if resp.StatusCode != http.StatusOK {
 		return fmt.Errorf("%s answers %s", req.URL.Host, resp.Status)
 	}

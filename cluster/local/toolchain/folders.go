@@ -32,13 +32,13 @@ func CacheDir(name string) (string, error) {
 	return dir, os.MkdirAll(dir, 0o700)
 }
 
-// folder is where the cache keeps programs. Its name changes with their source and with anything that decides their content.
+// folder returns the cache folder for a set of programs. Its name depends on their source and on a hash of content.
 func (c *Cache) folder(name string, source Source, content ...string) string {
 	sum := sha256.Sum256([]byte(strings.Join(content, "\x00")))
 	return filepath.Join(c.dir, name+"-"+string(source)+"-"+hex.EncodeToString(sum[:8]))
 }
 
-// fill makes a folder of the cache, unless another process does it first. The folder appears whole or not at all.
+// fill creates a cache folder atomically, unless another process creates it first.
 func (c *Cache) fill(ctx context.Context, name, dir string, write func(dir string) error) error {
 	unlock, err := flock.Lock(ctx, dir+".lock", func() { c.say(name, "waiting for another process that gets it") })
 	if err != nil {

@@ -16,7 +16,7 @@ type offer struct {
 	unusable error
 }
 
-// offers of the allowed sources, the best first.
+// offers returns the project's offers from the allowed sources, in order of preference.
 func (c *Cache) offers(p project) []offer {
 	var offers []offer
 	for _, source := range []Source{Release, Conda} {

@@ -17,10 +17,10 @@ import (
 //go:embed pins.txt
 var pinned string
 
-// pins are checksums by the address of their file: SHA-256 or SHA-512, whichever a project publishes.
+// pins maps a file's address to its checksum: SHA-256 or SHA-512, whichever the project publishes.
 type pins map[string]string
 
-// parsePins reads lines as sha256sum writes them, and comments.
+// parsePins parses lines in the format of sha256sum, and skips comments.
 func parsePins(text string) (pins, error) {
 	all := pins{}
 	for i, line := range strings.Split(text, "\n") {
@@ -47,7 +47,7 @@ func (p pins) String() string {
 	return text.String()
 }
 
-// verify that a file has the checksum that is pinned for an address.
+// verify checks a file against the checksum that is pinned for address.
 func (p pins) verify(address, file string) error {
 	h := sha256.New()
 	if len(p[address]) == hex.EncodedLen(sha512.Size) {
@@ -68,7 +68,7 @@ func checksum(h hash.Hash, file string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	defer f.Close() //nolint:errcheck // Only read.
+	defer f.Close() //nolint:errcheck // It was only read.
 	if _, err := io.Copy(h, f); err != nil {
 		return "", err
 	}

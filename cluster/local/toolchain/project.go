@@ -13,7 +13,7 @@ type project struct {
 	tools []Tool
 	// release is the address, without scheme, of the only tool or of a .tar.gz with all of them. ARCH stands for the architecture.
 	release string
-	// port is one that the released program always listens on.
+	// port is a fixed port that the released program listens on.
 	port string
 	// conda lists conda-forge's packages with the tools, all at one version.
 	conda []string
@@ -24,10 +24,11 @@ type project struct {
 // condaVersion is the version and the build of conda-forge's Kubernetes, by architecture.
 var condaVersion = map[string]string{"amd64": "1.34.3=h6950dcc_0"}
 
-// giteaVersion is the same for Gitea.
+// giteaVersion is the version and the build of conda-forge's Gitea, by architecture.
 var giteaVersion = map[string]string{"amd64": "1.25.5=h6950dcc_0"}
 
-// projects that can be had prebuilt. conda-forge's etcd is 3.4, too old for the API server's consistent reads from its cache.
+// projects lists the projects with prebuilt tools. conda-forge's etcd is 3.4, too old for the API server's consistent reads from
+// its cache.
 var projects = []project{
 	{
 		name: "etcd", tools: []Tool{Etcd},
@@ -54,7 +55,7 @@ var projects = []project{
 	},
 }
 
-// projectOf a tool. A tool that is always built is a project of its own.
+// projectOf returns a tool's project. A tool that is always built is a project of its own.
 func projectOf(tool Tool) project {
 	for _, p := range projects {
 		if slices.Contains(p.tools, tool) {

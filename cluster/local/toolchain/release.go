@@ -33,13 +33,13 @@ func (c *Cache) fetchRelease(ctx context.Context, p project, dir string) error {
 	return os.Remove(file)
 }
 
-// unpack writes the tools of an archive into dir, in whichever folder the archive has them.
+// unpack extracts the tools into dir, from any folder of the archive.
 func unpack(archive, dir string, tools []Tool) error {
 	f, err := os.Open(archive) //nolint:gosec // A file of our cache.
 	if err != nil {
 		return err
 	}
-	defer f.Close() //nolint:errcheck // Only read.
+	defer f.Close() //nolint:errcheck // It was only read.
 	unzipped, err := gzip.NewReader(f)
 	if err != nil {
 		return err

@@ -42,7 +42,7 @@ func (c *Cache) repin(ctx context.Context, next pins, p project, source Source, 
 			missing = append(missing, address)
 		}
 	}
-	// An installer gets packages for its own machine.
+	// A conda installer fetches packages only for this machine's architecture.
 	if len(missing) == 0 || !slices.Contains(c.asked, source) || (source == Conda && arch != runtime.GOARCH) {
 		return nil
 	}

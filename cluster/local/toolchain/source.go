@@ -25,7 +25,7 @@ const (
 	SourcesVariable = "STEADING_SOURCES"
 	// MirrorVariable is a URL that stands in for the release sites: https://HOST/PATH is fetched from URL/HOST/PATH.
 	MirrorVariable = "STEADING_MIRROR"
-	// KubernetesVariable is a folder with the programs of Kubernetes, which are then taken from no source.
+	// KubernetesVariable names a folder with the programs of Kubernetes. It overrides all sources for them.
 	KubernetesVariable = "STEADING_KUBERNETES"
 )
 

@@ -29,7 +29,7 @@ func Create(manifest string) Deed {
 	}
 }
 
-// Apply an object from YAML, by force, as the provider does.
+// Apply applies an object from YAML and forces ownership, as the provider does.
 func Apply(manifest string) Deed {
 	return func(ctx context.Context, c client.Client) error {
 		o, err := parse(manifest)
@@ -40,7 +40,7 @@ func Apply(manifest string) Deed {
 	}
 }
 
-// Change an object, "Kind.group/version namespace/name", by a merge patch in YAML.
+// Change applies a merge patch in YAML to the object "Kind.group/version namespace/name".
 func Change(id, patch string) Deed {
 	return func(ctx context.Context, c client.Client) error {
 		b, err := yaml.YAMLToJSON([]byte(patch))

@@ -59,7 +59,7 @@ type upCommand struct {
 	Timeout  time.Duration `default:"5m" help:"How long the example claims may take to be ready."`
 }
 
-// Run starts the supervisor unless one runs, and has it install and apply.
+// Run starts the supervisor if needed, and asks it to install the platform and apply the examples.
 func (u *upCommand) Run(ctx context.Context, s *state) error {
 	if err := s.ensureSupervisor(ctx, u.Edge); err != nil {
 		return err
@@ -79,7 +79,7 @@ func (u *upCommand) Run(ctx context.Context, s *state) error {
 
 type downCommand struct{}
 
-// Run ends the supervisor, and with it all it has started.
+// Run stops the supervisor and all its processes.
 func (downCommand) Run(ctx context.Context, s *state) error {
 	ran, err := s.down(ctx)
 	if err != nil {
@@ -109,7 +109,7 @@ func (c *toolsCommand) Run(ctx context.Context) error {
 
 type statusCommand struct{}
 
-// Run prints what runs.
+// Run prints the platform's status.
 func (statusCommand) Run(ctx context.Context, s *state) error {
 	report, err := s.status(ctx)
 	if err != nil {

@@ -8,10 +8,10 @@ import (
 	"github.com/steading-dev/steading/cluster/local/host"
 )
 
-// autoNode leaves the choice of the node to chooseNode. A platform that runs keeps the one that it has.
+// autoNode lets chooseNode pick the node. A running platform keeps its node.
 const autoNode local.Node = "auto"
 
-// chooseNode returns the node for a new platform, and why its pods are simulated if they are.
+// chooseNode returns the node for a new platform. If its pods are simulated, why gives the reason.
 func chooseNode(ctx context.Context, wanted local.Node, progress func(string)) (node local.Node, why string, err error) {
 	if wanted == local.NodeKWOK {
 		return wanted, "NODE=kwok asks for it", nil

@@ -24,7 +24,7 @@ import (
 const (
 	// supervisorStart is how long a supervisor may take to answer.
 	supervisorStart = 15 * time.Second
-	// supervisorStop is how long it may take to end what it runs.
+	// supervisorStop is how long a supervisor may take to stop its processes.
 	supervisorStop = 30 * time.Second
 )
 
@@ -80,9 +80,9 @@ func (s *state) ensureSupervisor(ctx context.Context, edge bool) error {
 	if edge {
 		args = append(args, "--edge")
 	}
-	cmd := exec.Command(self, args...) //nolint:gosec,noctx // This program; it is to outlive this process.
+	cmd := exec.Command(self, args...) //nolint:gosec,noctx // The child is this same program, and must outlive this process.
 	cmd.Stdout, cmd.Stderr = log, log
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // It outlives the terminal, and make.
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // The supervisor outlives the terminal and make.
 	if err := cmd.Start(); err != nil {
 		return fmt.Errorf("cannot start the supervisor: %w", err)
 	}
@@ -93,7 +93,7 @@ func (s *state) ensureSupervisor(ctx context.Context, edge bool) error {
 		select {
 		case err := <-ended:
 			if s.answers(ctx) {
-				return nil // Another command was faster.
+				return nil // Another command started a supervisor first.
 			}
 			return fmt.Errorf("cannot start the supervisor: %w: see %s", err, s.log())
 		case <-deadline:
@@ -131,7 +131,7 @@ func (s *state) clear(ctx context.Context) error {
 	return os.MkdirAll(s.dir, 0o700)
 }
 
-// up has the supervisor install and apply; progress gets its lines.
+// up asks the supervisor to install the platform and apply the examples. It passes the supervisor's output to progress.
 func (s *state) up(ctx context.Context, r upRequest, progress func(string)) (*report, error) {
 	if !filepath.IsAbs(r.Examples) {
 		source, err := local.ModuleDir(ctx)
@@ -253,7 +253,7 @@ func (s *state) call(ctx context.Context, method, path string, body []byte, hand
 	if err != nil {
 		return err
 	}
-	defer resp.Body.Close() //nolint:errcheck // Nothing is lost.
+	defer resp.Body.Close() //nolint:errcheck // It was only read.
 	lines := bufio.NewReader(resp.Body)
 	for {
 		b, err := lines.ReadBytes('\n')

@@ -58,7 +58,7 @@ func printAccess(w io.Writer, r *report) {
 
 var plainPath = regexp.MustCompile(`^[\w./-]+$`)
 
-// quoted is a path as one word of a shell.
+// quoted returns path as one shell word.
 func quoted(path string) string {
 	if plainPath.MatchString(path) {
 		return path

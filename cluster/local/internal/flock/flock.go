@@ -39,7 +39,7 @@ var ErrLocked = errors.New("another process holds it")
 // Try takes the lock without waiting. Closing the file releases it. The file is never removed: two processes could then lock
 // different files of the same name.
 func Try(path string) (*os.File, error) {
-	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600) //nolint:gosec // What the caller names.
+	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600) //nolint:gosec // The caller chooses the path.
 	if err != nil {
 		return nil, err
 	}
