@@ -77,6 +77,9 @@ func BuildFlags() []string {
 // compilerFlags give quickFlags to every package outside the modules that Steading uses itself. Those get the flags of Steading's own
 // programs, so that Go compiles them once for both.
 func (c *Cache) compilerFlags(ctx context.Context) ([]string, error) {
+	if os.Getenv(flagsVariable) == quickFlags {
+		return BuildFlags(), nil // Go takes seconds to match a pattern for each module against each package.
+	}
 	shared, err := requirements(ctx, c.root)
 	if err != nil {
 		return nil, err
