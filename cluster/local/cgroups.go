@@ -29,9 +29,9 @@ func hierarchies() ([]string, error) {
 	if exists(filepath.Join(cgroupRoot, "cgroup.controllers")) {
 		return []string{cgroupRoot}, nil
 	}
-	found, err := filepath.Glob(cgroupRoot + "/*/cgroup.procs")
-	if err != nil || len(found) == 0 {
-		return nil, fmt.Errorf("cannot find cgroups below %s: %w", cgroupRoot, err)
+	found, _ := filepath.Glob(cgroupRoot + "/*/cgroup.procs") // The pattern is valid.
+	if len(found) == 0 {
+		return nil, fmt.Errorf("cannot find cgroups below %s: mount them there", cgroupRoot)
 	}
 	for i := range found {
 		found[i] = filepath.Dir(found[i])
