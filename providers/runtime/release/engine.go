@@ -170,7 +170,7 @@ func (e *helmEngine) rollback(to int64, labels map[string]string, description st
 		chart: recorded(old.Chart.Metadata.Name, old.Chart.Metadata.Version, old.Chart.Metadata.AppVersion), manifest: m,
 		values: old.Config, labels: maps.Clone(labels), description: description,
 	}
-	for _, label := range []string{labelHooks, labelLeftOut} {
+	for _, label := range []string{labelHooks, labelLeftOut, labelPartlyChecked} {
 		p.labels[label] = cmp.Or(old.Labels[label], unset)
 	}
 	for _, h := range old.Hooks {
@@ -280,6 +280,10 @@ func (e *helmEngine) prepare(ctx context.Context, d deployment, from origin) (pr
 	l := maps.Clone(d.labels)
 	l[labelWorkloads] = strconv.Itoa(len(workload.FindAll(m, -1)))
 	l[labelLeftOut] = cmp.Or(strings.Join(passed.leftOut, "."), unset)
+	l[labelPartlyChecked] = unset
+	if r.PartlyChecked {
+		l[labelPartlyChecked] = "true"
+	}
 	p := prepared{chart: recorded(r.Name, r.Version, r.AppVersion), manifest: m, values: d.values, labels: l, description: d.description}
 	err = p.addHooks(passed.hooks, from, d.content)
 	return p, err

@@ -23,6 +23,9 @@ func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s observatio
 	}
 	all := []string{e.droppedNulls(ctx, p), e.movedInRegistry(ctx, mg)}
 	all = append(all, leftOutNotes(s.history.last().leftOut)...)
+	if s.history.last().partlyChecked {
+		all = append(all, "values are checked only in part, since values.schema.json refers to documents that are never fetched: bundle them into it")
+	}
 	pods := &corev1.PodList{}
 	if listIn(ctx, e.cache, p, pods) != nil {
 		pods.Items = nil

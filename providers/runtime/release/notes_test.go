@@ -32,6 +32,18 @@ func TestMonitorsAreLeftOut(t *testing.T) {
 	w.wantNote("")
 }
 
+func TestASchemaThatRefersElsewhereIsNoted(t *testing.T) {
+	w := newWorld(t)
+	w.schema = []byte(`{"properties": {"a": {"$ref": "other.json"}}}`)
+	w.want(component("1"))
+	w.wantNote("values are checked only in part")
+	w.restart()
+	w.wantNote("values are checked only in part")
+	w.schema = []byte(`{"properties": {"a": {"type": "string"}}}`)
+	w.want(component("2"))
+	w.wantNote("")
+}
+
 func TestNotesOfContainers(t *testing.T) {
 	w := newWorld(t)
 	w.want(component("1"))

@@ -43,6 +43,9 @@ const (
 	// labelLeftOut has the kinds that the chart rendered and that were not made, joined by dots.
 	labelLeftOut = "release.steading.dev/left-out"
 
+	// labelPartlyChecked is "true" if parts of the chart's schema were in other documents, and so were not checked.
+	labelPartlyChecked = "release.steading.dev/partly-checked"
+
 	// unset is how Helm is told to drop a label that the revision before had.
 	unset = "null"
 )
@@ -60,6 +63,8 @@ type record struct {
 	reason   string
 	settings settingsVersion
 	leftOut  string
+	// partlyChecked is whether its values passed only a part of the chart's schema.
+	partlyChecked bool
 	// power that it was deployed in. Empty for a runtime that an older provider deployed.
 	power steading.Power
 	// workloads counts its Deployments and StatefulSets.
@@ -159,7 +164,7 @@ func recordOf(l map[string]string, created time.Time) record {
 		workloads = 0
 	}
 	return record{
-		revision: revision, workloads: workloads,
+		revision: revision, workloads: workloads, partlyChecked: l[labelPartlyChecked] == "true",
 		status:   helm.Status(l["status"]),
 		request:  l[labelRequest],
 		failed:   l[labelFailed],

@@ -46,6 +46,7 @@ type world struct {
 	asked    int // for an image
 	chartErr error
 	template string
+	schema   []byte
 	// said are the events of any object, and published is the digest of any tag.
 	said      []corev1.Event
 	published string
@@ -158,7 +159,9 @@ func (f fakeSource) chart(context.Context, v1alpha1.ReleaseParameters) func() ([
 		if f.w.chartErr != nil {
 			return nil, f.w.chartErr
 		}
-		return of("", f.w.template).chart()
+		c := chartOf(f.w.template)
+		c.Schema = f.w.schema
+		return archiveOf(c)
 	}
 }
 

@@ -134,11 +134,21 @@ func (j Job) render(l Limits, a *asker) (*Rendered, error) {
 	if len(r.Name)+len(r.Version)+len(r.AppVersion) > maxMessage {
 		return nil, errors.New("the chart's name and versions are too long")
 	}
-	files, err := j.files(c, a)
+	values, err := DecodeValues(j.Values)
+	if err != nil {
+		return nil, fmt.Errorf("cannot read the values: %w", err)
+	}
+	// This removes the subcharts that are switched off, so their schemas and CRDs do not count.
+	if err := chartutil.ProcessDependenciesWithMerge(c, values); err != nil {
+		return nil, fmt.Errorf("cannot work out the chart's dependencies: %w", err)
+	}
+	if !j.Loose {
+		r.PartlyChecked = confineSchemas(c)
+	}
+	files, err := j.files(c, values, a)
 	if err != nil {
 		return nil, err
 	}
-	// Rendering has removed the subcharts that are switched off.
 	if crds := c.CRDObjects(); len(crds) > 0 {
 		r.CRD = crds[0].Filename
 	}
@@ -167,14 +177,7 @@ func (j Job) render(l Limits, a *asker) (*Rendered, error) {
 var oldestKubernetes = chartutil.KubeVersion{Version: "v1.32.0", Major: "1", Minor: "32"}
 
 // files renders the chart's templates, by file name.
-func (j Job) files(c *chart.Chart, a *asker) (map[string]string, error) {
-	values, err := DecodeValues(j.Values)
-	if err != nil {
-		return nil, fmt.Errorf("cannot read the values: %w", err)
-	}
-	if err := chartutil.ProcessDependenciesWithMerge(c, values); err != nil {
-		return nil, fmt.Errorf("cannot work out the chart's dependencies: %w", err)
-	}
+func (j Job) files(c *chart.Chart, values map[string]any, a *asker) (map[string]string, error) {
 	caps := chartutil.DefaultCapabilities.Copy()
 	caps.KubeVersion = oldestKubernetes
 	if j.Capabilities != nil {
@@ -182,9 +185,6 @@ func (j Job) files(c *chart.Chart, a *asker) (map[string]string, error) {
 		if v := c.Metadata.KubeVersion; v != "" && !chartutil.IsCompatibleRange(v, caps.KubeVersion.String()) {
 			return nil, fmt.Errorf("the chart wants Kubernetes %s and the cluster is %s", v, caps.KubeVersion.String())
 		}
-	}
-	if !j.Loose {
-		confineSchemas(c)
 	}
 	o := chartutil.ReleaseOptions{Name: j.Release, Namespace: j.Namespace, Revision: j.Revision, IsInstall: !j.Upgrade, IsUpgrade: j.Upgrade}
 	v, err := chartutil.ToRenderValuesWithSchemaValidation(c, values, o, caps, j.Loose)

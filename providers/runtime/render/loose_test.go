@@ -8,10 +8,10 @@ import (
 )
 
 func renderLoosely(template string) (string, error) {
-	files, err := Job{Loose: true, Values: []byte("{}")}.files(&chart.Chart{
+	files, err := Job{Loose: true}.files(&chart.Chart{
 		Metadata:  &chart.Metadata{Name: "db"},
 		Templates: []*chart.File{{Name: "templates/a", Data: []byte(template)}},
-	}, nil)
+	}, map[string]any{}, nil)
 	return files["db/templates/a"], err
 }
 

@@ -51,6 +51,8 @@ type Rendered struct {
 	AppVersion string `json:"appVersion,omitempty"`
 	// CRD is the name of the chart's first CRD file, or empty.
 	CRD string `json:"crd,omitempty"`
+	// PartlyChecked is true if a schema of the values refers to other documents. Those parts were not checked.
+	PartlyChecked bool `json:"partlyChecked,omitempty"`
 	// Hooks that may run. Tests and hooks of rollbacks never do.
 	Hooks []json.RawMessage `json:"hooks,omitempty"`
 	// Objects in the order in which they are installed.

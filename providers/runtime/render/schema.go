@@ -12,12 +12,14 @@ import (
 )
 
 // confineSchemas makes the schemas of a chart and its subcharts self-contained. Helm would fetch each URL and read each file that
-// they refer to.
-func confineSchemas(c *chart.Chart) {
-	c.Schema = confined(c.Schema)
+// they refer to. It reports whether a schema lost anything.
+func confineSchemas(c *chart.Chart) (loosened bool) {
+	schema := confined(c.Schema)
+	loosened, c.Schema = !bytes.Equal(schema, c.Schema), schema
 	for _, sub := range c.Dependencies() {
-		confineSchemas(sub)
+		loosened = confineSchemas(sub) || loosened
 	}
+	return loosened
 }
 
 // confined returns the part of a schema that can be checked without other documents, nil if there is none. Many public charts refer

@@ -55,12 +55,22 @@ func TestSchemasLoadNothing(t *testing.T) {
 			t.Run(name+"/"+where, func(t *testing.T) {
 				j := jobOf(t, configMap, change)
 				j.Values = []byte(`{"a": "b", "sub": {"a": "b"}}`)
-				_, err := New(Limits{}).Render(t.Context(), "acme", j, nil)
+				r, err := New(Limits{}).Render(t.Context(), "acme", j, nil)
 				if (err == nil) != (tc.refusal == "") || err != nil && !strings.Contains(err.Error(), tc.refusal) {
 					t.Errorf("have %v, want %q", err, tc.refusal)
 				}
+				if err == nil && !r.PartlyChecked {
+					t.Error("the values count as wholly checked")
+				}
 			})
 		}
+	}
+}
+
+func TestASchemaThatRefersOnlyToItselfIsCheckedWhole(t *testing.T) {
+	j := jobOf(t, configMap, func(c *chart.Chart) { c.Schema = []byte(`{"$ref": "#/$defs/a", "$defs": {"a": {"type": "object"}}}`) })
+	if r, err := New(Limits{}).Render(t.Context(), "acme", j, nil); err != nil || r.PartlyChecked {
+		t.Errorf("have %+v and %v, want it checked whole", r, err)
 	}
 }
 
