@@ -13,11 +13,20 @@ import (
 	"github.com/steading-dev/steading/functions/compose/composetest"
 )
 
-func composite(t *testing.T, namespace string) *unstructured.Unstructured {
+var acme = &steading.Tenant{Spec: steading.TenantSpec{DisplayName: "Acme Ltd.", Owners: []steading.Subject{{Kind: "Group", Name: "acme-admins"}}}}
+
+func compositeOf(t *testing.T, claim *steading.Tenant) *unstructured.Unstructured {
 	t.Helper()
-	return composetest.Composite(t, steading.XTenantKind, &steading.Tenant{Spec: steading.TenantSpec{
-		DisplayName: "Acme Ltd.", Owners: []steading.Subject{{Kind: "Group", Name: "acme-admins"}},
-	}}, namespace, "acme")
+	return composetest.Composite(t, steading.XTenantKind, claim, "steading-system", "acme")
+}
+
+func composed(t *testing.T, in compose.Input) (compose.Output, *steading.TenantStatus) {
+	t.Helper()
+	out, err := Compose(in)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return out, out.Status.(*steading.TenantStatus) //nolint:forcetypeassert // A test.
 }
 
 func TestCompose(t *testing.T) {
@@ -68,11 +77,7 @@ func TestCompose(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			out, err := Compose(composetest.Observed(t, Compose, composite(t, "steading-system"), home, tc.edit))
-			if err != nil {
-				t.Fatal(err)
-			}
-			s := out.Status.(*steading.TenantStatus) //nolint:forcetypeassert // A test.
+			out, s := composed(t, composetest.Observed(t, Compose, compositeOf(t, acme), home, tc.edit))
 			if s.Phase != tc.want.phase || out.Ready != tc.want.ready || (out.Conditions[0].Status == "True") != tc.want.ready {
 				t.Errorf("%s: have %s, ready %t, %+v", tc.reason, s.Phase, out.Ready, out.Conditions)
 			}
@@ -97,7 +102,7 @@ func TestCompose(t *testing.T) {
 }
 
 func TestTenantOutsideTheSystemNamespaceIsRefused(t *testing.T) {
-	if _, err := Compose(compose.Input{Composite: composite(t, "default")}); err == nil {
+	if _, err := Compose(compose.Input{Composite: composetest.Composite(t, steading.XTenantKind, acme, "default", "acme")}); err == nil {
 		t.Fatal("no error")
 	}
 }
