@@ -12,8 +12,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Differs reports whether have needs an update to match want. A typed want must spell out the API server's defaults. For an
-// unstructured want, the spec is compared with [Within].
+// Differs reports whether have needs an update to match want. It compares want's labels and annotations, and the spec. Of kinds
+// without a spec it compares the data, the rules, the subjects, or whether a ServiceAccount's token is mounted.
+//
+// A typed want must spell out the API server's defaults. For an unstructured want, the spec is compared with [Within].
 func Differs(want, have client.Object) bool {
 	if !contains(have.GetLabels(), want.GetLabels()) || !contains(have.GetAnnotations(), want.GetAnnotations()) {
 		return true

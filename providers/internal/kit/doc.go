@@ -1,5 +1,5 @@
 // Package kit is what the controllers of Steading's providers share. A provider's main runs a program.Provider, whose Setup adds
-// one controller for each kind.
+// one controller for each kind. Its rights stand in cluster/install/base.
 //
 // # Writing a controller
 //
@@ -12,9 +12,11 @@
 //	Current           nothing                 Delete
 //	Unknown           retry, status as is     retry, status as is
 //
+// If a managed resource stands for several objects, Missing means that none of ours exists.
+//
 // The methods change the object's status in memory, with [MarkReady] and [MarkNotReady] among others. The kit writes it if it
-// changed. An error goes into the condition Synced, from where it reaches the claim, and is retried with a backoff. The kit also
-// handles the finalizer, pausing, management policies, events and metrics.
+// changed. An error goes into the condition Synced, from where it reaches the claim, and is retried: after 100 ms, then doubling up
+// to a minute. The kit also handles the finalizer, pausing, management policies, events and metrics.
 //
 // An object is reconciled when its spec or a provider config changes, and at the poll interval. Polling is only the fallback:
 // [Watch] what the object depends on, use a [Trigger] for changes outside Kubernetes, and [Requeue] for deadlines.
@@ -22,8 +24,8 @@
 // # Timing and conditions
 //
 //   - All calls of one reconcile share a minute. Run longer work in the background, and enqueue the object when it ends.
-//   - After Apply for Missing, and after Delete, the next reconcile follows with the backoff. After Apply for Differs it is the next
-//     poll, unless a watch or [Requeue.RequeueNow] comes first.
+//   - After Apply for Missing, and after Delete, the next reconcile follows like a retry. After Apply for Differs it is the next
+//     poll. [Requeue] overrides both.
 //   - The kit sets Ready to Creating before Apply for Missing, and to Deleting after Delete. Observe should leave Ready alone on an
 //     object that is being deleted, or its status changes at each reconcile.
 //   - To wait for something else, call [MarkNotReady] and return Current. Unknown without an error drops changes to the status.
@@ -35,7 +37,8 @@
 //   - [Stamp] marks what a controller creates. Ask [ClaimReporter.Ours] before changing or deleting what exists.
 //   - Secrets are not cached. Package referred watches them by name, and package address guards connections to users' servers.
 //   - Package keep compares Kubernetes objects with what is wanted, and repairs them.
-//   - A deletion waits for its [Dependents], watches them with [Gone], and tells the claim through the [ClaimReporter].
+//   - A deletion waits for its [Dependents], and watches them with [Gone]. It tells the claim with [ClaimReporter.WaitingFor], or
+//     with [ClaimReporter.DeletionBlocked] if somebody has to act.
 //
 // A controller that does not fit [External], such as one that decides for a whole tenant, hands its own reconciler to a [Controller].
 package kit

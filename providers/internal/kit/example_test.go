@@ -13,6 +13,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/tools/record"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -21,12 +22,14 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/keep"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/internal/program"
 )
 
-// provider is what a binary's main runs. Its one controller keeps a ConfigMap "welcome" in the namespace of each Home.
+// provider is what a binary's main runs. Its one controller keeps a ConfigMap "welcome" in the namespace of each Home, and deletes
+// it after the tenant's last Boundary.
 var provider = program.Provider{
 	Name:         "provider-welcome",
 	GroupVersion: v1alpha1.GroupVersion,
@@ -34,7 +37,10 @@ var provider = program.Provider{
 	Outside:      []client.Object{&corev1.ConfigMap{}},
 	Setup: func(mgr manager.Manager, o kit.Options) error {
 		c := controller(mgr.GetClient(), mgr.GetAPIReader(), o)
-		c.Watches = []source.Source{kit.Watch(mgr, &corev1.ConfigMap{}, kit.ToTenant, keep.Drifted())}
+		c.Watches = []source.Source{
+			kit.Watch(mgr, &corev1.ConfigMap{}, kit.ToTenant, keep.Drifted()),
+			kit.Watch(mgr, &v1alpha1.Boundary{}, kit.ToTenant, kit.Gone()),
+		}
 		return c.Setup(mgr, o)
 	},
 }
@@ -72,18 +78,22 @@ func (e *external) Observe(ctx context.Context, h *v1alpha1.Home) (kit.State, er
 	if !found {
 		return kit.Missing, err // With an error, the state does not count.
 	}
-	err = e.claims.Ours(ctx, have, p.Identity, claimOf(h))
-	if meta.WasDeleted(h) && errors.As(err, new(*kit.NotOursError)) {
-		return kit.Missing, nil // Nothing of ours is left.
-	}
-	if err != nil {
-		return kit.Unknown, err
-	}
 	e.change.Have = have
-	if keep.Differs(want, have) {
+	err = e.claims.Ours(ctx, have, p.Identity, claimOf(h))
+	foreign := errors.As(err, new(*kit.NotOursError))
+	switch {
+	case foreign && meta.WasDeleted(h):
+		return kit.Missing, nil // Nothing of ours is left.
+	case foreign:
+		kit.MarkNotReady(h, steading.ReasonNotOurs, err.Error())
+		return kit.Current, nil
+	case err != nil:
+		return kit.Unknown, err
+	case keep.Differs(want, have):
 		return kit.Differs, nil
+	case !meta.WasDeleted(h):
+		kit.MarkReady(h)
 	}
-	kit.MarkReady(h)
 	return kit.Current, nil
 }
 
@@ -91,7 +101,15 @@ func (e *external) Apply(ctx context.Context, _ *v1alpha1.Home) error {
 	return e.change.Write(ctx, e.client)
 }
 
-func (e *external) Delete(ctx context.Context, _ *v1alpha1.Home) error {
+func (e *external) Delete(ctx context.Context, h *v1alpha1.Home) error {
+	first := kit.Dependents{Reader: e.uncached, Kinds: []schema.GroupVersionKind{v1alpha1.GroupVersion.WithKind(v1alpha1.BoundaryKind)}}
+	standing, err := first.Standing(ctx, names.LabelTenant, h.Spec.ForProvider.Identity.Tenant)
+	if err != nil {
+		return err
+	}
+	if len(standing) > 0 {
+		return e.claims.WaitingFor(ctx, claimOf(h), "waiting for "+standing.String()) // Waiting is no error.
+	}
 	return keep.Delete(ctx, e.client, e.change.Have)
 }
 
@@ -104,8 +122,11 @@ func Example() {
 	h.SetManagementPolicies(xpv2.ManagementPolicies{xpv2.ManagementActionAll})
 	h.SetProviderConfigReference(&xpv2.ProviderConfigReference{Kind: v1alpha1.ClusterProviderConfigKind, Name: "default"})
 	config := &v1alpha1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: "default"}}
+	boundary := &v1alpha1.Boundary{ObjectMeta: metav1.ObjectMeta{
+		Namespace: names.SystemNamespace, Name: "acme-dev", Labels: map[string]string{names.LabelTenant: "acme"},
+	}}
 	s, _ := provider.Scheme()
-	c := fake.NewClientBuilder().WithScheme(s).WithStatusSubresource(h).WithObjects(h, config).Build()
+	c := fake.NewClientBuilder().WithScheme(s).WithStatusSubresource(h).WithObjects(h, config, boundary).Build()
 
 	o := kit.Options{Log: logging.NewNopLogger(), Record: event.NewNopRecorder(), Claims: kit.NewClaimReporter(c, c, &record.FakeRecorder{})}
 	r := controller(c, c, o).Reconciler(c, o)
@@ -122,10 +143,13 @@ func Example() {
 	step()
 	_ = c.Delete(ctx, h)
 	step()
+	_ = c.Delete(ctx, boundary)
+	step()
 	step()
 	// Output:
 	// Creating with 1 ConfigMap
 	// Available with 1 ConfigMap
+	// Deleting with 1 ConfigMap
 	// Deleting with 0 ConfigMap
 	// NotFound
 }
