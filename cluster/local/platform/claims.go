@@ -1,7 +1,9 @@
 package platform
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -216,7 +218,7 @@ func (p *Platform) notOffered(ctx context.Context) (string, error) {
 func (p *Platform) sayChanges(claims []Claim, obstacle error, said map[string]string) {
 	if obstacle != nil && said[""] != obstacle.Error() {
 		said[""] = obstacle.Error()
-		p.say("waiting: " + obstacle.Error())
+		p.say(waitingFor(obstacle))
 	}
 	for _, c := range claims {
 		state := c.describe()
@@ -230,9 +232,22 @@ func (p *Platform) sayChanges(claims []Claim, obstacle error, said map[string]st
 	}
 }
 
+// waitingFor words an apply error as progress. Each start waits for its tenants' namespaces, which should not read like a failure.
+func waitingFor(obstacle error) string {
+	if status, ok := errors.AsType[*kerrors.StatusError](obstacle); ok && kerrors.IsNotFound(status) {
+		if d := status.ErrStatus.Details; d != nil && d.Kind == "namespaces" {
+			return "waiting for namespace " + d.Name
+		}
+	}
+	return "waiting: " + obstacle.Error()
+}
+
 func (c Claim) describe() string {
-	if c.Ready {
-		return strings.TrimSpace(c.Phase + " ready")
+	switch {
+	case c.Ready && (c.Phase == "" || c.Phase == "Ready"):
+		return "ready"
+	case c.Ready:
+		return "ready, " + c.Phase
 	}
 	parts := slices.DeleteFunc([]string{c.Phase, c.Reason, c.Message}, func(s string) bool { return s == "" })
 	return strings.Join(parts, ": ")
@@ -269,7 +284,8 @@ func stateOf(u *unstructured.Unstructured) Claim {
 		return c
 	}
 	worst := worstOf(conditions, r)
-	c.Reason, c.Message = worst.Type+" "+worst.Reason, worst.Message
+	message, _, _ := unstructured.NestedString(u.Object, "status", "message")
+	c.Reason, c.Message = worst.Type+" "+worst.Reason, cmp.Or(worst.Message, message)
 	return c
 }
 

@@ -3,11 +3,15 @@ package platform
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
@@ -41,17 +45,32 @@ func TestWhatIsNotAppliedYetIsSaidOnce(t *testing.T) {
 	p, said := listening(t)
 	tenant := Claim{GVK: schema.GroupVersionKind{Kind: "Tenant"}, Name: "acme", Reason: "Creating"}
 	waits := Claim{GVK: schema.GroupVersionKind{Kind: "Environment"}, Namespace: "tenant-acme", Name: "dev", Reason: reasonNotApplied}
-	known, obstacle := map[string]string{}, errors.New("no namespace tenant-acme")
+	known, obstacle := map[string]string{}, fmt.Errorf("cannot apply: %w", kerrors.NewNotFound(corev1.Resource("namespaces"), "tenant-acme"))
 	for range 3 {
 		p.sayChanges([]Claim{tenant, waits}, obstacle, known)
 	}
-	tenant.Ready, tenant.Reason, waits.Reason = true, "", "Creating"
-	p.sayChanges([]Claim{tenant, waits}, nil, known)
+	tenant.Ready, tenant.Phase, tenant.Reason, waits.Reason = true, "Ready", "", "Creating"
+	p.sayChanges([]Claim{tenant, waits}, errors.New("no quota yet"), known)
 	for i := range *said {
 		_, (*said)[i], _ = strings.Cut((*said)[i], "s  ")
 	}
-	want := []string{"waiting: no namespace tenant-acme", "Tenant /acme: Creating", "Tenant /acme: ready", "Environment tenant-acme/dev: Creating"}
+	want := []string{
+		"waiting for namespace tenant-acme", "Tenant /acme: Creating", "waiting: no quota yet", "Tenant /acme: ready", "Environment tenant-acme/dev: Creating",
+	}
 	if !slices.Equal(*said, want) {
 		t.Errorf("it said %q, want %q", *said, want)
+	}
+}
+
+func TestAConditionWithoutAMessageGetsTheClaims(t *testing.T) {
+	c := stateOf(&unstructured.Unstructured{Object: map[string]any{"status": map[string]any{
+		"phase": "Provisioning", "message": "waiting for the provider",
+		"conditions": []any{
+			map[string]any{"type": "Ready", "status": "False", "reason": "Waiting"},
+			map[string]any{"type": "BoundaryReady", "status": "False", "reason": "Creating"},
+		},
+	}}})
+	if have, want := c.describe(), "Provisioning: BoundaryReady Creating: waiting for the provider"; have != want {
+		t.Errorf("it says %q, want %q", have, want)
 	}
 }
