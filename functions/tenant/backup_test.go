@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose/composetest"
 )
 
-// backedUp is the input for a ready tenant with backups. If edit is nil, its BackupSchedule does not exist yet.
+// backedUp is the input for a ready tenant with backups. edit changes its observed BackupSchedule.
 func backedUp(t *testing.T, edit func(*backupv1.BackupSchedule)) compose.Input {
 	t.Helper()
 	xr := compositeOf(t, &steading.Tenant{Spec: steading.TenantSpec{Backup: &steading.TenantBackup{Schedule: "0 3 * * *"}}})

@@ -62,7 +62,7 @@ func TestWhatIsNotAppliedYetIsSaidOnce(t *testing.T) {
 	}
 }
 
-func TestAConditionWithoutAMessageGetsTheClaims(t *testing.T) {
+func TestProgressFallsBackToTheStatusMessage(t *testing.T) {
 	c := stateOf(&unstructured.Unstructured{Object: map[string]any{"status": map[string]any{
 		"phase": "Provisioning", "message": "waiting for the provider",
 		"conditions": []any{
