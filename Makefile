@@ -31,11 +31,11 @@ help: ## List the commands.
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 # Gets the programs of a control plane and shows progress. GOGC makes the compiler faster.
-PREPARE = @echo 'Checking the programs. The first time, Go begins by compiling its standard library.'; GOGC=400 $(GO) run ./cluster/local/cmd/prepare
+PREPARE = @echo 'Checking the programs. The first time, Go begins by compiling its standard library.'; GOGC=400 $(GO) run ./local/cmd/prepare
 
 # Compiler flags that shorten the first start: docs/operate/programs.md.
 up down status load: export STEADING_GCFLAGS ?= -dwarf=false -l
-LOCAL = @$(GO) run -gcflags="all=$$STEADING_GCFLAGS" -gcflags=std= ./cluster/local/cmd/steading-local
+LOCAL = @$(GO) run -gcflags="all=$$STEADING_GCFLAGS" -gcflags=std= ./local/cmd/steading-local
 
 .PHONY: up
 up: ## Start the platform on this machine, apply the examples and wait until they are ready.

@@ -18,7 +18,7 @@ import (
 
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/cluster/local"
+	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/test/fakes/kubevirt"
 )
 

@@ -78,7 +78,7 @@ func (p Plugin) entries(ctx context.Context, program string, platform v1.Platfor
 		return nil, err
 	}
 	o := Options{RepoDir: p.RepoDir, BuildFlags: []string{"-ldflags=-s -w -X main.version=" + p.Version}}
-	content, err := o.binary(ctx, "./cluster/cmd/"+pluginName, platform)
+	content, err := o.binary(ctx, "./kubectl/cmd/"+pluginName, platform)
 	return []entry{{name: program, mode: 0o755, content: content}, {name: "LICENSE", mode: 0o644, content: license}}, err
 }
 

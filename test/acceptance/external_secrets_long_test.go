@@ -16,7 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/cluster/local"
+	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/test/harness"
 )
 

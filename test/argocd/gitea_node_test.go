@@ -18,7 +18,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/steading-dev/steading/cluster/local"
+	"github.com/steading-dev/steading/local"
 )
 
 const giteaConfig = `RUN_USER = nobody

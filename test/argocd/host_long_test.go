@@ -15,7 +15,7 @@ import (
 	xppkgv1 "github.com/crossplane/crossplane/apis/v2/pkg/v1"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/cluster/local"
+	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/test/harness"
 )
 

@@ -6,7 +6,7 @@ import (
 	"context"
 	"testing"
 
-	"github.com/steading-dev/steading/cluster/local"
+	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/test/harness"
 )
 

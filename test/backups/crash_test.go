@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/cluster/local/platform"
-	"github.com/steading-dev/steading/providers/backup/unit"
+	"github.com/steading-dev/steading/local/platform"
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/test/harness"
 )
 
@@ -33,7 +33,7 @@ func configure(t *testing.T, maxPause steading.Period, maxConcurrent int32) {
 // stall starts an export, and returns once the pod of its first dump runs.
 func (w world) stall(t *testing.T, name string, e *steading.Environment) *backupv1.TenantExport {
 	t.Helper()
-	w.stalled.Store(e.Status.Namespace, unit.Dump)
+	w.stalled.Store(e.Status.Namespace, mover.Dump)
 	export := NewExport(name, e)
 	suite.Create(t, export)
 	w.awaitStep(t, e.Status.Namespace)
@@ -101,7 +101,7 @@ func (w world) pausesEnd(t *testing.T) {
 func (w world) interruptedRestoreSavesAgain(t *testing.T) {
 	harness.Keep(t)
 	e, _ := w.exported(t, "twice")
-	w.stalled.Store(e.Status.Namespace, unit.Restore)
+	w.stalled.Store(e.Status.Namespace, mover.Restore)
 	restore := NewRestore("undo", "first", e)
 	suite.Create(t, restore)
 	until(t, restore, func() bool { return strings.HasPrefix(restore.Status.Message, "restoring") })
@@ -116,7 +116,7 @@ func (w world) interruptedRestoreSavesAgain(t *testing.T) {
 		t.Errorf("the way back is %s, want %s", restore.Status.SafetyExport, intact)
 	}
 	saved := claim("twice", "saved", &steading.BackupSource{Export: intact + "-2", Environment: "dev"})
-	w.stalled.Store("twice-saved", unit.Restore)
+	w.stalled.Store("twice-saved", mover.Restore)
 	suite.Create(t, saved)
 
 	// The unit dies halfway.

@@ -13,7 +13,7 @@ import (
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/harness"
 )
 

@@ -4,7 +4,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/faults/proxy"
 	"github.com/steading-dev/steading/test/harness"
 	"github.com/steading-dev/steading/test/power"

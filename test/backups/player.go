@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/backup/unit"
+	"github.com/steading-dev/steading/providers/backup/mover"
 )
 
 // A Player runs the pods of steps in this process, with the order in their Secret and a folder for each volume.
@@ -31,7 +31,7 @@ type Player struct {
 // A Step is a pod that is about to be played.
 type Step struct {
 	Pod         *corev1.Pod
-	Order       unit.Order
+	Order       mover.Order
 	VolumeClaim string
 	// Beside are all pods of its namespace.
 	Beside []corev1.Pod
@@ -79,13 +79,13 @@ func (p Player) Volume(ctx context.Context, namespace, name string) (string, err
 
 func (p Player) play(ctx context.Context, pod *corev1.Pod) error {
 	s, err := p.read(ctx, pod)
-	if err == nil && p.Before != nil && s.Order.Action != unit.Reach {
+	if err == nil && p.Before != nil && s.Order.Action != mover.Reach {
 		err = p.Before(s)
 	}
 	if err != nil {
 		return err
 	}
-	u := &unit.Unit{Order: s.Order, Env: []string{"PATH=/usr/bin:/bin", "DATA=" + s.Order.Dir}, Patience: 10 * time.Second}
+	u := &mover.Unit{Order: s.Order, Env: []string{"PATH=/usr/bin:/bin", "DATA=" + s.Order.Dir}, Patience: 10 * time.Second}
 	report := u.Run(ctx)
 	line, err := json.Marshal(report)
 	patch, end := client.MergeFrom(pod.DeepCopy()), &corev1.ContainerStateTerminated{Message: string(line)}
@@ -105,7 +105,7 @@ func (p Player) read(ctx context.Context, pod *corev1.Pod) (Step, error) {
 		return Step{}, err
 	}
 	s := Step{Pod: pod, Beside: beside.Items}
-	if s.Order, err = unit.ParseOrder(secret.Data[names.OrderKey]); err != nil || s.Order.Action == unit.Reach {
+	if s.Order, err = mover.ParseOrder(secret.Data[names.OrderKey]); err != nil || s.Order.Action == mover.Reach {
 		return s, err
 	}
 	s.VolumeClaim = "data-" + s.Order.Host + "-0"

@@ -23,7 +23,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/providers/backup/unit"
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/test/harness"
 )
 
@@ -34,7 +34,7 @@ func (w world) roundTrip(t *testing.T) {
 	must(t, err)
 	owner, err := harness.Client(cfg)
 	must(t, err)
-	w.stalled.Store(e.Status.Namespace, unit.Dump)
+	w.stalled.Store(e.Status.Namespace, mover.Dump)
 	export, readySince := &backupv1.TenantExport{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: "all"}}, e.Status.GetCondition("Ready").LastTransitionTime
 	must(t, owner.Create(t.Context(), export))
 	until(t, e, func() bool {
@@ -86,7 +86,7 @@ func (w world) dataMovesBetweenClusters(t *testing.T) {
 	far := w.onContext(t, "move")
 	export := NewExport("both", near)
 	export.Spec.Environments = nil
-	w.stalled.Store(far.Status.Namespace, unit.Dump)
+	w.stalled.Store(far.Status.Namespace, mover.Dump)
 	suite.Create(t, export)
 	w.awaitStep(t, far.Status.Namespace)
 	step, policy := harness.Get(t, &suite, &runtimev1.Task{ObjectMeta: inSystem("move-far")}).Spec.ForProvider.Step, &networkingv1.NetworkPolicy{}

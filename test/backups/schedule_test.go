@@ -15,7 +15,7 @@ import (
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/harness"
 )
 

@@ -21,8 +21,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
-	"github.com/steading-dev/steading/cluster/local/platform"
-	"github.com/steading-dev/steading/providers/backup/unit"
+	"github.com/steading-dev/steading/local/platform"
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/test/harness"
 )
 
@@ -78,7 +78,7 @@ func (w world) ownerLearnsNothing(t *testing.T) {
 
 	ofPlatform := []string{w.SecretAccessKey, "AGE-SECRET-KEY", strings.Split(string(w.Keys.Data["signing-key"]), "\n")[1]}
 	secrets := append([]string{private, password, "X-Amz-Signature"}, ofPlatform...)
-	bucket, actions := w.bucket(t), map[unit.Action]int{}
+	bucket, actions := w.bucket(t), map[mover.Action]int{}
 	objects, err := listAll(t.Context(), "v1 Event", "steading.dev/v1alpha1 Environment", "backup.steading.dev/v1alpha1 TenantRestore")
 	must(t, err)
 	for range len(sightings) {
@@ -98,7 +98,7 @@ func (w world) ownerLearnsNothing(t *testing.T) {
 			secrets = append(secrets, base64.StdEncoding.EncodeToString(d.FileKey))
 		}
 	}
-	if actions[unit.Dump] < 4 || actions[unit.Restore] < 2 || actions[unit.Check] < 1 {
+	if actions[mover.Dump] < 4 || actions[mover.Restore] < 2 || actions[mover.Check] < 1 {
 		t.Errorf("too few steps were seen: %v", actions)
 	}
 	wantWithout(t, "a spec, status or event", objects, secrets)

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/providers/backup/unit"
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/test/bench/figures"
 	"github.com/steading-dev/steading/test/bundles"
 )
@@ -98,7 +98,7 @@ func (c *copier) fill(mib int) error {
 const compareAndClear = "diff -rq volume copy; rm copy/*; sync -f copy"
 
 func (c *copier) byUnit(ctx context.Context, out, back *float64) error {
-	order := unit.Order{Dir: c.dir + "/volume"}
+	order := mover.Order{Dir: c.dir + "/volume"}
 	order.Store.Name, order.Store.Recipe = "home", "volume"
 	began := time.Now()
 	b, err := c.Dump(ctx, c.program.Run, order)

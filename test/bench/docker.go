@@ -7,7 +7,7 @@ import (
 	"os/exec"
 	"strings"
 
-	"github.com/steading-dev/steading/cluster/local"
+	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/providers/engine/conformance/guest"
 	"github.com/steading-dev/steading/providers/engine/docker"
 	"github.com/steading-dev/steading/test/bench/figures"

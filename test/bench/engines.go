@@ -21,7 +21,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/bench/figures"
 	"github.com/steading-dev/steading/test/harness"
 	"github.com/steading-dev/steading/test/versions"

@@ -20,7 +20,7 @@ import (
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
 
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/bench/figures"
 )
 
@@ -163,7 +163,7 @@ func built(ctx context.Context, p *platform.Platform) (map[string]string, error)
 			v["Helm"] = d.Version
 		}
 	}
-	pinned, err := os.ReadFile("cluster/local/tools/crossplane/go.mod")
+	pinned, err := os.ReadFile("local/tools/crossplane/go.mod")
 	if err != nil {
 		return nil, err
 	}

@@ -13,8 +13,8 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/cluster/local"
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/bench/figures"
 )
 

@@ -17,7 +17,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/bench/figures"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 	"github.com/steading-dev/steading/test/fakes/runnernode"

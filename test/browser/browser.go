@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/steading-dev/steading/cluster/local"
+	"github.com/steading-dev/steading/local"
 )
 
 const (

@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/steading-dev/steading/cluster/local/s3"
+	"github.com/steading-dev/steading/local/s3"
+	"github.com/steading-dev/steading/providers/backup/bucket"
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/providers/backup/store"
-	"github.com/steading-dev/steading/providers/backup/unit"
+	"github.com/steading-dev/steading/providers/backup/mover"
 )
 
 // TenantUID is whose the bundles are.
@@ -22,8 +22,8 @@ const TenantUID = "uid-of-acme"
 // A Destination is a bucket and a platform's keys.
 type Destination struct {
 	Server *s3.Server
-	Config store.Config
-	Bucket *store.Bucket
+	Config bucket.Config
+	Bucket *bucket.Bucket
 	Keys   *bundle.Keys
 	// Entries are the keys as a Secret holds them.
 	Entries map[string][]byte
@@ -43,8 +43,8 @@ func Start(ctx context.Context, dir string) (*Destination, error) {
 		return nil, err
 	}
 	s := d.Server
-	d.Config = store.Config{Endpoint: s.Endpoint, Bucket: s.Bucket, Prefix: "platform", AccessKeyID: s.AccessKeyID, SecretAccessKey: s.SecretAccessKey}
-	d.Bucket, err = store.New(d.Config)
+	d.Config = bucket.Config{Endpoint: s.Endpoint, Bucket: s.Bucket, Prefix: "platform", AccessKeyID: s.AccessKeyID, SecretAccessKey: s.SecretAccessKey}
+	d.Bucket, err = bucket.New(d.Config)
 	return d, err
 }
 
@@ -68,34 +68,36 @@ func (d *Destination) File(id, path string) string {
 }
 
 // A Runner carries out an order.
-type Runner func(context.Context, unit.Order) unit.Report
+type Runner func(context.Context, mover.Order) mover.Report
 
 // InProcess runs units with the variables of a container.
 func InProcess(env ...string) Runner {
-	return func(ctx context.Context, o unit.Order) unit.Report { return (&unit.Unit{Order: o, Env: env}).Run(ctx) }
+	return func(ctx context.Context, o mover.Order) mover.Report {
+		return (&mover.Unit{Order: o, Env: env}).Run(ctx)
+	}
 }
 
 // A FailedError has the report of a unit that failed.
-type FailedError struct{ unit.Report }
+type FailedError struct{ mover.Report }
 
 func (e FailedError) Error() string { return fmt.Sprintf("%s: %s", e.Reason, e.Message) }
 
 // ReportOf returns the report in an error. For any other error it has only a message.
-func ReportOf(err error) unit.Report {
+func ReportOf(err error) mover.Report {
 	if failed, ok := errors.AsType[FailedError](err); ok {
 		return failed.Report
 	}
-	return unit.Report{Message: fmt.Sprint(err)}
+	return mover.Report{Message: fmt.Sprint(err)}
 }
 
 // Dump makes a new bundle of the order's store, with room for a volume of 10 GiB.
-func (d *Destination) Dump(ctx context.Context, run Runner, o unit.Order) (*bundle.Bundle, error) {
+func (d *Destination) Dump(ctx context.Context, run Runner, o mover.Order) (*bundle.Bundle, error) {
 	info := bundle.Info{
 		ID: "acme/nightly/dev." + rand.Text(), Tenant: "acme", TenantUID: TenantUID, Environment: "dev", Export: "nightly",
 		CreatedAt: time.Now(), Recipients: []string{d.Keys.Recipient()},
 	}
 	a := bundle.Artifact{Kind: o.Store.Kind(), Component: "db", Name: o.Store.Name, Path: bundle.Path(o.Store.Kind(), "db", o.Store.Name)}
-	o.Action, o.Key, o.Recipients = unit.Dump, bundle.Key(info.ID, a.Path), info.Recipients
+	o.Action, o.Key, o.Recipients = mover.Dump, bundle.Key(info.ID, a.Path), info.Recipients
 	upload, err := d.Bucket.Begin(ctx, o.Key)
 	if err != nil {
 		return nil, err
@@ -118,9 +120,9 @@ func (d *Destination) Dump(ctx context.Context, run Runner, o unit.Order) (*bund
 }
 
 // Restore a bundle's first artifact into the order's store. Unlike the provider, it does not verify the bundle first.
-func (d *Destination) Restore(ctx context.Context, run Runner, b *bundle.Bundle, o unit.Order) (err error) {
+func (d *Destination) Restore(ctx context.Context, run Runner, b *bundle.Bundle, o mover.Order) (err error) {
 	a := b.Artifacts[0]
-	o.Action, o.Download = unit.Restore, &unit.Download{Size: a.Size, SHA256: a.SHA256}
+	o.Action, o.Download = mover.Restore, &mover.Download{Size: a.Size, SHA256: a.SHA256}
 	if o.Download.FileKey, err = b.FileKey(ctx, a); err != nil {
 		return err
 	}

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/steading-dev/steading/providers/backup/unit"
+	"github.com/steading-dev/steading/providers/backup/mover"
 )
 
 // A Program runs units as processes, one at a time.
@@ -35,24 +35,24 @@ func BuildProgram(ctx context.Context, dir string) (*Program, error) {
 }
 
 // Run is a [Runner].
-func (p *Program) Run(ctx context.Context, o unit.Order) unit.Report {
+func (p *Program) Run(ctx context.Context, o mover.Order) mover.Report {
 	report, err := p.run(ctx, o)
 	if err != nil {
-		return unit.Report{Message: err.Error()}
+		return mover.Report{Message: err.Error()}
 	}
 	return report
 }
 
-func (p *Program) run(ctx context.Context, o unit.Order) (unit.Report, error) {
+func (p *Program) run(ctx context.Context, o mover.Order) (mover.Report, error) {
 	order, err := o.Marshal()
 	if err != nil {
-		return unit.Report{}, err
+		return mover.Report{}, err
 	}
 	var out bytes.Buffer
 	cmd := exec.CommandContext(ctx, filepath.Join(p.dir, "unit"), "run", "/dev/stdin") //nolint:gosec // Just built.
 	cmd.Stdin, cmd.Stdout, cmd.Env = bytes.NewReader(order), &out, []string{"PATH=" + os.Getenv("PATH"), "TMPDIR=" + p.dir}
 	if err := cmd.Start(); err != nil {
-		return unit.Report{}, err
+		return mover.Report{}, err
 	}
 	ended := make(chan struct{})
 	go func() {
@@ -62,7 +62,7 @@ func (p *Program) run(ctx context.Context, o unit.Order) (unit.Report, error) {
 	for {
 		select {
 		case <-ended:
-			return unit.ParseReport(out.Bytes())
+			return mover.ParseReport(out.Bytes())
 		case <-time.After(10 * time.Millisecond):
 			p.Peak = max(p.Peak, peakOf(cmd.Process.Pid))
 		}

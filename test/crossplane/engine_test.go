@@ -18,8 +18,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
-	"github.com/steading-dev/steading/cluster/local"
 	"github.com/steading-dev/steading/functions/serve"
+	"github.com/steading-dev/steading/local"
 )
 
 // Fields of the messages that `crossplane internal render` takes and gives, by its module's proto/render/v1alpha1/render.proto. Its

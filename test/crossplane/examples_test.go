@@ -15,8 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
-	"github.com/steading-dev/steading/cluster/local"
 	"github.com/steading-dev/steading/functions/serve"
+	"github.com/steading-dev/steading/local"
 )
 
 // placeholders of the examples are filled in by make up; any value will do here.

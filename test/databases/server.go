@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/steading-dev/steading/cluster/local"
+	"github.com/steading-dev/steading/local"
 )
 
 // nobody is the user that the servers run as.

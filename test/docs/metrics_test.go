@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local/platform"
 )
 
 // TestMetricsAreDocumented compares what the processes serve of our own with docs/reference/metrics.md. That nothing else is in there

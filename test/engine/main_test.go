@@ -11,8 +11,8 @@ import (
 
 	moby "github.com/moby/moby/client"
 
-	"github.com/steading-dev/steading/cluster/local"
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/harness"
 )
 

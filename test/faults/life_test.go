@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/faults/proxy"
 	"github.com/steading-dev/steading/test/harness"
 )

@@ -3,8 +3,8 @@ package faults
 import (
 	"testing"
 
-	"github.com/steading-dev/steading/cluster/local"
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/faults/proxy"
 	"github.com/steading-dev/steading/test/harness"
 )

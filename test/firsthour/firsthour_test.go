@@ -20,7 +20,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 
-	"github.com/steading-dev/steading/cluster/local/host"
+	"github.com/steading-dev/steading/local/host"
 	"github.com/steading-dev/steading/test/harness"
 )
 
@@ -30,7 +30,7 @@ func TestFirstHour(t *testing.T) {
 	}
 	dir := t.TempDir()
 	sh := &shell{profile: fmt.Sprintf("platform() { %[1]s/steading-local --state-dir=%[1]s/state \"$@\"; }\n", dir)}
-	sh.want(t, "go build -buildvcs=false -o "+dir+" ../../cluster/local/cmd/steading-local")
+	sh.want(t, "go build -buildvcs=false -o "+dir+" ../../local/cmd/steading-local")
 	t.Cleanup(func() { sh.want(t, "platform down") })
 	up := sh.want(t, "platform up --node=auto --timeout=10m", "pods: real containers", "environment/hello", "\npage: ")
 	t.Log(up)

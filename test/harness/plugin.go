@@ -14,7 +14,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 
-	"github.com/steading-dev/steading/cluster/local"
+	"github.com/steading-dev/steading/local"
 )
 
 // A PluginUser runs kubectl steading with a kubeconfig of their own.
@@ -24,7 +24,7 @@ type PluginUser struct {
 	Program string
 }
 
-const pluginCommand = "github.com/steading-dev/steading/cluster/cmd/kubectl-steading"
+const pluginCommand = "github.com/steading-dev/steading/kubectl/cmd/kubectl-steading"
 
 // plugins has, for the path of each plane's plugin, the function that builds it once.
 var plugins sync.Map

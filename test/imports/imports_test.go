@@ -10,6 +10,7 @@ import (
 	"maps"
 	"os"
 	"os/exec"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -24,14 +25,14 @@ const (
 )
 
 // lentToTests are folders that the tests of all others may import from.
-var lentToTests = []string{"cluster", "test"}
+var lentToTests = []string{"cluster", "local", "test"}
 
 // A table says which other folders each folder may import from.
 type table map[string][]string
 
 var (
-	row  = regexp.MustCompile("^\\| (`[a-z`, ]+`) \\|.*\\|([^|]*)\\|$")
-	name = regexp.MustCompile("`([a-z]+)`")
+	row  = regexp.MustCompile("^\\| (`[a-z/`, ]+`) \\|.*\\|([^|]*)\\|$")
+	name = regexp.MustCompile("`([a-z/]+)`")
 )
 
 // parse the table of a page whose rows end in what a folder may import: names, nothing, or all of those above.
@@ -82,7 +83,7 @@ type listed struct {
 func (t table) judge(p listed) []string {
 	var wrong []string
 	from := strings.TrimPrefix(p.ImportPath, module)
-	folder, _, _ := strings.Cut(from, "/")
+	folder := t.folderOf(from)
 	may, known := t[folder]
 	if !known {
 		return []string{from + " is in a folder that the table does not have"}
@@ -93,7 +94,7 @@ func (t table) judge(p listed) []string {
 			if !ours {
 				continue
 			}
-			other, _, _ := strings.Cut(to, "/")
+			other := t.folderOf(to)
 			switch {
 			case other == folder && providerOf(from) != providerOf(to) && providerOf(to) != "internal":
 				wrong = append(wrong, fmt.Sprintf("%s%s imports %s: no provider imports another", what, from, to))
@@ -107,9 +108,19 @@ func (t table) judge(p listed) []string {
 	return wrong
 }
 
+// folderOf returns the deepest folder of the table that holds a package, or ".".
+func (t table) folderOf(pkg string) string {
+	for ; pkg != "."; pkg = path.Dir(pkg) {
+		if _, known := t[pkg]; known {
+			break
+		}
+	}
+	return pkg
+}
+
 // providerOf is the provider that a package belongs to, internal for what all share, empty for what belongs to none.
-func providerOf(path string) string {
-	rest, ok := strings.CutPrefix(path, "providers/")
+func providerOf(pkg string) string {
+	rest, ok := strings.CutPrefix(pkg, "providers/")
 	if !ok {
 		return ""
 	}
@@ -120,7 +131,7 @@ func providerOf(path string) string {
 // packages of the module, with those that only some builds have.
 func packages(t *testing.T) []listed {
 	t.Helper()
-	cmd := exec.CommandContext(t.Context(), "go", "list", "-tags=long", "-json=ImportPath,Imports,TestImports,XTestImports", "./...")
+	cmd := exec.CommandContext(t.Context(), "go", "list", "-tags=long,node", "-json=ImportPath,Imports,TestImports,XTestImports", "./...")
 	cmd.Dir = top
 	var out, said bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &said
@@ -153,8 +164,7 @@ func TestImportsGoDown(t *testing.T) {
 	}
 	seen := map[string]bool{}
 	for _, p := range packages(t) {
-		folder, _, _ := strings.Cut(strings.TrimPrefix(p.ImportPath, module), "/")
-		seen[folder] = true
+		seen[rules.folderOf(strings.TrimPrefix(p.ImportPath, module))] = true
 		for _, w := range rules.judge(p) {
 			t.Error(w)
 		}
@@ -182,7 +192,7 @@ func TestTableIsRead(t *testing.T) {
 }
 
 func TestJudge(t *testing.T) {
-	rules := table{"apis": nil, "functions": {"apis"}, "providers": {"apis"}, "cluster": {"apis", "functions", "providers"}}
+	rules := table{"apis": nil, "functions": {"apis"}, "providers": {"apis"}, "cluster": {"apis"}, "cluster/cmd": {"local"}, "local": nil, "test": nil}
 	cases := map[string]struct {
 		reason string
 		listed listed
@@ -190,10 +200,12 @@ func TestJudge(t *testing.T) {
 	}{
 		"Down":      {"The table has it.", listed{ImportPath: module + "providers/x", Imports: []string{"fmt", module + "apis/names", module + "providers/internal/kit"}}, 0},
 		"Up":        {"The table does not have it.", listed{ImportPath: module + "providers/x", Imports: []string{module + "cluster/install"}}, 1},
-		"Test":      {"Tests may use planes and fakes.", listed{ImportPath: module + "providers/x", TestImports: []string{module + "cluster/local"}, XTestImports: []string{module + "test/fakes"}}, 0},
+		"Test":      {"Tests may use planes and fakes.", listed{ImportPath: module + "providers/x", TestImports: []string{module + "local"}, XTestImports: []string{module + "test/fakes"}}, 0},
 		"TestsTest": {"They may not use whatever they like.", listed{ImportPath: module + "providers/x", XTestImports: []string{module + "functions/x"}}, 1},
 		"Provider":  {"No provider imports another.", listed{ImportPath: module + "providers/x", Imports: []string{module + "providers/y"}}, 1},
 		"Own":       {"A folder may import from itself.", listed{ImportPath: module + "functions/x", Imports: []string{module + "functions/y"}}, 0},
+		"Deepest":   {"A folder's own row counts before its parent's.", listed{ImportPath: module + "cluster/cmd/x", Imports: []string{module + "local/cli"}}, 0},
+		"Parent":    {"That row does not count for the parent.", listed{ImportPath: module + "cluster/x", Imports: []string{module + "local/cli"}}, 1},
 		"Unknown":   {"Every folder is in the table.", listed{ImportPath: module + "utils/x"}, 1},
 	}
 	for name, tc := range cases {

@@ -18,9 +18,9 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/cluster/kubectl/caller"
-	"github.com/steading-dev/steading/cluster/local"
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/harness"
 	"github.com/steading-dev/steading/test/harness/try"
 )

@@ -11,7 +11,7 @@ import (
 
 	"github.com/prometheus/procfs"
 
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local/platform"
 )
 
 // edgeBehindFirewall returns an address of the edge that only provider-runtime can use. It stays open, because the provider needs it

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/harness"
 )
 

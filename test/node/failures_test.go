@@ -15,7 +15,7 @@ import (
 
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/cluster/local"
+	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/test/harness"
 )
 

@@ -5,7 +5,7 @@ package node
 import (
 	"testing"
 
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/power"
 )
 

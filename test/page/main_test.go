@@ -6,7 +6,7 @@ import (
 	"flag"
 	"testing"
 
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/browser"
 	"github.com/steading-dev/steading/test/harness"
 )

@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/steading-dev/steading/cluster/local"
+	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/conformance/guest"
 	"github.com/steading-dev/steading/providers/engine/process"

@@ -15,7 +15,7 @@ import (
 
 	"golang.org/x/crypto/ssh"
 
-	"github.com/steading-dev/steading/cluster/local"
+	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/providers/engine/process"
 )
 

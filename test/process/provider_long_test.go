@@ -17,7 +17,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/conformance/guest"
 	"github.com/steading-dev/steading/test/fakes/yavirtd"

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/fakes/runnernode"
 	"github.com/steading-dev/steading/test/harness"
 )

@@ -10,8 +10,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/steading-dev/steading/cluster/local"
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/package/build"
 	"github.com/steading-dev/steading/test/harness"
 )

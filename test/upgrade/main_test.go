@@ -10,8 +10,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/steading-dev/steading/cluster/local"
-	"github.com/steading-dev/steading/cluster/local/platform"
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/harness"
 	"github.com/steading-dev/steading/test/upgrade/released"
 )

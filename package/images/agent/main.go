@@ -17,7 +17,7 @@ import (
 	// Certificate authorities, where the image has none.
 	_ "golang.org/x/crypto/x509roots/fallback"
 
-	"github.com/steading-dev/steading/providers/runtime/use"
+	"github.com/steading-dev/steading/agent/activity"
 )
 
 // mounted is where the runtime chart mounts the repository's Secret.
@@ -68,7 +68,7 @@ func install(from, to string) error {
 func sample() error {
 	// Only the default image has this variable, and health checks.
 	healthPort, _ := strconv.ParseUint(os.Getenv("STEADING_METRICS_PORT"), 10, 16)
-	s, err := use.Take("/proc", os.Getpid(), healthPort)
+	s, err := activity.Take("/proc", os.Getpid(), healthPort)
 	if err != nil {
 		return err
 	}

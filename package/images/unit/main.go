@@ -6,7 +6,7 @@ import (
 
 	_ "golang.org/x/crypto/x509roots/fallback" // Many images of databases have no root certificates.
 
-	"github.com/steading-dev/steading/providers/backup/unit"
+	"github.com/steading-dev/steading/providers/backup/mover"
 )
 
-func main() { os.Exit(unit.Main(os.Args[1:])) }
+func main() { os.Exit(mover.Main(os.Args[1:])) }

@@ -22,8 +22,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/bucket"
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/providers/backup/store"
 )
 
 // Catalogs opens the catalogs of tenants. They share the connections to the bucket.
@@ -32,14 +32,14 @@ type Catalogs struct {
 	Client client.Client
 
 	mu     sync.Mutex
-	config store.Config
-	bucket *store.Bucket
+	config bucket.Config
+	bucket *bucket.Bucket
 }
 
 // A Catalog is one tenant's view of the bucket.
 type Catalog struct {
 	Config v1alpha1.ProviderConfigSpec
-	Bucket *store.Bucket
+	Bucket *bucket.Bucket
 	Keys   *bundle.Keys
 	// Tenant is the catalog's tenant. Its Settings are zero without spec.backup.
 	Tenant   runtimev1.Identity
@@ -77,21 +77,21 @@ func (cs *Catalogs) Open(ctx context.Context, tenant string) (*Catalog, error) {
 }
 
 // StoreConfig joins a destination and its credential.
-func StoreConfig(d v1alpha1.Destination, credential *corev1.Secret) store.Config {
+func StoreConfig(d v1alpha1.Destination, credential *corev1.Secret) bucket.Config {
 	entry := func(key string) string { return strings.TrimSpace(string(credential.Data[key])) }
-	return store.Config{
+	return bucket.Config{
 		Endpoint: d.Endpoint, UnitEndpoint: d.UnitEndpoint, Region: d.Region, Bucket: d.Bucket, Prefix: d.Prefix,
 		CA: []byte(d.CABundle), VirtualHosted: d.VirtualHosted,
 		AccessKeyID: entry("accessKeyID"), SecretAccessKey: entry("secretAccessKey"), SessionToken: entry("sessionToken"),
 	}
 }
 
-func (cs *Catalogs) connect(config store.Config) (_ *store.Bucket, err error) {
+func (cs *Catalogs) connect(config bucket.Config) (_ *bucket.Bucket, err error) {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
 	if cs.bucket == nil || !equality.Semantic.DeepEqual(config, cs.config) {
 		cs.config = config
-		cs.bucket, err = store.New(config)
+		cs.bucket, err = bucket.New(config)
 	}
 	return cs.bucket, err
 }

@@ -14,9 +14,9 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/backup/bucket"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
-	"github.com/steading-dev/steading/providers/backup/store"
 )
 
 // Scheme has the types that a client needs for this package.
@@ -34,7 +34,7 @@ type Getter interface {
 
 // A Destination is a platform's bucket with its keys.
 type Destination struct {
-	Bucket *store.Bucket
+	Bucket *bucket.Bucket
 	Keys   *bundle.Keys
 	// Recipients are those of every new bundle.
 	Recipients []string
@@ -61,6 +61,6 @@ func OpenDestination(ctx context.Context, from Getter, endpoint string) (*Destin
 	}
 	d.Recipients = append([]string{d.Keys.Recipient()}, spec.Recipients...)
 	spec.Destination.Endpoint = cmp.Or(endpoint, spec.Destination.Endpoint)
-	d.Bucket, err = store.New(catalog.StoreConfig(spec.Destination, credential))
+	d.Bucket, err = bucket.New(catalog.StoreConfig(spec.Destination, credential))
 	return d, err
 }

@@ -6,7 +6,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/backup/unit"
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
@@ -19,7 +19,7 @@ func (r *run) checks() []step {
 	for _, f := range r.task.Status.AtProvider.Inventory.Stores {
 		filled := slices.ContainsFunc(r.Stores, func(s v1alpha1.StoreProgress) bool { return s.Component == f.Component })
 		due := r.restores(f.StoreReference) || filled && (f.Kind == stores.Check || r.rehearses() && !withoutVolume(f))
-		s := step{action: unit.Check, store: &f, doing: "checking " + f.Describe()}
+		s := step{action: mover.Check, store: &f, doing: "checking " + f.Describe()}
 		if f.Kind == stores.Check {
 			s.doing = "running " + f.Describe()
 		}

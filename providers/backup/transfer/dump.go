@@ -17,7 +17,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
-	"github.com/steading-dev/steading/providers/backup/unit"
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
@@ -69,7 +69,7 @@ func (r *run) dump(ctx context.Context, e *v1alpha1.EnvironmentExport) error {
 
 func (r *run) dumpStore(ctx context.Context, id string, s *v1alpha1.StoreProgress) error {
 	found, bucket, key := r.found(s.StoreReference), r.catalog.Bucket, bundle.Key(id, bundle.Path(s.Kind, s.Component, s.Name))
-	report, err := r.take(ctx, step{action: unit.Dump, store: found, doing: "exporting " + s.Describe(), prepare: func(o *unit.Order, secret map[string][]byte) error {
+	report, err := r.take(ctx, step{action: mover.Dump, store: found, doing: "exporting " + s.Describe(), prepare: func(o *mover.Order, secret map[string][]byte) error {
 		upload, err := bucket.Begin(ctx, key)
 		if err != nil {
 			return err

@@ -18,7 +18,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
-	"github.com/steading-dev/steading/providers/backup/unit"
+	"github.com/steading-dev/steading/providers/backup/mover"
 )
 
 // accept finds the bundle, checks it against the claim, and reads all of it. Only then does the progress name it.
@@ -143,14 +143,14 @@ func (r *run) load(ctx context.Context, saved []v1alpha1.StoreProgress) error {
 
 func (r *run) loadStore(ctx context.Context, s *v1alpha1.StoreProgress) error {
 	found := r.found(s.StoreReference)
-	report, err := r.take(ctx, step{action: unit.Restore, store: found, doing: "restoring " + s.Describe(), prepare: func(o *unit.Order, _ map[string][]byte) error {
+	report, err := r.take(ctx, step{action: mover.Restore, store: found, doing: "restoring " + s.Describe(), prepare: func(o *mover.Order, _ map[string][]byte) error {
 		b, err := r.catalog.Bundle(ctx, r.Bundle)
 		if err != nil {
 			return err
 		}
 		for _, a := range b.Artifacts {
 			if catalog.StoreOf(a) == s.StoreReference {
-				o.Key, o.Download = bundle.Key(b.ID, a.Path), &unit.Download{Size: a.Size, SHA256: a.SHA256}
+				o.Key, o.Download = bundle.Key(b.ID, a.Path), &mover.Download{Size: a.Size, SHA256: a.SHA256}
 				if o.Download.FileKey, err = b.FileKey(ctx, a); err == nil {
 					o.Download.URL, err = r.catalog.Bucket.PresignGet(ctx, o.Key, r.urlLife())
 				}

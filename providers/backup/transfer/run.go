@@ -20,10 +20,10 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/bucket"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
-	"github.com/steading-dev/steading/providers/backup/store"
-	"github.com/steading-dev/steading/providers/backup/unit"
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
@@ -59,7 +59,7 @@ func reasonOf(err error) xpv2.ConditionReason {
 		return failed.reason
 	case errors.Is(err, catalog.ErrNoBundle):
 		return xpv2.ConditionReason(bundle.BundleNotFound)
-	case errors.Is(err, store.ErrUploadLost):
+	case errors.Is(err, bucket.ErrUploadLost):
 		return runtimev1.ReasonInterrupted
 	default:
 		return xpv2.ConditionReason(bundle.ReasonOf(err))
@@ -100,7 +100,7 @@ func (r *run) advance(ctx context.Context, step func(context.Context) error) tim
 		if r.task != nil { // The environment may be paused meanwhile.
 			r.again = 2 * time.Second
 		}
-	case (reason == runtimev1.ReasonInterrupted || reason == unit.StoreUnreachable && r.PausedSeconds > 0) && r.Attempts < maxAttempts:
+	case (reason == runtimev1.ReasonInterrupted || reason == mover.StoreUnreachable && r.PausedSeconds > 0) && r.Attempts < maxAttempts:
 		r.Task, r.Message = "", "starting again: "+err.Error()
 		r.o.Record.Event(r.holder, event.Warning(event.Reason(reason), err))
 	default:

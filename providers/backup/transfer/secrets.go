@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/internal/keep"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/referred"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
 // A saved Secret or ConfigMap of the tenant's namespace, as kubectl can apply it.
@@ -66,8 +66,8 @@ func (r *run) forNamed(ctx context.Context, use func(*saved) error) error {
 	if len(all) == 0 {
 		return nil
 	}
-	rights := referred.Rights{Provider: names.ProviderBackup, Client: r.client, Reader: r.uncached, Uncached: r.uncached, Claims: r.o.Claims}
-	right := referred.Right(names.ProviderBackup, r.claim.Namespace, names.BackupSecrets(r.claim.Name), names.BackupSecretsRole, r.catalog.Tenant)
+	rights := tenantrefs.Rights{Provider: names.ProviderBackup, Client: r.client, Reader: r.uncached, Uncached: r.uncached, Claims: r.o.Claims}
+	right := tenantrefs.Right(names.ProviderBackup, r.claim.Namespace, names.BackupSecrets(r.claim.Name), names.BackupSecretsRole, r.catalog.Tenant)
 	err := rights.Give(ctx, right, r.catalog.Tenant, kit.TenantClaim(runtimev1.ClaimReference{Namespace: names.SystemNamespace, Name: r.catalog.Tenant.Tenant}))
 	for _, obj := range all {
 		if err == nil {

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/catalog"
-	"github.com/steading-dev/steading/providers/backup/unit"
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
@@ -27,13 +27,13 @@ const uploadKey = "upload"
 
 // A step is one run of the unit.
 type step struct {
-	action unit.Action
+	action mover.Action
 	// store is nil for a step that needs none.
 	store *runtimev1.FoundStore
 	// doing describes the step, and identifies it within its Task.
 	doing string
 	// prepare completes the order, and may add entries to its Secret. It may be nil.
-	prepare func(*unit.Order, map[string][]byte) error
+	prepare func(*mover.Order, map[string][]byte) error
 }
 
 func (r *run) idOf(s step) string {
@@ -46,16 +46,16 @@ func (r *run) ordered(s step) bool {
 }
 
 // take asks for a step, and returns its last report. A unit that has failed is an error.
-func (r *run) take(ctx context.Context, s step) (unit.Report, error) {
+func (r *run) take(ctx context.Context, s step) (mover.Report, error) {
 	id, seen := r.idOf(s), ptr.Deref(r.task.Status.AtProvider.Step, runtimev1.StepObservation{})
 	if !r.ordered(s) {
 		r.wait(s.doing)
-		return unit.Report{}, r.order(ctx, id, s)
+		return mover.Report{}, r.order(ctx, id, s)
 	}
 	if seen.ID != id {
 		seen = runtimev1.StepObservation{}
 	}
-	report, err := unit.ParseReport([]byte(seen.Report))
+	report, err := mover.ParseReport([]byte(seen.Report))
 	switch {
 	case !seen.Exited && report.DataSize > 0:
 		r.wait(s.doing + ": " + catalog.Size(report.DataSize))
@@ -72,7 +72,7 @@ func (r *run) take(ctx context.Context, s step) (unit.Report, error) {
 
 // order writes the step's order, which is deleted with the Task. It keeps an order that was written before a crash.
 func (r *run) order(ctx context.Context, id string, s step) (err error) {
-	order, next := unit.Order{Action: s.action, CA: []byte(r.catalog.Config.Destination.CABundle)}, &runtimev1.Step{ID: id}
+	order, next := mover.Order{Action: s.action, CA: []byte(r.catalog.Config.Destination.CABundle)}, &runtimev1.Step{ID: id}
 	if s.store != nil {
 		order.Store, order.Host, next.Store = stores.Store(s.store.Declaration), s.store.Host, &s.store.StoreReference
 		if s.store.VolumeClaim != "" {
@@ -89,7 +89,7 @@ func (r *run) order(ctx context.Context, id string, s step) (err error) {
 		}
 	}
 	if secret.Data[names.OrderKey], err = order.Marshal(); err != nil {
-		return fail(unit.InvalidOrder, "%s: %v", s.doing, err)
+		return fail(mover.InvalidOrder, "%s: %v", s.doing, err)
 	}
 	r.task.Spec.ForProvider.Step = next
 	return errors.Wrap(client.IgnoreAlreadyExists(r.client.Create(ctx, secret)), "cannot write the unit's order")
@@ -106,9 +106,9 @@ func (r *run) preflight(ctx context.Context) (bool, error) {
 		return true, nil
 	}
 	report, err := r.take(ctx, step{
-		action: unit.Reach, doing: "trying the bucket from context " + r.task.Spec.ForProvider.Context,
-		prepare: func(o *unit.Order, _ map[string][]byte) (err error) {
-			o.Download = &unit.Download{}
+		action: mover.Reach, doing: "trying the bucket from context " + r.task.Spec.ForProvider.Context,
+		prepare: func(o *mover.Order, _ map[string][]byte) (err error) {
+			o.Download = &mover.Download{}
 			o.Download.URL, err = r.catalog.Bucket.PresignGet(ctx, path.Join(r.catalog.Tenant.Tenant, "preflight"), r.urlLife())
 			return err
 		},

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/ledger"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/referred"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
 // Setup adds the controller to the manager. It returns the engines of its nodes.
@@ -34,7 +34,7 @@ func Setup(mgr manager.Manager, o kit.Options) (*Engines, error) {
 	if err != nil {
 		return nil, errors.Wrap(err, "cannot make a metadata client")
 	}
-	secrets := referred.NewWatches(m, engines.nodes.Enqueue)
+	secrets := tenantrefs.NewWatches(m, engines.nodes.Enqueue)
 	if err := mgr.Add(secrets); err != nil {
 		return nil, errors.Wrap(err, "cannot watch Secrets")
 	}
@@ -53,9 +53,9 @@ func Setup(mgr manager.Manager, o kit.Options) (*Engines, error) {
 			if n.Spec.ForProvider.Context != nil {
 				return &tenantNode{external: e, credentials: ofContexts}, engines.Ledger.Load(ctx, engines.client)
 			}
-			var watched []referred.Subject
+			var watched []tenantrefs.Subject
 			if key := secretOf(n); key.Name != "" {
-				watched = append(watched, referred.Subject{Resource: referred.Secrets, Key: key})
+				watched = append(watched, tenantrefs.Subject{Resource: tenantrefs.Secrets, Key: key})
 			}
 			secrets.Of(ctx, n.Name, watched...)
 			return e, engines.Ledger.Load(ctx, engines.client)

@@ -20,7 +20,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/credential"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/referred"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
 const (
@@ -34,17 +34,17 @@ const (
 type credentials struct {
 	source  credential.Source
 	keeper  credential.Keeper
-	rights  referred.Rights
-	watches *referred.Watches
+	rights  tenantrefs.Rights
+	watches *tenantrefs.Watches
 	claims  *kit.ClaimReporter
 }
 
-func newCredentials(mgr manager.Manager, claims *kit.ClaimReporter, watches *referred.Watches) credentials {
+func newCredentials(mgr manager.Manager, claims *kit.ClaimReporter, watches *tenantrefs.Watches) credentials {
 	c, r := mgr.GetClient(), mgr.GetAPIReader()
 	return credentials{
 		source:  credential.Source{Provider: names.ProviderEngine, Client: c, Reader: r, Mapper: mgr.GetRESTMapper(), Claims: claims},
 		keeper:  credential.Keeper{Type: keptType, Client: c, Reader: r, Claims: claims},
-		rights:  referred.Rights{Provider: names.ProviderEngine, Client: c, Reader: r, Uncached: r, Claims: claims},
+		rights:  tenantrefs.Rights{Provider: names.ProviderEngine, Client: c, Reader: r, Uncached: r, Claims: claims},
 		watches: watches,
 		claims:  claims,
 	}
@@ -62,7 +62,7 @@ func claimed(n *v1alpha1.EngineNode) credential.Context {
 // readerOf is the binding by which the provider reads in the tenant's namespace.
 func readerOf(n *v1alpha1.EngineNode) *rbacv1.RoleBinding {
 	c := n.Spec.ForProvider.Context
-	return referred.Right(names.ProviderEngine, c.Claim.Namespace, names.MachineReader(c.Claim.Name), names.MachineReaderRole, c.Identity)
+	return tenantrefs.Right(names.ProviderEngine, c.Claim.Namespace, names.MachineReader(c.Claim.Name), names.MachineReaderRole, c.Identity)
 }
 
 // renew keeps the claim's credential if it is new and the machine accepts it.

@@ -11,7 +11,7 @@ import (
 	"net/url"
 	"strings"
 
-	"github.com/steading-dev/steading/providers/internal/pasted"
+	"github.com/steading-dev/steading/providers/internal/base64hint"
 )
 
 // Kinds of errors, for [errors.Is]. An error matches at most one.
@@ -109,8 +109,8 @@ func (c *Client) judge(res *http.Response, body []byte, permission string) error
 		return notFromAPI(errAnyRoute, res)
 	case !ours:
 		return notFromAPI(ErrNotForgejo, res)
-	case code == http.StatusUnauthorized && pasted.StillBase64(c.token):
-		return failed(ErrUnauthorized, "the token is refused: %s", pasted.DecodeIt)
+	case code == http.StatusUnauthorized && base64hint.Applies(c.token):
+		return failed(ErrUnauthorized, "the token is refused: %s", base64hint.Advice)
 	case code == http.StatusUnauthorized:
 		return failed(ErrUnauthorized, "the token is refused: make a new one with %s", permission)
 	case code == http.StatusForbidden:

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/forgejo/server"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/referred"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
 func claimOf(r *forgejov1.Runner) kit.Claim { return kit.RunnerPoolClaim(r.Spec.ForProvider.Claim) }
@@ -20,7 +20,7 @@ func claimOf(r *forgejov1.Runner) kit.Claim { return kit.RunnerPoolClaim(r.Spec.
 // tokenReader is the RoleBinding that lets the provider read a pool's token.
 func tokenReader(r *forgejov1.Runner) *rbacv1.RoleBinding {
 	p := r.Spec.ForProvider
-	return referred.Right(names.ProviderForgejo, p.Claim.Namespace, names.TokenReader(p.Claim.Name), names.TokenReaderRole, p.Identity)
+	return tenantrefs.Right(names.ProviderForgejo, p.Claim.Namespace, names.TokenReader(p.Claim.Name), names.TokenReaderRole, p.Identity)
 }
 
 // connect watches the token's Secret and subscribes to a session with the current token. An unusable token or server goes into
@@ -31,7 +31,7 @@ func (p *reconciliation) connect(ctx context.Context) error {
 		return err
 	}
 	secret := client.ObjectKey{Namespace: f.Claim.Namespace, Name: f.Settings.Forgejo.TokenSecretRef.Name}
-	p.watches.Of(ctx, p.key.Name, referred.Subject{Resource: referred.Secrets, Key: secret})
+	p.watches.Of(ctx, p.key.Name, tenantrefs.Subject{Resource: tenantrefs.Secrets, Key: secret})
 
 	session, err := p.renew(ctx)
 	known := (*server.UnusableError)(nil)

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/forgejo/server"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/referred"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
 // Policies maintains the policy objects of job namespaces. If an error has a Reason method, that sets the reason of the condition
@@ -37,7 +37,7 @@ type TryFunc func(ctx context.Context, i *forgejov1.RunnerInstance) (taken bool,
 
 // A Watcher enqueues a Runner when an object that it refers to changes.
 type Watcher interface {
-	Of(ctx context.Context, name string, subjects ...referred.Subject)
+	Of(ctx context.Context, name string, subjects ...tenantrefs.Subject)
 }
 
 // A Reconciler reconciles Runners.
@@ -48,7 +48,7 @@ type Reconciler struct {
 	clock       clock.WithTicker
 	poll        kit.Poll
 	report      *kit.ClaimReporter
-	rights      referred.Rights
+	rights      tenantrefs.Rights
 	watches     Watcher
 	servers     *server.Servers
 	policies    Policies

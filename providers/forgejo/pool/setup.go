@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/forgejo/server"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/referred"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
 const name = "pool"
@@ -47,7 +47,7 @@ func Setup(mgr manager.Manager, o Options) error {
 	}
 	trigger := &kit.Trigger{}
 	pools := newReconciler(mgr.GetClient(), mgr.GetAPIReader(), o)
-	tokens := referred.NewWatches(watcher, func(runner string) {
+	tokens := tenantrefs.NewWatches(watcher, func(runner string) {
 		key := client.ObjectKey{Namespace: names.SystemNamespace, Name: runner}
 		pools.memories.of(key).token.Store(true)
 		trigger.Enqueue(runner)
@@ -69,7 +69,7 @@ func Setup(mgr manager.Manager, o Options) error {
 func newReconciler(c client.Client, uncached client.Reader, o Options) *Reconciler {
 	return &Reconciler{
 		client: c, uncached: uncached, log: o.Log.WithValues("controller", name), clock: o.Clock, poll: o.Poll, report: o.Claims,
-		rights:  referred.Rights{Provider: names.ProviderForgejo, Client: c, Reader: uncached, Uncached: uncached, Claims: o.Claims},
+		rights:  tenantrefs.Rights{Provider: names.ProviderForgejo, Client: c, Reader: uncached, Uncached: uncached, Claims: o.Claims},
 		servers: o.Servers, policies: o.Policies, check: o.Check, try: o.Try, kinds: o.Kinds, assignments: NewAssignments(), memories: newMemories(),
 	}
 }

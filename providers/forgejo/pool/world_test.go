@@ -30,7 +30,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/server"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/referred"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
@@ -95,7 +95,7 @@ func (f *fakeTrial) try(context.Context, *forgejov1.RunnerInstance) (bool, error
 
 type uninformed struct{}
 
-func (uninformed) Of(context.Context, string, ...referred.Subject) {}
+func (uninformed) Of(context.Context, string, ...tenantrefs.Subject) {}
 
 func newWorld(t *testing.T, edit ...func(*steading.RunnerPoolSpec)) *world {
 	t.Helper()

@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/apis/seal"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/referred"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
 // keyIdentity is the Secret key that holds the platform's age identities.
@@ -58,19 +58,19 @@ type Source struct {
 }
 
 // Prepare creates the ExternalSecret that the claim asks for, if any. It returns the objects to watch for a new credential.
-func (s Source) Prepare(ctx context.Context, c Context) ([]referred.Subject, error) {
+func (s Source) Prepare(ctx context.Context, c Context) ([]tenantrefs.Subject, error) {
 	if c.Credentials.Age != "" {
 		return nil, nil
 	}
-	secret := referred.Subject{Resource: referred.Secrets, Key: c.secret()}
+	secret := tenantrefs.Subject{Resource: tenantrefs.Secrets, Key: c.secret()}
 	if c.Credentials.ExternalSecret == nil {
-		return []referred.Subject{secret}, nil
+		return []tenantrefs.Subject{secret}, nil
 	}
 	m, err := s.mapping()
 	if err != nil {
 		return nil, err
 	}
-	return []referred.Subject{secret, {Resource: m.Resource, Key: secret.Key}}, s.request(ctx, c, m)
+	return []tenantrefs.Subject{secret, {Resource: m.Resource, Key: secret.Key}}, s.request(ctx, c, m)
 }
 
 // secret is where the credential is in the claim's namespace.

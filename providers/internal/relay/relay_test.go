@@ -25,7 +25,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/cluster/local"
+	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/test/authority"
 	"github.com/steading-dev/steading/test/harness"
 	"github.com/steading-dev/steading/test/harness/try"

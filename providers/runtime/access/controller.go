@@ -21,13 +21,13 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/internal/relay"
 	"github.com/steading-dev/steading/providers/runtime/cluster"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 const retry = 200 * time.Millisecond
 
 // Setup adds the controller of AccessRequests and the relay to the manager.
-func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set, f relay.Flags) error {
+func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, f relay.Flags) error {
 	r := &reconciler{client: mgr.GetClient(), clock: o.Clock, clusterSet: clusterSet, endpoints: cluster.NewEndpoints(mgr, o), relays: f.Enabled()}
 	return errors.Join(
 		kit.Controller[*v1alpha1.AccessRequest]{Name: "accessrequest", Reconciler: r}.Setup(mgr, o),
@@ -38,7 +38,7 @@ func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set, f relay
 type reconciler struct {
 	client     client.Client
 	clock      clock.PassiveClock
-	clusterSet *clusters.Set
+	clusterSet *clusterclient.Set
 	endpoints  cluster.Endpoints
 	relays     bool
 	// busy has the namespaces with a request in progress. A tenant's slow cluster thus occupies one worker.
@@ -62,7 +62,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		return reconcile.Result{RequeueAfter: retry}, nil
 	}
 	defer r.busy.Delete(q.Namespace)
-	if err := r.answer(ctx, q); errors.Is(err, clusters.ErrNotYet) {
+	if err := r.answer(ctx, q); errors.Is(err, clusterclient.ErrNotYet) {
 		return reconcile.Result{RequeueAfter: retry}, nil
 	} else if err != nil {
 		q.Status = v1alpha1.AccessRequestStatus{Refusal: fmt.Sprintf("%.1000s", err)}

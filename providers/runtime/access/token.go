@@ -20,7 +20,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/keep"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 const (
@@ -36,7 +36,7 @@ func (r *reconciler) issue(ctx context.Context, id v1alpha1.Identity, on, recipi
 	if err != nil {
 		return nil, errors.New("spec.recipient is not an age public key: age-keygen makes one")
 	}
-	t, err := r.clusterSet.Get(ctx, clusters.NameOf(id.Tenant, on))
+	t, err := r.clusterSet.Get(ctx, clusterclient.NameOf(id.Tenant, on))
 	if err != nil {
 		return nil, err
 	}
@@ -61,7 +61,7 @@ func (r *reconciler) issue(ctx context.Context, id v1alpha1.Identity, on, recipi
 
 // visitorToken creates the ServiceAccount on demand, so that an environment that nobody enters costs nothing. Deleting the namespace
 // deletes the account and revokes its tokens.
-func visitorToken(ctx context.Context, t *clusters.Cluster, id v1alpha1.Identity) (*authenticationv1.TokenRequestStatus, error) {
+func visitorToken(ctx context.Context, t *clusterclient.Cluster, id v1alpha1.Identity) (*authenticationv1.TokenRequestStatus, error) {
 	namespace := &corev1.Namespace{}
 	if err := t.Client.Get(ctx, client.ObjectKey{Name: names.EnvironmentNamespace(id.Tenant, id.Environment)}, namespace); err != nil {
 		return nil, fmt.Errorf("cannot read the environment's namespace: %w", err)

@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/keep"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/runtime/blockers"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 const fieldManager = "steading-runtime"
@@ -314,7 +314,7 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.Boundary) error {
 	err := e.remove(ctx, ns)
 	if err != nil {
 		// Observe retries when it finds this condition.
-		kit.MarkDeletionBlocked(mg, clusters.ReasonOf(err), err.Error())
+		kit.MarkDeletionBlocked(mg, clusterclient.ReasonOf(err), err.Error())
 	}
 	return err
 }

@@ -25,7 +25,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/address"
 	"github.com/steading-dev/steading/providers/internal/keep"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // converge observes and updates, as the managed reconciler does, until there is nothing left to do.
@@ -479,7 +479,7 @@ func TestDeletionGoesOn(t *testing.T) {
 
 // Just after a provider starts, an unregistered cluster is no error, even during deletion.
 func TestAStartSaysNothing(t *testing.T) {
-	c := &connector{clusterSet: clusters.New()}
+	c := &connector{clusterSet: clusterclient.New()}
 	for _, b := range []*v1alpha1.Boundary{boundary(), boundary(deleted)} {
 		b.Spec.ForProvider.Context = "edge"
 		e, err := c.Connect(t.Context(), b)
@@ -496,7 +496,7 @@ func TestAStartSaysNothing(t *testing.T) {
 func TestARefusedAddressIsSaid(t *testing.T) {
 	w := newWorld(t, nil, claim(claimDeleted))
 	b := boundary(deleted)
-	err := &clusters.UnreachableError{Context: "acme-edge", Err: address.Policy{}.Check(netip.MustParseAddr("127.0.0.1"))}
+	err := &clusterclient.UnreachableError{Context: "acme-edge", Err: address.Policy{}.Check(netip.MustParseAddr("127.0.0.1"))}
 	if _, have := (unreached{w.e, err}).Observe(t.Context(), b); !errors.Is(have, err) {
 		t.Errorf("got %v", have)
 	}

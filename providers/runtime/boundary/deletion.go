@@ -15,7 +15,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/runtime/blockers"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // observeDeletion tracks the namespace's deletion. It returns Missing only if the namespace is confirmed gone, is foreign, or was
@@ -111,7 +111,7 @@ func (e *external) goesOn(ctx context.Context, mg *v1alpha1.Boundary) error {
 func (e *external) unreachable(ctx context.Context, mg *v1alpha1.Boundary, err error) (kit.State, error) {
 	p := mg.Spec.ForProvider
 	claim := kit.EnvironmentClaim(p.Claim)
-	abandoned, herr := clusters.ReportBlocked(ctx, e.o.Claims, mg, claim, p.Identity.UID, fmt.Sprintf("namespace %s cannot be deleted yet", p.Namespace), err)
+	abandoned, herr := clusterclient.ReportBlocked(ctx, e.o.Claims, mg, claim, p.Identity.UID, fmt.Sprintf("namespace %s cannot be deleted yet", p.Namespace), err)
 	switch {
 	case herr != nil:
 		return kit.Unknown, herr

@@ -18,11 +18,11 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // Setup adds the controller of Boundaries. The caller adds clusterSet to the manager.
-func Setup(mgr ctrl.Manager, o kit.Options, clusterSet *clusters.Set) error {
+func Setup(mgr ctrl.Manager, o kit.Options, clusterSet *clusterclient.Set) error {
 	c := &connector{
 		o:          o,
 		system:     mgr.GetAPIReader(),
@@ -36,7 +36,7 @@ func Setup(mgr ctrl.Manager, o kit.Options, clusterSet *clusters.Set) error {
 	} {
 		watches = append(watches, clusterSet.Subscribe(made, boundaryOf))
 	}
-	return kit.Managed[*v1alpha1.Boundary]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusters.ByTenant(clusterOf)}.Setup(mgr, o)
+	return kit.Managed[*v1alpha1.Boundary]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf)}.Setup(mgr, o)
 }
 
 // boundaryOf maps a namespace, or one of Steading's objects in it, to the Boundary of the same name. It ignores the objects of charts.
@@ -51,7 +51,7 @@ type connector struct {
 	o          kit.Options
 	system     client.Reader
 	cache      client.Reader
-	clusterSet *clusters.Set
+	clusterSet *clusterclient.Set
 }
 
 // Connect returns a client for the Boundary's cluster. During deletion it leaves connection errors to Observe, which reports them as
@@ -63,7 +63,7 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Boundary) (kit.Ext
 	}}
 	t, err := c.clusterSet.Get(ctx, clusterOf(mg))
 	if err != nil {
-		if crossplane.WasDeleted(mg) || errors.Is(err, clusters.ErrNotYet) {
+		if crossplane.WasDeleted(mg) || errors.Is(err, clusterclient.ErrNotYet) {
 			return unreached{e, err}, nil
 		}
 		return nil, err
@@ -81,14 +81,14 @@ type unreached struct {
 
 // Observe waits for the cluster, or reports that it blocks the deletion.
 func (u unreached) Observe(ctx context.Context, mg *v1alpha1.Boundary) (kit.State, error) {
-	if errors.Is(u.err, clusters.ErrNotYet) {
+	if errors.Is(u.err, clusterclient.ErrNotYet) {
 		return kit.Unknown, nil
 	}
 	return u.unreachable(ctx, mg, u.err)
 }
 
 func clusterOf(mg *v1alpha1.Boundary) string {
-	return clusters.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
+	return clusterclient.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }
 
 func claimOf(mg *v1alpha1.Boundary) kit.Claim { return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim) }

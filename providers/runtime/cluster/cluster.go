@@ -18,7 +18,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/address"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // external holds the state of one reconcile of a Cluster.
@@ -93,7 +93,7 @@ func (e *external) use(ctx context.Context, mg *v1alpha1.Cluster) error {
 
 // explain passes the reason for an outage on to the other controllers.
 func (e *external) explain(mg *v1alpha1.Cluster) {
-	var why clusters.Cause
+	var why clusterclient.Cause
 	if p := e.seen.problem; p != nil {
 		why = p
 	}
@@ -242,7 +242,7 @@ func (e *external) mark(mg *v1alpha1.Cluster) {
 }
 
 // excess returns the watch limit that the cluster exceeds, or nil.
-func (e *external) excess(mg *v1alpha1.Cluster) *clusters.ExcessError {
+func (e *external) excess(mg *v1alpha1.Cluster) *clusterclient.ExcessError {
 	return e.clusterSet.Excess(clusterOf(mg))
 }
 

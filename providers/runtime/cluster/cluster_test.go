@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 func synced(err error) xpv2.Condition {
@@ -220,7 +220,7 @@ func TestAnotherClusterIsNotBelieved(t *testing.T) {
 	w.server.mu.Lock()
 	w.server.uid = "green"
 	w.server.mu.Unlock()
-	if err := get(); clusters.ReasonOf(err) != steading.ReasonWrongAnswer || !strings.Contains(err.Error(), "another cluster answers at "+w.server.URL) {
+	if err := get(); clusterclient.ReasonOf(err) != steading.ReasonWrongAnswer || !strings.Contains(err.Error(), "another cluster answers at "+w.server.URL) {
 		t.Errorf("of another cluster it is said: %v", err)
 	}
 }

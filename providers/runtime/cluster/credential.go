@@ -10,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/pasted"
+	"github.com/steading-dev/steading/providers/internal/base64hint"
 )
 
 // Keys of a Secret that holds a credential.
@@ -74,8 +74,8 @@ func credentialOf(data map[string][]byte) (Credential, error) {
 // NewToken validates a bearer token and returns it as a Credential.
 func NewToken(token string) (Credential, error) {
 	token = strings.TrimPrefix(strings.TrimSpace(token), "Bearer ")
-	if joined := strings.Join(strings.Fields(token), ""); joined != token && pasted.StillBase64(joined) {
-		return Credential{}, problem(steading.ReasonCredentialMissing, "the token is refused: %s", pasted.DecodeIt)
+	if joined := strings.Join(strings.Fields(token), ""); joined != token && base64hint.Applies(joined) {
+		return Credential{}, problem(steading.ReasonCredentialMissing, "the token is refused: %s", base64hint.Advice)
 	}
 	if !printable(token) {
 		return Credential{}, problem(steading.ReasonCredentialMissing, "%s is not a bearer token: a bearer token is printable ASCII without spaces and line breaks", keyToken)

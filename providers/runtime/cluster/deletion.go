@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // observeLeaving is Observe during deletion. The stored credential stays in use, because the environments need it for their own
@@ -147,7 +147,7 @@ func (e *external) abandoned(ctx context.Context, mg *v1alpha1.Cluster, why erro
 		e.left(ctx, mg, "the cluster was given up: "+why.Error())
 		return true, nil
 	}
-	return false, e.blocked(ctx, mg, clusters.ReasonOf(why), fmt.Sprintf(
+	return false, e.blocked(ctx, mg, clusterclient.ReasonOf(why), fmt.Sprintf(
 		"the admission policies and roles cannot be removed from the cluster: %s. If that cannot be repaired, an operator sets the annotation %s: %s on the Context", why, names.AnnotationAbandon, f.Identity.UID))
 }
 

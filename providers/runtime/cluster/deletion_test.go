@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 func overloaded(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusServiceUnavailable) }
@@ -103,7 +103,7 @@ func TestDeletionLeavesNothing(t *testing.T) {
 	if err := w.kube.List(t.Context(), l); err != nil || len(l.Items) != 0 {
 		t.Errorf("bindings %v, %v", l.Items, err)
 	}
-	unknown := new(clusters.UnreachableError)
+	unknown := new(clusterclient.UnreachableError)
 	if _, err := w.c.clusterSet.Get(t.Context(), "acme-edge"); !errors.As(err, &unknown) {
 		t.Errorf("the context is still a target: %v", err)
 	}

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/seal"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/address"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // A cluster counts as unreachable after these timeouts.
@@ -105,7 +105,7 @@ func (e Endpoint) Config() *rest.Config {
 			CAData: e.CA, CertData: e.Credential.cert, KeyData: e.Credential.key,
 		},
 	}
-	cfg.Wrap(clusters.RefuseRedirects)
+	cfg.Wrap(clusterclient.RefuseRedirects)
 	return cfg
 }
 
@@ -135,7 +135,7 @@ func (e Endpoint) client() (*http.Client, error) {
 		HTTP2:                 &http.HTTP2Config{SendPingTimeout: silence, PingTimeout: pingTimeout},
 		MaxConnsPerHost:       2,
 	}
-	return &http.Client{Transport: clusters.RefuseRedirects(t)}, nil
+	return &http.Client{Transport: clusterclient.RefuseRedirects(t)}, nil
 }
 
 func noProxy(*http.Request) (*url.URL, error) { return nil, nil } //nolint:nilnil // A nil URL means no proxy.

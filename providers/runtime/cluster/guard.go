@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/keep"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // A registered cluster gets the same roles and admission policies as the platform's cluster; the condition Guarded reports on them.
@@ -47,7 +47,7 @@ func newGuardClient(cfg *rest.Config) (client.Client, error) {
 		m.Add(k, meta.RESTScopeRoot)
 	}
 	cfg = rest.CopyConfig(cfg)
-	cfg.Wrap(clusters.Bounded)
+	cfg.Wrap(clusterclient.Bounded)
 	cfg.QPS, cfg.Burst, cfg.Timeout = 50, 50, requestTimeout
 	return client.New(cfg, client.Options{Scheme: runtime.NewScheme(), Mapper: m})
 }

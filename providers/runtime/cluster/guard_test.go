@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 func guardAs(t *testing.T, s *apiServer, context, user string) guard {
@@ -132,7 +132,7 @@ func TestTheGuardIsReadWithinBounds(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, f := (guard{client: c}).stale(t.Context()); !errors.As(f.roles, new(*clusters.ExcessError)) {
+	if _, f := (guard{client: c}).stale(t.Context()); !errors.As(f.roles, new(*clusterclient.ExcessError)) {
 		t.Errorf("got %v", f)
 	}
 }

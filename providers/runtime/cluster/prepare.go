@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/referred"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
 // prepare sets up the RoleBinding, ExternalSecret and watches for the claim's credential. An inline credential needs none of them.
@@ -30,8 +30,8 @@ func (e *external) prepare(ctx context.Context, mg *v1alpha1.Cluster) error {
 }
 
 // rights grants the provider read access to a tenant's namespace while a Context exists there.
-func (e *external) rights() referred.Rights {
-	return referred.Rights{Provider: names.ProviderRuntime, Client: e.client, Reader: e.reader, Uncached: e.reader, Claims: e.o.Claims}
+func (e *external) rights() tenantrefs.Rights {
+	return tenantrefs.Rights{Provider: names.ProviderRuntime, Client: e.client, Reader: e.reader, Uncached: e.reader, Claims: e.o.Claims}
 }
 
 // unrequestOld deletes the ExternalSecret of a claim that had one and has none any more.
@@ -44,7 +44,7 @@ func (e *external) unrequestOld(ctx context.Context, mg *v1alpha1.Cluster) error
 
 // reader is the binding by which the provider reads a context's credential.
 func reader(p v1alpha1.ClusterParameters) *rbacv1.RoleBinding {
-	b := referred.Right(names.ProviderRuntime, p.Claim.Namespace, names.ContextReader(p.Context), names.ContextCredentialReader, p.Identity)
+	b := tenantrefs.Right(names.ProviderRuntime, p.Claim.Namespace, names.ContextReader(p.Context), names.ContextCredentialReader, p.Identity)
 	b.Labels[names.LabelContext] = p.Context
 	return b
 }

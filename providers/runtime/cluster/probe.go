@@ -22,9 +22,9 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/base64hint"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/pasted"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // longestAnswer limits a response body, in bytes.
@@ -146,8 +146,8 @@ func (e Endpoint) judge(res *http.Response, body []byte) error {
 	}{}
 	speaks := isJSON(res) && json.Unmarshal(body, &said) == nil
 	switch code := res.StatusCode; {
-	case code == http.StatusUnauthorized && pasted.StillBase64(e.Credential.token):
-		return problem(steading.ReasonCredentialRefused, "the API server refuses the token (401 Unauthorized): %s", pasted.DecodeIt)
+	case code == http.StatusUnauthorized && base64hint.Applies(e.Credential.token):
+		return problem(steading.ReasonCredentialRefused, "the API server refuses the token (401 Unauthorized): %s", base64hint.Advice)
 	case code == http.StatusUnauthorized:
 		return problem(steading.ReasonCredentialRefused, "the API server refuses the %s (401 Unauthorized): it is wrong, has expired or was revoked", e.Credential)
 	case code >= 500 || code == http.StatusTooManyRequests:
@@ -184,7 +184,7 @@ func kindOf(res *http.Response) string {
 func (e Endpoint) failed(err error) error {
 	var (
 		known     *UnreachedError
-		redirect  *clusters.RedirectError
+		redirect  *clusterclient.RedirectError
 		refused   *address.RefusedError
 		remote    *net.OpError
 		record    tls.RecordHeaderError

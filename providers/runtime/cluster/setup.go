@@ -17,8 +17,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/address"
 	"github.com/steading-dev/steading/providers/internal/credential"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/referred"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 const (
@@ -27,14 +27,14 @@ const (
 	soon = time.Minute
 )
 
-// Setup adds the Cluster controller to the manager. It registers each cluster in clusterSet under [clusters.NameOf].
-func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set) error {
+// Setup adds the Cluster controller to the manager. It registers each cluster in clusterSet under [clusterclient.NameOf].
+func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set) error {
 	watcher, err := metadata.NewForConfig(mgr.GetConfig())
 	if err != nil {
 		return errors.Wrap(err, "cannot make a client that watches credentials")
 	}
 	held := newMonitors(usual)
-	credentialWatches := referred.NewWatches(watcher, held.trigger.Enqueue)
+	credentialWatches := tenantrefs.NewWatches(watcher, held.trigger.Enqueue)
 	for _, r := range []manager.Runnable{held, credentialWatches} {
 		if err := mgr.Add(r); err != nil {
 			return errors.Wrap(err, "cannot add the connections to clusters")
@@ -57,7 +57,7 @@ func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set) error {
 	for _, of := range []client.Object{&v1alpha1.Placement{}, &v1alpha1.Boundary{}, &v1alpha1.Release{}, &v1alpha1.Edge{}} {
 		watches = append(watches, kit.Watch(mgr, of, toContext, kit.Gone()))
 	}
-	return kit.Managed[*v1alpha1.Cluster]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusters.ByTenant(clusterOf)}.Setup(mgr, o)
+	return kit.Managed[*v1alpha1.Cluster]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf)}.Setup(mgr, o)
 }
 
 type connector struct {
@@ -67,8 +67,8 @@ type connector struct {
 	keeper     credential.Keeper
 	offers     credential.Source
 	monitors   *monitors
-	informed   *referred.Watches
-	clusterSet *clusters.Set
+	informed   *tenantrefs.Watches
+	clusterSet *clusterclient.Set
 	registered *registry
 	// controlPlane is the address of the platform's API server.
 	controlPlane string
@@ -104,7 +104,7 @@ func (e *external) registerCluster(mg *v1alpha1.Cluster) error {
 	}
 	cfg, to := e.kept.endpoint.Config(), *e.kept
 	cfg.Wrap(func(rt http.RoundTripper) http.RoundTripper { return identityCheck{rt, to} })
-	if err := e.clusterSet.Add(clusterOf(mg), clusters.Context, cfg); err != nil {
+	if err := e.clusterSet.Add(clusterOf(mg), clusterclient.Context, cfg); err != nil {
 		return err
 	}
 	e.registered.set(mg.Name, key)
@@ -136,7 +136,7 @@ func (r *registry) forget(cluster string) {
 }
 
 func clusterOf(mg *v1alpha1.Cluster) string {
-	return clusters.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
+	return clusterclient.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }
 
 func claimOf(mg *v1alpha1.Cluster) kit.Claim { return kit.ContextClaim(mg.Spec.ForProvider.Claim) }

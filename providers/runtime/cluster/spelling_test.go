@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/address"
 )
 
-func TestATokenThatIsStillBase64(t *testing.T) {
+func TestATokenThatIsApplies(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", base64.StdEncoding.EncodeToString([]byte(goodToken))))
 	w.until("the hint", func(mg *v1alpha1.Cluster, _ error) bool {
 		return strings.Contains(mg.GetCondition(xpv2.TypeReady).Message, "still base64 encoded")
@@ -20,7 +20,7 @@ func TestATokenThatIsStillBase64(t *testing.T) {
 	w.until("ready", ready)
 }
 
-func TestACertificateThatIsStillBase64(t *testing.T) {
+func TestACertificateThatIsApplies(t *testing.T) {
 	w := newWorld(t)
 	cert, key := w.server.ca.issue(t, nil)
 	s := tokenIn("edge-admin", "")

@@ -30,8 +30,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/credential"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/referred"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // A world is a control plane with one Cluster, acme's edge, and the API server behind it.
@@ -60,14 +60,14 @@ func newWorld(t *testing.T, objects ...client.Object) *world {
 		WithStatusSubresource(&v1alpha1.Cluster{}, &v1alpha1.Placement{}, &steading.Context{}).WithReturnManagedFields().Build()
 	held := newMonitors(quick)
 	t.Cleanup(func() { held.drop("acme-edge") })
-	watches := referred.NewWatches(metadatafake.NewSimpleMetadataClient(s), func(string) {})
+	watches := tenantrefs.NewWatches(metadatafake.NewSimpleMetadataClient(s), func(string) {})
 	t.Cleanup(func() { watches.Of(context.Background(), "acme-edge") })
 	claims := kit.NewClaimReporter(w.kube, w.kube, w.events)
 	w.c = &connector{
 		o:      kit.Options{Log: logging.NewNopLogger(), Clock: clock.RealClock{}, Deletion: kit.Backoff{First: time.Hour}, Claims: claims},
 		client: w.kube, reader: w.kube, keeper: credential.Keeper{Type: secretType, Client: w.kube, Reader: w.kube, Claims: claims},
 		offers:   credential.Source{Provider: fieldOwner, Client: w.kube, Reader: w.kube, Mapper: w.mapper, Claims: claims},
-		monitors: held, informed: watches, clusterSet: clusters.New(), registered: &registry{keys: map[string]string{}},
+		monitors: held, informed: watches, clusterSet: clusterclient.New(), registered: &registry{keys: map[string]string{}},
 		controlPlane: "https://10.96.0.1:443",
 	}
 	return w

@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/access"
 	"github.com/steading-dev/steading/providers/runtime/boundary"
 	"github.com/steading-dev/steading/providers/runtime/cluster"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/providers/runtime/edge"
 	"github.com/steading-dev/steading/providers/runtime/home"
 	"github.com/steading-dev/steading/providers/runtime/oci"
@@ -69,8 +69,8 @@ func setup(mgr manager.Manager, o kit.Options, r relay.Flags) error {
 	if err := placement.Setup(mgr, o, (&charts{reader: mgr.GetAPIReader(), pulled: pulled, render: renderer}).resolve); err != nil {
 		return err
 	}
-	clusterSet := clusters.New()
-	if err := clusterSet.Add(steading.PlatformContext, clusters.Platform, mgr.GetConfig()); err != nil {
+	clusterSet := clusterclient.New()
+	if err := clusterSet.Add(steading.PlatformContext, clusterclient.Platform, mgr.GetConfig()); err != nil {
 		return err
 	}
 	if err := mgr.Add(clusterSet); err != nil {

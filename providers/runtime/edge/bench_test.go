@@ -29,10 +29,10 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/cluster/local"
+	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/internal/program"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/providers/runtime/edge"
 	"github.com/steading-dev/steading/test/fakes/edgeoperators"
 	"github.com/steading-dev/steading/test/harness"
@@ -138,8 +138,8 @@ func (b *bench) start(t *testing.T) {
 		Name: names.ProviderRuntime, GroupVersion: v1alpha1.GroupVersion, Kinds: []func(*runtime.Scheme) error{v1alpha1.AddToScheme},
 		Setup: func(mgr ctrl.Manager, o kit.Options) error {
 			o.Clock = b.clock
-			clusterSet := clusters.New()
-			return errors.Join(clusterSet.Add(steading.PlatformContext, clusters.Platform, cfg), mgr.Add(clusterSet), edge.Setup(mgr, o, clusterSet))
+			clusterSet := clusterclient.New()
+			return errors.Join(clusterSet.Add(steading.PlatformContext, clusterclient.Platform, cfg), mgr.Add(clusterSet), edge.Setup(mgr, o, clusterSet))
 		},
 	}.Manager(cfg, f, logging.NewNopLogger())
 	if err != nil {

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/keep"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // A cleaner deletes an Edge's objects. It selects them by identity, so it also finds those of an earlier zone or service list.
@@ -76,7 +76,7 @@ func (c *cleaner) findInside(ctx context.Context, r v1alpha1.EdgeRemainderSpec, 
 	if c.reach == nil {
 		return nil
 	}
-	pl, err := c.reach(ctx, clusters.NameOf(r.Identity.Tenant, r.Context), r.Namespace)
+	pl, err := c.reach(ctx, clusterclient.NameOf(r.Identity.Tenant, r.Context), r.Namespace)
 	if err != nil {
 		return err
 	}

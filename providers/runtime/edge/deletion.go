@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // patience limits an Edge's deletion, which the rest of the environment waits for.
@@ -28,7 +28,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Edge) (kit.
 	}
 	if len(l.words) > 0 {
 		_, err := e.reach(ctx, clusterOf(mg), mg.Spec.ForProvider.Namespace)
-		if errors.Is(err, clusters.ErrNotYet) {
+		if errors.Is(err, clusterclient.ErrNotYet) {
 			return kit.Unknown, nil
 		}
 		if l, err = e.cleaner().sweep(ctx, remainderOf(mg)); err != nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // settling is the delay between a write and the reconcile that checks it.
@@ -44,7 +44,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Edge) (kit.State, e
 	}
 	p := mg.Spec.ForProvider
 	pl, err := e.reach(ctx, clusterOf(mg), p.Namespace)
-	if stderrors.Is(err, clusters.ErrNotYet) {
+	if stderrors.Is(err, clusterclient.ErrNotYet) {
 		return kit.Unknown, nil
 	}
 	unreached, err := asProblem(err)

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // A place is an environment's namespace, with clients for its cluster.
@@ -26,10 +26,10 @@ type place struct {
 	refresh func()
 }
 
-// A reach looks up a namespace on the cluster named by [clusters.NameOf]. It returns a [clusters.UnreachableError] if the cluster is down.
+// A reach looks up a namespace on the cluster named by [clusterclient.NameOf]. It returns a [clusterclient.UnreachableError] if the cluster is down.
 type reach func(ctx context.Context, cluster, namespace string) (*place, error)
 
-func reachBy(clusterSet *clusters.Set) reach {
+func reachBy(clusterSet *clusterclient.Set) reach {
 	return func(ctx context.Context, cluster, namespace string) (*place, error) {
 		t, err := clusterSet.Get(ctx, cluster)
 		if err != nil {
@@ -47,7 +47,7 @@ func reachBy(clusterSet *clusters.Set) reach {
 }
 
 // deployer returns a client for the namespace's deployer account, or nil if there is no such account.
-func deployer(ctx context.Context, t *clusters.Cluster, namespace string) (client.Client, error) {
+func deployer(ctx context.Context, t *clusterclient.Cluster, namespace string) (client.Client, error) {
 	cfg, err := t.Deployer(ctx, namespace)
 	if kerrors.IsNotFound(err) {
 		return nil, nil //nolint:nilnil // Nil means not found.

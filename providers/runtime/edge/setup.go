@@ -18,11 +18,11 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // Setup adds the controllers of Edges and of their remainders. The caller adds clusterSet to the manager.
-func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set) error {
+func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set) error {
 	if err := mgr.GetFieldIndexer().IndexField(context.Background(), &v1alpha1.Edge{}, hostIndex, indexed); err != nil {
 		return errors.Wrap(err, "cannot index edges by their hosts")
 	}
@@ -36,7 +36,7 @@ func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set) error {
 	return setupRemainders(mgr, o, clusterSet, addonWatch)
 }
 
-func setupEdges(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set, addonWatch *addons) error {
+func setupEdges(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, addonWatch *addons) error {
 	// Connect does not contact the environment's cluster, so that Observe can report an outage in the verdicts.
 	connect := func(context.Context, *v1alpha1.Edge) (kit.External[*v1alpha1.Edge], error) {
 		return &external{o: o, control: mgr.GetClient(), system: mgr.GetAPIReader(), cache: mgr.GetCache(), addons: addonWatch, reach: reachBy(clusterSet)}, nil
@@ -50,14 +50,14 @@ func setupEdges(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set, ad
 		clusterSet.Subscribe(&corev1.Namespace{}, w.namespace),
 		clusterSet.Subscribe(&corev1.ServiceAccount{}, w.account),
 		clusterSet.Subscribe(&networkingv1.Ingress{}, w.ingress),
-		clusterSet.Subscribe(clusters.HTTPRoute(), w.route),
+		clusterSet.Subscribe(clusterclient.HTTPRoute(), w.route),
 	}
 	// Poll unready Edges slowly. They may wait indefinitely for objects that are watched anyway, and each poll loads two clusters.
 	o.Poll.NotReady = max(o.Poll.NotReady, time.Minute)
-	return kit.Managed[*v1alpha1.Edge]{Claim: claimOf, Connect: connect, Watches: watches, Share: clusters.ByTenant(clusterOf)}.Setup(mgr, o)
+	return kit.Managed[*v1alpha1.Edge]{Claim: claimOf, Connect: connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf)}.Setup(mgr, o)
 }
 
-func setupRemainders(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set, addonWatch *addons) error {
+func setupRemainders(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, addonWatch *addons) error {
 	const name = "edgeremainder"
 	t := &tidier{
 		cleaner: cleaner{control: mgr.GetClient(), system: mgr.GetAPIReader(), reach: reachBy(clusterSet)},
@@ -198,7 +198,7 @@ func (w enqueuer) remaindersOf(ctx context.Context, which func(*v1alpha1.EdgeRem
 }
 
 func clusterOf(mg *v1alpha1.Edge) string {
-	return clusters.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
+	return clusterclient.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }
 
 func claimOf(mg *v1alpha1.Edge) kit.Claim { return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim) }

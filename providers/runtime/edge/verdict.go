@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // A problem is the reason and message of a negative verdict.
@@ -73,7 +73,7 @@ func (p *problem) verdict(good xpv2.ConditionReason) v1alpha1.Verdict {
 // other errors for a retry.
 func asProblem(err error) (*problem, error) {
 	var foreign *kit.NotOursError
-	var unreachable *clusters.UnreachableError
+	var unreachable *clusterclient.UnreachableError
 	var failed *url.Error
 	var network net.Error
 	switch {
@@ -82,7 +82,7 @@ func asProblem(err error) (*problem, error) {
 	case stderrors.As(err, &foreign):
 		return &problem{steading.ReasonNotOurs, err.Error()}, nil
 	case stderrors.As(err, &unreachable), stderrors.As(err, &failed), stderrors.As(err, &network):
-		return &problem{clusters.ReasonOf(err), err.Error()}, nil
+		return &problem{clusterclient.ReasonOf(err), err.Error()}, nil
 	default:
 		return nil, err
 	}

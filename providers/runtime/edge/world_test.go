@@ -27,7 +27,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/keep"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 var (
@@ -130,10 +130,10 @@ func (w *world) Installed(_ context.Context, kind schema.GroupVersionKind) (bool
 
 func (w *world) reach(ctx context.Context, name, namespace string) (*place, error) {
 	if w.notYet {
-		return nil, &clusters.UnreachableError{Context: name, Err: clusters.ErrNotYet}
+		return nil, &clusterclient.UnreachableError{Context: name, Err: clusterclient.ErrNotYet}
 	}
 	if w.unreachable {
-		return nil, &clusters.UnreachableError{Context: name, Err: cmp.Or(w.because, errors.New("its API server does not answer"))}
+		return nil, &clusterclient.UnreachableError{Context: name, Err: cmp.Or(w.because, errors.New("its API server does not answer"))}
 	}
 	p := &place{provider: w, refresh: func() {}}
 	ns, exists, err := keep.Find(ctx, w, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})

@@ -15,7 +15,7 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
@@ -23,7 +23,7 @@ import (
 type getter struct {
 	namespace string
 	config    *rest.Config
-	cluster   *clusters.Cluster
+	cluster   *clusterclient.Cluster
 }
 
 // ToRESTConfig returns the deployer's config.
@@ -45,7 +45,7 @@ func (g getter) ToRawKubeConfigLoader() clientcmd.ClientConfig {
 }
 
 // connectHelm returns Helm for a release, acting as the deployer of its namespace.
-func connectHelm(ctx context.Context, t *clusters.Cluster, r *render.Renderer, p v1alpha1.ReleaseParameters) (*helmEngine, error) {
+func connectHelm(ctx context.Context, t *clusterclient.Cluster, r *render.Renderer, p v1alpha1.ReleaseParameters) (*helmEngine, error) {
 	cfg, err := t.Deployer(ctx, p.Namespace)
 	if err != nil {
 		return nil, err
@@ -91,7 +91,7 @@ func connectHelm(ctx context.Context, t *clusters.Cluster, r *render.Renderer, p
 }
 
 // deployerHistory reads a release's records as the deployer of its namespace.
-func deployerHistory(ctx context.Context, t *clusters.Cluster, p v1alpha1.ReleaseParameters) (history, error) {
+func deployerHistory(ctx context.Context, t *clusterclient.Cluster, p v1alpha1.ReleaseParameters) (history, error) {
 	cfg, err := t.Deployer(ctx, p.Namespace)
 	if err != nil {
 		return nil, err

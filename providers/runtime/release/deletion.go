@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // uninstallAttempts is the number of failures after which a release is left to its namespace's deletion, if that is pending.
@@ -150,7 +150,7 @@ func (e *external) forget(ctx context.Context, mg *v1alpha1.Release) error {
 func (e *external) unreachable(ctx context.Context, mg *v1alpha1.Release, err error) (kit.State, error) {
 	p := mg.Spec.ForProvider
 	what := fmt.Sprintf("release %s in namespace %s cannot be uninstalled yet", p.ReleaseName, p.Namespace)
-	abandoned, herr := clusters.ReportBlocked(ctx, e.o.Claims, mg, claimOf(mg), p.Identity.UID, what, err)
+	abandoned, herr := clusterclient.ReportBlocked(ctx, e.o.Claims, mg, claimOf(mg), p.Identity.UID, what, err)
 	switch {
 	case herr != nil:
 		return kit.Unknown, herr

@@ -11,9 +11,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/steading-dev/steading/agent/activity"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/use"
 )
 
 // longestGap is how far apart two samples may be. Nothing is known of a longer gap, so it counts as use.
@@ -23,7 +23,7 @@ const longestGap = 5 * time.Minute
 type meter struct {
 	pod    types.UID
 	at     time.Time
-	sample use.Sample
+	sample activity.Sample
 	unused time.Duration
 	// problem says why there is no sample.
 	problem string
@@ -62,9 +62,9 @@ func (e *external) measure(ctx context.Context, mg *v1alpha1.Release, pod *corev
 	return m
 }
 
-func (h helmOn) sample(ctx context.Context, pod *corev1.Pod) (use.Sample, error) {
-	s := use.Sample{}
-	out, err := h.Exec(ctx, pod.Namespace, pod.Name, names.RuntimeContainer, use.Command())
+func (h helmOn) sample(ctx context.Context, pod *corev1.Pod) (activity.Sample, error) {
+	s := activity.Sample{}
+	out, err := h.Exec(ctx, pod.Namespace, pod.Name, names.RuntimeContainer, activity.Command())
 	if err != nil {
 		return s, err
 	}

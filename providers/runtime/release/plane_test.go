@@ -17,8 +17,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/cluster/local"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/providers/runtime/render"
 	"github.com/steading-dev/steading/test/harness"
 )
@@ -41,10 +41,10 @@ func TestChartsOnAPlane(t *testing.T) { //nolint:tparallel // Other tests of the
 		}
 	})
 	must(t, p.ApplyFiles(t.Context(), "../../../cluster/install/base/20-clusterrole-environment-deployer.yaml"))
-	clusterSet := clusters.New()
-	must(t, clusterSet.Add("platform", clusters.Platform, p.Config()))
+	clusterSet := clusterclient.New()
+	must(t, clusterSet.Add("platform", clusterclient.Platform, p.Config()))
 	go func() { _ = clusterSet.Start(t.Context()) }()
-	var cluster *clusters.Cluster
+	var cluster *clusterclient.Cluster
 	harness.Eventually(t, "the cluster is known", func(ctx context.Context) (err error) {
 		cluster, err = clusterSet.Get(ctx, "platform")
 		return err
@@ -63,7 +63,7 @@ func TestChartsOnAPlane(t *testing.T) { //nolint:tparallel // Other tests of the
 	}
 }
 
-func configSetsTheWaits(t *testing.T, clusterSet *clusters.Set) {
+func configSetsTheWaits(t *testing.T, clusterSet *clusterclient.Set) {
 	w := newWorld(t, &v1alpha1.ClusterProviderConfig{
 		ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig},
 		Spec:       v1alpha1.ProviderConfigSpec{SchedulingPatience: "3m", HookTimeout: "2h"},
@@ -81,7 +81,7 @@ func configSetsTheWaits(t *testing.T, clusterSet *clusters.Set) {
 	}
 }
 
-func siteOn(t *testing.T, plane *local.Plane, cluster *clusters.Cluster, namespace string) site {
+func siteOn(t *testing.T, plane *local.Plane, cluster *clusterclient.Cluster, namespace string) site {
 	t.Helper()
 	deployer := metav1.ObjectMeta{Namespace: namespace, Name: names.Deployer}
 	for _, obj := range []client.Object{

@@ -18,13 +18,13 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/steading-dev/steading/agent/activity"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/runtime/render"
 	"github.com/steading-dev/steading/providers/runtime/usage"
-	"github.com/steading-dev/steading/providers/runtime/use"
 )
 
 // external holds the state of one reconcile of a Release.
@@ -66,7 +66,7 @@ type helmOf interface {
 	history(ctx context.Context, p v1alpha1.ReleaseParameters) (history, error)
 	engine(ctx context.Context, p v1alpha1.ReleaseParameters) (*helmEngine, error)
 	events(ctx context.Context, p v1alpha1.ReleaseParameters, of types.UID) ([]corev1.Event, error)
-	sample(ctx context.Context, pod *corev1.Pod) (use.Sample, error)
+	sample(ctx context.Context, pod *corev1.Pod) (activity.Sample, error)
 }
 
 func keyOf(mg *v1alpha1.Release) types.NamespacedName {

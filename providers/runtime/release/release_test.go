@@ -22,7 +22,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/address"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // TestLife deploys, upgrades, stops and starts, and counts what is recorded.
@@ -333,7 +333,7 @@ func TestDeletion(t *testing.T) {
 
 // Just after a provider starts, an unregistered cluster is no error, even during deletion.
 func TestAStartSaysNothing(t *testing.T) {
-	c := &connector{o: Options{ClusterSet: clusters.New()}}
+	c := &connector{o: Options{ClusterSet: clusterclient.New()}}
 	for _, at := range []*metav1.Time{nil, {Time: now}} {
 		mg := &v1alpha1.Release{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: at}}
 		mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context = "acme", "edge"
@@ -351,7 +351,7 @@ func TestAStartSaysNothing(t *testing.T) {
 func TestARefusedAddressIsSaid(t *testing.T) {
 	w := newWorld(t)
 	w.mg.DeletionTimestamp = &metav1.Time{Time: now}
-	err := &clusters.UnreachableError{Context: "acme-edge", Err: address.Policy{}.Check(netip.MustParseAddr("127.0.0.1"))}
+	err := &clusterclient.UnreachableError{Context: "acme-edge", Err: address.Policy{}.Check(netip.MustParseAddr("127.0.0.1"))}
 	if _, have := (unreached{w.e, err}).Observe(t.Context(), w.mg); !errors.Is(have, err) {
 		t.Errorf("got %v", have)
 	}

@@ -22,8 +22,8 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/referred"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/providers/runtime/oci"
 	"github.com/steading-dev/steading/providers/runtime/render"
 	"github.com/steading-dev/steading/providers/runtime/usage"
@@ -37,7 +37,7 @@ const RollbackAfter = time.Minute
 type Options struct {
 	kit.Options
 	// ClusterSet holds the clusters to deploy to. The caller adds it to the manager.
-	ClusterSet *clusters.Set
+	ClusterSet *clusterclient.Set
 	// Charts caches pulled charts. It may be shared with admission.
 	Charts *oci.ChartCache
 	// Render renders charts. May be shared likewise. Nil: a renderer with the default limits.
@@ -66,7 +66,7 @@ func Setup(mgr ctrl.Manager, o Options) error {
 	if err != nil {
 		return errors.Wrap(err, "cannot make a client that watches values")
 	}
-	valueWatches := referred.NewWatches(watcher, trigger.Enqueue)
+	valueWatches := tenantrefs.NewWatches(watcher, trigger.Enqueue)
 	if err := mgr.Add(valueWatches); err != nil {
 		return errors.Wrap(err, "cannot add the watches of values")
 	}
@@ -74,7 +74,7 @@ func Setup(mgr ctrl.Manager, o Options) error {
 		o: o, operations: ops, client: mgr.GetClient(), system: mgr.GetAPIReader(), tags: cache.NewExpiring(),
 		values: referredValues{
 			reader: mgr.GetAPIReader(), watches: valueWatches, renderer: o.Render,
-			rights: referred.Rights{Provider: names.ProviderRuntime, Client: mgr.GetClient(), Reader: mgr.GetClient(), Uncached: mgr.GetAPIReader(), Claims: o.Claims},
+			rights: tenantrefs.Rights{Provider: names.ProviderRuntime, Client: mgr.GetClient(), Reader: mgr.GetClient(), Uncached: mgr.GetAPIReader(), Claims: o.Claims},
 		},
 	}
 	w := enqueuer{cache: mgr.GetClient()}
@@ -93,7 +93,7 @@ func Setup(mgr ctrl.Manager, o Options) error {
 	} {
 		watches = append(watches, o.ClusterSet.Subscribe(seen, w.object))
 	}
-	return kit.Managed[*v1alpha1.Release]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusters.ByTenant(clusterOf)}.Setup(mgr, o.Options)
+	return kit.Managed[*v1alpha1.Release]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf)}.Setup(mgr, o.Options)
 }
 
 // becameReady selects a Boundary that has become ready.
@@ -174,7 +174,7 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Release) (kit.Exte
 	}
 	t, err := c.o.ClusterSet.Get(ctx, clusterOf(mg))
 	if err != nil {
-		if crossplane.WasDeleted(mg) || errors.Is(err, clusters.ErrNotYet) {
+		if crossplane.WasDeleted(mg) || errors.Is(err, clusterclient.ErrNotYet) {
 			return unreached{e, err}, nil
 		}
 		return nil, err
@@ -195,7 +195,7 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Release) (kit.Exte
 
 // helmOn implements helmOf for a cluster.
 type helmOn struct {
-	*clusters.Cluster
+	*clusterclient.Cluster
 	renderer *render.Renderer
 }
 
@@ -215,14 +215,14 @@ type unreached struct {
 
 // Observe waits for the cluster, or reports that it blocks the deletion.
 func (u unreached) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State, error) {
-	if errors.Is(u.err, clusters.ErrNotYet) {
+	if errors.Is(u.err, clusterclient.ErrNotYet) {
 		return kit.Unknown, nil
 	}
 	return u.unreachable(ctx, mg, u.err)
 }
 
 func clusterOf(mg *v1alpha1.Release) string {
-	return clusters.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
+	return clusterclient.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }
 
 func claimOf(mg *v1alpha1.Release) kit.Claim { return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim) }

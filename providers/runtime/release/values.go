@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/referred"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
@@ -57,8 +57,8 @@ func unusable(format string, args ...any) error {
 // referredValues are in Secrets and ConfigMaps of the claim's namespace.
 type referredValues struct {
 	reader  client.Reader // uncached
-	rights  referred.Rights
-	watches *referred.Watches
+	rights  tenantrefs.Rights
+	watches *tenantrefs.Watches
 	// renderer parses large or aliased YAML in a child process.
 	renderer *render.Renderer
 }
@@ -69,7 +69,7 @@ func rightOf(p v1alpha1.ReleaseParameters) *rbacv1.RoleBinding {
 		reader = p.Component.Name
 	}
 	name := names.ValuesReader(p.Identity.Environment, reader)
-	return referred.Right(names.ProviderRuntime, p.Claim.Namespace, name, names.ComponentValuesReader, p.Identity)
+	return tenantrefs.Right(names.ProviderRuntime, p.Claim.Namespace, name, names.ComponentValuesReader, p.Identity)
 }
 
 func (r referredValues) versions(ctx context.Context, mg *v1alpha1.Release) ([]string, error) {
@@ -100,7 +100,7 @@ func (r referredValues) follow(ctx context.Context, mg *v1alpha1.Release, object
 	if err := r.rights.Give(ctx, rightOf(p), p.Identity, kit.EnvironmentClaim(p.Claim)); err != nil {
 		return err
 	}
-	subjects := make([]referred.Subject, 0, len(objects))
+	subjects := make([]tenantrefs.Subject, 0, len(objects))
 	for _, from := range objects {
 		subjects = append(subjects, subjectOf(p, from))
 	}
@@ -108,10 +108,10 @@ func (r referredValues) follow(ctx context.Context, mg *v1alpha1.Release, object
 	return nil
 }
 
-func subjectOf(p v1alpha1.ReleaseParameters, from steading.ValuesFrom) referred.Subject {
-	s := referred.Subject{Resource: referred.ConfigMaps, Key: client.ObjectKey{Namespace: p.Claim.Namespace, Name: from.Name}}
+func subjectOf(p v1alpha1.ReleaseParameters, from steading.ValuesFrom) tenantrefs.Subject {
+	s := tenantrefs.Subject{Resource: tenantrefs.ConfigMaps, Key: client.ObjectKey{Namespace: p.Claim.Namespace, Name: from.Name}}
 	if from.Kind == kindSecret {
-		s.Resource = referred.Secrets
+		s.Resource = tenantrefs.Secrets
 	}
 	return s
 }

@@ -20,12 +20,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	clientfake "sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	"github.com/steading-dev/steading/agent/activity"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/runtime/usage"
-	"github.com/steading-dev/steading/providers/runtime/use"
 )
 
 // A world is one fake API server for the control plane and the environment's cluster. Helm keeps its records in memory and applies
@@ -64,7 +64,7 @@ type world struct {
 
 	// What a workspace takes from Secrets, and what its agent sees.
 	settings  settings
-	sample    use.Sample
+	sample    activity.Sample
 	sampleErr error
 }
 
@@ -148,7 +148,7 @@ func (f fakeHelm) events(context.Context, v1alpha1.ReleaseParameters, types.UID)
 	return f.w.said, nil
 }
 
-func (f fakeHelm) sample(context.Context, *corev1.Pod) (use.Sample, error) {
+func (f fakeHelm) sample(context.Context, *corev1.Pod) (activity.Sample, error) {
 	return f.w.sample, f.w.sampleErr
 }
 

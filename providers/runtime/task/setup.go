@@ -17,14 +17,14 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // A ChartPuller returns the archive of a Release's chart.
 type ChartPuller func(context.Context, v1alpha1.ProviderConfigSpec, v1alpha1.ReleaseParameters) ([]byte, error)
 
 // Setup adds the controller of Tasks.
-func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set, pull ChartPuller) error {
+func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, pull ChartPuller) error {
 	watches := []source.Source{
 		kit.Watch(mgr, &v1alpha1.Boundary{}, kit.ToEnvironment, kit.Gone()),
 		kit.Watch(mgr, &v1alpha1.Release{}, kit.ToEnvironment, kit.Changed(func(before, now *v1alpha1.Release) bool {
@@ -40,7 +40,7 @@ func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusters.Set, pull Ch
 			task: mg, want: mg.Spec.ForProvider, seen: &mg.Status.AtProvider,
 		}, nil
 	}
-	return kit.Managed[*v1alpha1.Task]{Connect: connect, Watches: watches, Share: clusters.ByTenant(clusterOf)}.Setup(mgr, o)
+	return kit.Managed[*v1alpha1.Task]{Connect: connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf)}.Setup(mgr, o)
 }
 
 // existing maps an object to the Task of its namespace. Most have none, and would only use up the provider's rate of reconciles.
@@ -55,5 +55,5 @@ func existing(cache client.Reader) func(string, client.Object) []reconcile.Reque
 }
 
 func clusterOf(mg *v1alpha1.Task) string {
-	return clusters.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
+	return clusterclient.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/internal/stores"
-	"github.com/steading-dev/steading/providers/runtime/clusters"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 const (
@@ -32,7 +32,7 @@ const (
 type external struct {
 	kit.Requeue
 	system     client.Client
-	clusterSet *clusters.Set
+	clusterSet *clusterclient.Set
 	pull       ChartPuller
 	now        time.Time
 

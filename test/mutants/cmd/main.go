@@ -13,7 +13,7 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/steading-dev/steading/cluster/local"
+	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/test/mutants"
 )
 

@@ -20,7 +20,7 @@ const (
 // platforms are the suites that start whole platforms, the longest first.
 var platforms = []string{
 	"test/acceptance", "test/backups", "test/security", "test/faults", "test/runners", "test/kubectl", "cluster/install", "test/crossplane",
-	"cluster/local/cmd/steading-local", "test/docs",
+	"local/cli", "test/docs",
 }
 
 // nodePrograms are what a real node takes from the system.

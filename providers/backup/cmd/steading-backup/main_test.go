@@ -13,8 +13,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/recovery"
-	"github.com/steading-dev/steading/providers/backup/unit"
 	"github.com/steading-dev/steading/providers/internal/stores"
 	"github.com/steading-dev/steading/test/bundles"
 )
@@ -73,7 +73,7 @@ func TestABundleMovesToAnotherPlatform(t *testing.T) {
 	here, there := newPlatform(t), newPlatform(t)
 	t.Chdir(t.TempDir())
 	// It is large enough to be imported in parts.
-	order := unit.Order{Store: stores.Store{
+	order := mover.Order{Store: stores.Store{
 		Name: "data", Dump: []string{"sh", "-c", "head -c 17000000 /dev/urandom | tee data"}, Restore: []string{"cmp", "data"},
 	}}
 	b := must(here.Dump(t.Context(), bundles.InProcess(), order))

@@ -14,8 +14,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/recipe"
-	"github.com/steading-dev/steading/providers/backup/unit"
 	"github.com/steading-dev/steading/providers/internal/stores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"
@@ -24,12 +24,12 @@ import (
 // A component is a store as a unit sees it.
 type component struct {
 	*bundles.Destination
-	order unit.Order
+	order mover.Order
 	env   []string
 }
 
 func newComponent(d *bundles.Destination, kind, host string, env ...string) component {
-	return component{d, unit.Order{Action: unit.Check, Store: stores.Store{Name: "data", Recipe: kind}, Host: host}, env}
+	return component{d, mover.Order{Action: mover.Check, Store: stores.Store{Name: "data", Recipe: kind}, Host: host}, env}
 }
 
 func (c component) dump(t *testing.T) *bundle.Bundle {
@@ -44,7 +44,7 @@ func (c component) try(t *testing.T, b *bundle.Bundle) error {
 	return c.Restore(t.Context(), bundles.InProcess(c.env...), b, c.order)
 }
 
-func (c component) ask(t *testing.T) unit.Report {
+func (c component) ask(t *testing.T) mover.Report {
 	return bundles.InProcess(c.env...)(t.Context(), c.order)
 }
 
@@ -61,7 +61,7 @@ func (c component) wantLoginRefused(t *testing.T, b *bundle.Bundle, variable, me
 	t.Helper()
 	c.env = slices.Concat(c.env, []string{variable + "=outdated-secret"})
 	r := bundles.ReportOf(c.try(t, b))
-	if r.Reason != unit.LoginFailed || r.Changed || !strings.Contains(r.Message, message) || strings.Contains(r.Message, "outdated-secret") {
+	if r.Reason != mover.LoginFailed || r.Changed || !strings.Contains(r.Message, message) || strings.Contains(r.Message, "outdated-secret") {
 		t.Errorf("with a wrong %s: %+v", variable, r)
 	}
 }
@@ -88,7 +88,7 @@ func (c component) breakOff(t *testing.T, b *bundle.Bundle) {
 	}
 	flip()
 	defer flip()
-	if r := bundles.ReportOf(c.try(t, b)); r.Reason != unit.BundleDamaged || !r.Changed {
+	if r := bundles.ReportOf(c.try(t, b)); r.Reason != mover.BundleDamaged || !r.Changed {
 		t.Errorf("a restore of a damaged artifact: %+v", r)
 	}
 }

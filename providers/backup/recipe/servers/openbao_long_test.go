@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/steading-dev/steading/providers/backup/unit"
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/internal/stores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"
@@ -69,11 +69,11 @@ func TestOpenBao(t *testing.T) {
 	newComponent(d, stores.OpenBao, fresh.host).restore(t, b)
 	// A second attempt finds a server whose keys it lacks.
 	wantUnchanged := func(words string) {
-		impatient := func(ctx context.Context, o unit.Order) unit.Report {
-			return (&unit.Unit{Order: o, Patience: time.Second}).Run(ctx)
+		impatient := func(ctx context.Context, o mover.Order) mover.Report {
+			return (&mover.Unit{Order: o, Patience: time.Second}).Run(ctx)
 		}
 		r := bundles.ReportOf(d.Restore(t.Context(), impatient, b, newComponent(d, stores.OpenBao, fresh.host).order))
-		if r.Reason != unit.LoginFailed || r.Changed || !strings.Contains(r.Message, words) || !strings.Contains(r.Message, "was interrupted") {
+		if r.Reason != mover.LoginFailed || r.Changed || !strings.Contains(r.Message, words) || !strings.Contains(r.Message, "was interrupted") {
 			t.Errorf("got %+v, want %q", r, words)
 		}
 	}

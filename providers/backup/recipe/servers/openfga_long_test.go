@@ -7,8 +7,8 @@ import (
 	"regexp"
 	"testing"
 
-	"github.com/steading-dev/steading/cluster/local"
-	"github.com/steading-dev/steading/cluster/local/toolchain"
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/toolchain"
 	"github.com/steading-dev/steading/providers/internal/stores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"

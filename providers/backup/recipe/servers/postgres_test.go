@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/steading-dev/steading/providers/backup/unit"
+	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/internal/stores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"
@@ -60,7 +60,7 @@ func TestPostgres(t *testing.T) {
 			CREATE TABLE cards (number text CHECK (fits(number))); INSERT INTO cards VALUES ('private-number');
 			CREATE OR REPLACE FUNCTION fits(text) RETURNS bool RETURN $1::int > 0`)
 		r := bundles.ReportOf(to.try(t, from.dump(t)))
-		if r.Reason != unit.CommandFailed || !r.Changed || !strings.Contains(r.Message, "cards") || strings.Contains(r.Message, "private-number") {
+		if r.Reason != mover.CommandFailed || !r.Changed || !strings.Contains(r.Message, "cards") || strings.Contains(r.Message, "private-number") {
 			t.Errorf("got %+v", r)
 		}
 	})

@@ -1,0 +1,75 @@
+package activity
+
+import (
+	"fmt"
+	"maps"
+	"os"
+	"strings"
+	"testing"
+	"testing/fstest"
+	"time"
+)
+
+type files map[string]string
+
+func process(parent, terminal, ticks int) string {
+	return fmt.Sprintf("1 (a b) S %d 1 1 %d 0 0 0 0 0 0 %d", parent, terminal, ticks) + strings.Repeat(" 0", 38)
+}
+
+// sockets are listeners on ports 3000 and 9100, and one more.
+func sockets(port, state int) string {
+	line := "0: 0100007F:%04X 0100007F:9999 %02X 00000000:00000000 00:00000000 00000000 0 0 1\n"
+	return "header\n" + fmt.Sprintf(strings.Repeat(line, 3), 3000, listening, 9100, listening, port, state)
+}
+
+func accepted(n int) string { return fmt.Sprintf("Tcp: PassiveOpens\nTcp: %d\n", n) }
+
+// take a sample, as process 9, of a waiting server with these changes.
+func take(t *testing.T, changes files, healthPort uint64) Sample {
+	t.Helper()
+	all := files{"1/stat": process(0, 7, 100), "2/stat": process(1, 7, 0), "9/stat": process(0, 0, 0), "9/net/snmp": accepted(1), "net/tcp": sockets(1, listening)}
+	maps.Copy(all, changes)
+	proc, root := fstest.MapFS{}, t.TempDir()
+	for name, content := range all {
+		proc[name] = &fstest.MapFile{Data: []byte(content)}
+	}
+	if err := os.CopyFS(root, proc); err != nil {
+		t.Fatal(err)
+	}
+	s, err := Take(root, 9, healthPort)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func TestWhatCountsAsUse(t *testing.T) {
+	for name, tc := range map[string]struct {
+		changes    files
+		healthPort uint64
+		used       bool
+	}{
+		"nothing":                    {},
+		"kubectl exec":               {changes: files{"5/stat": process(0, 0, 0)}, used: true},
+		"a terminal of tmux or sshd": {changes: files{"5/stat": process(2, 8, 0)}, used: true},
+		"an open connection":         {changes: files{"net/tcp6": sockets(3000, established)}, used: true},
+		"a request between samples":  {changes: files{"9/net/snmp": accepted(2)}, used: true},
+		"a connection to a database": {changes: files{"net/tcp": sockets(40000, established)}},
+		"work":                       {changes: files{"2/stat": process(1, 7, 121)}, used: true},
+		"a server's timers":          {changes: files{"2/stat": process(1, 7, 120)}},
+		"the agent's own work":       {changes: files{"9/stat": process(0, 0, 500)}},
+		"a restart":                  {changes: files{"1/stat": process(0, 7, 1)}, used: true},
+		"a health check":             {changes: files{"net/tcp": sockets(9100, established), "9/net/snmp": accepted(9)}, healthPort: 9100},
+		"a request beside them":      {changes: files{"net/tcp": sockets(3000, timeWait)}, healthPort: 9100, used: true},
+	} {
+		if now := take(t, tc.changes, tc.healthPort); now.UsedSince(take(t, nil, tc.healthPort), time.Minute) != tc.used {
+			t.Errorf("%s: %+v, want used %t", name, now, tc.used)
+		}
+	}
+}
+
+func TestAnUnreadableProcIsNotIdle(t *testing.T) {
+	if s, err := Take(t.TempDir(), 9, 0); err == nil {
+		t.Errorf("got %+v, want an error", s)
+	}
+}

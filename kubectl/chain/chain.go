@@ -1,0 +1,112 @@
+// Package chain reads a claim and what was made for it, as far as the caller may, and finds the cause of what is wrong.
+// The commands status and why and the page all show this model. Its text comes from users: escape it.
+package chain
+
+import (
+	"time"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// A Chain is one claim, from the claim down to its pods. Its JSON is the output of status -o json.
+type Chain struct {
+	Summary
+	// Cause is nil if nothing waits and nothing is wrong. A claim that is ready can have one, such as a missing certificate.
+	Cause  *Cause  `json:"cause,omitempty"`
+	Facts  []Fact  `json:"facts,omitempty"`
+	Root   Part    `json:"root"`
+	Stages []Stage `json:"stages,omitempty"`
+	Quota  []Use   `json:"quota,omitempty"`
+	// Events are the latest, newest first.
+	Events []Event `json:"events,omitempty"`
+	// Notes say what is not shown, and why.
+	Notes []string     `json:"notes,omitempty"`
+	Claim caller.Claim `json:"-"`
+}
+
+// State sums up a claim or a part.
+type State string
+
+// States. Off is stopped, suspended, a mere record, or not asked for.
+const (
+	Good    State = "Good"
+	Waiting State = "Waiting"
+	Broken  State = "Broken"
+	Off     State = "Off"
+)
+
+// Urgency orders states. It is zero for those that need no attention.
+func (s State) Urgency() int {
+	switch s {
+	case Broken:
+		return 2
+	case Waiting:
+		return 1
+	default:
+		return 0
+	}
+}
+
+// A Part is an object of the chain. Callers who may not read composites get the claim's conditions and components instead.
+type Part struct {
+	Kind      string `json:"kind"`
+	Namespace string `json:"namespace,omitempty"`
+	Name      string `json:"name"`
+	State     State  `json:"state"`
+	Reason    string `json:"reason,omitempty"`
+	Message   string `json:"message,omitempty"`
+	Parts     []Part `json:"parts,omitempty"`
+}
+
+// Kinds of parts that are not objects.
+const (
+	KindCondition = "Condition"
+	KindComponent = "Component"
+)
+
+// find returns the part of a kind and name at or below p, or nil.
+func (p *Part) find(kind, name string) *Part {
+	if p.Kind == kind && p.Name == name {
+		return p
+	}
+	for i := range p.Parts {
+		if found := p.Parts[i].find(kind, name); found != nil {
+			return found
+		}
+	}
+	return nil
+}
+
+// A Cause is what a claim waits for, or what is wrong with it.
+type Cause struct {
+	State   State  `json:"state"`
+	Reason  string `json:"reason,omitempty"`
+	Message string `json:"message"`
+	Advice  string `json:"advice,omitempty"`
+	// Path leads from the claim to the part at fault. Its parts have no children.
+	Path []Part `json:"path"`
+}
+
+// A Fact is a line for people, such as the image that runs.
+type Fact struct {
+	Name  string `json:"name"`
+	Value string `json:"value"`
+}
+
+// A Stage is a step of an environment's first start. One that is not done has the time so far.
+type Stage struct {
+	Name    string `json:"name"`
+	Seconds int64  `json:"seconds"`
+	Done    bool   `json:"done"`
+}
+
+// An Event of the claim, or of an object in the environment's namespace.
+type Event struct {
+	Time    time.Time `json:"time"`
+	Warning bool      `json:"warning,omitempty"`
+	// Object is written as Kind/name.
+	Object  string `json:"object"`
+	Reason  string `json:"reason"`
+	Message string `json:"message"`
+	Count   int32  `json:"count"`
+}

@@ -1,0 +1,99 @@
+package chain
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// environment adds what only an environment has: its place, components, pods, quota and stages.
+func (r *reading) environment(ctx context.Context, e *steading.Environment) {
+	r.place(ctx, e)
+	r.environmentFacts(e)
+	r.Stages = stagesOf(e, time.Now())
+	if p := r.Root.find(KindCondition, string(steading.ConditionComponentsDeployed)); p != nil {
+		for _, c := range e.Status.Components {
+			state := cmp.Or(componentStates[c.State], Waiting)
+			p.Parts = append(p.Parts, Part{Kind: KindComponent, Name: c.Name, State: state, Reason: string(c.State), Message: c.Message})
+		}
+	}
+	namespace := e.Status.Namespace
+	switch {
+	case namespace == "", e.Status.Context == nil:
+	case StateOf(e.Status.GetCondition(steading.ConditionBoundaryReady)) != Good: // The namespace may be somebody else's.
+	case e.Status.Context.Name != steading.PlatformContext:
+		r.Notes = append(r.Notes, "Its pods are on another cluster: kubectl steading connect "+r.Tenant+"/"+r.Name+" -- kubectl get pods")
+	default:
+		r.pods(ctx, e)
+		r.events(ctx, caller.Ref{Resource: caller.Events, Namespace: namespace})
+		for _, q := range list[corev1.ResourceQuota](ctx, r, caller.Ref{Resource: caller.Quotas, Namespace: namespace, Fields: "metadata.name=" + names.Quota}) {
+			r.Quota = namespaceQuota(q.Status)
+		}
+	}
+}
+
+// place adds the Context that the environment runs on or asks for, since a fault there is often the cause.
+func (r *reading) place(ctx context.Context, e *steading.Environment) {
+	var name string
+	switch {
+	case e.Status.Context != nil:
+		name = e.Status.Context.Name
+	case e.Spec.ContextRef != nil:
+		name = e.Spec.ContextRef.Name
+	default:
+		return
+	}
+	if name == steading.PlatformContext {
+		r.fact("Context", name)
+		return
+	}
+	parent := cmp.Or(r.Root.find("Placement", names.Environment(r.Tenant, r.Name)), r.Root.find(KindCondition, string(steading.ConditionPlaced)), &r.Root)
+	for _, c := range list[steading.Context](ctx, r, caller.Ref{Resource: caller.Contexts, Namespace: e.Namespace, Fields: "metadata.name=" + name}) {
+		s := Summarize(&c)
+		p := Part{Kind: s.Kind, Namespace: c.Namespace, Name: c.Name, State: s.State, Reason: s.Phase, Message: s.Message}
+		if reachable := c.Status.GetCondition(steading.ConditionReachable); StateOf(reachable) == Broken {
+			p.Reason = string(reachable.Reason)
+		}
+		parent.Parts = append(parent.Parts, p)
+		name = c.Name + ", " + Target(&c)
+	}
+	r.fact("Context", name)
+}
+
+// Refused reports whether the cause is that admission refuses what an environment asks for.
+func (c *Chain) Refused() bool {
+	e, ok := c.Claim.(*steading.Environment)
+	return ok && c.Cause != nil && slices.ContainsFunc(e.Status.Conditions, func(one xpv2.Condition) bool {
+		return (one.Type == steading.ConditionAdmitted || one.Type == steading.ConditionPlaced) && StateOf(one) == Broken && string(one.Reason) == c.Cause.Reason
+	})
+}
+
+// stagesOf returns the stages that the claim records, and the one that is under way.
+func stagesOf(e *steading.Environment, now time.Time) []Stage {
+	var stages []Stage
+	since := e.CreationTimestamp.Time
+	for i, s := range e.Status.Stages {
+		if i == 0 && since.Before(s.StartedAt.Time) {
+			s.StartedAt.Time = since // The function knows only when the composite was created.
+		}
+		stages = append(stages, Stage{Name: s.Name, Seconds: int64(s.EndedAt.Sub(s.StartedAt.Time).Seconds()), Done: true})
+		since = s.EndedAt.Time
+	}
+	soFar := max(0, int64(now.Sub(since).Seconds()))
+	switch {
+	case e.DeletionTimestamp != nil:
+	case e.Status.Phase == steading.EnvironmentPending:
+		stages = append(stages, Stage{Name: "admission", Seconds: soFar})
+	case len(stages) == 1 && e.Status.DeployedVersion == "":
+		stages = append(stages, Stage{Name: "deployment", Seconds: soFar})
+	}
+	return stages
+}

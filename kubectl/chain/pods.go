@@ -1,0 +1,88 @@
+package chain
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+const maxPods = 20
+
+// pods puts the most urgent pods below the parts that deployed them.
+func (r *reading) pods(ctx context.Context, e *steading.Environment) {
+	pods := list[*corev1.Pod](ctx, r, caller.Ref{Resource: caller.Pods, Namespace: e.Status.Namespace})
+	slices.SortStableFunc(pods, func(a, b *corev1.Pod) int { return podPart(b).State.Urgency() - podPart(a).State.Urgency() })
+	if len(pods) > maxPods {
+		r.Notes = append(r.Notes, fmt.Sprintf("%d of %d pods are shown: kubectl get pods -n %s", maxPods, len(pods), e.Status.Namespace))
+		pods = pods[:maxPods]
+	}
+	for _, pod := range pods {
+		parent := r.deployerOf(pod)
+		parent.Parts = append(parent.Parts, podPart(pod))
+	}
+}
+
+// deployerOf finds a pod's release by Helm's customary label. A pod without it belongs to the claim.
+func (r *reading) deployerOf(pod *corev1.Pod) *Part {
+	release := pod.Labels["app.kubernetes.io/instance"]
+	if release == names.Release(r.Tenant) {
+		return cmp.Or(r.Root.find("Release", names.Environment(r.Tenant, r.Name)), r.Root.find(KindCondition, string(steading.ConditionDeployed)), &r.Root)
+	}
+	component := strings.TrimPrefix(release, names.ComponentRelease(r.Tenant, ""))
+	return cmp.Or(r.Root.find("Release", names.Component(r.Tenant, r.Name, component)), r.Root.find(KindComponent, component), &r.Root)
+}
+
+func podPart(pod *corev1.Pod) Part {
+	p := Part{Kind: "Pod", Namespace: pod.Namespace, Name: pod.Name}
+	p.State, p.Reason, p.Message = podState(pod)
+	return p
+}
+
+func podState(pod *corev1.Pod) (state State, reason, message string) {
+	switch {
+	case pod.DeletionTimestamp != nil:
+		return Waiting, "Terminating", ""
+	case pod.Status.Phase == corev1.PodSucceeded:
+		return Off, "Completed", ""
+	case pod.Status.Phase == corev1.PodFailed: // Its controller has replaced it, or reports the failure.
+		return Off, cmp.Or(pod.Status.Reason, "Failed"), pod.Status.Message
+	}
+	state = Waiting
+	for _, c := range pod.Status.Conditions {
+		switch {
+		case c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse:
+			return Waiting, c.Reason, c.Message
+		case c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue:
+			state = Good
+		}
+	}
+	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+		switch w, ended := c.State.Waiting, c.State.Terminated; {
+		case w != nil && w.Reason != "ContainerCreating" && w.Reason != "PodInitializing":
+			return Broken, w.Reason, "container " + c.Name + ": " + cmp.Or(exitOf(c.LastTerminationState.Terminated), w.Message)
+		case ended != nil && ended.ExitCode != 0:
+			return Broken, ended.Reason, "container " + c.Name + ": " + exitOf(ended)
+		case c.RestartCount > 0:
+			message = fmt.Sprintf("container %s, restart %d: %s", c.Name, c.RestartCount, exitOf(c.LastTerminationState.Terminated))
+		}
+	}
+	if state == Waiting && pod.Status.Phase == corev1.PodRunning {
+		return Waiting, "NotReady", message
+	}
+	return state, string(pod.Status.Phase), message
+}
+
+func exitOf(t *corev1.ContainerStateTerminated) string {
+	if t == nil {
+		return ""
+	}
+	return strings.TrimSuffix(fmt.Sprintf("exit code %d: %s", t.ExitCode, cmp.Or(t.Message, t.Reason)), ": ")
+}

@@ -1,0 +1,95 @@
+package chain
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// A reading is a chain while it is put together.
+type reading struct {
+	Chain
+	caller *caller.Caller
+	// sources are what was read, and has to be watched to keep the chain current.
+	sources []caller.Ref
+}
+
+// Read the chain of a claim. What cannot be read becomes a note, so it fails only when the context ends.
+func Read(ctx context.Context, c *caller.Caller, claim caller.Claim) (*Chain, error) {
+	return &read(ctx, c, claim).Chain, ctx.Err()
+}
+
+func read(ctx context.Context, c *caller.Caller, claim caller.Claim) *reading {
+	s, status := summarize(claim)
+	r := &reading{Chain: Chain{Summary: s, Claim: claim}, caller: c, sources: []caller.Ref{caller.RefOf(claim)}}
+	conditions := conditionParts(status, claim.GetDeletionTimestamp() != nil)
+	r.Root = Part{Kind: s.Kind, Namespace: claim.GetNamespace(), Name: s.Name, State: s.State, Reason: s.Phase, Parts: r.composites(ctx)}
+	if len(r.Root.Parts) == 0 {
+		r.Root.Parts = slices.Clone(conditions)
+	}
+	switch claim := claim.(type) {
+	case *steading.Environment:
+		r.environment(ctx, claim)
+	case *steading.RunnerPool:
+		r.poolFacts(claim)
+	case *steading.Context:
+		r.contextFacts(claim)
+	case *steading.Tenant:
+		r.tenantFacts(claim)
+	}
+	r.events(ctx, caller.Ref{Resource: caller.Events, Namespace: claim.GetNamespace(), Fields: "involvedObject.uid=" + string(claim.GetUID())})
+	r.Cause = causeOf(s, conditions, r.Root)
+	return r
+}
+
+// list reads objects for the chain. It returns none where the caller has no right to them.
+func list[T any](ctx context.Context, r *reading, ref caller.Ref) []T {
+	items, err := caller.List[T](ctx, r.caller, ref)
+	if kerrors.IsForbidden(err) {
+		return nil
+	}
+	r.sources = append(r.sources, ref)
+	if err != nil {
+		r.Notes = append(r.Notes, fmt.Sprintf("Cannot read %s: %v", ref.Resource.Resource, err))
+	}
+	return items
+}
+
+// followPause bounds how often a busy chain is read.
+const followPause = 400 * time.Millisecond
+
+// Follow calls show with a claim's chain, at once and whenever it may have changed, until show returns true or the context ends.
+// It returns the API's NotFound error when the claim is gone.
+func Follow(ctx context.Context, c *caller.Caller, ref caller.Ref, show func(*Chain) (done bool)) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	changed, watched := make(chan struct{}, 1), map[caller.Ref]bool{}
+	for {
+		claim, err := c.Claim(ctx, ref)
+		if err != nil {
+			return err
+		}
+		r := read(ctx, c, claim)
+		if err := ctx.Err(); err != nil || show(&r.Chain) {
+			return err
+		}
+		for _, source := range r.sources {
+			if !watched[source] {
+				watched[source] = true
+				go c.Notify(ctx, source, changed)
+			}
+		}
+		time.Sleep(followPause)
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+}

@@ -1,0 +1,92 @@
+package kubectl
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+
+	"github.com/spf13/cobra"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// completer is the program that kubectl looks for on the PATH to complete the plugin's arguments.
+const (
+	completer       = "kubectl_complete-steading"
+	completerScript = "#!/bin/sh\nexec kubectl-steading __complete \"$@\"\n"
+)
+
+func completionCommand() *cobra.Command {
+	var dir string
+	cmd := &cobra.Command{
+		Use:   "completion kubectl|bash|zsh|fish|powershell",
+		Short: "Set up shell completion",
+		Example: `  # Let kubectl's own completion cover this plugin: writes ` + completer + ` beside it
+  kubectl steading completion kubectl
+
+  # Complete kubectl-steading where you call it directly
+  source <(kubectl steading completion bash)`,
+		ValidArgs: []string{"kubectl", "bash", "zsh", "fish", "powershell"},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) != 1 || !slices.Contains(cmd.ValidArgs, args[0]) {
+				return usageError(cmd, "choose one of kubectl, bash, zsh, fish, powershell")
+			}
+			switch root, out := cmd.Root(), cmd.OutOrStdout(); args[0] {
+			case "bash":
+				return root.GenBashCompletionV2(out, true)
+			case "zsh":
+				return root.GenZshCompletion(out)
+			case "fish":
+				return root.GenFishCompletion(out, true)
+			case "powershell":
+				return root.GenPowerShellCompletionWithDesc(out)
+			default:
+				return writeCompleter(cmd, dir)
+			}
+		},
+	}
+	cmd.Flags().StringVar(&dir, "dir", "", "Folder on your PATH for "+completer+" (default: the plugin's)")
+	return cmd
+}
+
+func writeCompleter(cmd *cobra.Command, dir string) error {
+	if dir == "" {
+		plugin, err := exec.LookPath(cmd.Root().Name())
+		if err != nil {
+			return errors.New("kubectl-steading is not on your PATH: add its folder")
+		}
+		dir = filepath.Dir(plugin)
+	}
+	file := filepath.Join(dir, completer)
+	if err := os.WriteFile(file, []byte(completerScript), 0o755); err != nil { //nolint:gosec // kubectl executes it.
+		return fmt.Errorf("%w: choose another folder on your PATH with --dir", err)
+	}
+	say(cmd.OutOrStdout(), "wrote "+file)
+	return nil
+}
+
+func completeKubectlFlags(root *cobra.Command, c *caller.Caller) {
+	completeFlag(root, "context", func(*cobra.Command) []string {
+		config, _ := c.Kubeconfig().RawConfig()
+		return slices.Sorted(maps.Keys(config.Contexts))
+	})
+	completeFlag(root, "namespace", func(cmd *cobra.Command) []string {
+		offers := c.Complete(cmd.Context(), "", "", caller.Tenants)
+		for i, tenant := range offers {
+			offers[i] = names.TenantNamespace(tenant)
+		}
+		return offers
+	})
+}
+
+func completeFlag(cmd *cobra.Command, name string, offers func(*cobra.Command) []string) {
+	utilruntime.Must(cmd.RegisterFlagCompletionFunc(name, func(cmd *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
+		return offers(cmd), cobra.ShellCompDirectiveNoFileComp
+	}))
+}

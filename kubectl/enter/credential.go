@@ -1,0 +1,105 @@
+package enter
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clientauthv1 "k8s.io/client-go/pkg/apis/clientauthentication/v1"
+	"k8s.io/client-go/tools/clientcmd"
+	"k8s.io/client-go/tools/clientcmd/api"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// credentialCommand is what the kubeconfig of connect runs for each token.
+func credentialCommand(c *caller.Caller) *cobra.Command {
+	return &cobra.Command{
+		Use:    "credential ENVIRONMENT UID",
+		Short:  "Print a token of an environment as an ExecCredential",
+		Hidden: true,
+		Args:   cobra.ExactArgs(2),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			v, err := (&choice{}).visit(cmd, c, args[0])
+			if err != nil {
+				return err
+			}
+			t, err := v.renewedToken(cmd.Context(), args[1])
+			if err != nil {
+				return err
+			}
+			return json.NewEncoder(cmd.OutOrStdout()).Encode(clientauthv1.ExecCredential{
+				TypeMeta: metav1.TypeMeta{APIVersion: clientauthv1.SchemeGroupVersion.String(), Kind: "ExecCredential"},
+				Status:   &clientauthv1.ExecCredentialStatus{Token: t.bearer, ExpirationTimestamp: &metav1.Time{Time: time.Now().Add(renewal)}},
+			})
+		},
+	}
+}
+
+// execConfig runs this program with the caller's login of now, whatever KUBECONFIG and the current context are later.
+func (v *visit) execConfig(cmd *cobra.Command) (*api.ExecConfig, error) {
+	self, err := program()
+	if err != nil {
+		return nil, err
+	}
+	raw, err := v.platform.Kubeconfig().RawConfig()
+	if err != nil {
+		return nil, err
+	}
+	var files []string
+	for _, file := range v.platform.Kubeconfig().ConfigAccess().GetLoadingPrecedence() {
+		files = append(files, absolute(file))
+	}
+	flags, err := loginFlags(cmd.InheritedFlags())
+	return &api.ExecConfig{
+		APIVersion: clientauthv1.SchemeGroupVersion.String(), InteractiveMode: api.IfAvailableExecInteractiveMode, Command: self,
+		Args: append([]string{"credential", v.name(), string(v.env.UID), "--context=" + raw.CurrentContext}, flags...),
+		Env:  []api.ExecEnvVar{{Name: clientcmd.RecommendedConfigPathEnvVar, Value: strings.Join(files, string(filepath.ListSeparator))}},
+	}, err
+}
+
+// program prefers the path that it was started by: krew's link outlives an upgrade, and its target does not.
+func program() (string, error) {
+	if found, err := exec.LookPath(os.Args[0]); err == nil {
+		return absolute(found), nil
+	}
+	return os.Executable()
+}
+
+func absolute(file string) string {
+	if abs, err := filepath.Abs(file); err == nil && file != "" {
+		return abs
+	}
+	return file
+}
+
+// loginFlags repeats those of kubectl's flags that the caller has set.
+func loginFlags(flags *pflag.FlagSet) (args []string, err error) {
+	flags.VisitAll(func(f *pflag.Flag) {
+		if !f.Changed {
+			return
+		}
+		values := []string{f.Value.String()}
+		if list, ok := f.Value.(pflag.SliceValue); ok {
+			values = list.GetSlice()
+		}
+		switch f.Name {
+		case clientcmd.FlagBearerToken, clientcmd.FlagPassword:
+			err = errors.Join(err, fmt.Errorf("--%s would end up in the new kubeconfig: put it into your own instead", f.Name))
+		case clientcmd.RecommendedConfigPathFlag, clientcmd.FlagCertFile, clientcmd.FlagKeyFile, clientcmd.FlagCAFile:
+			values[0] = absolute(values[0])
+		}
+		for _, value := range values {
+			args = append(args, "--"+f.Name+"="+value)
+		}
+	})
+	return args, err
+}

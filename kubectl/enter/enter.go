@@ -1,0 +1,131 @@
+// Package enter has the commands that reach into an environment: logs, exec, open and connect.
+//
+// On the platform's cluster they use the caller's own login. On a Context they use a token from an AccessRequest, through
+// provider-runtime's relay if the cluster is out of reach. On a machine they use provider-engine's relay.
+package enter
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net/url"
+
+	"github.com/spf13/cobra"
+	"k8s.io/client-go/tools/remotecommand"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// Commands returns the commands.
+func Commands(c *caller.Caller) []*cobra.Command {
+	return []*cobra.Command{logsCommand(c), execCommand(c), openCommand(c), connectCommand(c), credentialCommand(c)}
+}
+
+// A place is where an environment runs: a namespace or a machine. Queries are those of a pod's subresources.
+type place interface {
+	logs(ctx context.Context, query url.Values, out io.Writer) error
+	exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error
+	// port returns how to reach a service's port, or without a service a port of the chosen container.
+	port(ctx context.Context, service, port string) (carrier, error)
+}
+
+// A choice has the flags that say what to enter, and how.
+type choice struct {
+	component, container string
+	relay                bool
+}
+
+func (ch *choice) addRelayFlag(cmd *cobra.Command) {
+	cmd.Flags().BoolVar(&ch.relay, "relay", false, "Reach a Context's cluster through the platform, without trying directly first")
+}
+
+func (ch *choice) addPodFlags(cmd *cobra.Command) {
+	ch.addRelayFlag(cmd)
+	cmd.Flags().StringVar(&ch.component, "component", "", "Use a pod of this component instead of the runtime")
+}
+
+func (ch *choice) addContainerFlags(cmd *cobra.Command) {
+	ch.addPodFlags(cmd)
+	cmd.Flags().StringVarP(&ch.container, "container", "c", "", "Use this container of the pod")
+}
+
+// A visit is one command's way into an environment.
+type visit struct {
+	choice
+	platform *caller.Caller
+	env      *steading.Environment
+	tenant   string
+	stderr   io.Writer
+}
+
+func (ch *choice) visit(cmd *cobra.Command, c *caller.Caller, name string) (*visit, error) {
+	env, err := c.Environment(cmd.Context(), name)
+	if err != nil {
+		return nil, err
+	}
+	v := &visit{choice: *ch, platform: c, env: env, stderr: cmd.ErrOrStderr()}
+	v.tenant, _ = names.TenantOf(env.Namespace)
+	if env.Status.Context == nil {
+		return nil, v.lacks("place to run")
+	}
+	return v, nil
+}
+
+// enter finds the place of an environment by its name.
+func (ch *choice) enter(cmd *cobra.Command, c *caller.Caller, name string) (place, error) {
+	v, err := ch.visit(cmd, c, name)
+	if err != nil {
+		return nil, err
+	}
+	return v.place(cmd.Context())
+}
+
+func (v *visit) place(ctx context.Context) (place, error) {
+	if v.onPlatform() {
+		if allowed, err := v.mayExec(ctx); err != nil || allowed {
+			return &namespace{visit: v, login: func(context.Context) (*caller.Caller, error) { return v.platform, nil }}, err
+		}
+	} else {
+		on, err := caller.Get[steading.Context](ctx, v.platform, caller.Ref{Resource: caller.Contexts, Namespace: v.env.Namespace, Name: v.env.Status.Context.Name})
+		if err != nil {
+			return nil, err
+		}
+		if on.Spec.Machine != nil {
+			return newMachine(v)
+		}
+	}
+	s, err := v.logIn(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return &namespace{visit: v, login: s.caller}, nil
+}
+
+func (v *visit) onPlatform() bool { return v.env.Status.Context.Name == steading.PlatformContext }
+
+func (v *visit) name() string { return v.tenant + "/" + v.env.Name }
+
+func (v *visit) namespace() string { return names.EnvironmentNamespace(v.tenant, v.env.Name) }
+
+// lacks explains why the environment does not have something.
+func (v *visit) lacks(what string) error {
+	if v.env.Status.Power == steading.PowerStopped {
+		return fmt.Errorf("environment %s is stopped: run kubectl steading start %s", v.env.Name, v.name())
+	}
+	return fmt.Errorf("environment %s has no %s: run kubectl steading why %s", v.env.Name, what, v.name())
+}
+
+// say writes a line for people.
+func (v *visit) say(format string, args ...any) {
+	_, _ = fmt.Fprintln(v.stderr, caller.Plain(fmt.Sprintf(format, args...)))
+}
+
+// environmentAndCommand accepts ENVIRONMENT [-- COMMAND...].
+func environmentAndCommand(cmd *cobra.Command, args []string) error {
+	if dash := cmd.ArgsLenAtDash(); dash == 1 || dash < 0 && len(args) == 1 {
+		return nil
+	}
+	return fmt.Errorf("name one environment, and put -- before a command: kubectl steading %s", cmd.Use)
+}

@@ -1,0 +1,113 @@
+package enter
+
+import (
+	"context"
+	"fmt"
+	"net/url"
+	"os"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"golang.org/x/term"
+	"k8s.io/client-go/tools/remotecommand"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+var shell = []string{"sh", "-c", "if command -v bash >/dev/null; then exec bash; fi; exec sh"}
+
+func execCommand(c *caller.Caller) *cobra.Command {
+	var (
+		ch         choice
+		stdin, tty bool
+	)
+	cmd := &cobra.Command{
+		Use:   "exec ENVIRONMENT [-- COMMAND...]",
+		Short: "Start a shell or run a command in an environment",
+		Example: `  # Start a shell
+  kubectl steading exec dev
+
+  # Feed a file to a command in the component db
+  kubectl steading exec dev --component db -i -- psql < schema.sql`,
+		Args:              environmentAndCommand,
+		ValidArgsFunction: c.CompleteEnvironment,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			p, err := ch.enter(cmd, c, args[0])
+			if err != nil {
+				return err
+			}
+			if len(args) > 1 {
+				return execute(cmd, p, args[1:], stdin, tty)
+			}
+			if err = execute(cmd, p, shell, true, true); err != nil && strings.Contains(err.Error(), "executable file not found") {
+				return fmt.Errorf("the image has no shell: name one of its programs, as in kubectl steading exec %s -- PROGRAM", args[0])
+			}
+			return err
+		},
+	}
+	ch.addContainerFlags(cmd)
+	cmd.Flags().BoolVarP(&stdin, "stdin", "i", false, "Pass input to the command")
+	cmd.Flags().BoolVarP(&tty, "tty", "t", false, "Give the command a terminal, if the input is one; implies --stdin")
+	return cmd
+}
+
+func execute(cmd *cobra.Command, p place, command []string, stdin, tty bool) error {
+	ctx, cancel := context.WithCancel(cmd.Context())
+	defer cancel()
+	s := remotecommand.StreamOptions{Stdout: cmd.OutOrStdout(), Stderr: cmd.ErrOrStderr()}
+	if stdin || tty {
+		s.Stdin = cmd.InOrStdin()
+	}
+	if in := descriptor(s.Stdin); tty && term.IsTerminal(in) {
+		if m, ok := p.(machine); ok { // Ctrl-C could not end this wait in a raw terminal.
+			if err := m.await(ctx); err != nil {
+				return err
+			}
+		}
+		before, err := term.MakeRaw(in)
+		if err != nil {
+			return fmt.Errorf("cannot set up the terminal: %w", err)
+		}
+		defer term.Restore(in, before) //nolint:errcheck // It fails only if the terminal is gone.
+		s.Tty, s.Stderr, s.TerminalSizeQueue = true, nil, &window{descriptor: descriptor(s.Stdout), done: ctx.Done()}
+	}
+	return p.exec(ctx, url.Values{
+		"command": command, "stdout": {"true"},
+		"stdin": {strconv.FormatBool(s.Stdin != nil)}, "stderr": {strconv.FormatBool(!s.Tty)}, "tty": {strconv.FormatBool(s.Tty)},
+	}, s)
+}
+
+// descriptor returns -1 for a stream that is no file.
+func descriptor(stream any) int {
+	if f, ok := stream.(*os.File); ok {
+		return int(f.Fd()) //nolint:gosec,nolintlint // Descriptors are small.
+	}
+	return -1
+}
+
+// A window reports the sizes of a terminal. It polls, since Windows has no signal for a change.
+type window struct {
+	descriptor int
+	done       <-chan struct{}
+	last       remotecommand.TerminalSize
+}
+
+func (w *window) Next() *remotecommand.TerminalSize {
+	for {
+		width, height, err := term.GetSize(w.descriptor)
+		if err != nil {
+			return nil
+		}
+		if size := (remotecommand.TerminalSize{Width: uint16(width), Height: uint16(height)}); size != w.last { //nolint:gosec // The system's are 16 bits too.
+			w.last = size
+			return &size
+		}
+		select {
+		case <-w.done:
+			return nil
+		case <-time.After(200 * time.Millisecond):
+		}
+	}
+}

@@ -1,0 +1,59 @@
+package enter
+
+import (
+	"errors"
+	"math"
+	"net/url"
+	"strconv"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+func logsCommand(c *caller.Caller) *cobra.Command {
+	var (
+		ch               choice
+		follow, previous bool
+		tail             int
+		since            time.Duration
+	)
+	cmd := &cobra.Command{
+		Use:   "logs ENVIRONMENT",
+		Short: "Print the log of an environment",
+		Example: `  # Follow the runtime's log
+  kubectl steading logs dev -f
+
+  # See why the component db crashed
+  kubectl steading logs dev --component db --previous`,
+		Args:              cobra.ExactArgs(1),
+		ValidArgsFunction: c.CompleteEnvironment,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if since < 0 {
+				return errors.New("--since takes a positive duration, such as 10m")
+			}
+			query := url.Values{"follow": {strconv.FormatBool(follow)}}
+			if previous {
+				query.Set("previous", "true")
+			}
+			if tail >= 0 {
+				query.Set("tailLines", strconv.Itoa(tail))
+			}
+			if since > 0 {
+				query.Set("sinceSeconds", strconv.Itoa(int(math.Ceil(since.Seconds()))))
+			}
+			p, err := ch.enter(cmd, c, args[0])
+			if err != nil {
+				return err
+			}
+			return unlessDone(cmd.Context(), p.logs(cmd.Context(), query, cmd.OutOrStdout()))
+		},
+	}
+	ch.addContainerFlags(cmd)
+	cmd.Flags().BoolVarP(&follow, "follow", "f", false, "Go on until the container stops")
+	cmd.Flags().BoolVarP(&previous, "previous", "p", false, "Print the log of the container's previous run")
+	cmd.Flags().IntVar(&tail, "tail", -1, "Print only so many last lines; -1 prints all")
+	cmd.Flags().DurationVar(&since, "since", 0, "Print only lines newer than this, such as 10m")
+	return cmd
+}

@@ -1,0 +1,143 @@
+package enter
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net/http"
+	"net/url"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/httpstream"
+	"k8s.io/client-go/tools/portforward"
+	"k8s.io/client-go/tools/remotecommand"
+	"k8s.io/client-go/transport/spdy"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// A namespace holds the pods of an environment on a cluster.
+type namespace struct {
+	*visit
+	login func(context.Context) (*caller.Caller, error)
+}
+
+func (n *namespace) logs(ctx context.Context, query url.Values, out io.Writer) error {
+	p, err := n.chosenPod(ctx)
+	if err != nil {
+		return err
+	}
+	client, err := p.via.REST()
+	if err != nil {
+		return err
+	}
+	request := client.Get().AbsPath(p.path("log")).Param("container", n.containerOf(p))
+	for key := range query {
+		request.Param(key, query.Get(key))
+	}
+	log, err := request.Stream(ctx)
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(out, log)
+	return errors.Join(err, log.Close())
+}
+
+func (n *namespace) exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
+	p, err := n.chosenPod(ctx)
+	if err != nil {
+		return err
+	}
+	if !p.runs(n.containerOf(p)) {
+		return n.lacks("running container " + n.containerOf(p))
+	}
+	query.Set("container", n.containerOf(p))
+	cfg, at, err := locate(p.via, p.path("exec"), query)
+	if err != nil {
+		return err
+	}
+	first, err := remotecommand.NewWebSocketExecutor(cfg, http.MethodGet, at.String())
+	if err != nil {
+		return err
+	}
+	if err := first.StreamWithContext(ctx, s); !needsSPDY(err) {
+		return err
+	}
+	second, err := remotecommand.NewSPDYExecutor(cfg, http.MethodPost, at)
+	if err != nil {
+		return err
+	}
+	return second.StreamWithContext(ctx, s)
+}
+
+func needsSPDY(err error) bool {
+	return httpstream.IsUpgradeFailure(err) || httpstream.IsHTTPSProxyError(err)
+}
+
+func (n *namespace) port(ctx context.Context, service, port string) (carrier, error) {
+	_, _, err := n.backend(ctx, service, port)
+	return func(ctx context.Context, conn io.ReadWriter) error {
+		p, number, err := n.backend(ctx, service, port)
+		if err != nil {
+			return err
+		}
+		remote, err := p.dial()
+		if err != nil {
+			return err
+		}
+		context.AfterFunc(ctx, func() { _ = remote.Close() })
+		return carryToPod(remote, number, conn)
+	}, err
+}
+
+func (p pod) dial() (httpstream.Connection, error) {
+	cfg, at, err := locate(p.via, p.path("portforward"), nil)
+	if err != nil {
+		return nil, err
+	}
+	first, err := portforward.NewSPDYOverWebsocketDialer(at, cfg)
+	if err != nil {
+		return nil, err
+	}
+	transport, upgrader, err := spdy.RoundTripperFor(cfg)
+	if err != nil {
+		return nil, err
+	}
+	second := spdy.NewDialer(upgrader, &http.Client{Transport: transport}, http.MethodPost, at)
+	remote, _, err := portforward.NewFallbackDialer(first, second, needsSPDY).Dial(portforward.PortForwardProtocolV1Name)
+	return remote, err
+}
+
+// carryToPod opens the two streams that the kubelet expects for a connection.
+func carryToPod(remote httpstream.Connection, port string, conn io.ReadWriter) error {
+	open := func(kind string) (httpstream.Stream, error) {
+		h := http.Header{}
+		h.Set(corev1.StreamType, kind)
+		h.Set(corev1.PortHeader, port)
+		h.Set(corev1.PortForwardRequestIDHeader, "0")
+		return remote.CreateStream(h)
+	}
+	failure, err := open(corev1.StreamTypeError)
+	if err != nil {
+		return err
+	}
+	data, err := open(corev1.StreamTypeData)
+	if err != nil {
+		return err
+	}
+	message := make(chan []byte, 1)
+	go func() {
+		text, _ := io.ReadAll(failure)
+		message <- text
+	}()
+	go func() {
+		_, _ = io.Copy(data, conn)
+		_ = data.Close()
+	}()
+	_, err = io.Copy(conn, data)
+	_ = data.Reset() // Input that nobody reads would hold up the other stream.
+	if text := <-message; len(text) > 0 {
+		return errors.New(string(text))
+	}
+	return err
+}

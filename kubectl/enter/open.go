@@ -1,0 +1,108 @@
+package enter
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// mcp is the port of the default image, and the default of spec.expose.services.
+var mcp = steading.Port{Name: "mcp", Port: 17000}
+
+func openCommand(c *caller.Caller) *cobra.Command {
+	var (
+		ch        choice
+		localPort uint16
+	)
+	cmd := &cobra.Command{
+		Use:   "open ENVIRONMENT [SERVICE[:PORT] | PORT]",
+		Short: "Forward a local port to an environment, and print its address",
+		Example: `  # Reach the first exposed service
+  kubectl steading open dev
+
+  # Reach port 3000 of the runtime, even if it listens only on localhost
+  kubectl steading open dev 3000
+
+  # Reach the service db at 127.0.0.1:5432
+  kubectl steading open dev db --port 5432`,
+		Args:              cobra.RangeArgs(1, 2),
+		ValidArgsFunction: c.CompleteEnvironment,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			v, err := ch.visit(cmd, c, args[0])
+			if err != nil {
+				return err
+			}
+			return v.open(cmd, cmp.Or(cmp.Or(args[1:]...), ch.component, firstService(v.env)), localPort)
+		},
+	}
+	ch.addPodFlags(cmd)
+	cmd.Flags().Uint16Var(&localPort, "port", 0, "Listen on this port of 127.0.0.1 instead of a free one")
+	return cmd
+}
+
+func (v *visit) open(cmd *cobra.Command, target string, localPort uint16) error {
+	if target == "" {
+		return fmt.Errorf("environment %s declares no port: name one, as in kubectl steading open %s 8080", v.env.Name, v.name())
+	}
+	service, port, err := parseTarget(target)
+	if err != nil {
+		return err
+	}
+	ctx := cmd.Context()
+	p, err := v.place(ctx)
+	if err != nil {
+		return err
+	}
+	carry, err := p.port(ctx, service, port)
+	if err != nil {
+		return err
+	}
+	l, err := listen(ctx, localPort)
+	if err != nil {
+		return err
+	}
+	v.say("Forwarding to %s of environment %s until Ctrl-C.", target, v.env.Name)
+	if _, err := fmt.Fprintf(cmd.OutOrStdout(), "http://%s\n", l.Addr()); err != nil {
+		return err
+	}
+	return v.forward(ctx, l, carry)
+}
+
+// parseTarget reads SERVICE, SERVICE:PORT or a port's number.
+func parseTarget(target string) (service, port string, err error) {
+	if n, err := strconv.ParseUint(target, 10, 16); err == nil && n > 0 {
+		return "", strconv.FormatUint(n, 10), nil
+	}
+	if service, port, _ = strings.Cut(target, ":"); strings.Trim(service, "0123456789") == "" {
+		return "", "", fmt.Errorf("%q is neither a service nor a port from 1 to 65535; --port sets the local port", target)
+	}
+	return service, port, nil
+}
+
+// firstService returns the first exposed service, or else the runtime's first port.
+func firstService(env *steading.Environment) string {
+	first, ports := cmp.Or(env.Spec.Expose.Services...), runtimePorts(env)
+	switch {
+	case first != "" && first != mcp.Name, slices.ContainsFunc(ports, func(p steading.Port) bool { return p.Name == first }):
+		return first
+	case len(ports) > 0:
+		return ports[0].Name
+	default:
+		return ""
+	}
+}
+
+func runtimePorts(env *steading.Environment) []steading.Port {
+	r := cmp.Or(env.Spec.Runtime, &steading.Runtime{})
+	if r.Image == "" {
+		return append(slices.Clone(r.Ports), mcp)
+	}
+	return r.Ports
+}

@@ -1,0 +1,133 @@
+package enter
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"filippo.io/age"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// patience outlasts a change of a provider's leader.
+const patience = time.Minute
+
+var errTimeout = errors.New("timed out")
+
+var accessRequests = schema.GroupVersionResource{Group: "runtime.steading.dev", Version: "v1alpha1", Resource: "accessrequests"}
+
+// An accessRequest repeats the kind of apis/runtime, whose imports would add 15 MB to the plugin.
+type accessRequest struct {
+	metav1.TypeMeta   `json:",inline"`
+	metav1.ObjectMeta `json:"metadata"`
+
+	Spec   requestSpec   `json:"spec"`
+	Status requestStatus `json:"status,omitzero"`
+}
+
+type requestSpec struct {
+	Environment string `json:"environment"`
+	Type        string `json:"type"`
+	Recipient   string `json:"recipient,omitempty"`
+}
+
+type requestStatus struct {
+	Token   *token `json:"token"`
+	Relay   string `json:"relay"`
+	Refusal string `json:"refusal"`
+}
+
+// A token opens the environment's namespace.
+type token struct {
+	Ciphertext []byte `json:"ciphertext"`
+	Server     string `json:"server"`
+	CABundle   string `json:"caBundle"`
+
+	bearer string
+}
+
+// token asks for a token. Its key exists only in this process, so others who read the request learn nothing.
+func (v *visit) token(ctx context.Context) (token, error) {
+	key, err := age.GenerateX25519Identity()
+	if err != nil {
+		return token{}, err
+	}
+	answer, err := v.request(ctx, requestSpec{Type: "Token", Recipient: key.Recipient().String()})
+	if err != nil {
+		return token{}, err
+	}
+	if answer.Token == nil {
+		return token{}, errors.New("the platform's answer has no token")
+	}
+	plain, err := age.Decrypt(bytes.NewReader(answer.Token.Ciphertext), key)
+	if err != nil {
+		return token{}, fmt.Errorf("cannot decrypt the token: %w", err)
+	}
+	bearer, err := io.ReadAll(plain)
+	answer.Token.bearer = string(bearer)
+	return *answer.Token, err
+}
+
+// request creates an AccessRequest and waits for its answer. It leaves only one that keeps a relay registered.
+func (v *visit) request(ctx context.Context, spec requestSpec) (*requestStatus, error) {
+	spec.Environment = v.env.Name
+	q := &accessRequest{
+		TypeMeta:   metav1.TypeMeta{APIVersion: accessRequests.GroupVersion().String(), Kind: "AccessRequest"},
+		ObjectMeta: metav1.ObjectMeta{GenerateName: v.env.Name + "-"},
+		Spec:       spec,
+	}
+	ref := caller.Ref{Resource: accessRequests, Namespace: v.env.Namespace}
+	var err error
+	_ = poll(ctx, patience, func() (bool, error) { // The last answer says more than a timeout.
+		err = v.platform.Create(ctx, ref, q)
+		return !quotaIsBusy(err), nil
+	})
+	if err != nil {
+		return nil, fmt.Errorf("cannot ask for access to environment %s: %w", v.env.Name, err)
+	}
+	ref.Name = q.Name
+	err = poll(ctx, patience, func() (_ bool, err error) {
+		q, err = caller.Get[accessRequest](ctx, v.platform, ref)
+		return err == nil && q.Status != requestStatus{}, err
+	})
+	if err != nil || q.Status.Relay == "" {
+		_ = v.platform.Delete(ctx, ref) // The provider deletes it otherwise.
+	}
+	switch {
+	case errors.Is(err, errTimeout):
+		return nil, fmt.Errorf("provider-runtime did not answer within %s: ask the platform's operator whether it runs", patience)
+	case err != nil:
+		return nil, err
+	case q.Status.Refusal != "":
+		return nil, fmt.Errorf("no access to environment %s: %s", v.env.Name, q.Status.Refusal)
+	}
+	return &q.Status, nil
+}
+
+// quotaIsBusy reports whether requests compete for the namespace's quota, or it does not count them yet after an installation.
+func quotaIsBusy(err error) bool {
+	return kerrors.IsConflict(err) || kerrors.IsForbidden(err) && strings.Contains(err.Error(), "status unknown for quota")
+}
+
+// poll asks at growing intervals, since most answers take milliseconds. It returns errTimeout after the limit.
+func poll(ctx context.Context, limit time.Duration, done func() (bool, error)) error {
+	for start := time.Now(); time.Since(start) < limit; {
+		if ok, err := done(); ok || err != nil {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(min(10*time.Millisecond+time.Since(start)/4, time.Second)):
+		}
+	}
+	return errTimeout
+}

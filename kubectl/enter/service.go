@@ -1,0 +1,88 @@
+package enter
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// backend returns the pod and the port number that a connection goes to now.
+func (n *namespace) backend(ctx context.Context, service, port string) (pod, string, error) {
+	if service == "" {
+		p, err := n.chosenPod(ctx)
+		return p, port, err
+	}
+	s, err := n.service(ctx, service)
+	if err != nil {
+		return pod{}, "", err
+	}
+	p, err := n.pod(ctx, s.Spec.Selector)
+	if err != nil {
+		return pod{}, "", err
+	}
+	number, err := targetPort(s, port, p.Spec)
+	return p, number, err
+}
+
+// service finds a Service by its name in spec.expose.services, or by its own.
+func (n *namespace) service(ctx context.Context, name string) (corev1.Service, error) {
+	c, err := n.login(ctx)
+	if err != nil {
+		return corev1.Service{}, err
+	}
+	all, err := caller.List[corev1.Service](ctx, c, caller.Ref{Resource: corev1.SchemeGroupVersion.WithResource("services"), Namespace: n.namespace()})
+	if err != nil {
+		return corev1.Service{}, err
+	}
+	var known []string
+	for _, s := range all {
+		if len(s.Spec.Selector) == 0 {
+			continue
+		}
+		if s.Name == names.ServiceOf(n.tenant, name) || s.Name == name {
+			return s, nil
+		}
+		known = append(known, strings.TrimPrefix(s.Name, names.ServiceOf(n.tenant, "")))
+	}
+	return corev1.Service{}, noService(name, known)
+}
+
+func noService(name string, known []string) error {
+	return fmt.Errorf("the environment has no service %s; it has %s: name one, or a port by its number", name, listOf(known))
+}
+
+// targetPort returns the pod's port behind a Service's. The default is the one that a route would use, or else the first.
+func targetPort(s corev1.Service, wanted string, of corev1.PodSpec) (string, error) {
+	ports := slices.DeleteFunc(slices.Clone(s.Spec.Ports), func(p corev1.ServicePort) bool { return p.Protocol != corev1.ProtocolTCP })
+	i := slices.IndexFunc(ports, func(p corev1.ServicePort) bool { return p.Name == wanted || strconv.Itoa(int(p.Port)) == wanted })
+	if wanted == "" && len(ports) > 0 {
+		i = max(0, slices.IndexFunc(ports, func(p corev1.ServicePort) bool { return p.Port == 80 || p.Name == "http" }))
+	}
+	if i < 0 {
+		var known []string
+		for _, p := range ports {
+			known = append(known, strconv.Itoa(int(p.Port)))
+		}
+		return "", fmt.Errorf("the Service %s has no such TCP port; it has %s", s.Name, listOf(known))
+	}
+	target := ports[i].TargetPort
+	if target.Type == intstr.Int {
+		return target.String(), nil
+	}
+	for _, c := range slices.Concat(of.Containers, of.InitContainers) {
+		for _, p := range c.Ports {
+			if p.Name == target.StrVal {
+				return strconv.Itoa(int(p.ContainerPort)), nil
+			}
+		}
+	}
+	return "", fmt.Errorf("the Service %s leads to the port %s, which its pod does not have", s.Name, target.StrVal)
+}

@@ -1,0 +1,196 @@
+package kubectl
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path"
+	"reflect"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// settings are the flags that describe an environment. The API server validates what they become.
+type settings struct {
+	image, version, context     string
+	cpu, memory, storage        string
+	homeSize, homePath          string
+	repository, ref             string
+	stopAfterIdle, expireAfter  string
+	ports, variables, sources   []string
+	command                     []string
+	docker, isolated, unexposed bool
+}
+
+func (s *settings) flags(cmd *cobra.Command, c *caller.Caller) {
+	f := cmd.Flags()
+	f.SortFlags = false
+	f.StringVar(&s.image, "image", "", "Image to run, such as node:22")
+	f.StringVar(&s.version, "version", "", "Version of the tenant's or the platform's image, instead of --image")
+	f.StringSliceVar(&s.ports, "port", nil, "Port that it listens on, as `[NAME=]NUMBER`; the name defaults to web (repeatable)")
+	f.StringArrayVar(&s.variables, "env", nil, "Variable, as `NAME=VALUE` (repeatable)")
+	f.StringSliceVar(&s.sources, "env-from", nil, "Variables from `secret/NAME` or configmap/NAME (repeatable)")
+	f.StringVar(&s.cpu, "cpu", "", "CPU, such as 500m")
+	f.StringVar(&s.memory, "memory", "", "Memory, such as 4Gi")
+	f.StringVar(&s.storage, "storage", "", "Storage for the home and all other volumes, such as 20Gi")
+	f.StringVar(&s.homeSize, "home-size", "", "Size of the volume that outlives restarts")
+	f.StringVar(&s.homePath, "home-path", "", "Where that volume is mounted")
+	f.StringVar(&s.context, "on", "", "The tenant's `CONTEXT` to run on, or platform")
+	f.StringVar(&s.repository, "repository", "", "`URL` of a git repository to clone into the home")
+	f.StringVar(&s.ref, "ref", "", "Branch, tag or commit of the repository")
+	f.StringVar(&s.stopAfterIdle, "stop-after-idle", "", "Stop it after this `PERIOD` without use, such as 2h")
+	f.StringVar(&s.expireAfter, "expire-after", "", "Delete its data after this `PERIOD`, such as 14d")
+	f.BoolVar(&s.docker, "docker", false, "Run a docker daemon beside it")
+	f.BoolVar(&s.isolated, "isolated", false, "Isolate its network")
+	f.BoolVar(&s.unexposed, "no-expose", false, "Give its first port no address outside")
+	completeFlag(cmd, "on", func(cmd *cobra.Command) []string {
+		offers := []string{steading.PlatformContext}
+		for _, name := range c.Complete(cmd.Context(), "", "", caller.Contexts) {
+			offers = append(offers, path.Base(name))
+		}
+		return offers
+	})
+}
+
+// takeCommand keeps what follows "--", and returns the arguments before it.
+func (s *settings) takeCommand(cmd *cobra.Command, args []string) []string {
+	if dash := cmd.ArgsLenAtDash(); dash >= 0 {
+		args, s.command = args[:dash], args[dash:]
+	}
+	return args
+}
+
+// apply changes what the flags name, and leaves the rest.
+func (s *settings) apply(e *steading.Environment) error {
+	spec := &e.Spec
+	spec.Version = cmp.Or(s.version, spec.Version)
+	spec.StopAfterIdle = cmp.Or(steading.Period(s.stopAfterIdle), spec.StopAfterIdle)
+	spec.ExpireAfter = cmp.Or(steading.Period(s.expireAfter), spec.ExpireAfter)
+	spec.Docker.Enabled = spec.Docker.Enabled || s.docker
+	if s.context != "" {
+		spec.ContextRef = &steading.ContextReference{Name: s.context}
+	}
+	if s.isolated {
+		ensure(&spec.Network).Isolated = true
+	}
+	if s.unexposed {
+		spec.Expose.Enabled = new(false)
+	}
+	if s.repository+s.ref != "" {
+		r := ensure(&spec.Repository)
+		if r.URL, r.Ref = cmp.Or(s.repository, r.URL), cmp.Or(s.ref, r.Ref); r.URL == "" {
+			return errors.New("--ref needs --repository")
+		}
+	}
+	runtime := cmp.Or(spec.Runtime, &steading.Runtime{})
+	err := errors.Join(s.applyRuntime(runtime), s.applyPorts(runtime), s.applyVariables(runtime))
+	if !reflect.ValueOf(*runtime).IsZero() {
+		spec.Runtime = runtime
+	}
+	return errors.Join(err, s.applySize(e))
+}
+
+func ensure[T any](section **T) *T {
+	if *section == nil {
+		*section = new(T)
+	}
+	return *section
+}
+
+// applySize completes a size, since the API takes all three amounts or none.
+func (s *settings) applySize(e *steading.Environment) error {
+	if s.cpu+s.memory+s.storage == "" {
+		return nil
+	}
+	small := steading.MustResources("1", "1Gi", "5Gi")
+	if e.Spec.Runtime == nil {
+		small = steading.MustResources("4", "16Gi", "5Gi") // The default runtime has fixed limits.
+	}
+	size := cmp.Or(e.Spec.Size, e.Status.Caps, small).DeepCopy()
+	e.Spec.Size = size
+	return errors.Join(setAmount(&size.CPU, "cpu", s.cpu), setAmount(&size.Memory, "memory", s.memory), setAmount(&size.Storage, "storage", s.storage))
+}
+
+var amount = regexp.MustCompile(`^[0-9]{1,15}([.][0-9]{1,9})?([KMGTP]i|[mkMGTP])?$`)
+
+func setAmount(q *resource.Quantity, flag, text string) (err error) {
+	if text == "" {
+		return nil
+	}
+	if !amount.MatchString(text) {
+		return fmt.Errorf("--%s %q is not an amount: write CPU as 2 or 500m, and bytes as 512Mi or 4Gi", flag, text)
+	}
+	*q, err = resource.ParseQuantity(text)
+	return err
+}
+
+func (s *settings) applyRuntime(r *steading.Runtime) error {
+	r.Image = cmp.Or(s.image, r.Image)
+	if len(s.command) > 0 {
+		r.Command, r.Args = s.command, nil
+	}
+	if s.homePath != "" {
+		ensure(&r.Home).Path = s.homePath
+	}
+	if s.homeSize == "" {
+		return nil
+	}
+	return setAmount(ensure(&ensure(&r.Home).Size), "home-size", s.homeSize)
+}
+
+func (s *settings) applyPorts(r *steading.Runtime) error {
+	seen := map[string]bool{}
+	for _, text := range s.ports {
+		name, number, named := strings.Cut(text, "=")
+		if !named {
+			name, number = "web", text
+		}
+		port, err := strconv.ParseUint(number, 10, 16)
+		if err != nil || port == 0 || name == "" {
+			return fmt.Errorf("--port %q is not a port: write a number from 1 to 65535, alone or as in api=8080", text)
+		}
+		if seen[name] {
+			return fmt.Errorf("two ports are called %s: name each, as in --port api=%d", name, port)
+		}
+		seen[name] = true
+		r.Ports = put(r.Ports, steading.Port{Name: name, Port: int32(port)}, func(p steading.Port) bool { return p.Name == name })
+	}
+	return nil
+}
+
+var sourceKinds = map[string]string{"secret": "Secret", "configmap": "ConfigMap", "cm": "ConfigMap"}
+
+func (s *settings) applyVariables(r *steading.Runtime) error {
+	for _, text := range s.variables {
+		name, value, ok := strings.Cut(text, "=")
+		if !ok || name == "" {
+			return fmt.Errorf("--env %q is not a variable: write NAME=VALUE", text)
+		}
+		r.Env = put(r.Env, steading.Variable{Name: name, Value: value}, func(v steading.Variable) bool { return v.Name == name })
+	}
+	for _, text := range s.sources {
+		kind, name, _ := strings.Cut(text, "/")
+		from := steading.VariablesFrom{Kind: sourceKinds[strings.ToLower(kind)], Name: name}
+		if from.Kind == "" || name == "" {
+			return fmt.Errorf("--env-from %q is not a source: write secret/NAME or configmap/NAME", text)
+		}
+		r.EnvFrom = put(r.EnvFrom, from, func(v steading.VariablesFrom) bool { return v == from })
+	}
+	return nil
+}
+
+// put replaces the matching item of a list, or appends.
+func put[T any](list []T, item T, matches func(T) bool) []T {
+	if i := slices.IndexFunc(list, matches); i >= 0 {
+		return slices.Replace(list, i, i+1, item)
+	}
+	return append(list, item)
+}

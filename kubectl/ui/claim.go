@@ -1,0 +1,113 @@
+package ui
+
+import (
+	"cmp"
+	"encoding/json"
+	"path"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/chain"
+)
+
+// A kind of claim is a section of the page.
+type kind struct {
+	Title string
+	// Purpose and Help fill an empty list.
+	Purpose, Help string
+
+	resource schema.GroupVersionResource
+	empty    func() caller.Claim
+}
+
+var (
+	environments = &kind{
+		Title: "Environments", resource: caller.Environments, empty: func() caller.Claim { return &steading.Environment{} },
+		Purpose: "An environment runs an image with its own quota, storage and network.", Help: "kubectl steading create --help",
+	}
+	pools = &kind{
+		Title: "Runner pools", resource: caller.RunnerPools, empty: func() caller.Claim { return &steading.RunnerPool{} },
+		Purpose: "A pool starts a runner for each job of a Forgejo server.", Help: "kubectl explain runnerpool.spec",
+	}
+	contexts = &kind{
+		Title: "Contexts", resource: caller.Contexts, empty: func() caller.Claim { return &steading.Context{} },
+		Purpose: "A context registers a tenant's own cluster or machine.", Help: "kubectl explain context.spec",
+	}
+	tenants = &kind{
+		Title: "Tenants", resource: caller.Tenants, empty: func() caller.Claim { return &steading.Tenant{} },
+		Purpose: "A tenant is a team with a quota.", Help: "kubectl explain tenant.spec",
+	}
+	kinds = []*kind{environments, pools, contexts, tenants}
+)
+
+// Path of the kind's list.
+func (k *kind) Path() string { return "/" + k.resource.Resource }
+
+// A claim is what lists show of one. It never changes once it is made.
+type claim struct {
+	chain.Summary
+	// Path of its page.
+	Path string
+	// About is an environment's context, a pool's server and labels, a context's address, or a tenant's display name.
+	About   string
+	Version string
+	Quota   []chain.Use
+	Queue   *steading.RunnerPoolObservation
+}
+
+// decode a claim. One that does not fit our types is shown as broken, so that it hides no other.
+func (k *kind) decode(raw []byte) *claim {
+	object := k.empty()
+	err := json.Unmarshal(raw, object)
+	if err != nil {
+		var known metav1.PartialObjectMetadata
+		_ = json.Unmarshal(raw, &known) // The API server has checked the metadata.
+		object.SetNamespace(known.Namespace)
+		object.SetName(known.Name)
+	}
+	c := &claim{Summary: chain.Summarize(object)}
+	if err != nil {
+		c.Phase, c.State, c.Message = "Unreadable", chain.Broken, "this version of kubectl steading cannot read it: "+err.Error()
+	}
+	c.Path = path.Join(k.Path(), c.Tenant, c.Name)
+	switch o := object.(type) {
+	case *steading.Environment:
+		c.Version = cmp.Or(o.Status.DeployedVersion, o.Spec.Version)
+		if image := o.Status.Image; image != nil && image.Choice == steading.ImageClaim {
+			c.Version, _, _ = strings.Cut(path.Base(image.Ref), "@")
+		}
+		if o.Status.Context != nil {
+			c.About = o.Status.Context.Name
+		}
+	case *steading.RunnerPool:
+		c.About = o.Spec.Forgejo.URL + " · " + strings.Join(o.Spec.Labels, ", ")
+		c.Queue, c.Quota = o.Status.RunnerPoolObservation.DeepCopy(), room("runners", o.Status.Live, o.Spec.MaxRunners)
+	case *steading.Context:
+		c.About, c.Version = chain.Target(o), o.Status.Version
+		if use := o.Status.Environments; use != nil {
+			c.Quota = room("environments", use.Used, use.Used+use.Free)
+		}
+	case *steading.Tenant:
+		c.Path, c.About, c.Quota = path.Join(k.Path(), c.Name), o.Spec.DisplayName, chain.TenantQuota(o)
+	}
+	return c
+}
+
+func room(name string, used, limit int32) []chain.Use {
+	return []chain.Use{{Name: name, Used: *resource.NewScaledQuantity(int64(used), 0), Limit: *resource.NewScaledQuantity(int64(limit), 0)}}
+}
+
+// mentions reports whether the claim's text has all the words, which are in lower case.
+func (c *claim) mentions(words []string) bool {
+	if len(words) == 0 {
+		return true
+	}
+	text := strings.ToLower(strings.Join([]string{c.Tenant + "/" + c.Name, c.Phase, c.About, c.Version, c.Message}, " "))
+	return !slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(text, word) })
+}

@@ -1,0 +1,84 @@
+package ui
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"os"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+type options struct {
+	port      uint16
+	noBrowser bool
+}
+
+// Command returns the command that serves the page.
+func Command(c *caller.Caller) *cobra.Command {
+	var o options
+	cmd := &cobra.Command{
+		Use:   "ui",
+		Short: "Show tenants, environments, runner pools and contexts in a browser",
+		Long: `Serve a live, read-only page on 127.0.0.1 and print its address.
+
+The page reads with your rights. Its address holds a secret that changes at each start.`,
+		Example: `  # Open the page
+  kubectl steading ui
+
+  # Only print the address, with a fixed port for ssh -L
+  kubectl steading ui --no-browser --port 8484`,
+		Args:              cobra.NoArgs,
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE:              func(cmd *cobra.Command, _ []string) error { return o.run(cmd, c) },
+	}
+	cmd.Flags().Uint16Var(&o.port, "port", 0, "Port on 127.0.0.1 (default: a free one)")
+	cmd.Flags().BoolVar(&o.noBrowser, "no-browser", false, "Do not open a browser")
+	return cmd
+}
+
+func (o options) run(cmd *cobra.Command, c *caller.Caller) error {
+	ctx := cmd.Context()
+	config, err := c.Config()
+	if err != nil {
+		return err
+	}
+	listener, err := new(net.ListenConfig).Listen(ctx, "tcp4", fmt.Sprintf("127.0.0.1:%d", o.port))
+	if err != nil {
+		return fmt.Errorf("cannot serve the page: %w: choose another --port", err)
+	}
+	claims := newStore()
+	go claims.run(ctx, c)
+
+	secret := rand.Text()
+	address := "http://" + listener.Addr().String() + "/" + secret + "/"
+	_, _ = fmt.Fprintln(cmd.OutOrStdout(), address)
+	_, _ = fmt.Fprintln(cmd.ErrOrStderr(), "Keep this address to yourself: it shows what you may read. Ctrl-C ends the page.")
+	if !o.noBrowser {
+		path, err := writeRedirect(address)
+		if err != nil {
+			return fmt.Errorf("cannot write a start page for the browser: %w: use --no-browser", err)
+		}
+		defer os.Remove(path) //nolint:errcheck // The secret in it ends with this process.
+		// A sandboxed browser cannot read the file, and the opener does not notice.
+		_, _ = fmt.Fprintln(cmd.ErrOrStderr(), "If no page opens, paste the address into your browser.")
+		go func() {
+			if err := openBrowser(ctx, path); err != nil {
+				_, _ = fmt.Fprintf(cmd.ErrOrStderr(), "Cannot start a browser: %v\n", err)
+			}
+		}()
+	}
+
+	web := &http.Server{Handler: newServer(c, claims, config.Host, secret), ReadHeaderTimeout: 10 * time.Second, IdleTimeout: time.Minute}
+	context.AfterFunc(ctx, func() { _ = web.Close() })
+	if err := web.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
+		return fmt.Errorf("cannot serve the page: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,102 @@
+package ui
+
+import (
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/steading-dev/steading/kubectl/chain"
+)
+
+// pageSize is how many claims a list shows at once.
+const pageSize = 100
+
+// A filter selects claims of a list. Empty fields select all.
+type filter struct {
+	Text   string
+	Tenant string
+	State  chain.State
+	Page   int
+}
+
+func parseFilter(query url.Values) filter {
+	page, _ := strconv.Atoi(query.Get("page")) // Anything else is the first page.
+	return filter{Text: query.Get("q"), Tenant: query.Get("tenant"), State: chain.State(query.Get("state")), Page: page}
+}
+
+// query is the relative address of the list with this filter.
+func (f filter) query() string {
+	query := url.Values{}
+	for key, value := range map[string]string{"q": f.Text, "tenant": f.Tenant, "state": string(f.State)} {
+		if value != "" {
+			query.Set(key, value)
+		}
+	}
+	if f.Page > 1 {
+		query.Set("page", strconv.Itoa(f.Page))
+	}
+	return "?" + query.Encode()
+}
+
+// WithState is the address of the first page with another state.
+func (f filter) WithState(state chain.State) string {
+	return filter{Text: f.Text, Tenant: f.Tenant, State: state}.query()
+}
+
+// WithoutTenant is the address of the first page for all tenants.
+func (f filter) WithoutTenant() string { return filter{Text: f.Text, State: f.State}.query() }
+
+// A list is one page of the claims that a filter selects.
+type list struct {
+	Filter filter
+	Claims []*claim
+	// Counts and AnyState count what the filter selects apart from its state.
+	Counts   []count
+	AnyState int
+	// First and Last are the page's positions among the Selected, from 1.
+	First, Last, Selected int
+	// Previous and Next are addresses, empty at the ends.
+	Previous, Next string
+}
+
+func (f filter) apply(all []*claim) *list {
+	words := strings.Fields(strings.ToLower(f.Text))
+	found := slices.DeleteFunc(slices.Clone(all), func(c *claim) bool {
+		return f.Tenant != "" && c.Tenant != f.Tenant || !c.mentions(words)
+	})
+	l := &list{Filter: f, Counts: countStates(found), AnyState: len(found)}
+	found = slices.DeleteFunc(found, func(c *claim) bool { return f.State != "" && c.State != f.State })
+
+	pages := (len(found) + pageSize - 1) / pageSize
+	page := max(1, min(f.Page, pages))
+	l.First, l.Last, l.Selected = (page-1)*pageSize+1, min(page*pageSize, len(found)), len(found)
+	l.Claims = found[l.First-1 : l.Last]
+	if page > 1 {
+		f.Page = page - 1
+		l.Previous = f.query()
+	}
+	if page < pages {
+		f.Page = page + 1
+		l.Next = f.query()
+	}
+	return l
+}
+
+// A count says how many claims are in a state.
+type count struct {
+	State chain.State
+	N     int
+}
+
+func countStates(claims []*claim) []count {
+	n := map[chain.State]int{}
+	for _, c := range claims {
+		n[c.State]++
+	}
+	var counts []count
+	for _, state := range []chain.State{chain.Good, chain.Waiting, chain.Broken, chain.Off} {
+		counts = append(counts, count{state, n[state]})
+	}
+	return counts
+}

@@ -1,0 +1,124 @@
+package ui
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+const (
+	// retryInterval follows a request that failed, or a watch that ended.
+	retryInterval = 2 * time.Second
+	// scopeInterval is how often the caller's tenants are looked up. Rights cannot be watched.
+	scopeInterval = 30 * time.Second
+)
+
+// A store holds the claims that the caller may list.
+type store struct {
+	mu       sync.Mutex
+	sources  []*source
+	scopeErr error
+	// outdated is closed and replaced at each change.
+	outdated chan struct{}
+}
+
+// A source is one watched list. The store's lock guards claims and err.
+type source struct {
+	kind *kind
+	ref  caller.Ref
+	// claims by path. Nil before the first list.
+	claims map[string]*claim
+	err    error
+}
+
+// A snapshot is the store's content at one moment.
+type snapshot struct {
+	// claims are sorted: broken ones first, then waiting ones, then by tenant and name.
+	claims   map[*kind][]*claim
+	loading  bool
+	problem  error
+	outdated <-chan struct{}
+}
+
+func newStore() *store { return &store{outdated: make(chan struct{})} }
+
+// run keeps the store current until ctx ends.
+func (s *store) run(ctx context.Context, c *caller.Caller) {
+	var watched caller.Scope
+	stop := func() {}
+	for {
+		scope, err := c.Scope(ctx)
+		pause := scopeInterval
+		if err != nil {
+			pause = retryInterval
+		} else if scope.All != watched.All || !slices.Equal(scope.Namespaces, watched.Namespaces) {
+			stop()
+			watched, stop = scope, s.watchScope(ctx, c, scope)
+		}
+		s.change(func() { s.scopeErr = err })
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(pause):
+		}
+	}
+}
+
+func (s *store) watchScope(ctx context.Context, c *caller.Caller, scope caller.Scope) context.CancelFunc {
+	ctx, stop := context.WithCancel(ctx)
+	var sources []*source
+	for _, k := range kinds {
+		for _, ref := range scope.Refs(k.resource) {
+			src := &source{kind: k, ref: ref}
+			sources = append(sources, src)
+			go s.mirror(ctx, c, src)
+		}
+	}
+	s.change(func() { s.sources = sources })
+	return stop
+}
+
+func (s *store) change(edit func()) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	edit()
+	close(s.outdated)
+	s.outdated = make(chan struct{})
+}
+
+func (s *store) snapshot() snapshot {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	now := snapshot{claims: map[*kind][]*claim{}, loading: len(s.sources) == 0, problem: s.scopeErr, outdated: s.outdated}
+	for _, src := range s.sources {
+		now.claims[src.kind] = slices.AppendSeq(now.claims[src.kind], maps.Values(src.claims))
+		now.loading = now.loading || src.claims == nil
+		now.problem = cmp.Or(now.problem, src.err)
+	}
+	for _, claims := range now.claims {
+		slices.SortFunc(claims, func(a, b *claim) int {
+			return cmp.Or(b.State.Urgency()-a.State.Urgency(), cmp.Compare(a.Path, b.Path))
+		})
+	}
+	return now
+}
+
+// loaded returns a snapshot once the first lists have arrived, one has failed, or ctx has ended.
+func (s *store) loaded(ctx context.Context) snapshot {
+	for {
+		now := s.snapshot()
+		if !now.loading || now.problem != nil {
+			return now
+		}
+		select {
+		case <-now.outdated:
+		case <-ctx.Done():
+			return now
+		}
+	}
+}

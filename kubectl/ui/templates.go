@@ -1,0 +1,50 @@
+package ui
+
+import (
+	"embed"
+	"html/template"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/steading-dev/steading/kubectl/chain"
+)
+
+//go:embed templates
+var templates embed.FS
+
+var stateLabels = map[chain.State]string{chain.Good: "Healthy", chain.Waiting: "Waiting", chain.Broken: "Broken", chain.Off: "Inactive"}
+
+// parseTemplates returns templates whose links begin with root.
+func parseTemplates(root string) *template.Template {
+	return template.Must(template.New("").Funcs(template.FuncMap{
+		"root":    func() string { return root },
+		"class":   func(s chain.State) string { return strings.ToLower(string(s)) },
+		"label":   func(s chain.State) string { return stateLabels[s] },
+		"lower":   strings.ToLower,
+		"age":     func(t time.Time) string { return duration.ShortHumanDuration(max(0, time.Since(t))) },
+		"seconds": func(n int64) string { return duration.HumanDuration(time.Duration(n) * time.Second) },
+		"hint":    newHint,
+		"share":   share,
+	}).ParseFS(templates, "templates/*.html"))
+}
+
+// A hint is a sentence that may end in a command to copy.
+type hint struct{ Text, Command string }
+
+func newHint(text string) hint {
+	if before, args, ok := strings.Cut(text, ": kubectl "); ok {
+		return hint{before + ":", "kubectl " + args}
+	}
+	return hint{Text: text}
+}
+
+// share is a stage's part of the time of all, in percent.
+func share(stage chain.Stage, all []chain.Stage) int64 {
+	var total int64
+	for _, s := range all {
+		total += s.Seconds
+	}
+	return 100 * stage.Seconds / max(1, total)
+}

@@ -1,0 +1,126 @@
+package ui
+
+import (
+	"slices"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/chain"
+)
+
+// The overview shows this much, and links to the rest.
+const (
+	maxTroubled = 8
+	maxTenants  = 12
+)
+
+// A view is what the templates get. One of Overview, List and Detail is set.
+type view struct {
+	Title, Cluster string
+	Tabs           []tab
+	Kind           *kind
+	Loading        bool
+	Problem        error
+
+	Overview *overview
+	List     *list
+	Detail   *detail
+}
+
+type tab struct {
+	Kind  *kind
+	Count int
+}
+
+func newView(cluster string, req request, now snapshot, read reading) view {
+	v := view{Cluster: cluster, Kind: req.kind, Loading: now.loading, Problem: now.problem}
+	for _, k := range kinds {
+		v.Tabs = append(v.Tabs, tab{k, len(now.claims[k])})
+	}
+	switch {
+	case req.claim != nil:
+		v.Title, v.Detail = req.claim.Name, newDetail(read)
+	case req.kind != nil:
+		v.Title, v.List = req.kind.Title, req.filter.apply(now.claims[req.kind])
+	default:
+		v.Title, v.Overview = "Overview", newOverview(now.claims)
+		// A platform that cannot be read is not known to be empty.
+		v.Loading = v.Loading || v.Overview.Empty && v.Problem != nil
+	}
+	return v
+}
+
+type overview struct {
+	Empty                     bool
+	Environments              []count
+	Troubled, Tenants         []*claim
+	MoreTroubled, MoreTenants int
+}
+
+func newOverview(claims map[*kind][]*claim) *overview {
+	// Tenants and contexts come first: their trouble is often the cause of the others'.
+	all := slices.Concat(claims[tenants], claims[contexts], claims[pools], claims[environments])
+	var troubled []*claim
+	for _, state := range []chain.State{chain.Broken, chain.Waiting} {
+		for _, c := range all {
+			if c.State == state {
+				troubled = append(troubled, c)
+			}
+		}
+	}
+	o := &overview{Empty: len(all) == 0, Environments: countStates(claims[environments])}
+	o.Troubled, o.MoreTroubled = head(troubled, maxTroubled)
+	o.Tenants, o.MoreTenants = head(claims[tenants], maxTenants)
+	return o
+}
+
+func head(claims []*claim, n int) (first []*claim, more int) {
+	n = min(n, len(claims))
+	return claims[:n], len(claims) - n
+}
+
+type detail struct {
+	reading
+	Gone bool
+	Root node
+}
+
+func newDetail(read reading) *detail {
+	d := &detail{reading: read, Gone: kerrors.IsNotFound(read.Err)}
+	if c := read.Chain; c != nil {
+		var path []chain.Part
+		if c.Cause != nil {
+			path = c.Cause.Path
+		}
+		d.Root = newNode(c.Root, path)
+	}
+	return d
+}
+
+// A node is a box in the picture of a chain.
+type node struct {
+	chain.Part
+	// Path of the part's own page, which only a Context has.
+	Path string
+	// OnPath marks the nodes from the claim to the cause, Culprit the last of them.
+	OnPath, Culprit bool
+	Children        []node
+}
+
+// newNode takes the rest of the path to the cause, from the part's depth on.
+func newNode(p chain.Part, path []chain.Part) node {
+	n := node{Part: p, OnPath: len(path) > 0 && path[0].Kind == p.Kind && path[0].Name == p.Name}
+	if tenant, ok := names.TenantOf(p.Namespace); ok && p.Kind == steading.ContextKind {
+		n.Path = contexts.Path() + "/" + tenant + "/" + p.Name
+	}
+	var rest []chain.Part
+	if n.OnPath {
+		rest, n.Culprit = path[1:], len(path) == 1
+	}
+	for _, child := range p.Parts {
+		n.Children = append(n.Children, newNode(child, rest))
+	}
+	return n
+}

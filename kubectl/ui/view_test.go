@@ -1,0 +1,116 @@
+package ui
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"net/url"
+	"strings"
+	"testing"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/chain"
+)
+
+// storeOf returns a loaded store that has the same claims for every kind.
+func storeOf(claims ...*claim) *store {
+	s, byPath := newStore(), map[string]*claim{}
+	for _, c := range claims {
+		byPath[c.Path] = c
+	}
+	for _, k := range kinds {
+		s.sources = append(s.sources, &source{kind: k, claims: byPath})
+	}
+	return s
+}
+
+func TestFilter(t *testing.T) {
+	const format = `{"metadata":{"namespace":"tenant-%s","name":"e%03d"},"status":{"phase":%q,"message":%q}}`
+	claims := []*claim{environments.decode(fmt.Appendf(nil, format, "globex", 999, "Failed", "cannot pull image"))}
+	for i := range 250 {
+		claims = append(claims, environments.decode(fmt.Appendf(nil, format, "acme", i, "Pending", "")))
+	}
+	all := storeOf(claims...).snapshot().claims[environments]
+	type page struct {
+		rows                  int
+		first, previous, next string
+	}
+	for query, want := range map[string]page{
+		"":                         {100, "e999", "", "?page=2"},
+		"page=-1":                  {100, "e999", "", "?page=2"},
+		"page=x":                   {100, "e999", "", "?page=2"},
+		"page=9223372036854775807": {51, "e199", "?page=2", ""},
+		"tenant=acme&page=2":       {100, "e100", "?tenant=acme", "?page=3&tenant=acme"},
+		"q=PULL+globex/":           {1, "e999", "", ""},
+		"state=Broken":             {1, "e999", "", ""},
+		"q=pull+acme":              {},
+		"tenant=acm":               {},
+	} {
+		l := parseFilter((&url.URL{RawQuery: query}).Query()).apply(all)
+		have := page{rows: len(l.Claims), previous: l.Previous, next: l.Next}
+		if len(l.Claims) > 0 {
+			have.first = l.Claims[0].Name
+		}
+		if have != want {
+			t.Errorf("?%s: %+v, want %+v", query, have, want)
+		}
+	}
+}
+
+func TestAnUnreadableClaimIsListedAsBroken(t *testing.T) {
+	c := environments.decode([]byte(`{"spec":{"size":{"cpu":"plenty"}},"metadata":{"namespace":"tenant-acme","name":"dev"}}`))
+	if c.Path != "/environments/acme/dev" || c.State != chain.Broken {
+		t.Errorf("have %+v", c)
+	}
+}
+
+// everyPage renders each page with the text in all fields that come from outside.
+func everyPage(t *testing.T, s *server, text string) []byte {
+	t.Helper()
+	summary := chain.Summary{Kind: text, Tenant: text, Name: text, Phase: text, State: chain.Broken, Message: text}
+	part, quota := chain.Part{Kind: text, Name: text, Reason: text, Message: text}, room(text, 1, 2)
+	queue := &steading.RunnerPoolObservation{Recent: []steading.EndedRunner{{Name: text, Reason: text, Message: text}}}
+	now := storeOf(&claim{Summary: summary, Path: text, About: text, Version: text, Quota: quota, Queue: queue}).snapshot()
+	now.problem = errors.New(text)
+	whole := &chain.Chain{
+		Summary: summary, Root: part, Quota: quota, Notes: []string{text},
+		Cause: &chain.Cause{Reason: text, Message: text, Advice: text, Path: []chain.Part{part}},
+		Facts: []chain.Fact{{Name: text, Value: text}}, Stages: []chain.Stage{{Name: text}},
+		Events: []chain.Event{{Object: text, Reason: text, Message: text, Count: 2}},
+	}
+	requests := []request{{}, {kind: environments, claim: &caller.Ref{Name: text}}}
+	for _, k := range kinds {
+		requests = append(requests, request{kind: k}, request{kind: k, filter: filter{Text: text, Tenant: text, State: chain.State(text)}})
+	}
+	var all []byte
+	for _, req := range requests {
+		for _, read := range []reading{{}, {Chain: whole}, {Err: now.problem}} {
+			html, err := s.render(req, now, read)
+			if err != nil {
+				t.Fatal(err)
+			}
+			all = append(all, html...)
+		}
+	}
+	return all
+}
+
+func FuzzTextStaysText(f *testing.F) {
+	for _, seed := range []string{`<script>alert(1)</script>`, `" autofocus onfocus="alert(1)`, "</title><b>", "\r\n\ndata: x", "{{.}}\x00\xff"} {
+		f.Add(seed)
+	}
+	s := &server{templates: parseTemplates("/SECRET")}
+	f.Fuzz(func(t *testing.T, text string) {
+		have, want := everyPage(t, s, "x"+text+": kubectl "+text), everyPage(t, s, "x: kubectl x")
+		for _, markup := range []byte(`<>"`) {
+			if bytes.Count(have, []byte{markup}) != bytes.Count(want, []byte{markup}) {
+				t.Errorf("%q changes the number of %c", text, markup)
+			}
+		}
+		var event strings.Builder
+		if err := writeEvent(&event, have); err != nil || strings.IndexAny(event.String(), "\r\n") != event.Len()-2 {
+			t.Errorf("%q breaks the event's line: %v", text, err)
+		}
+	})
+}

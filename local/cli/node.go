@@ -1,0 +1,38 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/host"
+)
+
+// autoNode lets chooseNode pick the node. A running platform keeps its node.
+const autoNode local.Node = "auto"
+
+// chooseNode returns the node for a new platform. If its pods are simulated, why gives the reason.
+func chooseNode(ctx context.Context, wanted local.Node, progress func(string)) (node local.Node, why string, err error) {
+	if wanted == local.NodeKWOK {
+		return wanted, "NODE=kwok asks for it", nil
+	}
+	if wanted == local.NodeContainerd {
+		return wanted, "", local.CanRunExamples(ctx, progress)
+	}
+	obstacle := host.CanRunContainers(ctx)
+	if obstacle == nil {
+		obstacle = local.CanRunExamples(ctx, progress)
+	}
+	if obstacle == nil {
+		return local.NodeContainerd, "", nil
+	}
+	return local.NodeKWOK, obstacle.Error(), ctx.Err()
+}
+
+// describeNode is the line that tells the user what runs the pods.
+func describeNode(node local.Node, why string) string {
+	if node == local.NodeContainerd {
+		return "pods: real containers on this machine; those on the edge cluster are simulated"
+	}
+	return fmt.Sprintf("pods: simulated, so there are no logs, shells or backups (%s)", why)
+}

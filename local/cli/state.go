@@ -1,0 +1,274 @@
+package cli
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/steading-dev/steading/local"
+)
+
+const (
+	// supervisorStart is how long a supervisor may take to answer.
+	supervisorStart = 15 * time.Second
+	// supervisorStop is how long a supervisor may take to stop its processes.
+	supervisorStop = 30 * time.Second
+)
+
+// state is a platform's folder and the client of its supervisor. The supervisor holds the folder's lock, so an unlocked folder is
+// a leftover.
+type state struct{ name, dir string }
+
+func newState(name, dir string) (*state, error) {
+	abs, err := filepath.Abs(dir)
+	return &state{name: name, dir: abs}, err
+}
+
+func (s *state) lock() string { return filepath.Join(s.dir, "steading-local.lock") }
+func (s *state) pid() string  { return filepath.Join(s.dir, "supervisor.pid") }
+func (s *state) log() string  { return filepath.Join(s.dir, "supervisor.log") }
+
+// isDefault reports whether this is the user's default platform, the one that make up starts.
+func (s *state) isDefault() bool {
+	planes, err := local.CacheDir("planes")
+	return err == nil && s.dir == filepath.Join(planes, "steading")
+}
+
+var errNotRunning = errors.New("it does not run; `make up` starts it")
+
+// socket returns a path to the supervisor's socket. It goes through a descriptor of the folder, because socket paths are limited
+// to about 100 bytes.
+func (s *state) socket() (path string, done func(), err error) {
+	d, err := os.Open(s.dir)
+	if err != nil {
+		return "", nil, err
+	}
+	return fmt.Sprintf("/proc/self/fd/%d/control.sock", d.Fd()), func() { _ = d.Close() }, nil
+}
+
+// ensureSupervisor starts a supervisor unless one answers.
+func (s *state) ensureSupervisor(ctx context.Context, edge bool) error {
+	if s.answers(ctx) {
+		return nil
+	}
+	if err := s.clear(ctx); err != nil {
+		return err
+	}
+	self, err := os.Executable()
+	if err != nil {
+		return fmt.Errorf("cannot start the supervisor: %w", err)
+	}
+	log, err := os.OpenFile(s.log(), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	if err != nil {
+		return fmt.Errorf("cannot start the supervisor: %w", err)
+	}
+	defer log.Close() //nolint:errcheck // The supervisor has its own descriptor.
+	args := []string{"--name=" + s.name, "--state-dir=" + s.dir, "supervise"}
+	if edge {
+		args = append(args, "--edge")
+	}
+	cmd := exec.Command(self, args...) //nolint:gosec,noctx // The child is this same program, and must outlive this process.
+	cmd.Stdout, cmd.Stderr = log, log
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // The supervisor outlives the terminal and make.
+	if err := cmd.Start(); err != nil {
+		return fmt.Errorf("cannot start the supervisor: %w", err)
+	}
+	ended := make(chan error, 1)
+	go func() { ended <- cmd.Wait() }()
+	deadline := time.After(supervisorStart)
+	for !s.answers(ctx) {
+		select {
+		case err := <-ended:
+			if s.answers(ctx) {
+				return nil // Another command started a supervisor first.
+			}
+			return fmt.Errorf("cannot start the supervisor: %w: see %s", err, s.log())
+		case <-deadline:
+			return fmt.Errorf("cannot reach the supervisor within %s: see %s", supervisorStart, s.log())
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(50 * time.Millisecond):
+		}
+	}
+	return nil
+}
+
+// clear removes what a dead supervisor left behind. It refuses a folder that holds something else.
+func (s *state) clear(ctx context.Context) error {
+	entries, err := os.ReadDir(s.dir)
+	if err != nil && !errors.Is(err, os.ErrNotExist) {
+		return fmt.Errorf("cannot use state folder: %w", err)
+	}
+	if len(entries) > 0 {
+		if _, err := os.Stat(s.lock()); err != nil {
+			return fmt.Errorf("cannot use state folder %s: it holds something else: name an empty one by --state-dir", s.dir)
+		}
+		waiting, cancel := context.WithTimeout(ctx, supervisorStop)
+		defer cancel()
+		unlock, err := local.Lock(waiting, s.lock(), nil)
+		if err != nil {
+			return fmt.Errorf("cannot start: another supervisor holds %s but does not answer; `make down` ends it: %w", s.dir, err)
+		}
+		err = s.remove()
+		unlock()
+		if err != nil {
+			return fmt.Errorf("cannot remove what a former platform left: %w", err)
+		}
+	}
+	return os.MkdirAll(s.dir, 0o700)
+}
+
+// up asks the supervisor to install the platform and apply the examples. It passes the supervisor's output to progress.
+func (s *state) up(ctx context.Context, r upRequest, progress func(string)) (*report, error) {
+	if !filepath.IsAbs(r.Examples) {
+		source, err := local.ModuleDir(ctx)
+		if err != nil {
+			return nil, err
+		}
+		r.Examples = filepath.Join(source, r.Examples)
+	}
+	body, err := json.Marshal(r)
+	if err != nil {
+		return nil, err
+	}
+	var last *report
+	err = s.call(ctx, http.MethodPost, "/up", body, func(m message) error {
+		if m.Line != "" {
+			progress(m.Line)
+		}
+		if m.Report != nil {
+			last = m.Report
+		}
+		if m.Error != "" {
+			return errors.New(m.Error)
+		}
+		return nil
+	})
+	return last, err
+}
+
+func (s *state) status(ctx context.Context) (*report, error) {
+	if !s.answers(ctx) {
+		return nil, fmt.Errorf("cannot show platform %s: %w", s.name, errNotRunning)
+	}
+	var got *report
+	err := s.call(ctx, http.MethodGet, "/status", nil, func(m message) error {
+		got = m.Report
+		if m.Error != "" {
+			return errors.New(m.Error)
+		}
+		return nil
+	})
+	return got, err
+}
+
+// down ends the supervisor, by force if it does not answer, and removes the state.
+func (s *state) down(ctx context.Context) (ran bool, err error) {
+	if _, err := os.Stat(s.lock()); err != nil {
+		return false, nil // No platform.
+	}
+	ran = s.answers(ctx)
+	if ran {
+		if err := s.call(ctx, http.MethodPost, "/down", nil, func(message) error { return nil }); err != nil {
+			return ran, fmt.Errorf("cannot end platform %s: %w", s.name, err)
+		}
+	}
+	waiting, cancel := context.WithTimeout(ctx, supervisorStop)
+	defer cancel()
+	unlock, err := local.Lock(waiting, s.lock(), nil)
+	if err != nil {
+		if err := s.kill(); err != nil {
+			return ran, err
+		}
+		ran = true
+		if unlock, err = local.Lock(ctx, s.lock(), nil); err != nil {
+			return ran, err
+		}
+	}
+	defer unlock()
+	return ran, s.remove()
+}
+
+func (s *state) remove() error {
+	return errors.Join(local.RemoveCgroups(s.plane()), os.RemoveAll(s.dir))
+}
+
+// platform is the folder of the platform, and plane that of its control plane.
+func (s *state) platform() string { return filepath.Join(s.dir, "platform") }
+func (s *state) plane() string    { return filepath.Join(s.platform(), "plane") }
+
+// kill sends SIGKILL to the supervisor. Its children die with it.
+func (s *state) kill() error {
+	b, err := os.ReadFile(s.pid())
+	if err != nil {
+		return fmt.Errorf("cannot find the supervisor: %w", err)
+	}
+	pid, err := strconv.Atoi(strings.TrimSpace(string(b)))
+	if err != nil {
+		return fmt.Errorf("cannot find the supervisor: %w", err)
+	}
+	if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
+		return fmt.Errorf("cannot kill the supervisor, process %d: %w", pid, err)
+	}
+	return nil
+}
+
+func (s *state) answers(ctx context.Context) bool {
+	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
+	defer cancel()
+	return s.call(ctx, http.MethodGet, "/alive", nil, func(message) error { return nil }) == nil
+}
+
+// call sends a request to the supervisor and passes each message of the response to handle. A truncated response is an error.
+func (s *state) call(ctx context.Context, method, path string, body []byte, handle func(message) error) error {
+	c := &http.Client{Transport: &http.Transport{
+		DisableKeepAlives: true,
+		DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) {
+			socket, done, err := s.socket()
+			if err != nil {
+				return nil, err
+			}
+			defer done()
+			return (&net.Dialer{}).DialContext(ctx, "unix", socket)
+		},
+	}}
+	req, err := http.NewRequestWithContext(ctx, method, "http://supervisor"+path, bytes.NewReader(body))
+	if err != nil {
+		return err
+	}
+	resp, err := c.Do(req)
+	if err != nil {
+		return err
+	}
+	defer resp.Body.Close() //nolint:errcheck // It was only read.
+	lines := bufio.NewReader(resp.Body)
+	for {
+		b, err := lines.ReadBytes('\n')
+		if errors.Is(err, io.EOF) && len(b) == 0 {
+			return errors.New("the supervisor ended: see " + s.log())
+		}
+		if err != nil {
+			return fmt.Errorf("the supervisor ended: %w: see %s", err, s.log())
+		}
+		var m message
+		if err := json.Unmarshal(b, &m); err != nil {
+			return err
+		}
+		if err := handle(m); err != nil || m.Last {
+			return err
+		}
+	}
+}

@@ -1,0 +1,267 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"os"
+	"strconv"
+	"sync"
+	"time"
+
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/platform"
+	"github.com/steading-dev/steading/local/toolchain"
+)
+
+// message is one JSON line of a supervisor's response.
+type message struct {
+	Line   string  `json:"line,omitempty"`
+	Report *report `json:"report,omitempty"`
+	Error  string  `json:"error,omitempty"`
+	Last   bool    `json:"last,omitempty"`
+}
+
+// upRequest asks a supervisor to install and apply.
+type upRequest struct {
+	Node     local.Node    `json:"node"`
+	Examples string        `json:"examples"`
+	Timeout  time.Duration `json:"timeout"`
+}
+
+// report is what the up and status commands print.
+type report struct {
+	Kubeconfig string           `json:"kubeconfig"`
+	Edge       string           `json:"edge,omitempty"`
+	Kubectl    string           `json:"kubectl"`
+	Bin        string           `json:"bin"`
+	Registry   string           `json:"registry"`
+	Page       string           `json:"page"`
+	Pods       string           `json:"pods"`
+	Components []component      `json:"components"`
+	Claims     []platform.Claim `json:"claims"`
+}
+
+type component struct {
+	Name string `json:"name"`
+	Pid  int    `json:"pid"`
+	Log  string `json:"log"`
+}
+
+type superviseCommand struct {
+	Edge bool `help:"Start a second control plane."`
+}
+
+// Run serves the platform until the down command or a signal stops it.
+func (c *superviseCommand) Run(ctx context.Context, s *state) error {
+	locking, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	unlock, err := local.Lock(locking, s.lock(), nil)
+	if err != nil {
+		return err
+	}
+	defer unlock()
+	if err := os.WriteFile(s.pid(), []byte(strconv.Itoa(os.Getpid())), 0o600); err != nil {
+		return err
+	}
+	sv := &supervisor{state: s, edge: c.Edge, listeners: map[chan string]struct{}{}}
+	ctx, sv.end = context.WithCancel(ctx)
+	defer sv.end()
+	return sv.serve(ctx)
+}
+
+// supervisor runs a platform on behalf of the commands that call it.
+type supervisor struct {
+	state *state
+	edge  bool
+	end   context.CancelFunc
+
+	busy sync.Mutex // held while installing
+
+	// Set before the platform starts: its node, and the line that describes it.
+	node local.Node
+	pods string
+
+	mu        sync.Mutex
+	platform  *platform.Platform
+	listeners map[chan string]struct{}
+}
+
+func (s *supervisor) serve(ctx context.Context) error {
+	socket, done, err := s.state.socket()
+	if err != nil {
+		return err
+	}
+	defer done()
+	l, err := (&net.ListenConfig{}).Listen(ctx, "unix", socket)
+	if err != nil {
+		return fmt.Errorf("cannot listen: %w", err)
+	}
+	mux := http.NewServeMux()
+	mux.HandleFunc("GET /alive", func(w http.ResponseWriter, _ *http.Request) { answer(w, message{Last: true}) })
+	mux.HandleFunc("GET /status", s.status)
+	mux.HandleFunc("POST /up", func(w http.ResponseWriter, r *http.Request) { s.up(ctx, w, r) })
+	mux.HandleFunc("POST /down", func(w http.ResponseWriter, _ *http.Request) { answer(w, message{Last: true}); s.end() })
+	server := &http.Server{Handler: mux, ReadHeaderTimeout: 10 * time.Second}
+	go func() { _ = server.Serve(l) }()
+	<-ctx.Done()
+	s.busy.Lock() // Waits for a running install, which ctx has cancelled.
+	defer s.busy.Unlock()
+	err = s.stop()
+	return errors.Join(err, server.Close())
+}
+
+func (s *supervisor) stop() error {
+	if p := s.running(); p != nil {
+		return p.Stop()
+	}
+	return nil
+}
+
+func (s *supervisor) running() *platform.Platform {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.platform
+}
+
+// up starts or updates the platform and applies the examples. It continues if the client disconnects.
+func (s *supervisor) up(ctx context.Context, w http.ResponseWriter, r *http.Request) {
+	var req upRequest
+	if err := json.NewDecoder(r.Body).Decode(&req); err != nil {
+		answer(w, message{Error: err.Error(), Last: true})
+		return
+	}
+	lines := s.listen()
+	defer s.ignore(lines)
+	done := make(chan message, 1)
+	go func() { done <- s.install(ctx, req) }()
+	for {
+		select {
+		case line := <-lines:
+			answer(w, message{Line: line})
+		case m := <-done:
+			for len(lines) > 0 {
+				answer(w, message{Line: <-lines})
+			}
+			answer(w, m)
+			if s.running() == nil {
+				s.end() // A platform that cannot start leaves nothing but its logs.
+			}
+			return
+		case <-r.Context().Done():
+			return
+		}
+	}
+}
+
+// install does the work of up and returns the response's final message.
+func (s *supervisor) install(ctx context.Context, req upRequest) message {
+	s.busy.Lock()
+	defer s.busy.Unlock()
+	if err := s.startOrUpdate(ctx, req.Node); err != nil {
+		return message{Error: err.Error(), Last: true}
+	}
+	p := s.running()
+	page := make(chan error, 1)
+	go func() { page <- p.StartPage(ctx) }()
+	claims, err := p.ApplyClaims(ctx, req.Examples, req.Timeout)
+	err = errors.Join(err, <-page)
+	m := message{Report: s.reportOn(p), Last: true}
+	m.Report.Claims = claims
+	if err != nil {
+		m.Error = err.Error()
+	}
+	return m
+}
+
+func (s *supervisor) startOrUpdate(ctx context.Context, wanted local.Node) error {
+	if p := s.running(); p != nil {
+		if wanted != autoNode && wanted != s.node {
+			return fmt.Errorf("cannot switch to NODE=%s while the platform runs with %s: run `make down` first", wanted, s.node)
+		}
+		return p.Install(ctx)
+	}
+	node, why, err := chooseNode(ctx, wanted, s.tell)
+	if err != nil {
+		return err
+	}
+	s.node, s.pods = node, describeNode(node, why)
+	s.tell(s.pods)
+	p, err := platform.Start(ctx, platform.Options{
+		Name: s.state.name, Dir: s.state.platform(), Node: node, Edge: s.edge, Backups: true, Uplink: true, Progress: s.tell,
+		Providers:  []string{platform.Provider, platform.RunnersProvider, platform.EngineProvider},
+		FixedPorts: s.state.isDefault() && toolchain.FixedPortsFree(ctx),
+	})
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.platform = p
+	if err != nil && wanted == autoNode && node == local.NodeContainerd {
+		return fmt.Errorf("%w; if this machine cannot run containers, `make up NODE=kwok` simulates them", err)
+	}
+	return err
+}
+
+func (s *supervisor) status(w http.ResponseWriter, r *http.Request) {
+	p := s.running()
+	if p == nil {
+		answer(w, message{Error: "the platform is being started", Last: true})
+		return
+	}
+	m := message{Report: s.reportOn(p), Last: true}
+	claims, err := p.AllClaims(r.Context())
+	if err != nil {
+		m.Error = err.Error()
+	}
+	m.Report.Claims = claims
+	answer(w, m)
+}
+
+func (s *supervisor) reportOn(p *platform.Platform) *report {
+	r := &report{Kubeconfig: p.Plane.Kubeconfig(), Kubectl: p.Kubectl(), Bin: p.Bin(), Registry: p.Registry.Host(), Page: p.Page(), Pods: s.pods}
+	add := func(prefix string, plane *local.Plane) {
+		for _, name := range plane.Supervisor.Components() {
+			r.Components = append(r.Components, component{Name: prefix + name, Pid: plane.Supervisor.Pid(name), Log: plane.Supervisor.Log(name)})
+		}
+	}
+	add("", p.Plane)
+	if p.Edge != nil {
+		r.Edge = p.Edge.Kubeconfig()
+		add("edge/", p.Edge)
+	}
+	return r
+}
+
+// tell sends a progress line to the log and to all connected clients.
+func (s *supervisor) tell(line string) {
+	fmt.Println(line)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for l := range s.listeners {
+		select {
+		case l <- line:
+		default: // A slow listener misses lines; they are in the log.
+		}
+	}
+}
+
+func (s *supervisor) listen() chan string {
+	l := make(chan string, 1000)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.listeners[l] = struct{}{}
+	return l
+}
+
+func (s *supervisor) ignore(l chan string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	delete(s.listeners, l)
+}
+
+func answer(w http.ResponseWriter, m message) {
+	_ = json.NewEncoder(w).Encode(m) //nolint:errchkjson // A caller that left is not missed.
+	_ = http.NewResponseController(w).Flush()
+}

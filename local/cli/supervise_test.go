@@ -1,0 +1,18 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/platform"
+)
+
+// One node is not silently taken for another: what was asked for would look like what it is not.
+func TestNodeOfARunningPlatformStays(t *testing.T) {
+	s := &supervisor{node: local.NodeKWOK, platform: &platform.Platform{}}
+	m := s.install(t.Context(), upRequest{Node: local.NodeContainerd})
+	if !m.Last || !strings.Contains(m.Error, "cannot switch to NODE=containerd while the platform runs with kwok: run `make down` first") || !strings.Contains(m.Error, "make down") {
+		t.Errorf("got %+v", m)
+	}
+}

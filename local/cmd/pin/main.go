@@ -1,0 +1,6 @@
+// Command pin writes the checksums of prebuilt programs: see contributing/versions.md.
+package main
+
+import "github.com/steading-dev/steading/local/toolchain/pin"
+
+func main() { pin.Main() }

@@ -1,0 +1,36 @@
+package main
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+)
+
+func TestItReportsBeforeGoHasAnyModule(t *testing.T) {
+	mirror := httptest.NewServer(http.NotFoundHandler())
+	defer mirror.Close()
+	builds, err := exec.Command("go", "env", "GOCACHE").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	cmd := exec.Command("go", "run", ".", "tests")
+	cmd.Env = append(os.Environ(), "GOPROXY=off", "GOMODCACHE="+t.TempDir(), "XDG_CACHE_HOME="+t.TempDir(),
+		"GOCACHE="+strings.TrimSpace(string(builds)), "STEADING_SOURCES=release,build", "STEADING_MIRROR="+mirror.URL)
+	out, err := cmd.CombinedOutput()
+	for _, want := range []string{"etcd: downloading " + mirror.URL, "building from its Go module", "prepare: cannot get ", "GOPROXY=off"} {
+		if err == nil || !strings.Contains(string(out), want) {
+			t.Errorf("got error %v, want a failure with %q in:\n%s", err, want, out)
+		}
+	}
+}
+
+func TestOursArePrograms(t *testing.T) {
+	cmd := exec.Command("go", append([]string{"list", "-C", "../../..", "-find", "-f", "{{.Name}}"}, ours...)...)
+	out, err := cmd.CombinedOutput()
+	if err != nil || strings.Contains(string(out), "matched no packages") || strings.Count(string(out), "main\n") < len(ours) {
+		t.Errorf("got error %v, want a program for each of %q:\n%s", err, ours, out)
+	}
+}

@@ -1,0 +1,32 @@
+package local
+
+import (
+	"context"
+	"os"
+	"strings"
+
+	"github.com/steading-dev/steading/local/internal/flock"
+	"github.com/steading-dev/steading/local/toolchain"
+)
+
+// ModuleDir is the folder of Steading's module.
+func ModuleDir(ctx context.Context) (string, error) { return toolchain.ModuleDir(ctx) }
+
+// CacheDir returns a subfolder of Steading's user cache, and creates it if needed.
+func CacheDir(name string) (string, error) { return toolchain.CacheDir(name) }
+
+// Lock takes an exclusive lock on a file until unlock, or until this process ends. Waiting, if not nil, is called once if somebody
+// else holds it.
+func Lock(ctx context.Context, path string, waiting func()) (unlock func(), err error) {
+	return flock.Lock(ctx, path, waiting)
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}
+
+func tail(text string, lines int) string {
+	all := strings.Split(strings.TrimSpace(text), "\n")
+	return strings.Join(all[max(0, len(all)-lines):], "\n")
+}

@@ -1,0 +1,175 @@
+package local
+
+import (
+	"context"
+	_ "embed"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/steading-dev/steading/local/toolchain"
+)
+
+// A Node says what runs a plane's pods.
+type Node string
+
+const (
+	// NodeKWOK simulates pods. It runs no containers and has no requirements.
+	NodeKWOK Node = "kwok"
+	// NodeContainerd runs real containers in separate Linux namespaces. It needs root, and Debian 12 or the same programs.
+	NodeContainerd Node = "containerd"
+)
+
+// nodeTimeout limits the start of a real node. It excludes building tools, and images come from a local registry.
+const nodeTimeout = 10 * time.Minute
+
+// inside is the mount point of the node's folder in the node's mount namespace.
+const inside = "/mnt"
+
+//go:embed namespaces.sh
+var namespaces []byte
+
+// startReal starts a plane with a real node, where Crossplane runs as pods.
+func (p *Plane) startReal(ctx context.Context, o Options) error {
+	if err := CanRunNode(ctx, p.progress); err != nil {
+		return err
+	}
+	tools := append([]Tool{Etcd, KubeAPIServer, ControllerManager, Scheduler}, NodeTools...)
+	if o.Crossplane {
+		tools = append(tools, Crossplane)
+	}
+	var err error
+	if p.tools, err = toolchain.Get(ctx, toolchain.Options{FixedPorts: o.FixedPorts, Progress: p.progress}, tools...); err != nil {
+		return err
+	}
+	steps, ctx := errgroup.WithContext(ctx)
+	starting, cancel := context.WithTimeout(ctx, nodeTimeout)
+	defer cancel()
+	if err := p.startNamespaces(starting); err != nil {
+		return err
+	}
+	if o.Uplink {
+		if err := p.startUplink(starting); err != nil {
+			return err
+		}
+	}
+	steps.Go(func() error { return p.startCluster(starting, o, tools) })
+	if o.Meanwhile != nil {
+		steps.Go(func() error { return o.Meanwhile(ctx, p) })
+	}
+	return steps.Wait()
+}
+
+// startCluster starts Kubernetes, the node, and the pods that every plane has.
+func (p *Plane) startCluster(ctx context.Context, o Options, tools []Tool) error {
+	if err := Together(func() error { return p.startKubernetes(ctx) }, func() error { return p.pushNodeImages(ctx, tools...) }); err != nil {
+		return err
+	}
+	if err := Together(func() error { return p.startControllers(ctx) }, func() error { return p.startNode(ctx) }); err != nil {
+		return err
+	}
+	if !o.Crossplane {
+		return p.applyAddons(ctx)
+	}
+	return Together(func() error { return p.applyAddons(ctx) }, func() error { return p.installCrossplane(ctx, o.CrossplaneArgs) })
+}
+
+// nodeFile returns the path of a node's file as the machine sees it.
+func (p *Plane) nodeFile(path string) string { return p.file("node/" + path) }
+
+// startNamespaces starts the process that holds the node's namespaces, and the registry. The registry listens on the machine's
+// end of the veth pair, so the machine, the node and pods all use one address for it.
+func (p *Plane) startNamespaces(ctx context.Context) error {
+	p.progress("making the node's namespaces")
+	var err error
+	if p.subnet, err = newSubnet(); err != nil {
+		return err
+	}
+	p.host = p.subnet.machine()
+	if err := makeCgroups(p.dir); err != nil {
+		return err
+	}
+	for _, dir := range []string{"kubelet", "volumes", "containerd"} {
+		if err := os.MkdirAll(p.nodeFile(dir), 0o700); err != nil {
+			return fmt.Errorf("cannot make the node's folders: %w", err)
+		}
+	}
+	if err := writePrivate(p.nodeFile("namespaces.sh"), namespaces); err != nil {
+		return fmt.Errorf("cannot write the node's script: %w", err)
+	}
+	err = p.Supervisor.Start(ctx, Component{
+		Name: "namespaces", Path: "/bin/sh",
+		Args: []string{p.nodeFile("namespaces.sh"), p.nodeFile(""), p.subnet.link(), p.subnet.machine(), p.subnet.node(), p.subnet.all(), p.subnet.pods()},
+		Ready: func(ctx context.Context) error {
+			if !exists(p.nodeFile("up")) {
+				return errors.New("the namespaces are not up yet")
+			}
+			return p.subnet.up(ctx)
+		},
+	})
+	if err != nil {
+		return err
+	}
+	p.registry, err = startRegistryAt(p.file("registry"), p.host)
+	return err
+}
+
+// startNode starts containerd, kubelet and kube-proxy, waits for the node, and applies the addons.
+func (p *Plane) startNode(ctx context.Context) error {
+	p.progress("starting containerd, kubelet and kube-proxy")
+	if err := p.startContainerd(ctx); err != nil {
+		return err
+	}
+	if err := Together(func() error { return p.startKubelet(ctx) }, func() error { return p.startKubeProxy(ctx) }); err != nil {
+		return err
+	}
+	return p.waitNodeReady(ctx, func(context.Context) error { return nil })
+}
+
+// onNode returns a component that runs in the node's namespaces. Paths are resolved on the node.
+func (p *Plane) onNode(name, program string, args ...string) Component {
+	enter := `pid=$(cat "$1"); shift; exec nsenter --target "$pid" --mount --net --pid="/proc/$pid/ns/pid_for_children" -- "$@"`
+	return Component{Name: name, Path: "/bin/sh", Args: append([]string{"-c", enter, "sh", p.nodeFile("pid"), program}, args...)}
+}
+
+// settings writes a program's configuration to the node's folder.
+func (p *Plane) settings(file, content string) error {
+	if err := writePrivate(p.nodeFile(file), []byte(p.filled(content))); err != nil {
+		return fmt.Errorf("cannot write the node's %s: %w", filepath.Base(file), err)
+	}
+	return nil
+}
+
+// filled replaces the ${...} placeholders in text.
+func (p *Plane) filled(text string) string {
+	return strings.NewReplacer(
+		"${INSIDE}", inside, "${REGISTRY}", p.registryHost(), "${CNI_PLUGINS}", cniPlugins, "${CGROUP}", cgroupOf(p.dir),
+		"${NODE}", NodeName, "${NODE_ADDRESS}", p.subnet.node(), "${PODS}", p.subnet.pods(), "${DNS}", p.subnet.dns(), "${FORWARD}", p.forwardDNS,
+		"${PAUSE}", p.images[Pause], "${COREDNS}", p.images[CoreDNS], "${PROVISIONER}", p.images[Provisioner], "${NETWORK_POLICIES}", p.images[NetworkPolicies],
+	).Replace(text)
+}
+
+func (p *Plane) registryHost() string {
+	if p.registry == nil {
+		return ""
+	}
+	return p.registry.Host()
+}
+
+// endNode releases the node's subnet, cgroups and registry.
+func (p *Plane) endNode() error {
+	if p.subnet == nil {
+		return nil
+	}
+	p.subnet.release()
+	errs := []error{RemoveCgroups(p.dir)}
+	if p.registry != nil {
+		errs = append(errs, p.registry.Stop())
+	}
+	return errors.Join(errs...)
+}

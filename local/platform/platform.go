@@ -1,0 +1,329 @@
+package platform
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/s3"
+	"github.com/steading-dev/steading/local/toolchain"
+	"github.com/steading-dev/steading/package/build"
+)
+
+// Names of the components that a Platform adds to Plane.Supervisor, which can kill, stop and resume them. Crossplane's are
+// "crossplane" and "crossplane-rbac-manager".
+const (
+	Function = "function-steading"
+	Provider = names.ProviderRuntime
+	// RunnersProvider manages runner pools.
+	RunnersProvider = names.ProviderForgejo
+	// EngineProvider manages machines. With KWOK it is installed only on request.
+	EngineProvider = names.ProviderEngine
+	// BackupProvider manages exports and restores. With KWOK it is installed only on request.
+	BackupProvider = names.ProviderBackup
+)
+
+// providers maps each provider to its main package.
+var providers = map[string]string{
+	Provider:        "./providers/runtime/cmd",
+	RunnersProvider: "./providers/forgejo/cmd",
+	EngineProvider:  "./providers/engine/cmd",
+	BackupProvider:  "./providers/backup/cmd",
+}
+
+// Processes are the function and the providers, by the names of their packages.
+func Processes() []string { return append(slices.Sorted(maps.Keys(providers)), Function) }
+
+// Options of a platform.
+type Options struct {
+	// Name appears in kubeconfigs and progress. Default "steading".
+	Name string
+	// Dir holds everything the platform writes; it must be empty or absent.
+	// Default: a temporary folder, which Stop removes.
+	Dir string
+	// Node says what runs the control plane's pods; the edge always uses KWOK. On a real node, Crossplane and our packages run as
+	// pods and are installed the way users install them. Default [local.NodeKWOK].
+	Node local.Node
+	// Source is the folder of the module that is installed. Default: the one that the
+	// working folder is in.
+	Source string
+	// Providers that are built and run, beside the function. The kinds of the others
+	// are installed too, but nothing reconciles them. A suite names those that it
+	// needs, so that a change to another does not run it again. Default: all but
+	// [EngineProvider] and [BackupProvider]. A real node always runs all.
+	Providers []string
+	// Backups starts an S3 server and makes it the destination of backups. On a real node only.
+	Backups bool
+	// Uplink lets a real node and its pods reach what this machine reaches.
+	Uplink bool
+	// Edge starts a second control plane, a cluster for tenants to register.
+	Edge bool
+	// FunctionArgs and ProviderArgs are appended to the arguments of the function and of every provider, and override them.
+	FunctionArgs, ProviderArgs []string
+	// CrossplaneArgs follow the arguments of Crossplane's core.
+	CrossplaneArgs []string
+	// ProviderEnv is added to the environment of every provider, as KEY=value.
+	ProviderEnv []string
+	// ImageTags of the canonical image in the registry: the versions that
+	// environments may ask for. Default: 1.4.2 and 1.4.3.
+	ImageTags []string
+	// RunnerImage holds forgejo-runner, for runner pools that name none. Default:
+	// Forgejo's own, which KWOK does not pull.
+	RunnerImage string
+	// RegistryCA holds extra PEM certificates that provider-runtime trusts when it pulls charts. Optional, and only for a real
+	// node.
+	RegistryCA []byte
+	// FixedPorts allows Crossplane's release binary, which listens on port 8080. Only
+	// one of a machine's planes can run it.
+	FixedPorts bool
+	// Progress gets a line for every step that takes time. Optional.
+	Progress func(string)
+	// Front puts a proxy before the control plane's API server; see [local.Options]. Optional.
+	Front func(namespace, account, server string, ca []byte) (string, []byte, error)
+}
+
+// A Platform is a running Steading.
+type Platform struct {
+	// Plane is the control plane, and the platform's own cluster.
+	Plane *local.Plane
+	// Edge is the second control plane, nil unless asked for.
+	Edge *local.Plane
+	// Registry holds the packages, the runtime chart and the canonical image.
+	Registry *local.Registry
+	// Store holds the backups, nil before [Platform.StartBackups].
+	Store *s3.Server
+
+	name    string
+	source  string // folder of the module
+	dir     string
+	ownsDir bool
+	options Options
+	began   atomic.Pointer[time.Time] // start of the current Start or Install
+	say     func(string)
+
+	pagePort int
+
+	tools    *local.Toolchain
+	mu       sync.Mutex // protects the fields below
+	launched map[string]launch
+	listens  map[string][2]string
+
+	// With a real node only: the artifacts published last, and their patch version.
+	published *build.Artifacts
+	serial    int
+}
+
+// Start a platform and wait until it takes claims. Stop it when done; it also
+// ends with this process.
+func Start(ctx context.Context, o Options) (*Platform, error) {
+	p, err := newPlatform(ctx, o)
+	if err != nil {
+		return nil, err
+	}
+	if err := p.start(ctx); err != nil {
+		p.ownsDir = false // Keep the logs.
+		return nil, errors.Join(fmt.Errorf("cannot start platform %q: %w", p.name, err), p.Stop())
+	}
+	return p, nil
+}
+
+func newPlatform(ctx context.Context, o Options) (*Platform, error) {
+	p := &Platform{name: o.Name, dir: o.Dir, source: o.Source, options: o, launched: map[string]launch{}, listens: map[string][2]string{}}
+	if p.name == "" {
+		p.name = "steading"
+	}
+	known := slices.Sorted(maps.Keys(providers))
+	if len(o.Providers) == 0 {
+		p.options.Providers = []string{RunnersProvider, Provider}
+	}
+	for _, name := range o.Providers {
+		if providers[name] == "" {
+			return nil, fmt.Errorf("cannot start platform %q: there is no provider %q, only %q", p.name, name, known)
+		}
+	}
+	if len(o.ImageTags) == 0 {
+		p.options.ImageTags = []string{"1.4.2", "1.4.3"}
+	}
+	if p.options.RunnerImage == "" {
+		p.options.RunnerImage = "code.forgejo.org/forgejo/runner:12"
+	}
+	p.began.Store(new(time.Now()))
+	p.say = p.progress(o.Progress)
+	var err error
+	if p.source == "" {
+		if p.source, err = local.ModuleDir(ctx); err != nil {
+			return nil, err
+		}
+	}
+	if p.dir == "" {
+		if p.dir, err = os.MkdirTemp("", "steading-platform-"); err != nil {
+			return nil, fmt.Errorf("cannot make the platform's folder: %w", err)
+		}
+		p.ownsDir = true
+	}
+	return p, nil
+}
+
+// progress prefixes each line with the time since the start, or since the last [Platform.Install].
+func (p *Platform) progress(to func(string)) func(string) {
+	var mu sync.Mutex
+	return func(line string) {
+		if to == nil {
+			return
+		}
+		mu.Lock()
+		defer mu.Unlock()
+		to(fmt.Sprintf("%6.1fs  %s", time.Since(*p.began.Load()).Seconds(), line))
+	}
+}
+
+func (p *Platform) start(ctx context.Context) error {
+	if p.real() {
+		return p.startReal(ctx)
+	}
+	var err error
+	if p.Registry, err = local.StartRegistry(filepath.Join(p.dir, "registry")); err != nil {
+		return err
+	}
+	if p.tools, err = toolchain.Get(ctx, toolchain.Options{FixedPorts: p.options.FixedPorts, Progress: p.say}, local.AllTools...); err != nil {
+		return err
+	}
+	var built built
+	err = local.Together(
+		func() error { return p.startPlanes(ctx) },
+		func() (err error) { built, err = p.build(ctx); return err },
+	)
+	if err != nil {
+		return err
+	}
+	if err := p.install(ctx, built); err != nil {
+		return err
+	}
+	return p.teachCollector(ctx)
+}
+
+func (p *Platform) startPlanes(ctx context.Context) error {
+	plane := func() (err error) {
+		p.Plane, err = local.Start(ctx, local.Options{Name: p.name, Dir: filepath.Join(p.dir, "plane"), Crossplane: true, FixedPorts: p.options.FixedPorts, Progress: p.say, Front: p.options.Front, CrossplaneArgs: p.options.CrossplaneArgs})
+		return err
+	}
+	if !p.options.Edge {
+		return plane()
+	}
+	return local.Together(plane, func() error { return p.startEdge(ctx, "") })
+}
+
+// startEdge starts the edge at an address of this machine that the provider reaches.
+func (p *Platform) startEdge(ctx context.Context, address string) (err error) {
+	say := func(line string) { p.say("edge: " + line) }
+	p.Edge, err = local.Start(ctx, local.Options{Name: p.name + "-edge", Dir: filepath.Join(p.dir, "edge"), Address: address, Progress: say})
+	return err
+}
+
+type built struct {
+	programs programs
+	pushed   pushed
+}
+
+// build compiles the programs and pushes the packages to the registry.
+func (p *Platform) build(ctx context.Context) (b built, err error) {
+	if b.programs, err = p.buildPrograms(ctx); err != nil {
+		return b, err
+	}
+	b.pushed, err = p.publish(ctx)
+	return b, err
+}
+
+// Install builds the source tree and updates the running platform to it. It may be called at any time.
+func (p *Platform) Install(ctx context.Context) error {
+	p.began.Store(new(time.Now()))
+	if p.real() {
+		return p.installPackages(ctx)
+	}
+	b, err := p.build(ctx)
+	if err != nil {
+		return err
+	}
+	return p.install(ctx, b)
+}
+
+func (p *Platform) install(ctx context.Context, b built) error {
+	for _, folder := range []string{"cluster/install/base", "xrds", "compositions"} {
+		p.say("applying " + folder)
+		files, err := manifests(filepath.Join(p.source, filepath.FromSlash(folder)))
+		if err != nil {
+			return err
+		}
+		if err := p.Plane.ApplyFiles(ctx, files...); err != nil {
+			return err
+		}
+	}
+	err := local.Together(
+		func() error { return p.runFunction(ctx, b) },
+		func() error { return p.runProviders(ctx, b) },
+		func() error { return p.waitOffered(ctx) },
+	)
+	if err != nil {
+		return err
+	}
+	p.say("the platform takes claims")
+	return nil
+}
+
+// manifests returns path if it is a file, or else the YAML files directly in it.
+func manifests(path string) ([]string, error) {
+	info, err := os.Stat(path)
+	if err != nil {
+		return nil, fmt.Errorf("cannot find manifests: %w", err)
+	}
+	if !info.IsDir() {
+		return []string{path}, nil
+	}
+	entries, err := os.ReadDir(path)
+	if err != nil {
+		return nil, fmt.Errorf("cannot find manifests: %w", err)
+	}
+	var files []string
+	for _, e := range entries {
+		if filepath.Ext(e.Name()) == ".yaml" && e.Name() != "kustomization.yaml" {
+			files = append(files, filepath.Join(path, e.Name()))
+		}
+	}
+	if len(files) == 0 {
+		return nil, fmt.Errorf("cannot find manifests: no YAML file in %s", path)
+	}
+	return files, nil
+}
+
+// Kubectl is the path of a kubectl of the version that the planes run.
+func (p *Platform) Kubectl() string { return p.tools.Path(local.Kubectl) }
+
+// Stop ends all processes of the platform. A temporary folder is removed.
+func (p *Platform) Stop() error {
+	var stops []func() error
+	for _, plane := range []*local.Plane{p.Plane, p.Edge} {
+		if plane != nil {
+			stops = append(stops, plane.Stop)
+		}
+	}
+	err := local.Together(stops...)
+	if p.Store != nil {
+		p.Store.Stop()
+	}
+	if p.Registry != nil && !p.real() { // With a real node, the plane owns the registry.
+		err = errors.Join(err, p.Registry.Stop())
+	}
+	if p.ownsDir {
+		err = errors.Join(err, os.RemoveAll(p.dir))
+	}
+	return err
+}

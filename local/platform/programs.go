@@ -1,0 +1,57 @@
+package platform
+
+import (
+	"bytes"
+	"context"
+	"maps"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+
+	"github.com/steading-dev/steading/local/toolchain"
+	"github.com/steading-dev/steading/package/build"
+)
+
+// programs are the paths of our own binaries, by component.
+type programs map[string]string
+
+// buildPrograms builds function and providers from the source tree.
+func (p *Platform) buildPrograms(ctx context.Context) (programs, error) {
+	sources := map[string]string{Function: "./functions/cmd"}
+	for _, name := range p.options.Providers {
+		sources[name] = providers[name]
+	}
+	if slices.Contains(p.options.Providers, EngineProvider) { // It looks for the shim in its own folder.
+		sources["steading-shim-"+runtime.GOARCH] = "./providers/engine/process/shim"
+	}
+	built := programs{}
+	for _, name := range slices.Sorted(maps.Keys(sources)) {
+		p.say("building " + name)
+		path, err := p.buildProgram(ctx, name, sources[name])
+		if err != nil {
+			return nil, err
+		}
+		built[name] = path
+	}
+	return built, nil
+}
+
+// buildProgram builds a program into the platform's folder. It leaves the file alone if the program has not changed.
+func (p *Platform) buildProgram(ctx context.Context, name, pkg string) (string, error) {
+	b, err := build.Options{RepoDir: p.source, BuildFlags: toolchain.BuildFlags()}.Binary(ctx, pkg)
+	if err != nil {
+		return "", err
+	}
+	path := filepath.Join(p.Bin(), name)
+	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
+		return "", err
+	}
+	if old, err := os.ReadFile(path); err == nil && bytes.Equal(old, b) { //nolint:gosec // What was built before.
+		return path, nil
+	}
+	if err := os.WriteFile(path+".new", b, 0o700); err != nil { //nolint:gosec // A program has to be executable.
+		return "", err
+	}
+	return path, os.Rename(path+".new", path)
+}

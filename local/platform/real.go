@@ -1,0 +1,75 @@
+package platform
+
+import (
+	"context"
+	"path/filepath"
+	"slices"
+
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/toolchain"
+	"github.com/steading-dev/steading/package/build"
+)
+
+// real is whether a real node runs the pods.
+func (p *Platform) real() bool { return p.options.Node == local.NodeContainerd }
+
+// startReal starts a plane with a real node and the optional edge, and installs Steading the way users do.
+func (p *Platform) startReal(ctx context.Context) error {
+	var err error
+	if p.tools, err = toolchain.Get(ctx, toolchain.Options{FixedPorts: p.options.FixedPorts, Progress: p.say}, slices.Concat(local.AllTools, local.NodeTools)...); err != nil {
+		return err
+	}
+	p.Plane, err = local.Start(ctx, local.Options{
+		Name: p.name, Dir: filepath.Join(p.dir, "plane"), Node: p.options.Node, Crossplane: true, FixedPorts: p.options.FixedPorts, CrossplaneArgs: p.options.CrossplaneArgs, Progress: p.say,
+		Uplink: p.options.Uplink, Meanwhile: p.publishAndStartEdge,
+	})
+	if err != nil {
+		return err
+	}
+	if err := p.InstallRelease(ctx, p.published); err != nil {
+		return err
+	}
+	if p.options.Backups {
+		if err := p.StartBackups(ctx); err != nil {
+			return err
+		}
+	}
+	return p.teachCollector(ctx)
+}
+
+// publishAndStartEdge does the work that needs only the address and the registry of the plane.
+func (p *Platform) publishAndStartEdge(ctx context.Context, plane *local.Plane) error {
+	p.Registry = plane.Registry()
+	steps := []func() error{func() error { _, err := p.PublishPackages(ctx); return err }}
+	if p.options.Edge {
+		steps = append(steps, func() error { return p.startEdge(ctx, plane.Address()) })
+	}
+	return local.Together(steps...)
+}
+
+// installPackages installs the chart of cluster/install, then the Configuration, then the ClusterProviderConfigs.
+// It may be called again: packages of a higher version roll out.
+func (p *Platform) installPackages(ctx context.Context) error {
+	if same, err := p.sameAsPublished(ctx); err != nil || same {
+		return err
+	}
+	a, err := p.PublishPackages(ctx)
+	if err != nil {
+		return err
+	}
+	return p.InstallRelease(ctx, a)
+}
+
+// InstallRelease installs a version's chart and packages, or upgrades to them.
+func (p *Platform) InstallRelease(ctx context.Context, a *build.Artifacts) error {
+	if err := p.installChart(ctx, a.Install); err != nil {
+		return err
+	}
+	return p.InstallVersion(ctx, a)
+}
+
+// PublishSource switches the platform to another source tree and calls [Platform.PublishPackages].
+func (p *Platform) PublishSource(ctx context.Context, dir string) (*build.Artifacts, error) {
+	p.source = dir
+	return p.PublishPackages(ctx)
+}

@@ -1,0 +1,148 @@
+package local
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/netip"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"github.com/steading-dev/steading/local/internal/flock"
+)
+
+// A node's network is 10.N.0.0/16, with N in this range.
+const (
+	firstSubnet = 180
+	lastSubnet  = 249
+)
+
+// A subnet holds the addresses of one node's veth pair, pods and Services. A file lock reserves it until it is released or this
+// process ends.
+type subnet struct {
+	n    int
+	held *os.File
+}
+
+// newSubnet reserves a network that overlaps no route of this machine.
+func newSubnet() (*subnet, error) {
+	dir, err := CacheDir("subnets")
+	if err != nil {
+		return nil, fmt.Errorf("cannot reserve a network for the node: %w", err)
+	}
+	routes, err := readRoutes("/proc/net/route")
+	if err != nil {
+		return nil, fmt.Errorf("cannot reserve a network for the node: %w", err)
+	}
+	for n := firstSubnet; n <= lastSubnet; n++ {
+		f, err := flock.Try(filepath.Join(dir, strconv.Itoa(n)))
+		if errors.Is(err, flock.ErrLocked) {
+			continue
+		}
+		if err != nil {
+			return nil, fmt.Errorf("cannot reserve a network for the node: %w", err)
+		}
+		s := &subnet{n: n, held: f}
+		if !s.overlaps(routes) {
+			return s, nil
+		}
+		s.release()
+	}
+	return nil, fmt.Errorf("cannot reserve a network for the node: this machine has routes to all of 10.%d.0.0/16 to 10.%d.0.0/16", firstSubnet, lastSubnet)
+}
+
+func (s *subnet) release() { _ = s.held.Close() }
+
+func (s *subnet) address(third, fourth int) string {
+	return fmt.Sprintf("10.%d.%d.%d", s.n, third, fourth)
+}
+
+func (s *subnet) all() string { return s.address(0, 0) + "/16" }
+
+// machine and node are the addresses of the two ends of the veth pair.
+func (s *subnet) machine() string { return s.address(255, 1) }
+func (s *subnet) node() string    { return s.address(255, 2) }
+
+func (s *subnet) pods() string     { return s.address(0, 0) + "/20" }
+func (s *subnet) services() string { return s.address(128, 0) + "/20" }
+
+// api is the address of the Service kubernetes, always the first. dns is that of CoreDNS.
+func (s *subnet) api() string { return s.address(128, 1) }
+func (s *subnet) dns() string { return s.address(128, 10) }
+
+// uplink is the network between the node and slirp4netns, which answers DNS queries at uplinkDNS.
+func (s *subnet) uplink() string    { return s.address(254, 0) + "/24" }
+func (s *subnet) uplinkDNS() string { return s.address(254, 3) }
+
+// link names the machine's end of the veth pair.
+func (s *subnet) link() string { return "steading" + strconv.Itoa(s.n) }
+
+// up returns nil once the machine's end of the veth pair has its address.
+func (s *subnet) up(context.Context) error {
+	i, err := net.InterfaceByName(s.link())
+	if err != nil {
+		return err
+	}
+	addresses, err := i.Addrs()
+	if err != nil {
+		return err
+	}
+	for _, a := range addresses {
+		if strings.HasPrefix(a.String(), s.machine()+"/") {
+			return nil
+		}
+	}
+	return fmt.Errorf("interface %s has no address yet", s.link())
+}
+
+// overlaps reports whether a route conflicts with the subnet. It ignores the default route, and one left by a node that just
+// ended.
+func (s *subnet) overlaps(routes []route) bool {
+	ours := netip.MustParsePrefix(s.all())
+	for _, r := range routes {
+		if r.to.Bits() > 0 && r.link != s.link() && r.to.Overlaps(ours) {
+			return true
+		}
+	}
+	return false
+}
+
+type route struct {
+	link string
+	to   netip.Prefix
+}
+
+// readRoutes parses /proc/net/route. The columns are interface, destination, gateway, flags, three counters and mask. Addresses
+// are little-endian hexadecimal.
+func readRoutes(path string) ([]route, error) {
+	b, err := os.ReadFile(path) //nolint:gosec // The path names the kernel's routing table.
+	if err != nil {
+		return nil, err
+	}
+	var routes []route
+	for line := range strings.Lines(string(b)) {
+		f := strings.Fields(line)
+		if len(f) < 8 || f[0] == "Iface" {
+			continue
+		}
+		to, err := strconv.ParseUint(f[1], 16, 32)
+		if err != nil {
+			return nil, fmt.Errorf("cannot read %s: %w", path, err)
+		}
+		mask, err := strconv.ParseUint(f[7], 16, 32)
+		if err != nil {
+			return nil, fmt.Errorf("cannot read %s: %w", path, err)
+		}
+		ones, _ := net.IPMask(littleEndian(mask)).Size()
+		address, _ := netip.AddrFromSlice(littleEndian(to))
+		routes = append(routes, route{link: f[0], to: netip.PrefixFrom(address, ones)})
+	}
+	return routes, nil
+}
+
+func littleEndian(n uint64) []byte {
+	return []byte{byte(n), byte(n >> 8), byte(n >> 16), byte(n >> 24)} //nolint:gosec // G115: the truncation is intended.
+}

@@ -1,0 +1,68 @@
+package toolchain
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/steading-dev/steading/local/internal/flock"
+)
+
+// ModuleDir is the folder of Steading's module: tools, manifests and our own
+// programs are built from it.
+func ModuleDir(ctx context.Context) (string, error) {
+	out, err := runGo(ctx, "", nil, "list", "-m", "-f", "{{.Dir}}", modulePath)
+	if err != nil {
+		return "", fmt.Errorf("cannot find the source of %s: run this inside a clone of it: %w", modulePath, err)
+	}
+	return out, nil
+}
+
+// CacheDir returns a subfolder of Steading's user cache, and creates it if needed.
+func CacheDir(name string) (string, error) {
+	base, err := os.UserCacheDir()
+	if err != nil {
+		return "", fmt.Errorf("cannot find a cache folder: set HOME or XDG_CACHE_HOME: %w", err)
+	}
+	dir := filepath.Join(base, "steading", name)
+	return dir, os.MkdirAll(dir, 0o700)
+}
+
+// folder returns the cache folder for a set of programs. Its name depends on their source and on a hash of content.
+func (c *Cache) folder(name string, source Source, content ...string) string {
+	sum := sha256.Sum256([]byte(strings.Join(content, "\x00")))
+	return filepath.Join(c.dir, name+"-"+string(source)+"-"+hex.EncodeToString(sum[:8]))
+}
+
+// fill creates a cache folder atomically, unless another process creates it first.
+func (c *Cache) fill(ctx context.Context, name, dir string, write func(dir string) error) error {
+	unlock, err := flock.Lock(ctx, dir+".lock", func() { c.say(name, "waiting for another process that gets it") })
+	if err != nil {
+		return err
+	}
+	defer unlock()
+	if exists(dir) {
+		return nil
+	}
+	partial := dir + ".partial"
+	if err := os.RemoveAll(partial); err != nil { // A killed process leaves it behind.
+		return err
+	}
+	if err := os.Mkdir(partial, 0o700); err != nil {
+		return err
+	}
+	defer os.RemoveAll(partial) //nolint:errcheck // The next attempt removes it.
+	if err := write(partial); err != nil {
+		return err
+	}
+	return os.Rename(partial, dir)
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path) //nolint:gosec // The user may name any folder.
+	return err == nil
+}

@@ -1,0 +1,52 @@
+package toolchain
+
+import (
+	"os"
+	"slices"
+	"testing"
+)
+
+// unaligned are the folders, or single modules in a folder, that keep versions of their own. They cost make up no second compilation.
+var unaligned = []string{
+	"argocd", "external-secrets", // Written for older Kubernetes libraries.
+	"crank github.com/crossplane/crossplane-runtime/v2", "crank github.com/mattn/go-runewidth", "openfga github.com/spf13/cast",
+	"addons github.com/coreos/go-systemd/v22", // Of ours only the shim imports it.
+}
+
+// One module at another version makes Go compile again all that imports it, which may be most of Kubernetes' libraries.
+func TestTheToolsUseOurVersionsOfModules(t *testing.T) {
+	ours, err := requirements(t.Context(), "../..")
+	check(t, err)
+	folders, err := os.ReadDir("../tools")
+	check(t, err)
+	for _, folder := range folders {
+		name := folder.Name()
+		if slices.Contains(unaligned, name) {
+			continue
+		}
+		theirs, err := requirements(t.Context(), "../tools/"+name)
+		check(t, err)
+		for module, got := range theirs {
+			if want := ours[module]; want != "" && got != want && !slices.Contains(unaligned, name+" "+module) {
+				t.Errorf("local/tools/%s requires %s %s, want %s as in go.mod: see contributing/versions.md", name, module, got, want)
+			}
+		}
+	}
+}
+
+// A released program runs with the CRDs and charts of its module.
+func TestReleasesAndModulesHaveTheSameVersion(t *testing.T) {
+	for folder, want := range map[string]struct{ module, version string }{
+		"etcd":       {"go.etcd.io/etcd/server/v3", etcdVersion},
+		"kubernetes": {"k8s.io/kubernetes", kubernetesVersion},
+		"node":       {"k8s.io/kubernetes", kubernetesVersion},
+		"kwok":       {"sigs.k8s.io/kwok", kwokVersion},
+		"crossplane": {"github.com/crossplane/crossplane/v2", CrossplaneVersion},
+	} {
+		required, err := requirements(t.Context(), "../tools/"+folder)
+		check(t, err)
+		if got := required[want.module]; got != want.version {
+			t.Errorf("local/tools/%s requires %s %s, but recipe.go says %s", folder, want.module, got, want.version)
+		}
+	}
+}

@@ -1,0 +1,35 @@
+// Package pin is the command that writes the checksums of prebuilt programs into local/toolchain/pins.txt. A maintainer runs it after
+// changing a version, and compares the new checksums with those that the projects publish.
+package pin
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/signal"
+	"syscall"
+
+	"github.com/steading-dev/steading/local/toolchain"
+)
+
+// Main runs the command.
+func Main() {
+	if err := run(); err != nil {
+		fmt.Fprintln(os.Stderr, "pin:", err)
+		os.Exit(1)
+	}
+}
+
+func run() error {
+	if len(os.Args) > 1 {
+		return errors.New("it takes no arguments: see contributing/versions.md")
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	cache, err := toolchain.Open(ctx, toolchain.Options{Releases: true, Progress: func(line string) { fmt.Println(line) }})
+	if err != nil {
+		return err
+	}
+	return cache.Repin(ctx)
+}

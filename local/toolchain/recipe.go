@@ -1,0 +1,57 @@
+package toolchain
+
+// modulePath is the module whose local/tools folder pins the tools.
+const modulePath = "github.com/steading-dev/steading"
+
+// Versions of the releases, and of the modules below local/tools.
+const (
+	CrossplaneVersion = "v2.4.0"
+	kubernetesVersion = "v1.35.4"
+	etcdVersion       = "v3.6.5"
+	kwokVersion       = "v0.8.0"
+)
+
+const kubernetesLDFlags = "-X k8s.io/component-base/version.gitVersion=" + kubernetesVersion +
+	" -X k8s.io/component-base/version.gitMajor=1 -X k8s.io/component-base/version.gitMinor=35"
+
+// recipe says how a tool is built. The linker flags set the version that it reports; Crossplane refuses packages if its own is
+// unset.
+type recipe struct {
+	module  string // folder below local/tools
+	source  string // path of the module that holds the assets
+	command string // package of the program
+	ldflags string
+	assets  []string // folders of the source module which are kept beside the program
+}
+
+var recipes = map[Tool]recipe{
+	Etcd:              {module: "etcd", command: "go.etcd.io/etcd/server/v3"},
+	KubeAPIServer:     {module: "kubernetes", command: "k8s.io/kubernetes/cmd/kube-apiserver", ldflags: kubernetesLDFlags},
+	ControllerManager: {module: "kubernetes", command: "k8s.io/kubernetes/cmd/kube-controller-manager", ldflags: kubernetesLDFlags},
+	Scheduler:         {module: "kubernetes", command: "k8s.io/kubernetes/cmd/kube-scheduler", ldflags: kubernetesLDFlags},
+	Kubectl:           {module: "kubernetes", command: "k8s.io/kubernetes/cmd/kubectl", ldflags: kubernetesLDFlags},
+	KWOK: {module: "kwok", source: "sigs.k8s.io/kwok", command: "sigs.k8s.io/kwok/cmd/kwok",
+		assets: []string{"kustomize/crd/bases", "kustomize/rbac", "kustomize/stage"}},
+	// The RBAC manager has no flag for its metrics address, and a fixed port would allow only one plane. The linker sets the
+	// default to "0", which disables metrics.
+	Crossplane: {module: "crossplane", source: "github.com/crossplane/crossplane/v2", command: "github.com/crossplane/crossplane/v2/cmd/crossplane",
+		ldflags: "-X github.com/crossplane/crossplane-runtime/v2/pkg/version.version=" + CrossplaneVersion + " -X sigs.k8s.io/controller-runtime/pkg/metrics/server.DefaultBindAddress=0",
+		assets:  []string{"cluster/crds", "cluster/webhookconfigurations", "cluster/charts/crossplane"}},
+	ExternalSecrets: {module: "external-secrets", source: "github.com/external-secrets/external-secrets", command: "github.com/external-secrets/external-secrets", assets: []string{"config/crds/bases"}},
+	ArgoCD: {module: "argocd", source: "github.com/argoproj/argo-cd/v3", command: "github.com/argoproj/argo-cd/v3/cmd",
+		ldflags: "-X github.com/argoproj/argo-cd/v3/common.version=3.2.1",
+		assets:  []string{"manifests/crds", "manifests/base", "manifests/cluster-rbac"}},
+	ArgoCDHealth:    {module: "argocd", command: modulePath + "/local/tools/argocd/health"},
+	ArgoCDRedis:     {module: "argocd", command: modulePath + "/local/tools/argocd/redis"},
+	Kustomize:       {module: "argocd", command: "sigs.k8s.io/kustomize/kustomize/v5"},
+	Gitea:           {}, // Prebuilt only.
+	Kubelet:         {module: "node", command: "k8s.io/kubernetes/cmd/kubelet", ldflags: kubernetesLDFlags},
+	KubeProxy:       {module: "node", command: "k8s.io/kubernetes/cmd/kube-proxy", ldflags: kubernetesLDFlags},
+	Pause:           {module: "addons", command: modulePath + "/local/tools/addons/pause"},
+	CoreDNS:         {module: "addons", command: modulePath + "/local/tools/addons/coredns"},
+	Provisioner:     {module: "addons", command: modulePath + "/local/tools/addons/provisioner"},
+	NetworkPolicies: {module: "addons", command: "sigs.k8s.io/kube-network-policies/cmd"},
+	Crank:           {module: "crank", command: "github.com/crossplane/crossplane/v2/cmd/crank"},
+	OpenFGA:         {module: "openfga", command: "github.com/openfga/openfga/cmd/openfga"},
+	S3:              {module: "s3", command: modulePath + "/local/tools/s3/server"},
+}

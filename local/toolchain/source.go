@@ -1,0 +1,76 @@
+package toolchain
+
+import (
+	"fmt"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// A Source is where programs come from.
+type Source string
+
+// The sources.
+const (
+	Release Source = "release" // The binaries that a project publishes.
+	Conda   Source = "conda"   // conda-forge, by micromamba, mamba or conda.
+	Build   Source = "build"   // The Go modules below local/tools.
+)
+
+// Environment variables with the user's choices.
+const (
+	// SourcesVariable lists the sources that may be used, separated by commas. They are tried in the order of the constants.
+	SourcesVariable = "STEADING_SOURCES"
+	// MirrorVariable is a URL that stands in for the release sites: https://HOST/PATH is fetched from URL/HOST/PATH.
+	MirrorVariable = "STEADING_MIRROR"
+	// KubernetesVariable names a folder with the programs of Kubernetes. It overrides all sources for them.
+	KubernetesVariable = "STEADING_KUBERNETES"
+)
+
+// settings are the user's choices, with defaults.
+type settings struct {
+	allowed []Source // sources whose cached programs may be used
+	asked   []Source // sources to fetch missing programs from
+	site    string   // URL prefix of release addresses
+}
+
+func readSettings(releases bool) (settings, error) {
+	all := []Source{Release, Conda, Build}
+	s := settings{allowed: all, asked: []Source{Conda, Build}, site: "https://"}
+	mirror := os.Getenv(MirrorVariable)
+	if mirror != "" {
+		if u, err := url.Parse(mirror); err != nil || u.Host == "" || (u.Scheme != "http" && u.Scheme != "https") {
+			return s, fmt.Errorf("cannot use %s: it must be a URL such as https://mirror.example.org/releases", MirrorVariable)
+		}
+		s.site = strings.TrimRight(mirror, "/") + "/"
+	}
+	if mirror != "" || (releases && os.Getenv("CI") != "true") {
+		s.asked = all
+	}
+	list := os.Getenv(SourcesVariable)
+	if list == "" {
+		return s, nil
+	}
+	s.allowed = nil
+	for name := range strings.SplitSeq(list, ",") {
+		source := Source(strings.TrimSpace(name))
+		if !slices.Contains(all, source) {
+			return s, fmt.Errorf("cannot use %s: %q is no source: choose from release,conda,build", SourcesVariable, source)
+		}
+		s.allowed = append(s.allowed, source)
+	}
+	s.asked = s.allowed
+	return s, nil
+}
+
+// ownKubernetes returns the user's folder for each of the tools.
+func ownKubernetes(dir string, tools []Tool) (map[Tool]string, error) {
+	for _, tool := range tools {
+		if !filepath.IsAbs(dir) || !exists(filepath.Join(dir, string(tool))) {
+			return nil, fmt.Errorf("%s must be the absolute path of a folder with %s", KubernetesVariable, tool)
+		}
+	}
+	return offer{dir: dir}.folders(tools), nil
+}

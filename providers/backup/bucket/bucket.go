@@ -1,0 +1,194 @@
+// Package bucket keeps bundles in an S3 bucket. It holds the credential, and gives units URLs that are good for one object each.
+package bucket
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net"
+	"net/http"
+	"net/url"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/minio/minio-go/v7"
+	"github.com/minio/minio-go/v7/pkg/credentials"
+	"github.com/minio/minio-go/v7/pkg/s3utils"
+
+	"github.com/steading-dev/steading/providers/backup/mover"
+)
+
+// maxSkew is a third of the clock skew that S3 allows, so that the operator is warned before URLs fail.
+const maxSkew = 5 * time.Minute
+
+// Config says where a bucket is.
+type Config struct {
+	// Endpoint is a URL without a path. UnitEndpoint is the same server as pods reach it, if that differs.
+	Endpoint, UnitEndpoint string
+	// Region defaults to that in an endpoint of AWS, or else to us-east-1.
+	Region string
+	// Prefix is the folder in the bucket that all keys are relative to.
+	Bucket, Prefix                             string
+	AccessKeyID, SecretAccessKey, SessionToken string
+	// CA has certificates in PEM that are trusted in place of the system's.
+	CA []byte
+	// VirtualHosted puts the bucket's name into the host, not into the path.
+	VirtualHosted bool
+	// Dial is optional.
+	Dial func(ctx context.Context, network, address string) (net.Conn, error)
+}
+
+// A Bucket may be used by several goroutines. Its errors hold no credential and no request ID.
+type Bucket struct {
+	core         minio.Core
+	presigner    *minio.Client
+	clock        *clockTransport
+	name, prefix string
+}
+
+// New checks the config. It does not talk to the store.
+func New(c Config) (*Bucket, error) {
+	if c.AccessKeyID == "" || c.SecretAccessKey == "" {
+		return nil, errors.New("the store needs an access key ID and a secret access key")
+	}
+	if err := s3utils.CheckValidBucketName(c.Bucket); err != nil {
+		return nil, fmt.Errorf("%q is no name of a bucket: %w", c.Bucket, err)
+	}
+	prefix := strings.Trim(c.Prefix, "/")
+	if prefix != "" {
+		if !fs.ValidPath(prefix) || prefix == "." {
+			return nil, fmt.Errorf("the prefix %q has an empty part, . or .. in it", c.Prefix)
+		}
+		prefix += "/"
+	}
+	transport, err := mover.Transport(c.CA, c.Dial)
+	if err != nil {
+		return nil, err
+	}
+	b := &Bucket{name: c.Bucket, prefix: prefix, clock: &clockTransport{next: transport}}
+	if b.core.Client, err = c.client(c.Endpoint, b.clock); err != nil {
+		return nil, err
+	}
+	if b.presigner, err = c.client(cmp.Or(c.UnitEndpoint, c.Endpoint), b.clock); err != nil {
+		return nil, err
+	}
+	return b, nil
+}
+
+func (c Config) client(endpoint string, transport http.RoundTripper) (*minio.Client, error) {
+	u, err := url.Parse(endpoint)
+	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.User != nil || strings.Trim(u.Path, "/")+u.RawQuery != "" {
+		return nil, errors.New("the store's endpoint must be a URL without user or path, such as https://s3.example.org")
+	}
+	lookup := minio.BucketLookupPath
+	if c.VirtualHosted {
+		lookup = minio.BucketLookupDNS
+	}
+	client, err := minio.New(u.Host, &minio.Options{
+		Creds:  credentials.NewStaticV4(c.AccessKeyID, c.SecretAccessKey, c.SessionToken),
+		Secure: u.Scheme == "https", Transport: transport, BucketLookup: lookup, MaxRetries: 3,
+		Region: cmp.Or(c.Region, s3utils.GetRegionFromURL(*u), "us-east-1"),
+	})
+	if err != nil {
+		return nil, fmt.Errorf("cannot use the store's endpoint: %w", err)
+	}
+	client.SetS3EnableDualstack(false) // It would change the host that network policies allow.
+	return client, nil
+}
+
+// Check that the bucket is there, the credential lists it, and the clocks agree.
+func (b *Bucket) Check(ctx context.Context) error {
+	var err error
+	for object := range b.core.ListObjectsIter(ctx, b.name, minio.ListObjectsOptions{Prefix: b.prefix, MaxKeys: 1}) {
+		err = object.Err
+		break
+	}
+	if time.Duration(b.clock.skew.Load()).Abs() > maxSkew {
+		return fmt.Errorf("the store's clock and ours differ by more than %s, which makes signed URLs fail: set the clocks", maxSkew)
+	}
+	return b.explain(cmp.Or(err, ctx.Err()), "list", "objects")
+}
+
+// Get returns fs.ErrNotExist for a key that is not there, but not for a missing bucket.
+func (b *Bucket) Get(ctx context.Context, key string) (io.ReadCloser, error) {
+	body, _, _, err := b.core.GetObject(ctx, b.name, b.prefix+key, minio.GetObjectOptions{})
+	return body, b.explain(err, "read", key)
+}
+
+// Put stores an object. It sends MD5 as the only checksum: all stores take it, and those with object lock demand one.
+func (b *Bucket) Put(ctx context.Context, key string, r io.Reader, size int64) error {
+	_, err := b.core.Client.PutObject(ctx, b.name, b.prefix+key, r, size, minio.PutObjectOptions{SendContentMd5: true, DisableContentSha256: true})
+	return b.explain(err, "write", key)
+}
+
+// List returns the keys at any depth below a folder, or all for "".
+func (b *Bucket) List(ctx context.Context, dir string) ([]string, error) {
+	var keys []string
+	for object := range b.core.ListObjectsIter(ctx, b.name, minio.ListObjectsOptions{Prefix: b.folder(dir), Recursive: true}) {
+		if object.Err != nil {
+			return nil, b.explain(object.Err, "list", "objects")
+		}
+		keys = append(keys, strings.TrimPrefix(object.Key, b.prefix))
+	}
+	return keys, ctx.Err() // The iterator reports no error when ctx ends.
+}
+
+// Delete succeeds for a key that is not there.
+func (b *Bucket) Delete(ctx context.Context, key string) error {
+	err := b.explain(b.core.RemoveObject(ctx, b.name, b.prefix+key, minio.RemoveObjectOptions{}), "delete", key)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return err
+}
+
+func (b *Bucket) folder(dir string) string {
+	if dir == "" {
+		return b.prefix
+	}
+	return b.prefix + strings.TrimSuffix(dir, "/") + "/"
+}
+
+var advice = map[string]string{
+	"NoSuchBucket":          "create the bucket",
+	"InvalidAccessKeyId":    "check the access key ID",
+	"SignatureDoesNotMatch": "check the secret access key",
+	"AccessDenied":          "check the credential's rights and the bucket's object lock",
+	"RequestTimeTooSkewed":  "set the clocks",
+}
+
+func (b *Bucket) explain(err error, verb, what string) error {
+	if err == nil {
+		return nil
+	}
+	switch answer := minio.ToErrorResponse(err); answer.Code {
+	case "":
+		err = mover.WithoutURL(err)
+	case "NoSuchKey":
+		err = fs.ErrNotExist
+	default:
+		err = fmt.Errorf("the store answers %.60s: %.200s", answer.Code, cmp.Or(advice[answer.Code], answer.Message))
+	}
+	return fmt.Errorf("cannot %s %s in bucket %s: %w", verb, what, b.name, err)
+}
+
+// clockTransport notes how far the store's clock is from ours.
+type clockTransport struct {
+	next http.RoundTripper
+	skew atomic.Int64
+}
+
+func (t *clockTransport) RoundTrip(r *http.Request) (*http.Response, error) {
+	response, err := t.next.RoundTrip(r)
+	if err != nil {
+		return nil, err
+	}
+	if date, err := http.ParseTime(response.Header.Get("Date")); err == nil {
+		t.skew.Store(int64(time.Until(date)))
+	}
+	return response, nil
+}

@@ -1,0 +1,96 @@
+package bucket
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/minio/minio-go/v7"
+)
+
+const pageSize = 1000
+
+// ErrUploadLost says that an upload can never be completed. The dump has to run again, with a new upload.
+var ErrUploadLost = errors.New("the store does not hold what was uploaded")
+
+// Begin an upload in parts, and return its ID.
+func (b *Bucket) Begin(ctx context.Context, key string) (string, error) {
+	id, err := b.core.NewMultipartUpload(ctx, b.name, b.prefix+key, minio.PutObjectOptions{})
+	return id, b.explain(err, "begin", key)
+}
+
+// Complete an upload whose parts add up to size. Its URLs stop working. A second call succeeds too.
+func (b *Bucket) Complete(ctx context.Context, key, uploadID string, size int64) error {
+	parts, stored, err := b.parts(ctx, key, uploadID)
+	if gone(err) {
+		var object minio.ObjectInfo
+		object, err = b.core.StatObject(ctx, b.name, b.prefix+key, minio.StatObjectOptions{})
+		stored = object.Size
+	}
+	switch {
+	case err != nil && !gone(err):
+		return b.explain(err, "complete", key)
+	case stored != size || stored == 0:
+		return fmt.Errorf("%w: %s has %d of %d bytes", ErrUploadLost, key, stored, size)
+	case parts == nil:
+		return nil
+	}
+	_, err = b.core.CompleteMultipartUpload(ctx, b.name, b.prefix+key, uploadID, parts, minio.PutObjectOptions{})
+	if minio.ToErrorResponse(err).Code == "EntityTooSmall" {
+		return fmt.Errorf("%w: a part of %s is too small", ErrUploadLost, key)
+	}
+	return b.explain(err, "complete", key)
+}
+
+func (b *Bucket) parts(ctx context.Context, key, uploadID string) (parts []minio.CompletePart, size int64, err error) {
+	for marker := 0; ; {
+		page, err := b.core.ListObjectParts(ctx, b.name, b.prefix+key, uploadID, marker, pageSize)
+		if err != nil {
+			return nil, 0, err
+		}
+		for _, part := range page.ObjectParts {
+			parts = append(parts, minio.CompletePart{PartNumber: part.PartNumber, ETag: part.ETag})
+			size += part.Size
+		}
+		if !page.IsTruncated || page.NextPartNumberMarker <= marker {
+			return parts, size, nil
+		}
+		marker = page.NextPartNumberMarker
+	}
+}
+
+// Abort an upload, which frees its parts. It succeeds for one that has ended.
+func (b *Bucket) Abort(ctx context.Context, key, uploadID string) error {
+	if err := b.core.AbortMultipartUpload(ctx, b.name, b.prefix+key, uploadID); !gone(err) {
+		return b.explain(err, "abort the upload of", key)
+	}
+	return nil
+}
+
+// AbortAbandoned aborts the uploads of age files below a folder that began before a time, and returns their number. Stores bill
+// for their parts, and show them in no list of objects.
+func (b *Bucket) AbortAbandoned(ctx context.Context, dir string, before time.Time) (int, error) {
+	var abandoned []minio.ObjectMultipartInfo
+	var err error
+	// Drain the channel, or its sender goroutine leaks.
+	for upload := range b.core.ListIncompleteUploads(ctx, b.name, b.folder(dir), true) {
+		if upload.Err != nil {
+			err = upload.Err
+		} else if upload.Initiated.Before(before) && strings.HasSuffix(upload.Key, ".age") {
+			abandoned = append(abandoned, upload)
+		}
+	}
+	for i, upload := range abandoned {
+		if err := b.Abort(ctx, strings.TrimPrefix(upload.Key, b.prefix), upload.UploadID); err != nil {
+			return i, err
+		}
+	}
+	return len(abandoned), b.explain(err, "list", "uploads")
+}
+
+func gone(err error) bool {
+	code := minio.ToErrorResponse(err).Code
+	return code == "NoSuchUpload" || code == "NoSuchKey"
+}

@@ -1,0 +1,105 @@
+package mover
+
+import (
+	"context"
+	"crypto/tls"
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"time"
+)
+
+// A bucket is reached by signed URLs. Redirects are not followed.
+type bucket struct {
+	transport http.RoundTripper
+	patience  time.Duration
+}
+
+// answerError leaves out the store's message, which can quote the signed request.
+type answerError struct {
+	status int
+	Code   string `xml:"Code"`
+}
+
+func (e answerError) Error() string {
+	text := fmt.Sprintf("the store answers %d %.60s", e.status, e.Code)
+	if e.status == http.StatusForbidden {
+		text += ": check the credential's rights and the clocks; the signed URL may also have expired"
+	}
+	return text
+}
+
+// passing reports whether another try may succeed.
+func (e answerError) passing() bool {
+	return e.status >= http.StatusInternalServerError || e.status == http.StatusTooManyRequests ||
+		e.status == http.StatusRequestTimeout || e.Code == "RequestTimeout"
+}
+
+func (b bucket) put(ctx context.Context, url string, part *io.SectionReader, header http.Header) error {
+	response, err := b.do(ctx, http.MethodPut, url, header, part)
+	if err != nil {
+		return err
+	}
+	return response.Body.Close()
+}
+
+// get an object of a known size from an offset on.
+func (b bucket) get(ctx context.Context, url string, offset, size int64) (io.ReadCloser, error) {
+	header := http.Header{}
+	if offset > 0 {
+		header.Set("Range", fmt.Sprintf("bytes=%d-", offset))
+	}
+	response, err := b.do(ctx, http.MethodGet, url, header, nil)
+	switch {
+	case err != nil:
+		return nil, err
+	case offset > 0 && response.StatusCode != http.StatusPartialContent:
+		err = failedError{StoreRefused, errors.New("the connection to the store broke, and the store cannot resume a download")}
+	case response.ContentLength >= 0 && offset+response.ContentLength != size:
+		err = failedError{BundleDamaged, fmt.Errorf("the artifact has %d bytes, and the manifest says %d", offset+response.ContentLength, size)}
+	default:
+		return response.Body, nil
+	}
+	_ = response.Body.Close()
+	return nil, err
+}
+
+func (b bucket) reach(ctx context.Context, url string) error {
+	response, err := b.do(ctx, http.MethodGet, url, http.Header{}, nil)
+	if answer, ok := errors.AsType[answerError](err); ok && answer.Code == "NoSuchKey" {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	return response.Body.Close()
+}
+
+// do sends a request until it succeeds, is refused, or patience ends.
+func (b bucket) do(ctx context.Context, method, url string, header http.Header, body *io.SectionReader) (*http.Response, error) {
+	var response *http.Response
+	err := retry(ctx, b.patience, func() (bool, error) {
+		request, err := http.NewRequestWithContext(ctx, method, url, http.NoBody)
+		if err != nil {
+			return false, failedError{InvalidOrder, WithoutURL(err)}
+		}
+		request.Header = header
+		if body != nil {
+			request.Body, request.ContentLength = io.NopCloser(io.NewSectionReader(body.Outer())), body.Size()
+		}
+		if response, err = b.transport.RoundTrip(request); err != nil { //nolint:bodyclose // The caller closes it.
+			_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
+			return !untrusted, failedError{StoreUnreachable, fmt.Errorf("cannot reach the store from the environment: %w", WithoutURL(err))}
+		}
+		if response.StatusCode < http.StatusMultipleChoices {
+			return false, nil
+		}
+		answer := answerError{status: response.StatusCode}
+		_ = xml.NewDecoder(io.LimitReader(response.Body, 64<<10)).Decode(&answer) // A proxy's answer has no code.
+		_ = response.Body.Close()
+		return answer.passing(), failedError{StoreRefused, answer}
+	})
+	return response, err
+}

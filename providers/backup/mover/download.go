@@ -1,0 +1,43 @@
+package mover
+
+import (
+	"fmt"
+	"io"
+)
+
+// maxBreaks is how often in a row a connection may break without giving a byte.
+const maxBreaks = 5
+
+// A download resumes where a connection broke. Stores close connections that idle while a database builds an index.
+type download struct {
+	open   func(offset int64) (io.ReadCloser, error)
+	body   io.ReadCloser
+	offset int64
+}
+
+func (d *download) Read(b []byte) (n int, err error) {
+	for range maxBreaks {
+		if d.body == nil {
+			if d.body, err = d.open(d.offset); err != nil {
+				return 0, err
+			}
+		}
+		n, err = d.body.Read(b)
+		d.offset += int64(n)
+		if err == nil || err == io.EOF { //nolint:errorlint // A wrapped io.EOF is a broken connection.
+			return n, err
+		}
+		d.release()
+		if n > 0 {
+			return n, nil
+		}
+	}
+	return 0, failedError{StoreUnreachable, fmt.Errorf("the connection to the store keeps breaking: %w", WithoutURL(err))}
+}
+
+func (d *download) release() {
+	if d.body != nil {
+		_ = d.body.Close()
+		d.body = nil
+	}
+}

@@ -1,0 +1,93 @@
+package mover
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"runtime/debug"
+	"syscall"
+	"time"
+)
+
+const (
+	reportEvery = 2 * time.Second
+	// memoryLimit leaves room for the program's code within 64 MiB.
+	memoryLimit = 46 << 20
+)
+
+// Main runs the unit's command line, without the program's name, and returns the exit code.
+func Main(args []string) int {
+	var err error
+	switch {
+	case len(args) == 2 && args[0] == "install":
+		err = install(args[1])
+	case (len(args) == 2 || len(args) == 3) && args[0] == "run":
+		report := runFile(args[1])
+		_, _ = os.Stdout.Write(line(report))
+		if len(args) == 3 {
+			err = os.WriteFile(args[2], line(report), 0o600)
+		}
+		if err == nil && !report.Done {
+			return 1
+		}
+	default:
+		err = errors.New("usage: unit install DESTINATION | run ORDER [RESULT]")
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		return 1
+	}
+	return 0
+}
+
+// install copies this program, so that a container of another image can run it.
+func install(destination string) error {
+	self, err := os.Open("/proc/self/exe")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = self.Close() }()
+	file, err := os.Create(destination) //nolint:gosec // The caller chooses the path.
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(file, self)
+	return errors.Join(err, file.Chmod(0o755), file.Close())
+}
+
+func runFile(path string) Report {
+	debug.SetMemoryLimit(memoryLimit)
+	var order Order
+	file, err := os.ReadFile(path) //nolint:gosec // The caller chooses the path.
+	if err == nil {
+		order, err = ParseOrder(file)
+	}
+	if err != nil {
+		return Report{Reason: InvalidOrder, Message: oneLine(err.Error())}
+	}
+	order.Host, order.Dir = cmp.Or(os.Getenv("STEADING_HOST"), order.Host), cmp.Or(os.Getenv("STEADING_DIR"), order.Dir)
+
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	u := &Unit{Order: order, Env: os.Environ()}
+	result := make(chan Report)
+	go func() { result <- u.Run(ctx) }()
+	for {
+		select {
+		case report := <-result:
+			return report
+		case <-time.After(reportEvery):
+			_, _ = os.Stdout.Write(line(u.Progress()))
+		}
+	}
+}
+
+func line(r Report) []byte {
+	text, _ := json.Marshal(r) //nolint:errchkjson // A report has only strings, integers and booleans.
+	return append(text, '\n')
+}

@@ -1,0 +1,114 @@
+// Package mover streams one store of an environment to the bucket, or back.
+//
+// A unit runs where the environment's owners can look into it. So its [Order] holds only what concerns one artifact: public
+// recipients and URLs for a dump, or a URL and a file key for a restore. It answers with lines of [Report].
+package mover
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/klauspost/compress/gzip"
+
+	"github.com/steading-dev/steading/providers/internal/stores"
+)
+
+// An Action is what a unit does.
+type Action string
+
+const (
+	// Dump uploads the store's data.
+	Dump Action = "Dump"
+	// Restore replaces the store's data. It may be repeated after a failure.
+	Restore Action = "Restore"
+	// Check asks the component whether it works.
+	Check Action = "Check"
+	// Reach tries whether the bucket answers for Download.URL. The object need not exist.
+	Reach Action = "Reach"
+)
+
+const maxOrder = 8 << 20
+
+// An Order tells a unit what to do. It is a secret.
+type Order struct {
+	Action Action       `json:"action"`
+	Store  stores.Store `json:"store"`
+	// Host is the component's server, with or without a port.
+	Host string `json:"host,omitempty"`
+	// Dir is where the store's volume is mounted.
+	Dir string `json:"dir,omitempty"`
+	// CA has the bucket's certificate authorities in PEM, if it has its own.
+	CA []byte `json:"ca,omitempty"`
+	// Key is the artifact's key in the bucket.
+	Key        string    `json:"key,omitempty"`
+	Recipients []string  `json:"recipients,omitempty"`
+	Upload     *Upload   `json:"upload,omitempty"`
+	Download   *Download `json:"download,omitempty"`
+}
+
+// An Upload takes one artifact in parts of equal size.
+type Upload struct {
+	// The URL of part i is URL + "&" + Parts[i].
+	URL      string   `json:"url"`
+	Parts    []string `json:"parts"`
+	PartSize int64    `json:"partSize"`
+	// MD5 asks for the checksum that buckets with object lock demand.
+	MD5 bool `json:"md5,omitempty"`
+}
+
+// A Download gives one artifact, with the size and digest from its manifest.
+type Download struct {
+	URL     string `json:"url"`
+	FileKey []byte `json:"fileKey,omitempty"`
+	Size    int64  `json:"size,omitempty"`
+	SHA256  string `json:"sha256,omitempty"`
+}
+
+// Marshal returns the order as compressed JSON, which fits into a Secret with any number of parts.
+func (o Order) Marshal() ([]byte, error) {
+	if err := o.validate(); err != nil {
+		return nil, err
+	}
+	var file bytes.Buffer
+	w := gzip.NewWriter(&file)
+	err := errors.Join(json.NewEncoder(w).Encode(o), w.Close())
+	return file.Bytes(), err
+}
+
+// ParseOrder reads what [Order.Marshal] wrote.
+func ParseOrder(file []byte) (Order, error) {
+	var o Order
+	r, err := gzip.NewReader(bytes.NewReader(file))
+	if err == nil {
+		decoder := json.NewDecoder(io.LimitReader(r, maxOrder))
+		decoder.DisallowUnknownFields()
+		err = decoder.Decode(&o)
+	}
+	if err != nil {
+		return Order{}, fmt.Errorf("cannot read the order: %w", err)
+	}
+	return o, o.validate()
+}
+
+func (o Order) validate() error {
+	switch o.Action {
+	case Dump:
+		if o.Upload == nil || o.Upload.PartSize <= 0 {
+			return errors.New("the order has no upload")
+		}
+	case Restore, Reach:
+		if o.Download == nil {
+			return errors.New("the order has no download")
+		}
+	case Check:
+	default:
+		return fmt.Errorf("the order has the unknown action %.40q", o.Action)
+	}
+	if o.Action == Reach {
+		return nil
+	}
+	return o.Store.Validate()
+}

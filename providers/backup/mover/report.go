@@ -1,0 +1,81 @@
+package mover
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/steading-dev/steading/providers/backup/bundle"
+)
+
+// The reasons why a unit fails.
+const (
+	StoreUnreachable = "StoreUnreachable"
+	StoreRefused     = "StoreRefused"
+	TooLarge         = "TooLarge"
+	LoginFailed      = "LoginFailed"
+	CommandFailed    = "CommandFailed"
+	BundleDamaged    = string(bundle.BundleDamaged)
+	InvalidOrder     = "InvalidOrder"
+)
+
+var reasons = []string{"", StoreUnreachable, StoreRefused, TooLarge, LoginFailed, CommandFailed, BundleDamaged, InvalidOrder}
+
+// maxMessage keeps a report within the 4096 bytes of a termination message, however JSON escapes it.
+const maxMessage = 600
+
+// A Report says how far a unit is. With neither Done nor a Reason, it still runs.
+type Report struct {
+	// Done says that the unit has succeeded.
+	Done bool `json:"done"`
+	// DataSize counts bytes before compression, and Size those of the age file.
+	DataSize int64 `json:"dataSize"`
+	Size     int64 `json:"size"`
+	// SHA256 is the digest of a dump's age file.
+	SHA256  string `json:"sha256,omitempty"`
+	Reason  string `json:"reason,omitempty"`
+	Message string `json:"message,omitempty"`
+	// Changed says that a restore has begun, so the old data may be gone.
+	Changed bool `json:"changed,omitempty"`
+}
+
+// ParseReport reads the last line of a unit's output. The environment's owners can forge it, so its values are bounded.
+func ParseReport(output []byte) (Report, error) {
+	output = bytes.TrimSpace(output)
+	var r Report
+	err := json.Unmarshal(output[bytes.LastIndexByte(output, '\n')+1:], &r)
+	if err != nil || r.Size < 0 || r.DataSize < 0 || len(r.SHA256) > 64 || !slices.Contains(reasons, r.Reason) || r.Done && r.Reason != "" {
+		return Report{}, errors.New("the unit has left no report")
+	}
+	r.Message = oneLine(r.Message)
+	return r, nil
+}
+
+func oneLine(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsPrint(r) {
+			return r
+		}
+		return ' '
+	}, strings.ToValidUTF8(text[:min(len(text), maxMessage)], "?"))
+}
+
+type failedError struct {
+	reason string
+	error
+}
+
+func (e failedError) Unwrap() error { return e.error }
+
+func reasonOf(err error) string {
+	if failed, ok := errors.AsType[failedError](err); ok {
+		return failed.reason
+	}
+	if bundle.ReasonOf(err) != "" {
+		return BundleDamaged
+	}
+	return CommandFailed
+}

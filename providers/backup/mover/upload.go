@@ -1,0 +1,132 @@
+package mover
+
+import (
+	"bytes"
+	"crypto/md5" //nolint:gosec // S3's checksum against errors in transit.
+	"encoding/base64"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+)
+
+// Larger parts wait in temporary files. They are encrypted by then.
+const maxPartInMemory = 16 << 20
+
+// An uploader cuts a stream into parts. It fills one buffer while the other is sent.
+type uploader struct {
+	Upload
+	put     func(url string, part *io.SectionReader, header http.Header) error
+	buffers [2]buffer
+	part    int // The index of the part that is being filled.
+	filled  int64
+	sending chan error
+	err     error
+}
+
+func newUploader(u Upload, put func(string, *io.SectionReader, http.Header) error) *uploader {
+	return &uploader{Upload: u, put: put}
+}
+
+func (u *uploader) Write(b []byte) (int, error) {
+	written := 0
+	for written < len(b) && u.err == nil {
+		var n int
+		n, u.err = u.fill(b[written:])
+		written += n
+		if u.filled == u.PartSize {
+			u.err = u.send()
+		}
+	}
+	return written, u.err
+}
+
+// Close sends the last part and waits for it.
+func (u *uploader) Close() error {
+	if u.err == nil && u.filled > 0 {
+		u.err = u.send()
+	}
+	if u.err == nil {
+		u.err = u.wait()
+	}
+	return u.err
+}
+
+func (u *uploader) fill(b []byte) (n int, err error) {
+	if u.part == len(u.Parts) {
+		room := int64(u.part) * u.PartSize >> 20
+		return 0, failedError{TooLarge, fmt.Errorf("the dump exceeds the %d MiB that follow from the size of its volumes: make them larger", room)}
+	}
+	turn := u.part % 2
+	if u.buffers[turn] == nil {
+		if u.buffers[turn], err = newBuffer(u.PartSize); err != nil {
+			return 0, err
+		}
+	}
+	n, err = u.buffers[turn].WriteAt(b[:min(int64(len(b)), u.PartSize-u.filled)], u.filled)
+	u.filled += int64(n)
+	return n, err
+}
+
+func (u *uploader) send() error {
+	if err := u.wait(); err != nil {
+		return err
+	}
+	url, part := u.URL+"&"+u.Parts[u.part], io.NewSectionReader(u.buffers[u.part%2], 0, u.filled)
+	result := make(chan error, 1)
+	u.part, u.filled, u.sending = u.part+1, 0, result
+	go func() {
+		header := http.Header{}
+		if u.MD5 {
+			sum := md5.New() //nolint:gosec // See the import.
+			if _, err := io.Copy(sum, io.NewSectionReader(part.Outer())); err != nil {
+				result <- err
+				return
+			}
+			header.Set("Content-MD5", base64.StdEncoding.EncodeToString(sum.Sum(nil)))
+		}
+		result <- u.put(url, part, header)
+	}()
+	return nil
+}
+
+func (u *uploader) wait() error {
+	if u.sending == nil {
+		return nil
+	}
+	defer func() { u.sending = nil }()
+	return <-u.sending
+}
+
+func (u *uploader) release() {
+	_ = u.wait()
+	for _, b := range u.buffers {
+		if file, ok := b.(io.Closer); ok {
+			_ = file.Close()
+		}
+	}
+}
+
+type buffer interface {
+	io.ReaderAt
+	io.WriterAt
+}
+
+func newBuffer(size int64) (buffer, error) {
+	if size <= maxPartInMemory {
+		return make(memory, size), nil
+	}
+	file, err := os.CreateTemp("", "part")
+	if err != nil {
+		return nil, fmt.Errorf("cannot buffer a part of the upload: %w", err)
+	}
+	return file, os.Remove(file.Name())
+}
+
+type memory []byte
+
+func (m memory) WriteAt(b []byte, offset int64) (int, error) { return copy(m[offset:], b), nil }
+
+func (m memory) ReadAt(b []byte, offset int64) (int, error) {
+	return bytes.NewReader(m).ReadAt(b, offset)
+}

@@ -1,0 +1,20 @@
+package clusterclient
+
+import (
+	"context"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/steading-dev/steading/providers/internal/kit"
+)
+
+// ReportBlocked reports on a managed resource and its claim that err blocks the deletion; what describes the blocked step. If an
+// operator has abandoned the cluster, it reports nothing and returns true.
+func ReportBlocked(ctx context.Context, claims *kit.ClaimReporter, mg resource.Managed, claim kit.Claim, composite types.UID, what string, err error) (abandoned bool, _ error) {
+	abandoned, aerr := claims.Abandoned(ctx, claim, composite)
+	if abandoned || aerr != nil {
+		return abandoned, aerr
+	}
+	return false, claims.HeldUp(ctx, mg, claim, ReasonOf(err), what, kit.Clean(err).Error())
+}

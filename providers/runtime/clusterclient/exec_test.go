@@ -1,0 +1,40 @@
+package clusterclient
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/coder/websocket"
+)
+
+func TestExecThroughAContextsTransport(t *testing.T) {
+	for want, messages := range map[string][]string{
+		"ab <nil>":               {"\x01", "\x01a", "\x01b", "\x03" + `{"status":"Success"}`},
+		"it failed: exit code 1": {"\x01a", "\x03" + `{"status":"Failure","message":"exit code 1"}`},
+		"it prints more than":    slices.Repeat([]string{"\x01" + strings.Repeat("a", mostOutput/2)}, 3),
+		"read limited":           {strings.Repeat("\x01", 2*mostOutput)},
+		"close frame":            {"\x01a"},
+	} {
+		s := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			conn, err := websocket.Accept(w, r, &websocket.AcceptOptions{Subprotocols: []string{execProtocol}})
+			if err != nil {
+				return
+			}
+			for _, m := range messages {
+				_ = conn.Write(r.Context(), websocket.MessageBinary, []byte(m))
+			}
+			_ = conn.Close(websocket.StatusNormalClosure, "")
+		}))
+		s.EnableHTTP2 = true
+		s.StartTLS()
+		out, err := exec(t.Context(), Bounded(RefuseRedirects(s.Client().Transport)), s.URL)
+		if got := fmt.Sprintf("%s %v", out, err); !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+		s.Close()
+	}
+}

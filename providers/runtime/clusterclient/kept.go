@@ -1,0 +1,178 @@
+package clusterclient
+
+import (
+	"context"
+	"sync/atomic"
+	"time"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/watch"
+	toolscache "k8s.io/client-go/tools/cache"
+)
+
+// objectCost is an object's estimated memory overhead over its wire size, in bytes.
+const objectCost = 1 << 10
+
+// kept tracks the memory of the informers on a tenant's cluster.
+type kept struct {
+	onExcess func(*ExcessError)
+	// stored counts cached objects, and gathered those of unfinished lists.
+	stored, gathered part
+	// turn lets one informer list at a time, which limits concurrent responses.
+	turn chan struct{}
+	// refused is a list request that the server rejected, for example as forbidden, or nil.
+	refused atomic.Pointer[refusal]
+}
+
+// A refusal is the error of an informer's list request.
+type refusal struct {
+	of  *gathering
+	err error
+}
+
+func newKept(h *holdings, onExcess func(*ExcessError)) *kept {
+	return &kept{onExcess: onExcess, stored: part{all: &h.stored}, gathered: part{all: &h.gathered}, turn: make(chan struct{}, 1)}
+}
+
+// giveBack releases the cluster's part of the tenant's budget when its watches end.
+func (k *kept) giveBack() {
+	if k != nil {
+		k.stored.add(-k.stored.mine.Load())
+		k.gathered.add(-k.gathered.mine.Load())
+	}
+}
+
+// A part is one cluster's share of a tenant-wide counter.
+type part struct {
+	mine atomic.Int64
+	all  *atomic.Int64
+}
+
+// add updates both counters and returns the tenant's total.
+func (p *part) add(more int64) int64 {
+	p.mine.Add(more)
+	return p.all.Add(more)
+}
+
+// store accounts for an added, changed or deleted object. Either argument may be nil.
+func (k *kept) store(before, after any) {
+	if k != nil {
+		_ = k.note(&k.stored, weight(after)-weight(before)) // onExcess reports it.
+	}
+}
+
+// note adds to a counter, and returns an error if the tenant is over the limit.
+func (k *kept) note(of *part, more int64) *ExcessError {
+	if of.add(more) <= mostKept {
+		return nil
+	}
+	over := excess("has namespaces and objects with an environment's label that", mostKept)
+	k.onExcess(over)
+	k.giveBack() // Otherwise the tenant's other clusters would exceed the limit until this one's watches end.
+	return over
+}
+
+// weight estimates an object's size in memory.
+func weight(obj any) int64 {
+	switch o := obj.(type) {
+	case nil:
+		return 0
+	case interface{ Size() int }: // on the wire
+		return objectCost + int64(o.Size())
+	}
+	return objectCost
+}
+
+// newInformer returns an informer that accounts for its lists. The event handler accounts for cached objects.
+func (k *kept) newInformer(lw toolscache.ListerWatcher, obj runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
+	if k != nil {
+		g := &gathering{kept: k, from: toolscache.ToListerWatcherWithContext(lw)}
+		lw = &toolscache.ListWatch{ListWithContextFunc: g.list, WatchFuncWithContext: g.watch}
+	}
+	return toolscache.NewSharedIndexInformer(lw, obj, resync, indexers)
+}
+
+// gathering accounts for an informer's unfinished list: its pages, or a watch's initial events. A server could send either without
+// end.
+type gathering struct {
+	*kept
+	from toolscache.ListerWatcherWithContext
+	sum  atomic.Int64
+}
+
+func (g *gathering) list(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
+	select {
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	case g.turn <- struct{}{}:
+		defer func() { <-g.turn }()
+	}
+	if o.Continue == "" {
+		g.done()
+	}
+	if o.ResourceVersion == "0" {
+		o.ResourceVersion = "" // With "0", the server's watch cache returns everything in one page.
+	}
+	page, err := g.from.ListWithContext(ctx, o)
+	g.judge(err)
+	if err != nil {
+		return nil, err //nolint:wrapcheck // The informer inspects the error's type.
+	}
+	if err := meta.EachListItem(page, func(obj runtime.Object) error { return g.gather(obj) }); err != nil {
+		return nil, err
+	}
+	if l, err := meta.ListAccessor(page); err == nil && l.GetContinue() == "" {
+		g.done()
+	}
+	return page, nil
+}
+
+// judge remembers the first rejected list until that informer is no longer rejected.
+func (g *gathering) judge(err error) {
+	if first := g.refused.Load(); first != nil && first.of != g {
+		return
+	}
+	if kerrors.ReasonForError(err) == metav1.StatusReasonUnknown {
+		g.refused.Store(nil)
+		return
+	}
+	g.refused.Store(&refusal{g, err})
+}
+
+// watch starts a watch and accounts for its initial events, if any were requested.
+func (g *gathering) watch(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
+	g.done()
+	w, err := g.from.WatchWithContext(ctx, o)
+	if err != nil || o.SendInitialEvents == nil || !*o.SendInitialEvents {
+		return w, err //nolint:wrapcheck // The informer inspects the error's type.
+	}
+	complete := false
+	return watch.Filter(w, func(e watch.Event) (watch.Event, bool) {
+		switch {
+		case complete:
+		case e.Type == watch.Bookmark:
+			if m, err := meta.Accessor(e.Object); err == nil && m.GetAnnotations()[metav1.InitialEventsAnnotationKey] == "true" {
+				complete = true
+				g.done()
+			}
+		default:
+			return e, g.gather(e.Object) == nil
+		}
+		return e, true
+	}), nil
+}
+
+func (g *gathering) gather(obj runtime.Object) error {
+	w := weight(obj)
+	g.sum.Add(w)
+	if over := g.note(&g.gathered, w); over != nil {
+		return over
+	}
+	return nil
+}
+
+// done releases the charge for the list.
+func (g *gathering) done() { g.gathered.add(-g.sum.Swap(0)) }
