@@ -215,6 +215,10 @@ ContainerCrashing:
   conditions: [ComponentsDeployed, Deployed]
   means: A container keeps exiting, or cannot start.
   do: Read its logs.
+CheckFailing:
+  conditions: [Deployed]
+  means: The runtime runs, but the check of `spec.runtime.ready` does not pass.
+  do: Wait if it is still starting. Otherwise read its logs, or correct the check.
 QuotaExceeded:
   conditions: [ComponentsDeployed, Deployed]
   means: A pod does not fit the environment's quota.
@@ -394,6 +398,20 @@ NotCheckedOut:
   conditions: [RepositoryCurrent]
   means: The working tree is unchanged, because checking out `spec.repository.ref` failed or would have lost work.
   do: Do what the message says, then stop and start the environment.
+Kept:
+  conditions: [DataKept]
+  means: The home and the image's volumes outlive a stop.
+NotKept:
+  conditions: [DataKept]
+  means: Files in the folder that the message names do not outlive a stop, or are not where the image expects them.
+  do: Add the line that the message names. If nothing is saved in that folder, do nothing.
+Listening:
+  conditions: [Listening]
+  means: Every port of `spec.runtime.ports` accepts connections.
+NotListening:
+  conditions: [Listening]
+  means: Nothing listens on a declared port, or only on localhost.
+  do: Start the server, and let it listen on 0.0.0.0. With `spec.runtime.ready`, Ready waits for it.
 Expired:
   conditions: [Admitted, Placed, BoundaryReady, Deployed, ComponentsDeployed, Exposed, CertificateReady]
   means: The environment's namespace and data are deleted.

@@ -601,9 +601,9 @@ spec:
                       Default: 2Gi at /home/steading.'
                     properties:
                       path:
-                        description: 'Path at which the volume is mounted: where the
-                          image keeps its data. Default: /home/steading, which is
-                          then HOME too.'
+                        description: |-
+                          Path at which the volume is mounted, such as the home of the image's user. The volume starts with the files that the image
+                          has there, and those that nobody changed follow a new image. Default: /home/steading, which is then HOME too.
                         maxLength: 255
                         type: string
                         x-kubernetes-validations:
@@ -635,14 +635,20 @@ spec:
                     type: object
                   image:
                     description: |-
-                      Image to run, such as node:22, from a registry that the operator allows. It runs as its own user, without health checks
-                      and without a token of the cluster. Default: the tenant's or the platform's image at spec.version.
+                      Image to run, such as node:22, from a registry that the operator allows. It runs as its own user, without a token of the
+                      cluster. Each VOLUME that it declares is kept. Default: the tenant's or the platform's image at spec.version.
                     maxLength: 512
                     type: string
                     x-kubernetes-validations:
                     - message: write an image as node:22 or ghcr.io/acme/shop:1.2,
                         with its name in lower case and without https://
                       rule: self.matches('^([a-z0-9]+([.-]+[a-z0-9]+)*:[0-9]+/)?[a-z0-9]+(([._]|__|-+|/)[a-z0-9]+)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?(@sha256:[0-9a-f]{64})?$')
+                  init:
+                    description: |-
+                      Init says whether an init is the container's first process, as with docker run --init. An init reaps orphans, and lets a
+                      stop end programs that ignore signals as the first process. Set it to false for a program that has to be the first.
+                      Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
+                    type: boolean
                   ports:
                     description: 'Ports that the runtime listens on. Each gets the
                       Service <tenant>-<port name>, which expose.services can name.
@@ -676,6 +682,71 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                     x-kubernetes-list-type: map
+                  ready:
+                    description: |-
+                      Ready is the check that decides whether the runtime is ready, and whether a change is rolled back. It never restarts the
+                      runtime. Default: the runtime is ready when it has run for five seconds.
+                    properties:
+                      command:
+                        description: 'Command that has to exit with 0 within ten seconds,
+                          in the runtime''s container and without a shell. Default:
+                          none.'
+                        items:
+                          maxLength: 4096
+                          type: string
+                        maxItems: 32
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      path:
+                        description: 'Path for which the port has to answer an HTTP
+                          GET with a status from 200 to 399. Default: a connection
+                          is enough.'
+                        maxLength: 512
+                        type: string
+                        x-kubernetes-validations:
+                        - message: write a path such as /healthz, without host and
+                            spaces
+                          rule: self.matches('^/[!-~]*$')
+                      port:
+                        description: 'Port that has to accept a TCP connection from
+                          outside the container. Default: the first of the runtime''s
+                          ports.'
+                        format: int32
+                        maximum: 65535
+                        minimum: 1
+                        type: integer
+                    type: object
+                    x-kubernetes-validations:
+                    - message: check either a command, or a port and its path
+                      rule: '!has(self.command) || !has(self.port) && !has(self.path)'
+                  shmSize:
+                    allOf:
+                    - anyOf:
+                      - enum:
+                        - 'a whole number, or a fraction in quotes: ''0.5'''
+                      - multipleOf: 1
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    description: 'ShmSize is the size of /dev/shm. What is written
+                      there counts as the runtime''s memory. Default: 64Mi.'
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - message: shmSize is a number from 1 with a unit, such as 256Mi
+                        or 2Gi
+                      rule: string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')
+                    - message: 'write a number and its unit without a space or a final
+                        B, and with capitals as here: 2, 500m, 512Mi, 4Gi'
+                      rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
+                  stopTimeoutSeconds:
+                    description: |-
+                      StopTimeoutSeconds is how long processes may take to end at a stop or a change, before they are killed. A stop is over as
+                      soon as all have ended. Default: 30.
+                    format: int32
+                    maximum: 600
+                    minimum: 1
+                    type: integer
                   workingDir:
                     description: 'WorkingDir is the absolute path in which the command
                       and shells start. Default: the image''s.'
@@ -690,6 +761,13 @@ spec:
                     another name
                   rule: has(self.image) || !has(self.ports) || self.ports.all(p, p.name
                     != 'mcp')
+                - message: the default image has health checks of its own; set image,
+                    or remove ready
+                  rule: '!has(self.ready) || has(self.image)'
+                - message: ready has no port to check; set ready.port, or add one
+                    to ports
+                  rule: '!has(self.ready) || has(self.ready.port) || has(self.ready.command)
+                    || has(self.ports) && size(self.ports) > 0'
               size:
                 description: |-
                   Size is what the environment may use, at most the tenant's quota.perEnvironment. Default: all of that. A change has to

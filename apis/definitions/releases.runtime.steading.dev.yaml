@@ -173,6 +173,8 @@ schema:
                     image:
                       maxLength: 512
                       type: string
+                    init:
+                      type: boolean
                     ports:
                       items:
                         properties:
@@ -186,6 +188,28 @@ schema:
                         type: object
                       maxItems: 16
                       type: array
+                    ready:
+                      properties:
+                        command:
+                          items:
+                            maxLength: 4096
+                            type: string
+                          maxItems: 32
+                          minItems: 1
+                          type: array
+                        path:
+                          maxLength: 512
+                          type: string
+                        port:
+                          maximum: 65535
+                          minimum: 1
+                          type: integer
+                      type: object
+                    shmSize: {}
+                    stopTimeoutSeconds:
+                      maximum: 600
+                      minimum: 1
+                      type: integer
                     workingDir:
                       maxLength: 255
                       type: string
@@ -313,10 +337,25 @@ schema:
                   type: boolean
                 notCheckedOut:
                   type: string
+                notKept:
+                  type: string
+                ports:
+                  properties:
+                    message:
+                      type: string
+                    ok:
+                      type: boolean
+                    reason:
+                      type: string
+                  type: object
                 unmeasured:
                   type: string
                 variablesWait:
                   type: boolean
+                volumes:
+                  items:
+                    type: string
+                  type: array
               type: object
           type: object
         conditions:

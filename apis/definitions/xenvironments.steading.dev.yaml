@@ -250,6 +250,8 @@ schema:
             image:
               maxLength: 512
               type: string
+            init:
+              type: boolean
             ports:
               items:
                 properties:
@@ -263,6 +265,28 @@ schema:
                 type: object
               maxItems: 16
               type: array
+            ready:
+              properties:
+                command:
+                  items:
+                    maxLength: 4096
+                    type: string
+                  maxItems: 32
+                  minItems: 1
+                  type: array
+                path:
+                  maxLength: 512
+                  type: string
+                port:
+                  maximum: 65535
+                  minimum: 1
+                  type: integer
+              type: object
+            shmSize: {}
+            stopTimeoutSeconds:
+              maximum: 600
+              minimum: 1
+              type: integer
             workingDir:
               maxLength: 255
               type: string

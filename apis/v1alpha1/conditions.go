@@ -21,6 +21,11 @@ const (
 	ConditionVariablesCurrent xpv2.ConditionType = "VariablesCurrent"
 	// ConditionRepositoryCurrent is false when the repository's ref was not checked out. It is absent if that never happened.
 	ConditionRepositoryCurrent xpv2.ConditionType = "RepositoryCurrent"
+	// ConditionDataKept is false when files that people would expect to outlive a stop do not, or did not. It is absent if that
+	// never happened.
+	ConditionDataKept xpv2.ConditionType = "DataKept"
+	// ConditionListening is true when every port of spec.runtime.ports accepts connections. It is absent until that is known.
+	ConditionListening xpv2.ConditionType = "Listening"
 	// ConditionExposed is true when the exposed services have a name and a route.
 	ConditionExposed xpv2.ConditionType = "Exposed"
 	// ConditionCertificateReady is true when the exposed services have a certificate.
@@ -169,6 +174,7 @@ const (
 	ReasonRolledBack           xpv2.ConditionReason = "RolledBack"
 	ReasonImagePull            xpv2.ConditionReason = "ImagePull"
 	ReasonContainerCrashing    xpv2.ConditionReason = "ContainerCrashing"
+	ReasonCheckFailing         xpv2.ConditionReason = "CheckFailing"
 	ReasonQuotaExceeded        xpv2.ConditionReason = "QuotaExceeded"
 	ReasonUnschedulable        xpv2.ConditionReason = "Unschedulable"
 	ReasonChartRefused         xpv2.ConditionReason = "ChartRefused"
@@ -187,6 +193,14 @@ const (
 	ReasonInUse         xpv2.ConditionReason = "InUse"
 	ReasonNotCheckedOut xpv2.ConditionReason = "NotCheckedOut"
 	ReasonExpired       xpv2.ConditionReason = "Expired"
+)
+
+// Reasons of DataKept and Listening.
+const (
+	ReasonKept         xpv2.ConditionReason = "Kept"
+	ReasonNotKept      xpv2.ConditionReason = "NotKept"
+	ReasonListening    xpv2.ConditionReason = "Listening"
+	ReasonNotListening xpv2.ConditionReason = "NotListening"
 )
 
 // Reasons of DefinitionsCurrent.

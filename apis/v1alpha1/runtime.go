@@ -5,9 +5,11 @@ import "k8s.io/apimachinery/pkg/api/resource"
 // Runtime says what runs in an environment.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.image) || !has(self.ports) || self.ports.all(p, p.name != 'mcp')",message="the default image has a port called mcp already; choose another name"
+// +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.image)",message="the default image has health checks of its own; set image, or remove ready"
+// +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.ready.port) || has(self.ready.command) || has(self.ports) && size(self.ports) > 0",message="ready has no port to check; set ready.port, or add one to ports"
 type Runtime struct {
-	// Image to run, such as node:22, from a registry that the operator allows. It runs as its own user, without health checks
-	// and without a token of the cluster. Default: the tenant's or the platform's image at spec.version.
+	// Image to run, such as node:22, from a registry that the operator allows. It runs as its own user, without a token of the
+	// cluster. Each VOLUME that it declares is kept. Default: the tenant's or the platform's image at spec.version.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule="self.matches('^([a-z0-9]+([.-]+[a-z0-9]+)*:[0-9]+/)?[a-z0-9]+(([._]|__|-+|/)[a-z0-9]+)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?(@sha256:[0-9a-f]{64})?$')",message="write an image as node:22 or ghcr.io/acme/shop:1.2, with its name in lower case and without https://"
@@ -57,6 +59,64 @@ type Runtime struct {
 	// Home is the volume that outlives stops and restarts. Default: 2Gi at /home/steading.
 	// +optional
 	Home *HomeVolume `json:"home,omitempty"`
+
+	// Ready is the check that decides whether the runtime is ready, and whether a change is rolled back. It never restarts the
+	// runtime. Default: the runtime is ready when it has run for five seconds.
+	// +optional
+	Ready *ReadyCheck `json:"ready,omitempty"`
+
+	// Init says whether an init is the container's first process, as with docker run --init. An init reaps orphans, and lets a
+	// stop end programs that ignore signals as the first process. Set it to false for a program that has to be the first.
+	// Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
+	// +optional
+	Init *bool `json:"init,omitempty"`
+
+	// StopTimeoutSeconds is how long processes may take to end at a stop or a change, before they are killed. A stop is over as
+	// soon as all have ended. Default: 30.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=600
+	StopTimeoutSeconds int32 `json:"stopTimeoutSeconds,omitempty"`
+
+	// ShmSize is the size of /dev/shm. What is written there counts as the runtime's memory. Default: 64Mi.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')",message="shmSize is a number from 1 with a unit, such as 256Mi or 2Gi"
+	ShmSize *resource.Quantity `json:"shmSize,omitempty"`
+}
+
+// A ReadyCheck asks whether the runtime works: by a TCP connection, an HTTP request or a command.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.command) || !has(self.port) && !has(self.path)",message="check either a command, or a port and its path"
+type ReadyCheck struct {
+	// Port that has to accept a TCP connection from outside the container. Default: the first of the runtime's ports.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=65535
+	Port int32 `json:"port,omitempty"`
+	// Path for which the port has to answer an HTTP GET with a status from 200 to 399. Default: a connection is enough.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	// +kubebuilder:validation:XValidation:rule="self.matches('^/[!-~]*$')",message="write a path such as /healthz, without host and spaces"
+	Path string `json:"path,omitempty"`
+	// Command that has to exit with 0 within ten seconds, in the runtime's container and without a shell. Default: none.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=32
+	// +kubebuilder:validation:items:MaxLength=4096
+	Command []string `json:"command,omitempty"`
+}
+
+// Check returns the runtime's ready check with its default port, or nil.
+func (r Runtime) Check() *ReadyCheck {
+	if r.Ready == nil {
+		return nil
+	}
+	check := *r.Ready
+	if check.Port == 0 && len(check.Command) == 0 && len(r.Ports) > 0 {
+		check.Port = r.Ports[0].Port
+	}
+	return &check
 }
 
 // A Variable of the runtime's processes.
@@ -102,7 +162,8 @@ type HomeVolume struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')",message="a home's size is a number from 1 with a unit, such as 500Mi or 10Gi"
 	Size *resource.Quantity `json:"size,omitempty"`
-	// Path at which the volume is mounted: where the image keeps its data. Default: /home/steading, which is then HOME too.
+	// Path at which the volume is mounted, such as the home of the image's user. The volume starts with the files that the image
+	// has there, and those that nobody changed follow a new image. Default: /home/steading, which is then HOME too.
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:XValidation:rule="self.matches('^/[A-Za-z0-9_][A-Za-z0-9_.-]*(/[.]?[A-Za-z0-9_][A-Za-z0-9_.-]*)*$')",message="write an absolute path such as /var/lib/data, without ~, .. or a final slash; its first folder may not begin with a dot"
