@@ -18,10 +18,8 @@ import (
 	_ "golang.org/x/crypto/x509roots/fallback"
 
 	"github.com/steading-dev/steading/agent/activity"
+	"github.com/steading-dev/steading/agent/clone"
 )
-
-// mounted is where the runtime chart mounts the repository's Secret.
-const mounted secret = "/.steading/git"
 
 func main() {
 	err := run(context.Background(), os.Args[1:])
@@ -33,7 +31,7 @@ func main() {
 		// The kubelet puts this into the pod's status, from where it reaches the claim.
 		_ = os.WriteFile("/dev/termination-log", []byte(err.Error()), 0o600) //nolint:gosec // The path is fixed.
 	}
-	if !errors.As(err, new(keptError)) {
+	if !errors.As(err, new(clone.KeptError)) {
 		os.Exit(1)
 	}
 }
@@ -47,9 +45,9 @@ func run(ctx context.Context, args []string) error {
 	case len(args) == 2 && args[0] == "install":
 		return install(self, args[1])
 	case len(args) == 4 && args[0] == "clone":
-		return clone{url: args[1], ref: args[2], folder: args[3], secret: mounted, helper: self + " credential"}.ensure(ctx)
+		return clone.Ensure(ctx, self, args[1], args[2], args[3])
 	case len(args) == 2 && args[0] == "credential":
-		_, err := fmt.Print(mounted.answer(args[1]))
+		_, err := fmt.Print(clone.Credential(args[1]))
 		return err
 	case len(args) == 1 && args[0] == "sample":
 		return sample()

@@ -1,4 +1,5 @@
-package main
+// Package clone keeps a runtime's repository in its home.
+package clone
 
 import (
 	"cmp"
@@ -32,14 +33,19 @@ type clone struct {
 	helper string
 }
 
-// A keptError says why a folder was left as it is. The runtime starts all the same.
-type keptError struct{ error }
+// A KeptError says why a folder was left as it is. The runtime starts all the same.
+type KeptError struct{ error }
+
+// Ensure clones a repository into a folder, or checks out a changed ref there. agent is the path of this program.
+func Ensure(ctx context.Context, agent, url, ref, folder string) error {
+	return clone{url: url, ref: ref, folder: folder, secret: mounted, helper: agent + " credential"}.ensure(ctx)
+}
 
 // ensure clones the repository if its folder is missing, and otherwise checks out a ref that has changed.
 func (c clone) ensure(ctx context.Context) error {
 	if _, err := os.Lstat(c.folder); !errors.Is(err, fs.ErrNotExist) {
 		if err := c.update(ctx); err != nil {
-			return keptError{fmt.Errorf("%s was not checked out in %s: %w", cmp.Or(c.ref, "the default branch"), c.folder, err)}
+			return KeptError{fmt.Errorf("%s was not checked out in %s: %w", cmp.Or(c.ref, "the default branch"), c.folder, err)}
 		}
 		return nil
 	}

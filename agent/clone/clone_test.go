@@ -1,4 +1,4 @@
-package main
+package clone
 
 import (
 	"errors"
@@ -118,7 +118,7 @@ func TestWorkIsNeverOverwritten(t *testing.T) {
 			githost.Write(t, s.folder, "page", "mine")
 			says := work(t, s)
 			s.ref = "main"
-			if err := s.ensure(t.Context()); !errors.As(err, new(keptError)) || !strings.Contains(err.Error(), says) {
+			if err := s.ensure(t.Context()); !errors.As(err, new(KeptError)) || !strings.Contains(err.Error(), says) {
 				t.Errorf("got %v, want it kept with %q", err, says)
 			}
 			s.wantFile(t, "page", "mine")
@@ -132,7 +132,7 @@ func TestAFailedCloneIsNotThere(t *testing.T) {
 		"no branch, tag or commit": {url: s.url, folder: s.folder, secret: s.secret, ref: "typo"},
 		"certificate":              {url: s.url, folder: s.folder, secret: secret(t.TempDir())},
 	} {
-		if err := c.ensure(t.Context()); err == nil || errors.As(err, new(keptError)) || !strings.Contains(err.Error(), says) {
+		if err := c.ensure(t.Context()); err == nil || errors.As(err, new(KeptError)) || !strings.Contains(err.Error(), says) {
 			t.Errorf("got %v, want a failure with %q", err, says)
 		}
 	}

@@ -1,4 +1,4 @@
-package main
+package clone
 
 import (
 	"cmp"
@@ -12,6 +12,12 @@ import (
 
 // A secret is the folder with the keys of a repository's Secret. Every key is optional.
 type secret string
+
+// mounted is where the runtime chart mounts the repository's Secret.
+const mounted secret = "/.steading/git"
+
+// Credential answers an operation of git's credential protocol.
+func Credential(operation string) string { return mounted.answer(operation) }
 
 const keyCA = "ca.crt"
 
