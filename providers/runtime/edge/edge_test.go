@@ -269,7 +269,7 @@ func TestVerdicts(t *testing.T) {
 		"NoNamespace": {
 			reason:  "the Boundary has not made the namespace yet",
 			edge:    edge(func(e *v1alpha1.Edge) { e.Spec.ForProvider.Namespace = "acme-dev2" }),
-			exposed: "Exposing", certificate: "Issuing", says: "namespace acme-dev2 does not stand yet",
+			exposed: "Exposing", certificate: "Issuing", says: "namespace acme-dev2 is not ready yet",
 		},
 		"ForeignNamespace": {
 			reason: "a namespace that is not the environment's is not touched",

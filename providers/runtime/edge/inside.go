@@ -75,7 +75,7 @@ func held(mg *v1alpha1.Edge, services []v1alpha1.ExposedService) []string {
 // refusePlace returns why the namespace is unusable, or nil.
 func (e *external) refusePlace(ctx context.Context, p v1alpha1.EdgeParameters, pl *place) (*problem, error) {
 	if pl.namespace == nil {
-		return problemf(steading.ReasonExposing, "namespace %s does not stand yet", p.Namespace), nil
+		return problemf(steading.ReasonExposing, "namespace %s is not ready yet", p.Namespace), nil
 	}
 	if err := e.ours(ctx, pl.namespace, p); err != nil {
 		pr, err := asProblem(err)

@@ -6,10 +6,10 @@ import (
 	"fmt"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
@@ -57,29 +57,14 @@ func (e *external) deployComponent(ctx context.Context, p v1alpha1.ReleaseParame
 		}
 		merged = render.Merge(given, merged)
 	}
-	h, err := e.helm.engine(ctx, p)
+	h, err := e.cluster.helm(ctx, p)
 	if err != nil {
 		return err
 	}
-	l := labels(p.Identity)
-	l[labelRequest], l[labelFailed], l[labelPower] = want, unset, string(p.Power)
-	return secret.redact(h.deploy(ctx, deployment{
-		chart: e.source.chart(ctx, p), values: merged, labels: l, circumstances: e.circumstances,
-		description: fmt.Sprintf("chart version %s, %s", p.Chart.Version, p.Power),
+	l := helm.IdentityLabels(p.Identity)
+	l[helm.LabelRequest], l[helm.LabelFailed], l[helm.LabelPower] = want, helm.Unset, string(p.Power)
+	return secret.redact(h.Deploy(ctx, helm.Deployment{
+		Chart: e.source.chart(ctx, p), Values: merged, Labels: l, Circumstances: e.circumstances,
+		Description: fmt.Sprintf("chart version %s, %s", p.Chart.Version, p.Power),
 	}))
-}
-
-// stop scales a workload to zero or suspends a Job or CronJob. The runtime chart does that itself.
-func stop(obj *unstructured.Unstructured) error {
-	var err error
-	switch obj.GroupVersionKind().GroupKind().String() {
-	case "Deployment.apps", "StatefulSet.apps":
-		err = unstructured.SetNestedField(obj.Object, int64(0), "spec", "replicas")
-	case "CronJob.batch", "Job.batch":
-		err = unstructured.SetNestedField(obj.Object, true, "spec", "suspend")
-	}
-	if err != nil {
-		return refuse("cannot stop %s: its spec is malformed: %w", describe(obj), err)
-	}
-	return nil
 }

@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	clientfake "sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -20,35 +19,27 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
+	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
-
-// component db at a version of its chart.
-func component(version string, change ...func(*v1alpha1.ReleaseParameters)) v1alpha1.ReleaseParameters {
-	return parameters("", append([]func(*v1alpha1.ReleaseParameters){func(p *v1alpha1.ReleaseParameters) {
-		p.Component = &v1alpha1.ReleaseComponent{Name: "db", ValuesFrom: []steading.ValuesFrom{{Kind: "Secret", Name: "s"}}}
-		p.Chart = v1alpha1.Chart{Repository: "r/components/db", Version: version, Digest: "sha256:" + version}
-	}}, change...)...)
-}
-
-func stoppedPower(p *v1alpha1.ReleaseParameters) { p.Power = steading.PowerStopped }
 
 // TestComponentsLife deploys, upgrades, stops and starts a component. It expects no usage events and no chosen image.
 func TestComponentsLife(t *testing.T) {
 	w := newWorld(t)
 	w.values, w.from = map[string]any{"a": "b"}, []string{"1"}
-	w.want(component("1", func(p *v1alpha1.ReleaseParameters) { p.Values = &apiextensionsv1.JSON{Raw: []byte(`{"c":"d"}`)} }))
+	w.want(fixture.Component("1", func(p *v1alpha1.ReleaseParameters) { p.Values = &apiextensionsv1.JSON{Raw: []byte(`{"c":"d"}`)} }))
 	w.runs(nil)
 	w.settle()
 	if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseDeployed || st.Deployed.Version != "1" || st.Image != nil || !kit.IsReady(w.mg) {
 		t.Fatalf("got %+v, want it deployed and ready", st)
 	}
-	r, err := w.helm.cfg.Releases.Last("acme-devops")
+	r, err := w.releases.Last("acme-devops")
 	must(t, err)
 	if diff := cmp.Diff(map[string]any{"a": "b", "c": "d"}, r.Config); diff != "" {
 		t.Errorf("values: -want +got\n%s", diff)
 	}
-	for _, p := range []v1alpha1.ReleaseParameters{component("2"), component("2", stoppedPower), component("2")} {
+	for _, p := range []v1alpha1.ReleaseParameters{fixture.Component("2"), fixture.Component("2", fixture.Stopped), fixture.Component("2")} {
 		w.want(p)
 		w.runs(nil)
 		w.settle()
@@ -64,18 +55,18 @@ func TestComponentsLife(t *testing.T) {
 func TestChangedValuesAreDeployed(t *testing.T) {
 	w := newWorld(t)
 	w.from = []string{"Secret/s/k/uid/1"}
-	w.want(component("1"))
+	w.want(fixture.Component("1"))
 	w.runs(nil)
 	w.settle()
-	before := w.helm.records(t)
+	before := w.records()
 	w.restart()
 	w.settle()
-	if diff := cmp.Diff(before, w.helm.records(t)); diff != "" {
+	if diff := cmp.Diff(before, w.records()); diff != "" {
 		t.Fatalf("nothing has changed: -want +got\n%s", diff)
 	}
 	w.from, w.values = []string{"Secret/s/k/uid/2"}, map[string]any{"a": "c"}
 	w.settle()
-	r, err := w.helm.cfg.Releases.Last("acme-devops")
+	r, err := w.releases.Last("acme-devops")
 	must(t, err)
 	if r.Version != 2 || r.Config["a"] != "c" {
 		t.Errorf("revision %d with values %v", r.Version, r.Config)
@@ -85,7 +76,7 @@ func TestChangedValuesAreDeployed(t *testing.T) {
 func TestUnusableValuesLeaveWhatServes(t *testing.T) {
 	w := newWorld(t)
 	w.from = []string{"1"}
-	w.want(component("1"))
+	w.want(fixture.Component("1"))
 	w.runs(nil)
 	w.settle()
 	w.from, w.valuesErr = []string{"2"}, unusable("there is no Secret s")
@@ -108,7 +99,7 @@ func TestHelmsErrorsQuoteNoSecret(t *testing.T) {
 	w.values = map[string]any{"password": password}
 	w.redactor.add(w.values)
 	w.template = `{{ fail (printf "%s is too short" .Values.password) }}`
-	w.want(component("1"))
+	w.want(fixture.Component("1"))
 	w.settle()
 	if msg := w.mg.Status.AtProvider.Message; strings.Contains(msg, password) || !strings.Contains(msg, withheld+" is too short") {
 		t.Errorf("message %q", msg)
@@ -149,72 +140,13 @@ func TestRedact(t *testing.T) {
 // A component's values do not show that it is stopped, so a rollback needs the record's label.
 func TestRecordTellsComponentsPower(t *testing.T) {
 	w := newWorld(t)
-	w.want(component("1"))
+	w.want(fixture.Component("1"))
 	w.runs(nil)
 	w.settle()
-	r, err := w.helm.cfg.Releases.Last("acme-devops")
+	r, err := w.releases.Last("acme-devops")
 	must(t, err)
-	if p := recordOf(r.Labels, now).power; p != steading.PowerRunning {
+	if p := helm.RecordOf(r.Labels, now).Power; p != steading.PowerRunning {
 		t.Errorf("Helm's record says power %q", p)
-	}
-}
-
-func TestStopScalesToZero(t *testing.T) {
-	for kind, want := range map[string]map[string]any{
-		"apps/v1 Deployment":  {"replicas": int64(0)},
-		"apps/v1 StatefulSet": {"replicas": int64(0)},
-		"batch/v1 CronJob":    {"suspend": true},
-		"batch/v1 Job":        {"suspend": true},
-		"v1 ConfigMap":        nil,
-	} {
-		version, name, _ := strings.Cut(kind, " ")
-		o := &unstructured.Unstructured{Object: map[string]any{}}
-		o.SetAPIVersion(version)
-		o.SetKind(name)
-		must(t, stop(o))
-		have, _, err := unstructured.NestedMap(o.Object, "spec")
-		must(t, err)
-		if diff := cmp.Diff(want, have); diff != "" {
-			t.Errorf("%s: -want +got\n%s", kind, diff)
-		}
-	}
-	broken := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": map[string]any{"name": "d"}, "spec": "none"}}
-	if err := stop(broken); err == nil || !strings.Contains(err.Error(), `cannot stop Deployment "d"`) {
-		t.Errorf("error %v", err)
-	}
-}
-
-// Two releases with an object of the same name would overwrite and delete it for each other.
-func TestComponentsTakeNoNameOfTheRuntimes(t *testing.T) {
-	for name, refused := range map[string]bool{
-		"acme-devops": true, "acme-devops-home": true, "acme-mcp": true, "acme-edge": true,
-		"acme-db": false, "acme-devopsdb": false, "acme-mcp-db": false,
-	} {
-		obj := "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: " + name + "}\n"
-		for _, component := range []string{"", "db"} {
-			e, _ := newEngine()
-			e.component = component
-			err := e.deploy(t.Context(), of("r:1", obj))
-			if refused && component != "" {
-				if !errors.As(err, new(*refusedError)) || !strings.Contains(err.Error(), `ConfigMap "`+name+`", a name that is kept`) {
-					t.Errorf("component with %s: got %v, want it refused", name, err)
-				}
-				if got := e.records(t); len(got) > 0 {
-					t.Errorf("component with %s: recorded %v", name, got)
-				}
-			} else if err != nil {
-				t.Errorf("component %q with %s: %v", component, name, err)
-			}
-		}
-	}
-}
-
-func TestOnlyComponentsAreStoppedByTheirObjects(t *testing.T) {
-	if s := stampOf(component("1", stoppedPower), nil); !s.stopped || s.component != "db" {
-		t.Errorf("a stopped component has stamp %+v", s)
-	}
-	if s := stampOf(parameters("1", stoppedPower), nil); s.stopped || s.component != "" {
-		t.Errorf("a stopped runtime has stamp %+v", s)
 	}
 }
 
@@ -227,9 +159,9 @@ func TestReadValues(t *testing.T) {
 		&corev1.Secret{ObjectMeta: meta("many"), Data: map[string][]byte{"values.yaml": []byte("a: [" + strings.Repeat("{a},", 10000) + "]")}},
 		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-globex", Name: "theirs"}, Data: map[string][]byte{"values.yaml": []byte("a: b")}},
 	).Build()
-	r := referredValues{reader: c, renderer: render.New(render.Limits{})}
+	r := tenantValues{reader: c, renderer: render.New(render.Limits{})}
 	with := func(from ...steading.ValuesFrom) v1alpha1.ReleaseParameters {
-		return component("1", func(p *v1alpha1.ReleaseParameters) { p.Component.ValuesFrom = from })
+		return fixture.Component("1", func(p *v1alpha1.ReleaseParameters) { p.Component.ValuesFrom = from })
 	}
 	low, high := steading.ValuesFrom{Kind: "ConfigMap", Name: "low"}, steading.ValuesFrom{Kind: "Secret", Name: "high", Key: "more"}
 	have, secret, err := r.read(context.Background(), with(low, high))
@@ -266,8 +198,8 @@ func TestReadValues(t *testing.T) {
 // Parsing values takes a render slot, which bounds the total memory.
 func TestValuesAreReadInTurn(t *testing.T) {
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "s"}, Data: map[string][]byte{"values.yaml": []byte("a: b")}}
-	r := referredValues{reader: clientfake.NewClientBuilder().WithObjects(secret).Build(), renderer: render.New(render.Limits{Together: 1})}
-	p := component("1", func(p *v1alpha1.ReleaseParameters) {
+	r := tenantValues{reader: clientfake.NewClientBuilder().WithObjects(secret).Build(), renderer: render.New(render.Limits{Together: 1})}
+	p := fixture.Component("1", func(p *v1alpha1.ReleaseParameters) {
 		p.Component.ValuesFrom = []steading.ValuesFrom{{Kind: "Secret", Name: "s"}}
 	})
 	end, err := r.renderer.Turn(t.Context(), "globex")
@@ -284,20 +216,20 @@ func TestValuesAreReadInTurn(t *testing.T) {
 }
 
 func TestComponentsDigest(t *testing.T) {
-	base := digest(component("1"), "s/1")
+	base := digest(fixture.Component("1"), "s/1")
 	for what, other := range map[string]string{
-		"values":    digest(component("1", func(p *v1alpha1.ReleaseParameters) { p.Values = &apiextensionsv1.JSON{Raw: []byte(`{}`)} }), "s/1"),
-		"version":   digest(component("2"), "s/1"),
-		"power":     digest(component("1", stoppedPower), "s/1"),
-		"secret":    digest(component("1"), "s/2"),
-		"component": digest(component("1", func(p *v1alpha1.ReleaseParameters) { p.Component.Name = "other" }), "s/1"),
-		"uid":       digest(component("1", func(p *v1alpha1.ReleaseParameters) { p.Identity.UID = "other" }), "s/1"),
+		"values":    digest(fixture.Component("1", func(p *v1alpha1.ReleaseParameters) { p.Values = &apiextensionsv1.JSON{Raw: []byte(`{}`)} }), "s/1"),
+		"version":   digest(fixture.Component("2"), "s/1"),
+		"power":     digest(fixture.Component("1", fixture.Stopped), "s/1"),
+		"secret":    digest(fixture.Component("1"), "s/2"),
+		"component": digest(fixture.Component("1", func(p *v1alpha1.ReleaseParameters) { p.Component.Name = "other" }), "s/1"),
+		"uid":       digest(fixture.Component("1", func(p *v1alpha1.ReleaseParameters) { p.Identity.UID = "other" }), "s/1"),
 	} {
 		if other == base {
 			t.Errorf("another %s is no other request", what)
 		}
 	}
-	if resized := digest(component("1", func(p *v1alpha1.ReleaseParameters) { p.Caps = *steading.MustResources("1", "1Gi", "1Gi") }), "s/1"); resized != base {
+	if resized := digest(fixture.Component("1", func(p *v1alpha1.ReleaseParameters) { p.Caps = *steading.MustResources("1", "1Gi", "1Gi") }), "s/1"); resized != base {
 		t.Error("another size of the environment deploys its components anew")
 	}
 }
@@ -329,5 +261,12 @@ func TestWakeWhoIsConcerned(t *testing.T) {
 		if diff := cmp.Diff(want, enqueuer{cache: w}.object("platform", tc.object)); diff != "" {
 			t.Errorf("%s: -want +got\n%s", what, diff)
 		}
+	}
+}
+
+func TestOnlyANewContentRunsHooksAgain(t *testing.T) {
+	content := contentOf(fixture.Component("1"), nil)
+	if contentOf(fixture.Component("1", fixture.Stopped), nil) != content || contentOf(fixture.Component("2"), nil) == content {
+		t.Error("want a version to change the content, and a stop to keep it")
 	}
 }

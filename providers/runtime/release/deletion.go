@@ -36,11 +36,11 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Release, ns
 	if ns == nil || ns.DeletionTimestamp != nil || !kit.Stamped(ns, p.Identity) {
 		return kit.Missing, e.forget(ctx, mg)
 	}
-	h, err := e.helm.history(ctx, p)
+	h, err := e.cluster.history(ctx, p)
 	if err != nil {
 		return e.unread(ctx, mg, err)
 	}
-	last := h.last()
+	last := h.Last()
 	if last == nil {
 		return kit.Missing, e.forget(ctx, mg)
 	}
@@ -137,7 +137,7 @@ func (e *external) deleting(mg *v1alpha1.Release, why string) {
 func (e *external) forget(ctx context.Context, mg *v1alpha1.Release) error {
 	e.operations.forget(keyOf(mg))
 	e.meters.forget(keyOf(mg))
-	if err := e.values.letGo(ctx, mg); err != nil {
+	if err := e.values.unfollow(ctx, mg); err != nil {
 		return err
 	}
 	if mg.GetCondition(steading.ConditionDeletionBlocked).Status != corev1.ConditionTrue {
@@ -158,4 +158,20 @@ func (e *external) unreachable(ctx context.Context, mg *v1alpha1.Release, err er
 		return kit.Missing, e.forget(ctx, mg)
 	}
 	return kit.Unknown, err
+}
+
+// Delete begins to uninstall the release. It does not wait for it.
+func (e *external) Delete(_ context.Context, mg *v1alpha1.Release) error {
+	if !e.verdict.uninstall {
+		return nil
+	}
+	p := *mg.Spec.ForProvider.DeepCopy()
+	e.operations.begin(keyOf(mg), uninstalling, "", func(ctx context.Context) (*steading.ChosenImage, error) { //nolint:contextcheck // It outlives the reconcile.
+		h, err := e.cluster.helm(ctx, p)
+		if err != nil {
+			return nil, err
+		}
+		return nil, h.Uninstall()
+	})
+	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/oci"
+	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
 type probeFunc func(control, image string) oci.Finding
@@ -37,7 +38,7 @@ func TestChooseImage(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			p := parameters("1")
+			p := fixture.Parameters("1")
 			if tc.registry {
 				withRegistry(&p)
 			}
@@ -73,7 +74,7 @@ func TestSubstitutionIsNamed(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			p := parameters("1", append(tc.change, withRegistry)...)
+			p := fixture.Parameters("1", append(tc.change, withRegistry)...)
 			got := chooseImage(context.Background(), probeFunc(func(_, image string) oci.Finding {
 				if image == "ghcr.io/acme/acme-devops:1" {
 					return oci.Finding{Answer: oci.Missing}
@@ -90,7 +91,7 @@ func TestSubstitutionIsNamed(t *testing.T) {
 	}
 }
 
-func TestStands(t *testing.T) {
+func TestImageMatches(t *testing.T) {
 	own := &steading.ChosenImage{Ref: "ghcr.io/acme/acme-devops:1", Choice: steading.ImageTenant}
 	canonical := &steading.ChosenImage{Ref: "ghcr.io/steading-dev/devops:1", Choice: steading.ImageCanonical, Reason: imageNotPublished}
 	plain := &steading.ChosenImage{Ref: "ghcr.io/steading-dev/devops:1", Choice: steading.ImageCanonical, Reason: imageNoRegistry}
@@ -100,14 +101,14 @@ func TestStands(t *testing.T) {
 		p      v1alpha1.ReleaseParameters
 		want   bool
 	}{
-		"None":            {reason: "nothing was chosen", p: parameters("1")},
-		"Same":            {reason: "the version it was chosen for", image: own, p: parameters("1", withRegistry), want: true},
-		"Stopped":         {reason: "stopping is no new version", image: canonical, p: parameters("1", withRegistry, func(p *v1alpha1.ReleaseParameters) { p.Power = steading.PowerStopped }), want: true},
-		"NewVersion":      {reason: "a new version is asked after again", image: canonical, p: parameters("2", withRegistry)},
-		"OtherRegistry":   {reason: "so is another registry", image: own, p: parameters("1", func(p *v1alpha1.ReleaseParameters) { p.Registry = &steading.Registry{Prefix: "quay.io/acme"} })},
-		"RegistryGiven":   {reason: "and one where there was none", image: plain, p: parameters("1", withRegistry)},
-		"RegistryTaken":   {reason: "and none where there was one", image: canonical, p: parameters("1")},
-		"StillNoRegistry": {reason: "none as before", image: plain, p: parameters("1"), want: true},
+		"None":            {reason: "nothing was chosen", p: fixture.Parameters("1")},
+		"Same":            {reason: "the version it was chosen for", image: own, p: fixture.Parameters("1", withRegistry), want: true},
+		"Stopped":         {reason: "stopping is no new version", image: canonical, p: fixture.Parameters("1", withRegistry, func(p *v1alpha1.ReleaseParameters) { p.Power = steading.PowerStopped }), want: true},
+		"NewVersion":      {reason: "a new version is asked after again", image: canonical, p: fixture.Parameters("2", withRegistry)},
+		"OtherRegistry":   {reason: "so is another registry", image: own, p: fixture.Parameters("1", func(p *v1alpha1.ReleaseParameters) { p.Registry = &steading.Registry{Prefix: "quay.io/acme"} })},
+		"RegistryGiven":   {reason: "and one where there was none", image: plain, p: fixture.Parameters("1", withRegistry)},
+		"RegistryTaken":   {reason: "and none where there was one", image: canonical, p: fixture.Parameters("1")},
+		"StillNoRegistry": {reason: "none as before", image: plain, p: fixture.Parameters("1"), want: true},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

@@ -48,7 +48,7 @@ func (e *external) measure(ctx context.Context, mg *v1alpha1.Release, pod *corev
 		return before
 	}
 	var err error
-	switch m.sample, err = e.helm.sample(ctx, pod); {
+	switch m.sample, err = e.cluster.sample(ctx, pod); {
 	case err != nil:
 		// The message is fixed, because the error varies between attempts and would churn the status.
 		m.problem = "use cannot be measured, since the provider cannot run a command in the runtime; see whether kubectl exec can"
@@ -62,9 +62,9 @@ func (e *external) measure(ctx context.Context, mg *v1alpha1.Release, pod *corev
 	return m
 }
 
-func (h helmOn) sample(ctx context.Context, pod *corev1.Pod) (activity.Sample, error) {
+func (c connectedCluster) sample(ctx context.Context, pod *corev1.Pod) (activity.Sample, error) {
 	s := activity.Sample{}
-	out, err := h.Exec(ctx, pod.Namespace, pod.Name, names.RuntimeContainer, activity.Command())
+	out, err := c.Exec(ctx, pod.Namespace, pod.Name, names.RuntimeContainer, activity.Command())
 	if err != nil {
 		return s, err
 	}

@@ -6,6 +6,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
+
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
 )
 
 var (
@@ -26,7 +28,7 @@ func init() { metrics.Registry.MustRegister(operationSeconds, readySeconds) }
 func observe(kind string, err error, took time.Duration) {
 	outcome := "ok"
 	switch {
-	case errors.As(err, new(*refusedError)):
+	case errors.As(err, new(*helm.RefusedError)):
 		outcome = "refused"
 	case err != nil:
 		outcome = "error"

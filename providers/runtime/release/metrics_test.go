@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
 // measured is how often an environment was measured to be ready, and how long those took together, in seconds.
@@ -31,7 +32,7 @@ func TestReadyIsMeasuredOnce(t *testing.T) {
 	times, seconds := measured(t)
 	w.runs(nil)
 	w.settle()
-	w.want(parameters("2"))
+	w.want(fixture.Parameters("2"))
 	w.settle()
 	w.restart()
 	w.settle()

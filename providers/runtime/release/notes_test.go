@@ -10,9 +10,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
-
-const monitor = "{apiVersion: monitoring.coreos.com/v1, kind: ServiceMonitor, metadata: {name: a}}"
 
 // wantNote expects a ready Release that says this, or nothing.
 func (w *world) wantNote(want string) {
@@ -25,29 +24,29 @@ func (w *world) wantNote(want string) {
 
 func TestMonitorsAreLeftOut(t *testing.T) {
 	w := newWorld(t)
-	w.template = monitor
+	w.template = fixture.Monitor
 	w.wantNote("may not make it: ServiceMonitor")
-	w.template = configMap
-	w.want(parameters("2"))
+	w.template = fixture.ConfigMap
+	w.want(fixture.Parameters("2"))
 	w.wantNote("")
 }
 
 func TestASchemaThatRefersElsewhereIsNoted(t *testing.T) {
 	w := newWorld(t)
 	w.schema = []byte(`{"properties": {"a": {"$ref": "other.json"}}}`)
-	w.want(component("1"))
+	w.want(fixture.Component("1"))
 	w.wantNote("values are checked only in part")
 	w.restart()
 	w.wantNote("values are checked only in part")
 	w.schema = []byte(`{"properties": {"a": {"type": "string"}}}`)
-	w.want(component("2"))
+	w.want(fixture.Component("2"))
 	w.wantNote("")
 }
 
 func TestNotesOfContainers(t *testing.T) {
 	w := newWorld(t)
-	w.want(component("1"))
-	pod := podOf("db", corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{{Name: "java", Image: "db:1", ImageID: "db@sha256:a"}}})
+	w.want(fixture.Component("1"))
+	pod := fixture.Pod("db", corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{{Name: "java", Image: "db:1", ImageID: "db@sha256:a"}}})
 	pod.Namespace, pod.Labels = "acme-dev", map[string]string{names.LabelEnvironment: "dev", names.LabelComponent: "db"}
 	must(t, w.Create(t.Context(), &pod))
 	w.wantNote("")

@@ -10,6 +10,8 @@ import (
 	"k8s.io/utils/clock"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
+	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
 // Kinds of operations.
@@ -50,7 +52,7 @@ type operation struct {
 	// image is the chosen image, or nil.
 	image *steading.ChosenImage
 	// hook is the state of the awaited hook. Setting interrupted aborts that wait.
-	hook        rollout
+	hook        rollout.Progress
 	interrupted bool
 }
 
@@ -100,7 +102,7 @@ func (o *operations) begin(release types.NamespacedName, kind, request string, r
 	o.wg.Add(1)
 	go func() {
 		defer o.wg.Done()
-		ctx, cancel := context.WithTimeout(o.ctx, operationTimeout)
+		ctx, cancel := context.WithTimeout(o.ctx, helm.OperationTimeout)
 		defer cancel()
 		began := o.clock.Now()
 		image, err := run(ctx)
@@ -111,7 +113,7 @@ func (o *operations) begin(release types.NamespacedName, kind, request string, r
 }
 
 // progress records the awaited hook's state. It returns false if the operation was interrupted.
-func (o *operations) progress(release types.NamespacedName, hook rollout) bool {
+func (o *operations) progress(release types.NamespacedName, hook rollout.Progress) bool {
 	o.mu.Lock()
 	op := o.last[release]
 	changed, interrupted := op.hook != hook, op.interrupted
@@ -166,7 +168,7 @@ func (op *operation) failed(kind, request string) bool {
 }
 
 // refused reports whether it failed because the chart may not be deployed.
-func (op *operation) refused() bool { return errors.As(op.err, new(*refusedError)) }
+func (op *operation) refused() bool { return errors.As(op.err, new(*helm.RefusedError)) }
 
 // retry returns the time until the next attempt, which is zero or negative once it is due.
 func (op *operation) retry(now time.Time) time.Duration {
@@ -178,4 +180,16 @@ func (op *operation) retry(now time.Time) time.Duration {
 		wait = refusedRetry
 	}
 	return op.ended.Add(wait).Sub(now)
+}
+
+// transientAttempts is the number of attempts after which a transient error counts as a failure.
+const transientAttempts = 3
+
+// transient reports whether an operation failed because of the network or the API server, and has attempts left. It is then retried
+// instead of rolled back.
+func (op *operation) transient() bool {
+	if op == nil || op.running || op.err == nil || op.attempts >= transientAttempts {
+		return false
+	}
+	return helm.IsTransient(op.err)
 }

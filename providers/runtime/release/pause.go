@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// paused reports whether a Task holds the environment. The Release then deploys nothing and ignores scaled-down workloads. The Task
+// paused reports whether a Task pauses the environment. The Release then deploys nothing and ignores scaled-down workloads. The Task
 // waits for status.paused, which is set only after any running operation ends.
 func (e *external) paused(ctx context.Context, mg *v1alpha1.Release) (bool, error) {
 	id, t := mg.Spec.ForProvider.Identity, &v1alpha1.Task{}
@@ -32,8 +32,8 @@ func (e *external) paused(ctx context.Context, mg *v1alpha1.Release) (bool, erro
 	return true, nil
 }
 
-// holdChanged selects the events at which a hold begins or ends.
-func holdChanged() predicate.Predicate {
+// pauseChanged selects the events at which a pause begins or ends.
+func pauseChanged() predicate.Predicate {
 	return predicate.Or(kit.Gone(), kit.Changed(func(before, now *v1alpha1.Task) bool {
 		return !before.Status.AtProvider.PausedAt.Equal(now.Status.AtProvider.PausedAt)
 	}))

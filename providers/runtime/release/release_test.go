@@ -11,7 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"helm.sh/helm/v3/pkg/chart"
-	helm "helm.sh/helm/v3/pkg/release"
+	helmrelease "helm.sh/helm/v3/pkg/release"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -23,6 +23,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/address"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
+	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
 // TestLife deploys, upgrades, stops and starts, and counts what is recorded.
@@ -34,15 +35,15 @@ func TestLife(t *testing.T) {
 		t.Fatalf("got %+v, want it deployed and ready", st)
 	}
 
-	w.want(parameters("2"))
+	w.want(fixture.Parameters("2"))
 	w.settle()
-	w.want(parameters("2", func(p *v1alpha1.ReleaseParameters) { p.Power = steading.PowerStopped }))
+	w.want(fixture.Parameters("2", func(p *v1alpha1.ReleaseParameters) { p.Power = steading.PowerStopped }))
 	w.runs(nil)
 	w.settle()
 	if st := w.mg.Status.AtProvider; st.Deployed.Power != steading.PowerStopped || !kit.IsReady(w.mg) {
 		t.Fatalf("got %+v, want it stopped and ready", st)
 	}
-	w.want(parameters("2"))
+	w.want(fixture.Parameters("2"))
 	w.runs(nil)
 	w.settle()
 	// Once more, as a process would that died before it could write the status.
@@ -62,15 +63,15 @@ func TestLife(t *testing.T) {
 // reinstalled drops Helm's records, as an outside deletion of the namespace would. Revisions restart at 1.
 func (w *world) reinstalled() {
 	w.t.Helper()
-	must(w.t, w.helm.uninstall())
+	must(w.t, w.helm.Uninstall())
 	w.made = w.made.Add(time.Hour)
 }
 
 // Usage is recorded even if earlier revisions had the same numbers and transitions.
 func TestUsageAfterAReinstall(t *testing.T) {
 	w := newWorld(t)
-	stopped := parameters("1", func(p *v1alpha1.ReleaseParameters) { p.Power = steading.PowerStopped })
-	for _, p := range []v1alpha1.ReleaseParameters{parameters("1"), stopped, parameters("1")} {
+	stopped := fixture.Parameters("1", func(p *v1alpha1.ReleaseParameters) { p.Power = steading.PowerStopped })
+	for _, p := range []v1alpha1.ReleaseParameters{fixture.Parameters("1"), stopped, fixture.Parameters("1")} {
 		w.want(p)
 		w.runs(nil)
 		w.settle()
@@ -91,7 +92,7 @@ func TestReinstallOfAnotherVersion(t *testing.T) {
 	w.runs(nil)
 	w.settle()
 	w.reinstalled()
-	w.want(parameters("2"))
+	w.want(fixture.Parameters("2"))
 	w.settle()
 	if st := w.mg.Status.AtProvider; st.Deployed.Version != "2" || st.Revision != 1 || !kit.IsReady(w.mg) {
 		t.Errorf("got %+v", st.Deployed)
@@ -106,14 +107,14 @@ func TestOneRevisionIsDeployed(t *testing.T) {
 	w := newWorld(t)
 	w.runs(nil)
 	w.settle()
-	w.want(parameters("2"))
+	w.want(fixture.Parameters("2"))
 	w.settle()
-	first, err := w.helm.cfg.Releases.Get(w.helm.name, 1)
+	first, err := w.releases.Get("acme-devops", 1)
 	if err != nil {
 		t.Fatal(err)
 	}
-	first.Info.Status = helm.StatusDeployed
-	if err := w.helm.cfg.Releases.Update(first); err != nil {
+	first.Info.Status = helmrelease.StatusDeployed
+	if err := w.releases.Update(first); err != nil {
 		t.Fatal(err)
 	}
 	w.pass()
@@ -121,19 +122,19 @@ func TestOneRevisionIsDeployed(t *testing.T) {
 		t.Errorf("got %+v, want it to go on serving", st)
 	}
 	w.settle()
-	if diff := cmp.Diff([]string{"1 superseded " + one, "2 deployed " + two}, w.helm.records(t)); diff != "" {
+	if diff := cmp.Diff([]string{"1 superseded " + one, "2 deployed " + two}, w.records()); diff != "" {
 		t.Error(diff)
 	}
 }
 
 // TestWaitsForItsBoundary: the namespace alone is not enough, until its quota is counted.
 func TestWaitsForItsBoundary(t *testing.T) {
-	b := boundaryThatStands()
+	b := readyBoundary()
 	b.Status.Conditions = nil
 	w := newWorld(t, b)
 	w.settle()
-	if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseDeploying || st.Reason != string(steading.ReasonWaitingForBoundary) || len(w.helm.records(t)) > 0 {
-		t.Fatalf("got %+v, %d records of Helm, want it to wait", st, len(w.helm.records(t)))
+	if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseDeploying || st.Reason != string(steading.ReasonWaitingForBoundary) || len(w.records()) > 0 {
+		t.Fatalf("got %+v, %d records of Helm, want it to wait", st, len(w.records()))
 	}
 	kit.MarkReady(b)
 	must(t, w.Update(context.Background(), b))
@@ -144,7 +145,7 @@ func TestWaitsForItsBoundary(t *testing.T) {
 	}
 	b.Status.Conditions = nil
 	must(t, w.Update(context.Background(), b))
-	w.want(parameters("2"))
+	w.want(fixture.Parameters("2"))
 	w.runs(nil)
 	w.settle()
 	if st := w.mg.Status.AtProvider; st.Deployed.Version != "2" {
@@ -156,8 +157,8 @@ func TestRollsBackWhatDoesNotRollOut(t *testing.T) {
 	w := newWorld(t)
 	w.runs(nil)
 	w.settle()
-	w.want(parameters("2"))
-	pull := waitingFor("ErrImagePull", "r/devops:2: not found", nil)
+	w.want(fixture.Parameters("2"))
+	pull := fixture.WaitingFor("ErrImagePull", "r/devops:2: not found", nil)
 	w.pass()
 	<-w.enqueued
 	w.runs(&pull)
@@ -171,16 +172,16 @@ func TestRollsBackWhatDoesNotRollOut(t *testing.T) {
 	w.runs(nil)
 	w.settle()
 	st := w.mg.Status.AtProvider
-	if st.State != v1alpha1.ReleaseRolledBack || st.FailedRequest != digest(parameters("2")) || st.Deployed.Version != "1" || !strings.Contains(st.Message, "rolled back to version 1: ImagePull") {
+	if st.State != v1alpha1.ReleaseRolledBack || st.FailedRequest != digest(fixture.Parameters("2")) || st.Deployed.Version != "1" || !strings.Contains(st.Message, "rolled back to version 1: ImagePull") {
 		t.Fatalf("got %+v, want it rolled back and said so", st)
 	}
-	before := w.helm.records(t)
+	before := w.records()
 	w.restart()
 	w.settle()
-	if diff := cmp.Diff(before, w.helm.records(t)); diff != "" {
+	if diff := cmp.Diff(before, w.records()); diff != "" {
 		t.Errorf("the request that failed is not tried again: -want +got\n%s", diff)
 	}
-	w.want(parameters("3"))
+	w.want(fixture.Parameters("3"))
 	w.settle()
 	if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseDeployed || st.FailedRequest != "" || st.Deployed.Version != "3" {
 		t.Errorf("got %+v, want another request tried", st)
@@ -195,9 +196,9 @@ func TestStartAfterARollback(t *testing.T) {
 	w := newWorld(t)
 	w.runs(nil)
 	w.settle()
-	pull := waitingFor("ErrImagePull", "r/devops:2: not found", nil)
+	pull := fixture.WaitingFor("ErrImagePull", "r/devops:2: not found", nil)
 	for range 3 {
-		w.want(parameters("2"))
+		w.want(fixture.Parameters("2"))
 		w.pass()
 		<-w.enqueued
 		w.runs(&pull)
@@ -212,7 +213,7 @@ func TestStartAfterARollback(t *testing.T) {
 		if st.State != v1alpha1.ReleaseRolledBack || st.Deployed.Version != "1" || st.Deployed.Power != steading.PowerRunning || st.Ran != nil || !strings.Contains(st.Message, "rolled back to version 1: ImagePull") {
 			t.Fatalf("got %+v, Deployed %+v, want version 1 to run", st, st.Deployed)
 		}
-		w.want(parameters("2", func(p *v1alpha1.ReleaseParameters) { p.Power = steading.PowerStopped }))
+		w.want(fixture.Parameters("2", func(p *v1alpha1.ReleaseParameters) { p.Power = steading.PowerStopped }))
 		w.runs(nil)
 		w.settle()
 		if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseDeployed || st.Deployed.Power != steading.PowerStopped || st.Ran == nil {
@@ -230,13 +231,13 @@ func TestChartRefusedLeavesWhatServes(t *testing.T) {
 	w.runs(nil)
 	w.settle()
 	w.template = "apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata: {name: root}\n"
-	w.want(parameters("2"))
+	w.want(fixture.Parameters("2"))
 	w.settle()
 	st := w.mg.Status.AtProvider
 	if st.State != v1alpha1.ReleaseRolledBack || st.Reason != string(steading.ReasonChartRefused) || st.Deployed.Version != "1" || !strings.Contains(st.Message, `ClusterRole "root"`) {
 		t.Errorf("got %+v", st)
 	}
-	if diff := cmp.Diff([]string{"1 deployed " + one}, w.helm.records(t)); diff != "" {
+	if diff := cmp.Diff([]string{"1 deployed " + one}, w.records()); diff != "" {
 		t.Error(diff)
 	}
 }
@@ -250,7 +251,7 @@ func TestChartThatCannotBePulledIsTriedAgain(t *testing.T) {
 	}
 	w.chartErr = nil
 	w.settle()
-	if len(w.helm.records(t)) > 0 {
+	if len(w.records()) > 0 {
 		t.Fatal("it was tried again at once")
 	}
 	w.clock.Step(firstRetry)
@@ -262,7 +263,7 @@ func TestChartThatCannotBePulledIsTriedAgain(t *testing.T) {
 
 func TestForeignReleaseIsLeftAlone(t *testing.T) {
 	w := newWorld(t)
-	must(t, w.helm.cfg.Releases.Create(&helm.Release{Name: "acme-devops", Namespace: "acme-dev", Version: 1, Info: &helm.Info{Status: helm.StatusDeployed}, Chart: &chart.Chart{Metadata: &chart.Metadata{Name: "x"}}}))
+	must(t, w.releases.Create(&helmrelease.Release{Name: "acme-devops", Namespace: "acme-dev", Version: 1, Info: &helmrelease.Info{Status: helmrelease.StatusDeployed}, Chart: &chart.Chart{Metadata: &chart.Metadata{Name: "x"}}}))
 	w.settle()
 	if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseFailed || st.Reason != string(steading.ReasonForeignRelease) {
 		t.Errorf("got %+v, want it refused", st)
@@ -271,7 +272,7 @@ func TestForeignReleaseIsLeftAlone(t *testing.T) {
 	if obs, err := w.e.Observe(context.Background(), w.mg); err != nil || obs != kit.Missing {
 		t.Errorf("got %+v, %v, want it gone without touching the release", obs, err)
 	}
-	if got := w.helm.records(t); len(got) != 1 {
+	if got := w.records(); len(got) != 1 {
 		t.Errorf("got %v", got)
 	}
 }
@@ -323,7 +324,7 @@ func TestDeletion(t *testing.T) {
 	if !w.uninstalled() {
 		t.Fatalf("got %+v, want it gone", w.mg.Status)
 	}
-	if got := w.helm.records(t); len(got) > 0 {
+	if got := w.records(); len(got) > 0 {
 		t.Errorf("got records %v", got)
 	}
 	if w.e.operations.of(keyOf(w.mg)) != nil {
@@ -430,7 +431,7 @@ func TestDeletionWithoutNamespace(t *testing.T) {
 // A release that cannot be uninstalled is left to a pending namespace deletion.
 func TestDeletionDoesNotHangOnHelm(t *testing.T) {
 	for _, due := range []bool{true, false} {
-		b := boundaryThatStands()
+		b := readyBoundary()
 		w := newWorld(t, b)
 		w.settle()
 		if due {
@@ -470,7 +471,7 @@ func TestDeletionWhereHelmsRecordsAreRefused(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			b := boundaryThatStands()
+			b := readyBoundary()
 			w := newWorld(t, b)
 			w.settle()
 			c := &steading.Environment{}
@@ -526,7 +527,7 @@ func TestOneOperationAtATime(t *testing.T) {
 	if err != nil || obs == kit.Missing || w.e.verdict.uninstall {
 		t.Errorf("got %+v, %v: an operation in flight is not interrupted", obs, err)
 	}
-	if len(w.helm.records(t)) > 0 || len(running) > 0 {
+	if len(w.records()) > 0 || len(running) > 0 {
 		t.Error("another operation was begun beside it")
 	}
 	close(hold)

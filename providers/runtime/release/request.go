@@ -95,3 +95,14 @@ func values(p v1alpha1.ReleaseParameters, image string) (map[string]any, error) 
 	}
 	return chartutil.CoalesceTables(given, derived), nil
 }
+
+// contentOf returns a request's digest without the power state and default memory, which Steading changes by itself. Hooks run once
+// per content.
+func contentOf(p v1alpha1.ReleaseParameters, from []string) string {
+	p = *p.DeepCopy()
+	p.Power = ""
+	if p.Component != nil {
+		p.Component.DefaultMemory = nil
+	}
+	return digest(p, from...)
+}

@@ -46,8 +46,8 @@ func (v settingsVersion) from() []string {
 	return []string{string(v)}
 }
 
-// referredBy lists the objects that a workspace refers to. A stopped one needs none, so that a missing Secret prevents no stop.
-func referredBy(p v1alpha1.ReleaseParameters) (variables, credential []steading.ValuesFrom) {
+// referencesOf lists the objects that a workspace refers to. A stopped one needs none, so that a missing Secret prevents no stop.
+func referencesOf(p v1alpha1.ReleaseParameters) (variables, credential []steading.ValuesFrom) {
 	if p.Power == steading.PowerStopped {
 		return nil, nil
 	}
@@ -62,11 +62,11 @@ func referredBy(p v1alpha1.ReleaseParameters) (variables, credential []steading.
 	return variables, credential
 }
 
-func (r referredValues) settings(ctx context.Context, mg *v1alpha1.Release) (settings, error) {
+func (r tenantValues) settings(ctx context.Context, mg *v1alpha1.Release) (settings, error) {
 	p := mg.Spec.ForProvider
-	variables, credential := referredBy(p)
+	variables, credential := referencesOf(p)
 	if len(variables)+len(credential) == 0 {
-		return settings{}, r.letGo(ctx, mg)
+		return settings{}, r.unfollow(ctx, mg)
 	}
 	if err := r.follow(ctx, mg, slices.Concat(variables, credential)); err != nil {
 		return settings{}, err
@@ -78,7 +78,7 @@ func (r referredValues) settings(ctx context.Context, mg *v1alpha1.Release) (set
 	return s, err
 }
 
-func (r referredValues) readSettings(ctx context.Context, namespace string, variablesFrom, credentialFrom []steading.ValuesFrom) (settings, error) {
+func (r tenantValues) readSettings(ctx context.Context, namespace string, variablesFrom, credentialFrom []steading.ValuesFrom) (settings, error) {
 	variables, first, err := r.merged(ctx, namespace, "spec.runtime.envFrom", variablesFrom)
 	if err != nil {
 		return settings{}, err
@@ -104,7 +104,7 @@ func (r referredValues) readSettings(ctx context.Context, namespace string, vari
 
 // merged returns the objects' merged data, later keys winning, and its digest. The digest is salted with the objects' UIDs, so that
 // people who see it cannot use it to guess a password.
-func (r referredValues) merged(ctx context.Context, namespace, field string, objects []steading.ValuesFrom) (map[string][]byte, string, error) {
+func (r tenantValues) merged(ctx context.Context, namespace, field string, objects []steading.ValuesFrom) (map[string][]byte, string, error) {
 	all := map[string][]byte{}
 	var salt []types.UID
 	for _, from := range objects {

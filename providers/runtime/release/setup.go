@@ -72,7 +72,7 @@ func Setup(mgr ctrl.Manager, o Options) error {
 	}
 	c := &connector{
 		o: o, operations: ops, client: mgr.GetClient(), system: mgr.GetAPIReader(), tags: cache.NewExpiring(),
-		values: referredValues{
+		values: tenantValues{
 			reader: mgr.GetAPIReader(), watches: valueWatches, renderer: o.Render,
 			rights: tenantrefs.Rights{Provider: names.ProviderRuntime, Client: mgr.GetClient(), Reader: mgr.GetClient(), Uncached: mgr.GetAPIReader(), Claims: o.Claims},
 		},
@@ -80,7 +80,7 @@ func Setup(mgr ctrl.Manager, o Options) error {
 	w := enqueuer{cache: mgr.GetClient()}
 	watches := []runtimesource.Source{
 		trigger,
-		kit.Watch(mgr, &v1alpha1.Task{}, w.boundary, holdChanged()),
+		kit.Watch(mgr, &v1alpha1.Task{}, w.boundary, pauseChanged()),
 		kit.Watch(mgr, &v1alpha1.Edge{}, kit.ToEnvironment, kit.Gone()),
 		kit.Watch(mgr, &v1alpha1.Boundary{}, w.boundary, becameReady()),
 		kit.Watch(mgr, kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind)), kit.Matching(mgr.GetClient(), readsClaim),
@@ -179,32 +179,23 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Release) (kit.Exte
 		}
 		return nil, err
 	}
-	e.client, e.cache, e.helm = t.Client, t.Cache, helmOn{t, c.o.Render}
+	e.client, e.cache, e.cluster = t.Client, t.Cache, connectedCluster{t, c.o.Render}
 	if crossplane.WasDeleted(mg) {
 		// Uninstalling does not need the provider config, which may be gone.
 		return e, nil
 	}
+	return e, c.configure(ctx, e, mg)
+}
+
+// configure gives a reconcile the settings of the Release's provider config.
+func (c *connector) configure(ctx context.Context, e *external, mg *v1alpha1.Release) error {
 	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, c.client, mg)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	e.source = registries{secrets: c.system, config: config, charts: c.o.Charts, tags: c.tags}
 	e.patience, e.hookTimeout = config.SchedulingPatience.Duration(), config.HookTimeout.Duration()
-	return e, nil
-}
-
-// helmOn implements helmOf for a cluster.
-type helmOn struct {
-	*clusterclient.Cluster
-	renderer *render.Renderer
-}
-
-func (h helmOn) history(ctx context.Context, p v1alpha1.ReleaseParameters) (history, error) {
-	return deployerHistory(ctx, h.Cluster, p)
-}
-
-func (h helmOn) engine(ctx context.Context, p v1alpha1.ReleaseParameters) (*helmEngine, error) {
-	return connectHelm(ctx, h.Cluster, h.renderer, p)
+	return nil
 }
 
 // unreached handles a Release whose cluster is not registered yet, or is unreachable during deletion.

@@ -12,26 +12,27 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
 // starting returns how long a first install may skip full reconciles, or 0. Each step of a starting pod enqueues the Release. The
 // cache is trusted only while it shows normal progress, and for at most quietNew.
 func (e *external) starting(ctx context.Context, s observation) time.Duration {
-	installed := s.last != nil && s.last.kind == deploying && !s.last.running && s.last.err == nil && s.last.request == s.want()
+	installed := s.operation != nil && s.operation.kind == deploying && !s.operation.running && s.operation.err == nil && s.operation.request == s.want()
 	installing := s.status.State == "" || s.status.State == v1alpha1.ReleaseDeploying && s.status.Reason == string(steading.ReasonRollingOut)
 	if !installed || !installing || s.status.Deployed != nil {
 		return 0
 	}
-	w, err := readWorkloads(ctx, e.cache, s.parameters, s.parameters.Power)
-	if err != nil || len(w.starving()) > 0 {
+	w, err := rollout.Read(ctx, e.cache, s.parameters, s.parameters.Power)
+	if err != nil || w.LacksPods() {
 		return 0
 	}
-	r, err := w.rolledOut(0, s.parameters.Power, s.now)
-	if err != nil || r.reason != steading.ReasonRollingOut {
+	r, err := w.Judge(0, s.parameters.Power, s.now)
+	if err != nil || r.Reason != steading.ReasonRollingOut {
 		return 0
 	}
-	left := max(0, s.last.ended.Add(quietNew).Sub(s.now))
-	return min(left, cmp.Or(r.settled, left))
+	left := max(0, s.operation.ended.Add(quietNew).Sub(s.now))
+	return min(left, cmp.Or(r.Recheck, left))
 }
 
 // begun returns the later of the Release's creation and its Boundary's readiness.

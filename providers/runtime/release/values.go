@@ -4,10 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"encoding/base64"
 	"fmt"
-	"index/suffixarray"
-	"strconv"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -23,6 +20,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
@@ -40,8 +38,8 @@ type valuesSource interface {
 	read(ctx context.Context, p v1alpha1.ReleaseParameters) (map[string]any, redactor, error)
 	// settings returns a workspace's settings. Their changes enqueue the Release.
 	settings(ctx context.Context, mg *v1alpha1.Release) (settings, error)
-	// letGo removes the watches and the read permission.
-	letGo(ctx context.Context, mg *v1alpha1.Release) error
+	// unfollow removes the watches and the read permission.
+	unfollow(ctx context.Context, mg *v1alpha1.Release) error
 }
 
 // A valuesError says why values cannot be used. It never quotes them.
@@ -51,11 +49,11 @@ func (e *valuesError) Error() string { return e.msg }
 
 // unusable returns a refusal for invalid values, which is retried rarely until they change.
 func unusable(format string, args ...any) error {
-	return &refusedError{&valuesError{fmt.Sprintf(format, args...)}}
+	return &helm.RefusedError{Err: &valuesError{fmt.Sprintf(format, args...)}}
 }
 
-// referredValues are in Secrets and ConfigMaps of the claim's namespace.
-type referredValues struct {
+// tenantValues are in Secrets and ConfigMaps of the claim's namespace.
+type tenantValues struct {
 	reader  client.Reader // uncached
 	rights  tenantrefs.Rights
 	watches *tenantrefs.Watches
@@ -72,13 +70,13 @@ func rightOf(p v1alpha1.ReleaseParameters) *rbacv1.RoleBinding {
 	return tenantrefs.Right(names.ProviderRuntime, p.Claim.Namespace, name, names.ComponentValuesReader, p.Identity)
 }
 
-func (r referredValues) versions(ctx context.Context, mg *v1alpha1.Release) ([]string, error) {
+func (r tenantValues) versions(ctx context.Context, mg *v1alpha1.Release) ([]string, error) {
 	p := mg.Spec.ForProvider
 	if p.Component == nil {
 		return nil, nil
 	}
 	if len(p.Component.ValuesFrom) == 0 {
-		return nil, r.letGo(ctx, mg)
+		return nil, r.unfollow(ctx, mg)
 	}
 	if err := r.follow(ctx, mg, p.Component.ValuesFrom); err != nil {
 		return nil, err
@@ -95,7 +93,7 @@ func (r referredValues) versions(ctx context.Context, mg *v1alpha1.Release) ([]s
 }
 
 // follow obtains read access to the objects and watches them for the Release.
-func (r referredValues) follow(ctx context.Context, mg *v1alpha1.Release, objects []steading.ValuesFrom) error {
+func (r tenantValues) follow(ctx context.Context, mg *v1alpha1.Release, objects []steading.ValuesFrom) error {
 	p := mg.Spec.ForProvider
 	if err := r.rights.Give(ctx, rightOf(p), p.Identity, kit.EnvironmentClaim(p.Claim)); err != nil {
 		return err
@@ -117,7 +115,7 @@ func subjectOf(p v1alpha1.ReleaseParameters, from steading.ValuesFrom) tenantref
 }
 
 // version identifies an object's revision and the key used. It reads only metadata.
-func (r referredValues) version(ctx context.Context, p v1alpha1.ReleaseParameters, from steading.ValuesFrom) (string, error) {
+func (r tenantValues) version(ctx context.Context, p v1alpha1.ReleaseParameters, from steading.ValuesFrom) (string, error) {
 	m := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: from.Kind}}
 	err := r.reader.Get(ctx, client.ObjectKey{Namespace: p.Claim.Namespace, Name: from.Name}, m)
 	if client.IgnoreNotFound(err) != nil {
@@ -137,7 +135,7 @@ const (
 )
 
 // read merges the objects' values in order, a later one over an earlier one.
-func (r referredValues) read(ctx context.Context, p v1alpha1.ReleaseParameters) (map[string]any, redactor, error) {
+func (r tenantValues) read(ctx context.Context, p v1alpha1.ReleaseParameters) (map[string]any, redactor, error) {
 	merged := map[string]any{}
 	var s redactor
 	if len(p.Component.ValuesFrom) == 0 {
@@ -179,7 +177,7 @@ func decodeYAML(document []byte) (map[string]any, error) {
 }
 
 // raw returns one object's values in a form that is cheap to parse.
-func (r referredValues) raw(ctx context.Context, p v1alpha1.ReleaseParameters, from steading.ValuesFrom) ([]byte, error) {
+func (r tenantValues) raw(ctx context.Context, p v1alpha1.ReleaseParameters, from steading.ValuesFrom) ([]byte, error) {
 	raw, err := r.stored(ctx, p, from)
 	if err != nil || len(raw) <= maxInline && !bytes.ContainsRune(raw, '&') {
 		return raw, err
@@ -193,7 +191,7 @@ func (r referredValues) raw(ctx context.Context, p v1alpha1.ReleaseParameters, f
 }
 
 // stored returns one object's values as stored.
-func (r referredValues) stored(ctx context.Context, p v1alpha1.ReleaseParameters, from steading.ValuesFrom) ([]byte, error) {
+func (r tenantValues) stored(ctx context.Context, p v1alpha1.ReleaseParameters, from steading.ValuesFrom) ([]byte, error) {
 	key := client.ObjectKey{Namespace: p.Claim.Namespace, Name: from.Name}
 	data, _, err := r.data(ctx, key, from.Kind)
 	if kerrors.IsNotFound(err) {
@@ -209,7 +207,7 @@ func (r referredValues) stored(ctx context.Context, p v1alpha1.ReleaseParameters
 	return raw, nil
 }
 
-func (r referredValues) data(ctx context.Context, key client.ObjectKey, kind string) (map[string][]byte, types.UID, error) {
+func (r tenantValues) data(ctx context.Context, key client.ObjectKey, kind string) (map[string][]byte, types.UID, error) {
 	if kind == kindSecret {
 		s := &corev1.Secret{}
 		err := r.reader.Get(ctx, key, s)
@@ -227,7 +225,7 @@ func (r referredValues) data(ctx context.Context, key client.ObjectKey, kind str
 	return data, c.UID, err
 }
 
-func (r referredValues) letGo(ctx context.Context, mg *v1alpha1.Release) error {
+func (r tenantValues) unfollow(ctx context.Context, mg *v1alpha1.Release) error {
 	p := mg.Spec.ForProvider
 	if p.Component == nil && p.Workspace == nil {
 		return nil
@@ -242,105 +240,3 @@ func (r referredValues) letGo(ctx context.Context, mg *v1alpha1.Release) error {
 	}
 	return r.rights.Take(ctx, rightOf(p))
 }
-
-// redactor holds the values from Secrets, to redact them from errors.
-type redactor struct{ values []any }
-
-func (s *redactor) add(v any) { s.values = append(s.values, v) }
-
-const (
-	// shortest is the minimum length of a redacted value. The gaps left by shorter ones would reveal them.
-	shortest = 4
-	// longestError is the longest error that is shown, in bytes. A longer one may have been truncated in the middle of a secret, so it
-	// is withheld. The limit must stay below that of package render.
-	longestError = 32 << 10
-	// withheld replaces a secret value.
-	withheld = "(withheld)"
-)
-
-// redact removes secret values from an error's message.
-func (s *redactor) redact(err error) error {
-	if err == nil || len(s.values) == 0 {
-		return err
-	}
-	msg := err.Error()
-	if len(msg) > longestError {
-		return &redactedError{msg: "the error is withheld: it is longer than 32 KiB, and may quote values from Secrets", err: err}
-	}
-	return &redactedError{msg: s.without(msg), err: err}
-}
-
-// without returns msg with secret values replaced. It indexes the message rather than the values, which may be many.
-func (s *redactor) without(msg string) string {
-	index, found := suffixarray.New([]byte(msg)), map[string]bool{}
-	ends := make([]int, len(msg)) // end of the longest match at each offset
-	texts(s.values, func(text string) {
-		if len(text) > len(msg) || found[text] {
-			return
-		}
-		for _, at := range index.Lookup([]byte(text), -1) {
-			found[text], ends[at] = true, max(ends[at], at+len(text))
-		}
-	})
-	said := strings.Builder{}
-	for i := 0; i < len(msg); {
-		if ends[i] == 0 {
-			said.WriteByte(msg[i])
-			i++
-			continue
-		}
-		said.WriteString(withheld)
-		for end := ends[i]; i < end; i++ {
-			end = max(end, ends[i])
-		}
-	}
-	return said.String()
-}
-
-// texts calls say with each text form of the strings and numbers in v.
-func texts(v any, say func(string)) {
-	switch v := v.(type) {
-	case map[string]any:
-		for _, inner := range v {
-			texts(inner, say)
-		}
-	case []any:
-		for _, inner := range v {
-			texts(inner, say)
-		}
-	case nil, bool:
-	case string:
-		forms(v, say)
-	case float64:
-		forms(strconv.FormatFloat(v, 'f', -1, 64), say)
-	default:
-		forms(fmt.Sprint(v), say)
-	}
-}
-
-// forms calls say with v and each of its lines: plain, escaped and in base64.
-func forms(v string, say func(string)) {
-	form := func(text string) {
-		if len(text) < shortest {
-			return
-		}
-		quoted := strconv.Quote(text)
-		say(text)
-		say(quoted[1 : len(quoted)-1])
-		say(base64.StdEncoding.EncodeToString([]byte(text)))
-	}
-	for line := range strings.SplitSeq(v, "\n") {
-		form(strings.TrimSpace(line))
-	}
-	form(strings.TrimSpace(v))
-	form(v)
-}
-
-// A redactedError wraps an error with a message that is free of secrets.
-type redactedError struct {
-	msg string
-	err error
-}
-
-func (e *redactedError) Error() string { return e.msg }
-func (e *redactedError) Unwrap() error { return e.err }

@@ -4,16 +4,17 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	helm "helm.sh/helm/v3/pkg/release"
+	helmrelease "helm.sh/helm/v3/pkg/release"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
+	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
 // An act is the next operation on a release.
@@ -25,30 +26,6 @@ const (
 	rollback
 	supersede
 )
-
-// An observation holds all inputs of a verdict.
-type observation struct {
-	parameters v1alpha1.ReleaseParameters
-	// from lists the versions of the referenced Secrets and ConfigMaps.
-	from []string
-	// status is the Release's status before this reconcile.
-	status v1alpha1.ReleaseObservation
-	// made is when the Release became installable.
-	made time.Time
-	// usable is whether there is a namespace to deploy into.
-	usable bool
-	// starting is how long no verdict is needed, since new pods are starting.
-	starting time.Duration
-	// foreign is set if somebody else owns the Helm release.
-	foreign error
-	history history
-	last    *operation
-	// rollout is nil unless Helm's last revision is deployed.
-	rollout *rollout
-	// rollbackAfter is how long a rollout may fail before it is rolled back.
-	rollbackAfter time.Duration
-	now           time.Time
-}
 
 // A verdict is a release's state and the next action.
 type verdict struct {
@@ -79,13 +56,10 @@ const (
 	quiet = 4 * time.Second
 )
 
-// want is the digest of the request.
-func (s observation) want() string { return digest(s.parameters, s.from...) }
-
 // judge computes the verdict. It is a pure function of the observation.
 func (s observation) judge() verdict {
-	v := s.judgeState()
-	if v.served && v.act == nothing && len(s.history.stale()) > 0 {
+	v := s.verdictFor(s.state())
+	if v.served && v.act == nothing && len(s.history.Stale()) > 0 {
 		v.act = supersede
 	}
 	progress := v.reason == steading.ReasonRollingOut || v.reason == steading.ReasonWaitingForBoundary
@@ -95,47 +69,41 @@ func (s observation) judge() verdict {
 	return v
 }
 
-// judgeState computes the state and action, before judge decides whether to report them.
-func (s observation) judgeState() verdict {
-	want, last := s.want(), s.history.last()
-	switch {
-	case s.last != nil && s.last.running:
+// verdictFor leads from a state to its action and to what the status says.
+func (s observation) verdictFor(st state) verdict {
+	switch st {
+	case stateBusy:
 		return s.running()
-	case !s.usable:
-		return verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonWaitingForBoundary,
-			message: fmt.Sprintf("namespace %s does not stand yet", s.parameters.Namespace)}
-	case s.foreign != nil:
+	case stateNoNamespace:
+		message := fmt.Sprintf("namespace %s is not ready yet", s.parameters.Namespace)
+		return verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonWaitingForBoundary, message: message}
+	case stateForeign:
 		return verdict{state: v1alpha1.ReleaseFailed, reason: steading.ReasonForeignRelease, message: s.foreign.Error()}
-	case s.last.failed(deploying, want) && (last == nil || last.request != want || last.pending() || s.last.transient() || s.back() == nil):
+	case stateAbsent, stateInterrupted, stateOutOfDate, stateInstallFailed:
+		return s.deployNow()
+	case stateRetrying:
 		return s.deployAgain()
-	case last == nil, last.status == helm.StatusUninstalling, last.status == helm.StatusUninstalled:
-		return s.deployNow()
-	case last.failed == want && !s.askedAgain(*last):
-		return s.rolledBack(*last)
-	case last.pending(), last.request != want:
-		return s.deployNow()
-	case last.status == helm.StatusFailed:
-		if good := s.back(); good != nil {
-			return s.rollbackNow(*good, steading.ReasonDeployFailed, s.whyFailed())
-		}
-		return s.deployNow()
-	case s.rollout == nil:
-		return verdict{state: v1alpha1.ReleaseRollingOut, reason: steading.ReasonRollingOut}
-	default:
-		return s.rollingOut(*last)
+	case stateUpgradeFailed:
+		return s.rollbackNow(*s.rollbackTarget(), steading.ReasonDeployFailed, s.whyFailed())
+	case stateRolledBack:
+		return s.rolledBack(*s.history.Last())
+	case stateApplied:
+		return s.rollingOut(*s.history.Last())
+	case stateUnknown:
 	}
+	return verdict{state: v1alpha1.ReleaseRollingOut, reason: steading.ReasonRollingOut}
 }
 
 // running describes the operation in flight. A retry or rollback keeps the earlier failure's message.
 func (s observation) running() verdict {
 	v := verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut, failed: s.status.FailedRequest}
 	switch {
-	case s.last.kind == rollingBack:
+	case s.operation.kind == rollingBack:
 		v.reason, v.message = steading.ReasonRolledBack, s.status.Message
-	case s.last.attempts > 1 && s.status.Reason != "":
+	case s.operation.attempts > 1 && s.status.Reason != "":
 		v.state, v.reason, v.message = s.status.State, xpv2.ConditionReason(s.status.Reason), s.status.Message
-	case s.last.hook.reason != "":
-		v.reason, v.message = s.last.hook.reason, kit.CleanMessage(s.last.hook.message)
+	case s.operation.hook.Reason != "":
+		v.reason, v.message = s.operation.hook.Reason, kit.CleanMessage(s.operation.hook.Message)
 	default:
 		v.message = s.deployMessage()
 	}
@@ -158,20 +126,20 @@ func (s observation) deployAgain() verdict {
 	v := s.deployNow()
 	v.reason, v.message = steading.ReasonDeployFailed, s.whyFailed()
 	switch {
-	case errors.As(s.last.err, new(*valuesError)):
+	case errors.As(s.operation.err, new(*valuesError)):
 		v.reason = steading.ReasonValuesUnusable
-	case s.last.refused():
+	case s.operation.refused():
 		v.reason = steading.ReasonChartRefused
 	}
 	serving := s.status.Deployed != nil && s.status.Deployed.Power != steading.PowerStopped
 	switch {
-	case serving && s.last.refused():
+	case serving && s.operation.refused():
 		v.state = v1alpha1.ReleaseRolledBack
 		v.message += fmt.Sprintf("; version %s goes on serving", s.status.Deployed.Version)
-	case !serving && (s.last.refused() || s.last.attempts >= 3 || errors.As(s.last.err, new(*hookError))):
+	case !serving && (s.operation.refused() || s.operation.attempts >= 3 || errors.As(s.operation.err, new(*helm.HookError))):
 		v.state = v1alpha1.ReleaseFailed
 	}
-	return v.after(s.last.retry(s.now))
+	return v.after(s.operation.retry(s.now))
 }
 
 // after postpones the verdict's action if wait is positive.
@@ -183,45 +151,42 @@ func (v verdict) after(wait time.Duration) verdict {
 }
 
 func (s observation) whyFailed() string {
-	if s.last == nil || s.last.err == nil {
+	if s.operation == nil || s.operation.err == nil {
 		return "Helm was interrupted or failed"
 	}
-	return advised(kit.CleanMessage(immutable.ReplaceAllString(s.last.err.Error(), "$1")))
+	return rollout.WithRemedy(kit.CleanMessage(helm.Brief(s.operation.err)))
 }
 
-// immutable matches the struct dump in the API server's "field is immutable" error.
-var immutable = regexp.MustCompile(`Invalid value: [\w.&]*\{.*?\}: (field is immutable)`)
-
-// before returns the deployment to roll back to: the current one or, for a start, the last one that ran.
-func (s observation) before() *v1alpha1.Deployed {
+// rollbackDeployment returns the deployment to roll back to: the current one or, for a start, the last one that ran.
+func (s observation) rollbackDeployment() *v1alpha1.Deployed {
 	serves, ran := s.status.Deployed, s.status.Ran
 	if ran == nil || s.parameters.Power == steading.PowerStopped {
 		return serves
 	}
-	if r := s.history.good(ran); r == nil || r.power != ran.Power || r.request == s.want() {
+	if r := s.history.Good(ran); r == nil || r.Power != ran.Power || r.Request == s.want() {
 		return serves // There is no earlier run, or it had the same request and would fail again.
 	}
 	return ran
 }
 
-// back returns the revision to roll back to. If it is nil, the request is retried instead.
-func (s observation) back() *record {
-	before := s.before()
+// rollbackTarget returns the revision to roll back to. If it is nil, the request is retried instead.
+func (s observation) rollbackTarget() *helm.Record {
+	before := s.rollbackDeployment()
 	if before != nil && before.Power == steading.PowerStopped {
 		return nil
 	}
-	return s.history.good(before)
+	return s.history.Good(before)
 }
 
 // askedAgain reports whether a rolled-back request was repeated after a different one. It gets another attempt, because the cause may
 // have been fixed.
-func (s observation) askedAgain(last record) bool {
-	return last.status == helm.StatusDeployed && s.status.State != "" && s.status.FailedRequest != s.want()
+func (s observation) askedAgain(last helm.Record) bool {
+	return last.Status == helmrelease.StatusDeployed && s.status.State != "" && s.status.FailedRequest != s.want()
 }
 
-func (s observation) rollbackNow(to record, reason xpv2.ConditionReason, why string) verdict {
+func (s observation) rollbackNow(to helm.Record, reason xpv2.ConditionReason, why string) verdict {
 	return s.rollbackAgain(verdict{
-		act: rollback, to: to.revision, failed: s.want(),
+		act: rollback, to: to.Revision, failed: s.want(),
 		state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRolledBack,
 		message: s.rollbackMessage(fmt.Sprintf("%s: %s", reason, why)),
 	})
@@ -232,14 +197,14 @@ const rollbackFailed = "; the rollback failed, and is tried again: "
 
 // rollbackAgain adds the backoff and error of a failed rollback to v, keeping the original failure's message.
 func (s observation) rollbackAgain(v verdict) verdict {
-	if !s.last.failed(rollingBack, v.failed) {
+	if !s.operation.failed(rollingBack, v.failed) {
 		return v
 	}
 	if said := s.reportedFailure(); said != "" {
 		v.message = said
 	}
 	v.message += rollbackFailed + s.whyFailed()
-	return v.after(s.last.retry(s.now))
+	return v.after(s.operation.retry(s.now))
 }
 
 // reportedFailure returns the request's original failure message from the status, or "".
@@ -253,7 +218,7 @@ func (s observation) reportedFailure() string {
 
 func (s observation) rollbackMessage(why string) string {
 	to := "the version before"
-	if d := s.before(); d != nil {
+	if d := s.rollbackDeployment(); d != nil {
 		to = "version " + d.Version
 	}
 	change := "version, size or state"
@@ -266,63 +231,63 @@ func (s observation) rollbackMessage(why string) string {
 }
 
 // rolledBack returns the verdict for a request that failed and was rolled back.
-func (s observation) rolledBack(last record) verdict {
+func (s observation) rolledBack(last helm.Record) verdict {
 	want := s.want()
 	v := verdict{state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: want, message: s.reportedFailure()}
 	if v.message == "" {
 		v.message = s.rollbackMessage("see the events")
 	}
-	undone := last.status == helm.StatusFailed || last.pending()
-	if undone || (s.rollout != nil && s.rollout.missing) {
+	undone := last.Status == helmrelease.StatusFailed || last.Pending()
+	if undone || (s.rollout != nil && s.rollout.Missing) {
 		// The rollback's own record outlasts the one that it restored. Prefer the original if the rollback is unfinished, because
 		// gather may have added objects.
-		v.act, v.to = rollback, last.revision
-		if good := s.back(); undone && good != nil && good.request == last.request {
-			v.to = good.revision
+		v.act, v.to = rollback, last.Revision
+		if good := s.rollbackTarget(); undone && good != nil && good.Request == last.Request {
+			v.to = good.Revision
 		}
 		return s.rollbackAgain(v)
 	}
-	v.served = s.rollout != nil && s.rollout.done
+	v.served = s.rollout != nil && s.rollout.Done
 	return v
 }
 
 // since returns when the last revision began to roll out: by this process's clock if it deployed the revision, otherwise by the
 // cluster's.
-func (s observation) since(last record) time.Time {
-	if s.last != nil && s.last.kind == deploying && s.last.request == last.request {
-		return s.last.ended
+func (s observation) since(last helm.Record) time.Time {
+	if s.operation != nil && s.operation.kind == deploying && s.operation.request == last.Request {
+		return s.operation.ended
 	}
-	return last.created
+	return last.Created
 }
 
 // rollingOut returns the verdict after Helm has applied the request, based on the workloads.
-func (s observation) rollingOut(last record) verdict {
+func (s observation) rollingOut(last helm.Record) verdict {
 	r := *s.rollout
-	if r.done {
+	if r.Done {
 		return verdict{state: v1alpha1.ReleaseDeployed, served: true}
 	}
-	v := verdict{state: v1alpha1.ReleaseRollingOut, reason: r.reason, message: r.message, again: r.settled}
-	if r.missing {
-		if s.last.failed(deploying, s.want()) {
+	v := verdict{state: v1alpha1.ReleaseRollingOut, reason: r.Reason, message: r.Message, again: r.Recheck}
+	if r.Missing {
+		if s.operation.failed(deploying, s.want()) {
 			return s.deployAgain()
 		}
 		v.act = deploy
 		return v
 	}
-	if left := s.since(last).Add(quiet).Sub(s.now); r.reason == steading.ReasonRollingOut && (s.status.State == v1alpha1.ReleaseDeploying || s.status.State == "") && left > 0 {
+	if left := s.since(last).Add(quiet).Sub(s.now); r.Reason == steading.ReasonRollingOut && (s.status.State == v1alpha1.ReleaseDeploying || s.status.State == "") && left > 0 {
 		v.quiet, v.again = true, left
 	}
-	if !r.failing {
+	if !r.Failing {
 		return v
 	}
 	v.state = v1alpha1.ReleaseFailed
-	good := s.back()
-	if good == nil || last.serves(s.status.Deployed) {
+	good := s.rollbackTarget()
+	if good == nil || last.Serves(s.status.Deployed) {
 		return v
 	}
-	if left := max(s.since(last).Sub(s.now), r.scheduled.Sub(s.now)) + s.rollbackAfter; left > 0 {
+	if left := max(s.since(last).Sub(s.now), r.Scheduled.Sub(s.now)) + s.rollbackAfter; left > 0 {
 		v.again = left
 		return v
 	}
-	return s.rollbackNow(*good, r.reason, r.message)
+	return s.rollbackNow(*good, r.Reason, r.Message)
 }

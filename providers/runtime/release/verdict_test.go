@@ -9,48 +9,37 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
-	helm "helm.sh/helm/v3/pkg/release"
+	helmrelease "helm.sh/helm/v3/pkg/release"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
+	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
+	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
-func parameters(version string, change ...func(*v1alpha1.ReleaseParameters)) v1alpha1.ReleaseParameters {
-	p := v1alpha1.ReleaseParameters{
-		Identity: id, Claim: v1alpha1.ClaimReference{Namespace: "tenant-acme", Name: "dev"},
-		Context: "platform", Namespace: "acme-dev", ReleaseName: "acme-devops",
-		Chart:   v1alpha1.Chart{Repository: "r/charts/runtime", Version: "1.0.0", Digest: "sha256:1"},
-		Version: version, Power: steading.PowerRunning,
-		Caps: steading.Resources{CPU: resource.MustParse("8"), Memory: resource.MustParse("20480Mi"), Storage: resource.MustParse("40Gi")},
-	}
-	for _, c := range change {
-		c(&p)
-	}
-	return p
-}
-
 // Requests for versions 1 and 2.
-var one, two = digest(parameters("1")), digest(parameters("2"))
+var one, two = digest(fixture.Parameters("1")), digest(fixture.Parameters("2"))
 
-func rec(revision int64, status helm.Status, request string) record {
-	return record{revision: revision, status: status, request: request, identity: id, created: now.Add(-time.Hour)}
+func rec(revision int64, status helmrelease.Status, request string) helm.Record {
+	return helm.Record{Revision: revision, Status: status, Request: request, Identity: id, Created: now.Add(-time.Hour)}
 }
 
 func TestJudge(t *testing.T) {
 	serves := &v1alpha1.Deployed{Version: "1", Power: steading.PowerRunning, Revision: 1}
-	failing := &rollout{failing: true, reason: steading.ReasonImagePull, message: "no such image"}
-	upgraded := history{rec(1, helm.StatusSuperseded, one), rec(2, helm.StatusDeployed, two)}
-	fresh := history{rec(1, helm.StatusSuperseded, one), {revision: 2, status: helm.StatusDeployed, request: two, created: now.Add(-10 * time.Second)}}
-	undone := history{rec(1, helm.StatusSuperseded, one), rec(2, helm.StatusSuperseded, two), {revision: 3, status: helm.StatusDeployed, request: one, failed: two}}
+	failing := &rollout.Progress{Failing: true, Reason: steading.ReasonImagePull, Message: "no such image"}
+	upgraded := helm.History{rec(1, helmrelease.StatusSuperseded, one), rec(2, helmrelease.StatusDeployed, two)}
+	fresh := helm.History{rec(1, helmrelease.StatusSuperseded, one), {Revision: 2, Status: helmrelease.StatusDeployed, Request: two, Created: now.Add(-10 * time.Second)}}
+	undone := helm.History{rec(1, helmrelease.StatusSuperseded, one), rec(2, helmrelease.StatusSuperseded, two), {Revision: 3, Status: helmrelease.StatusDeployed, Request: one, Failed: two}}
 	// What ran is stopped and started.
 	ran, stopped := serves, &v1alpha1.Deployed{Version: "2", Power: steading.PowerStopped, Revision: 2}
-	restarted := func(request string) history {
-		r := rec(1, helm.StatusSuperseded, request)
-		r.power = steading.PowerRunning
-		return history{r, rec(2, helm.StatusSuperseded, "stopped"), rec(3, helm.StatusDeployed, two)}
+	restarted := func(request string) helm.History {
+		r := rec(1, helmrelease.StatusSuperseded, request)
+		r.Power = steading.PowerRunning
+		return helm.History{r, rec(2, helmrelease.StatusSuperseded, "stopped"), rec(3, helmrelease.StatusDeployed, two)}
 	}
 	broken := func(err error, attempts int, ago time.Duration) *operation {
 		return &operation{kind: deploying, request: two, err: err, attempts: attempts, ended: now.Add(-ago)}
@@ -58,7 +47,7 @@ func TestJudge(t *testing.T) {
 	unrolled := func(err error, ago time.Duration) *operation {
 		return &operation{kind: rollingBack, request: two, err: err, attempts: 1, ended: now.Add(-ago)}
 	}
-	boom, refusal := errors.New("boom"), &refusedError{errors.New("a hook")}
+	boom, refusal := errors.New("boom"), &helm.RefusedError{Err: errors.New("a hook")}
 
 	cases := map[string]struct {
 		reason      string
@@ -67,33 +56,33 @@ func TestJudge(t *testing.T) {
 		says        string
 	}{
 		"Nothing":           {reason: "what does not exist is installed", want: verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut}, says: "installing version 2"},
-		"Running":           {reason: "an operation in flight is waited for", observation: observation{last: &operation{kind: deploying, running: true}}, want: verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut}},
+		"Running":           {reason: "an operation in flight is waited for", observation: observation{operation: &operation{kind: deploying, running: true}}, want: verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut}},
 		"NothingNew":        {reason: "which is not told while the Release is new", observation: observation{made: now.Add(-time.Second)}, want: verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut, quiet: true, again: quietNew - time.Second}},
 		"NothingTold":       {reason: "unless something else was", observation: observation{made: now, status: v1alpha1.ReleaseObservation{State: v1alpha1.ReleaseFailed}}, want: verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut}},
-		"RunningNew":        {reason: "nor is that it is being installed", observation: observation{made: now, last: &operation{kind: deploying, running: true}}, want: verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut, quiet: true, again: quietNew}},
-		"RollingOutNew":     {reason: "nor that it rolls out", observation: observation{made: now, history: upgraded, rollout: &rollout{reason: steading.ReasonRollingOut}}, want: verdict{state: v1alpha1.ReleaseRollingOut, reason: steading.ReasonRollingOut, quiet: true, again: quietNew}},
-		"FailedNew":         {reason: "but that it fails is", observation: observation{made: now, last: broken(boom, 1, time.Second)}, want: verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonDeployFailed, again: 4 * time.Second}, says: "boom"},
+		"RunningNew":        {reason: "nor is that it is being installed", observation: observation{made: now, operation: &operation{kind: deploying, running: true}}, want: verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut, quiet: true, again: quietNew}},
+		"RollingOutNew":     {reason: "nor that it rolls out", observation: observation{made: now, history: upgraded, rollout: &rollout.Progress{Reason: steading.ReasonRollingOut}}, want: verdict{state: v1alpha1.ReleaseRollingOut, reason: steading.ReasonRollingOut, quiet: true, again: quietNew}},
+		"FailedNew":         {reason: "but that it fails is", observation: observation{made: now, operation: broken(boom, 1, time.Second)}, want: verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonDeployFailed, again: 4 * time.Second}, says: "boom"},
 		"NoNamespaceNew":    {reason: "nor that its Boundary is being made with it", observation: observation{made: now}, want: verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonWaitingForBoundary, quiet: true, again: quietNew}},
-		"Upgrade":           {reason: "another request is another deployment", observation: observation{history: history{rec(1, helm.StatusDeployed, one)}, status: v1alpha1.ReleaseObservation{Deployed: serves}}, want: verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut}, says: "upgrading to version 2"},
-		"Deployed":          {reason: "rolled out", observation: observation{history: upgraded, rollout: &rollout{done: true}}, want: verdict{state: v1alpha1.ReleaseDeployed, served: true}},
-		"TwoDeployed":       {reason: "what Helm failed to call superseded is called so, and goes on serving meanwhile", observation: observation{history: history{rec(1, helm.StatusDeployed, one), rec(2, helm.StatusDeployed, two)}, rollout: &rollout{done: true}}, want: verdict{act: supersede, state: v1alpha1.ReleaseDeployed, served: true}},
-		"TwoDeployedRolls":  {reason: "but not before the last one serves", observation: observation{history: history{rec(1, helm.StatusDeployed, one), rec(2, helm.StatusDeployed, two)}, rollout: &rollout{reason: steading.ReasonRollingOut}}, want: verdict{state: v1alpha1.ReleaseRollingOut, reason: steading.ReasonRollingOut}},
-		"Missing":           {reason: "what was deleted behind our back is made anew", observation: observation{history: upgraded, rollout: &rollout{missing: true, reason: steading.ReasonRollingOut, message: "gone"}}, want: verdict{act: deploy, state: v1alpha1.ReleaseRollingOut, reason: steading.ReasonRollingOut}, says: "gone"},
-		"MissingRolledBack": {reason: "as it was rolled back to", observation: observation{history: undone, rollout: &rollout{missing: true}, status: v1alpha1.ReleaseObservation{Deployed: serves}}, want: verdict{act: rollback, to: 3, state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: two}},
-		"RollingOut":        {reason: "not rolled out yet", observation: observation{history: upgraded, rollout: &rollout{reason: steading.ReasonRollingOut, message: "0 of 1"}}, want: verdict{state: v1alpha1.ReleaseRollingOut, reason: steading.ReasonRollingOut}, says: "0 of 1"},
-		"RollingOutFresh":   {reason: "which is not told while it is fresh", observation: observation{history: fresh, rollout: &rollout{reason: steading.ReasonRollingOut}, status: v1alpha1.ReleaseObservation{State: v1alpha1.ReleaseDeploying}, now: now.Add(-8 * time.Second)}, want: verdict{state: v1alpha1.ReleaseRollingOut, reason: steading.ReasonRollingOut, quiet: true, again: 2 * time.Second}},
+		"Upgrade":           {reason: "another request is another deployment", observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one)}, status: v1alpha1.ReleaseObservation{Deployed: serves}}, want: verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut}, says: "upgrading to version 2"},
+		"Deployed":          {reason: "rolled out", observation: observation{history: upgraded, rollout: &rollout.Progress{Done: true}}, want: verdict{state: v1alpha1.ReleaseDeployed, served: true}},
+		"TwoDeployed":       {reason: "what Helm failed to call superseded is called so, and goes on serving meanwhile", observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one), rec(2, helmrelease.StatusDeployed, two)}, rollout: &rollout.Progress{Done: true}}, want: verdict{act: supersede, state: v1alpha1.ReleaseDeployed, served: true}},
+		"TwoDeployedRolls":  {reason: "but not before the last one serves", observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one), rec(2, helmrelease.StatusDeployed, two)}, rollout: &rollout.Progress{Reason: steading.ReasonRollingOut}}, want: verdict{state: v1alpha1.ReleaseRollingOut, reason: steading.ReasonRollingOut}},
+		"Missing":           {reason: "what was deleted behind our back is made anew", observation: observation{history: upgraded, rollout: &rollout.Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: "gone"}}, want: verdict{act: deploy, state: v1alpha1.ReleaseRollingOut, reason: steading.ReasonRollingOut}, says: "gone"},
+		"MissingRolledBack": {reason: "as it was rolled back to", observation: observation{history: undone, rollout: &rollout.Progress{Missing: true}, status: v1alpha1.ReleaseObservation{Deployed: serves}}, want: verdict{act: rollback, to: 3, state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: two}},
+		"RollingOut":        {reason: "not rolled out yet", observation: observation{history: upgraded, rollout: &rollout.Progress{Reason: steading.ReasonRollingOut, Message: "0 of 1"}}, want: verdict{state: v1alpha1.ReleaseRollingOut, reason: steading.ReasonRollingOut}, says: "0 of 1"},
+		"RollingOutFresh":   {reason: "which is not told while it is fresh", observation: observation{history: fresh, rollout: &rollout.Progress{Reason: steading.ReasonRollingOut}, status: v1alpha1.ReleaseObservation{State: v1alpha1.ReleaseDeploying}, now: now.Add(-8 * time.Second)}, want: verdict{state: v1alpha1.ReleaseRollingOut, reason: steading.ReasonRollingOut, quiet: true, again: 2 * time.Second}},
 		"FailingFresh":      {reason: "unless it fails", observation: observation{history: fresh, rollout: failing, status: v1alpha1.ReleaseObservation{State: v1alpha1.ReleaseDeploying}, now: now.Add(-8 * time.Second)}, want: verdict{state: v1alpha1.ReleaseFailed, reason: steading.ReasonImagePull}},
-		"Interrupted":       {reason: "a pending record of nobody's is repaired", observation: observation{history: history{rec(1, helm.StatusPendingInstall, two)}}, want: verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut}},
-		"InterruptedUp":     {reason: "of an upgrade, too", observation: observation{history: history{rec(1, helm.StatusSuperseded, one), rec(2, helm.StatusPendingUpgrade, two)}}, want: verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut}},
+		"Interrupted":       {reason: "a pending record of nobody's is repaired", observation: observation{history: helm.History{rec(1, helmrelease.StatusPendingInstall, two)}}, want: verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut}},
+		"InterruptedUp":     {reason: "of an upgrade, too", observation: observation{history: helm.History{rec(1, helmrelease.StatusSuperseded, one), rec(2, helmrelease.StatusPendingUpgrade, two)}}, want: verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut}},
 		"NoNamespace":       {reason: "it waits for the Boundary", observation: observation{usable: false, foreign: boom}, want: verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonWaitingForBoundary}},
 		"Foreign":           {reason: "another's release is left alone", observation: observation{foreign: boom, history: upgraded}, want: verdict{state: v1alpha1.ReleaseFailed, reason: steading.ReasonForeignRelease}, says: "boom"},
-		"InstallFailing":    {reason: "a first rollout that fails is said at once, and there is nothing to go back to", observation: observation{history: history{rec(1, helm.StatusDeployed, two)}, rollout: failing}, want: verdict{state: v1alpha1.ReleaseFailed, reason: steading.ReasonImagePull}, says: "no such image"},
+		"InstallFailing":    {reason: "a first rollout that fails is said at once, and there is nothing to go back to", observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, two)}, rollout: failing}, want: verdict{state: v1alpha1.ReleaseFailed, reason: steading.ReasonImagePull}, says: "no such image"},
 		"UpgradeFailing":    {reason: "an upgrade that fails is said at once, and given time", observation: observation{history: fresh, rollout: failing, status: v1alpha1.ReleaseObservation{Deployed: serves}}, want: verdict{state: v1alpha1.ReleaseFailed, reason: steading.ReasonImagePull, again: 50 * time.Second}, says: "no such image"},
 		"UpgradeFailed":     {reason: "and then rolled back", observation: observation{history: upgraded, rollout: failing, status: v1alpha1.ReleaseObservation{Deployed: serves}}, want: verdict{act: rollback, to: 1, failed: two, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRolledBack}, says: "version 2 failed and was rolled back to version 1: ImagePull: no such image"},
 		"StartFailing":      {reason: "what was stopped is not stopped again, but goes on trying", observation: observation{history: upgraded, rollout: failing, status: v1alpha1.ReleaseObservation{Deployed: &v1alpha1.Deployed{Version: "1", Power: steading.PowerStopped, Revision: 1}}}, want: verdict{state: v1alpha1.ReleaseFailed, reason: steading.ReasonImagePull}, says: "no such image"},
 		"StartOfWhatRan":    {reason: "nor is it rolled back to itself", observation: observation{history: restarted(two), rollout: failing, status: v1alpha1.ReleaseObservation{Deployed: stopped, Ran: ran}}, want: verdict{state: v1alpha1.ReleaseFailed, reason: steading.ReasonImagePull}, says: "no such image"},
 		"StartOfAnother":    {reason: "but to another version that ran", observation: observation{history: restarted(one), rollout: failing, status: v1alpha1.ReleaseObservation{Deployed: stopped, Ran: ran}}, want: verdict{act: rollback, to: 1, failed: two, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRolledBack}, says: "version 2 failed and was rolled back to version 1: ImagePull: no such image"},
-		"UpgradeUnrolled":   {reason: "what merely takes time is not", observation: observation{history: upgraded, rollout: &rollout{reason: steading.ReasonRollingOut}, status: v1alpha1.ReleaseObservation{Deployed: serves}}, want: verdict{state: v1alpha1.ReleaseRollingOut, reason: steading.ReasonRollingOut}},
+		"UpgradeUnrolled":   {reason: "what merely takes time is not", observation: observation{history: upgraded, rollout: &rollout.Progress{Reason: steading.ReasonRollingOut}, status: v1alpha1.ReleaseObservation{Deployed: serves}}, want: verdict{state: v1alpha1.ReleaseRollingOut, reason: steading.ReasonRollingOut}},
 		"AnewAndCrashes": {
 			reason:      "what never served since it was installed anew is nothing to go back to",
 			observation: observation{history: upgraded, rollout: failing, status: v1alpha1.ReleaseObservation{Deployed: &v1alpha1.Deployed{Version: "1", Power: steading.PowerRunning, Revision: 1, Made: &metav1.Time{Time: now.Add(-48 * time.Hour)}}}},
@@ -104,74 +93,74 @@ func TestJudge(t *testing.T) {
 			observation: observation{history: upgraded, rollout: failing, status: v1alpha1.ReleaseObservation{Deployed: &v1alpha1.Deployed{Version: "2", Revision: 2}}},
 			want:        verdict{state: v1alpha1.ReleaseFailed, reason: steading.ReasonImagePull},
 		},
-		"RolledBack":       {reason: "what was rolled back is not tried again", observation: observation{history: undone, rollout: &rollout{done: true}, status: v1alpha1.ReleaseObservation{Deployed: serves, FailedRequest: two, Message: "as was said"}}, want: verdict{state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: two, served: true}, says: "as was said"},
-		"RolledBackForgot": {reason: "not even if the status was lost", observation: observation{history: undone, rollout: &rollout{done: true}}, want: verdict{state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: two, served: true}, says: "version 2 failed and was rolled back"},
+		"RolledBack":       {reason: "what was rolled back is not tried again", observation: observation{history: undone, rollout: &rollout.Progress{Done: true}, status: v1alpha1.ReleaseObservation{Deployed: serves, FailedRequest: two, Message: "as was said"}}, want: verdict{state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: two, served: true}, says: "as was said"},
+		"RolledBackForgot": {reason: "not even if the status was lost", observation: observation{history: undone, rollout: &rollout.Progress{Done: true}}, want: verdict{state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: two, served: true}, says: "version 2 failed and was rolled back"},
 		"AskedAgain": {
 			reason:      "unless it is asked for once more, after another one",
-			observation: observation{history: undone, rollout: &rollout{done: true}, status: v1alpha1.ReleaseObservation{State: v1alpha1.ReleaseDeployed, Deployed: serves}},
+			observation: observation{history: undone, rollout: &rollout.Progress{Done: true}, status: v1alpha1.ReleaseObservation{State: v1alpha1.ReleaseDeployed, Deployed: serves}},
 			want:        verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut},
 		},
-		"NewAfterRollback": {reason: "another request is", observation: observation{parameters: parameters("3"), history: undone, status: v1alpha1.ReleaseObservation{Deployed: serves, FailedRequest: two}}, want: verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut}},
+		"NewAfterRollback": {reason: "another request is", observation: observation{parameters: fixture.Parameters("3"), history: undone, status: v1alpha1.ReleaseObservation{Deployed: serves, FailedRequest: two}}, want: verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut}},
 		"HelmFailedUpgrade": {
 			reason:      "an upgrade that Helm could not do is rolled back at once",
-			observation: observation{history: history{rec(1, helm.StatusDeployed, one), rec(2, helm.StatusFailed, two)}, last: broken(boom, 1, 0), status: v1alpha1.ReleaseObservation{Deployed: serves}},
+			observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one), rec(2, helmrelease.StatusFailed, two)}, operation: broken(boom, 1, 0), status: v1alpha1.ReleaseObservation{Deployed: serves}},
 			want:        verdict{act: rollback, to: 1, failed: two, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRolledBack}, says: "DeployFailed: boom",
 		},
 		"HelmFailedStart": {
 			reason:      "a start is tried again, later: what was stopped is not gone back to",
-			observation: observation{history: append(restarted(two)[:2:2], rec(3, helm.StatusFailed, two)), last: broken(boom, 1, 0), status: v1alpha1.ReleaseObservation{Deployed: stopped, Ran: ran}},
+			observation: observation{history: append(restarted(two)[:2:2], rec(3, helmrelease.StatusFailed, two)), operation: broken(boom, 1, 0), status: v1alpha1.ReleaseObservation{Deployed: stopped, Ran: ran}},
 			want:        verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonDeployFailed, again: firstRetry}, says: "boom",
 		},
-		"HelmFailedInstall": {reason: "an install that Helm could not do is tried again, later", observation: observation{history: history{rec(1, helm.StatusFailed, two)}, last: broken(boom, 1, time.Second)}, want: verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonDeployFailed, again: 4 * time.Second}, says: "boom"},
-		"HelmFailedDue":     {reason: "now", observation: observation{history: history{rec(1, helm.StatusFailed, two)}, last: broken(boom, 1, time.Minute)}, want: verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonDeployFailed}},
-		"HelmFailedOften":   {reason: "after a few times it is a failure", observation: observation{last: broken(boom, 3, 0)}, want: verdict{state: v1alpha1.ReleaseFailed, reason: steading.ReasonDeployFailed, again: 20 * time.Second}},
-		"Refused":           {reason: "what may not be deployed fails", observation: observation{last: broken(refusal, 1, 0)}, want: verdict{state: v1alpha1.ReleaseFailed, reason: steading.ReasonChartRefused, again: refusedRetry}, says: "a hook"},
-		"RefusedUpgrade":    {reason: "and what serves goes on", observation: observation{history: history{rec(1, helm.StatusDeployed, one)}, last: broken(refusal, 1, 0), status: v1alpha1.ReleaseObservation{Deployed: serves}}, want: verdict{state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonChartRefused, again: refusedRetry}, says: "version 1 goes on serving"},
-		"RefusedStart":      {reason: "what is stopped does not", observation: observation{history: restarted(one)[:2], last: broken(refusal, 1, 0), status: v1alpha1.ReleaseObservation{Deployed: stopped, Ran: ran}}, want: verdict{state: v1alpha1.ReleaseFailed, reason: steading.ReasonChartRefused, again: refusedRetry}, says: "a hook"},
-		"RefusedThenNew":    {reason: "another request is tried at once", observation: observation{parameters: parameters("3"), last: broken(refusal, 1, 0)}, want: verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut}},
-		"RollbackFailed":    {reason: "a rollback that failed is tried again, later, and the request is not", observation: observation{history: history{rec(1, helm.StatusDeployed, one), rec(2, helm.StatusFailed, two), {revision: 3, status: helm.StatusFailed, request: one, failed: two}}, last: &operation{kind: rollingBack, request: two, err: boom, attempts: 1, ended: now}, status: v1alpha1.ReleaseObservation{Deployed: serves, FailedRequest: two, Message: "as was said"}}, want: verdict{to: 1, state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: two, again: firstRetry}},
+		"HelmFailedInstall": {reason: "an install that Helm could not do is tried again, later", observation: observation{history: helm.History{rec(1, helmrelease.StatusFailed, two)}, operation: broken(boom, 1, time.Second)}, want: verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonDeployFailed, again: 4 * time.Second}, says: "boom"},
+		"HelmFailedDue":     {reason: "now", observation: observation{history: helm.History{rec(1, helmrelease.StatusFailed, two)}, operation: broken(boom, 1, time.Minute)}, want: verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonDeployFailed}},
+		"HelmFailedOften":   {reason: "after a few times it is a failure", observation: observation{operation: broken(boom, 3, 0)}, want: verdict{state: v1alpha1.ReleaseFailed, reason: steading.ReasonDeployFailed, again: 20 * time.Second}},
+		"Refused":           {reason: "what may not be deployed fails", observation: observation{operation: broken(refusal, 1, 0)}, want: verdict{state: v1alpha1.ReleaseFailed, reason: steading.ReasonChartRefused, again: refusedRetry}, says: "a hook"},
+		"RefusedUpgrade":    {reason: "and what serves goes on", observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one)}, operation: broken(refusal, 1, 0), status: v1alpha1.ReleaseObservation{Deployed: serves}}, want: verdict{state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonChartRefused, again: refusedRetry}, says: "version 1 goes on serving"},
+		"RefusedStart":      {reason: "what is stopped does not", observation: observation{history: restarted(one)[:2], operation: broken(refusal, 1, 0), status: v1alpha1.ReleaseObservation{Deployed: stopped, Ran: ran}}, want: verdict{state: v1alpha1.ReleaseFailed, reason: steading.ReasonChartRefused, again: refusedRetry}, says: "a hook"},
+		"RefusedThenNew":    {reason: "another request is tried at once", observation: observation{parameters: fixture.Parameters("3"), operation: broken(refusal, 1, 0)}, want: verdict{act: deploy, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRollingOut}},
+		"RollbackFailed":    {reason: "a rollback that failed is tried again, later, and the request is not", observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one), rec(2, helmrelease.StatusFailed, two), {Revision: 3, Status: helmrelease.StatusFailed, Request: one, Failed: two}}, operation: &operation{kind: rollingBack, request: two, err: boom, attempts: 1, ended: now}, status: v1alpha1.ReleaseObservation{Deployed: serves, FailedRequest: two, Message: "as was said"}}, want: verdict{to: 1, state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: two, again: firstRetry}},
 		"RollbackUnbegun": {
 			reason:      "so is one that failed before Helm recorded it, and both failures are said",
-			observation: observation{history: history{rec(1, helm.StatusDeployed, one), rec(2, helm.StatusFailed, two)}, last: unrolled(boom, 0), status: v1alpha1.ReleaseObservation{Deployed: serves, FailedRequest: two, Message: "as was said" + rollbackFailed + "something else"}},
+			observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one), rec(2, helmrelease.StatusFailed, two)}, operation: unrolled(boom, 0), status: v1alpha1.ReleaseObservation{Deployed: serves, FailedRequest: two, Message: "as was said" + rollbackFailed + "something else"}},
 			want:        verdict{to: 1, failed: two, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRolledBack, again: firstRetry}, says: "as was said; the rollback failed, and is tried again: boom",
 		},
 		"RollbackUnbegunDue": {
 			reason:      "when it is due",
-			observation: observation{history: history{rec(1, helm.StatusDeployed, one), rec(2, helm.StatusFailed, two)}, last: unrolled(boom, firstRetry), status: v1alpha1.ReleaseObservation{Deployed: serves}},
+			observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one), rec(2, helmrelease.StatusFailed, two)}, operation: unrolled(boom, firstRetry), status: v1alpha1.ReleaseObservation{Deployed: serves}},
 			want:        verdict{act: rollback, to: 1, failed: two, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRolledBack}, says: "boom",
 		},
 		"RollbackOfRollout": {
 			reason:      "so is that of a rollout",
-			observation: observation{history: upgraded, rollout: failing, last: unrolled(boom, 0), status: v1alpha1.ReleaseObservation{Deployed: serves, FailedRequest: two}},
+			observation: observation{history: upgraded, rollout: failing, operation: unrolled(boom, 0), status: v1alpha1.ReleaseObservation{Deployed: serves, FailedRequest: two}},
 			want:        verdict{to: 1, failed: two, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRolledBack, again: firstRetry}, says: "ImagePull: no such image. Change version, size or state to try again; the rollback failed, and is tried again: boom",
 		},
 		"RollbackOfMissing": {
 			reason:      "so is what was rolled back to and is gone",
-			observation: observation{history: undone, rollout: &rollout{missing: true}, last: unrolled(boom, 0), status: v1alpha1.ReleaseObservation{Deployed: serves}},
+			observation: observation{history: undone, rollout: &rollout.Progress{Missing: true}, operation: unrolled(boom, 0), status: v1alpha1.ReleaseObservation{Deployed: serves}},
 			want:        verdict{to: 3, failed: two, state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, again: firstRetry}, says: "boom",
 		},
 		"RollbackKilled": {
 			reason:      "a rollback that was killed is done again, and not the request that failed",
-			observation: observation{history: history{rec(1, helm.StatusDeployed, one), rec(2, helm.StatusFailed, two), {revision: 3, status: helm.StatusPendingUpgrade, request: one, failed: two}}, status: v1alpha1.ReleaseObservation{Deployed: serves}},
+			observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one), rec(2, helmrelease.StatusFailed, two), {Revision: 3, Status: helmrelease.StatusPendingUpgrade, Request: one, Failed: two}}, status: v1alpha1.ReleaseObservation{Deployed: serves}},
 			want:        verdict{act: rollback, to: 1, failed: two, state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack},
 		},
 		"MissingAgain": {
 			reason:      "what is gone and cannot be made anew is tried again, later",
-			observation: observation{history: upgraded, rollout: &rollout{missing: true, reason: steading.ReasonRollingOut}, last: broken(boom, 1, 0), status: v1alpha1.ReleaseObservation{Deployed: serves}},
+			observation: observation{history: upgraded, rollout: &rollout.Progress{Missing: true, Reason: steading.ReasonRollingOut}, operation: broken(boom, 1, 0), status: v1alpha1.ReleaseObservation{Deployed: serves}},
 			want:        verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonDeployFailed, again: firstRetry}, says: "boom",
 		},
 		"InterruptedAgain": {
 			reason:      "so is a pending record that cannot be repaired",
-			observation: observation{history: history{rec(1, helm.StatusDeployed, one), rec(2, helm.StatusPendingUpgrade, two)}, last: broken(boom, 1, 0), status: v1alpha1.ReleaseObservation{Deployed: serves}},
+			observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one), rec(2, helmrelease.StatusPendingUpgrade, two)}, operation: broken(boom, 1, 0), status: v1alpha1.ReleaseObservation{Deployed: serves}},
 			want:        verdict{state: v1alpha1.ReleaseDeploying, reason: steading.ReasonDeployFailed, again: firstRetry}, says: "boom",
 		},
-		"RollbackInterrupted": {reason: "a rollback that died is done again", observation: observation{history: history{rec(1, helm.StatusDeployed, one), {revision: 2, status: helm.StatusFailed, request: one, failed: two}}, status: v1alpha1.ReleaseObservation{Deployed: serves}}, want: verdict{act: rollback, to: 1, state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: two}},
+		"RollbackInterrupted": {reason: "a rollback that died is done again", observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one), {Revision: 2, Status: helmrelease.StatusFailed, Request: one, Failed: two}}, status: v1alpha1.ReleaseObservation{Deployed: serves}}, want: verdict{act: rollback, to: 1, state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: two}},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			s := tc.observation
 			if s.parameters.Version == "" {
-				s.parameters = parameters("2")
+				s.parameters = fixture.Parameters("2")
 			}
 			s.usable = !strings.HasPrefix(name, "NoNamespace")
 			if s.rollbackAfter = time.Minute; s.now.IsZero() {
@@ -194,8 +183,8 @@ func TestJudge(t *testing.T) {
 // A successful rollback removes its earlier failure from the message.
 func TestRollbackThatWorkedAtLast(t *testing.T) {
 	v := observation{
-		parameters: parameters("2"), usable: true, now: now, rollout: &rollout{done: true},
-		history: history{rec(1, helm.StatusSuperseded, one), {revision: 3, status: helm.StatusDeployed, request: one, failed: two}},
+		parameters: fixture.Parameters("2"), usable: true, now: now, rollout: &rollout.Progress{Done: true},
+		history: helm.History{rec(1, helmrelease.StatusSuperseded, one), {Revision: 3, Status: helmrelease.StatusDeployed, Request: one, Failed: two}},
 		status:  v1alpha1.ReleaseObservation{FailedRequest: two, Message: "as was said" + rollbackFailed + "boom"},
 	}.judge()
 	if v.message != "as was said" || !v.served {
@@ -224,13 +213,13 @@ func TestDigest(t *testing.T) {
 		"UID":    func(p *v1alpha1.ReleaseParameters) { p.Identity.UID = "uid-2" },
 	}
 	for name, change := range same {
-		if digest(parameters("1", change)) != one {
+		if digest(fixture.Parameters("1", change)) != one {
 			t.Errorf("%s makes another request; it must not redeploy anybody", name)
 		}
 	}
 	seen := map[string]string{one: "none"}
 	for name, change := range differs {
-		d := digest(parameters("1", change))
+		d := digest(fixture.Parameters("1", change))
 		if other, ok := seen[d]; ok {
 			t.Errorf("%s and %s make the same request", name, other)
 		}
@@ -246,7 +235,7 @@ func TestDigestIsForEver(t *testing.T) {
 }
 
 func TestValues(t *testing.T) {
-	p := parameters("1", func(p *v1alpha1.ReleaseParameters) {
+	p := fixture.Parameters("1", func(p *v1alpha1.ReleaseParameters) {
 		p.Power = steading.PowerStopped
 		p.Registry = &steading.Registry{Prefix: "ghcr.io/acme", PullSecretRef: &steading.LocalSecretReference{Name: "acme-pull"}}
 		p.Values = &apiextensionsv1.JSON{Raw: []byte(`{"home":{"size":"4Gi"},"docker":{"image":"d"}}`)}
@@ -264,5 +253,13 @@ func TestValues(t *testing.T) {
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
+	}
+}
+
+func TestAnErrorStaysDuringTheNextAttempt(t *testing.T) {
+	said := v1alpha1.ReleaseObservation{State: v1alpha1.ReleaseFailed, Reason: "DeployFailed", Message: "the first error"}
+	v := observation{status: said, operation: &operation{kind: deploying, running: true, attempts: 2}}.judge()
+	if v.state != said.State || v.message != said.Message {
+		t.Errorf("got %+v", v)
 	}
 }

@@ -9,12 +9,12 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
 )
 
 const (
@@ -41,11 +41,11 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 	}
 	seen := &v1alpha1.WorkspaceObservation{Home: e.home}
 	mg.Status.AtProvider.Workspace = seen
-	if s.rollout == nil || s.rollout.pod == nil {
+	if s.rollout == nil || s.rollout.Pod == nil {
 		e.meters.forget(keyOf(mg))
 		return 0, nil
 	}
-	seen.NotCheckedOut = notCheckedOut(s.rollout.pod)
+	seen.NotCheckedOut = notCheckedOut(s.rollout.Pod)
 
 	idleAfter, restarts := p.StopAfterIdle.Duration(), e.onlyVariablesChanged(*s)
 	every := min(max(idleAfter/3, 5*time.Second), time.Minute)
@@ -56,14 +56,14 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 		e.meters.forget(keyOf(mg))
 		return 0, nil
 	}
-	m := e.measure(ctx, mg, s.rollout.pod, every)
+	m := e.measure(ctx, mg, s.rollout.Pod, every)
 	seen.Unmeasured = m.problem
 	if restarts && m.unused < restartAfter {
-		seen.VariablesWait, s.from = true, s.history.last().settings.from()
+		seen.VariablesWait, s.from = true, settingsVersion(s.history.Last().Settings).from()
 	}
 	// A runtime that is about to be replaced is not idle: somebody has just changed it.
-	last := s.history.last()
-	seen.Idle = idleAfter > 0 && m.unused >= idleAfter && (last.request == s.want() || last.failed == s.want())
+	last := s.history.Last()
+	seen.Idle = idleAfter > 0 && m.unused >= idleAfter && (last.Request == s.want() || last.Failed == s.want())
 	if m.problem != "" {
 		every = time.Minute
 	}
@@ -72,9 +72,10 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 
 // onlyVariablesChanged reports whether new data in Secrets or ConfigMaps, and nothing in the claim, would restart the runtime.
 func (e *external) onlyVariablesChanged(s observation) bool {
-	last := s.history.last()
-	return e.settings.problem == nil && last.failed != s.want() &&
-		last.settings.variables() != e.settings.version.variables() && last.request == digest(s.parameters, last.settings.from()...)
+	last := s.history.Last()
+	deployed := settingsVersion(last.Settings)
+	return e.settings.problem == nil && last.Failed != s.want() &&
+		deployed.variables() != e.settings.version.variables() && last.Request == digest(s.parameters, deployed.from()...)
 }
 
 func notCheckedOut(pod *corev1.Pod) string {
@@ -99,21 +100,9 @@ func (e *external) homeSize(ctx context.Context, p v1alpha1.ReleaseParameters) (
 }
 
 // forWorkspace prepares an operation on a workspace: its record gets the version of the settings, and its home keeps its size.
-func (e *external) forWorkspace(h *helmEngine, p v1alpha1.ReleaseParameters, labels map[string]string, v settingsVersion) {
+func (e *external) forWorkspace(h *helm.Client, p v1alpha1.ReleaseParameters, labels map[string]string, v settingsVersion) {
 	if p.Workspace != nil {
-		h.home, labels[labelSettings] = e.home, cmp.Or(string(v), unset)
+		h.KeepHome(e.home)
+		labels[helm.LabelSettings] = cmp.Or(string(v), helm.Unset)
 	}
-}
-
-// keepHome raises the home's volume claim to its current size. Volumes cannot shrink, which a rollback might otherwise attempt.
-func (s stamp) keepHome(obj *unstructured.Unstructured) error {
-	if s.home == nil || obj.GetKind() != "PersistentVolumeClaim" || obj.GetName() != names.HomeClaim(s.identity.Tenant) {
-		return nil
-	}
-	path := []string{"spec", "resources", "requests", "storage"}
-	written, _, _ := unstructured.NestedString(obj.Object, path...)
-	if size, err := resource.ParseQuantity(written); err == nil && size.Cmp(*s.home) >= 0 {
-		return nil
-	}
-	return unstructured.SetNestedField(obj.Object, s.home.String(), path...)
 }

@@ -7,20 +7,19 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
 // TestReleasedDigestsStay: these are what commit 5527fdf computed. Others would redeploy every environment.
 func TestReleasedDigestsStay(t *testing.T) {
 	for want, got := range map[string]string{
-		"2a23ef500c1bfa2e43b762f89a2682c8": digest(parameters("1"), settings{}.version.from()...),
-		"35532c507087a7b4ed9b7582e4717803": digest(parameters("1", stoppedPower, func(p *v1alpha1.ReleaseParameters) { p.Docker, p.Registry = true, &steading.Registry{Prefix: "r/acme"} })),
-		"6dd85f5b2ab4e12f18e973497ce04602": digest(component("1"), "s/1"),
+		"2a23ef500c1bfa2e43b762f89a2682c8": digest(fixture.Parameters("1"), settings{}.version.from()...),
+		"35532c507087a7b4ed9b7582e4717803": digest(fixture.Parameters("1", fixture.Stopped, func(p *v1alpha1.ReleaseParameters) { p.Docker, p.Registry = true, &steading.Registry{Prefix: "r/acme"} })),
+		"6dd85f5b2ab4e12f18e973497ce04602": digest(fixture.Component("1"), "s/1"),
 	} {
 		if got != want {
 			t.Errorf("digest %s, want %s", got, want)
@@ -32,7 +31,7 @@ func servingWorkspace(t *testing.T) *world {
 	t.Helper()
 	w := newWorld(t)
 	w.settings.version = "a.a"
-	w.want(parameters("22", func(p *v1alpha1.ReleaseParameters) {
+	w.want(fixture.Parameters("22", func(p *v1alpha1.ReleaseParameters) {
 		p.Workspace, p.StopAfterIdle = &v1alpha1.Workspace{Runtime: &steading.Runtime{Image: "node:22"}, Share: p.Caps}, "5m"
 	}))
 	w.runs(nil)
@@ -82,7 +81,7 @@ func TestSettingsChangeWithTheirDataAlone(t *testing.T) {
 	read := func(value string) (settings, error) {
 		secret.Data = map[string][]byte{"A": []byte(value)}
 		must(t, w.Update(t.Context(), secret))
-		return referredValues{reader: w}.readSettings(t.Context(), "tenant-acme", []steading.ValuesFrom{{Kind: kindSecret, Name: "s"}}, nil)
+		return tenantValues{reader: w}.readSettings(t.Context(), "tenant-acme", []steading.ValuesFrom{{Kind: kindSecret, Name: "s"}}, nil)
 	}
 	first, _ := read("hunter2")
 	again, _ := read("hunter2")
@@ -96,18 +95,6 @@ func TestSettingsChangeWithTheirDataAlone(t *testing.T) {
 	for _, value := range []string{"a\x00", "\xff", strings.Repeat("a", maxSettings)} {
 		if _, err := read(value); !errors.As(err, new(*valuesError)) {
 			t.Errorf("%.8q: got %v, want it unusable", value, err)
-		}
-	}
-}
-
-func TestAHomeGrowsAndNeverShrinks(t *testing.T) {
-	for written, want := range map[string]string{"2Gi": "3Gi", "4Gi": "4Gi"} {
-		requests := map[string]any{"storage": written}
-		must(t, stamp{identity: id, home: new(resource.MustParse("3Gi"))}.keepHome(&unstructured.Unstructured{Object: map[string]any{
-			"kind": "PersistentVolumeClaim", "metadata": map[string]any{"name": "acme-devops-home"}, "spec": map[string]any{"resources": map[string]any{"requests": requests}},
-		}}))
-		if requests["storage"] != want {
-			t.Errorf("%s became %s, want %s", written, requests["storage"], want)
 		}
 	}
 }

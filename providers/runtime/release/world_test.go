@@ -9,6 +9,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	kubefake "helm.sh/helm/v3/pkg/kube/fake"
+	"helm.sh/helm/v3/pkg/storage"
 	"helm.sh/helm/v3/pkg/storage/driver"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -25,6 +26,9 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
+	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
+	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
@@ -36,7 +40,8 @@ type world struct {
 	e        *external
 	clock    *clocktesting.FakeClock
 	events   *events.FakeRecorder
-	helm     *helmEngine
+	helm     *helm.Client
+	releases *storage.Storage
 	kube     *kubefake.FailingKubeClient
 	enqueued chan types.NamespacedName
 	mg       *v1alpha1.Release
@@ -56,11 +61,11 @@ type world struct {
 	unread error
 
 	// What a component's values come from.
-	from      []string
-	values    map[string]any
-	redactor  redactor
-	valuesErr error
-	letGo     int
+	from       []string
+	values     map[string]any
+	redactor   redactor
+	valuesErr  error
+	unfollowed int
 
 	// What a workspace takes from Secrets, and what its agent sees.
 	settings  settings
@@ -76,18 +81,19 @@ func newWorld(t *testing.T, objs ...client.Object) *world {
 	}
 	w := &world{
 		t: t, clock: clocktesting.NewFakeClock(now), events: events.NewFakeRecorder(16), enqueued: make(chan types.NamespacedName, 16), made: now,
-		image: steading.ChosenImage{Choice: steading.ImageCanonical, Reason: imageNoRegistry}, template: configMap,
+		image: steading.ChosenImage{Choice: steading.ImageCanonical, Reason: imageNoRegistry}, template: fixture.ConfigMap,
 		mg: &v1alpha1.Release{
 			ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-dev", Generation: 1},
-			Spec:       v1alpha1.ReleaseSpec{ForProvider: parameters("1")},
+			Spec:       v1alpha1.ReleaseSpec{ForProvider: fixture.Parameters("1")},
 		},
 	}
 	if !slices.ContainsFunc(objs, func(o client.Object) bool { _, ok := o.(*v1alpha1.Boundary); return ok }) {
-		objs = append(objs, boundaryThatStands())
+		objs = append(objs, readyBoundary())
 	}
 	w.WithWatch = clientfake.NewClientBuilder().WithScheme(s).WithStatusSubresource(&steading.Environment{}).
 		WithObjects(append(objs, namespaceOf(id), &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev"}})...).Build()
-	w.helm, w.kube = newEngine()
+	cfg, kube := fixture.HelmInMemory()
+	w.helm, w.releases, w.kube = helm.New(fixture.Parameters("1"), fixture.Renderer(), fixture.Mapper(), cfg), cfg.Releases, kube
 	w.restart()
 	return w
 }
@@ -103,7 +109,7 @@ func (w *world) restart() {
 		usage:         usage.Log{Client: w, Reader: w},
 		rollbackAfter: time.Minute,
 		meters:        &meters{},
-		system:        w, boundaries: w, client: w, cache: w, helm: fakeHelm{w}, source: fakeSource{w}, values: fakeValues{w},
+		system:        w, boundaries: w, client: w, cache: w, cluster: fakeCluster{w}, source: fakeSource{w}, values: fakeValues{w},
 	}
 }
 
@@ -113,42 +119,42 @@ func namespaceOf(i v1alpha1.Identity) *corev1.Namespace {
 	return ns
 }
 
-func boundaryThatStands() *v1alpha1.Boundary {
+func readyBoundary() *v1alpha1.Boundary {
 	b := &v1alpha1.Boundary{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-dev", Finalizers: []string{"x"}}}
 	kit.MarkReady(b)
 	b.Status.Conditions[0].LastTransitionTime = metav1.NewTime(now.Add(-time.Hour)) // By the fake clock.
 	return b
 }
 
-type fakeHelm struct{ w *world }
+type fakeCluster struct{ w *world }
 
-func (f fakeHelm) engine(context.Context, v1alpha1.ReleaseParameters) (*helmEngine, error) {
+func (f fakeCluster) helm(context.Context, v1alpha1.ReleaseParameters) (*helm.Client, error) {
 	return f.w.helm, nil
 }
 
-func (f fakeHelm) history(context.Context, v1alpha1.ReleaseParameters) (history, error) {
+func (f fakeCluster) history(context.Context, v1alpha1.ReleaseParameters) (helm.History, error) {
 	if f.w.unread != nil {
 		return nil, f.w.unread
 	}
-	rs, err := f.w.helm.cfg.Releases.History("acme-devops")
+	rs, err := f.w.releases.History("acme-devops")
 	if errors.Is(err, driver.ErrReleaseNotFound) {
 		return nil, nil
 	}
-	var h history
+	var h helm.History
 	for _, r := range rs {
-		rec := recordOf(r.Labels, f.w.made)
-		rec.revision, rec.status = int64(r.Version), r.Info.Status
+		rec := helm.RecordOf(r.Labels, f.w.made)
+		rec.Revision, rec.Status = int64(r.Version), r.Info.Status
 		h = append(h, rec)
 	}
-	slices.SortFunc(h, func(a, b record) int { return int(a.revision - b.revision) })
+	slices.SortFunc(h, func(a, b helm.Record) int { return int(a.Revision - b.Revision) })
 	return h, err
 }
 
-func (f fakeHelm) events(context.Context, v1alpha1.ReleaseParameters, types.UID) ([]corev1.Event, error) {
+func (f fakeCluster) events(context.Context, v1alpha1.ReleaseParameters, types.UID) ([]corev1.Event, error) {
 	return f.w.said, nil
 }
 
-func (f fakeHelm) sample(context.Context, *corev1.Pod) (activity.Sample, error) {
+func (f fakeCluster) sample(context.Context, *corev1.Pod) (activity.Sample, error) {
 	return f.w.sample, f.w.sampleErr
 }
 
@@ -159,9 +165,9 @@ func (f fakeSource) chart(context.Context, v1alpha1.ReleaseParameters) func() ([
 		if f.w.chartErr != nil {
 			return nil, f.w.chartErr
 		}
-		c := chartOf(f.w.template)
+		c := fixture.Chart(f.w.template)
 		c.Schema = f.w.schema
-		return archiveOf(c)
+		return fixture.Archive(c)
 	}
 }
 
@@ -193,8 +199,8 @@ func (f fakeValues) settings(context.Context, *v1alpha1.Release) (settings, erro
 	return f.w.settings, nil
 }
 
-func (f fakeValues) letGo(context.Context, *v1alpha1.Release) error {
-	f.w.letGo++
+func (f fakeValues) unfollow(context.Context, *v1alpha1.Release) error {
+	f.w.unfollowed++
 	return nil
 }
 
@@ -238,17 +244,17 @@ func (w *world) settle() {
 // runs makes the workload of the release as the cluster would, with this status of its pod; nil is one that is ready.
 func (w *world) runs(pod *corev1.PodStatus) {
 	w.t.Helper()
-	l, a := labels(id), map[string]string{releaseNameAnnotation: "acme-devops"}
-	d, rs := deploymentOf(), replicaSet("new", "1")
+	l, a := helm.IdentityLabels(id), map[string]string{rollout.ReleaseNameAnnotation: "acme-devops"}
+	d, rs := fixture.Deployment(), fixture.ReplicaSet("new", "1")
 	if pod == nil {
-		available(&d)
+		fixture.Available(&d)
 		pod = &corev1.PodStatus{Phase: corev1.PodRunning}
 	}
 	if w.mg.Spec.ForProvider.Power == steading.PowerStopped {
-		scaledToZero(&d)
+		fixture.ScaledToZero(&d)
 	}
 	d.Labels, d.Annotations, rs.Labels, rs.Namespace = l, a, l, "acme-dev"
-	p := podOf("new", *pod)
+	p := fixture.Pod("new", *pod)
 	p.Labels, p.Namespace = l, "acme-dev"
 	objs := []client.Object{&d, &rs, &p}
 	for _, obj := range objs {
@@ -275,4 +281,9 @@ func (w *world) transitions() []string {
 	}
 	slices.Sort(out)
 	return out
+}
+
+func (w *world) records() []string {
+	w.t.Helper()
+	return fixture.Records(w.t, w.releases, "acme-devops")
 }

@@ -1,0 +1,95 @@
+package release
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strconv"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
+	"github.com/steading-dev/steading/providers/runtime/render"
+)
+
+// Apply starts the verdict's operation in the background. Only supersede, which just updates records, runs synchronously.
+func (e *external) Apply(ctx context.Context, mg *v1alpha1.Release) error {
+	p, want := *e.parameters.DeepCopy(), e.want
+	switch e.verdict.act {
+	case nothing:
+	case supersede:
+		h, err := e.cluster.helm(ctx, p)
+		if err != nil {
+			return err
+		}
+		return h.Supersede(e.history.Stale())
+	case deploy:
+		image := mg.Status.AtProvider.Image.DeepCopy()
+		e.operations.begin(keyOf(mg), deploying, want, func(ctx context.Context) (*steading.ChosenImage, error) { //nolint:contextcheck // It outlives the reconcile.
+			if p.Component != nil {
+				return nil, e.deployComponent(ctx, p, want)
+			}
+			return e.deploy(ctx, p, image)
+		})
+	case rollback:
+		to, why := *e.history.Get(e.verdict.to), e.verdict.message
+		e.operations.begin(keyOf(mg), rollingBack, want, func(ctx context.Context) (*steading.ChosenImage, error) { //nolint:contextcheck // It outlives the reconcile.
+			return nil, e.rollback(ctx, p, want, to, why)
+		})
+	}
+	return nil
+}
+
+// deploy deploys the runtime. It reuses the previously chosen image if that still matches.
+func (e *external) deploy(ctx context.Context, p v1alpha1.ReleaseParameters, image *steading.ChosenImage) (*steading.ChosenImage, error) {
+	if e.settings.problem != nil {
+		return image, e.settings.problem
+	}
+	if image = cmp.Or(claimedImage(p), image); !imageMatches(image, p) {
+		var err error
+		if image, err = e.source.image(ctx, p); err != nil {
+			return nil, err
+		}
+	}
+	vs, err := values(p, image.Ref)
+	if err != nil {
+		return image, err
+	}
+	h, err := e.cluster.helm(ctx, p)
+	if err != nil {
+		return image, err
+	}
+	l := helm.IdentityLabels(p.Identity)
+	l[helm.LabelRequest], l[helm.LabelFailed], l[helm.LabelPower] = digest(p, e.settings.version.from()...), helm.Unset, string(p.Power)
+	e.forWorkspace(h, p, l, e.settings.version)
+	l[helm.LabelChoice], l[helm.LabelReason] = string(image.Choice), image.Reason
+	return image, e.settings.redact(h.Deploy(ctx, helm.Deployment{
+		Chart: e.source.chart(ctx, p), Values: render.Merge(vs, workspaceValues(p.Workspace, e.settings)), Labels: l, Circumstances: e.circumstances,
+		Description: fmt.Sprintf("version %s, %s", p.Version, p.Power),
+	}))
+}
+
+func (e *external) rollback(ctx context.Context, p v1alpha1.ReleaseParameters, want string, to helm.Record, why string) error {
+	if p.Component != nil {
+		p.Power = to.Power
+	}
+	h, err := e.cluster.helm(ctx, p)
+	if err != nil {
+		return err
+	}
+	l := helm.IdentityLabels(p.Identity)
+	l[helm.LabelRequest], l[helm.LabelFailed] = to.Request, want
+	l[helm.LabelChoice], l[helm.LabelReason], l[helm.LabelWorkloads] = string(to.Choice), to.Reason, strconv.Itoa(to.Workloads)
+	l[helm.LabelPower] = cmp.Or(string(to.Power), helm.Unset)
+	if p.Component == nil {
+		e.forWorkspace(h, p, l, settingsVersion(to.Settings))
+		return h.Rollback(to.Revision, l, why)
+	}
+	delete(l, helm.LabelChoice)
+	delete(l, helm.LabelReason)
+	if err := h.Rollback(to.Revision, l, why); err != nil {
+		// That revision's secret values are unknown here, so they cannot be redacted.
+		return &redactedError{msg: fmt.Sprintf("cannot go back to revision %d; Helm's error is withheld, since it may quote values", to.Revision), err: err}
+	}
+	return nil
+}

@@ -1,0 +1,52 @@
+package release
+
+import (
+	"context"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/kubernetes"
+
+	"github.com/steading-dev/steading/agent/activity"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
+	"github.com/steading-dev/steading/providers/runtime/release/rollout"
+	"github.com/steading-dev/steading/providers/runtime/render"
+)
+
+// A cluster is the release's cluster, as far as a client.Reader does not reach it.
+type cluster interface {
+	history(ctx context.Context, p v1alpha1.ReleaseParameters) (helm.History, error)
+	helm(ctx context.Context, p v1alpha1.ReleaseParameters) (*helm.Client, error)
+	events(ctx context.Context, p v1alpha1.ReleaseParameters, of types.UID) ([]corev1.Event, error)
+	sample(ctx context.Context, pod *corev1.Pod) (activity.Sample, error)
+}
+
+// connectedCluster implements cluster. It uses Helm and reads events as the deployer of the namespace.
+type connectedCluster struct {
+	*clusterclient.Cluster
+	renderer *render.Renderer
+}
+
+func (c connectedCluster) history(ctx context.Context, p v1alpha1.ReleaseParameters) (helm.History, error) {
+	return helm.ReadHistory(ctx, c.Cluster, p)
+}
+
+func (c connectedCluster) helm(ctx context.Context, p v1alpha1.ReleaseParameters) (*helm.Client, error) {
+	return helm.Connect(ctx, c.Cluster, c.renderer, p)
+}
+
+// events lists an object's events as the deployer.
+func (c connectedCluster) events(ctx context.Context, p v1alpha1.ReleaseParameters, of types.UID) ([]corev1.Event, error) {
+	cfg, err := c.Deployer(ctx, p.Namespace)
+	if err != nil {
+		return nil, err
+	}
+	cs, err := kubernetes.NewForConfig(cfg)
+	if err != nil {
+		return nil, errors.Wrap(err, "cannot make the deployer's client")
+	}
+	return rollout.ListEvents(ctx, cs, p.Namespace, of)
+}

@@ -1,0 +1,77 @@
+package helm
+
+import (
+	"bytes"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"helm.sh/helm/v3/pkg/kube"
+	helmrelease "helm.sh/helm/v3/pkg/release"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/steading-dev/steading/providers/runtime/render"
+)
+
+// cleanUp deletes what a failed first install has made. Volumes stay, and so do Secrets: they may have the password that a
+// volume was set up with.
+func (c *Client) cleanUp() error {
+	tried, err := c.attempts()
+	if err != nil {
+		return err
+	}
+	for _, r := range tried {
+		if _, ok := r.Labels[labelHooks]; !ok {
+			return nil // The first release of Steading left such an install running, so it may be in use.
+		}
+	}
+	m, err := mergeManifests(tried...)
+	if err != nil {
+		return err
+	}
+	return c.deleteAll(m, kindClaim, kindSecret)
+}
+
+// deleteHooks deletes the hook objects of these revisions. Helm leaves that to users, who lack the permission here.
+func (c *Client) deleteHooks(revisions []*helmrelease.Release) error {
+	var errs []error
+	for _, r := range revisions {
+		for _, h := range r.Hooks {
+			errs = append(errs, c.deleteAll(manifest(h.Manifest), kindClaim))
+		}
+	}
+	return errors.Wrapf(errors.Join(errs...), "cannot delete the hooks of Helm release %s", c.name)
+}
+
+// deleteAll deletes the manifest's objects that the release owns. It spares keptKinds, objects with Helm's keep policy, and
+// StatefulSets that would take their volumes along.
+func (c *Client) deleteAll(m manifest, keptKinds ...string) error {
+	objs, err := render.Objects(m)
+	if err != nil {
+		return err
+	}
+	var doomed []*unstructured.Unstructured
+	for _, obj := range objs {
+		has, err := c.owns(obj)
+		if err != nil {
+			return err
+		}
+		if has && !takesVolumes(obj) && !slices.Contains(keptKinds, obj.GetKind()) && obj.GetAnnotations()[kube.ResourcePolicyAnno] != kube.KeepPolicy {
+			doomed = append(doomed, obj)
+		}
+	}
+	if m, err = manifestOf(doomed); err != nil || len(doomed) == 0 {
+		return err
+	}
+	l, err := c.cfg.KubeClient.Build(bytes.NewReader(m), false)
+	if err != nil {
+		return err
+	}
+	_, errs := c.cfg.KubeClient.Delete(l)
+	return errors.Join(errs...)
+}
+
+// takesVolumes reports whether Kubernetes deletes a StatefulSet's volume claims with it.
+func takesVolumes(obj *unstructured.Unstructured) bool {
+	policy, _, _ := unstructured.NestedString(obj.Object, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted")
+	return policy == "Delete"
+}

@@ -1,0 +1,57 @@
+package helm
+
+import (
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"helm.sh/helm/v3/pkg/action"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/kubernetes"
+	"k8s.io/client-go/rest"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/render"
+)
+
+// A Client runs Helm for one release, one operation at a time.
+type Client struct {
+	cfg *action.Configuration
+	// renderer runs each chart in a child process.
+	renderer *render.Renderer
+	// rest serves the template function lookup. If it is nil, lookup finds nothing.
+	rest *rest.Config
+	name string
+	// live reads existing objects, to check their owner.
+	live live
+	// failures records transient request failures. May be nil.
+	failures *failureRecorder
+	// cluster is used to check the deployer's permissions. May be nil.
+	cluster kubernetes.Interface
+	// wait configures the wait for hooks. The error of a failed hook goes into failedHook.
+	wait       HookWait
+	failedHook error
+	// keepSecrets preserves the Secrets of hooks: a volume may have been initialized with a generated password.
+	keepSecrets bool
+	stamp
+}
+
+// New returns a Client that reaches only what cfg reaches, and so finds no object of another release. Use [Connect] for a cluster.
+func New(p v1alpha1.ReleaseParameters, r *render.Renderer, m meta.RESTMapper, cfg *action.Configuration) *Client {
+	none := func(*unstructured.Unstructured) (metav1.Object, error) { return nil, nil }
+	return &Client{cfg: cfg, renderer: r, name: p.ReleaseName, live: none, stamp: stampOf(p, m)}
+}
+
+// OperationTimeout limits one Helm operation, without its hooks.
+const OperationTimeout = 5 * time.Minute
+
+// ImageOf is the image that a revision was deployed with.
+func (c *Client) ImageOf(revision int64) (string, error) {
+	r, err := c.cfg.Releases.Get(c.name, int(revision))
+	if err != nil {
+		return "", errors.Wrapf(err, "cannot read revision %d of Helm release %s", revision, c.name)
+	}
+	image, _ := r.Config["image"].(string)
+	return image, nil
+}

@@ -1,0 +1,41 @@
+package helm
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/runtime/task"
+)
+
+// restored reports whether a backup has filled the component. Its install Jobs would then seed over that data.
+func (c *Client) restored() (bool, error) {
+	home := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": kindClaim}}
+	home.SetNamespace(c.namespace)
+	home.SetName(names.HomeClaim(c.identity.Tenant))
+	found, err := c.live(home)
+	if err != nil || found == nil {
+		return false, errors.Wrap(err, "cannot tell whether the environment was restored")
+	}
+	return slices.Contains(strings.Fields(found.GetAnnotations()[task.AnnotationRestoredComponents]), c.component), nil
+}
+
+// KeepHome makes later operations leave the home volume at least this size. Nil leaves the size to the chart.
+func (c *Client) KeepHome(size *resource.Quantity) { c.home = size }
+
+// keepHome raises the home's volume claim to its current size. Volumes cannot shrink, which a rollback might otherwise attempt.
+func (s stamp) keepHome(obj *unstructured.Unstructured) error {
+	if s.home == nil || obj.GetKind() != "PersistentVolumeClaim" || obj.GetName() != names.HomeClaim(s.identity.Tenant) {
+		return nil
+	}
+	path := []string{"spec", "resources", "requests", "storage"}
+	written, _, _ := unstructured.NestedString(obj.Object, path...)
+	if size, err := resource.ParseQuantity(written); err == nil && size.Cmp(*s.home) >= 0 {
+		return nil
+	}
+	return unstructured.SetNestedField(obj.Object, s.home.String(), path...)
+}

@@ -1,0 +1,150 @@
+package helm
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"helm.sh/helm/v3/pkg/chart"
+	helmrelease "helm.sh/helm/v3/pkg/release"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/release/rollout"
+	"github.com/steading-dev/steading/providers/runtime/render"
+)
+
+// hooksDue is the value of labelHooks while a release's install Jobs wait for its first start.
+const hooksDue = "due"
+
+// An origin is what a deployment starts from: the last revision, and the last one that succeeded. Both may be nil.
+type origin struct {
+	last, succeeded *helmrelease.Release
+	// restored is whether a release that never started has data from a backup.
+	restored bool
+}
+
+func (c *Client) origin() (origin, error) {
+	last, err := c.repaired()
+	if err != nil || last == nil || last.Info.Status == helmrelease.StatusDeployed {
+		return origin{last: last, succeeded: last}, err
+	}
+	o := origin{last: last}
+	all, err := c.cfg.Releases.History(c.name)
+	for _, r := range all {
+		if s := r.Info.Status; (s == helmrelease.StatusDeployed || s == helmrelease.StatusSuperseded) && (o.succeeded == nil || r.Version > o.succeeded.Version) {
+			o.succeeded = r
+		}
+	}
+	return o, errors.Wrapf(err, "cannot read Helm release %s", c.name)
+}
+
+// installs reports whether the chart is rendered as an install. Helm may still run an upgrade, as after a failed install.
+func (o origin) installs() bool {
+	return o.succeeded == nil || o.succeeded.Labels[labelHooks] == hooksDue
+}
+
+// repeats reports whether the deployment continues an install, as its retry or its first start.
+func (o origin) repeats(content string) bool {
+	return o.last != nil && o.installs() && slices.Contains([]string{content, hooksDue}, o.last.Labels[labelHooks])
+}
+
+func stoppedBy(labels map[string]string) bool {
+	return labels[LabelPower] == string(steading.PowerStopped)
+}
+
+// addHooks gives Helm the checked hooks as the only templates of its chart, and decides whether and when they run. Stopping and
+// starting are upgrades to Helm, but run no hooks.
+func (p *prepared) addHooks(hooks []*unstructured.Unstructured, from origin, content string) error {
+	p.labels[labelHooks] = content
+	switch stopped := stoppedBy(p.labels); {
+	case !stopped:
+		p.runHooks = from.installs() || from.succeeded.Labels[labelHooks] != content
+	case from.succeeded != nil:
+		p.labels[labelHooks] = cmp.Or(from.succeeded.Labels[labelHooks], Unset)
+	case len(hooks) > 0:
+		// Only Jobs wait. A restore starts the database before that, which may need the other hooks' Secrets and volumes.
+		p.labels[labelHooks], p.runHooks = hooksDue, true
+		hooks = slices.DeleteFunc(hooks, func(h *unstructured.Unstructured) bool { return h.GetKind() == kindJob })
+	}
+	for _, h := range hooks {
+		switch {
+		case from.last == nil:
+		case from.restored && h.GetKind() == kindJob:
+			postpone(h) // Helm sees an upgrade, so only the migrations run.
+		case from.installs():
+			renameEvents(h, "install", "upgrade", "upgrade", "install")
+		case stoppedBy(from.succeeded.Labels):
+			postpone(h)
+		}
+		raw, err := h.MarshalJSON()
+		if err != nil {
+			return errors.Wrapf(err, "cannot write %s", describe(h))
+		}
+		p.addHook(raw)
+	}
+	return nil
+}
+
+// addHook adds a hook as a file that a fixed template prints, so that this process never executes a tenant's template.
+func (p *prepared) addHook(manifest []byte) {
+	name := fmt.Sprintf("hook-%04d.yaml", len(p.chart.Files))
+	p.chart.Files = append(p.chart.Files, &chart.File{Name: name, Data: manifest})
+	p.chart.Templates = append(p.chart.Templates, &chart.File{Name: "templates/" + name, Data: fmt.Appendf(nil, "{{ .Files.Get %q }}", name)})
+}
+
+// postpone makes a pre-upgrade hook the first of the post-upgrade ones: a migration needs its database, which is still stopped.
+func postpone(hook *unstructured.Unstructured) {
+	const ahead = 1 << 30
+	a := hook.GetAnnotations()
+	if !strings.Contains(a[helmrelease.HookAnnotation], helmrelease.HookPreUpgrade.String()) {
+		return
+	}
+	weight, _ := strconv.Atoi(a[helmrelease.HookWeightAnnotation])
+	annotate(hook, helmrelease.HookWeightAnnotation, strconv.Itoa(weight-ahead))
+	renameEvents(hook, helmrelease.HookPreUpgrade.String(), helmrelease.HookPostUpgrade.String())
+}
+
+func renameEvents(hook *unstructured.Unstructured, oldnew ...string) {
+	events := strings.Split(strings.NewReplacer(oldnew...).Replace(hook.GetAnnotations()[helmrelease.HookAnnotation]), ",")
+	slices.Sort(events)
+	annotate(hook, helmrelease.HookAnnotation, strings.Join(slices.Compact(events), ","))
+}
+
+func annotate(obj *unstructured.Unstructured, key, value string) {
+	obj.SetAnnotations(labels.Merge(obj.GetAnnotations(), labels.Set{key: value}))
+}
+
+// hook checks and stamps a hook like any object, and marks it as the release's, which Helm does not.
+func (c *Client) hook(obj *unstructured.Unstructured) error {
+	if serves(obj) || obj.GetKind() == "CronJob" {
+		return refuse("the chart wants %s as a hook, which would not stop with the environment; have it rendered without the annotation %s", describe(obj), helmrelease.HookAnnotation)
+	}
+	s := c.stamp
+	s.stopped = false
+	if err := s.object(obj); err != nil {
+		return err
+	}
+	// Keep a finished Job long enough to observe its result.
+	const leastTTL = int64(60)
+	if ttl, set, _ := unstructured.NestedInt64(obj.Object, "spec", "ttlSecondsAfterFinished"); set {
+		_ = unstructured.SetNestedField(obj.Object, max(ttl, leastTTL), "spec", "ttlSecondsAfterFinished") // It was just read.
+	}
+	annotate(obj, rollout.ReleaseNameAnnotation, c.name)
+	annotate(obj, "meta.helm.sh/release-namespace", c.namespace)
+	obj.SetLabels(labels.Merge(obj.GetLabels(), labels.Set{"app.kubernetes.io/managed-by": "Helm"}))
+	return nil
+}
+
+// runsDeleteHooks reports whether a release runs, and has hooks that would still be accepted.
+func (c *Client) runsDeleteHooks(last *helmrelease.Release) bool {
+	refused := func(h *helmrelease.Hook) bool {
+		objs, err := render.Objects([]byte(h.Manifest))
+		return err != nil || len(objs) != 1 || c.hook(objs[0]) != nil
+	}
+	return len(last.Hooks) > 0 && last.Info.Status == helmrelease.StatusDeployed && !stoppedBy(last.Labels) && !slices.ContainsFunc(last.Hooks, refused)
+}

@@ -1,0 +1,162 @@
+package helm
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"iter"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/kubernetes"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/release/rollout"
+)
+
+const (
+	// hookTimeout is the default of the operator's setting.
+	hookTimeout = 10 * time.Minute
+	// deleteHookTimeout is for all hooks of an uninstall together.
+	deleteHookTimeout = time.Minute
+)
+
+// A HookWait configures the wait for hooks.
+type HookWait struct {
+	// Timeout limits a hook, and Patience the time that its pod may be unschedulable. Zero means the default.
+	Timeout, Patience time.Duration
+	// Stuck is how long its pod may be refused, or lack its image. Zero means a minute.
+	Stuck time.Duration
+	// Progress receives the hook's state and returns false to abort. May be nil.
+	Progress func(rollout.Progress) bool
+}
+
+// polls yields the time since its start, often at first and then every five seconds. The deployer's requests time out, so it
+// cannot watch.
+func polls() iter.Seq[time.Duration] {
+	return func(yield func(time.Duration) bool) {
+		for start := time.Now(); yield(time.Since(start)); {
+			time.Sleep(min(100*time.Millisecond+time.Since(start)/4, 5*time.Second))
+		}
+	}
+}
+
+// A hookJob is the Job of a hook, as the deployer sees it.
+type hookJob struct {
+	HookWait
+	cluster         kubernetes.Interface
+	namespace, name string
+	// pods is the last non-empty list of the Job's pods, newest first.
+	pods []corev1.Pod
+}
+
+// await waits for the Job to end. A failed Job is kept for its logs; an aborted one is deleted.
+func (j *hookJob) await(ctx context.Context) error {
+	jobs := j.cluster.BatchV1().Jobs(j.namespace)
+	timeout, patience := cmp.Or(j.Timeout, hookTimeout), cmp.Or(j.Patience, rollout.DefaultPatience)
+	var scheduled, well time.Duration
+	r, why := rollout.OfJob(nil, nil, 0, time.Now()), ""
+	for waited := range polls() {
+		job, err := jobs.Get(ctx, j.name, metav1.GetOptions{})
+		if kerrors.IsNotFound(err) {
+			return errors.New("it was deleted before it ended")
+		}
+		if err == nil {
+			if ended, err := j.outcome(ctx, job); ended {
+				return err
+			}
+			r = j.inspect(ctx, job)
+		}
+		if r.Reason == steading.ReasonUnschedulable {
+			scheduled = min(waited, patience)
+		}
+		if !r.Failing {
+			well = waited
+		}
+		switch {
+		case waited-well > cmp.Or(j.Stuck, time.Minute):
+			why = r.Message
+		case waited-scheduled > timeout:
+			why = fmt.Sprintf("it did not end within %s, the operator's hookTimeout%s", timeout, j.lastOutput(ctx))
+		case j.Progress != nil && !j.Progress(rollout.Progress{Reason: r.Reason, Message: fmt.Sprintf("hook Job %q: %s", j.name, r.Message)}):
+			why = "it was interrupted"
+		default:
+			continue
+		}
+		break
+	}
+	if err := jobs.Delete(ctx, j.name, metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationForeground)}); err != nil {
+		return errors.Wrapf(err, "%s, and cannot be deleted", why)
+	}
+	return errors.New(why)
+}
+
+// outcome reports whether and how a Job ended. Pods only add detail to the error, so a failure to list them is ignored.
+func (j *hookJob) outcome(ctx context.Context, job *batchv1.Job) (ended bool, err error) {
+	l, err := j.cluster.CoreV1().Pods(j.namespace).List(ctx, metav1.ListOptions{LabelSelector: metav1.FormatLabelSelector(job.Spec.Selector)})
+	if err == nil && len(l.Items) > 0 {
+		j.pods = l.Items
+		slices.SortFunc(j.pods, func(a, b corev1.Pod) int { return b.CreationTimestamp.Compare(a.CreationTimestamp.Time) })
+	}
+	for _, c := range job.Status.Conditions {
+		switch {
+		case c.Status != corev1.ConditionTrue:
+		case c.Type == batchv1.JobComplete:
+			return true, nil
+		case c.Type == batchv1.JobFailed:
+			return true, errors.New(c.Reason + j.lastOutput(ctx))
+		}
+	}
+	return false, nil
+}
+
+// inspect finds what keeps a Job's pod from running. Events only add detail, so a failure to list them is ignored.
+func (j *hookJob) inspect(ctx context.Context, job *batchv1.Job) rollout.Progress {
+	var events []corev1.Event
+	if len(j.pods) == 0 {
+		events, _ = rollout.ListEvents(ctx, j.cluster, j.namespace, job.UID)
+	}
+	return rollout.OfJob(j.pods, events, j.Patience, time.Now())
+}
+
+// lastOutput returns a message suffix with the output of the newest failed or running container.
+func (j *hookJob) lastOutput(ctx context.Context) string {
+	for _, pod := range j.pods {
+		for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+			switch t := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated); {
+			case t != nil && t.ExitCode != 0:
+				words := cmp.Or(rollout.OutOfMemory(pod, c), t.Message, j.logOf(ctx, pod.Name, c.Name))
+				return strings.TrimSuffix(fmt.Sprintf(": container %s ended with exit code %d: %s", c.Name, t.ExitCode, words), ": ")
+			case c.State.Running != nil:
+				return strings.TrimSuffix(fmt.Sprintf(": container %s was running: %s", c.Name, j.logOf(ctx, pod.Name, c.Name)), ": ")
+			}
+		}
+	}
+	return ""
+}
+
+// logOf returns a container's last log lines. It never truncates a line, because a partial secret would escape redaction.
+func (j *hookJob) logOf(ctx context.Context, pod, container string) string {
+	const mostRead, mostShown = 16 << 10, 600
+	stream, err := j.cluster.CoreV1().Pods(j.namespace).GetLogs(pod, &corev1.PodLogOptions{Container: container, TailLines: new(int64(5))}).Stream(ctx)
+	if err != nil {
+		return ""
+	}
+	defer func() { _ = stream.Close() }()
+	raw, err := io.ReadAll(io.LimitReader(stream, mostRead))
+	if err != nil || len(raw) == mostRead {
+		return ""
+	}
+	lines := strings.TrimSpace(strings.ToValidUTF8(string(raw), ""))
+	for len(lines) > mostShown && strings.Contains(lines, "\n") {
+		_, lines, _ = strings.Cut(lines, "\n")
+	}
+	return lines
+}

@@ -1,0 +1,30 @@
+package helm
+
+import (
+	"helm.sh/helm/v3/pkg/action"
+)
+
+// install and upgrade take no context. On cancellation Helm returns without stopping its work, and may mark a finished upgrade as
+// failed. Each request has its own timeout instead.
+func (c *Client) install(p prepared) error {
+	in := action.NewInstall(c.cfg)
+	in.ReleaseName, in.Namespace = c.name, c.namespace
+	in.Description = p.description
+	in.Labels = withoutUnset(p.labels)
+	in.PostRenderer = p.manifest
+	in.Timeout = OperationTimeout
+	in.DisableHooks, in.SkipCRDs, in.DisableOpenAPIValidation = !p.runHooks, true, true
+	_, err := in.Run(p.chart, p.values)
+	return c.failures.judge(err)
+}
+
+// withoutUnset drops the unset markers, which only an upgrade needs.
+func withoutUnset(labels map[string]string) map[string]string {
+	out := map[string]string{}
+	for k, v := range labels {
+		if v != Unset {
+			out[k] = v
+		}
+	}
+	return out
+}

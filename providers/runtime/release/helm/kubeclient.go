@@ -1,0 +1,140 @@
+package helm
+
+import (
+	"io"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"helm.sh/helm/v3/pkg/kube"
+	helmrelease "helm.sh/helm/v3/pkg/release"
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+const (
+	kindJob    = "Job"
+	kindSecret = "Secret"
+	kindClaim  = "PersistentVolumeClaim"
+)
+
+// A kubeClient overrides how Helm's client handles hooks and Jobs.
+type kubeClient struct {
+	*kube.Client
+	helm *Client
+	// await blocks until a Job ends.
+	await func(job string) error
+}
+
+// IsReachable saves Helm a request: every operation has read the release's records first.
+func (kubeClient) IsReachable() error { return nil }
+
+// Build leaves validation to the API server. For hooks Helm would download the cluster's schemas.
+func (c kubeClient) Build(r io.Reader, _ bool) (kube.ResourceList, error) {
+	return c.Client.Build(r, false)
+}
+
+// hookIn returns the hook that Helm acts on, or nil.
+func hookIn(l kube.ResourceList) *unstructured.Unstructured {
+	if len(l) == 1 {
+		if obj, ok := l[0].Object.(*unstructured.Unstructured); ok && obj.GetAnnotations()[helmrelease.HookAnnotation] != "" {
+			return obj
+		}
+	}
+	return nil
+}
+
+// keeps reports whether a hook's object stays once it exists.
+func (c kubeClient) keeps(hook *unstructured.Unstructured) bool {
+	return hook.GetKind() == kindClaim || hook.GetKind() == kindSecret && c.helm.keepSecrets
+}
+
+// Create replaces a hook's object from an earlier run regardless of its delete policy, because users cannot delete it.
+func (c kubeClient) Create(l kube.ResourceList) (*kube.Result, error) {
+	hook := hookIn(l)
+	if hook == nil {
+		return c.Client.Create(l)
+	}
+	if c.keeps(hook) {
+		if kept, err := c.helm.owns(hook); kept || err != nil {
+			return &kube.Result{}, err
+		}
+	} else if err := c.remove(l); err != nil {
+		return nil, err
+	}
+	return c.Client.Create(l)
+}
+
+// Delete spares hook objects that are kept or that belong to another release.
+func (c kubeClient) Delete(l kube.ResourceList) (*kube.Result, []error) {
+	hook := hookIn(l)
+	if hook == nil {
+		return c.Client.Delete(l)
+	}
+	if !c.keeps(hook) {
+		if err := c.remove(l); err != nil {
+			return nil, []error{err}
+		}
+	}
+	return &kube.Result{}, nil
+}
+
+// WaitForDelete has nothing to do: Delete has waited.
+func (kubeClient) WaitForDelete(kube.ResourceList, time.Duration) error { return nil }
+
+// remove deletes an object that the release owns and waits until it is gone. A Job's pods are deleted first, so that two migrations
+// never overlap.
+func (c kubeClient) remove(one kube.ResourceList) error {
+	obj, _ := one[0].Object.(*unstructured.Unstructured)
+	if has, err := c.helm.owns(obj); !has {
+		return err
+	}
+	policy := metav1.DeletePropagationBackground
+	if obj.GetKind() == kindJob {
+		policy = metav1.DeletePropagationForeground
+	}
+	if _, errs := c.DeleteWithPropagationPolicy(one, policy); len(errs) > 0 {
+		return errors.Join(errs...)
+	}
+	for waited := range polls() {
+		if has, err := c.helm.owns(obj); !has {
+			return err
+		}
+		if waited > OperationTimeout {
+			break
+		}
+	}
+	return errors.Errorf("%s is not gone %s after its deletion: see what its finalizers wait for", describe(obj), OperationTimeout)
+}
+
+// WatchUntilReady waits for a hook. Helm keeps only the text of its error, so the engine gets it too.
+func (c kubeClient) WatchUntilReady(l kube.ResourceList, _ time.Duration) error {
+	if hook := hookIn(l); hook != nil && hook.GetKind() == kindJob {
+		if err := c.await(hook.GetName()); err != nil {
+			c.helm.failedHook = &HookError{errors.Wrapf(err, "hook %s failed", describe(hook))}
+			return c.helm.failedHook
+		}
+	}
+	return nil
+}
+
+// Update replaces the Jobs whose pods change, which Kubernetes cannot update.
+func (c kubeClient) Update(original, target kube.ResourceList, force bool) (*kube.Result, error) {
+	for _, now := range target {
+		before := original.Get(now)
+		if before == nil || now.Mapping.GroupVersionKind.Kind != kindJob || equality.Semantic.DeepEqual(templateOf(before.Object), templateOf(now.Object)) {
+			continue
+		}
+		if err := c.remove(kube.ResourceList{now}); err != nil {
+			return &kube.Result{}, err
+		}
+	}
+	return c.Client.Update(original, target, force)
+}
+
+func templateOf(job any) (template any) {
+	if obj, ok := job.(*unstructured.Unstructured); ok {
+		template, _, _ = unstructured.NestedFieldNoCopy(obj.Object, "spec", "template")
+	}
+	return template
+}

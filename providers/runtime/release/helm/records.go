@@ -1,0 +1,200 @@
+package helm
+
+import (
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	helmrelease "helm.sh/helm/v3/pkg/release"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/metadata"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
+)
+
+// Labels of Helm's records, beside Helm's own and the identity.
+const (
+	// LabelRequest is the digest of the request that the revision was made for.
+	LabelRequest = "release.steading.dev/request"
+	// LabelFailed is the digest of the request that failed, on the revision that rolled it back.
+	LabelFailed = "release.steading.dev/failed-request"
+	// LabelChoice and LabelReason say whose image runs, and why.
+	LabelChoice = "release.steading.dev/image-choice"
+	LabelReason = "release.steading.dev/image-reason"
+
+	// LabelPower is the power that the revision was deployed in.
+	LabelPower = "release.steading.dev/power"
+
+	// LabelSettings is the version of a workspace's settings.
+	LabelSettings = "release.steading.dev/settings"
+
+	// LabelWorkloads is how many Deployments and StatefulSets the chart made.
+	LabelWorkloads = "release.steading.dev/workloads"
+
+	// labelHooks is the content that hooks last ran for.
+	labelHooks = "release.steading.dev/hooks"
+
+	// labelLeftOut has the kinds that the chart rendered and that were not made, joined by dots.
+	labelLeftOut = "release.steading.dev/left-out"
+
+	// labelPartlyChecked is "true" if parts of the chart's schema were in other documents, and so were not checked.
+	labelPartlyChecked = "release.steading.dev/partly-checked"
+
+	// Unset is how Helm is told to drop a label that the revision before had.
+	Unset = "null"
+)
+
+// historyMax revisions are kept.
+const historyMax = 3
+
+// A Record is a Helm revision, as read from its Secret's labels.
+type Record struct {
+	Revision int64
+	Status   helmrelease.Status
+	Request  string
+	Failed   string
+	Choice   steading.ImageChoice
+	Reason   string
+	Settings string
+	// LeftOut lists the kinds that the chart rendered and that were not made.
+	LeftOut []string
+	// PartlyChecked is whether its values passed only a part of the chart's schema.
+	PartlyChecked bool
+	// Power that it was deployed in. Empty for a runtime that an older provider deployed.
+	Power steading.Power
+	// Workloads counts its Deployments and StatefulSets.
+	Workloads int
+	Identity  v1alpha1.Identity
+	Created   time.Time
+}
+
+// Pending reports whether an operation began this revision and has not ended it.
+func (r Record) Pending() bool { return r.Status.IsPending() }
+
+// Made returns the time of creation as a status keeps it.
+func (r Record) Made() *metav1.Time { return &metav1.Time{Time: r.Created} }
+
+// Serves reports whether this is the revision that d describes. It compares creation times too, because a reinstall reuses revision
+// numbers.
+func (r Record) Serves(d *v1alpha1.Deployed) bool {
+	return d != nil && d.Revision == r.Revision && (d.Made == nil || d.Made.Time.Equal(r.Created))
+}
+
+// A History is a release's records, oldest first.
+type History []Record
+
+// Last returns the newest record, or nil.
+func (h History) Last() *Record {
+	if len(h) == 0 {
+		return nil
+	}
+	return &h[len(h)-1]
+}
+
+// Get returns the record of a revision, or nil.
+func (h History) Get(revision int64) *Record {
+	i := slices.IndexFunc(h, func(r Record) bool { return r.Revision == revision })
+	if i < 0 {
+		return nil
+	}
+	return &h[i]
+}
+
+// Good returns the last earlier revision that worked, or nil if its record is gone.
+func (h History) Good(deployed *v1alpha1.Deployed) *Record {
+	last := h.Last()
+	if last == nil {
+		return nil
+	}
+	if deployed != nil {
+		if r := h.Get(deployed.Revision); r != nil && r.Revision != last.Revision && r.Serves(deployed) {
+			return r
+		}
+		return nil
+	}
+	for i := len(h) - 2; i >= 0; i-- {
+		if h[i].Status == helmrelease.StatusDeployed {
+			return &h[i]
+		}
+	}
+	return nil
+}
+
+// Stale returns the older revisions that are still marked deployed. Helm tries once to mark them superseded, and ignores a failure.
+func (h History) Stale() []int64 {
+	last := h.Last()
+	if last == nil || last.Status != helmrelease.StatusDeployed {
+		return nil
+	}
+	var out []int64
+	for _, r := range h[:len(h)-1] {
+		if r.Status == helmrelease.StatusDeployed {
+			out = append(out, r.Revision)
+		}
+	}
+	return out
+}
+
+var secrets = schema.GroupVersionResource{Version: "v1", Resource: "secrets"}
+
+// listRecords lists the records of a release. They are Secrets, of which only the metadata is read.
+func listRecords(ctx context.Context, m metadata.Interface, namespace, release string) (History, error) {
+	list, err := m.Resource(secrets).Namespace(namespace).List(ctx, metav1.ListOptions{LabelSelector: metav1.FormatLabelSelector(&metav1.LabelSelector{
+		MatchLabels: map[string]string{"owner": "helm", "name": release},
+	})})
+	if err != nil {
+		return nil, errors.Wrapf(err, "cannot list the records of Helm release %s/%s", namespace, release)
+	}
+	var h History
+	for i := range list.Items {
+		h = append(h, RecordOf(list.Items[i].GetLabels(), list.Items[i].GetCreationTimestamp().Time))
+	}
+	slices.SortFunc(h, func(a, b Record) int { return int(a.Revision - b.Revision) })
+	return h, nil
+}
+
+// RecordOf reads a record from the labels of its Secret.
+func RecordOf(l map[string]string, created time.Time) Record {
+	revision, err := strconv.ParseInt(l["version"], 10, 64)
+	if err != nil {
+		revision = 0
+	}
+	workloads, err := strconv.Atoi(l[LabelWorkloads])
+	if err != nil {
+		workloads = 0
+	}
+	return Record{
+		Revision: revision, Workloads: workloads, PartlyChecked: l[labelPartlyChecked] == "true",
+		Status:   helmrelease.Status(l["status"]),
+		Request:  l[LabelRequest],
+		Failed:   l[LabelFailed],
+		Choice:   steading.ImageChoice(l[LabelChoice]),
+		Reason:   l[LabelReason],
+		Settings: l[LabelSettings],
+		LeftOut:  strings.FieldsFunc(l[labelLeftOut], func(r rune) bool { return r == '.' }),
+		Power:    steading.Power(l[LabelPower]),
+		Identity: v1alpha1.Identity{Tenant: l[names.LabelTenant], Environment: l[names.LabelEnvironment], UID: types.UID(l[names.LabelComposite])},
+		Created:  created,
+	}
+}
+
+// ReadHistory reads a release's records as the deployer of its namespace.
+func ReadHistory(ctx context.Context, t *clusterclient.Cluster, p v1alpha1.ReleaseParameters) (History, error) {
+	cfg, err := t.Deployer(ctx, p.Namespace)
+	if err != nil {
+		return nil, err
+	}
+	m, err := metadata.NewForConfig(cfg)
+	if err != nil {
+		return nil, errors.Wrap(err, "cannot make the deployer's client")
+	}
+	return listRecords(ctx, m, p.Namespace, p.ReleaseName)
+}

@@ -1,0 +1,29 @@
+package helm
+
+import (
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	helmrelease "helm.sh/helm/v3/pkg/release"
+	"helm.sh/helm/v3/pkg/storage/driver"
+)
+
+// repaired resolves an interrupted operation and returns the last revision, or nil. No other operation can be running: the caller
+// ensures that within this process, and the lease across processes.
+func (c *Client) repaired() (*helmrelease.Release, error) {
+	last, err := c.cfg.Releases.Last(c.name)
+	if errors.Is(err, driver.ErrReleaseNotFound) {
+		return nil, nil //nolint:nilnil // Nil means not found.
+	}
+	if err != nil {
+		return nil, errors.Wrapf(err, "cannot read Helm release %s", c.name)
+	}
+	switch status := last.Info.Status; {
+	case status == helmrelease.StatusUninstalling || status == helmrelease.StatusUninstalled:
+		return nil, c.Uninstall()
+	case status.IsPending():
+		// Keep the record even of a first install, because nothing else lists the created objects.
+		last.SetStatus(helmrelease.StatusFailed, "interrupted")
+		return last, errors.Wrapf(c.cfg.Releases.Update(last), "cannot mark an operation on Helm release %s that was interrupted", c.name)
+	default:
+		return last, nil
+	}
+}

@@ -1,0 +1,42 @@
+package helm
+
+import (
+	"cmp"
+	"maps"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+
+	"github.com/steading-dev/steading/providers/runtime/render"
+)
+
+// Rollback redeploys an earlier revision's objects and removes those of later attempts. It is implemented as an upgrade, so that the
+// same checks apply and the record can name the failed request.
+func (c *Client) Rollback(to int64, labels map[string]string, description string) error {
+	if _, err := c.repaired(); err != nil {
+		return err
+	}
+	old, err := c.cfg.Releases.Get(c.name, int(to))
+	if err != nil {
+		return errors.Wrapf(err, "cannot read revision %d of Helm release %s", to, c.name)
+	}
+	objs, err := render.Objects([]byte(old.Manifest))
+	if err != nil {
+		return errors.Wrapf(err, "cannot read the manifest of revision %d of Helm release %s", to, c.name)
+	}
+	c.memory = nil // Its containers keep the limits that they had.
+	m, err := c.all(objs)
+	if err != nil {
+		return err
+	}
+	p := prepared{
+		chart: recorded(old.Chart.Metadata.Name, old.Chart.Metadata.Version, old.Chart.Metadata.AppVersion), manifest: m,
+		values: old.Config, labels: maps.Clone(labels), description: description,
+	}
+	for _, label := range []string{labelHooks, labelLeftOut, labelPartlyChecked} {
+		p.labels[label] = cmp.Or(old.Labels[label], Unset)
+	}
+	for _, h := range old.Hooks {
+		p.addHook([]byte(h.Manifest))
+	}
+	return errors.Wrapf(c.upgrade(p), "cannot upgrade Helm release %s", c.name)
+}

@@ -1,0 +1,222 @@
+package helm
+
+import (
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/amounts"
+	"github.com/steading-dev/steading/providers/internal/pods"
+)
+
+// A stamp puts the environment's identity on each object and pod template that a chart renders, and refuses what an
+// environment's chart may not make.
+type stamp struct {
+	identity v1alpha1.Identity
+	// component by name. Empty: it is the runtime.
+	component string
+	namespace string
+	mapper    meta.RESTMapper
+	// stopped scales the rendered workloads to zero.
+	stopped bool
+	// privileged is true if the namespace allows privileged pods.
+	privileged bool
+	// home is the current size of a workspace's home, or nil.
+	home *resource.Quantity
+	// memory is the default limit in Deployments and StatefulSets. Nil leaves it to the namespace.
+	memory *resource.Quantity
+}
+
+// stampOf returns a release's stamp. It sets stopped only for components; the runtime chart has a value for that.
+func stampOf(p v1alpha1.ReleaseParameters, m meta.RESTMapper) stamp {
+	s := stamp{identity: p.Identity, namespace: p.Namespace, mapper: m, privileged: p.Docker}
+	if p.Component != nil {
+		s.component, s.stopped, s.memory = p.Component.Name, p.Power == steading.PowerStopped, p.Component.DefaultMemory
+	}
+	return s
+}
+
+// all checks and stamps the objects, and returns their manifest.
+func (s stamp) all(objs []*unstructured.Unstructured) (manifest, error) {
+	for _, obj := range objs {
+		if err := s.object(obj); err != nil {
+			return nil, err
+		}
+	}
+	return manifestOf(objs)
+}
+
+func (s stamp) object(obj *unstructured.Unstructured) error {
+	gvk := obj.GroupVersionKind()
+	mapping, err := s.mapper.RESTMapping(gvk.GroupKind(), gvk.Version)
+	if meta.IsNoMatchError(err) {
+		return refuse("the chart wants %s, a kind that the cluster does not know", describe(obj))
+	}
+	if err != nil {
+		return errors.Wrapf(err, "cannot look up the kind of %s", describe(obj))
+	}
+	if mapping.Scope.Name() == meta.RESTScopeNameRoot {
+		hint := ""
+		if gvk.Group == rbacv1.GroupName {
+			hint = ": look for a value such as rbac.namespaced or rbac.create, in subcharts too"
+		}
+		return refuse("the chart wants %s, which is not of a namespace; an environment's charts may make namespaced objects only%s", describe(obj), hint)
+	}
+	if of, _, _ := unstructured.NestedString(obj.Object, "spec", "type"); gvk.GroupKind().String() == "Service" && (of == "LoadBalancer" || of == "NodePort") {
+		return refuse("the chart wants %s of type %s; environments may have none: set a value such as service.type: ClusterIP, and name the component in spec.expose.services", describe(obj), of)
+	}
+	if ns := obj.GetNamespace(); ns != "" && ns != s.namespace {
+		return refuse("the chart wants %s in namespace %s; an environment's charts may make objects in %s only", describe(obj), ns, s.namespace)
+	}
+	if helmRecord(obj) {
+		return refuse("the chart wants %s, a record of Helm's; an environment's charts may make none", describe(obj))
+	}
+	if secretType(obj) == corev1.SecretTypeServiceAccountToken {
+		return refuse("the chart wants %s of type %s; an environment's charts may make none: have pods mount their account's token", describe(obj), secretType(obj))
+	}
+	if s.component != "" && names.OfRuntime(s.identity.Tenant, obj.GetName()) {
+		return refuse("the chart wants %s, a name that is kept for the environment's runtime; give the component, or what its chart makes, another", describe(obj))
+	}
+	// Helm decodes the object into its Go type, which parses these quantities.
+	if err := amounts.Check(obj.Object); err != nil {
+		return refuse("the chart wants %s with an amount that is out of bounds: %w", describe(obj), err)
+	}
+	if err := s.keepHome(obj); err != nil {
+		return err
+	}
+	obj.SetNamespace(s.namespace)
+	if obj.GetKind() == "NetworkPolicy" {
+		// Network policies are additive, so a chart's egress rule could only open what steading-egress blocks.
+		unstructured.RemoveNestedField(obj.Object, "spec", "egress")
+	}
+	if s.stopped {
+		if err := stop(obj); err != nil {
+			return err
+		}
+	}
+	if !serves(obj) {
+		s.memory = nil
+	}
+	return s.mark(obj.Object)
+}
+
+// serves reports whether an object's pods run until they are stopped.
+func serves(obj *unstructured.Unstructured) bool {
+	return obj.GetKind() == "Deployment" || obj.GetKind() == "StatefulSet"
+}
+
+// helmRecord reports whether an object imitates a Helm record, which could falsify a release's history.
+func helmRecord(obj *unstructured.Unstructured) bool {
+	return obj.GetKind() == kindSecret && (strings.HasPrefix(string(secretType(obj)), "helm.sh/") || strings.HasPrefix(obj.GetName(), "sh.helm.release."))
+}
+
+// secretType returns a Secret's type, or "" for other kinds.
+func secretType(obj *unstructured.Unstructured) corev1.SecretType {
+	if obj.GetKind() != kindSecret {
+		return ""
+	}
+	of, _, _ := unstructured.NestedString(obj.Object, "type")
+	return corev1.SecretType(of)
+}
+
+// mark checks, limits and labels an object and its nested pod templates.
+func (s stamp) mark(obj map[string]any) error {
+	for _, field := range []string{"serviceAccountName", "serviceAccount"} {
+		if account, _, _ := unstructured.NestedString(obj, "spec", field); names.OfSteading(account) {
+			return refuse("the chart wants pods that run as ServiceAccount %s, which is Steading's own: have them run as another", account)
+		}
+	}
+	if v := pods.BesideClaims(volumes(obj)); v != "" && !s.privileged {
+		return refuse("the chart wants pods in which %s: use a PersistentVolumeClaim", v)
+	}
+	if err := limit(obj, s.memory); err != nil {
+		return err
+	}
+	if err := s.metadata(obj); err != nil {
+		return err
+	}
+	for _, path := range [][]string{{"spec", "template"}, {"spec", "jobTemplate"}} {
+		inner, ok, err := unstructured.NestedMap(obj, path...)
+		if err != nil || !ok || inner["spec"] == nil {
+			continue
+		}
+		if err := s.mark(inner); err != nil {
+			return err
+		}
+		if err := unstructured.SetNestedMap(obj, inner, path...); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// volumes returns the volumes of a pod or pod template. Undecodable ones are ignored: they belong to another kind, or the API server
+// rejects them.
+func volumes(obj map[string]any) []corev1.Volume {
+	all, _, _ := unstructured.NestedFieldNoCopy(obj, "spec", "volumes")
+	spec := corev1.PodSpec{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(map[string]any{"volumes": all}, &spec); err != nil {
+		return nil
+	}
+	return spec.Volumes
+}
+
+// metadata adds the identity as labels and annotations. It leaves app.kubernetes.io/managed-by alone, which Helm needs to recognize
+// its objects.
+func (s stamp) metadata(obj map[string]any) error {
+	marks := IdentityLabels(s.identity)
+	if s.component != "" {
+		marks[names.LabelComponent] = s.component
+	}
+	for k, v := range marks {
+		for _, in := range []string{"labels", "annotations"} {
+			if err := setNested(obj, v, "metadata", in, k); err != nil {
+				return refuse("cannot stamp an object: its metadata is malformed: %w", err)
+			}
+		}
+	}
+	return nil
+}
+
+// setNested sets a nested field, replacing null parents. Templates often render a key with nothing under it.
+func setNested(obj map[string]any, value any, path ...string) error {
+	for i := 1; i < len(path); i++ {
+		if found, ok, _ := unstructured.NestedFieldNoCopy(obj, path[:i]...); ok && found == nil {
+			unstructured.RemoveNestedField(obj, path[:i]...)
+		}
+	}
+	return unstructured.SetNestedField(obj, value, path...)
+}
+
+// IdentityLabels returns the identity labels of an environment's Helm objects and records.
+func IdentityLabels(id v1alpha1.Identity) map[string]string {
+	return map[string]string{
+		names.LabelTenant:      id.Tenant,
+		names.LabelEnvironment: id.Environment,
+		names.LabelComposite:   string(id.UID),
+	}
+}
+
+// stop scales a workload to zero or suspends a Job or CronJob. The runtime chart does that itself.
+func stop(obj *unstructured.Unstructured) error {
+	var err error
+	switch obj.GroupVersionKind().GroupKind().String() {
+	case "Deployment.apps", "StatefulSet.apps":
+		err = unstructured.SetNestedField(obj.Object, int64(0), "spec", "replicas")
+	case "CronJob.batch", "Job.batch":
+		err = unstructured.SetNestedField(obj.Object, true, "spec", "suspend")
+	}
+	if err != nil {
+		return refuse("cannot stop %s: its spec is malformed: %w", describe(obj), err)
+	}
+	return nil
+}

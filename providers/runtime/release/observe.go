@@ -1,0 +1,186 @@
+package release
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	crossplane "github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	helmrelease "helm.sh/helm/v3/pkg/release"
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
+	"github.com/steading-dev/steading/providers/runtime/release/rollout"
+)
+
+// Observe decides what to do and updates the status. A release that is not installed counts as Differs, because Missing would cost
+// every environment two more writes.
+func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State, error) {
+	if crossplane.WasDeleted(mg) {
+		ns, err := e.namespace(ctx, mg.Spec.ForProvider.Namespace)
+		return e.observeDeletion(ctx, mg, ns, err)
+	}
+	if paused, err := e.paused(ctx, mg); paused || err != nil {
+		return kit.Current, err
+	}
+	s, err := e.inspect(ctx, mg)
+	if err != nil {
+		return kit.Unknown, err
+	}
+	if s.starting > 0 {
+		e.RequeueAfter(s.starting)
+		return kit.Current, nil
+	}
+	sample, err := e.observeWorkspace(ctx, mg, &s)
+	if err != nil {
+		return kit.Unknown, err
+	}
+	v := s.judge()
+	e.verdict, e.history, e.want, e.parameters = v, s.history, s.want(), s.parameters
+	if v.act == deploy {
+		e.circumstances = e.circumstancesOf(keyOf(mg), s)
+	}
+	if s.operation != nil && s.operation.request != e.want && s.status.Deployed == nil {
+		// A corrected claim does not wait for the hook of a first install. A migration of real data is left to finish.
+		e.operations.interrupt(keyOf(mg))
+	}
+	if sample > 0 {
+		v.again = min(cmp.Or(v.again, sample), sample)
+	}
+	if !v.quiet {
+		if err := e.report(ctx, mg, s, v); err != nil {
+			return kit.Unknown, err
+		}
+	}
+	if v.again > 0 {
+		e.RequeueAfter(v.again)
+	}
+	return kit.CurrentIf(v.act == nothing), nil
+}
+
+func (e *external) circumstancesOf(release types.NamespacedName, s observation) helm.Circumstances {
+	return helm.Circumstances{Content: contentOf(s.parameters, s.from), Served: s.status.Deployed != nil, Wait: helm.HookWait{
+		Timeout: e.hookTimeout, Patience: e.patience, Stuck: e.rollbackAfter,
+		Progress: func(hook rollout.Progress) bool { return e.operations.progress(release, hook) },
+	}}
+}
+
+// namespace returns the namespace, or nil if it does not exist.
+func (e *external) namespace(ctx context.Context, name string) (*corev1.Namespace, error) {
+	ns := &corev1.Namespace{}
+	err := e.client.Get(ctx, client.ObjectKey{Name: name}, ns)
+	if kerrors.IsNotFound(err) {
+		return nil, nil //nolint:nilnil // Nil means not found.
+	}
+	return ns, errors.Wrapf(err, "cannot read namespace %s", name)
+}
+
+// inspect gathers the inputs of a verdict.
+func (e *external) inspect(ctx context.Context, mg *v1alpha1.Release) (observation, error) {
+	p, err := exact(ctx, e.system, mg.Spec.ForProvider)
+	if err != nil {
+		return observation{}, err
+	}
+	s := observation{
+		parameters:    p,
+		status:        mg.Status.AtProvider,
+		operation:     e.operations.of(keyOf(mg)),
+		rollbackAfter: e.rollbackAfter,
+		now:           e.o.Clock.Now(),
+		made:          e.begun(ctx, mg),
+	}
+	if s.from, err = e.values.versions(ctx, mg); err != nil {
+		return s, err
+	}
+	s.starting = e.starting(ctx, s)
+	if s.starting > 0 || s.operation != nil && s.operation.running {
+		// Operations start only in a usable namespace, and Helm's records are unreliable while one runs.
+		s.usable = true
+		return s, nil
+	}
+	if s.usable, err = e.usable(ctx, mg); err != nil || !s.usable {
+		return s, err
+	}
+	if s.history, err = e.cluster.history(ctx, p); err != nil {
+		return s, err
+	}
+	if last := s.history.Last(); last != nil {
+		if err := e.ours(ctx, p, *last); err != nil {
+			if !errors.As(err, new(*kit.NotOursError)) {
+				return s, err
+			}
+			s.foreign = err
+			return s, nil
+		}
+		if last.Status == helmrelease.StatusDeployed {
+			s.rollout, err = e.rollout(ctx, mg, *last, s.now)
+		}
+	}
+	return s, err
+}
+
+// usable reports whether the namespace can be deployed into. A first install also waits for the Boundary, because an uncounted quota
+// rejects everything that it limits.
+func (e *external) usable(ctx context.Context, mg *v1alpha1.Release) (bool, error) {
+	id := mg.Spec.ForProvider.Identity
+	if mg.Status.AtProvider.Deployed == nil {
+		b := &v1alpha1.Boundary{}
+		err := e.boundaries.Get(ctx, client.ObjectKey{Namespace: mg.Namespace, Name: names.Environment(id.Tenant, id.Environment)}, b)
+		if err != nil || !kit.IsReady(b) {
+			return false, errors.Wrap(client.IgnoreNotFound(err), "cannot read the environment's Boundary")
+		}
+	}
+	ns, err := e.namespace(ctx, mg.Spec.ForProvider.Namespace)
+	return err == nil && ns != nil && ns.DeletionTimestamp == nil && kit.Stamped(ns, id), err
+}
+
+// ours returns a [kit.NotOursError] for a Helm release that has our name and not our identity.
+func (e *external) ours(ctx context.Context, p v1alpha1.ReleaseParameters, last helm.Record) error {
+	found := &metav1.PartialObjectMetadata{
+		TypeMeta:   metav1.TypeMeta{Kind: "Helm release"},
+		ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: p.ReleaseName, Labels: helm.IdentityLabels(last.Identity)},
+	}
+	return e.o.Claims.Ours(ctx, found, p.Identity, kit.EnvironmentClaim(p.Claim))
+}
+
+// rollout returns the last revision's progress. It reads uncached until that revision has been ready once, because the cache may still
+// show the previous revision's ready workloads.
+func (e *external) rollout(ctx context.Context, mg *v1alpha1.Release, last helm.Record, now time.Time) (*rollout.Progress, error) {
+	power, from := mg.Spec.ForProvider.Power, []client.Reader{e.client}
+	if d := mg.Status.AtProvider.Deployed; d != nil {
+		if last.Failed != "" {
+			power = cmp.Or(last.Power, d.Power)
+		}
+		if last.Serves(d) {
+			from = []client.Reader{e.cache, e.client}
+		}
+	}
+	var (
+		w   rollout.Workloads
+		r   rollout.Progress
+		err error
+	)
+	for _, reader := range from {
+		if w, err = rollout.Read(ctx, reader, mg.Spec.ForProvider, power); err != nil {
+			return nil, err
+		}
+		w.Patience = e.patience
+		if r, err = w.Judge(last.Workloads, power, now); err != nil {
+			return nil, err
+		}
+		if !r.Missing {
+			break
+		}
+		// Confirm with the API server that the workloads are missing.
+	}
+	r, err = w.Explain(r, last.Created, func(of types.UID) ([]corev1.Event, error) { return e.cluster.events(ctx, mg.Spec.ForProvider, of) })
+	return &r, err
+}

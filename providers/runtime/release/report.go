@@ -1,0 +1,134 @@
+package release
+
+import (
+	"context"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
+	"github.com/steading-dev/steading/providers/runtime/usage"
+)
+
+// report writes the verdict to the Release's status.
+func (e *external) report(ctx context.Context, mg *v1alpha1.Release, s observation, v verdict) error {
+	st := &mg.Status.AtProvider
+	if last := s.history.Last(); last != nil {
+		st.Revision = last.Revision
+	}
+	if v.served {
+		if err := e.served(ctx, mg, *s.history.Last(), v); err != nil {
+			return err
+		}
+	}
+	if err := e.reportImage(ctx, mg, s); err != nil {
+		return err
+	}
+	if !s.usable && s.status.Deployed == nil {
+		st.Revision = 0
+	}
+	st.State, st.Reason, st.Message, st.FailedRequest = v.state, string(v.reason), v.message, v.failed
+	if v.state == v1alpha1.ReleaseDeployed {
+		st.Message = e.notes(ctx, mg, s)
+		kit.MarkReady(mg)
+		return nil
+	}
+	kit.MarkNotReady(mg, v.reason, v.message)
+	return nil
+}
+
+// served records a completed rollout in the status and in usage events.
+func (e *external) served(ctx context.Context, mg *v1alpha1.Release, last helm.Record, v verdict) error {
+	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
+	now := v1alpha1.Deployed{Version: versionOf(p), Power: p.Power, Caps: p.Caps}
+	if v.state != v1alpha1.ReleaseDeployed {
+		before := rolledBackTo(*st, last)
+		if before == nil {
+			return nil
+		}
+		now = *before
+	}
+	now.Revision, now.Made = last.Revision, last.Made()
+	if equality.Semantic.DeepEqual(st.Deployed, &now) {
+		return nil
+	}
+	for _, t := range e.transitions(p, st.Deployed, now) {
+		err := e.usage.Record(ctx, usage.Entry{
+			Identity: p.Identity, Transition: t, Revision: last.Revision, Made: last.Created, Time: e.o.Clock.Now(),
+			Version: now.Version, Context: p.Context, Caps: now.Caps.DeepCopy(),
+		})
+		if err != nil {
+			return err
+		}
+	}
+	if st.Deployed == nil {
+		st.FirstDeployedAt = kit.Now(e.o.Clock)
+	}
+	if st.Deployed == nil && p.Component == nil {
+		e.readyAtLast(ctx, p)
+	}
+	switch {
+	case now.Power != steading.PowerStopped:
+		st.Ran = nil
+	case st.Deployed != nil && st.Deployed.Power != steading.PowerStopped:
+		st.Ran = st.Deployed
+	}
+	st.Deployed = &now
+	return nil
+}
+
+// rolledBackTo returns the deployment that a rollback restored: the previous one or, after a failed start, the last one that ran.
+func rolledBackTo(st v1alpha1.ReleaseObservation, last helm.Record) *v1alpha1.Deployed {
+	if st.Ran != nil && last.Power == st.Ran.Power {
+		return st.Ran
+	}
+	return st.Deployed
+}
+
+// readyAtLast records the time from the claim's creation to its first readiness, if the claim is readable.
+func (e *external) readyAtLast(ctx context.Context, p v1alpha1.ReleaseParameters) {
+	claim := kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
+	if e.boundaries.Get(ctx, client.ObjectKey{Namespace: p.Claim.Namespace, Name: p.Claim.Name}, claim) == nil {
+		readySeconds.Observe(e.o.Clock.Since(claim.CreationTimestamp.Time).Seconds())
+	}
+}
+
+// transitions returns the usage transitions. Components have none.
+func (e *external) transitions(p v1alpha1.ReleaseParameters, before *v1alpha1.Deployed, now v1alpha1.Deployed) []v1alpha1.Transition {
+	if p.Component != nil {
+		return nil
+	}
+	return usage.Transitions(before, now)
+}
+
+// reportImage sets the status's image from the last operation, or else from Helm's record.
+func (e *external) reportImage(ctx context.Context, mg *v1alpha1.Release, s observation) error {
+	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
+	if p.Component != nil {
+		return nil
+	}
+	if s.operation != nil && imageMatches(s.operation.image, p) {
+		st.Image = s.operation.image
+	}
+	if imageMatches(st.Image, p) {
+		return nil
+	}
+	last := s.history.Last()
+	if last == nil || last.Request != s.want() || last.Choice == "" || (s.operation != nil && s.operation.running) {
+		st.Image = nil
+		return nil
+	}
+	h, err := e.cluster.helm(ctx, p)
+	if err != nil {
+		return err
+	}
+	ref, err := h.ImageOf(last.Revision)
+	if err != nil {
+		return err
+	}
+	st.Image = &steading.ChosenImage{Ref: ref, Choice: last.Choice, Reason: last.Reason}
+	return nil
+}

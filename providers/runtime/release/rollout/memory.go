@@ -1,0 +1,33 @@
+package rollout
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/steading-dev/steading/apis/names"
+)
+
+// OutOfMemory returns advice for a container that was last OOM-killed, or "".
+func OutOfMemory(pod corev1.Pod, c corev1.ContainerStatus) string {
+	if t := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated); t == nil || t.Reason != "OOMKilled" {
+		return ""
+	}
+	if pod.Labels[names.LabelComponent] == "" {
+		return "it ran out of memory: with spec.runtime, a larger spec.size.memory gives it more"
+	}
+	// Cached pods have no spec, and older clusters report no resources in the status.
+	limit := cmp.Or(c.Resources, &corev1.ResourceRequirements{}).Limits.Memory()
+	for _, spec := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
+		if spec.Name == c.Name {
+			limit = spec.Resources.Limits.Memory()
+		}
+	}
+	if limit.IsZero() {
+		return "it ran out of memory: raise a value such as resources.limits.memory"
+	}
+	return fmt.Sprintf("it ran out of its %s of memory: set a value such as resources.limits.memory: %s", limit, resource.NewQuantity(2*limit.Value(), resource.BinarySI))
+}

@@ -1,0 +1,147 @@
+package rollout
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/cli-utils/pkg/kstatus/status"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/pods"
+)
+
+// Progress says how far a release's workloads are, and what they wait for.
+type Progress struct {
+	Done bool
+	// Pod is a running pod of a finished rollout, or nil.
+	Pod *corev1.Pod
+	// Missing is true if workloads were deleted.
+	Missing bool
+	// Failing is true if the rollout is unlikely to finish without intervention.
+	Failing bool
+	// Reason and Message are set unless it is done.
+	Reason  xpv2.ConditionReason
+	Message string
+	// Recheck is when to judge again even if nothing changes, or zero.
+	Recheck time.Duration
+	// Scheduled is when the last waiting pod got a node. The rollback timer starts no earlier.
+	Scheduled time.Time
+}
+
+// Judge computes the rollout's progress, with the message of the pod or controller that blocks it.
+func (w Workloads) Judge(expected int, power steading.Power, now time.Time) (Progress, error) {
+	if n := len(w.deployments) + len(w.statefulSets); n < expected {
+		return Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: fmt.Sprintf("%d of %d workloads were deleted; they are made anew", expected-n, expected)}, nil
+	}
+	waiting, err := w.waiting()
+	if err != nil {
+		return Progress{}, err
+	}
+	if power == steading.PowerStopped && waiting == "" && len(w.pods) > 0 {
+		waiting = "pods are stopping"
+	}
+	if waiting == "" {
+		return Progress{Done: true, Pod: w.serving()}, nil
+	}
+	for _, find := range []func(string, time.Time) (Progress, bool){w.rejectedPods, w.failedPods, w.unscheduledPods, w.pastDeadline} {
+		if r, found := find(waiting, now); found {
+			return r, nil
+		}
+	}
+	return Progress{Reason: steading.ReasonRollingOut, Message: waiting}, nil
+}
+
+// waiting names the first unfinished workload, or returns "". It omits replica counts, because each status change causes writes up to
+// the claim.
+func (w Workloads) waiting() (string, error) {
+	objs := make([]client.Object, 0, len(w.deployments)+len(w.statefulSets))
+	for i := range w.deployments {
+		w.deployments[i].SetGroupVersionKind(appsv1.SchemeGroupVersion.WithKind("Deployment"))
+		objs = append(objs, &w.deployments[i])
+	}
+	for i := range w.statefulSets {
+		w.statefulSets[i].SetGroupVersionKind(appsv1.SchemeGroupVersion.WithKind("StatefulSet"))
+		objs = append(objs, &w.statefulSets[i])
+	}
+	for _, obj := range objs {
+		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(obj)
+		if err != nil {
+			return "", errors.Wrapf(err, "cannot read the status of %s", obj.GetName())
+		}
+		result, err := status.Compute(&unstructured.Unstructured{Object: content})
+		if err != nil {
+			return "", errors.Wrapf(err, "cannot read the status of %s", obj.GetName())
+		}
+		if result.Status != status.CurrentStatus {
+			return fmt.Sprintf("%s %s is rolling out", obj.GetObjectKind().GroupVersionKind().Kind, obj.GetName()), nil
+		}
+	}
+	return "", nil
+}
+
+// rejectedPods detects pods that admission rejected, for example by quota or Pod Security.
+func (w Workloads) rejectedPods(string, time.Time) (Progress, bool) {
+	for _, rs := range w.current() {
+		for _, c := range rs.Status.Conditions {
+			if c.Type == appsv1.ReplicaSetReplicaFailure && c.Status == corev1.ConditionTrue {
+				return rejectedPod(c.Message), true
+			}
+		}
+	}
+	return Progress{}, false
+}
+
+// rejectedPod returns the failing rollout for a rejected pod.
+func rejectedPod(message string) Progress {
+	r := Progress{Failing: true, Reason: steading.ReasonDeployFailed, Message: WithRemedy(message)}
+	if strings.Contains(message, "exceeded quota") || strings.Contains(message, "failed quota") {
+		r.Reason = steading.ReasonQuotaExceeded
+	}
+	return r
+}
+
+// crashReasons are the kubelet's waiting reasons for a container that failed to run.
+var crashReasons = []string{"CrashLoopBackOff", "CreateContainerConfigError", "CreateContainerError", "RunContainerError", "StartError"}
+
+func (w Workloads) failedPods(string, time.Time) (Progress, bool) {
+	for _, pod := range w.upcoming() {
+		for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+			if c.State.Waiting == nil {
+				continue
+			}
+			switch why := c.State.Waiting.Reason; {
+			case pods.NotPulled(c):
+				return Progress{Failing: true, Reason: steading.ReasonImagePull, Message: pods.PullFailure(c)}, true
+			case slices.Contains(crashReasons, why):
+				return Progress{Failing: true, Reason: steading.ReasonContainerCrashing, Message: strings.TrimSuffix(pods.Crash(c)+": "+OutOfMemory(pod, c), ": ")}, true
+			}
+		}
+	}
+	return Progress{}, false
+}
+
+// pastDeadline detects an exceeded progress deadline, not counting the wait for a node.
+func (w Workloads) pastDeadline(waiting string, now time.Time) (Progress, bool) {
+	for _, d := range w.deployments {
+		for _, c := range d.Status.Conditions {
+			if c.Type == appsv1.DeploymentProgressing && c.Status == corev1.ConditionFalse {
+				deadline := time.Duration(ptr.Deref(d.Spec.ProgressDeadlineSeconds, 0)) * time.Second
+				if left := w.scheduled().Add(deadline).Sub(now); left > 0 {
+					return Progress{Reason: steading.ReasonRollingOut, Message: waiting, Recheck: left}, true
+				}
+				return Progress{Failing: true, Reason: steading.ReasonDeployFailed, Message: fmt.Sprintf("Deployment %s: %s", d.Name, c.Message)}, true
+			}
+		}
+	}
+	return Progress{}, false
+}

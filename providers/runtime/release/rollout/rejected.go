@@ -1,0 +1,56 @@
+package rollout
+
+import (
+	"strings"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+)
+
+// lackingPodsAgain is the requeue delay for a StatefulSet that creates no pods. A rejected pod causes no watch event.
+const lackingPodsAgain = 5 * time.Second
+
+// lackingPods returns the StatefulSets that lack pods although all their existing pods are ready.
+func (w Workloads) lackingPods() []appsv1.StatefulSet {
+	var out []appsv1.StatefulSet
+	for _, s := range w.statefulSets {
+		if s.Spec.Replicas != nil && s.Status.Replicas < *s.Spec.Replicas && s.Status.ReadyReplicas == s.Status.Replicas {
+			out = append(out, s)
+		}
+	}
+	return out
+}
+
+// findRejection looks in events for the reason why a StatefulSet creates no pods. Unlike a ReplicaSet, it has no condition for that.
+func (w Workloads) findRejection(r Progress, since time.Time, read EventReader) (Progress, error) {
+	for _, s := range w.lackingPods() {
+		events, err := read(s.UID)
+		if err != nil {
+			return r, err
+		}
+		if message := latestRejection(events, since); message != "" {
+			return rejectedPod(message), nil
+		}
+		r.Recheck = lackingPodsAgain
+	}
+	return r, nil
+}
+
+// latestRejection returns the latest FailedCreate message since the given time, or "".
+func latestRejection(events []corev1.Event, since time.Time) string {
+	message, latest := "", since
+	for _, e := range events {
+		if at := e.LastTimestamp.Time; e.Reason == "FailedCreate" && !at.Before(latest) {
+			message, latest = e.Message, at
+		}
+	}
+	// Keep only the cause; the condition supplies the context.
+	if _, cause, ok := strings.Cut(message, " failed error: "); ok {
+		message = cause
+	}
+	return message
+}
+
+// LacksPods reports whether a StatefulSet creates no pods. Only [Workloads.Explain] can tell why.
+func (w Workloads) LacksPods() bool { return len(w.lackingPods()) > 0 }

@@ -1,0 +1,108 @@
+package rollout
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+const (
+	// DefaultPatience is how long a pod may be unschedulable, unless the operator sets it.
+	// The cluster autoscaler gives a new node 15 minutes.
+	DefaultPatience = 20 * time.Minute
+	// schedulingQuiet is how long an unschedulable pod goes unreported, since brief waits are common.
+	schedulingQuiet = 3 * time.Second
+	// volumeQuiet replaces both for a pod that waits for a volume, where a new node would not help.
+	volumeQuiet = time.Minute
+	// autoscalerAgain is how often the events of a waiting pod are read. They are not watched.
+	autoscalerAgain = 20 * time.Second
+)
+
+func scheduling(pod corev1.Pod) corev1.PodCondition {
+	for _, c := range pod.Status.Conditions {
+		if c.Type == corev1.PodScheduled {
+			return c
+		}
+	}
+	return corev1.PodCondition{}
+}
+
+// unscheduled is a pod that no node takes, or nil.
+func (w Workloads) unscheduled() *corev1.Pod {
+	for _, pod := range w.upcoming() {
+		if c := scheduling(pod); c.Status == corev1.ConditionFalse && c.Reason == corev1.PodReasonUnschedulable {
+			return &pod
+		}
+	}
+	return nil
+}
+
+// scheduled is when the last pod that had to wait got its node.
+func (w Workloads) scheduled() (last time.Time) {
+	for _, pod := range w.upcoming() {
+		c := scheduling(pod)
+		if at := c.LastTransitionTime.Time; c.Status == corev1.ConditionTrue && at.Sub(pod.CreationTimestamp.Time) > schedulingQuiet && at.After(last) {
+			last = at
+		}
+	}
+	return last
+}
+
+func (w Workloads) unscheduledPods(waiting string, now time.Time) (Progress, bool) {
+	pod := w.unscheduled()
+	if pod == nil {
+		return Progress{}, false
+	}
+	c := scheduling(*pod)
+	r := Progress{Reason: steading.ReasonUnschedulable, Message: "no node takes the pod: " + c.Message}
+	silent, patience := schedulingQuiet, cmp.Or(w.Patience, DefaultPatience)
+	switch {
+	case strings.Contains(c.Message, "unbound immediate PersistentVolumeClaims"):
+		silent, patience = volumeQuiet, 0
+	case missingClaim.MatchString(c.Message):
+		patience = volumeQuiet
+	}
+	switch age := now.Sub(c.LastTransitionTime.Time); {
+	case age < silent:
+		return Progress{Reason: steading.ReasonRollingOut, Message: waiting, Recheck: silent - age}, true
+	case age < patience:
+		r.Message, r.Recheck = fmt.Sprintf("waiting up to %s, since %s", duration.HumanDuration(patience), r.Message), patience-age
+	default:
+		r.Failing = true
+	}
+	return r, true
+}
+
+var missingClaim = regexp.MustCompile(`persistentvolumeclaim "[^"]*" not found`)
+
+// askAutoscaler fails the rollout early if an autoscaler reports that no node type fits. The existing nodes prove nothing, because a
+// larger one may be added.
+func (w Workloads) askAutoscaler(r Progress, read EventReader) (Progress, error) {
+	events, err := read(w.unscheduled().UID)
+	r.Recheck = min(r.Recheck, autoscalerAgain)
+	if i := slices.IndexFunc(events, neverFits); i >= 0 && !slices.ContainsFunc(events, nodeComes) {
+		r.Failing, r.Message = true, "no node takes the pod, and the autoscaler has none that would: "+events[i].Message
+	}
+	return r, err
+}
+
+// These patterns match events of the cluster autoscaler and Karpenter.
+var (
+	misfit    = regexp.MustCompile(`Insufficient |didn't match|untolerated taint`)
+	temporary = regexp.MustCompile(`reached|backoff|not ready|exceed|offering`)
+)
+
+func neverFits(e corev1.Event) bool {
+	return !temporary.MatchString(e.Message) &&
+		(e.Reason == "NotTriggerScaleUp" && misfit.MatchString(e.Message) || e.Reason == "FailedScheduling" && strings.Contains(e.Message, "no instance type"))
+}
+
+func nodeComes(e corev1.Event) bool { return e.Reason == "TriggeredScaleUp" || e.Reason == "Nominated" }

@@ -1,0 +1,142 @@
+package rollout
+
+import (
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// ReleaseNameAnnotation is how Helm marks the release that owns an object.
+const ReleaseNameAnnotation = "meta.helm.sh/release-name"
+
+// Workloads holds a release's observed workloads.
+type Workloads struct {
+	deployments  []appsv1.Deployment
+	statefulSets []appsv1.StatefulSet
+	replicaSets  []appsv1.ReplicaSet
+	pods         []corev1.Pod
+	// Patience is how long a pod may be unschedulable. Zero means [DefaultPatience].
+	Patience time.Duration
+}
+
+// Read lists a release's workloads. It lists pods only to explain a wait, to confirm a stop, or for a workspace.
+func Read(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters, power steading.Power) (Workloads, error) {
+	var (
+		deployments  appsv1.DeploymentList
+		statefulSets appsv1.StatefulSetList
+		replicaSets  appsv1.ReplicaSetList
+		pods         corev1.PodList
+	)
+	if err := List(ctx, r, p, &deployments, &statefulSets); err != nil {
+		return Workloads{}, err
+	}
+	w := Workloads{}
+	for _, d := range deployments.Items {
+		if d.Annotations[ReleaseNameAnnotation] == p.ReleaseName {
+			w.deployments = append(w.deployments, d)
+		}
+	}
+	for _, s := range statefulSets.Items {
+		if s.Annotations[ReleaseNameAnnotation] == p.ReleaseName {
+			w.statefulSets = append(w.statefulSets, s)
+		}
+	}
+	if waiting, err := w.waiting(); err != nil || waiting == "" && power != steading.PowerStopped && p.Workspace == nil {
+		return w, err
+	}
+	if err := List(ctx, r, p, &replicaSets, &pods); err != nil {
+		return Workloads{}, err
+	}
+	for _, rs := range replicaSets.Items {
+		if slices.ContainsFunc(w.deployments, func(d appsv1.Deployment) bool { return metav1.IsControlledBy(&rs, &d) }) {
+			w.replicaSets = append(w.replicaSets, rs)
+		}
+	}
+	for _, pod := range pods.Items {
+		if w.owns(&pod) {
+			w.pods = append(w.pods, pod)
+		}
+	}
+	slices.SortFunc(w.pods, func(a, b corev1.Pod) int { return strings.Compare(a.Name, b.Name) })
+	return w, nil
+}
+
+// List fills the lists with the objects of a Release's environment.
+func List(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters, lists ...client.ObjectList) error {
+	for _, l := range lists {
+		if err := r.List(ctx, l, client.InNamespace(p.Namespace), client.MatchingLabels{names.LabelEnvironment: p.Identity.Environment}); err != nil {
+			return errors.Wrapf(err, "cannot list the workloads in namespace %s", p.Namespace)
+		}
+	}
+	return nil
+}
+
+func (w Workloads) owns(pod *corev1.Pod) bool {
+	return slices.ContainsFunc(w.replicaSets, func(rs appsv1.ReplicaSet) bool { return metav1.IsControlledBy(pod, &rs) }) ||
+		slices.ContainsFunc(w.statefulSets, func(s appsv1.StatefulSet) bool { return metav1.IsControlledBy(pod, &s) })
+}
+
+// current returns each Deployment's newest ReplicaSet. The conditions of older ones are stale.
+func (w Workloads) current() []appsv1.ReplicaSet {
+	var out []appsv1.ReplicaSet
+	for i := range w.deployments {
+		var newest *appsv1.ReplicaSet
+		for j := range w.replicaSets {
+			rs := &w.replicaSets[j]
+			if metav1.IsControlledBy(rs, &w.deployments[i]) && (newest == nil || revision(rs) > revision(newest)) {
+				newest = rs
+			}
+		}
+		if newest != nil {
+			out = append(out, *newest)
+		}
+	}
+	return out
+}
+
+func revision(rs *appsv1.ReplicaSet) int64 {
+	n, err := strconv.ParseInt(rs.Annotations["deployment.kubernetes.io/revision"], 10, 64)
+	if err != nil {
+		return 0
+	}
+	return n
+}
+
+// upcoming returns the pods that are neither terminating nor part of an old ReplicaSet.
+func (w Workloads) upcoming() []corev1.Pod {
+	current := w.current()
+	var out []corev1.Pod
+	for _, pod := range w.pods {
+		if pod.DeletionTimestamp != nil {
+			continue
+		}
+		old := slices.ContainsFunc(w.replicaSets, func(rs appsv1.ReplicaSet) bool { return metav1.IsControlledBy(&pod, &rs) }) &&
+			!slices.ContainsFunc(current, func(rs appsv1.ReplicaSet) bool { return metav1.IsControlledBy(&pod, &rs) })
+		if !old {
+			out = append(out, pod)
+		}
+	}
+	return out
+}
+
+// serving returns a running pod of the current rollout, or nil.
+func (w Workloads) serving() *corev1.Pod {
+	for _, pod := range w.upcoming() {
+		if pod.Status.Phase == corev1.PodRunning {
+			return &pod
+		}
+	}
+	return nil
+}

@@ -1,0 +1,108 @@
+package release
+
+import (
+	"time"
+
+	helmrelease "helm.sh/helm/v3/pkg/release"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
+	"github.com/steading-dev/steading/providers/runtime/release/rollout"
+)
+
+// An observation holds all inputs of a verdict.
+type observation struct {
+	parameters v1alpha1.ReleaseParameters
+	// from lists the versions of the referenced Secrets and ConfigMaps.
+	from []string
+	// status is the Release's status before this reconcile.
+	status v1alpha1.ReleaseObservation
+	// made is when the Release became installable.
+	made time.Time
+	// usable is whether there is a namespace to deploy into.
+	usable bool
+	// starting is how long no verdict is needed, since new pods are starting.
+	starting time.Duration
+	// foreign is set if somebody else owns the Helm release.
+	foreign error
+	history helm.History
+	// operation is this process's running or most recent operation on the release, or nil.
+	operation *operation
+	// rollout is nil unless Helm's last revision is deployed.
+	rollout *rollout.Progress
+	// rollbackAfter is how long a rollout may fail before it is rolled back.
+	rollbackAfter time.Duration
+	now           time.Time
+}
+
+// want is the digest of the request.
+func (s observation) want() string { return digest(s.parameters, s.from...) }
+
+// A state is the situation that a release is in. [observation.verdictFor] leads from it to an action.
+type state int
+
+const (
+	// stateUnknown: Helm's last record has a status that no operation of Steading leaves behind.
+	stateUnknown state = iota
+	// stateBusy: a Helm operation on the release is running.
+	stateBusy
+	// stateNoNamespace: the environment's namespace cannot be deployed into yet.
+	stateNoNamespace
+	// stateForeign: a Helm release of this name exists, and belongs to somebody else.
+	stateForeign
+	// stateRetrying: the request failed to deploy, and is tried again instead of rolled back.
+	stateRetrying
+	// stateAbsent: Helm has no record of the release, or has begun to uninstall it.
+	stateAbsent
+	// stateRolledBack: the request failed, and the last revision undoes it.
+	stateRolledBack
+	// stateInterrupted: a process ended in the middle of an operation.
+	stateInterrupted
+	// stateOutOfDate: the last revision was made for another request.
+	stateOutOfDate
+	// stateUpgradeFailed: Helm failed to apply the request, and an earlier revision worked.
+	stateUpgradeFailed
+	// stateInstallFailed: Helm failed to apply the request in an earlier process, and there is no revision to roll back to.
+	stateInstallFailed
+	// stateApplied: Helm has applied the request, and the workloads decide the rest.
+	stateApplied
+)
+
+// state returns the first state that holds.
+func (s observation) state() state {
+	last := s.history.Last()
+	switch {
+	case s.operation != nil && s.operation.running:
+		return stateBusy
+	case !s.usable:
+		return stateNoNamespace
+	case s.foreign != nil:
+		return stateForeign
+	case s.operation.failed(deploying, s.want()) && !s.needsRollback():
+		return stateRetrying
+	case last == nil, last.Status == helmrelease.StatusUninstalling, last.Status == helmrelease.StatusUninstalled:
+		return stateAbsent
+	case last.Failed == s.want() && !s.askedAgain(*last):
+		return stateRolledBack
+	case last.Pending():
+		return stateInterrupted
+	case last.Request != s.want():
+		return stateOutOfDate
+	case last.Status == helmrelease.StatusFailed && s.rollbackTarget() != nil:
+		return stateUpgradeFailed
+	case last.Status == helmrelease.StatusFailed:
+		return stateInstallFailed
+	case s.rollout == nil:
+		return stateUnknown
+	default:
+		return stateApplied
+	}
+}
+
+// needsRollback reports whether a failed deployment should be undone: Helm has recorded its end, so that it may have changed objects;
+// the network was not to blame; and an earlier revision worked.
+func (s observation) needsRollback() bool {
+	last := s.history.Last()
+	recorded := last != nil && last.Request == s.want() && !last.Pending()
+	return recorded && !s.operation.transient() && s.rollbackTarget() != nil
+}
