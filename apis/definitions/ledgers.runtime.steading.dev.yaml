@@ -148,6 +148,10 @@ schema:
                 properties:
                   digest:
                     type: string
+                  features:
+                    items:
+                      type: string
+                    type: array
                   home: {}
                   image:
                     type: string

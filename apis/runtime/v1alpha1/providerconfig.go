@@ -9,8 +9,9 @@ import (
 
 // ProviderConfigSpec is what the operator sets for the whole platform.
 type ProviderConfigSpec struct {
-	// RuntimeChart is the chart that environments are deployed from. An environment takes a change up with its next version
-	// or size; until then it stays as it is.
+	// RuntimeChart is the chart that environments are deployed from. An environment takes a change up with its next version,
+	// size, runtime or repository. One that has spec.runtime, spec.repository or stopAfterIdle also takes a newer chart with its next
+	// start.
 	RuntimeChart ChartSource `json:"runtimeChart"`
 
 	// CanonicalImage is the platform's own runtime image, without tag: ghcr.io/steading-dev/devops. It runs where a tenant

@@ -20,7 +20,26 @@ type WorkspaceRequest struct {
 	// Home is the size that the claim asks for its home.
 	// +optional
 	Home *resource.Quantity `json:"home,omitempty"`
+	// Features that the runtime chart needs for this claim, besides workspace.
+	// +optional
+	// +listType=atomic
+	Features []ChartFeature `json:"features,omitempty"`
 }
+
+// AnnotationSupports, in the runtime chart's Chart.yaml, lists the chart's features, separated by commas.
+const AnnotationSupports = "steading.dev/supports"
+
+// A ChartFeature is a group of values that some versions of the runtime chart lack.
+type ChartFeature string
+
+// Features of the runtime chart.
+const (
+	// FeatureWorkspace is spec.runtime, spec.repository and stopAfterIdle. The chart has it from 0.2.0 on.
+	FeatureWorkspace ChartFeature = "workspace"
+	// FeatureDockerLike is kept volumes, a ready check, an init, a stop timeout, /dev/shm and repositories over SSH. The chart has
+	// it from 0.3.0 on.
+	FeatureDockerLike ChartFeature = "docker-like"
+)
 
 // A GrantedWorkspace is a workspace that was admitted.
 type GrantedWorkspace struct {

@@ -293,8 +293,9 @@ spec:
                 type: object
               runtimeChart:
                 description: |-
-                  RuntimeChart is the chart that environments are deployed from. An environment takes a change up with its next version
-                  or size; until then it stays as it is.
+                  RuntimeChart is the chart that environments are deployed from. An environment takes a change up with its next version,
+                  size, runtime or repository. One that has spec.runtime, spec.repository or stopAfterIdle also takes a newer chart with its next
+                  start.
                 properties:
                   repository:
                     description: 'Repository without scheme and tag: ghcr.io/steading-dev/charts/runtime.'

@@ -1,0 +1,85 @@
+package charts
+
+import (
+	"archive/tar"
+	"bytes"
+	"compress/gzip"
+	"encoding/json"
+	"io"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"sigs.k8s.io/yaml"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+)
+
+// maxFile bounds what is read of one file in a chart.
+const maxFile = 256 << 10
+
+var errNoFile = errors.New("the chart has no such file")
+
+// Features returns what a runtime chart supports, from its archive.
+func Features(archive []byte) ([]v1alpha1.ChartFeature, error) {
+	annotations, err := Annotations(archive)
+	if err != nil {
+		return nil, err
+	}
+	list, declared := annotations[v1alpha1.AnnotationSupports]
+	if !declared {
+		return undeclaredFeatures(archive)
+	}
+	var features []v1alpha1.ChartFeature
+	for name := range strings.SplitSeq(list, ",") {
+		if name = strings.TrimSpace(name); name != "" {
+			features = append(features, v1alpha1.ChartFeature(name))
+		}
+	}
+	return features, nil
+}
+
+// undeclaredFeatures tells the charts 0.1.0 and 0.2.0 apart, which have no annotation.
+func undeclaredFeatures(archive []byte) ([]v1alpha1.ChartFeature, error) {
+	var values struct {
+		Workspace json.RawMessage `json:"workspace"`
+	}
+	if err := decode(archive, "values.yaml", &values); err != nil && !errors.Is(err, errNoFile) {
+		return nil, err
+	}
+	if values.Workspace == nil {
+		return nil, nil
+	}
+	return []v1alpha1.ChartFeature{v1alpha1.FeatureWorkspace}, nil
+}
+
+// Annotations returns the annotations of an archive's Chart.yaml. Helm's loader would also parse values and subcharts, which for a
+// tenant's chart is safe only in the render child.
+func Annotations(archive []byte) (map[string]string, error) {
+	var chart struct {
+		Annotations map[string]string `json:"annotations"`
+	}
+	err := decode(archive, "Chart.yaml", &chart)
+	return chart.Annotations, err
+}
+
+// decode reads one YAML file of the archive's top folder.
+func decode(archive []byte, file string, into any) error {
+	unzipped, err := gzip.NewReader(bytes.NewReader(archive))
+	if err != nil {
+		return errors.Wrap(err, "cannot unpack the chart")
+	}
+	for files := tar.NewReader(unzipped); ; {
+		h, err := files.Next()
+		if errors.Is(err, io.EOF) {
+			err = errNoFile
+		}
+		if err != nil {
+			return errors.Wrapf(err, "cannot find a %s of at most %d KiB", file, maxFile>>10)
+		}
+		if _, name, _ := strings.Cut(h.Name, "/"); name != file || h.Size > maxFile {
+			continue
+		}
+		raw, err := io.ReadAll(files)
+		return errors.Wrapf(errors.Join(err, yaml.Unmarshal(raw, into)), "cannot read %s", file)
+	}
+}
