@@ -9,6 +9,9 @@ schema:
       properties:
         forProvider:
           properties:
+            acceptLoss:
+              maxLength: 64
+              type: string
             allowPrivilegeEscalation:
               type: boolean
             args:
@@ -90,6 +93,36 @@ schema:
                       type: string
                     uid:
                       type: string
+                  type: object
+                ports:
+                  items:
+                    properties:
+                      name:
+                        maxLength: 30
+                        type: string
+                      port:
+                        maximum: 65535
+                        minimum: 1
+                        type: integer
+                    type: object
+                  maxItems: 16
+                  type: array
+                ready:
+                  properties:
+                    command:
+                      items:
+                        maxLength: 4096
+                        type: string
+                      maxItems: 32
+                      minItems: 1
+                      type: array
+                    path:
+                      maxLength: 512
+                      type: string
+                    port:
+                      maximum: 65535
+                      minimum: 1
+                      type: integer
                   type: object
                 version:
                   type: string
@@ -179,6 +212,8 @@ schema:
               maxLength: 512
               minLength: 1
               type: string
+            init:
+              type: boolean
             maxTasks:
               maximum: 4194304
               minimum: 16
@@ -206,12 +241,17 @@ schema:
               type: object
             runOnce:
               type: boolean
+            shmSize: {}
             state:
               enum:
               - Running
               - Stopped
               - Suspended
               type: string
+            stopTimeoutSeconds:
+              maximum: 600
+              minimum: 1
+              type: integer
             tty:
               type: boolean
             user:
@@ -271,7 +311,20 @@ schema:
               type: string
             image:
               type: string
+            listening:
+              properties:
+                message:
+                  type: string
+                ok:
+                  type: boolean
+                reason:
+                  type: string
+              type: object
+            lost:
+              type: string
             node:
+              type: string
+            notKept:
               type: string
             outOfMemory:
               type: boolean
@@ -297,6 +350,15 @@ schema:
               type: string
             state:
               type: string
+            volumes:
+              properties:
+                paths:
+                  additionalProperties:
+                    type: string
+                  type: object
+                run:
+                  type: string
+              type: object
           type: object
         conditions:
           items:

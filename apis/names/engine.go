@@ -11,6 +11,8 @@ const (
 	LabelWorkloadUID = "steading.dev/workload-uid"
 	// LabelRevision on a container identifies the settings that it was created with.
 	LabelRevision = "steading.dev/revision"
+	// LabelStandsFor on an empty docker volume names the anonymous volume that is mounted in its place.
+	LabelStandsFor = "steading.dev/stands-for"
 )
 
 // Container names the container of a Workload. Names in Kubernetes have no underscore, so no two collide.

@@ -12,6 +12,7 @@ const (
 	ReasonUnplaced        xpv2.ConditionReason = "Unplaced"
 	ReasonGroupClosed     xpv2.ConditionReason = "GroupClosed"
 	ReasonSourceMissing   xpv2.ConditionReason = "SourceMissing"
+	ReasonVolumeLost      xpv2.ConditionReason = "VolumeLost"
 	ReasonUnhealthy       xpv2.ConditionReason = "Unhealthy"
 	ReasonExited          xpv2.ConditionReason = "Exited"
 	ReasonNoNodes         xpv2.ConditionReason = "NoNodes"

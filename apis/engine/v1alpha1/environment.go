@@ -19,7 +19,7 @@ func (p WorkloadParameters) Power() steading.Power {
 // Failed reports whether the workload will not be ready until somebody changes something.
 func (w *Workload) Failed() bool {
 	return slices.Contains([]xpv2.ConditionReason{
-		steading.ReasonImagePull, steading.ReasonContainerCrashing, ReasonSourceMissing, ReasonUnsupported, ReasonUnplaced,
+		steading.ReasonImagePull, steading.ReasonContainerCrashing, ReasonSourceMissing, ReasonUnsupported, ReasonUnplaced, ReasonVolumeLost,
 	}, w.GetCondition(xpv2.TypeReady).Reason)
 }
 

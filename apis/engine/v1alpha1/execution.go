@@ -63,7 +63,7 @@ type ExecutionParameters struct {
 	// Stdin is the command's input.
 	// +optional
 	Stdin string `json:"stdin,omitempty"`
-	// TimeoutSeconds ends the wait for the command, which goes on until it exits or its workload stops.
+	// TimeoutSeconds is how long the command may run. Then it is killed, with the processes that it has started.
 	// +optional
 	// +kubebuilder:default=600
 	// +kubebuilder:validation:Minimum=1

@@ -20,7 +20,8 @@ type ProviderConfigSpec struct {
 	// operators' Workloads, and is never sent to a Context's machine.
 	// +optional
 	RegistrySecret string `json:"registrySecret,omitempty"`
-	// StopTimeoutSeconds is how long a workload may take to exit before it is killed. Default 10.
+	// StopTimeoutSeconds is how long a workload may take to exit before it is killed, unless it sets a time itself.
+	// Default 10, and 30 for environments.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=45

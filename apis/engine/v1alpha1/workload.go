@@ -57,8 +57,9 @@ const (
 	WorkloadExited     WorkloadState = "Exited"
 )
 
-// WorkloadParameters describe a container and its place. State, limits, networks and pull Secrets change in place. Any other change
-// replaces the container, and only its volumes stay. Secrets and ConfigMaps are read at each start that the provider makes.
+// WorkloadParameters describe a container and its place. State, limits, networks, pull Secrets and the stop timeout change in
+// place. Any other change replaces the container, and only its volumes stay. Secrets and ConfigMaps are read at each start that the
+// provider makes.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.node) != has(self.group)",message="give either node or group"
 // +kubebuilder:validation:XValidation:rule="has(self.node) ? has(oldSelf.node) && self.node == oldSelf.node : has(oldSelf.group) && self.group == oldSelf.group",message="node and group are immutable: create another Workload"
@@ -103,6 +104,19 @@ type WorkloadParameters struct {
 	// TTY gives the process a terminal with open input, which keeps a shell running.
 	// +optional
 	TTY bool `json:"tty,omitempty"`
+	// Init puts an init in front of the command, as docker run --init does. Default: false, but true for an environment that has
+	// a command, or whose image starts only a shell, an interpreter or sleep.
+	// +optional
+	Init *bool `json:"init,omitempty"`
+	// ShmSize is the size of /dev/shm. Default 64Mi.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="!quantity(string(self)).isLessThan(quantity('1M')) && !quantity(string(self)).isGreaterThan(quantity('1Ei'))",message="shmSize must be from 1M to 1Ei"
+	ShmSize *resource.Quantity `json:"shmSize,omitempty"`
+	// StopTimeoutSeconds is how long its processes may take to end before they are killed. Default: the provider config's.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=600
+	StopTimeoutSeconds int32 `json:"stopTimeoutSeconds,omitempty"`
 	// Env is added to the variables of the image and of envFrom.
 	// +optional
 	// +listType=map
@@ -120,12 +134,18 @@ type WorkloadParameters struct {
 	// +listMapKey=path
 	// +kubebuilder:validation:MaxItems=32
 	Files []File `json:"files,omitempty"`
-	// Volumes outlive a replaced container, and belong to its user. They are deleted with the Workload.
+	// Volumes outlive a replaced container, and belong to its user. With any, each VOLUME of the image is kept too. They are deleted
+	// with the Workload.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=16
 	Volumes []Volume `json:"volumes,omitempty"`
+	// AcceptLoss lets the workload go on with empty volumes after its node has lost them. The condition Ready names the value,
+	// which differs for each loss.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	AcceptLoss string `json:"acceptLoss,omitempty"`
 	// Publish lists TCP ports of the container. Each gets a port on the node's address and keeps it: see status.atProvider.ports.
 	// +optional
 	// +listType=set
@@ -181,6 +201,14 @@ type WorkloadEnvironment struct {
 	Version string `json:"version,omitempty"`
 	// Caps that it was granted.
 	Caps steading.Resources `json:"caps"`
+	// Ready is the check that has to pass for the workload to be ready.
+	// +optional
+	Ready *steading.ReadyCheck `json:"ready,omitempty"`
+	// Ports that it declares, published or not.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	Ports []steading.Port `json:"ports,omitempty"`
 }
 
 // Resources are amounts of CPU and memory.
@@ -222,6 +250,18 @@ type WorkloadObservation struct {
 	// +optional
 	// +listType=atomic
 	Ports []PublishedPort `json:"ports,omitempty"`
+	// Listening says whether an environment listens on the ports that it declares. Absent: it has none, or that is not known.
+	// +optional
+	Listening *runtimev1.Verdict `json:"listening,omitempty"`
+	// Volumes that it had when it last ran.
+	// +optional
+	Volumes *UsedVolumes `json:"volumes,omitempty"`
+	// Lost says which of those volumes the node no longer has, and how to go on.
+	// +optional
+	Lost string `json:"lost,omitempty"`
+	// NotKept says which of an environment's files would not outlive its container, and what keeps them.
+	// +optional
+	NotKept string `json:"notKept,omitempty"`
 	// StartedAt is when it last started, by the node's clock.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
@@ -234,6 +274,14 @@ type WorkloadObservation struct {
 	// StaleSince is when the node stopped answering. The rest is what was seen before.
 	// +optional
 	StaleSince *metav1.Time `json:"staleSince,omitempty"`
+}
+
+// UsedVolumes are the volumes that may hold a workload's data.
+type UsedVolumes struct {
+	// Paths in the container, by the volume's name.
+	Paths map[string]string `json:"paths"`
+	// Run identifies the last run that had them.
+	Run string `json:"run"`
 }
 
 // A PublishedPort says where a container's port is reached.

@@ -126,8 +126,9 @@ spec:
                   operators' Workloads, and is never sent to a Context's machine.
                 type: string
               stopTimeoutSeconds:
-                description: StopTimeoutSeconds is how long a workload may take to
-                  exit before it is killed. Default 10.
+                description: |-
+                  StopTimeoutSeconds is how long a workload may take to exit before it is killed, unless it sets a time itself.
+                  Default 10, and 30 for environments.
                 format: int32
                 maximum: 45
                 minimum: 0

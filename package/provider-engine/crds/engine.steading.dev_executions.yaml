@@ -83,8 +83,8 @@ spec:
                     type: string
                   timeoutSeconds:
                     default: 600
-                    description: TimeoutSeconds ends the wait for the command, which
-                      goes on until it exits or its workload stops.
+                    description: TimeoutSeconds is how long the command may run. Then
+                      it is killed, with the processes that it has started.
                     format: int32
                     minimum: 1
                     type: integer

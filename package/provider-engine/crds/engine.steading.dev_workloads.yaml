@@ -67,6 +67,12 @@ spec:
               forProvider:
                 description: ForProvider is what is asked for.
                 properties:
+                  acceptLoss:
+                    description: |-
+                      AcceptLoss lets the workload go on with empty volumes after its node has lost them. The condition Ready names the value,
+                      which differs for each loss.
+                    maxLength: 64
+                    type: string
                   allowPrivilegeEscalation:
                     description: AllowPrivilegeEscalation lets setuid programs such
                       as sudo work.
@@ -234,6 +240,68 @@ spec:
                         - tenant
                         - uid
                         type: object
+                      ports:
+                        description: Ports that it declares, published or not.
+                        items:
+                          description: A Port of the runtime.
+                          properties:
+                            name:
+                              description: Name of the port, and the first label of
+                                its host name if it is exposed.
+                              maxLength: 30
+                              pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                            port:
+                              description: Port is the TCP port's number. The Service
+                                has it under this number, and as port 80.
+                              format: int32
+                              maximum: 65535
+                              minimum: 1
+                              type: integer
+                          required:
+                          - name
+                          - port
+                          type: object
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      ready:
+                        description: Ready is the check that has to pass for the workload
+                          to be ready.
+                        properties:
+                          command:
+                            description: 'Command that has to exit with 0 within ten
+                              seconds, in the runtime''s container and without a shell.
+                              Default: none.'
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 32
+                            minItems: 1
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          path:
+                            description: 'Path for which the port has to answer an
+                              HTTP GET with a status from 200 to 399. Default: a connection
+                              is enough.'
+                            maxLength: 512
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write a path such as /healthz, without host
+                                and spaces
+                              rule: self.matches('^/[!-~]*$')
+                          port:
+                            description: 'Port that has to accept a TCP connection
+                              from outside the container. Default: the first of the
+                              runtime''s ports.'
+                            format: int32
+                            maximum: 65535
+                            minimum: 1
+                            type: integer
+                        type: object
+                        x-kubernetes-validations:
+                        - message: check either a command, or a port and its path
+                          rule: '!has(self.command) || !has(self.port) && !has(self.path)'
                       version:
                         description: Version that it runs.
                         type: string
@@ -399,6 +467,11 @@ spec:
                     maxLength: 512
                     minLength: 1
                     type: string
+                  init:
+                    description: |-
+                      Init puts an init in front of the command, as docker run --init does. Default: false, but true for an environment that has
+                      a command, or whose image starts only a shell, an interpreter or sleep.
+                    type: boolean
                   maxTasks:
                     description: MaxTasks limits processes and threads. Default 4096.
                     format: int64
@@ -461,6 +534,17 @@ spec:
                     description: 'RunOnce runs the container at most once: it is neither
                       restarted nor replaced, and ends in the state Exited. Immutable.'
                     type: boolean
+                  shmSize:
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    description: ShmSize is the size of /dev/shm. Default 64Mi.
+                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - message: shmSize must be from 1M to 1Ei
+                      rule: '!quantity(string(self)).isLessThan(quantity(''1M''))
+                        && !quantity(string(self)).isGreaterThan(quantity(''1Ei''))'
                   state:
                     default: Running
                     description: State to keep the container in. A stopped one keeps
@@ -470,6 +554,13 @@ spec:
                     - Stopped
                     - Suspended
                     type: string
+                  stopTimeoutSeconds:
+                    description: 'StopTimeoutSeconds is how long its processes may
+                      take to end before they are killed. Default: the provider config''s.'
+                    format: int32
+                    maximum: 600
+                    minimum: 1
+                    type: integer
                   tty:
                     description: TTY gives the process a terminal with open input,
                       which keeps a shell running.
@@ -480,8 +571,9 @@ spec:
                     pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$
                     type: string
                   volumes:
-                    description: Volumes outlive a replaced container, and belong
-                      to its user. They are deleted with the Workload.
+                    description: |-
+                      Volumes outlive a replaced container, and belong to its user. With any, each VOLUME of the image is kept too. They are deleted
+                      with the Workload.
                     items:
                       description: A Volume is a folder on the node. It starts with
                         what the image has at its path. Its size is not limited.
@@ -623,8 +715,31 @@ spec:
                   image:
                     description: Image that the container was created from.
                     type: string
+                  listening:
+                    description: 'Listening says whether an environment listens on
+                      the ports that it declares. Absent: it has none, or that is
+                      not known.'
+                    properties:
+                      message:
+                        description: Message in a sentence.
+                        type: string
+                      ok:
+                        description: OK is whether it is so.
+                        type: boolean
+                      reason:
+                        description: Reason in a word.
+                        type: string
+                    type: object
+                  lost:
+                    description: Lost says which of those volumes the node no longer
+                      has, and how to go on.
+                    type: string
                   node:
                     description: Node that it is placed on.
+                    type: string
+                  notKept:
+                    description: NotKept says which of an environment's files would
+                      not outlive its container, and what keeps them.
                     type: string
                   outOfMemory:
                     description: OutOfMemory says that the kernel killed a workload
@@ -689,6 +804,21 @@ spec:
                     description: State is Running, Stopped, Suspended, Restarting
                       or Exited.
                     type: string
+                  volumes:
+                    description: Volumes that it had when it last ran.
+                    properties:
+                      paths:
+                        additionalProperties:
+                          type: string
+                        description: Paths in the container, by the volume's name.
+                        type: object
+                      run:
+                        description: Run identifies the last run that had them.
+                        type: string
+                    required:
+                    - paths
+                    - run
+                    type: object
                 type: object
               conditions:
                 description: Conditions of the resource.
