@@ -268,8 +268,8 @@ DefinitionsNotReady:
   means: A kind is not installed yet.
   do: If this lasts, install the named package.
 Current:
-  conditions: [DefinitionsCurrent, RepositoryCurrent, Scheduled, VariablesCurrent]
-  means: It is up to date again.
+  conditions: [DefinitionsCurrent, Observed, RepositoryCurrent, Scheduled, VariablesCurrent]
+  means: It is up to date.
 Polled:
   conditions: [QueueWatched]
   means: The last poll succeeded.

@@ -1035,6 +1035,19 @@ spec:
                 - reason
                 - ref
                 type: object
+              keptAwakeBy:
+                description: KeptAwakeBy are the signs of use that were seen within
+                  the last stopAfterIdle. Absent without that period, and while stopped.
+                items:
+                  description: A SignOfUse keeps an environment from being stopped
+                    as idle.
+                  enum:
+                  - Sessions
+                  - Connections
+                  - CPU
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
               message:
                 description: Message says what the environment waits for or why it
                   failed, or what is worth knowing about one that runs.

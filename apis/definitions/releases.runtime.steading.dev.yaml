@@ -335,6 +335,14 @@ schema:
                 home: {}
                 idle:
                   type: boolean
+                keptAwakeBy:
+                  items:
+                    enum:
+                    - Sessions
+                    - Connections
+                    - CPU
+                    type: string
+                  type: array
                 notCheckedOut:
                   type: string
                 notKept:

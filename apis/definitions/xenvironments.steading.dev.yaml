@@ -379,6 +379,14 @@ schema:
             ref:
               type: string
           type: object
+        keptAwakeBy:
+          items:
+            enum:
+            - Sessions
+            - Connections
+            - CPU
+            type: string
+          type: array
         message:
           type: string
         namespace:

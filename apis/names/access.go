@@ -17,3 +17,10 @@ func RelayAPIService(group string) string { return RelayVersion + "." + group }
 
 // RelayPath is where the API server serves a relay's group.
 func RelayPath(group string) string { return "/apis/" + group + "/" + RelayVersion }
+
+// FailedLog names the ConfigMap, in an environment's namespace, with the end of the log of a Helm release's last version that was
+// rolled back. The dot keeps it apart from the names that charts derive from their release.
+func FailedLog(release string) string { return release + ".failed-log" }
+
+// FailedLogKey is the key of that log in the ConfigMap's binary data.
+const FailedLogKey = "log"

@@ -26,6 +26,8 @@ const (
 	ConditionDataKept xpv2.ConditionType = "DataKept"
 	// ConditionListening is true when every port of spec.runtime.ports accepts connections. It is absent until that is known.
 	ConditionListening xpv2.ConditionType = "Listening"
+	// ConditionObserved is always true. Its message says which spec the status is about; see [ObservedMessage].
+	ConditionObserved xpv2.ConditionType = "Observed"
 	// ConditionExposed is true when the exposed services have a name and a route.
 	ConditionExposed xpv2.ConditionType = "Exposed"
 	// ConditionCertificateReady is true when the exposed services have a certificate.

@@ -348,6 +348,11 @@ type EnvironmentStatus struct {
 	// +optional
 	Schedule *ScheduleStatus `json:"schedule,omitempty"`
 
+	// KeptAwakeBy are the signs of use that were seen within the last stopAfterIdle. Absent without that period, and while stopped.
+	// +optional
+	// +listType=atomic
+	KeptAwakeBy []SignOfUse `json:"keptAwakeBy,omitempty"`
+
 	// Components as they are deployed, in the order of the spec; those that are being uninstalled come last.
 	// +optional
 	// +listType=map

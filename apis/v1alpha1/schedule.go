@@ -133,3 +133,17 @@ func (s *ScheduleStatus) Is(state ScheduleState) bool { return s != nil && s.Sta
 
 // Stops reports whether there is a schedule, and it keeps the environment from running.
 func (s *ScheduleStatus) Stops() bool { return s != nil && s.State != ScheduleAwake }
+
+// A SignOfUse keeps an environment from being stopped as idle.
+// +kubebuilder:validation:Enum=Sessions;Connections;CPU
+type SignOfUse string
+
+// Signs of use.
+const (
+	// SignSessions is a command of exec, or a terminal of sshd or tmux.
+	SignSessions SignOfUse = "Sessions"
+	// SignConnections is a TCP connection to a port of the runtime.
+	SignConnections SignOfUse = "Connections"
+	// SignCPU is more work than an idle server does.
+	SignCPU SignOfUse = "CPU"
+)

@@ -588,6 +588,11 @@ func (in *EnvironmentStatus) DeepCopyInto(out *EnvironmentStatus) {
 		*out = new(ScheduleStatus)
 		(*in).DeepCopyInto(*out)
 	}
+	if in.KeptAwakeBy != nil {
+		in, out := &in.KeptAwakeBy, &out.KeptAwakeBy
+		*out = make([]SignOfUse, len(*in))
+		copy(*out, *in)
+	}
 	if in.Components != nil {
 		in, out := &in.Components, &out.Components
 		*out = make([]ComponentStatus, len(*in))

@@ -85,6 +85,10 @@ type WorkspaceObservation struct {
 	// Idle is whether the runtime has not been used for stopAfterIdle.
 	// +optional
 	Idle bool `json:"idle,omitempty"`
+	// KeptAwakeBy are the signs of use that were seen within the last stopAfterIdle.
+	// +optional
+	// +listType=atomic
+	KeptAwakeBy []steading.SignOfUse `json:"keptAwakeBy,omitempty"`
 	// Unmeasured says why use cannot be measured. The runtime then counts as used.
 	// +optional
 	Unmeasured string `json:"unmeasured,omitempty"`

@@ -2387,6 +2387,11 @@ func (in *WorkspaceObservation) DeepCopyInto(out *WorkspaceObservation) {
 		x := (*in).DeepCopy()
 		*out = &x
 	}
+	if in.KeptAwakeBy != nil {
+		in, out := &in.KeptAwakeBy, &out.KeptAwakeBy
+		*out = make([]apisv1alpha1.SignOfUse, len(*in))
+		copy(*out, *in)
+	}
 	if in.Volumes != nil {
 		in, out := &in.Volumes, &out.Volumes
 		*out = make([]string, len(*in))

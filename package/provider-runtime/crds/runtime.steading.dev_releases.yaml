@@ -876,6 +876,19 @@ spec:
                         description: Idle is whether the runtime has not been used
                           for stopAfterIdle.
                         type: boolean
+                      keptAwakeBy:
+                        description: KeptAwakeBy are the signs of use that were seen
+                          within the last stopAfterIdle.
+                        items:
+                          description: A SignOfUse keeps an environment from being
+                            stopped as idle.
+                          enum:
+                          - Sessions
+                          - Connections
+                          - CPU
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
                       notCheckedOut:
                         description: NotCheckedOut says why the repository's ref was
                           not checked out at the last start.
