@@ -4,9 +4,7 @@ import (
 	"bytes"
 	"context"
 	"crypto/tls"
-	"crypto/x509"
 	"encoding/json"
-	"encoding/pem"
 	"errors"
 	"fmt"
 	"io"
@@ -15,6 +13,8 @@ import (
 	"net/url"
 	"strings"
 	"time"
+
+	"github.com/steading-dev/steading/providers/internal/cabundle"
 )
 
 // Limits of one request.
@@ -133,29 +133,12 @@ func transport(cfg Config) (*http.Transport, error) {
 	if len(cfg.CA) == 0 {
 		return t, nil
 	}
-	pool, err := roots(cfg.CA)
+	pool, err := cabundle.Parse(cfg.CA)
+	if err != nil {
+		return nil, fmt.Errorf("cannot use the CA bundle: %w", err)
+	}
 	t.TLSClientConfig.RootCAs = pool
-	return t, err
-}
-
-// roots parses a PEM bundle, and refuses blocks that are not certificates.
-func roots(bundle []byte) (*x509.CertPool, error) {
-	pool, n := x509.NewCertPool(), 0
-	for block, rest := pem.Decode(bundle); block != nil; block, rest = pem.Decode(rest) {
-		if block.Type != "CERTIFICATE" {
-			return nil, fmt.Errorf("cannot use the CA bundle: it holds a %s, and may hold certificates only", block.Type)
-		}
-		cert, err := x509.ParseCertificate(block.Bytes)
-		if err != nil {
-			return nil, fmt.Errorf("cannot use the CA bundle: certificate %d cannot be read: %w", n+1, err)
-		}
-		pool.AddCert(cert)
-		n++
-	}
-	if n == 0 {
-		return nil, errors.New("cannot use the CA bundle: it holds no PEM certificate")
-	}
-	return pool, nil
+	return t, nil
 }
 
 // A call is one request of the API.

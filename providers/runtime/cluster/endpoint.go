@@ -6,7 +6,6 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/hex"
-	"encoding/pem"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -17,6 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/seal"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/cabundle"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -58,22 +58,12 @@ func NewEndpoint(server string, ca []byte, c Credential, p address.Policy) (Endp
 	return e, nil
 }
 
-// roots parses a CA bundle. It rejects PEM blocks other than certificates.
+// roots parses spec.caBundle.
 func roots(bundle []byte) (*x509.CertPool, error) {
-	pool, n := x509.NewCertPool(), 0
-	for block, rest := pem.Decode(bundle); block != nil; block, rest = pem.Decode(rest) {
-		if block.Type != "CERTIFICATE" {
-			return nil, problem(steading.ReasonCAMismatch, "spec.caBundle holds a %s: it may hold certificates only", block.Type)
-		}
-		c, err := x509.ParseCertificate(block.Bytes)
-		if err != nil {
-			return nil, problem(steading.ReasonCAMismatch, "spec.caBundle: certificate %d cannot be read: %s", n+1, err)
-		}
-		pool.AddCert(c)
-		n++
-	}
-	if n == 0 {
-		return nil, problem(steading.ReasonCAMismatch, "spec.caBundle holds no PEM certificate: it takes the CA that signed the API server's certificate, as PEM, or as PEM in base64; not a file's name")
+	const wanted = "Give the CA that signed the API server's certificate, as PEM or as PEM in base64, and not a file's name"
+	pool, err := cabundle.Parse(bundle)
+	if err != nil {
+		return nil, problem(steading.ReasonCAMismatch, "cannot use spec.caBundle: %s. %s", err, wanted)
 	}
 	return pool, nil
 }
