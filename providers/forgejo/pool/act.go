@@ -7,6 +7,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"golang.org/x/sync/errgroup"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/rand"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -29,31 +30,32 @@ func (p *reconciliation) act(ctx context.Context) error {
 // poll, for which the runners are read uncached.
 func (p *reconciliation) spawn(ctx context.Context) error {
 	var (
-		mu   sync.Mutex
-		errs []error
-		runs bounded
+		mu     sync.Mutex
+		failed int
+		runs   errgroup.Group
 	)
+	runs.SetLimit(maxConcurrent)
 	for _, w := range p.decision.Spawn {
-		runs.Go(func() {
+		runs.Go(func() error {
 			i := p.instance(w)
 			err := p.client.Create(ctx, i)
 			mu.Lock()
 			defer mu.Unlock()
 			if err != nil {
-				errs = append(errs, err)
-				return
+				failed++
+				return err
 			}
 			p.memory.made[i.Name] = madeRunner{instance: *i, at: p.now}
 			p.memory.starting[i.Name] = p.state.Listing.Began
+			return nil
 		})
 	}
-	runs.Wait()
-	if len(errs) == 0 {
-		return nil
+	err := runs.Wait()
+	if err != nil {
+		p.memory.read = false
+		p.session.Again()
 	}
-	p.memory.read = false
-	p.session.Again()
-	return errors.Wrapf(errs[0], "cannot make %d of %d runners", len(errs), len(p.decision.Spawn))
+	return errors.Wrapf(err, "cannot make %d of %d runners", failed, len(p.decision.Spawn))
 }
 
 // instance builds a RunnerInstance. It has its finalizer from the start, so no registration can outlive it unnoticed.

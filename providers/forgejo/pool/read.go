@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"golang.org/x/sync/errgroup"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
@@ -128,24 +129,26 @@ func (p *reconciliation) ask(ctx context.Context, id ListingID) {
 	}
 	var (
 		mu   sync.Mutex
-		runs bounded
+		runs errgroup.Group
 	)
+	runs.SetLimit(maxConcurrent)
 	// Filter before the first goroutine writes to the map.
 	unasked := slices.DeleteFunc(snapshotOf(p.state).unlisted(p.instances), func(reg int64) bool {
 		_, asked := p.memory.asked[reg]
 		return asked
 	})
 	for _, reg := range unasked {
-		runs.Go(func() {
+		runs.Go(func() error {
 			_, err := p.session.Runner(ctx, reg)
 			if gone := errors.Is(err, api.ErrGone); err == nil || gone {
 				mu.Lock()
 				defer mu.Unlock()
 				p.memory.asked[reg] = gone
 			}
+			return nil
 		})
 	}
-	runs.Wait()
+	_ = runs.Wait() // A runner that could not be read is asked for again.
 }
 
 // noteOffline tracks since when registrations are offline. A missing listing resets the times, because all runners look offline
@@ -223,23 +226,3 @@ func (p *reconciliation) noteWaiting() {
 	}
 	p.memory.waiting = since
 }
-
-// bounded is a wait group that runs at most maxConcurrent functions at a time.
-type bounded struct {
-	once sync.Once
-	free chan struct{}
-	wait sync.WaitGroup
-}
-
-// Go runs f when there is room.
-func (b *bounded) Go(f func()) {
-	b.once.Do(func() { b.free = make(chan struct{}, maxConcurrent) })
-	b.free <- struct{}{}
-	b.wait.Go(func() {
-		defer func() { <-b.free }()
-		f()
-	})
-}
-
-// Wait blocks until all functions have returned.
-func (b *bounded) Wait() { b.wait.Wait() }
