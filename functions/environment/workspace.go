@@ -1,6 +1,7 @@
 package environment
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -10,6 +11,7 @@ import (
 	"strings"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"github.com/distribution/reference"
 
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -22,14 +24,13 @@ func (s *stages) version() string {
 	if spec.Version != "" || spec.Runtime == nil || spec.Runtime.Image == "" {
 		return spec.Version
 	}
-	name, digest, pinned := strings.Cut(spec.Runtime.Image, "@sha256:")
-	if _, tag, tagged := strings.Cut(path.Base(name), ":"); tagged {
-		return tag
+	// reference.Parse rejects some names that a claim accepts, such as very long ones. The last element of each matches.
+	parts := reference.ReferenceRegexp.FindStringSubmatch(path.Base(spec.Runtime.Image))
+	if parts == nil {
+		return "latest"
 	}
-	if pinned {
-		return fmt.Sprintf("%.12s", digest)
-	}
-	return "latest"
+	tag, digest := parts[2], strings.TrimPrefix(parts[3], "sha256:")
+	return cmp.Or(tag, fmt.Sprintf("%.12s", digest), "latest")
 }
 
 // nothingToRun explains why a claim that describes its runtime stays Registered.

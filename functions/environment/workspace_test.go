@@ -42,7 +42,10 @@ func (l *life) scheduled(s steading.ScheduleStatus) *life {
 
 func TestAnImageNeedsNoVersion(t *testing.T) {
 	digest := "@sha256:" + strings.Repeat("ab", 32)
-	for image, want := range map[string]string{"node:22": "22", "r.example:5000/node": "latest", "node" + digest: "abababababab", "node:22" + digest: "22", "": ""} {
+	for image, want := range map[string]string{
+		"node:22": "22", "r.example:5000/node": "latest", "node" + digest: "abababababab", "node:22" + digest: "22", "": "",
+		"r..example:5000/node:22": "22", strings.Repeat("n", 300) + ":22": "22", "node:5000": "5000",
+	} {
 		if got := (&stages{env: &steading.Environment{Spec: ofImage(image)}}).version(); got != want {
 			t.Errorf("%s: version %q, want %q", image, got, want)
 		}

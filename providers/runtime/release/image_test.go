@@ -118,3 +118,16 @@ func TestImageMatches(t *testing.T) {
 		})
 	}
 }
+
+func TestAClaimedImageWithoutTagOrDigestIsTheLatest(t *testing.T) {
+	digest := "@sha256:" + strings.Repeat("ab", 32)
+	for image, added := range map[string]string{
+		"node": ":latest", "r.example:5000/a/b__c-d.e": ":latest", "r..example:5000/node": ":latest", strings.Repeat("n", 300): ":latest",
+		"node:22": "", "node:5000": "", "node" + digest: "", "r.example:5000/node:22" + digest: "",
+	} {
+		p := v1alpha1.ReleaseParameters{Workspace: &v1alpha1.Workspace{Runtime: &steading.Runtime{Image: image}}}
+		if got := claimedImage(p).Ref; got != image+added {
+			t.Errorf("got %s, want %s", got, image+added)
+		}
+	}
+}

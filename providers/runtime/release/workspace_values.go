@@ -5,8 +5,8 @@ import (
 	"encoding/base64"
 	"path"
 	"slices"
-	"strings"
 
+	"github.com/distribution/reference"
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -58,7 +58,8 @@ func claimedImage(p v1alpha1.ReleaseParameters) *steading.ChosenImage {
 	if ref == "" {
 		return nil
 	}
-	if !strings.Contains(path.Base(ref), ":") {
+	// reference.Parse rejects some names that a claim accepts, such as very long ones. The last element of each matches.
+	if last := path.Base(ref); reference.NameRegexp.FindString(last) == last {
 		ref += ":latest"
 	}
 	return &steading.ChosenImage{Ref: ref, Choice: steading.ImageClaim, Reason: imageRequested}
