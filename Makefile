@@ -165,7 +165,7 @@ mutants: ## Break the code on purpose; each patch in test/mutants has to be noti
 
 # The code that decides without I/O: folders, or single files of a package.
 DECIDERS ?= $(addprefix functions/,compose context environment runnerpool tenant) \
-	$(addprefix providers/runtime/,floor placement/admit.go placement/decide.go placement/place.go release/state.go release/verdict.go) \
+	$(addprefix providers/runtime/,admission floor release/state.go release/verdict.go) \
 	$(addprefix providers/forgejo/,pool/decide.go instance/verdict.go)
 
 .PHONY: gremlins

@@ -216,3 +216,5 @@ func TestJudge(t *testing.T) {
 		})
 	}
 }
+
+

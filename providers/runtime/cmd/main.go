@@ -22,6 +22,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/relay"
 	"github.com/steading-dev/steading/providers/runtime/access"
 	"github.com/steading-dev/steading/providers/runtime/boundary"
+	"github.com/steading-dev/steading/providers/runtime/charts"
 	"github.com/steading-dev/steading/providers/runtime/cluster"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/providers/runtime/edge"
@@ -66,7 +67,8 @@ func setup(mgr manager.Manager, o kit.Options, r relay.Flags) error {
 		return err
 	}
 	pulled, renderer := &oci.ChartCache{}, render.New(render.Limits{})
-	if err := placement.Setup(mgr, o, (&charts{reader: mgr.GetAPIReader(), pulled: pulled, render: renderer}).resolve); err != nil {
+	finder := &charts.Finder{Secrets: mgr.GetAPIReader(), Pulled: pulled, Render: renderer}
+	if err := placement.Setup(mgr, o, finder.Resolve, release.ImageOf); err != nil {
 		return err
 	}
 	clusterSet := clusterclient.New()

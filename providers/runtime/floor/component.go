@@ -10,7 +10,6 @@ import (
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/intstr"
@@ -19,117 +18,20 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/amounts"
+	"github.com/steading-dev/steading/providers/runtime/floor/needs"
 )
 
-// Needs are the resources of a component's chart, as a ResourceQuota counts them.
-type Needs struct {
-	// Pods that run at the same time.
-	Pods []Pods
-	// Hooks run beside them, one at a time.
-	Hooks []Pods
-	// Storage that its volume claims request.
-	Storage resource.Quantity
-}
-
-// Pods describes a set of identical pods.
-type Pods struct {
-	Count int64
-	// Job is true if they run to completion.
-	Job bool
-	// Containers that run at the same time.
-	Containers []Container
-	// Init containers, in start order.
-	Init []Init
-	// Whole is the pod-level limit, which replaces the containers' sum. Zero: none.
-	Whole steading.Resources
-	// Overhead is the pod's spec.overhead.
-	Overhead steading.Resources
-}
-
-// A Container holds a container's resources. A missing limit is derived from the request or the namespace's default.
-type Container struct {
-	Limits, Requests steading.Resources
-}
-
-// An Init is an init container, or a sidecar that keeps running.
-type Init struct {
-	Container
-	Sidecar bool
-}
-
-// Within returns the total needed in a namespace with these caps, which determine its default limits.
-func (n *Needs) Within(caps steading.Resources) steading.Resources {
-	return n.WithDefaultMemory(caps, nil)
-}
-
-// WithDefaultMemory is like Within, with own as the default memory limit in Deployments and StatefulSets.
-func (n *Needs) WithDefaultMemory(caps steading.Resources, own *resource.Quantity) steading.Resources {
-	sum := *steading.MustResources("0", "0", "0")
-	sum.Storage = n.Storage.DeepCopy()
-	cpu, memory := v1alpha1.DefaultLimits(caps)
-	all := func(p Pods) steading.Resources {
-		pod := p.limits(cpu, memory)
-		if own != nil && !p.Job {
-			pod = p.limits(cpu, *own)
-		}
-		pod.CPU.Mul(p.Count)
-		pod.Memory.Mul(p.Count)
-		return pod
-	}
-	for _, p := range n.Hooks {
-		sum = sum.Max(all(p))
-	}
-	for _, p := range n.Pods {
-		sum = sum.Add(all(p))
-	}
-	return sum
-}
-
-// limits returns one pod's effective limits. Without pod-level limits, that is the maximum of the containers plus all sidecars, and of
-// each init container plus the sidecars started before it.
-func (p Pods) limits(cpu, memory resource.Quantity) steading.Resources {
-	zero := *steading.MustResources("0", "0", "0")
-	most, sidecars, together := zero, zero, zero
-	for _, c := range p.Init {
-		limits := c.limited(cpu, memory)
-		if c.Sidecar {
-			sidecars = sidecars.Add(limits)
-			continue
-		}
-		most = most.Max(sidecars.Add(limits))
-	}
-	for _, c := range p.Containers {
-		together = together.Add(c.limited(cpu, memory))
-	}
-	most = most.Max(sidecars.Add(together))
-	return Container{Limits: p.Whole}.limited(most.CPU, most.Memory).Add(p.Overhead)
-}
-
-// limited returns the container's limits with defaults filled in.
-func (c Container) limited(cpu, memory resource.Quantity) steading.Resources {
-	limits := c.Limits
-	for _, otherwise := range []steading.Resources{v1alpha1.LimitsOf(c.Requests), {CPU: cpu, Memory: memory}} {
-		if limits.CPU.IsZero() {
-			limits.CPU = otherwise.CPU.DeepCopy()
-		}
-		if c.Limits.Memory.IsZero() && otherwise.Memory.Cmp(limits.Memory) > 0 {
-			limits.Memory = otherwise.Memory.DeepCopy()
-		}
-	}
-	return limits
-}
-
 // OfComponent computes a component's needs from its rendered objects.
-func OfComponent(objects []*unstructured.Unstructured) (Needs, error) {
-	t := tally{least: map[string]int64{}}
+func OfComponent(objects []*unstructured.Unstructured) (needs.Component, error) {
+	t := counter{least: map[string]int64{}}
 	for _, add := range []func(*unstructured.Unstructured) error{t.scaler, t.add} {
 		for _, o := range objects {
 			if err := each(o, add); err != nil {
-				return Needs{}, fmt.Errorf("cannot tell what %s %s needs: %w", o.GetKind(), o.GetName(), err)
+				return needs.Component{}, fmt.Errorf("cannot tell what %s %s needs: %w", o.GetKind(), o.GetName(), err)
 			}
 		}
 	}
-	return t.Needs, nil
+	return t.Component, nil
 }
 
 // each calls f for each item of a List, or for the object itself.
@@ -146,15 +48,15 @@ func each(o *unstructured.Unstructured, f func(*unstructured.Unstructured) error
 	})
 }
 
-// A tally accumulates the needs of objects.
-type tally struct {
-	Needs
+// A counter accumulates the needs of objects.
+type counter struct {
+	needs.Component
 	// least maps "kind/name" to its autoscaler's minReplicas.
 	least map[string]int64
 }
 
 // scaler records a HorizontalPodAutoscaler's minReplicas.
-func (t *tally) scaler(o *unstructured.Unstructured) error {
+func (t *counter) scaler(o *unstructured.Unstructured) error {
 	if o.GetKind() != "HorizontalPodAutoscaler" {
 		return nil
 	}
@@ -165,7 +67,7 @@ func (t *tally) scaler(o *unstructured.Unstructured) error {
 }
 
 // replicas returns the count after autoscaling. An autoscaler ignores a workload with zero replicas.
-func (t *tally) replicas(kind, name string, asked *int32) int64 {
+func (t *counter) replicas(kind, name string, asked *int32) int64 {
 	replicas := int64(ptr.Deref(asked, 1))
 	if replicas > 0 {
 		replicas = max(replicas, t.least[kind+"/"+name])
@@ -174,7 +76,7 @@ func (t *tally) replicas(kind, name string, asked *int32) int64 {
 }
 
 // add counts an object. It skips kinds that charts may not create, which are refused at deployment.
-func (t *tally) add(o *unstructured.Unstructured) error {
+func (t *counter) add(o *unstructured.Unstructured) error {
 	switch o.GetKind() {
 	case "PersistentVolumeClaim":
 		return typed(o, func(c *corev1.PersistentVolumeClaim) error {
@@ -212,7 +114,7 @@ func typed[T any](o *unstructured.Unstructured, f func(*T) error) error {
 }
 
 // deployment counts the replicas plus the rolling update's surge, without which the Deployment could never be upgraded.
-func (t *tally) deployment(d *appsv1.Deployment) error {
+func (t *counter) deployment(d *appsv1.Deployment) error {
 	count := t.replicas("Deployment", d.Name, d.Spec.Replicas)
 	if count > 0 && d.Spec.Strategy.Type != appsv1.RecreateDeploymentStrategyType {
 		surge := intstr.FromString("25%")
@@ -225,27 +127,27 @@ func (t *tally) deployment(d *appsv1.Deployment) error {
 		}
 		count += int64(more)
 	}
-	return t.pods(&t.Pods, Pods{Count: count}, d.Spec.Template.Spec)
+	return t.pods(&t.Pods, needs.Pods{Count: count}, d.Spec.Template.Spec)
 }
 
-func (t *tally) statefulSet(s *appsv1.StatefulSet) error {
+func (t *counter) statefulSet(s *appsv1.StatefulSet) error {
 	count := t.replicas("StatefulSet", s.Name, s.Spec.Replicas)
 	for _, c := range s.Spec.VolumeClaimTemplates {
 		t.claims(count, c.Spec)
 	}
-	return t.pods(&t.Pods, Pods{Count: count}, s.Spec.Template.Spec)
+	return t.pods(&t.Pods, needs.Pods{Count: count}, s.Spec.Template.Spec)
 }
 
-func (t *tally) job(j batchv1.JobSpec, hook bool) error {
+func (t *counter) job(j batchv1.JobSpec, hook bool) error {
 	to := &t.Pods
 	if hook {
 		to = &t.Hooks
 	}
-	return t.pods(to, Pods{Count: int64(ptr.Deref(j.Parallelism, 1)), Job: true}, j.Template.Spec)
+	return t.pods(to, needs.Pods{Count: int64(ptr.Deref(j.Parallelism, 1)), Job: true}, j.Template.Spec)
 }
 
 // pods adds p to a list, with the containers of pod.
-func (t *tally) pods(to *[]Pods, p Pods, pod corev1.PodSpec) error {
+func (t *counter) pods(to *[]needs.Pods, p needs.Pods, pod corev1.PodSpec) error {
 	if p.Count < 0 {
 		return fmt.Errorf("it asks for %d pods", p.Count)
 	}
@@ -263,7 +165,7 @@ func (t *tally) pods(to *[]Pods, p Pods, pod corev1.PodSpec) error {
 	}
 	for _, c := range pod.InitContainers {
 		sidecar := ptr.Deref(c.RestartPolicy, "") == corev1.ContainerRestartPolicyAlways
-		p.Init = append(p.Init, Init{Container: containerOf(c), Sidecar: sidecar})
+		p.Init = append(p.Init, needs.Init{Container: containerOf(c), Sidecar: sidecar})
 	}
 	for _, v := range pod.Volumes {
 		if v.Ephemeral != nil && v.Ephemeral.VolumeClaimTemplate != nil {
@@ -288,14 +190,14 @@ func checkLeast(c corev1.Container) error {
 }
 
 // claims adds the storage of count identical volume claims.
-func (t *tally) claims(count int64, c corev1.PersistentVolumeClaimSpec) {
+func (t *counter) claims(count int64, c corev1.PersistentVolumeClaimSpec) {
 	storage := c.Resources.Requests.Storage().DeepCopy()
 	storage.Mul(count)
 	t.Storage.Add(storage)
 }
 
-func containerOf(c corev1.Container) Container {
-	return Container{Limits: amountsOf(c.Resources.Limits), Requests: amountsOf(c.Resources.Requests)}
+func containerOf(c corev1.Container) needs.Container {
+	return needs.Container{Limits: amountsOf(c.Resources.Limits), Requests: amountsOf(c.Resources.Requests)}
 }
 
 func amountsOf(l corev1.ResourceList) steading.Resources {

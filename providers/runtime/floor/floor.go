@@ -46,7 +46,7 @@ func Values(docker bool) map[string]any {
 func Sum(objects []*unstructured.Unstructured) (steading.Resources, error) {
 	var sum steading.Resources
 	for _, o := range objects {
-		need, err := needs(o)
+		need, err := objectNeeds(o)
 		if err != nil {
 			return steading.Resources{}, fmt.Errorf("cannot tell what %s %s needs: %w", o.GetKind(), o.GetName(), err)
 		}
@@ -55,7 +55,7 @@ func Sum(objects []*unstructured.Unstructured) (steading.Resources, error) {
 	return sum, nil
 }
 
-func needs(o *unstructured.Unstructured) (steading.Resources, error) {
+func objectNeeds(o *unstructured.Unstructured) (steading.Resources, error) {
 	switch o.GetKind() {
 	case "PersistentVolumeClaim":
 		claim := &corev1.PersistentVolumeClaim{}

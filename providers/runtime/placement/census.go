@@ -8,15 +8,15 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/prometheus/client_golang/prometheus"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	enginev1 "github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/admission"
 )
 
 // countWithin bounds how long counting may delay a metrics scrape.
@@ -119,7 +119,7 @@ func phaseOf(p *v1alpha1.Placement, r *v1alpha1.Release, w *enginev1.Workload, b
 		return steading.EnvironmentRegistered
 	case grant == nil:
 		return steading.EnvironmentPending
-	case r == nil && record(request):
+	case r == nil && admission.IsRecord(request):
 		return steading.EnvironmentRegistered
 	case grant.Context == "": // The environment was only recorded, and its request to run was refused.
 		return steading.EnvironmentPending

@@ -2,15 +2,14 @@ package placement
 
 import (
 	"errors"
-	"fmt"
 	"strings"
-
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/admission"
+	"github.com/steading-dev/steading/providers/runtime/charts"
 	"github.com/steading-dev/steading/providers/runtime/floor"
 )
 
@@ -18,36 +17,36 @@ import (
 const maxValues = 32 << 10
 
 // candidates resolves an applicant's components without blocking. A pending lookup enqueues the tenant when it ends.
-func (p *reconciliation) candidates(a Applicant) []Candidate {
-	if record(a.Request) {
+func (p *reconciliation) candidates(a admission.Applicant) []admission.Candidate {
+	if admission.IsRecord(a.Request) {
 		return nil
 	}
-	var held *v1alpha1.Grant
-	if a.Held != nil {
-		held = &a.Held.Grant
+	var granted *v1alpha1.Grant
+	if a.Granted != nil {
+		granted = &a.Granted.Grant
 	}
-	all := make([]Candidate, 0, len(a.Request.Components))
+	all := make([]admission.Candidate, 0, len(a.Request.Components))
 	for _, r := range a.Request.Components {
-		all = append(all, p.candidate(r, r.Pin(held.Component(r.Name))))
+		all = append(all, p.candidate(r, r.Pin(granted.Component(r.Name))))
 	}
 	return all
 }
 
 // candidate finds a component in the first allowed repository that has it. A failing registry ends the search, because a later one may
 // hold a different chart of the same name.
-func (p *reconciliation) candidate(r v1alpha1.ComponentRequest, pin *v1alpha1.Chart) Candidate {
-	c := Candidate{Request: r}
+func (p *reconciliation) candidate(r v1alpha1.ComponentRequest, pin *v1alpha1.Chart) admission.Candidate {
+	c := admission.Candidate{Request: r}
 	if n := len(r.CanonicalValues()); n > maxValues {
-		c.refuse(steading.ReasonComponentRefused, "its values are %d bytes long, %d are allowed: move some of them to a ConfigMap and name it in valuesFrom", n, maxValues)
+		c.Refuse(steading.ReasonComponentRefused, "its values are %d bytes long, %d are allowed: move some of them to a ConfigMap and name it in valuesFrom", n, maxValues)
 		return c
 	}
 	sources := p.componentSources(r, pin)
 	private := ""
 	for _, s := range sources {
 		chart, err := p.charts.Resolve(p.tenant, s)
-		var absent *AbsentError
+		var absent *charts.AbsentError
 		switch {
-		case errors.Is(err, ErrAsking):
+		case errors.Is(err, errAsking):
 			return c
 		case errors.As(err, &absent):
 			if absent.Hidden {
@@ -55,36 +54,36 @@ func (p *reconciliation) candidate(r v1alpha1.ComponentRequest, pin *v1alpha1.Ch
 			}
 			continue
 		case err != nil:
-			c.refuse(steading.ReasonChartNotResolved, "%s", kit.CleanMessage(err.Error()))
+			c.Refuse(steading.ReasonChartNotResolved, "%s", kit.CleanMessage(err.Error()))
 			return c
 		}
-		c.found(p.tenant, s, chart)
+		pinChart(&c, p.tenant, s, chart)
 		return c
 	}
-	c.refuse(steading.ReasonComponentRefused, "chart %s version %s is in none of the repositories that the operator allows (%s): correct it, or ask the operator to publish it there or to allow its repository in components of the ClusterProviderConfig%s",
+	c.Refuse(steading.ReasonComponentRefused, "chart %s version %s is in none of the repositories that the operator allows (%s): correct it, or ask the operator to publish it there or to allow its repository in components of the ClusterProviderConfig%s",
 		r.Chart, r.Version, triedIn(sources), private)
 	return c
 }
 
 // componentSources returns the repositories to search, in order. A pinned chart keeps its repository while that is allowed.
-func (p *reconciliation) componentSources(r v1alpha1.ComponentRequest, pin *v1alpha1.Chart) []ChartSource {
+func (p *reconciliation) componentSources(r v1alpha1.ComponentRequest, pin *v1alpha1.Chart) []charts.Source {
 	if p.config == nil {
 		return nil
 	}
-	var all []ChartSource
+	var all []charts.Source
 	for _, allowed := range p.config.Components {
-		s := sourceIn(p.config, v1alpha1.ChartSource{Repository: names.ComponentChart(allowed.Prefix, r.Chart), Version: r.Version})
+		s := charts.SourceIn(p.config, v1alpha1.ChartSource{Repository: names.ComponentChart(allowed.Prefix, r.Chart), Version: r.Version})
 		s.Values = r.CanonicalValues()
 		if pin != nil && pin.Repository == s.Repository {
 			s.Pinned = pin.Digest
-			return []ChartSource{s}
+			return []charts.Source{s}
 		}
 		all = append(all, s)
 	}
 	return all
 }
 
-func triedIn(sources []ChartSource) string {
+func triedIn(sources []charts.Source) string {
 	if len(sources) == 0 {
 		return "none"
 	}
@@ -95,65 +94,16 @@ func triedIn(sources []ChartSource) string {
 	return strings.Join(tried, ", ")
 }
 
-func (c *Candidate) found(tenant string, s ChartSource, chart ResolvedChart) {
+// pinChart completes a candidate whose chart was found.
+func pinChart(c *admission.Candidate, tenant string, s charts.Source, chart charts.Resolved) {
 	switch {
 	case chart.NeedsProblem == "":
 		c.Needs = &chart.Needs
 	case !c.Request.MoreValues:
 		// The result is shared among tenants, so replace its placeholder release name.
 		problem := strings.ReplaceAll(chart.NeedsProblem, floor.Release, names.ComponentRelease(tenant, c.Request.Name))
-		c.refuse(steading.ReasonComponentRefused, "%s", kit.CleanMessage(problem))
+		c.Refuse(steading.ReasonComponentRefused, "%s", kit.CleanMessage(problem))
 		return
 	}
 	c.Chart = &v1alpha1.Chart{Repository: s.Repository, Version: s.Version, Digest: chart.Digest}
-}
-
-func (c *Candidate) refuse(reason xpv2.ConditionReason, format string, args ...any) {
-	c.Refusal = refuse(reason, "component %s: %s", c.Request.Name, fmt.Sprintf(format, args...))
-}
-
-// within returns the component's needs under caps, or zero if they are unknown.
-func (c *Candidate) within(caps steading.Resources) steading.Resources {
-	if c.Needs == nil {
-		return *steading.MustResources("0", "0", "0")
-	}
-	return c.Needs.Within(caps)
-}
-
-// granted is what the component needs with the default memory that it was granted.
-func (c *Candidate) granted(g v1alpha1.Grant) steading.Resources {
-	if own := g.Component(c.Request.Name); own != nil && c.Needs != nil {
-		return c.Needs.WithDefaultMemory(*g.Caps, own.DefaultMemory)
-	}
-	return c.within(*g.Caps)
-}
-
-// components pins the charts of components.
-func (t *tally) components(a Applicant, v *verdict) *v1alpha1.Refusal {
-	asked := map[string]bool{}
-	for _, c := range a.Components {
-		asked[c.Request.Name] = true
-		switch {
-		case c.Refusal != nil:
-			return c.Refusal
-		case c.Chart == nil:
-			v.undecided = true
-			continue
-		}
-		v.grant.Components = append(v.grant.Components, c.Request.Granted(*c.Chart))
-		note := ""
-		if c.Request.MoreValues {
-			note = "; what it needs by valuesFrom alone is not counted"
-		}
-		v.step("deploy component %s as %s from chart %s %s%s", c.Request.Name, names.ComponentRelease(t.Tenant, c.Request.Name), c.Chart.Repository, c.Chart.Version, note)
-	}
-	if a.Held == nil {
-		return nil
-	}
-	for _, g := range a.Held.Grant.Components {
-		if !asked[g.Name] {
-			v.step("uninstall component %s", g.Name)
-		}
-	}
-	return nil
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/admission"
 )
 
 // readClusters lists the tenant's Clusters, uncached. It runs after the Placements are read.
@@ -30,26 +31,26 @@ func (p *reconciliation) readClusters(ctx context.Context) error {
 }
 
 // contexts returns the tenant's clusters and the platform's.
-func (p *reconciliation) contexts(config *v1alpha1.ProviderConfigSpec) []Context {
-	all := make([]Context, 0, len(p.clusters)+1)
+func (p *reconciliation) contexts(config *v1alpha1.ProviderConfigSpec) []admission.Context {
+	all := make([]admission.Context, 0, len(p.clusters)+1)
 	for i := range p.clusters {
 		all = append(all, contextOf(&p.clusters[i]))
 	}
 	return append(all, platformOf(config))
 }
 
-func contextOf(c *v1alpha1.Cluster) Context {
+func contextOf(c *v1alpha1.Cluster) admission.Context {
 	p := c.Spec.ForProvider
-	at := Context{Name: p.Context, Drain: p.Drain, Max: &p.MaxEnvironments, Problem: problemOf(c)}
+	at := admission.Context{Name: p.Context, Drain: p.Drain, Max: &p.MaxEnvironments, Problem: problemOf(c)}
 	if p.Ingress != nil && p.Zone != "" {
 		at.Exposure = &v1alpha1.Exposure{Zone: p.Zone, Ingress: *p.Ingress}
 	}
 	return at
 }
 
-func machineOf(n *enginev1.EngineNode) Context {
+func machineOf(n *enginev1.EngineNode) admission.Context {
 	c := n.Spec.ForProvider.Context
-	return Context{Name: c.Claim.Name, Drain: c.Drain, Max: &c.MaxEnvironments, Problem: problemOf(n)}
+	return admission.Context{Name: c.Claim.Name, Drain: c.Drain, Max: &c.MaxEnvironments, Problem: problemOf(n)}
 }
 
 // problemOf returns the reason why a context is not running, or "".
@@ -66,8 +67,8 @@ func problemOf(mg resource.Managed) string {
 	}
 }
 
-func platformOf(config *v1alpha1.ProviderConfigSpec) Context {
-	c := Context{Name: steading.PlatformContext}
+func platformOf(config *v1alpha1.ProviderConfigSpec) admission.Context {
+	c := admission.Context{Name: steading.PlatformContext}
 	if config != nil && config.PlatformCluster != nil {
 		c.Max, c.Exposure = config.PlatformCluster.MaxEnvironments, config.PlatformCluster.Exposure
 	}
@@ -75,11 +76,11 @@ func platformOf(config *v1alpha1.ProviderConfigSpec) Context {
 }
 
 // exposure returns the granted context's exposure settings, or nil.
-func (s *State) exposure(g *v1alpha1.Grant) *v1alpha1.Exposure {
+func (p *reconciliation) exposure(g *v1alpha1.Grant) *v1alpha1.Exposure {
 	if g == nil || g.Context == "" {
 		return nil
 	}
-	for _, c := range s.Contexts {
+	for _, c := range p.state.Contexts {
 		if c.Name == g.Context {
 			return c.Exposure.DeepCopy()
 		}
@@ -91,12 +92,12 @@ func (s *State) exposure(g *v1alpha1.Grant) *v1alpha1.Exposure {
 func (p *reconciliation) staleUsage() map[client.Object]steading.ContextUse {
 	used := map[string]int32{}
 	for _, d := range p.decisions {
-		if d.Held != nil {
-			used[d.Held.Grant.Context]++
+		if d.Granted != nil {
+			used[d.Granted.Grant.Context]++
 		}
 	}
 	staleUsage := map[client.Object]steading.ContextUse{}
-	compare := func(o client.Object, c Context, told *steading.ContextUse) {
+	compare := func(o client.Object, c admission.Context, told *steading.ContextUse) {
 		if use := (steading.ContextUse{Used: used[c.Name], Free: max(0, *c.Max-used[c.Name])}); told == nil || *told != use {
 			staleUsage[o] = use
 		}

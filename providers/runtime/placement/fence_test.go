@@ -202,13 +202,13 @@ func (s *story) check() {
 
 // settled verifies that every Placement's status agrees with the Ledger.
 func (s *story) settled() {
-	held := map[string]v1alpha1.Grant{}
+	granted := map[string]v1alpha1.Grant{}
 	for _, e := range s.ledger().Entries {
-		held[e.Placement] = e.Grant
+		granted[e.Placement] = e.Grant
 	}
 	for _, p := range s.list() {
 		o := p.Status.AtProvider
-		g, ok := held[p.Name]
+		g, ok := granted[p.Name]
 		switch {
 		case ok != (o.Grant != nil):
 			s.t.Errorf("%s: the ledger has a grant: %t, the placement %+v", p.Name, ok, o.Grant)
@@ -218,7 +218,7 @@ func (s *story) settled() {
 			s.t.Errorf("%s is undecided", p.Name)
 		}
 	}
-	if len(held) > len(s.list()) {
-		s.t.Errorf("the ledger was not pruned: %+v", held)
+	if len(granted) > len(s.list()) {
+		s.t.Errorf("the ledger was not pruned: %+v", granted)
 	}
 }

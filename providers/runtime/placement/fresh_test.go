@@ -32,7 +32,8 @@ func TestDecidesOnWhatTheServerHas(t *testing.T) {
 			return nil
 		},
 	})
-	w.r = newReconciler(late, w.kube, kit.Options{Log: logging.NewNopLogger(), Clock: w.clock, Poll: kit.Poll{Ready: time.Hour, NotReady: time.Hour}}, w.charts)
+	w.r = newReconciler(late, w.kube, kit.Options{Log: logging.NewNopLogger(), Clock: w.clock, Poll: kit.Poll{Ready: time.Hour, NotReady: time.Hour}})
+	w.r.charts = w.charts
 	w.reconcile()
 	if r := w.placement("next").Status.AtProvider.Refusal; r == nil || r.Reason != string(steading.ReasonEnvironmentLimit) {
 		t.Errorf("the second of one place: refusal %+v", r)

@@ -2,33 +2,44 @@ package placement
 
 import (
 	"cmp"
+	"context"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/admission"
+	"github.com/steading-dev/steading/providers/runtime/charts"
 )
 
-// An ImageQuery holds the settings that select a runtime's image. It is usable as a map key.
-type ImageQuery struct {
+// An ImageFunc chooses the image that a Release with these parameters would run. It may read pull Secrets and ask a registry.
+type ImageFunc func(context.Context, client.Reader, v1alpha1.ProviderConfigSpec, v1alpha1.ReleaseParameters) (*steading.ChosenImage, error)
+
+// An imageQuery holds the settings that select a runtime's image. It is usable as a map key.
+type imageQuery struct {
+	// canonical is the platform's own image at the requested version, and how to access its registry.
+	canonical                                           charts.Source
 	tenant, claimed, prefix, pullSecret, platformTenant string
 	operations                                          bool
 }
 
-// ImageParameters converts the [ImageQuery] to the parameters that a Release would have.
-func (s ChartSource) ImageParameters() (v1alpha1.ProviderConfigSpec, v1alpha1.ReleaseParameters) {
-	q := s.Image
-	p := v1alpha1.ReleaseParameters{
-		Identity: v1alpha1.Identity{Tenant: q.tenant}, Version: s.Version, Operations: q.operations,
-		Workspace: &v1alpha1.Workspace{Runtime: &steading.Runtime{Image: q.claimed}},
+// lookup answers queries with the function.
+func (choose ImageFunc) lookup(secrets client.Reader) LookupFunc[imageQuery, *steading.ChosenImage] {
+	return func(ctx context.Context, _ string, q imageQuery) (*steading.ChosenImage, error) {
+		p := v1alpha1.ReleaseParameters{
+			Identity: v1alpha1.Identity{Tenant: q.tenant}, Version: q.canonical.Version, Operations: q.operations,
+			Workspace: &v1alpha1.Workspace{Runtime: &steading.Runtime{Image: q.claimed}},
+		}
+		if q.prefix != "" {
+			p.Registry = &steading.Registry{Prefix: q.prefix, PullSecretRef: secretRef(q.pullSecret)}
+		}
+		return choose(ctx, secrets, v1alpha1.ProviderConfigSpec{
+			CanonicalImage: q.canonical.Repository, PlatformTenant: q.platformTenant,
+			PullSecretRef: secretRef(q.canonical.PullSecret), InsecureRegistries: []string{q.canonical.Insecure},
+		}, p)
 	}
-	if q.prefix != "" {
-		p.Registry = &steading.Registry{Prefix: q.prefix, PullSecretRef: secretRef(q.pullSecret)}
-	}
-	return v1alpha1.ProviderConfigSpec{
-		CanonicalImage: s.Repository, PlatformTenant: q.platformTenant, PullSecretRef: secretRef(s.PullSecret), InsecureRegistries: []string{s.Insecure},
-	}, p
 }
 
 func secretRef(name string) *steading.LocalSecretReference {
@@ -39,23 +50,26 @@ func secretRef(name string) *steading.LocalSecretReference {
 }
 
 // image returns what the applicant would run on a machine, or why that is not known. Both are empty while a registry is asked.
-func (p *reconciliation) image(a Applicant) (_ *steading.ChosenImage, problem string) {
+func (p *reconciliation) image(a admission.Applicant) (_ *steading.ChosenImage, problem string) {
+	claimed := cmp.Or(a.Request.Workspace, &v1alpha1.WorkspaceRequest{}).Image
 	// A resize must not switch between the tenant's image and the canonical one.
-	if h := a.Held; h != nil && h.Grant.OnMachine() && h.Grant.Version == a.Request.Version && h.Grant.Image.Choice != steading.ImageClaim && a.asked().Image == "" {
+	if h := a.Granted; h != nil && h.Grant.OnMachine() && h.Grant.Version == a.Request.Version && h.Grant.Image.Choice != steading.ImageClaim && claimed == "" {
 		return h.Grant.Image, ""
 	}
 	if p.config == nil || p.home == nil {
 		return nil, p.state.ChartProblem
 	}
 	settings := p.home.Spec.ForProvider.Settings
-	from := sourceIn(p.config, v1alpha1.ChartSource{Repository: p.config.CanonicalImage, Version: a.Request.Version})
-	from.Image = ImageQuery{tenant: p.tenant, claimed: a.asked().Image, platformTenant: p.config.PlatformTenant, operations: settings.Operations}
-	if r := settings.Registry; r != nil {
-		from.Image.prefix, from.Image.pullSecret = r.Prefix, cmp.Or(r.PullSecretRef, &steading.LocalSecretReference{}).Name
+	q := imageQuery{
+		canonical: charts.SourceIn(p.config, v1alpha1.ChartSource{Repository: p.config.CanonicalImage, Version: a.Request.Version}),
+		tenant:    p.tenant, claimed: claimed, platformTenant: p.config.PlatformTenant, operations: settings.Operations,
 	}
-	answer, err := p.charts.Resolve(p.tenant, from)
-	if err != nil && !errors.Is(err, ErrAsking) {
+	if r := settings.Registry; r != nil {
+		q.prefix, q.pullSecret = r.Prefix, cmp.Or(r.PullSecretRef, &steading.LocalSecretReference{}).Name
+	}
+	image, err := p.images.Resolve(p.tenant, q)
+	if err != nil && !errors.Is(err, errAsking) {
 		return nil, kit.CleanMessage(err.Error())
 	}
-	return answer.Image, ""
+	return image, ""
 }

@@ -58,15 +58,15 @@ func (p *reconciliation) entries() []v1alpha1.LedgerEntry {
 	}
 	var entries []v1alpha1.LedgerEntry
 	for _, d := range p.decisions {
-		if d.Held == nil {
+		if d.Granted == nil {
 			continue
 		}
-		request := d.Held.Request
+		request := d.Granted.Request
 		// Neither field is part of a grant.
 		request.Stopped, request.DryRun = false, false
 		// The grant already identifies the components and the workspace, in less space.
 		request.Components, request.Workspace, request.Schedule, request.ClusterOnly = nil, nil, nil, nil
-		entries = append(entries, v1alpha1.LedgerEntry{UID: d.UID, Placement: name[d.UID], Grant: d.Held.Grant, Reserved: d.Held.Reserved, Request: &request})
+		entries = append(entries, v1alpha1.LedgerEntry{UID: d.UID, Placement: name[d.UID], Grant: d.Granted.Grant, Reserved: d.Granted.Reserved, Request: &request})
 	}
 	slices.SortFunc(entries, func(a, b v1alpha1.LedgerEntry) int {
 		return cmp.Or(cmp.Compare(a.Placement, b.Placement), cmp.Compare(a.UID, b.UID))

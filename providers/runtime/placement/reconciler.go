@@ -18,6 +18,8 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/admission"
+	"github.com/steading-dev/steading/providers/runtime/charts"
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
@@ -41,7 +43,8 @@ type Reconciler struct {
 	log        logging.Logger
 	clock      clock.WithTicker
 	poll       kit.Poll
-	charts     Charts
+	charts     answers[charts.Source, charts.Resolved]
+	images     answers[imageQuery, *steading.ChosenImage]
 	floor      func(docker bool) steading.Resources
 	usage      usage.Log
 	dependents kit.Dependents
@@ -126,8 +129,8 @@ type reconciliation struct {
 	// ones wait for.
 	gone      map[int]bool
 	standing  map[int]kit.Standing
-	state     State
-	decisions []Decision
+	state     admission.State
+	decisions []admission.Decision
 	// next is when a schedule changes something. Zero: never.
 	next time.Time
 }
@@ -179,7 +182,7 @@ func (p *reconciliation) decide(ctx context.Context) error {
 	if err := p.readState(ctx); err != nil {
 		return err
 	}
-	p.state.stopAndStart()
-	p.decisions = Decide(p.state)
+	p.state.StopAndStart()
+	p.decisions = admission.Decide(p.state)
 	return nil
 }

@@ -6,14 +6,13 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/google/go-cmp/cmp"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
-
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -274,7 +273,7 @@ func TestTheFloorIsTheCharts(t *testing.T) {
 
 func TestAnUndecidedPlacementIsToldNothing(t *testing.T) {
 	w := newWorld(t, homeOf(), placementOf("dev"))
-	w.charts.err = ErrAsking
+	w.charts.err = errAsking
 	w.reconcile()
 	if s := w.placement("dev").Status; len(w.ledger().Entries) != 0 || s.AtProvider.DecidedGeneration != 0 || len(s.Conditions) != 0 {
 		t.Errorf("status %+v", s)

@@ -13,6 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/admission"
 )
 
 // releases lists the tenant's Releases by composite UID. They are the cache's own objects and must not be modified.
@@ -28,26 +29,26 @@ func (p *reconciliation) releases(ctx context.Context) (map[types.UID][]*v1alpha
 }
 
 // observe copies the Releases' status into the applicant and evaluates its schedule.
-func (p *reconciliation) observe(a *Applicant, pl *v1alpha1.Placement, releases []*v1alpha1.Release) {
-	t := timetable{
-		request: a.Request, policy: p.state.Policy, before: pl.Status.AtProvider.Schedule,
-		changed: pl.Generation != pl.Status.AtProvider.DecidedGeneration, created: pl.CreationTimestamp.Time, now: p.clock.Now(),
+func (p *reconciliation) observe(a *admission.Applicant, pl *v1alpha1.Placement, releases []*v1alpha1.Release) {
+	t := admission.Timetable{
+		Request: a.Request, Policy: p.state.Policy, Before: pl.Status.AtProvider.Schedule,
+		Changed: pl.Generation != pl.Status.AtProvider.DecidedGeneration, Created: pl.CreationTimestamp.Time, Now: p.clock.Now(),
 	}
 	a.Down = len(releases) > 0 || halted(p.workloads[pl.Spec.ForProvider.Identity.UID])
 	for _, r := range releases {
 		a.Down = a.Down && down(r)
 		if w := r.Status.AtProvider.Workspace; w != nil {
-			a.Seen, t.idle = *w.DeepCopy(), idle(r)
+			a.Seen, t.Idle = *w.DeepCopy(), idle(r)
 		}
 	}
-	a.Queued = since(t.before, steading.ScheduleWaitingForRoom, t.now)
+	a.Queued = t.Queued()
 	if a.Leaving || a.Paused || p.home == nil {
-		a.Schedule = t.before.DeepCopy()
+		a.Schedule = t.Before.DeepCopy()
 		return
 	}
-	if a.settled() || !record(a.Request) {
-		schedule, next := t.decide()
-		a.Schedule, p.next = schedule, earliest(p.next, next)
+	if a.Placed() || !admission.IsRecord(a.Request) {
+		schedule, next := t.Decide()
+		a.Schedule, p.next = schedule, admission.Earliest(p.next, next)
 	}
 }
 

@@ -15,6 +15,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/admission"
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
@@ -105,10 +106,10 @@ func (p *reconciliation) observation(ctx context.Context) (v1alpha1.HomeObservat
 	for i, d := range p.decisions {
 		a := p.state.Applicants[i]
 		counted(counts, a, d)
-		if d.Held == nil {
+		if d.Granted == nil {
 			continue
 		}
-		if counts := d.Held.counts(); counts != nil {
+		if counts := d.Granted.Counts(); counts != nil {
 			used = used.Add(*counts)
 		}
 	}
@@ -124,15 +125,15 @@ func (p *reconciliation) observation(ctx context.Context) (v1alpha1.HomeObservat
 	}, nil
 }
 
-func counted(c *steading.EnvironmentCounts, a Applicant, d Decision) {
+func counted(c *steading.EnvironmentCounts, a admission.Applicant, d admission.Decision) {
 	switch {
 	case a.Leaving:
 		c.TearingDown++
-	case d.Held == nil && d.Refusal != nil:
+	case d.Granted == nil && d.Refusal != nil:
 		c.Refused++
-	case d.Held == nil:
+	case d.Granted == nil:
 		// It only asks for a plan, or is undecided.
-	case a.stopped():
+	case a.Stopped():
 		c.Total++
 		c.Stopped++
 	default:
@@ -142,9 +143,9 @@ func counted(c *steading.EnvironmentCounts, a Applicant, d Decision) {
 }
 
 func usageOf(used, limit resource.Quantity) steading.UsageOf {
-	free := minus(limit, used)
-	if free.Sign() < 0 {
-		free = minus(limit, limit)
+	free := limit.DeepCopy()
+	if free.Sub(used); free.Sign() < 0 {
+		free.Set(0)
 	}
 	return steading.UsageOf{Projected: used, Limit: limit, Free: free}
 }

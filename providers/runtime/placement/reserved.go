@@ -9,16 +9,17 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/admission"
 )
 
 // release sets each reservation to the usage that the Boundary reports above the grant. Without a current report, as during an outage,
 // the reservation stays.
-func (p *reconciliation) release(ctx context.Context, held map[types.UID]*Holding) error {
+func (p *reconciliation) release(ctx context.Context, granted map[types.UID]*admission.Allocation) error {
 	boundaries, err := p.boundaries(ctx, p.client)
 	if err != nil {
 		return err
 	}
-	if !reservesAny(held, boundaries) {
+	if !reservesAny(granted, boundaries) {
 		return nil
 	}
 	// The cache may be older than the Ledger.
@@ -27,9 +28,9 @@ func (p *reconciliation) release(ctx context.Context, held map[types.UID]*Holdin
 	}
 	for i := range p.placements {
 		pl := &p.placements[i]
-		h, b := held[pl.UID], boundaries[pl.Spec.ForProvider.Identity.UID]
+		h, b := granted[pl.UID], boundaries[pl.Spec.ForProvider.Identity.UID]
 		if h != nil && b != nil && countedWith(b, h.Grant) {
-			h.reserve(b.Status.AtProvider.Quota.InUse)
+			h.Reserve(b.Status.AtProvider.Quota.InUse)
 		}
 	}
 	return nil
@@ -39,8 +40,8 @@ func (p *reconciliation) release(ctx context.Context, held map[types.UID]*Holdin
 // Boundary never changed and causes no event.
 func (p *reconciliation) reservedAnew() bool {
 	for i, d := range p.decisions {
-		before := p.state.Applicants[i].Held
-		if d.Held != nil && d.Held.Reserved != nil && (before == nil || before.Reserved == nil) {
+		before := p.state.Applicants[i].Granted
+		if d.Granted != nil && d.Granted.Reserved != nil && (before == nil || before.Reserved == nil) {
 			return true
 		}
 	}
@@ -61,8 +62,8 @@ func (p *reconciliation) boundaries(ctx context.Context, from client.Reader) (ma
 	return all, nil
 }
 
-func reservesAny(held map[types.UID]*Holding, boundaries map[types.UID]*v1alpha1.Boundary) bool {
-	for _, h := range held {
+func reservesAny(granted map[types.UID]*admission.Allocation, boundaries map[types.UID]*v1alpha1.Boundary) bool {
+	for _, h := range granted {
 		if h.Reserved != nil {
 			return true
 		}

@@ -1,8 +1,7 @@
 package placement
 
 import (
-	"slices"
-	"strings"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
@@ -16,19 +15,37 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/charts"
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
 const name = "placement"
 
-// Setup adds the controller of Placements to the manager. Charts are resolved with ask.
-func Setup(mgr manager.Manager, o kit.Options, ask ResolveFunc) error {
-	trigger := &kit.Trigger{}
-	resolver := NewResolver(ask, trigger.Enqueue, o.Clock)
-	if err := mgr.Add(resolver); err != nil {
-		return errors.Wrap(err, "cannot add the resolver of charts")
+const (
+	// keepRuntimeChart is how long an unused answer about the runtime chart is kept. It exceeds the poll interval.
+	keepRuntimeChart = 3 * time.Hour
+	// keepBriefly is the same for components and images. Only admission needs them, and each set of values adds an entry.
+	keepBriefly = 15 * time.Minute
+)
+
+func keepChart(s charts.Source) time.Duration {
+	if s.Values != "" {
+		return keepBriefly
 	}
-	r := newReconciler(mgr.GetClient(), mgr.GetAPIReader(), o, resolver)
+	return keepRuntimeChart
+}
+
+// Setup adds the controller of Placements to the manager.
+func Setup(mgr manager.Manager, o kit.Options, findChart LookupFunc[charts.Source, charts.Resolved], chooseImage ImageFunc) error {
+	trigger := &kit.Trigger{}
+	chartResolver := newResolver(findChart, keepChart, trigger.Enqueue, o.Clock)
+	keepImage := func(imageQuery) time.Duration { return keepBriefly }
+	imageResolver := newResolver(chooseImage.lookup(mgr.GetAPIReader()), keepImage, trigger.Enqueue, o.Clock)
+	if err := errors.Join(mgr.Add(chartResolver), mgr.Add(imageResolver)); err != nil {
+		return errors.Wrap(err, "cannot add the resolvers of charts and images")
+	}
+	r := newReconciler(mgr.GetClient(), mgr.GetAPIReader(), o)
+	r.charts, r.images = chartResolver, imageResolver
 	c := &census{reader: mgr.GetClient(), engines: r.engines}
 	if err := metrics.Registry.Register(c); err != nil {
 		return errors.Wrap(err, "cannot register the count of environments")
@@ -49,14 +66,13 @@ func Setup(mgr manager.Manager, o kit.Options, ask ResolveFunc) error {
 	return kit.Controller[*v1alpha1.Placement]{Name: name, Claim: claim, ByTenant: true, Watches: watches, Reconciler: r}.Setup(mgr, o)
 }
 
-func newReconciler(c client.Client, uncached client.Reader, o kit.Options, charts Charts) *Reconciler {
+func newReconciler(c client.Client, uncached client.Reader, o kit.Options) *Reconciler {
 	return &Reconciler{
 		client:     c,
 		reader:     uncached,
 		log:        o.Log.WithValues("controller", name),
 		clock:      o.Clock,
 		poll:       o.Poll,
-		charts:     charts,
 		floor:      v1alpha1.RuntimeFloor,
 		usage:      usage.Log{Client: c, Reader: uncached},
 		dependents: kit.Dependents{Reader: uncached, Kinds: dependentKinds},
@@ -86,25 +102,3 @@ func created() predicate.Predicate {
 }
 
 func claim(p *v1alpha1.Placement) kit.Claim { return kit.EnvironmentClaim(p.Spec.ForProvider.Claim) }
-
-func sourceOf(config *v1alpha1.ProviderConfigSpec) ChartSource {
-	return sourceIn(config, config.RuntimeChart)
-}
-
-// sourceIn adds the provider config's registry settings to a chart's location.
-func sourceIn(config *v1alpha1.ProviderConfigSpec, chart v1alpha1.ChartSource) ChartSource {
-	s := ChartSource{ChartSource: chart}
-	if ref := config.PullSecretRef; ref != nil {
-		s.PullSecret = ref.Name
-	}
-	if h := host(s.Repository); slices.Contains(config.InsecureRegistries, h) {
-		s.Insecure = h
-	}
-	return s
-}
-
-// host returns a repository's host and port.
-func host(repository string) string {
-	h, _, _ := strings.Cut(repository, "/")
-	return h
-}

@@ -18,11 +18,13 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/admission"
+	"github.com/steading-dev/steading/providers/runtime/charts"
 )
 
 // readState gathers what the decision depends on.
 func (p *reconciliation) readState(ctx context.Context) error {
-	p.state = State{Tenant: p.tenant, Floor: p.floor}
+	p.state = admission.State{Tenant: p.tenant, Floor: p.floor}
 	p.settings()
 
 	if err := p.readConfig(ctx); err != nil {
@@ -92,9 +94,9 @@ func (p *reconciliation) chart() {
 			names.DefaultProviderConfig, v1alpha1.Group)
 		return
 	}
-	source := sourceOf(p.config)
+	source := charts.SourceIn(p.config, p.config.RuntimeChart)
 	chart, err := p.charts.Resolve(p.tenant, source)
-	if errors.Is(err, ErrAsking) {
+	if errors.Is(err, errAsking) {
 		return
 	}
 	if err != nil {
@@ -102,7 +104,7 @@ func (p *reconciliation) chart() {
 		return
 	}
 	p.state.Chart = &v1alpha1.Chart{Repository: source.Repository, Version: source.Version, Digest: chart.Digest}
-	p.state.PlainChart = chart.Plain
+	p.state.ChartFeatures = chart.Features
 	p.state.Floor = func(docker bool) steading.Resources {
 		if docker {
 			return chart.DockerFloor
@@ -117,11 +119,11 @@ func (p *reconciliation) applicants(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	held := p.holdings()
-	if err := p.release(ctx, held); err != nil {
+	granted := p.allocations()
+	if err := p.release(ctx, granted); err != nil {
 		return err
 	}
-	if err := p.releaseOnMachines(ctx, held); err != nil {
+	if err := p.releaseOnMachines(ctx, granted); err != nil {
 		return err
 	}
 	releases, err := p.releases(ctx)
@@ -138,14 +140,14 @@ func (p *reconciliation) applicants(ctx context.Context) error {
 		if !ok {
 			at = pl.CreationTimestamp.Time
 		}
-		a := Applicant{
+		a := admission.Applicant{
 			UID:         pl.UID,
 			Environment: fp.Identity.Environment,
 			Claimed:     at,
 			Request:     fp.Request,
 			Leaving:     meta.WasDeleted(pl) || expired(pl),
 			Paused:      meta.IsPaused(pl),
-			Held:        held[pl.UID],
+			Granted:     granted[pl.UID],
 		}
 		p.observe(&a, pl, releases[fp.Identity.UID])
 		p.state.Applicants = append(p.state.Applicants, a)
@@ -157,12 +159,10 @@ func (p *reconciliation) applicants(ctx context.Context) error {
 // resolveRequests looks up the image or the charts of each applicant that will be decided on.
 func (p *reconciliation) resolveRequests() {
 	all := p.state.Applicants
-	for i := range all {
-		switch a := p.state.subject(all[i], func(j int) *Holding { return all[j].Held }); {
-		case !a.pending() && !a.Request.DryRun:
-		case p.state.onMachine(a):
+	for i, a := range p.state.ToDecide() {
+		if p.state.OnMachine(a) {
 			all[i].Image, all[i].ImageProblem = p.image(a)
-		default:
+		} else {
 			all[i].Components = p.candidates(a)
 		}
 	}
@@ -189,36 +189,36 @@ func (p *reconciliation) claims(ctx context.Context) (map[string]time.Time, erro
 	return claimed, nil
 }
 
-// holdings returns the Ledger's grants by Placement UID. A grant that appears only in a Placement's status means that the Ledger was
+// allocations returns the Ledger's grants by Placement UID. A grant that appears only in a Placement's status means that the Ledger was
 // lost; it still counts.
-func (p *reconciliation) holdings() map[types.UID]*Holding {
-	held := map[types.UID]*Holding{}
+func (p *reconciliation) allocations() map[types.UID]*admission.Allocation {
+	granted := map[types.UID]*admission.Allocation{}
 	for i := range p.placements {
 		if g := p.placements[i].Status.AtProvider.Grant; g != nil {
-			held[p.placements[i].UID] = recovered(&p.placements[i], *g)
+			granted[p.placements[i].UID] = recovered(&p.placements[i], *g)
 		}
 	}
 	if p.ledger == nil {
-		return held
+		return granted
 	}
 	for _, e := range p.ledger.Entries {
-		h := &Holding{Grant: e.Grant, Request: requestOf(e.Grant), Reserved: e.Reserved}
+		h := &admission.Allocation{Grant: e.Grant, Request: requestOf(e.Grant), Reserved: e.Reserved}
 		if e.Request != nil {
 			h.Request = *e.Request
 		}
-		held[e.UID] = h
+		granted[e.UID] = h
 	}
-	return held
+	return granted
 }
 
-// recovered rebuilds a holding from a Placement. It uses the current request if that was granted, and otherwise derives one from the
+// recovered rebuilds an allocation from a Placement. It uses the current request if that was granted, and otherwise derives one from the
 // grant.
-func recovered(pl *v1alpha1.Placement, g v1alpha1.Grant) *Holding {
+func recovered(pl *v1alpha1.Placement, g v1alpha1.Grant) *admission.Allocation {
 	o := pl.Status.AtProvider
 	if o.DecidedGeneration == pl.Generation && o.Refusal == nil {
-		return &Holding{Grant: g, Request: pl.Spec.ForProvider.Request}
+		return &admission.Allocation{Grant: g, Request: pl.Spec.ForProvider.Request}
 	}
-	return &Holding{Grant: g, Request: requestOf(g)}
+	return &admission.Allocation{Grant: g, Request: requestOf(g)}
 }
 
 // requestOf is the request that asks for exactly what was granted.

@@ -7,19 +7,19 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/apimachinery/pkg/api/equality"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/admission"
 )
 
 // writePlacements writes the decisions to the Placements. It returns false after a conflict, which calls for a new decision.
 func (p *reconciliation) writePlacements(ctx context.Context) (settled bool, err error) {
-	decided := make(map[types.UID]Decision, len(p.decisions))
+	decided := make(map[types.UID]admission.Decision, len(p.decisions))
 	for _, d := range p.decisions {
 		decided[d.UID] = d
 	}
@@ -37,7 +37,7 @@ func (p *reconciliation) writePlacements(ctx context.Context) (settled bool, err
 	return settled, nil
 }
 
-func (p *reconciliation) writePlacement(ctx context.Context, i int, d Decision) error {
+func (p *reconciliation) writePlacement(ctx context.Context, i int, d admission.Decision) error {
 	pl := &p.placements[i]
 	if p.gone[i] {
 		return p.letGo(ctx, pl)
@@ -68,21 +68,21 @@ func (p *reconciliation) writePlacement(ctx context.Context, i int, d Decision) 
 }
 
 // mark copies a decision into a Placement's status.
-func (p *reconciliation) mark(pl *v1alpha1.Placement, d Decision) {
+func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 	o := &pl.Status.AtProvider
 	o.DecidedGeneration = pl.Generation
 	o.Refusal, o.Plan = d.Refusal, d.Plan
 	if !expired(pl) {
 		o.Schedule = d.Schedule
 	}
-	if d.Held != nil && d.Held.Grant.Context != "" && (o.Grant == nil || o.Grant.Context == "") {
+	if d.Granted != nil && d.Granted.Grant.Context != "" && (o.Grant == nil || o.Grant.Context == "") {
 		o.PlacedAt = kit.Now(p.clock)
 	}
 	o.Grant = nil
-	if d.Held != nil {
-		o.Grant = d.Held.Grant.DeepCopy()
+	if d.Granted != nil {
+		o.Grant = d.Granted.Grant.DeepCopy()
 	}
-	o.Exposure = p.state.exposure(o.Grant)
+	o.Exposure = p.exposure(o.Grant)
 	if p.home != nil {
 		s := p.home.Spec.ForProvider.Settings
 		o.Tenant = &v1alpha1.TenantSettings{Owners: s.Owners, Registry: s.Registry, Operations: s.Operations, WhileStopped: p.state.Policy.WhileStopped}

@@ -12,6 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/admission"
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
@@ -38,9 +39,9 @@ func limitedTo(w *enginev1.Workload, caps steading.Resources) bool {
 }
 
 // releaseOnMachines frees what is still reserved after a size was lowered, once the container has the lower limits.
-func (p *reconciliation) releaseOnMachines(ctx context.Context, held map[types.UID]*Holding) error {
+func (p *reconciliation) releaseOnMachines(ctx context.Context, granted map[types.UID]*admission.Allocation) error {
 	for i := range p.placements {
-		h, composite := held[p.placements[i].UID], p.placements[i].Spec.ForProvider.Identity.UID
+		h, composite := granted[p.placements[i].UID], p.placements[i].Spec.ForProvider.Identity.UID
 		if h == nil || h.Reserved == nil || !limitedTo(p.workloads[composite], *h.Grant.Caps) {
 			continue
 		}

@@ -23,6 +23,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/charts"
 )
 
 // world is an API server with tenant acme in it, and a reconciler of placements.
@@ -37,14 +38,17 @@ type world struct {
 // fakeCharts knows the chart, or says why not.
 type fakeCharts struct{ err error }
 
-func (f *fakeCharts) Resolve(_ string, s ChartSource) (ResolvedChart, error) {
-	if s.Image != (ImageQuery{}) {
-		return ResolvedChart{Image: &steading.ChosenImage{Ref: "devops:" + s.Version}}, nil
-	}
+func (f *fakeCharts) Resolve(string, charts.Source) (charts.Resolved, error) {
 	if f.err != nil {
-		return ResolvedChart{}, f.err
+		return charts.Resolved{}, f.err
 	}
-	return ResolvedChart{Digest: pin.Digest, Floor: testFloor(false), DockerFloor: testFloor(true)}, nil
+	return charts.Resolved{Digest: pin.Digest, Floor: testFloor(false), DockerFloor: testFloor(true)}, nil
+}
+
+type fakeImages struct{}
+
+func (fakeImages) Resolve(_ string, q imageQuery) (*steading.ChosenImage, error) {
+	return &steading.ChosenImage{Ref: "devops:" + q.canonical.Version}, nil
 }
 
 func newWorld(t *testing.T, objs ...client.Object) *world {
@@ -69,7 +73,9 @@ func newWorld(t *testing.T, objs ...client.Object) *world {
 
 // writer is one more reconciler of the same API server, which it sees through c.
 func (w *world) writer(c client.Client) *Reconciler {
-	return newReconciler(c, c, kit.Options{Log: logging.NewNopLogger(), Clock: w.clock, Poll: kit.Poll{Ready: time.Hour, NotReady: time.Hour}}, w.charts)
+	r := newReconciler(c, c, kit.Options{Log: logging.NewNopLogger(), Clock: w.clock, Poll: kit.Poll{Ready: time.Hour, NotReady: time.Hour}})
+	r.charts, r.images = w.charts, fakeImages{}
+	return r
 }
 
 func (w *world) through(f interceptor.Funcs) *world {
@@ -189,7 +195,7 @@ func placementOf(env string, edit ...func(*v1alpha1.Request)) *v1alpha1.Placemen
 	return &v1alpha1.Placement{ObjectMeta: metaOf("acme-"+env, env), Spec: v1alpha1.PlacementSpec{ForProvider: v1alpha1.PlacementParameters{
 		Identity: v1alpha1.Identity{Tenant: "acme", Environment: env, UID: types.UID("xr-" + env)},
 		Claim:    v1alpha1.ClaimReference{Namespace: "tenant-acme", Name: env},
-		Request:  asks(env, edit...).Request,
+		Request:  requestWith(edit...),
 	}}}
 }
 

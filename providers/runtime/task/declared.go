@@ -1,24 +1,16 @@
 package task
 
 import (
-	"archive/tar"
-	"bytes"
-	"compress/gzip"
 	"context"
-	"io"
 	"path"
-	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/runtime/charts"
 )
-
-// maxChartFile bounds what is read of a Chart.yaml.
-const maxChartFile = 256 << 10
 
 // A component is a deployed chart and the stores that it declares.
 type component struct {
@@ -49,27 +41,11 @@ func (e *external) component(ctx context.Context, p v1alpha1.ReleaseParameters) 
 	return c, nil
 }
 
-// declaredIn reads only Chart.yaml. Helm's loader would also parse values and subcharts, which is safe only in the render child.
+// declaredIn returns the stores that a chart declares.
 func declaredIn(archive []byte) ([]stores.Store, error) {
-	unzipped, err := gzip.NewReader(bytes.NewReader(archive))
+	annotations, err := charts.Annotations(archive)
 	if err != nil {
-		return nil, errors.Wrap(err, "cannot unpack the chart")
+		return nil, err
 	}
-	for files := tar.NewReader(unzipped); ; {
-		h, err := files.Next()
-		if err != nil {
-			return nil, errors.Wrapf(err, "cannot find a Chart.yaml of at most %d KiB", maxChartFile>>10)
-		}
-		if _, name, _ := strings.Cut(h.Name, "/"); name != "Chart.yaml" || h.Size > maxChartFile {
-			continue
-		}
-		var chart struct {
-			Annotations map[string]string `json:"annotations"`
-		}
-		raw, err := io.ReadAll(files)
-		if err := errors.Join(err, yaml.Unmarshal(raw, &chart)); err != nil {
-			return nil, errors.Wrap(err, "cannot read Chart.yaml")
-		}
-		return stores.Parse(chart.Annotations[stores.Annotation])
-	}
+	return stores.Parse(annotations[stores.Annotation])
 }

@@ -12,9 +12,10 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/charts"
 )
 
-// registry is a fake backend for the Resolver.
+// registry is a fake backend for the resolver.
 type registry struct {
 	mu       sync.Mutex
 	digest   string
@@ -23,11 +24,11 @@ type registry struct {
 	enqueued chan string
 }
 
-func (r *registry) ask(context.Context, string, ChartSource) (ResolvedChart, error) {
+func (r *registry) ask(context.Context, string, charts.Source) (charts.Resolved, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.asked++
-	return ResolvedChart{Digest: r.digest, Floor: testFloor(false), DockerFloor: testFloor(true)}, r.err
+	return charts.Resolved{Digest: r.digest, Floor: testFloor(false), DockerFloor: testFloor(true)}, r.err
 }
 
 func (r *registry) says(digest string, err error) {
@@ -54,11 +55,11 @@ func (r *registry) wakes(t *testing.T) {
 	}
 }
 
-func resolving(t *testing.T) (*Resolver, *registry, *clocktesting.FakeClock) {
+func resolving(t *testing.T) (*resolver[charts.Source, charts.Resolved], *registry, *clocktesting.FakeClock) {
 	t.Helper()
 	reg := &registry{enqueued: make(chan string, 10)}
 	clock := clocktesting.NewFakeClock(epoch)
-	r := NewResolver(reg.ask, func(tenant string) { reg.enqueued <- tenant }, clock)
+	r := newResolver(reg.ask, keepChart, func(tenant string) { reg.enqueued <- tenant }, clock)
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
 	go func() { _ = r.Start(ctx); close(done) }()
@@ -66,7 +67,7 @@ func resolving(t *testing.T) (*Resolver, *registry, *clocktesting.FakeClock) {
 	return r, reg, clock
 }
 
-var runtimeChart = ChartSource{ChartSource: v1alpha1.ChartSource{Repository: "registry.example/charts/runtime", Version: "1.0.0"}}
+var runtimeChart = charts.Source{ChartSource: v1alpha1.ChartSource{Repository: "registry.example/charts/runtime", Version: "1.0.0"}}
 
 // eventually waits for what happens in the background, stepping the clock as it waits.
 func eventually(t *testing.T, clock *clocktesting.FakeClock, step time.Duration, what string, ok func() bool) {
@@ -86,7 +87,7 @@ func eventually(t *testing.T, clock *clocktesting.FakeClock, step time.Duration,
 func TestResolverNeverBlocksAndWakes(t *testing.T) {
 	r, reg, _ := resolving(t)
 	reg.says("sha256:aa", nil)
-	if _, err := r.Resolve("acme", runtimeChart); !errors.Is(err, ErrAsking) {
+	if _, err := r.Resolve("acme", runtimeChart); !errors.Is(err, errAsking) {
 		t.Fatalf("error %v", err)
 	}
 	reg.wakes(t)
@@ -94,7 +95,7 @@ func TestResolverNeverBlocksAndWakes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := ResolvedChart{Digest: "sha256:aa", Floor: testFloor(false), DockerFloor: testFloor(true)}
+	want := charts.Resolved{Digest: "sha256:aa", Floor: testFloor(false), DockerFloor: testFloor(true)}
 	if diff := cmp.Diff(want, have); diff != "" {
 		t.Errorf("-want, +have:\n%s", diff)
 	}
@@ -132,7 +133,7 @@ func TestResolverKeepsAnAnswerWhileTheRegistryIsDown(t *testing.T) {
 	_, _ = r.Resolve("acme", runtimeChart)
 	reg.wakes(t)
 	reg.says("", errors.New("down"))
-	clock.Step(chartAge + time.Second)
+	clock.Step(answerAge + time.Second)
 	if c, err := r.Resolve("acme", runtimeChart); err != nil || c.Digest != "sha256:aa" {
 		t.Errorf("%+v, %v", c, err)
 	}
@@ -160,33 +161,19 @@ func TestResolverForgetsWhatNobodyAsksFor(t *testing.T) {
 	}
 }
 
-func TestSourceOf(t *testing.T) {
-	config := &v1alpha1.ClusterProviderConfig{}
-	config.Spec.RuntimeChart = v1alpha1.ChartSource{Repository: "127.0.0.1:5000/charts/runtime", Version: "1.0.0"}
-	config.Spec.InsecureRegistries = []string{"127.0.0.1:5001", "127.0.0.1:5000"}
-	want := ChartSource{ChartSource: config.Spec.RuntimeChart, Insecure: "127.0.0.1:5000"}
-	if have := sourceOf(&config.Spec); have != want {
-		t.Errorf("have %+v", have)
-	}
-	config.Spec.InsecureRegistries = nil
-	if have := sourceOf(&config.Spec); have.Insecure != "" {
-		t.Errorf("plain HTTP to %s, which is not listed", have.Insecure)
-	}
-}
-
 // A tenant with slow charts uses only its share of lookups, and all of them finish eventually.
 func TestResolverKeepsNobodyWaitingForAnother(t *testing.T) {
 	slow := make(chan struct{})
 	enqueued := make(chan string, 4*lookups)
-	r := NewResolver(func(ctx context.Context, tenant string, _ ChartSource) (ResolvedChart, error) {
+	r := newResolver(func(ctx context.Context, tenant string, _ charts.Source) (charts.Resolved, error) {
 		if tenant == "evil" {
 			select {
 			case <-slow:
 			case <-ctx.Done():
 			}
 		}
-		return ResolvedChart{Digest: "sha256:aa"}, nil
-	}, func(tenant string) { enqueued <- tenant }, clocktesting.NewFakeClock(epoch))
+		return charts.Resolved{Digest: "sha256:aa"}, nil
+	}, keepChart, func(tenant string) { enqueued <- tenant }, clocktesting.NewFakeClock(epoch))
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan struct{})
 	go func() { _ = r.Start(ctx); close(done) }()
@@ -202,17 +189,17 @@ func TestResolverKeepsNobodyWaitingForAnother(t *testing.T) {
 			t.Fatalf("%s waits for another", want)
 		}
 	}
-	source := func(values string) ChartSource {
+	source := func(values string) charts.Source {
 		s := runtimeChart
 		s.Values = values
 		return s
 	}
 	for i := range 2 * lookups {
-		if _, err := r.Resolve("evil", source(strconv.Itoa(i))); !errors.Is(err, ErrAsking) {
+		if _, err := r.Resolve("evil", source(strconv.Itoa(i))); !errors.Is(err, errAsking) {
 			t.Fatal(err)
 		}
 	}
-	if _, err := r.Resolve("acme", source("acme")); !errors.Is(err, ErrAsking) {
+	if _, err := r.Resolve("acme", source("acme")); !errors.Is(err, errAsking) {
 		t.Fatal(err)
 	}
 	wantEnqueued("acme")

@@ -1,4 +1,4 @@
-package placement
+package admission
 
 import (
 	"cmp"
@@ -13,41 +13,41 @@ import (
 // Decide decides all pending requests, oldest claim first; each grant counts against the later requests. Plans come last. It returns
 // one decision per applicant, in the applicants' order.
 func Decide(s State) []Decision {
-	t := tallyOf(s)
+	d := newDecider(s)
 	decisions := make([]Decision, len(s.Applicants))
 	for i, a := range s.Applicants {
-		decisions[i] = Decision{UID: a.UID, Held: a.Held, Schedule: a.Schedule}
+		decisions[i] = Decision{UID: a.UID, Granted: a.Granted, Schedule: a.Schedule}
 	}
-	for _, i := range t.order() {
+	for _, i := range d.order() {
 		a := s.Applicants[i]
 		if a.Paused || !a.pending() && !a.Request.DryRun {
 			continue
 		}
-		if t.Unknown {
+		if d.Unknown {
 			decisions[i].Undecided = true
 			continue
 		}
-		v := t.judge(s.subject(a, func(j int) *Holding { return decisions[j].Held }))
+		v := d.judge(s.subject(a, func(j int) *Allocation { return decisions[j].Granted }))
 		switch {
 		case v.undecided && a.Request.DryRun:
 			decisions[i].Undecided = true
 		case v.undecided:
-			t.replace(a, a.undecided(v.grant))
+			d.replace(a, a.undecided(v.grant))
 			decisions[i].Undecided = true
 		case a.Request.DryRun:
 			decisions[i].Plan = v.plan()
 		case v.refusal != nil:
 			decisions[i].Refusal = v.refusal
 		default:
-			decisions[i].Held = a.granted(v.grant)
-			t.replace(a, decisions[i].Held)
+			decisions[i].Granted = a.allocate(v.grant)
+			d.replace(a, decisions[i].Granted)
 		}
 	}
 	return decisions
 }
 
-// tally tracks the tenant's usage while Decide runs.
-type tally struct {
+// A decider applies the rules of admission, and tracks the tenant's usage while it does.
+type decider struct {
 	State
 	// environments that count against the limit.
 	environments int
@@ -55,81 +55,81 @@ type tally struct {
 	leaving int
 	// places counts environments by context.
 	places map[string]int
-	// sized counts the environments that have a size. Their usage is total, of which kept is reserved beyond their grants.
-	sized       int
-	total, kept steading.Resources
+	// sized counts the environments that have a size. Their usage is total, of which excess is reserved beyond their grants.
+	sized         int
+	total, excess steading.Resources
 }
 
-func tallyOf(s State) *tally {
+func newDecider(s State) *decider {
 	none := *steading.MustResources("0", "0", "0")
-	t := &tally{State: s, places: map[string]int{}, total: none, kept: none}
+	d := &decider{State: s, places: map[string]int{}, total: none, excess: none}
 	for _, a := range s.Applicants {
 		if a.Leaving {
-			t.leaving++
+			d.leaving++
 		}
-		if a.Held == nil {
+		if a.Granted == nil {
 			continue
 		}
 		if !a.Leaving {
-			t.environments++
+			d.environments++
 		}
-		t.take(a.Held)
+		d.take(a.Granted)
 	}
-	return t
+	return d
 }
 
-func (t *tally) take(h *Holding) {
+func (d *decider) take(h *Allocation) {
 	if at := h.Grant.Context; at != "" {
-		t.places[at]++
+		d.places[at]++
 	}
-	if counts := h.counts(); counts != nil {
-		t.total, t.kept = t.total.Add(*counts), t.kept.Add(h.kept())
-		t.sized++
+	if counts := h.Counts(); counts != nil {
+		d.total, d.excess = d.total.Add(*counts), d.excess.Add(h.excess())
+		d.sized++
 	}
 }
 
-func (t *tally) giveBack(h *Holding) {
+func (d *decider) giveBack(h *Allocation) {
 	if at := h.Grant.Context; at != "" {
-		t.places[at]--
+		d.places[at]--
 	}
-	if counts := h.counts(); counts != nil {
-		t.total, t.kept = less(t.total, *counts), less(t.kept, h.kept())
-		t.sized--
+	if counts := h.Counts(); counts != nil {
+		d.total, d.excess = less(d.total, *counts), less(d.excess, h.excess())
+		d.sized--
 	}
 }
 
-// replace swaps the applicant's current holding for h.
-func (t *tally) replace(a Applicant, h *Holding) {
-	if a.Held == nil {
-		t.environments++
+// replace swaps the applicant's current allocation for h.
+func (d *decider) replace(a Applicant, h *Allocation) {
+	if a.Granted == nil {
+		d.environments++
 	} else {
-		t.giveBack(a.Held)
+		d.giveBack(a.Granted)
 	}
-	t.take(h)
+	d.take(h)
 }
 
-// granted returns the holding for a new grant. The previous size stays reserved until it is known to be unused, because lowering a
+// allocate returns the allocation for a new grant. The previous size stays reserved until it is known to be unused, because lowering a
 // quota evicts nothing.
-func (a Applicant) granted(g v1alpha1.Grant) *Holding {
-	h := &Holding{Grant: g, Request: a.Request}
-	if a.Held != nil {
+func (a Applicant) allocate(g v1alpha1.Grant) *Allocation {
+	h := &Allocation{Grant: g, Request: a.Request}
+	if a.Granted != nil {
 		h.Grant.GivenBack = a.givenBack()
-		h.reserve(a.Held.counts())
+		h.Reserve(a.Granted.Counts())
 	}
 	return h
 }
 
-// undecided returns the provisional holding of an applicant whose lookups are pending. It covers both the request and the current
+// undecided returns the provisional allocation of an applicant whose lookups are pending. It covers both the request and the current
 // grant, which a refusal would keep.
-func (a Applicant) undecided(g v1alpha1.Grant) *Holding {
-	if a.Held == nil {
-		return &Holding{Grant: g}
+func (a Applicant) undecided(g v1alpha1.Grant) *Allocation {
+	if a.Granted == nil {
+		return &Allocation{Grant: g}
 	}
-	if at := a.Held.Grant.Context; at != "" {
+	if at := a.Granted.Grant.Context; at != "" {
 		g.Context = at
 	}
-	g.Caps = larger(a.Held.Grant.Caps, g.Caps)
-	return a.granted(g)
+	g.Caps = larger(a.Granted.Grant.Caps, g.Caps)
+	return a.allocate(g)
 }
 
 // larger returns the maximum of each resource. Either argument may be nil.
@@ -142,13 +142,13 @@ func larger(a, b *steading.Resources) *steading.Resources {
 }
 
 // order is the order of decision: by the age of the claim, then by name; plans last.
-func (t *tally) order() []int {
-	order := make([]int, len(t.Applicants))
+func (d *decider) order() []int {
+	order := make([]int, len(d.Applicants))
 	for i := range order {
 		order[i] = i
 	}
 	slices.SortStableFunc(order, func(i, j int) int {
-		a, b := t.Applicants[i], t.Applicants[j]
+		a, b := d.Applicants[i], d.Applicants[j]
 		return cmp.Or(
 			after(a.Request.DryRun, b.Request.DryRun),
 			a.Claimed.Compare(b.Claimed),
@@ -191,18 +191,18 @@ func (v *verdict) step(format string, args ...any) {
 }
 
 // judge applies the admission rules in their documented order, and stops at the first refusal.
-func (t *tally) judge(a Applicant) verdict {
+func (d *decider) judge(a Applicant) verdict {
 	v := verdict{}
-	if v.refusal = t.closed(); v.refusal != nil {
+	if v.refusal = d.closed(); v.refusal != nil {
 		return v
 	}
-	if record(a.Request) {
-		return t.judgeRecord(a, v)
+	if IsRecord(a.Request) {
+		return d.judgeRecord(a, v)
 	}
 	type check func(Applicant, *verdict) *v1alpha1.Refusal
-	rules := []check{t.place, t.limit, t.docker, t.workspace, t.components, t.resources, t.defaultMemory, t.share, t.chart}
-	if t.onMachine(a) {
-		rules = []check{t.place, t.limit, needsCluster, t.allowImage, t.resources, container}
+	rules := []check{d.place, d.limit, d.docker, d.workspace, d.components, d.resources, d.defaultMemory, d.share, d.chart}
+	if d.OnMachine(a) {
+		rules = []check{d.place, d.limit, needsCluster, d.allowImage, d.resources, container}
 	}
 	for _, rule := range rules {
 		if v.refusal = rule(a, &v); v.refusal != nil {
@@ -213,9 +213,9 @@ func (t *tally) judge(a Applicant) verdict {
 }
 
 // judgeRecord counts an environment that is not deployed.
-func (t *tally) judgeRecord(a Applicant, v verdict) verdict {
-	if v.refusal = t.limit(a, &v); v.refusal == nil {
-		v.step("register %s; nothing is deployed", names.Environment(t.Tenant, a.Environment))
+func (d *decider) judgeRecord(a Applicant, v verdict) verdict {
+	if v.refusal = d.limit(a, &v); v.refusal == nil {
+		v.step("register %s; nothing is deployed", names.Environment(d.Tenant, a.Environment))
 	}
 	return v
 }

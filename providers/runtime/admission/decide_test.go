@@ -1,4 +1,4 @@
-package placement
+package admission
 
 import (
 	"testing"
@@ -35,6 +35,7 @@ func tenant(edit ...func(*State)) State {
 	s := State{
 		Tenant: "acme", Quota: steading.Quota{}.WithDefaults(), Docker: steading.DockerDenied, Platform: steading.PlatformClusterFallback,
 		Contexts: []Context{{Name: steading.PlatformContext}}, Chart: pin, Floor: testFloor,
+		ChartFeatures: []v1alpha1.ChartFeature{v1alpha1.FeatureWorkspace},
 	}
 	for _, e := range edit {
 		e(&s)
@@ -84,10 +85,10 @@ func (a Applicant) holds(context string) Applicant {
 	if g.Caps == nil {
 		g.Caps = steading.Quota{}.WithDefaults().PerEnvironment
 	}
-	if record(a.Request) {
+	if IsRecord(a.Request) {
 		g = v1alpha1.Grant{}
 	}
-	a.Held = &Holding{Grant: g, Request: a.Request}
+	a.Granted = &Allocation{Grant: g, Request: a.Request}
 	return a
 }
 
@@ -369,11 +370,11 @@ func TestDecideOnOne(t *testing.T) {
 			d := ds[len(ds)-1]
 			if d.Refusal != nil {
 				have = want{reason: d.Refusal.Reason, message: d.Refusal.Message, placing: d.Refusal.Placing}
-				if d.Held != nil {
-					t.Errorf("%s: refused, and holds %+v", tc.reason, d.Held)
+				if d.Granted != nil {
+					t.Errorf("%s: refused, and holds %+v", tc.reason, d.Granted)
 				}
 			} else {
-				have.context, have.why = d.Held.Grant.Context, d.Held.Grant.Reason
+				have.context, have.why = d.Granted.Grant.Context, d.Granted.Grant.Reason
 			}
 			if diff := cmp.Diff(tc.want, have, cmp.AllowUnexported(want{})); diff != "" {
 				t.Errorf("%s: -want, +have:\n%s", tc.reason, diff)
@@ -388,7 +389,7 @@ func TestDecideGrantsAllThatWasAskedFor(t *testing.T) {
 		Context: "platform", Reason: steading.PlacementPlatformFallback, Version: "1.4.2", Docker: true,
 		Caps: sizeOf("16", "36864Mi", "72Gi"), Chart: pin,
 	}
-	if diff := cmp.Diff(&Holding{Grant: want, Request: s.Applicants[0].Request}, Decide(s)[0].Held); diff != "" {
+	if diff := cmp.Diff(&Allocation{Grant: want, Request: s.Applicants[0].Request}, Decide(s)[0].Granted); diff != "" {
 		t.Errorf("-want, +have:\n%s", diff)
 	}
 }

@@ -1,4 +1,4 @@
-package placement
+package admission
 
 import (
 	"strings"
@@ -11,30 +11,30 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func timetableOf(s steading.Schedule) *timetable {
-	return &timetable{request: v1alpha1.Request{Schedule: &v1alpha1.ScheduleRequest{Schedule: s}}, created: epoch}
+func timetableOf(s steading.Schedule) *Timetable {
+	return &Timetable{Request: v1alpha1.Request{Schedule: &v1alpha1.ScheduleRequest{Schedule: s}}, Created: epoch}
 }
 
 // wantState decides at a time of 2026, in UTC, and expects a state and when to decide again.
-func wantState(t *testing.T, tt *timetable, at string, state steading.ScheduleState, again string) {
+func wantState(t *testing.T, tt *Timetable, at string, state steading.ScheduleState, again string) {
 	t.Helper()
 	const layout = "01-02 15:04"
 	var err error
-	if tt.now, err = time.Parse("2006-"+layout, "2026-"+at); err != nil {
+	if tt.Now, err = time.Parse("2006-"+layout, "2026-"+at); err != nil {
 		t.Fatal(err)
 	}
-	s, next := tt.decide()
+	s, next := tt.Decide()
 	if !s.Is(state) || next.IsZero() != (again == "") || again != "" && next.UTC().Format(layout) != again {
 		t.Fatalf("at %s: %+v until %s, want %s until %s", at, s, next.UTC(), state, again)
 	}
-	tt.before, tt.changed, tt.idle = s, false, false
+	tt.Before, tt.Changed, tt.Idle = s, false, false
 }
 
 func TestHoursOverTheWeekendOfAClockChange(t *testing.T) {
 	tt := timetableOf(steading.Schedule{Hours: []steading.Window{{Start: "0 8 * * 1-5", DurationSeconds: 43200, TimeZone: "Europe/Berlin"}}})
 	wantState(t, tt, "03-27 07:00", steading.ScheduleAwake, "03-27 19:00")
 	wantState(t, tt, "03-27 19:00", steading.ScheduleOutsideHours, "03-30 06:00")
-	tt.request.Schedule.AwakeUntil = "2026-03-29T14:00:00+02:00"
+	tt.Request.Schedule.AwakeUntil = "2026-03-29T14:00:00+02:00"
 	wantState(t, tt, "03-29 10:00", steading.ScheduleAwake, "03-29 12:00")
 	wantState(t, tt, "03-29 12:00", steading.ScheduleOutsideHours, "03-30 06:00")
 	wantState(t, tt, "03-30 06:00", steading.ScheduleAwake, "03-30 18:00")
@@ -42,17 +42,17 @@ func TestHoursOverTheWeekendOfAClockChange(t *testing.T) {
 
 func TestIdleUntilTheNextHoursOrAChange(t *testing.T) {
 	tt := timetableOf(steading.Schedule{StopAfterIdle: "9d"})
-	tt.policy = steading.EnvironmentPolicy{MaxIdle: "2h", Defaults: &steading.Schedule{Hours: []steading.Window{{Start: "0 8 * * *", DurationSeconds: 86400}}}}
-	tt.idle = true
+	tt.Policy = steading.EnvironmentPolicy{MaxIdle: "2h", Defaults: &steading.Schedule{Hours: []steading.Window{{Start: "0 8 * * *", DurationSeconds: 86400}}}}
+	tt.Idle = true
 	wantState(t, tt, "01-05 12:00", steading.ScheduleIdle, "01-06 08:00")
 	wantState(t, tt, "01-06 07:59", steading.ScheduleIdle, "01-06 08:00")
 	wantState(t, tt, "01-06 08:00", steading.ScheduleAwake, "01-07 08:00")
-	tt.idle = true
+	tt.Idle = true
 	wantState(t, tt, "01-06 10:00", steading.ScheduleIdle, "01-07 08:00")
-	tt.changed = true
+	tt.Changed = true
 	wantState(t, tt, "01-06 11:00", steading.ScheduleAwake, "01-07 08:00")
-	if tt.before.StopAfterIdle != "2h" {
-		t.Errorf("it stops after %s, beyond the tenant's limit", tt.before.StopAfterIdle)
+	if tt.Before.StopAfterIdle != "2h" {
+		t.Errorf("it stops after %s, beyond the tenant's limit", tt.Before.StopAfterIdle)
 	}
 }
 
@@ -60,14 +60,14 @@ func TestExpiryComesADayAfterItsAnnouncementAtTheSoonest(t *testing.T) {
 	tt := timetableOf(steading.Schedule{ExpireAfter: "14d"})
 	wantState(t, tt, "01-01 00:00", steading.ScheduleAwake, "01-14 00:00")
 	wantState(t, tt, "01-14 00:00", steading.ScheduleAwake, "01-15 00:00")
-	tt.request.Schedule = &v1alpha1.ScheduleRequest{ExpireAt: new(metav1.NewTime(epoch.AddDate(0, 2, 0)))}
+	tt.Request.Schedule = &v1alpha1.ScheduleRequest{ExpireAt: new(metav1.NewTime(epoch.AddDate(0, 2, 0)))}
 	wantState(t, tt, "01-14 23:00", steading.ScheduleAwake, "02-28 00:00")
-	tt.policy.MaxAge = "7d"
+	tt.Policy.MaxAge = "7d"
 	wantState(t, tt, "02-01 10:00", steading.ScheduleAwake, "02-02 10:00")
 	wantState(t, tt, "02-02 09:59", steading.ScheduleAwake, "02-02 10:00")
-	tt.request.DryRun = true
+	tt.Request.DryRun = true
 	wantState(t, tt, "02-02 10:00", steading.ScheduleExpired, "")
-	tt.request, tt.policy.MaxAge = v1alpha1.Request{}, ""
+	tt.Request, tt.Policy.MaxAge = v1alpha1.Request{}, ""
 	wantState(t, tt, "02-03 10:00", steading.ScheduleExpired, "")
 }
 
@@ -78,8 +78,8 @@ func FuzzSchedule(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, start, zone, awake, period string) {
 		tt := timetableOf(steading.Schedule{Hours: []steading.Window{{Start: start, DurationSeconds: 60, TimeZone: zone}}, StopAfterIdle: steading.Period(period)})
-		tt.request.Schedule.AwakeUntil, tt.now = awake, epoch
-		if s, next := tt.decide(); s.Problem != "" && s.Stops() || s.Problem == "" && !next.After(epoch) || s.StopAfterIdle.Duration() < 0 {
+		tt.Request.Schedule.AwakeUntil, tt.Now = awake, epoch
+		if s, next := tt.Decide(); s.Problem != "" && s.Stops() || s.Problem == "" && !next.After(epoch) || s.StopAfterIdle.Duration() < 0 {
 			t.Errorf("%+v until %s", s, next)
 		}
 	})
@@ -88,7 +88,7 @@ func FuzzSchedule(f *testing.F) {
 func TestStartsQueueInTheOrderOfAsking(t *testing.T) {
 	of := func(name, cpu string, asked int64) Applicant {
 		a := asks(name, sized(sizeOf(cpu, "16Gi", "2Gi"))).holds("platform")
-		a.Held.Grant.GivenBack, a.Queued = asked > 0, metav1.Unix(asked, 0)
+		a.Granted.Grant.GivenBack, a.Queued = asked > 0, metav1.Unix(asked, 0)
 		return a
 	}
 	all := []Applicant{of("runs", "6", 0), of("late", "4", 3), of("soon", "8", 2), of("huge", "16", 1)}
@@ -96,7 +96,7 @@ func TestStartsQueueInTheOrderOfAsking(t *testing.T) {
 		t.Helper()
 		s := tenant(with(all...))
 		s.Quota.Total, s.Policy.WhileStopped = sizeOf("10", "99Gi", "99Gi"), steading.StoppedGiveBack
-		s.stopAndStart()
+		s.StopAndStart()
 		for i, a := range s.Applicants {
 			got := map[bool]string{true: "gave back", false: "holds"}[a.givenBack()]
 			if a.Schedule.Stops() {

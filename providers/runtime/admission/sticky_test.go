@@ -1,4 +1,4 @@
-package placement
+package admission
 
 import (
 	"slices"
@@ -29,7 +29,7 @@ func TestWhatIsHeldStays(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			want := Decision{UID: "dev", Held: tc.state.Applicants[0].Held}
+			want := Decision{UID: "dev", Granted: tc.state.Applicants[0].Granted}
 			if diff := cmp.Diff(want, Decide(tc.state)[0]); diff != "" {
 				t.Errorf("%s: -want, +have:\n%s", tc.reason, diff)
 			}
@@ -155,8 +155,8 @@ func TestAChangeIsAdmittedAgain(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			d := Decide(tc.state)[0]
-			have := want{context: d.Held.Grant.Context, version: d.Held.Grant.Version, docker: d.Held.Grant.Docker}
-			if c := d.Held.Grant.Caps; c != nil {
+			have := want{context: d.Granted.Grant.Context, version: d.Granted.Grant.Version, docker: d.Granted.Grant.Docker}
+			if c := d.Granted.Grant.Caps; c != nil {
 				have.cpu = c.CPU.String()
 			}
 			if d.Refusal != nil {
@@ -165,8 +165,8 @@ func TestAChangeIsAdmittedAgain(t *testing.T) {
 			if diff := cmp.Diff(tc.want, have, cmp.AllowUnexported(want{})); diff != "" {
 				t.Errorf("%s: -want, +have:\n%s", tc.reason, diff)
 			}
-			if (d.Refusal == nil) != cmp.Equal(d.Held.Request, tc.state.Applicants[0].Request) {
-				t.Errorf("%s: the holding answers %+v", tc.reason, d.Held.Request)
+			if (d.Refusal == nil) != cmp.Equal(d.Granted.Request, tc.state.Applicants[0].Request) {
+				t.Errorf("%s: the holding answers %+v", tc.reason, d.Granted.Request)
 			}
 		})
 	}
@@ -187,7 +187,7 @@ func TestTheOldestClaimComesFirst(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var granted []string
 			for _, d := range Decide(tenant(limit(1), with(tc.applicants...))) {
-				if d.Held != nil {
+				if d.Granted != nil {
 					granted = append(granted, string(d.UID))
 				}
 			}
@@ -251,7 +251,7 @@ func TestAPlanIsWhatWouldBeDone(t *testing.T) {
 			if diff := cmp.Diff(tc.want, d.Plan); diff != "" {
 				t.Errorf("%s: -want, +have:\n%s", tc.reason, diff)
 			}
-			if d.Refusal != nil || !cmp.Equal(d.Held, tc.state.Applicants[i].Held) {
+			if d.Refusal != nil || !cmp.Equal(d.Granted, tc.state.Applicants[i].Granted) {
 				t.Errorf("%s: a plan changes nothing: %+v", tc.reason, d)
 			}
 
@@ -273,7 +273,7 @@ func TestWhoNeedsAChartThatIsAskedForIsUndecided(t *testing.T) {
 	have := map[string]string{}
 	for i, d := range Decide(s) {
 		switch {
-		case d.Undecided && d.Refusal == nil && len(d.Plan) == 0 && cmp.Equal(d.Held, s.Applicants[i].Held):
+		case d.Undecided && d.Refusal == nil && len(d.Plan) == 0 && cmp.Equal(d.Granted, s.Applicants[i].Granted):
 			have[string(d.UID)] = "undecided"
 		case d.Refusal != nil:
 			have[string(d.UID)] = d.Refusal.Reason
@@ -296,7 +296,7 @@ func TestDecidingTwiceChangesNothing(t *testing.T) {
 		asks("a"), asks("b"), asks("c", agent), asks("d", dryRun), asks("e").holds("edge").leaving()))
 	first := Decide(s)
 	for i, d := range first {
-		s.Applicants[i].Held = d.Held
+		s.Applicants[i].Granted = d.Granted
 	}
 	if diff := cmp.Diff(first, Decide(s)); diff != "" {
 		t.Errorf("-first, +second:\n%s", diff)

@@ -1,4 +1,4 @@
-package placement
+package admission
 
 import (
 	"cmp"
@@ -9,10 +9,10 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// onMachine reports whether the applicant was placed on a machine, or asks for one.
-func (s *State) onMachine(a Applicant) bool {
-	if a.settled() {
-		return a.Held.Grant.OnMachine()
+// OnMachine reports whether the applicant was placed on a machine, or asks for one.
+func (s *State) OnMachine(a Applicant) bool {
+	if a.Placed() {
+		return a.Granted.Grant.OnMachine()
 	}
 	return slices.ContainsFunc(s.Machines, func(c Context) bool { return c.Name == a.Request.Context })
 }
@@ -33,12 +33,12 @@ func needsCluster(a Applicant, v *verdict) *v1alpha1.Refusal {
 		v.grant.Context, strings.Join(fields, ", "))
 }
 
-// machineFloor is the least that the applicant's container and home need.
-func (t *tally) machineFloor(a Applicant) steading.Resources {
+// machineFloor is the least that the applicant's container and home volume need.
+func (d *decider) machineFloor(a Applicant) steading.Resources {
 	least := *steading.MustResources(leastCPU, leastMemory, "0")
 	least.Storage = *cmp.Or(a.asked().Home, &least.Storage)
-	if a.asked().Image == "" && t.MachineFloor != nil {
-		return least.Max(*t.MachineFloor)
+	if a.asked().Image == "" && d.MachineFloor != nil {
+		return least.Max(*d.MachineFloor)
 	}
 	return least
 }

@@ -1,4 +1,4 @@
-package placement
+package admission
 
 import (
 	"slices"
@@ -6,18 +6,18 @@ import (
 	"testing"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/floor"
+	"github.com/steading-dev/steading/providers/runtime/floor/needs"
 )
 
 func TestDefaultMemory(t *testing.T) {
 	db, changed := componentAsked("db"), componentAsked("db", `{"a":1}`)
 	memory := func(m string) func(*v1alpha1.Request) { return sized(sizeOf("8", m, "9Gi")) }
 	unlimited := func(r v1alpha1.ComponentRequest) Candidate {
-		return Candidate{Request: r, Chart: granting(r), Needs: &floor.Needs{Pods: []floor.Pods{{Count: 2, Containers: []floor.Container{{}}}}}}
+		return Candidate{Request: r, Chart: granting(r), Needs: &needs.Component{Pods: []needs.Pods{{Count: 2, Containers: []needs.Container{{}}}}}}
 	}
 	old, large := holding(db, sizeOf("8", "32Gi", "9Gi")), asks("dev", components(db), memory("32Gi")).finds(unlimited(db))
 	granted := large
-	granted.Held = Decide(tenant(with(large)))[0].Held
+	granted.Granted = Decide(tenant(with(large)))[0].Granted
 	for name, tc := range map[string]struct {
 		dev  Applicant
 		want string
@@ -34,7 +34,7 @@ func TestDefaultMemory(t *testing.T) {
 		d := Decide(tenant(with(tc.dev)))[0]
 		if d.Refusal != nil {
 			t.Errorf("%s: %s", name, d.Refusal.Message)
-		} else if got := d.Held.Grant.Components[0].DefaultMemory.String(); got != tc.want {
+		} else if got := d.Granted.Grant.Components[0].DefaultMemory.String(); got != tc.want {
 			t.Errorf("%s: got %s, want %s", name, got, tc.want)
 		}
 	}

@@ -1,4 +1,4 @@
-package placement
+package admission
 
 import (
 	"cmp"
@@ -9,28 +9,28 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// stopped reports whether the claim or its schedule asks for zero replicas.
-func (a Applicant) stopped() bool { return a.Request.Stopped || a.Schedule.Stops() }
+// Stopped reports whether the claim or its schedule asks for zero replicas.
+func (a Applicant) Stopped() bool { return a.Request.Stopped || a.Schedule.Stops() }
 
 // givenBack reports whether the applicant's CPU and memory are free for others.
-func (a Applicant) givenBack() bool { return a.Held != nil && a.Held.Grant.GivenBack }
+func (a Applicant) givenBack() bool { return a.Granted != nil && a.Granted.Grant.GivenBack }
 
-// stopAndStart changes the holdings of environments that have stopped or want to start. It comes before [Decide], so that starts
+// StopAndStart changes the allocations of environments that have stopped or want to start. It comes before [Decide], so that starts
 // are served before new requests.
-func (s *State) stopAndStart() {
+func (s *State) StopAndStart() {
 	var starting []*Applicant
 	for i := range s.Applicants {
 		switch a := &s.Applicants[i]; {
-		case !a.settled(), a.Leaving, a.Paused, a.Request.DryRun:
-		case a.stopped() && a.Down:
+		case !a.Placed(), a.Leaving, a.Paused, a.Request.DryRun:
+		case a.Stopped() && a.Down:
 			// Work on a copy. The Ledger shares these pointers, and is later compared with the result.
-			g := a.Held.Grant.DeepCopy()
+			g := a.Granted.Grant.DeepCopy()
 			g.GivenBack = g.GivenBack || s.Policy.WhileStopped == steading.StoppedGiveBack
 			if w := g.Workspace; w != nil && w.NextShare != nil {
 				w.Share, w.NextShare = *w.NextShare, nil
 			}
-			a.Held.Grant = *g
-		case !a.stopped() && a.givenBack():
+			a.Granted.Grant = *g
+		case !a.Stopped() && a.givenBack():
 			starting = append(starting, a)
 		}
 	}
@@ -43,14 +43,14 @@ func (s *State) stopAndStart() {
 // start regrants CPU and memory in queue order. An applicant that does not fit blocks those behind it, unless it exceeds the tenant's
 // whole total.
 func (s *State) start(queue []*Applicant) {
-	t, ahead := tallyOf(*s), ""
+	d, ahead := newDecider(*s), ""
 	for _, a := range queue {
-		why := t.noRoom(*a)
-		switch caps, budget := a.Held.full(), s.Quota.Total; {
+		why := d.noRoom(*a)
+		switch caps, budget := a.Granted.full(), s.Quota.Total; {
 		case why == "" && ahead == "":
-			t.giveBack(a.Held)
-			a.Held.Grant.GivenBack = false
-			t.take(a.Held)
+			d.giveBack(a.Granted)
+			a.Granted.Grant.GivenBack = false
+			d.take(a.Granted)
 			continue
 		case why == "":
 			why = "environment " + ahead + " asked for room first"
@@ -64,22 +64,22 @@ func (s *State) start(queue []*Applicant) {
 }
 
 // noRoom explains why the tenant's total does not allow a start, or returns "".
-func (t *tally) noRoom(a Applicant) string {
+func (d *decider) noRoom(a Applicant) string {
 	for _, name := range []string{"cpu", "memory"} {
-		needs, budget, used := amountOf(*a.Held.full(), name), amountOf(*t.Quota.Total, name), amountOf(t.total, name)
+		needs, budget, used := amountOf(*a.Granted.full(), name), amountOf(*d.Quota.Total, name), amountOf(d.total, name)
 		if needs.Cmp(minus(budget, used)) > 0 {
-			return fmt.Sprintf("it needs %s %s, and %s of the tenant's %s are held by %s", name, show(needs), show(used), show(budget), t.holders())
+			return fmt.Sprintf("it needs %s %s, and %s of the tenant's %s are held by %s", name, show(needs), show(used), show(budget), d.holders())
 		}
 	}
 	return ""
 }
 
 // holders names the first few environments that hold CPU and memory.
-func (t *tally) holders() string {
+func (d *decider) holders() string {
 	const most = 5
 	var all []string
-	for _, a := range t.Applicants {
-		if a.settled() && !a.givenBack() {
+	for _, a := range d.Applicants {
+		if a.Placed() && !a.givenBack() {
 			all = append(all, a.Environment)
 		}
 	}

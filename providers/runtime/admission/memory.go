@@ -1,4 +1,4 @@
-package placement
+package admission
 
 import (
 	"slices"
@@ -13,21 +13,21 @@ var defaultMemories = []int64{2 << 30, 1 << 30, 512 << 20}
 
 // defaultMemory shares half of the environment's free memory among the components whose containers set no limit. Changing a limit
 // restarts them, so a component keeps its limit while that fits, and gets more only when it changes anyway.
-func (t *tally) defaultMemory(a Applicant, v *verdict) *v1alpha1.Refusal {
-	free := t.freeMemory(a, v.grant)
+func (d *decider) defaultMemory(a Applicant, v *verdict) *v1alpha1.Refusal {
+	free := d.freeMemory(a, v.grant)
 	var changed []Candidate
 	for _, c := range a.Components {
 		if v.grant.Component(c.Request.Name) == nil || c.extra(v.grant, defaultMemories[0]) == 0 {
 			continue
 		}
-		var held *v1alpha1.GrantedComponent
-		if a.Held != nil {
-			held = a.Held.Grant.Component(c.Request.Name)
+		var granted *v1alpha1.GrantedComponent
+		if a.Granted != nil {
+			granted = a.Granted.Grant.Component(c.Request.Name)
 		}
-		if held != nil && held.DefaultMemory != nil {
-			free -= c.raise(&v.grant, held.DefaultMemory.Value(), free)
+		if granted != nil && granted.DefaultMemory != nil {
+			free -= c.raise(&v.grant, granted.DefaultMemory.Value(), free)
 		}
-		if held == nil || !c.Request.GrantedBy(*held) {
+		if granted == nil || !c.Request.GrantedBy(*granted) {
 			changed = append(changed, c)
 		}
 	}
@@ -43,13 +43,13 @@ func (t *tally) defaultMemory(a Applicant, v *verdict) *v1alpha1.Refusal {
 }
 
 // freeMemory returns the bytes that neither the runtime nor a component needs. A runtime that need not restart keeps its share.
-func (t *tally) freeMemory(a Applicant, g v1alpha1.Grant) int64 {
-	left := less(*g.Caps, t.sidecar(a))
+func (d *decider) freeMemory(a Applicant, g v1alpha1.Grant) int64 {
+	left := less(*g.Caps, d.sidecar(a))
 	for _, c := range a.Components {
 		left = less(left, c.within(*g.Caps))
 	}
-	runtime := t.leastShare(a)
-	if has := a.heldWorkspace(); has != nil && a.sameRuntime(g) && has.Share.Memory.Cmp(left.Memory) <= 0 {
+	runtime := d.leastShare(a)
+	if has := a.grantedWorkspace(); has != nil && a.sameRuntime(g) && has.Share.Memory.Cmp(left.Memory) <= 0 {
 		runtime = runtime.Max(has.Share)
 	}
 	return left.Memory.Value() - runtime.Memory.Value()

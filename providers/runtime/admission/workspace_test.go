@@ -1,4 +1,4 @@
-package placement
+package admission
 
 import (
 	"strings"
@@ -8,7 +8,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/floor"
+	"github.com/steading-dev/steading/providers/runtime/floor/needs"
 )
 
 func runs(image, home string) func(*v1alpha1.Request) {
@@ -25,10 +25,10 @@ func shareOf(a *Applicant, edit ...func(*State)) string {
 	s := tenant(append(edit, with(*a))...)
 	s.AllowedImages, s.Docker = []string{"docker.io/library"}, steading.DockerAllowed
 	d := Decide(s)[0]
-	if a.Held = d.Held; d.Refusal != nil {
+	if a.Granted = d.Granted; d.Refusal != nil {
 		return d.Refusal.Reason
 	}
-	return amounts(d.Held.Grant.Workspace.Share)
+	return amounts(d.Granted.Grant.Workspace.Share)
 }
 
 func TestTheRuntimeGetsWhatIsLeft(t *testing.T) {
@@ -48,7 +48,7 @@ func TestTheRuntimeGetsWhatIsLeft(t *testing.T) {
 			t.Errorf("got %s, want %s", got, want)
 		}
 	}
-	if got := shareOf(new(asks("dev", runs("node", ""))), func(s *State) { s.PlainChart = true }); got != "ChartNotResolved" {
+	if got := shareOf(new(asks("dev", runs("node", ""))), func(s *State) { s.ChartFeatures = nil }); got != "ChartNotResolved" {
 		t.Errorf("with a chart that knows no workspaces: %s", got)
 	}
 }
@@ -58,14 +58,14 @@ func TestAShareShrinksOnlyIfItMustAndGrowsAtAStop(t *testing.T) {
 	for _, step := range [][2]string{{"1", "9 CPU"}, {"2", "9 CPU"}, {"6", "4500m CPU"}, {"1", "4500m CPU"}} {
 		request := v1alpha1.ComponentRequest{Name: "db", Version: step[0]}
 		a.Request.Components = []v1alpha1.ComponentRequest{request}
-		a.Components = []Candidate{{Request: request, Chart: pin, Needs: &floor.Needs{Pods: []floor.Pods{{Count: 1, Containers: []floor.Container{{Limits: *sizeOf(step[0], "1Gi", "0")}}}}}}}
+		a.Components = []Candidate{{Request: request, Chart: pin, Needs: &needs.Component{Pods: []needs.Pods{{Count: 1, Containers: []needs.Container{{Limits: *sizeOf(step[0], "1Gi", "0")}}}}}}}
 		if got := shareOf(&a); !strings.HasPrefix(got, step[1]) {
 			t.Fatalf("beside a component of %s CPU: %s, want %s", step[0], got, step[1])
 		}
 	}
 	a.Request.Stopped, a.Down = true, true
-	new(tenant(with(a))).stopAndStart()
-	if got := amounts(a.Held.Grant.Workspace.Share); got != "9 CPU, 9Gi memory, 2Gi storage" || a.givenBack() {
+	new(tenant(with(a))).StopAndStart()
+	if got := amounts(a.Granted.Grant.Workspace.Share); got != "9 CPU, 9Gi memory, 2Gi storage" || a.givenBack() {
 		t.Errorf("after a stop: %s, given back %t", got, a.givenBack())
 	}
 }
@@ -85,13 +85,15 @@ func TestAHomeKeepsWhatItHas(t *testing.T) {
 }
 
 func TestAllowedImages(t *testing.T) {
-	places := []string{"docker.io/library/node", "ghcr.io/acme/", "r.example:5000"}
+	places := []string{"docker.io/library/node", "ghcr.io/acme/", "r.example:5000", "index.docker.io/acme"}
 	for image, want := range map[string]bool{
-		"node": true, "docker.io/node:22": true, "library/node@sha256:ab": true, "ghcr.io/acme/a/b:1": true, "r.example:5000/a": true,
+		"node": true, "docker.io/node:22": true, "library/node@sha256:" + strings.Repeat("a", 64): true,
+		"ghcr.io/acme/a/b:1": true, "r.example:5000/a": true,
 		"nodejs": false, "localhost/node": false, "ghcr.io/acme-other/a": false, "r.example:50001/a": false, "r.example:5000": false,
+		"index.docker.io/acme/a:1": true, "index.docker.io/library/node": false, "docker.io/acme/a": false, "ghcr.io/acme/../a": false,
 	} {
 		if allowed(image, places) != want {
-			t.Errorf("%s, read as %s: want allowed %t", image, repositoryOf(image), want)
+			t.Errorf("%s: want allowed %t", image, want)
 		}
 	}
 }

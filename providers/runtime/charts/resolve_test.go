@@ -1,4 +1,4 @@
-package main
+package charts
 
 import (
 	"context"
@@ -25,7 +25,6 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/oci"
-	"github.com/steading-dev/steading/providers/runtime/placement"
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
@@ -46,7 +45,7 @@ spec:
 `
 
 // pushed is a registry with a chart of one template.
-func pushed(t *testing.T, template string) (source placement.ChartSource, digest string) {
+func pushed(t *testing.T, template string) (source Source, digest string) {
 	t.Helper()
 	server := httptest.NewServer(registry.New())
 	t.Cleanup(server.Close)
@@ -80,20 +79,20 @@ func pushed(t *testing.T, template string) (source placement.ChartSource, digest
 	if err != nil {
 		t.Fatal(err)
 	}
-	return placement.ChartSource{
+	return Source{
 		ChartSource: v1alpha1.ChartSource{Repository: host + "/charts/runtime", Version: "1.0.0"}, Insecure: host,
 	}, d.String()
 }
 
 func TestResolveTellsDigestAndFloor(t *testing.T) {
 	source, digest := pushed(t, deployment)
-	c := &charts{reader: fake.NewClientBuilder().Build(), pulled: &oci.ChartCache{}, render: render.New(render.Limits{})}
-	have, err := c.resolve(context.Background(), "acme", source)
+	c := &Finder{Secrets: fake.NewClientBuilder().Build(), Pulled: &oci.ChartCache{}, Render: render.New(render.Limits{})}
+	have, err := c.Resolve(context.Background(), "acme", source)
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := placement.ResolvedChart{
-		Digest: digest, Floor: *steading.MustResources("2", "1Gi", "0"), Plain: true, DockerFloor: *steading.MustResources("6", "3Gi", "0"),
+	want := Resolved{
+		Digest: digest, Floor: *steading.MustResources("2", "1Gi", "0"), DockerFloor: *steading.MustResources("6", "3Gi", "0"),
 	}
 	if diff := cmp.Diff(want, have); diff != "" {
 		t.Errorf("-want, +have:\n%s", diff)
@@ -112,7 +111,7 @@ func TestResolveSaysWhatIsWrong(t *testing.T) {
 
 	cases := map[string]struct {
 		reason string
-		source placement.ChartSource
+		source Source
 		want   string
 	}{
 		"NotToBeCounted": {"A chart whose needs cannot be told is not deployed.", source, "cannot tell what chart " + source.Repository + " version 1.0.0 needs"},
@@ -122,10 +121,24 @@ func TestResolveSaysWhatIsWrong(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			_, err := (&charts{reader: reader, pulled: &oci.ChartCache{}, render: render.New(render.Limits{})}).resolve(context.Background(), "acme", tc.source)
+			_, err := (&Finder{Secrets: reader, Pulled: &oci.ChartCache{}, Render: render.New(render.Limits{})}).Resolve(context.Background(), "acme", tc.source)
 			if err == nil || !strings.Contains(err.Error(), tc.want) {
 				t.Errorf("%s: error %v", tc.reason, err)
 			}
 		})
+	}
+}
+
+func TestSourceIn(t *testing.T) {
+	config := &v1alpha1.ClusterProviderConfig{}
+	config.Spec.RuntimeChart = v1alpha1.ChartSource{Repository: "127.0.0.1:5000/charts/runtime", Version: "1.0.0"}
+	config.Spec.InsecureRegistries = []string{"127.0.0.1:5001", "127.0.0.1:5000"}
+	want := Source{ChartSource: config.Spec.RuntimeChart, Insecure: "127.0.0.1:5000"}
+	if have := SourceIn(&config.Spec, config.Spec.RuntimeChart); have != want {
+		t.Errorf("have %+v", have)
+	}
+	config.Spec.InsecureRegistries = nil
+	if have := SourceIn(&config.Spec, config.Spec.RuntimeChart); have.Insecure != "" {
+		t.Errorf("plain HTTP to %s, which is not listed", have.Insecure)
 	}
 }

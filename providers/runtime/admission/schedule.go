@@ -1,4 +1,4 @@
-package placement
+package admission
 
 import (
 	"cmp"
@@ -19,57 +19,57 @@ const notice = 24 * time.Hour
 
 const howToWake = "to start it now, set the annotation " + names.AnnotationAwakeUntil + " to the time until which you need it"
 
-// A timetable holds the inputs that decide whether an environment may run now.
-type timetable struct {
-	request v1alpha1.Request
-	policy  steading.EnvironmentPolicy
-	// before is what was decided last, or nil.
-	before *steading.ScheduleStatus
-	// changed is whether the request has changed since.
-	changed bool
-	// idle is whether the runtime reports that nobody has used it for long enough.
-	idle         bool
-	created, now time.Time
+// A Timetable holds the inputs that decide whether an environment may run now.
+type Timetable struct {
+	Request v1alpha1.Request
+	Policy  steading.EnvironmentPolicy
+	// Before is what was decided last, or nil.
+	Before *steading.ScheduleStatus
+	// Changed is whether the request has changed since.
+	Changed bool
+	// Idle is whether the runtime reports that nobody has used it for long enough.
+	Idle         bool
+	Created, Now time.Time
 }
 
-// decide returns the schedule's status and the time of its next change. The status is nil without a schedule, and the time is zero if
+// Decide returns the schedule's status and the time of its next change. The status is nil without a schedule, and the time is zero if
 // no change is due.
-func (t *timetable) decide() (*steading.ScheduleStatus, time.Time) {
-	s := t.before.DeepCopy()
+func (t *Timetable) Decide() (*steading.ScheduleStatus, time.Time) {
+	s := t.Before.DeepCopy()
 	var next time.Time
 	switch {
 	case s.Is(steading.ScheduleExpired):
 		return s, next
-	case !t.request.DryRun: // A plan changes nothing, not even an announced expiry.
+	case !t.Request.DryRun: // A plan changes nothing, not even an announced expiry.
 		s, next = t.power()
 	}
 	if s == nil || s.ExpiresAt == nil {
 		return s, next
 	}
 	end := s.ExpiresAt.Time
-	if !t.now.Before(end) {
+	if !t.Now.Before(end) {
 		return &steading.ScheduleStatus{
 			State: steading.ScheduleExpired, Since: *s.ExpiresAt, ExpiresAt: s.ExpiresAt,
 			Message: "expired at " + end.UTC().Format(time.RFC3339) + "; for a new, empty environment, delete the claim and apply it again",
 		}, time.Time{}
 	}
-	if s.Expiring = end.Sub(t.now) <= notice; !s.Expiring {
+	if s.Expiring = end.Sub(t.Now) <= notice; !s.Expiring {
 		end = end.Add(-notice)
 	}
-	return s, earliest(next, end)
+	return s, Earliest(next, end)
 }
 
 // schedule returns the claim's schedule with the tenant's defaults and limits applied.
-func (t *timetable) schedule() v1alpha1.ScheduleRequest {
-	s, defaults := *cmp.Or(t.request.Schedule, &v1alpha1.ScheduleRequest{}), cmp.Or(t.policy.Defaults, &steading.Schedule{})
+func (t *Timetable) schedule() v1alpha1.ScheduleRequest {
+	s, defaults := *cmp.Or(t.Request.Schedule, &v1alpha1.ScheduleRequest{}), cmp.Or(t.Policy.Defaults, &steading.Schedule{})
 	if len(s.Hours) == 0 {
 		s.Hours = defaults.Hours
 	}
 	if s.ExpireAt == nil {
 		s.ExpireAfter = cmp.Or(s.ExpireAfter, defaults.ExpireAfter)
 	}
-	s.StopAfterIdle = atMost(cmp.Or(s.StopAfterIdle, defaults.StopAfterIdle), t.policy.MaxIdle)
-	s.ExpireAfter = atMost(s.ExpireAfter, t.policy.MaxAge)
+	s.StopAfterIdle = atMost(cmp.Or(s.StopAfterIdle, defaults.StopAfterIdle), t.Policy.MaxIdle)
+	s.ExpireAfter = atMost(s.ExpireAfter, t.Policy.MaxAge)
 	return s
 }
 
@@ -82,63 +82,63 @@ func atMost(p, limit steading.Period) steading.Period {
 }
 
 // power decides as if the environment had not expired.
-func (t *timetable) power() (*steading.ScheduleStatus, time.Time) {
+func (t *Timetable) power() (*steading.ScheduleStatus, time.Time) {
 	asked := t.schedule()
 	s := &steading.ScheduleStatus{State: steading.ScheduleAwake, StopAfterIdle: asked.StopAfterIdle, ExpiresAt: t.expiry(asked)}
 	if len(asked.Hours) == 0 && s.StopAfterIdle == "" && s.ExpiresAt == nil {
 		return nil, time.Time{}
 	}
-	hours, awake, err := parse(asked, t.now)
+	hours, awake, err := parse(asked, t.Now)
 	var opens, closes time.Time
 	for _, w := range hours {
-		until, _ := w.Open(t.now)
-		opens, closes = earliest(opens, w.Next(t.now)), earliest(closes, until)
+		until, _ := w.Open(t.Now)
+		opens, closes = Earliest(opens, w.Next(t.Now)), Earliest(closes, until)
 	}
-	next := earliest(opens, closes)
+	next := Earliest(opens, closes)
 	switch {
 	case err != nil:
 		s.Problem = err.Error() + "; until that is corrected, hours and idleness stop nothing"
-	case awake.After(t.now):
+	case awake.After(t.Now):
 		next = awake
 	case len(hours) > 0 && closes.IsZero():
 		s.State, s.Message = steading.ScheduleOutsideHours, "stopped outside its hours, until "+opens.Format(time.RFC3339)+"; "+howToWake
 	case s.StopAfterIdle != "" && t.sleeps(hours):
 		s.State, s.Message = steading.ScheduleIdle, fmt.Sprintf("stopped after %s without use; %s", s.StopAfterIdle, howToWake)
 	}
-	if t.request.Stopped {
+	if t.Request.Stopped {
 		s.Message = "" // Neither its hours nor the annotation would start it.
 	}
-	s.Since = since(t.before, s.State, t.now)
+	s.Since = since(t.Before, s.State, t.Now)
 	return s, next
 }
 
 // sleeps reports whether idleness stops the environment. It stays stopped until the request changes or its hours next begin.
-func (t *timetable) sleeps(hours []window.Window) bool {
+func (t *Timetable) sleeps(hours []window.Window) bool {
 	switch {
-	case t.changed, t.request.Stopped:
+	case t.Changed, t.Request.Stopped:
 		return false
-	case t.before.Is(steading.ScheduleIdle):
-		return !slices.ContainsFunc(hours, func(w window.Window) bool { return !w.Next(t.before.Since.Time).After(t.now) })
+	case t.Before.Is(steading.ScheduleIdle):
+		return !slices.ContainsFunc(hours, func(w window.Window) bool { return !w.Next(t.Before.Since.Time).After(t.Now) })
 	default:
-		return t.idle
+		return t.Idle
 	}
 }
 
 // expiry returns when the environment expires, or nil. An expiry is never set or moved to less than a day from now.
-func (t *timetable) expiry(s v1alpha1.ScheduleRequest) *metav1.Time {
+func (t *Timetable) expiry(s v1alpha1.ScheduleRequest) *metav1.Time {
 	var due time.Time
 	if age := s.ExpireAfter.Duration(); age > 0 {
-		due = t.created.Add(age)
+		due = t.Created.Add(age)
 	}
 	if s.ExpireAt != nil {
-		due = earliest(due, s.ExpireAt.Time)
+		due = Earliest(due, s.ExpireAt.Time)
 	}
 	if due.IsZero() {
 		return nil
 	}
-	soonest := t.now.Add(notice)
-	if t.before != nil && t.before.ExpiresAt != nil {
-		soonest = earliest(soonest, t.before.ExpiresAt.Time)
+	soonest := t.Now.Add(notice)
+	if t.Before != nil && t.Before.ExpiresAt != nil {
+		soonest = Earliest(soonest, t.Before.ExpiresAt.Time)
 	}
 	if due.Before(soonest) {
 		due = soonest
@@ -166,6 +166,11 @@ func parse(s v1alpha1.ScheduleRequest, now time.Time) (hours []window.Window, aw
 	return hours, awake, nil
 }
 
+// Queued returns when the environment began to wait for room to start, or now.
+func (t *Timetable) Queued() metav1.Time {
+	return since(t.Before, steading.ScheduleWaitingForRoom, t.Now)
+}
+
 // since returns when the current state began.
 func since(before *steading.ScheduleStatus, state steading.ScheduleState, now time.Time) metav1.Time {
 	if before.Is(state) {
@@ -174,8 +179,8 @@ func since(before *steading.ScheduleStatus, state steading.ScheduleState, now ti
 	return metav1.NewTime(now.Truncate(time.Second))
 }
 
-// earliest returns the earlier time. Zero means never.
-func earliest(a, b time.Time) time.Time {
+// Earliest returns the earlier time. Zero means never.
+func Earliest(a, b time.Time) time.Time {
 	if a.IsZero() || !b.IsZero() && b.Before(a) {
 		return b
 	}

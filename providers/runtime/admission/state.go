@@ -1,4 +1,4 @@
-package placement
+package admission
 
 import (
 	"slices"
@@ -9,7 +9,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/floor"
+	"github.com/steading-dev/steading/providers/runtime/floor/needs"
 )
 
 // State is the input of [Decide] for one tenant.
@@ -41,8 +41,8 @@ type State struct {
 	// ChartProblem explains a nil Chart. If it is empty too, the lookup is in progress, and requests that need the chart stay
 	// undecided.
 	ChartProblem string
-	// PlainChart is true if the chart does not support workspaces.
-	PlainChart bool
+	// ChartFeatures are the features that Chart supports.
+	ChartFeatures []v1alpha1.ChartFeature
 	// Floor is the least that the chart can run with, with and without the docker sidecar.
 	Floor func(docker bool) steading.Resources
 	// Applicants are the tenant's environments, in any order.
@@ -82,8 +82,8 @@ type Applicant struct {
 	Leaving bool
 	// Paused is true if an operator paused its Placement. It gets no new grant, and its current one still counts.
 	Paused bool
-	// Held is what it was granted. Nil: nothing.
-	Held *Holding
+	// Granted is its current allocation. Nil: it has none.
+	Granted *Allocation
 	// Components are resolved only for a pending request or a plan.
 	Components []Candidate
 	// Image is what it would run on a machine. It is nil during the lookup, or if ImageProblem is set.
@@ -105,40 +105,40 @@ type Candidate struct {
 	// Chart is nil during the lookup, or if Refusal is set.
 	Chart *v1alpha1.Chart
 	// Needs is nil if the chart's needs are unknown. They are not counted then.
-	Needs *floor.Needs
+	Needs *needs.Component
 	// Refusal says why it cannot be deployed.
 	Refusal *v1alpha1.Refusal
 }
 
-// A Holding is a grant, and the request that it answers.
-type Holding struct {
+// An Allocation is a grant, and the request that it answers.
+type Allocation struct {
 	Grant   v1alpha1.Grant
 	Request v1alpha1.Request
 	// Reserved is counted instead of the grant's caps while more than those may be in use. May be nil.
 	Reserved *steading.Resources
 }
 
-// counts returns the holding's part of the tenant's total, or nil.
-func (h *Holding) counts() *steading.Resources {
+// Counts returns the allocation's part of the tenant's total, or nil.
+func (h *Allocation) Counts() *steading.Resources {
 	if h.Grant.GivenBack {
 		return &steading.Resources{Storage: h.full().Storage}
 	}
 	return h.full()
 }
 
-// full returns what the holding counts while the environment runs.
-func (h *Holding) full() *steading.Resources { return larger(h.Grant.Caps, h.Reserved) }
+// full returns what the allocation counts while the environment runs.
+func (h *Allocation) full() *steading.Resources { return larger(h.Grant.Caps, h.Reserved) }
 
-// kept returns the reservation in excess of the grant.
-func (h *Holding) kept() steading.Resources {
+// excess returns the reservation in excess of the grant.
+func (h *Allocation) excess() steading.Resources {
 	if h == nil || h.Reserved == nil {
 		return *steading.MustResources("0", "0", "0")
 	}
 	return less(*h.full(), *h.Grant.Caps)
 }
 
-// reserve sets the reservation to cover r, or clears it if the caps do.
-func (h *Holding) reserve(r *steading.Resources) {
+// Reserve sets the reservation to cover r, or clears it if the caps do.
+func (h *Allocation) Reserve(r *steading.Resources) {
 	h.Reserved = nil
 	if h.Grant.Caps == nil || r == nil {
 		return
@@ -152,8 +152,8 @@ func (h *Holding) reserve(r *steading.Resources) {
 type Decision struct {
 	// UID of the Placement.
 	UID types.UID
-	// Held is what it holds from now on. Nil: nothing.
-	Held *Holding
+	// Granted is the applicant's allocation from now on. Nil: it has none.
+	Granted *Allocation
 	// Undecided is true while the decision waits for a lookup or for the Home. The previous status stays.
 	Undecided bool
 	// Refusal is set if the current request was refused.
@@ -164,8 +164,8 @@ type Decision struct {
 	Schedule *steading.ScheduleStatus
 }
 
-// record reports whether a request is for a record, which is counted and not deployed.
-func record(r v1alpha1.Request) bool {
+// IsRecord reports whether a request is for a record, which is counted and not deployed.
+func IsRecord(r v1alpha1.Request) bool {
 	return r.Type != steading.TypeRuntime || r.Version == ""
 }
 
@@ -174,24 +174,24 @@ func (a Applicant) pending() bool {
 	switch {
 	case a.Leaving, a.Paused:
 		return false
-	case a.Held == nil:
+	case a.Granted == nil:
 		return true
-	case record(a.Request):
+	case IsRecord(a.Request):
 		// Removing the version must not take down a running environment.
 		return false
 	default:
-		return a.Request.Version != a.Held.Request.Version ||
-			a.Request.Context != "" && a.Request.Context != a.Held.Grant.Context ||
-			a.Request.Docker != a.Held.Request.Docker ||
+		return a.Request.Version != a.Granted.Request.Version ||
+			a.Request.Context != "" && a.Request.Context != a.Granted.Grant.Context ||
+			a.Request.Docker != a.Granted.Request.Docker ||
 			a.workspacePending() ||
-			a.Held.Grant.OnMachine() && len(a.Request.ClusterOnly) > 0 ||
-			!granted(a.Request.Components, a.Held.Grant.Components) ||
-			!sameSize(a.Request.Size, a.Held.Request.Size)
+			a.Granted.Grant.OnMachine() && len(a.Request.ClusterOnly) > 0 ||
+			!sameComponents(a.Request.Components, a.Granted.Grant.Components) ||
+			!sameSize(a.Request.Size, a.Granted.Request.Size)
 	}
 }
 
-// granted reports whether the requested components equal the granted ones.
-func granted(asked []v1alpha1.ComponentRequest, have []v1alpha1.GrantedComponent) bool {
+// sameComponents reports whether the requested components equal the granted ones.
+func sameComponents(asked []v1alpha1.ComponentRequest, have []v1alpha1.GrantedComponent) bool {
 	if len(asked) != len(have) {
 		return false
 	}
@@ -203,8 +203,8 @@ func granted(asked []v1alpha1.ComponentRequest, have []v1alpha1.GrantedComponent
 	return true
 }
 
-// settled reports whether the environment already has a context.
-func (a Applicant) settled() bool { return a.Held != nil && a.Held.Grant.Context != "" }
+// Placed reports whether the environment already has a context.
+func (a Applicant) Placed() bool { return a.Granted != nil && a.Granted.Grant.Context != "" }
 
 // size returns the requested size, by default the per-environment cap.
 func (s *State) size(r v1alpha1.Request) steading.Resources {

@@ -1,4 +1,4 @@
-package placement
+package admission
 
 import (
 	"testing"
@@ -17,7 +17,7 @@ func TestAPlanForAnotherEnvironmentIsThatOnesOwnAndGrantsNothing(t *testing.T) {
 	if diff := cmp.Diff(own.Plan, got[1].Plan); diff != "" || len(own.Plan) == 0 {
 		t.Errorf("-own plan, +draft's:\n%s", diff)
 	}
-	if got[1].Held != nil || !got[0].Held.Grant.Caps.Equal(*small()) {
+	if got[1].Granted != nil || !got[0].Granted.Grant.Caps.Equal(*small()) {
 		t.Errorf("the plan changed what is held: %+v", got)
 	}
 	if got[2].Refusal == nil {

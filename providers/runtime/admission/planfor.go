@@ -1,0 +1,30 @@
+package admission
+
+import "iter"
+
+// subject returns the applicant as it is judged. A dry run for another environment takes that one's name and what it holds,
+// so that a change can be planned without touching the claim. The function granted returns the allocation of the applicant at an index.
+func (s *State) subject(a Applicant, granted func(int) *Allocation) Applicant {
+	if !a.Request.DryRun || a.Request.PlanFor == "" || a.Granted != nil {
+		return a
+	}
+	a.Environment = a.Request.PlanFor
+	for i, other := range s.Applicants {
+		if other.Environment == a.Environment && !other.Leaving {
+			a.Granted, a.Seen, a.Down, a.Schedule = granted(i), other.Seen, other.Down, other.Schedule
+		}
+	}
+	return a
+}
+
+// ToDecide yields each applicant that [Decide] will judge, with its index. The caller looks its image or its components up.
+func (s *State) ToDecide() iter.Seq2[int, Applicant] {
+	return func(yield func(int, Applicant) bool) {
+		for i, applicant := range s.Applicants {
+			a := s.subject(applicant, func(j int) *Allocation { return s.Applicants[j].Granted })
+			if (a.pending() || a.Request.DryRun) && !yield(i, a) {
+				return
+			}
+		}
+	}
+}

@@ -1,0 +1,138 @@
+package admission
+
+import (
+	"cmp"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// These are the minimum resources of any image.
+const leastCPU, leastMemory = "50m", "64Mi"
+
+// asked is the workspace that the applicant asks for, zero if it asks for none.
+func (a Applicant) asked() v1alpha1.WorkspaceRequest {
+	return *cmp.Or(a.Request.Workspace, &v1alpha1.WorkspaceRequest{})
+}
+
+// grantedWorkspace is the workspace that the applicant was granted, or nil.
+func (a Applicant) grantedWorkspace() *v1alpha1.GrantedWorkspace {
+	if a.Granted == nil {
+		return nil
+	}
+	return a.Granted.Grant.Workspace
+}
+
+// needsWorkspace reports whether the runtime departs from its chart's defaults. Once granted, a workspace is permanent, because its
+// home volume may have grown.
+func (a Applicant) needsWorkspace() bool {
+	return a.Request.Workspace != nil || a.grantedWorkspace() != nil || a.Schedule != nil && a.Schedule.StopAfterIdle != ""
+}
+
+// workspacePending reports whether the needed workspace differs from the granted one.
+func (a Applicant) workspacePending() bool {
+	w := a.grantedWorkspace()
+	return a.needsWorkspace() && (w == nil || w.Digest != a.asked().Digest)
+}
+
+// workspace refuses a chart without workspace support, a disallowed image, and a smaller home volume.
+func (d *decider) workspace(a Applicant, v *verdict) *v1alpha1.Refusal {
+	if a.needsWorkspace() && d.Chart != nil && !slices.Contains(d.ChartFeatures, v1alpha1.FeatureWorkspace) {
+		return refuse(steading.ReasonChartNotResolved,
+			"runtime chart %s does not know spec.runtime, spec.repository and stopAfterIdle: ask the operator to set runtimeChart.version of the ClusterProviderConfig to 0.2.0 or later", d.Chart.Version)
+	}
+	w := a.asked()
+	if r := d.allowImage(a, v); r != nil {
+		return r
+	}
+	if has := d.homeVolume(a); w.Home != nil && has != nil && w.Home.Cmp(*has) < 0 {
+		return refuse(steading.ReasonHomeCannotShrink, "the home has %s, and a volume cannot shrink to %s: set spec.runtime.home.size to %s or more", has, w.Home, has)
+	}
+	return nil
+}
+
+// homeVolume returns the size of the applicant's home volume, or nil. The observed size takes precedence: if a volume failed to grow, the claim
+// may return to its real size.
+func (d *decider) homeVolume(a Applicant) *resource.Quantity {
+	switch w := a.grantedWorkspace(); {
+	case a.Seen.Home != nil:
+		return a.Seen.Home
+	case w != nil:
+		return &w.Share.Storage
+	case a.Placed():
+		return new(d.Floor(false).Storage)
+	default:
+		return nil
+	}
+}
+
+// leastShare is the least that the runtime's own container and home volume need.
+func (d *decider) leastShare(a Applicant) steading.Resources {
+	least := d.Floor(false)
+	if a.asked().Image != "" {
+		least.CPU, least.Memory = resource.MustParse(leastCPU), resource.MustParse(leastMemory)
+	}
+	least.Storage = *cmp.Or(a.asked().Home, d.homeVolume(a), &least.Storage)
+	return least
+}
+
+// sidecar is what the applicant's docker sidecar needs.
+func (d *decider) sidecar(a Applicant) steading.Resources {
+	return less(d.Floor(a.Request.Docker), d.Floor(false))
+}
+
+// runtimeFloor is the least that the runtime needs with its sidecar.
+func (d *decider) runtimeFloor(a Applicant) steading.Resources {
+	if d.OnMachine(a) {
+		return d.machineFloor(a)
+	}
+	return d.leastShare(a).Add(d.sidecar(a))
+}
+
+// share grants the runtime its part of the caps, which are at least the floor.
+func (d *decider) share(a Applicant, v *verdict) *v1alpha1.Refusal {
+	if !a.needsWorkspace() {
+		return nil
+	}
+	w := &v1alpha1.GrantedWorkspace{Digest: a.asked().Digest, Share: d.leastShare(a)}
+	v.grant.Workspace = w
+	if !a.asked().Sized {
+		return nil
+	}
+	left := less(*v.grant.Caps, d.sidecar(a))
+	for _, c := range a.Components {
+		left = less(left, c.asGranted(v.grant))
+	}
+	w.Share = w.Share.Max(withoutReserve(left, a.Components))
+	// New limits restart the runtime. A change of components alone does that only if they would not fit otherwise.
+	if has := a.grantedWorkspace(); has != nil && a.sameRuntime(v.grant) && left.Max(has.Share).Equal(left) && !has.Share.Equal(w.Share) {
+		w.Share, w.NextShare = has.Share, w.Share.DeepCopy()
+	}
+	v.step("give the runtime %s", amounts(w.Share))
+	return nil
+}
+
+// sameRuntime reports whether a new grant differs from the current one in components at most.
+func (a Applicant) sameRuntime(g v1alpha1.Grant) bool {
+	was := a.Granted.Grant
+	return !a.workspacePending() && was.Version == a.Request.Version && was.Docker == g.Docker && sameSize(was.Caps, g.Caps)
+}
+
+// withoutReserve subtracts headroom for components from CPU and memory: a tenth, or a quarter if any component's needs are uncertain.
+func withoutReserve(left steading.Resources, components []Candidate) steading.Resources {
+	if len(components) == 0 {
+		return steading.Resources{CPU: left.CPU, Memory: left.Memory}
+	}
+	part := int64(10)
+	if slices.ContainsFunc(components, func(c Candidate) bool { return c.Needs == nil || c.Request.MoreValues }) {
+		part = 4
+	}
+	cpu, mebibytes := left.CPU.MilliValue(), left.Memory.Value()>>20
+	return steading.Resources{
+		CPU:    *resource.NewMilliQuantity(cpu-cpu/part, resource.DecimalSI),
+		Memory: *resource.NewQuantity((mebibytes-mebibytes/part)<<20, resource.BinarySI),
+	}
+}

@@ -1,0 +1,121 @@
+package charts
+
+import (
+	"context"
+	"encoding/json"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/floor"
+	"github.com/steading-dev/steading/providers/runtime/oci"
+	"github.com/steading-dev/steading/providers/runtime/render"
+)
+
+// A Finder asks OCI registries for charts, with the operator's credential.
+type Finder struct {
+	Secrets client.Reader
+	Pulled  *oci.ChartCache
+	Render  *render.Renderer
+}
+
+// Resolve finds a chart version's digest and renders the chart to compute its resource needs. Rendering counts against the tenant,
+// which may be empty.
+func (f *Finder) Resolve(ctx context.Context, tenant string, s Source) (Resolved, error) {
+	registry, err := f.registry(ctx, s)
+	if err != nil {
+		return Resolved{}, err
+	}
+	r := Resolved{Digest: s.Pinned}
+	if r.Digest == "" {
+		r.Digest, err = registry.Resolve(ctx, s.Repository, s.Version)
+	}
+	switch {
+	case errors.Is(err, oci.ErrAbsent):
+		return Resolved{}, &AbsentError{Err: err, Hidden: errors.Is(err, oci.ErrHidden)}
+	case err != nil:
+		return Resolved{}, err
+	case s.Values != "":
+		return f.componentOf(ctx, tenant, registry, s, r)
+	}
+	return f.runtimeOf(ctx, tenant, registry, s, r)
+}
+
+// runtimeOf computes the runtime chart's minimum size, with and without docker, and reads its features.
+func (f *Finder) runtimeOf(ctx context.Context, tenant string, registry oci.Client, s Source, r Resolved) (Resolved, error) {
+	archive, err := registry.PullChart(ctx, s.Repository, r.Digest)
+	if err != nil {
+		return Resolved{}, err
+	}
+	for docker, to := range map[bool]*steading.Resources{false: &r.Floor, true: &r.DockerFloor} {
+		values, err := json.Marshal(floor.Values(docker))
+		if err != nil {
+			return Resolved{}, errors.Wrap(err, "cannot write the values")
+		}
+		objects, err := f.objects(ctx, tenant, render.Job{Chart: archive, Values: values})
+		if err == nil {
+			*to, err = floor.Sum(objects)
+		}
+		if err != nil {
+			return Resolved{}, errors.Wrapf(err, "cannot tell what chart %s version %s needs", s.Repository, s.Version)
+		}
+	}
+	r.Features, err = Features(archive)
+	return r, errors.Wrapf(err, "cannot tell what chart %s version %s supports", s.Repository, s.Version)
+}
+
+// componentOf computes a component's resource needs from the claim's values. Values from Secrets are unknown here, so required values
+// may be missing.
+func (f *Finder) componentOf(ctx context.Context, tenant string, registry oci.Client, s Source, r Resolved) (Resolved, error) {
+	archive, err := registry.PullChart(ctx, s.Repository, r.Digest)
+	if err != nil {
+		return Resolved{}, err
+	}
+	objects, err := f.objects(ctx, tenant, render.Job{Chart: archive, Values: []byte(s.Values), Loose: true})
+	if err != nil && !errors.As(err, new(*render.RefusedError)) {
+		return Resolved{}, err
+	}
+	if err == nil {
+		r.Needs, err = floor.OfComponent(objects)
+	}
+	if err != nil {
+		r.NeedsProblem = errors.Wrapf(err, "cannot tell what chart %s version %s needs", s.Repository, s.Version).Error()
+	}
+	return r, nil
+}
+
+func (f *Finder) objects(ctx context.Context, tenant string, j render.Job) ([]*unstructured.Unstructured, error) {
+	j.Release, j.Namespace, j.Revision = floor.Release, floor.Namespace, 1
+	rendered, err := f.Render.Render(ctx, tenant, j, nil)
+	if err != nil {
+		return nil, err
+	}
+	if j.Loose {
+		// A component needs room for its hooks.
+		rendered.Objects = append(rendered.Objects, rendered.Hooks...)
+	}
+	return rendered.Unstructured()
+}
+
+// registry returns a client for the chart's registry.
+func (f *Finder) registry(ctx context.Context, s Source) (oci.Client, error) {
+	registry := oci.Client{Charts: f.Pulled}
+	if s.Insecure != "" {
+		registry.Insecure = []string{s.Insecure}
+	}
+	if s.PullSecret == "" {
+		return registry, nil
+	}
+	secret := &corev1.Secret{}
+	if err := f.Secrets.Get(ctx, types.NamespacedName{Namespace: names.SystemNamespace, Name: s.PullSecret}, secret); err != nil {
+		return oci.Client{}, errors.Wrapf(err, "cannot get Secret %s, the ClusterProviderConfig's pullSecretRef", s.PullSecret)
+	}
+	var err error
+	registry.Credentials, err = oci.ParseCredentials(secret.Data[corev1.DockerConfigJsonKey])
+	return registry, errors.Wrapf(err, "cannot read Secret %s, the ClusterProviderConfig's pullSecretRef", s.PullSecret)
+}

@@ -1,0 +1,61 @@
+package imports
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+// unknownTo lists, by folder, the beginnings of import paths that its packages must not reach, not even through other packages of ours.
+var unknownTo = map[string][]string{
+	"providers/runtime/admission": {
+		"helm.sh/", "sigs.k8s.io/controller-runtime", "k8s.io/client-go", "github.com/crossplane/crossplane-runtime",
+		"github.com/google/go-containerregistry", "net", "os",
+	},
+	"kubectl": {
+		"helm.sh/", module + "providers", module + "functions", module + "local", "github.com/crossplane/function-sdk-go",
+		"github.com/google/go-containerregistry", "github.com/minio/", "github.com/moby/moby", "github.com/docker/",
+	},
+}
+
+// reach returns a chain of imports from a package to a forbidden one, or nil. It does not look into apis, whose types register
+// themselves with controller-runtime's scheme.
+func reach(imports map[string][]string, from string, forbidden []string, seen map[string]bool) []string {
+	if slices.ContainsFunc(forbidden, func(prefix string) bool { return strings.HasPrefix(from, prefix) }) {
+		return []string{from}
+	}
+	if seen[from] || strings.HasPrefix(from, module+"apis/") {
+		return nil
+	}
+	seen[from] = true
+	for _, to := range imports[from] {
+		if chain := reach(imports, to, forbidden, seen); chain != nil {
+			return append([]string{strings.TrimPrefix(from, module)}, chain...)
+		}
+	}
+	return nil
+}
+
+func TestAdmissionAndThePluginStaySmall(t *testing.T) {
+	imports := map[string][]string{}
+	for _, p := range packages(t) {
+		imports[p.ImportPath] = p.Imports
+	}
+	for folder, forbidden := range unknownTo {
+		if len(imports[module+folder]) == 0 {
+			t.Errorf("there is no package %s", folder)
+		}
+		seen := map[string]bool{}
+		for pkg := range imports {
+			if !strings.HasPrefix(pkg+"/", module+folder+"/") {
+				continue
+			}
+			if chain := reach(imports, pkg, forbidden, seen); chain != nil {
+				t.Error(strings.Join(chain, " imports "))
+			}
+		}
+	}
+	if reach(imports, module+"providers/runtime/cmd", []string{"helm.sh/"}, map[string]bool{}) == nil {
+		t.Error("provider-runtime reaches Helm through other packages, and that goes unnoticed")
+	}
+}
