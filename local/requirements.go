@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -52,6 +53,15 @@ func CanRunExamples(ctx context.Context, progress func(string)) error {
 		return err
 	}
 	return provide(ctx, progress, "a real node", []need{uplinkNeed, busyboxNeed})
+}
+
+// InstallPrograms installs Debian's package for each program that is missing. The keys are the programs' paths.
+func InstallPrograms(ctx context.Context, progress func(string), what string, packages map[string]string) error {
+	var needs []need
+	for _, program := range slices.Sorted(maps.Keys(packages)) {
+		needs = append(needs, need{program, packages[program]})
+	}
+	return provide(ctx, progress, what, needs)
 }
 
 // provide installs the missing packages. It takes a lock, because concurrent runs of apt-get fail.

@@ -18,6 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process"
 	"github.com/steading-dev/steading/test/bench/figures"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/hosts"
 )
 
 // measureBare compares the process engine with commands over an open SSH connection, on an emulated machine.
@@ -37,7 +38,7 @@ func measureBare(ctx context.Context, rounds int) (*figures.Comparison, error) {
 	if err := errors.Join(err, buildShim(ctx, dir)); err != nil {
 		return nil, err
 	}
-	host, err := local.StartSystemdHost(ctx, func(line string) { say("%s", line) })
+	host, err := hosts.StartSystemd(ctx, func(line string) { say("%s", line) })
 	if err != nil {
 		return nil, err
 	}

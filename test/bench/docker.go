@@ -7,17 +7,17 @@ import (
 	"os/exec"
 	"strings"
 
-	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/providers/engine/conformance/guest"
 	"github.com/steading-dev/steading/providers/engine/docker"
 	"github.com/steading-dev/steading/test/bench/figures"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/hosts"
 )
 
 // measureDocker takes turns between the engine and the docker CLI, both on the socket of a daemon of its own.
 func measureDocker(ctx context.Context, rounds int) (*figures.Comparison, error) {
 	say("measuring calls on docker")
-	host, err := local.StartDockerHost(ctx, func(line string) { say("%s", line) })
+	host, err := hosts.StartDocker(ctx, func(line string) { say("%s", line) })
 	if err != nil {
 		return nil, err
 	}

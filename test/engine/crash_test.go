@@ -12,9 +12,9 @@ import (
 
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/hosts"
 )
 
 // These tests stop what the others need, so they are not parallel.
@@ -59,8 +59,8 @@ func TestWorkloadsOutliveTheirDaemon(t *testing.T) {
 	stays, leaves, abandoned := deploy(t, n.Name, "stays"), deploy(t, n.Name, "leaves"), deploy(t, n.Name, "abandoned")
 	process := ask(t, stays, "/run")
 
-	must(t, host.Supervisor.Kill(local.Dockerd))
-	must(t, host.Supervisor.Stop(local.Dockerd))
+	must(t, host.Supervisor.Kill(hosts.Dockerd))
+	must(t, host.Supervisor.Stop(hosts.Dockerd))
 	says(t, n, xpv2.TypeReady, steading.ReasonTargetUnreachable, "check that the daemon runs")
 	says(t, stays, xpv2.TypeReady, v1alpha1.ReasonNodeNotReady, "EngineNode away is not ready")
 	equal(t, "both are stale", n.Status.AtProvider.StaleSince != nil && stays.Status.AtProvider.StaleSince != nil, true)
@@ -74,7 +74,7 @@ func TestWorkloadsOutliveTheirDaemon(t *testing.T) {
 	})
 	suite.WantGone(t, abandoned)
 
-	must(t, host.Supervisor.Resume(t.Context(), local.Dockerd))
+	must(t, host.Supervisor.Resume(t.Context(), hosts.Dockerd))
 	ready(t, stays)
 	equal(t, "stale since", stays.Status.AtProvider.StaleSince, nil)
 	equal(t, "process", ask(t, stays, "/run"), process)
@@ -122,9 +122,9 @@ func TestProcessesDieWithTheirDaemon(t *testing.T) {
 	process, before, ran := ask(t, web, "/run"), inspect(t, web), inspect(t, job).State
 	port := web.Status.AtProvider.Ports[0]
 
-	must(t, host.Supervisor.Stop(local.Dockerd))
+	must(t, host.Supervisor.Stop(hosts.Dockerd))
 	shell(t, `kill -KILL "$@"`, strconv.Itoa(before.State.Pid), strconv.Itoa(ran.Pid))
-	must(t, host.Supervisor.Resume(t.Context(), local.Dockerd))
+	must(t, host.Supervisor.Resume(t.Context(), hosts.Dockerd))
 
 	says(t, job, xpv2.TypeReady, v1alpha1.ReasonExited, "")
 	equal(t, "start of the single run", inspect(t, job).State.StartedAt, ran.StartedAt)

@@ -14,11 +14,11 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/apis/seal"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/fakes/edgeoperators"
 	"github.com/steading-dev/steading/test/harness"
 	"github.com/steading-dev/steading/test/harness/try"
+	"github.com/steading-dev/steading/test/hosts"
 	"github.com/steading-dev/steading/test/power"
 )
 
@@ -83,8 +83,8 @@ func testOutage(t *testing.T) {
 	process, orphan := ask(t, stays, "/run"), ask(t, lost, "/run")
 	equal(t, "writing to the home", ask(t, lost, "/write?/home/steading/note"), "<nil>")
 
-	must(t, host.Supervisor.Stop(local.Dockerd))
-	resume := sync.OnceFunc(func() { must(t, host.Supervisor.Resume(t.Context(), local.Dockerd)) })
+	must(t, host.Supervisor.Stop(hosts.Dockerd))
+	resume := sync.OnceFunc(func() { must(t, host.Supervisor.Resume(t.Context(), hosts.Dockerd)) })
 	defer resume()
 	w.says(t, steading.ContextUnreachable, "check that the daemon runs")
 	says(t, stays, steading.EnvironmentRunning, "check that the daemon runs")

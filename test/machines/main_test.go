@@ -11,15 +11,15 @@ import (
 
 	moby "github.com/moby/moby/client"
 
-	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/package/build"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/hosts"
 )
 
 var (
 	suite harness.Suite
-	host  *local.DockerHost
+	host  *hosts.Docker
 	// daemon is the host's docker, as somebody on that machine uses it.
 	daemon *moby.Client
 )
@@ -34,7 +34,7 @@ func TestMain(m *testing.M) {
 }
 
 func run(ctx context.Context, m *testing.M) (_ int, err error) {
-	if host, err = local.StartDockerHost(ctx, func(line string) { fmt.Println(line) }); err != nil {
+	if host, err = hosts.StartDocker(ctx, func(line string) { fmt.Println(line) }); err != nil {
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, host.Stop()) }()

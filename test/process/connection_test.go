@@ -11,10 +11,10 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/conformance/guest"
 	"github.com/steading-dev/steading/providers/engine/process"
+	"github.com/steading-dev/steading/test/hosts"
 )
 
 // It comes first, while the machine has never had a transient unit.
@@ -25,7 +25,7 @@ func TestAFreshMachineCanBeWatched(t *testing.T) {
 }
 
 func TestOnlyPinnedHostKeysAreTrusted(t *testing.T) {
-	_, another, err := local.NewSSHKey()
+	_, another, err := hosts.NewSSHKey()
 	must(t, err)
 	o := options("root")
 	for _, o.HostKeys = range [][]string{nil, {another}} {
@@ -42,7 +42,7 @@ func TestAFailedLoginSaysWhatToDo(t *testing.T) {
 	o.Shims = t.TempDir()
 	refused(t, connect(t, o).Ping(t.Context()), engine.ErrUnsupported, `no shim for "Linux x86_64"`)
 	var err error
-	o.PrivateKey, _, err = local.NewSSHKey()
+	o.PrivateKey, _, err = hosts.NewSSHKey()
 	must(t, err)
 	refused(t, connect(t, o).Ping(t.Context()), process.ErrLogin, "authorized_keys of user admin")
 }

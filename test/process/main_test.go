@@ -17,10 +17,11 @@ import (
 
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/providers/engine/process"
+	"github.com/steading-dev/steading/test/hosts"
 )
 
 var (
-	host *local.SystemdHost
+	host *hosts.Systemd
 	// root is somebody who is logged in to the machine.
 	root     *ssh.Client
 	registry *local.Registry
@@ -55,7 +56,7 @@ func runAll(ctx context.Context, m *testing.M) (_ int, err error) {
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, registry.Stop()) }()
-	if host, err = local.StartSystemdHost(ctx, func(line string) { fmt.Println(line) }); err != nil {
+	if host, err = hosts.StartSystemd(ctx, func(line string) { fmt.Println(line) }); err != nil {
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, host.Stop()) }()

@@ -1,4 +1,4 @@
-package local
+package hosts
 
 import (
 	"bytes"
@@ -14,9 +14,12 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"strconv"
 	"time"
 
 	"golang.org/x/crypto/ssh"
+
+	"github.com/steading-dev/steading/local"
 )
 
 const (
@@ -28,11 +31,11 @@ const (
 		"mitigations=off norandmaps nokaslr no_timer_check cryptomgr.notests"
 )
 
-//go:embed systemdhost.sh
+//go:embed systemd.sh
 var systemdHostScript string
 
-// A SystemdHost is an emulated Debian 12 machine with systemd, cgroup v2 and sshd. It has no outbound network access.
-type SystemdHost struct {
+// A Systemd host is an emulated Debian 12 machine with systemd, cgroup v2 and sshd. It has no outbound network access.
+type Systemd struct {
 	// Address is where sshd listens. The users are root, admin (with sudo) and visitor (without).
 	Address string
 	// HostKey is one of its two host keys, as "type base64".
@@ -40,51 +43,53 @@ type SystemdHost struct {
 	// PrivateKey logs in as any user.
 	PrivateKey []byte
 
-	plane *Plane // without Kubernetes
+	sandbox *local.Sandbox
 }
 
-// StartSystemdHost boots a fresh machine. It needs root on Debian 12, where it installs qemu and builds the disk once.
+// StartSystemd boots a fresh machine. It needs root on Debian 12, where it installs qemu and builds the disk once.
 // Stop it when done; it also ends with this process.
-func StartSystemdHost(ctx context.Context, progress func(string)) (*SystemdHost, error) {
+func StartSystemd(ctx context.Context, progress func(string)) (*Systemd, error) {
 	if os.Geteuid() != 0 || runtime.GOARCH != "amd64" {
 		return nil, errors.New("cannot run a systemd host: run this as root on amd64")
 	}
-	if err := provide(ctx, progress, "a systemd host", []need{{qemuProgram, "qemu-system-x86"}, {"/usr/sbin/mke2fs", "e2fsprogs"}}); err != nil {
+	programs := map[string]string{qemuProgram: "qemu-system-x86", "/usr/sbin/mke2fs": "e2fsprogs"}
+	if err := local.InstallPrograms(ctx, progress, "a systemd host", programs); err != nil {
 		return nil, err
 	}
 	image, err := systemdHostImage(ctx, progress)
 	if err != nil {
 		return nil, fmt.Errorf("cannot build the disk of a systemd host: %w", err)
 	}
-	p, err := newPlane(Options{Name: "systemd", Progress: progress})
+	s, err := local.NewSandbox("systemd", progress)
 	if err != nil {
 		return nil, err
 	}
-	h := &SystemdHost{plane: p}
+	h := &Systemd{sandbox: s}
 	if err := h.boot(ctx, image); err != nil {
-		return nil, errors.Join(fmt.Errorf("cannot boot a systemd host: %w\n%s", err, tailFile(p.Supervisor.Log("qemu"), 20)), p.abandon())
+		console, _ := os.ReadFile(s.Supervisor.Log("qemu"))
+		return nil, errors.Join(fmt.Errorf("cannot boot a systemd host: %w\n%s", err, tail(console)), s.Abandon())
 	}
 	return h, nil
 }
 
 // systemdHostImage returns the cached folder with kernel and disk.
 func systemdHostImage(ctx context.Context, progress func(string)) (string, error) {
-	cache, err := CacheDir("systemd-host")
+	cache, err := local.CacheDir("systemd-host")
 	if err != nil {
 		return "", err
 	}
 	// Hooks of apt-get update may delete the packages that another suite is installing.
-	apt, err := CacheDir("apt")
+	apt, err := local.CacheDir("apt")
 	if err != nil {
 		return "", err
 	}
-	unlock, err := Lock(ctx, filepath.Join(apt, "lock"), nil)
+	unlock, err := local.Lock(ctx, filepath.Join(apt, "lock"), nil)
 	if err != nil {
 		return "", err
 	}
 	defer unlock()
 	image, partial := filepath.Join(cache, fmt.Sprintf("%.8x", sha256.Sum256([]byte(systemdHostScript)))), filepath.Join(cache, "partial")
-	if exists(image) {
+	if _, err := os.Stat(image); err == nil {
 		return image, nil
 	}
 	progress("building the disk of a systemd host")
@@ -92,28 +97,31 @@ func systemdHostImage(ctx context.Context, progress func(string)) (string, error
 		return "", err
 	}
 	if out, err := exec.CommandContext(ctx, "sh", "-c", systemdHostScript, "sh", partial).CombinedOutput(); err != nil { //nolint:gosec // Our script.
-		return "", fmt.Errorf("%w: %s", err, tail(string(out), 10))
+		return "", fmt.Errorf("%w: %s", err, tail(out))
 	}
 	return image, os.Rename(partial, image)
 }
 
-func (h *SystemdHost) boot(ctx context.Context, image string) error {
-	p := h.plane
-	port, err := p.ports.reserve()
+// tail returns the end of a program's output.
+func tail(output []byte) []byte { return output[max(0, len(output)-2000):] }
+
+func (h *Systemd) boot(ctx context.Context, image string) error {
+	s := h.sandbox
+	port, err := s.ReservePort()
 	if err != nil {
 		return err
 	}
-	h.Address = loopback(port)
+	h.Address = net.JoinHostPort("127.0.0.1", strconv.Itoa(port))
 	if err := h.writeKeys(); err != nil {
 		return err
 	}
 	// KVM is left out, since it is often missing or broken where tests run.
-	err = p.Supervisor.Start(ctx, Component{Name: "qemu", Path: qemuProgram, Dir: image, Args: []string{
+	err = s.Supervisor.Start(ctx, local.Component{Name: "qemu", Path: qemuProgram, Dir: image, Args: []string{
 		"-accel", "tcg", "-cpu", "qemu64,+rdrand", "-m", "1024", "-nodefaults", "-display", "none", "-serial", "stdio",
 		"-kernel", "kernel", "-append", kernelArguments,
 		"-drive", "file=disk,format=raw,if=none,id=disk,snapshot=on", "-device", "nvme,drive=disk,serial=disk",
 		"-nic", "user,model=virtio-net-pci,restrict=on,hostfwd=tcp:" + h.Address + "-:22",
-		"-fw_cfg", "name=opt/host,file=" + p.file("host"), "-fw_cfg", "name=opt/users,file=" + p.file("users"),
+		"-fw_cfg", "name=opt/host,file=" + s.File("host"), "-fw_cfg", "name=opt/users,file=" + s.File("users"),
 	}})
 	if err != nil {
 		return err
@@ -125,7 +133,7 @@ func (h *SystemdHost) boot(ctx context.Context, image string) error {
 	return root.Close()
 }
 
-func (h *SystemdHost) writeKeys() error {
+func (h *Systemd) writeKeys() error {
 	hostPrivate, hostPublic, err := NewSSHKey()
 	if err != nil {
 		return err
@@ -135,7 +143,7 @@ func (h *SystemdHost) writeKeys() error {
 		return err
 	}
 	h.HostKey, h.PrivateKey = hostPublic, userPrivate
-	return errors.Join(os.WriteFile(h.plane.file("host"), hostPrivate, 0o600), os.WriteFile(h.plane.file("users"), []byte(userPublic), 0o600))
+	return errors.Join(os.WriteFile(h.sandbox.File("host"), hostPrivate, 0o600), os.WriteFile(h.sandbox.File("users"), []byte(userPublic), 0o600))
 }
 
 // NewSSHKey returns a key pair as ssh-keygen writes it.
@@ -156,7 +164,7 @@ func NewSSHKey() (private []byte, public string, err error) {
 }
 
 // Login connects as root, and waits for sshd if the machine is booting.
-func (h *SystemdHost) Login(ctx context.Context) (*ssh.Client, error) {
+func (h *Systemd) Login(ctx context.Context) (*ssh.Client, error) {
 	signer, err := ssh.ParsePrivateKey(h.PrivateKey)
 	if err != nil {
 		return nil, err
@@ -184,7 +192,7 @@ func (h *SystemdHost) Login(ctx context.Context) (*ssh.Client, error) {
 	}
 }
 
-func (h *SystemdHost) handshake(ctx context.Context, config *ssh.ClientConfig, patience time.Duration) (*ssh.Client, error) {
+func (h *Systemd) handshake(ctx context.Context, config *ssh.ClientConfig, patience time.Duration) (*ssh.Client, error) {
 	conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", h.Address)
 	if err != nil {
 		return nil, err
@@ -201,4 +209,4 @@ func (h *SystemdHost) handshake(ctx context.Context, config *ssh.ClientConfig, p
 }
 
 // Stop ends the machine, and removes what it wrote.
-func (h *SystemdHost) Stop() error { return h.plane.Stop() }
+func (h *Systemd) Stop() error { return h.sandbox.Stop() }

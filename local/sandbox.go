@@ -1,0 +1,55 @@
+package local
+
+import "context"
+
+// A Sandbox is a plane without Kubernetes: a folder, ports and a supervisor for other programs, which may run in a node's namespaces.
+type Sandbox struct {
+	// Supervisor runs the programs. They end with the sandbox, or with this process.
+	Supervisor *Supervisor
+
+	plane *Plane
+}
+
+// NewSandbox returns an empty sandbox. Stop it when done.
+func NewSandbox(name string, progress func(string)) (*Sandbox, error) {
+	p, err := newPlane(Options{Name: name, Progress: progress})
+	if err != nil {
+		return nil, err
+	}
+	return &Sandbox{Supervisor: p.Supervisor, plane: p}, nil
+}
+
+// File returns the path of a file in the sandbox's folder.
+func (s *Sandbox) File(path string) string { return s.plane.file(path) }
+
+// ReservePort returns a free port of 127.0.0.1, which no plane takes while the sandbox runs.
+func (s *Sandbox) ReservePort() (int, error) { return s.plane.ReservePort() }
+
+// StartNode makes the namespaces of a real node, and a registry that it can reach. It needs root, and installs what it needs.
+func (s *Sandbox) StartNode(ctx context.Context) (*Registry, error) {
+	if err := provide(ctx, s.plane.progress, "a node's namespaces", nodeNeeds); err != nil {
+		return nil, err
+	}
+	err := s.plane.startNamespaces(ctx)
+	return s.plane.registry, err
+}
+
+// OnNode returns a component that runs in the node's namespaces.
+func (s *Sandbox) OnNode(name, program string, args ...string) Component {
+	return s.plane.onNode(name, program, args...)
+}
+
+// NodeFile returns this machine's path of a file that the node has in ${INSIDE}.
+func (s *Sandbox) NodeFile(path string) string { return s.plane.nodeFile(path) }
+
+// WriteOnNode writes a file to ${INSIDE}, after passing its content through [Sandbox.Expand].
+func (s *Sandbox) WriteOnNode(path, content string) error { return s.plane.settings(path, content) }
+
+// Expand replaces ${INSIDE}, ${NODE_ADDRESS} and ${CGROUP} with the node's folder, address and cgroup.
+func (s *Sandbox) Expand(text string) string { return s.plane.filled(text) }
+
+// Stop ends the programs, and removes what they wrote.
+func (s *Sandbox) Stop() error { return s.plane.Stop() }
+
+// Abandon ends the programs after a failed start, and keeps their logs.
+func (s *Sandbox) Abandon() error { return s.plane.abandon() }
