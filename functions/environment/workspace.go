@@ -64,7 +64,19 @@ func (s *stages) requestWorkspace() *runtimev1.WorkspaceRequest {
 			request.Home = r.Home.Size
 		}
 	}
+	if needsDockerLike(s.env.Spec) {
+		request.Features = []runtimev1.ChartFeature{runtimev1.FeatureDockerLike}
+	}
 	return request
+}
+
+// needsDockerLike reports whether the claim uses a setting that runtime charts before 0.3.0 lack.
+func needsDockerLike(spec steading.EnvironmentSpec) bool {
+	if r := spec.Runtime; r != nil && (r.Ready != nil || r.Init != nil || r.StopTimeoutSeconds != 0 || r.ShmSize != nil) {
+		return true
+	}
+	r := spec.Repository
+	return r != nil && !strings.HasPrefix(r.URL, "https://") && !strings.HasPrefix(r.URL, "http://")
 }
 
 // workspace returns the granted workspace, or nil. The grant holds only a digest, so known is false if the claim has changed since.

@@ -169,20 +169,6 @@ func (d *decider) lower(a Applicant, name string) string {
 	return fmt.Sprintf("set spec.size.%s below the default of %s", name, show(amountOf(*d.Quota.PerEnvironment, name)))
 }
 
-// chart pins the runtime's version and chart in the grant.
-func (d *decider) chart(a Applicant, v *verdict) *v1alpha1.Refusal {
-	if d.Chart == nil && d.ChartProblem == "" {
-		v.undecided = true
-		return nil
-	}
-	if d.Chart == nil {
-		return refuse(steading.ReasonChartNotResolved, "%s", d.ChartProblem)
-	}
-	v.grant.Version, v.grant.Chart = a.Request.Version, d.Chart.DeepCopy()
-	v.step("deploy %s at version %s from chart %s %s", names.Release(d.Tenant), a.Request.Version, d.Chart.Repository, d.Chart.Version)
-	return nil
-}
-
 // others returns the tenant's usage without the applicant.
 func (d *decider) others(a Applicant) steading.Resources { return less(d.total, countedOf(a)) }
 

@@ -200,7 +200,7 @@ func (d *decider) judge(a Applicant) verdict {
 		return d.judgeRecord(a, v)
 	}
 	type check func(Applicant, *verdict) *v1alpha1.Refusal
-	rules := []check{d.place, d.limit, d.docker, d.workspace, d.components, d.resources, d.defaultMemory, d.share, d.chart}
+	rules := []check{d.place, d.limit, d.docker, d.chartFeatures, d.workspace, d.components, d.resources, d.defaultMemory, d.share, d.chart}
 	if d.OnMachine(a) {
 		rules = []check{d.place, d.limit, needsCluster, d.allowImage, d.resources, container}
 	}

@@ -29,6 +29,9 @@ func (s *State) StopAndStart() {
 			if w := g.Workspace; w != nil && w.NextShare != nil {
 				w.Share, w.NextShare = *w.NextShare, nil
 			}
+			if s.takesNewerChart(*a) {
+				g.Chart = s.Chart.DeepCopy()
+			}
 			a.Granted.Grant = *g
 		case !a.Stopped() && a.givenBack():
 			starting = append(starting, a)

@@ -38,12 +38,8 @@ func (a Applicant) workspacePending() bool {
 	return a.needsWorkspace() && (w == nil || w.Digest != a.asked().Digest)
 }
 
-// workspace refuses a chart without workspace support, a disallowed image, and a smaller home volume.
+// workspace refuses a disallowed image and a smaller home volume.
 func (d *decider) workspace(a Applicant, v *verdict) *v1alpha1.Refusal {
-	if a.needsWorkspace() && d.Chart != nil && !slices.Contains(d.ChartFeatures, v1alpha1.FeatureWorkspace) {
-		return refuse(steading.ReasonChartNotResolved,
-			"runtime chart %s does not know spec.runtime, spec.repository and stopAfterIdle: ask the operator to set runtimeChart.version of the ClusterProviderConfig to 0.2.0 or later", d.Chart.Version)
-	}
 	w := a.asked()
 	if r := d.allowImage(a, v); r != nil {
 		return r

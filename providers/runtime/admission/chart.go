@@ -1,0 +1,89 @@
+package admission
+
+import (
+	"slices"
+
+	utilversion "k8s.io/apimachinery/pkg/util/version"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// features says, for a message, which settings need each feature, and which version of the runtime chart brought it.
+var features = map[v1alpha1.ChartFeature]struct{ settings, since string }{
+	v1alpha1.FeatureWorkspace:  {"spec.runtime, spec.repository and stopAfterIdle", "0.2.0"},
+	v1alpha1.FeatureDockerLike: {"ready, init, stopTimeoutSeconds and shmSize of spec.runtime, or a repository over SSH", "0.3.0"},
+}
+
+// missingFeature returns a feature that the applicant needs and the configured chart lacks, or "".
+func (s *State) missingFeature(a Applicant) v1alpha1.ChartFeature {
+	if !a.needsWorkspace() {
+		return ""
+	}
+	// The claim's own features come first: they are newer, so that one upgrade of the chart is enough.
+	for _, f := range slices.Concat(a.asked().Features, []v1alpha1.ChartFeature{v1alpha1.FeatureWorkspace}) {
+		if !slices.Contains(s.ChartFeatures, f) {
+			return f
+		}
+	}
+	return ""
+}
+
+// keepsChart reports whether a new grant leaves the runtime as it is. Another chart could restart it.
+func (a Applicant) keepsChart(g v1alpha1.Grant) bool {
+	return a.Placed() && a.Granted.Grant.Chart != nil && a.sameRuntime(g)
+}
+
+// chartFeatures refuses settings that the configured chart does not support.
+func (d *decider) chartFeatures(a Applicant, v *verdict) *v1alpha1.Refusal {
+	missing, sized := d.missingFeature(a), v.grant
+	sized.Caps = new(d.size(a.Request))
+	if missing == "" || d.Chart == nil || a.keepsChart(sized) {
+		return nil
+	}
+	f, known := features[missing]
+	if !known {
+		f.settings, f.since = "the feature "+string(missing), "the version of this release"
+	}
+	return refuse(steading.ReasonChartNotResolved,
+		"runtime chart %s does not know %s: ask the operator to set runtimeChart.version of the ClusterProviderConfig to %s or later",
+		d.Chart.Version, f.settings, f.since)
+}
+
+// chart pins the runtime's version and chart in the grant.
+func (d *decider) chart(a Applicant, v *verdict) *v1alpha1.Refusal {
+	chart := d.Chart
+	switch {
+	case chart == nil && d.ChartProblem == "":
+		v.undecided = true
+		return nil
+	case chart == nil:
+		return refuse(steading.ReasonChartNotResolved, "%s", d.ChartProblem)
+	case a.keepsChart(v.grant):
+		chart = a.Granted.Grant.Chart
+	}
+	v.grant.Version, v.grant.Chart = a.Request.Version, chart.DeepCopy()
+	v.step("deploy %s at version %s from chart %s %s", names.Release(d.Tenant), a.Request.Version, chart.Repository, chart.Version)
+	return nil
+}
+
+// takesNewerChart reports whether an environment that has stopped gets the configured chart. That happens during the stop, because a
+// start does not wait for admission, and would begin on the old chart.
+//
+// While the registry is down, State.Chart is either nil, and the pinned chart stays, or it is in the provider's cache.
+func (s *State) takesNewerChart(a Applicant) bool {
+	g := a.Granted.Grant
+	if s.Chart == nil || g.Chart == nil || g.Workspace == nil || a.workspacePending() || s.missingFeature(a) != "" {
+		return false
+	}
+	// The share stays as it was granted, so the new chart's docker sidecar has to fit beside it.
+	needed := g.Workspace.Share.Add(less(s.Floor(g.Docker), s.Floor(false)))
+	return newer(s.Chart.Version, g.Chart.Version) && g.Caps.Max(needed).Equal(*g.Caps)
+}
+
+func newer(version, than string) bool {
+	a, errA := utilversion.ParseSemantic(version)
+	b, errB := utilversion.ParseSemantic(than)
+	return errA == nil && errB == nil && b.LessThan(a)
+}
