@@ -126,7 +126,7 @@ func fillFleet(ctx context.Context, p *platform.Platform, e *figures.Fleet) erro
 		all = append(all, w)
 	}
 	ready := 0
-	for batch := range slices.Chunk(all, burstSize) {
+	for batch := range slices.Chunk(all, workloadsAtOnce) {
 		for _, obj := range batch {
 			if err := c.Create(ctx, obj); err != nil {
 				return err
@@ -146,3 +146,6 @@ func fillFleet(ctx context.Context, p *platform.Platform, e *figures.Fleet) erro
 	}
 	return nil
 }
+
+// workloadsAtOnce is how many workloads of the fleet are created before they are waited for.
+const workloadsAtOnce = 100

@@ -30,19 +30,25 @@ type bench struct {
 	*platform.Platform
 	admin   client.Client
 	outside *outside
-	idle    int
-	next    int
+	floor   *floor
+	// burstSize is how many environments are made at once.
+	burstSize int
+	idle      int
+	next      int
 	// tokens that each environment made one at a time has cost, since they were last told.
 	tokens []float64
 }
 
-func newBench(ctx context.Context, p *platform.Platform) (*bench, error) {
+func (o *options) newBench(ctx context.Context, p *platform.Platform) (*bench, error) {
 	admin, err := harness.Client(p.Plane.Config())
 	if err != nil {
 		return nil, err
 	}
-	b := &bench{Platform: p, admin: admin}
+	b := &bench{Platform: p, admin: admin, burstSize: o.Burst}
 	if b.outside, err = newOutside(p.Plane.Config(), p.Registry.Host()); err != nil {
+		return nil, err
+	}
+	if b.floor, err = newFloor(ctx, p, admin); err != nil {
 		return nil, err
 	}
 	for _, name := range []string{tenant, idleTenant} {
@@ -147,40 +153,6 @@ func (b *bench) remove(ctx context.Context, name string) error {
 	})
 }
 
-// burst makes so many environments at once, outside first. What it makes inside stays, idle.
-func (b *bench) burst(ctx context.Context, n int) (figures.Burst, error) {
-	say("a burst of %d outside", n)
-	outside, requests, err := b.outside.burst(ctx, n)
-	if err != nil {
-		return figures.Burst{}, err
-	}
-	say("a burst of %d took %.1f s outside; now on the platform", n, outside.Seconds())
-	opened, err := b.breakers(ctx)
-	if err != nil {
-		return figures.Burst{}, err
-	}
-	before, err := audited(b.Plane)
-	if err != nil {
-		return figures.Burst{}, err
-	}
-	start := time.Now()
-	err = b.grow(ctx, n)
-	inside := time.Since(start)
-	if err != nil {
-		return figures.Burst{}, err
-	}
-	sent, err := requestsSince(b.Plane, before)
-	if err != nil {
-		return figures.Burst{}, err
-	}
-	each := byEnvironment(sent, n)
-	each.Outside = requests
-	say("an environment cost %.1f requests: Crossplane %.1f, the provider %.1f, Helm %.1f", each.Crossplane+each.Provider+each.Helm, each.Crossplane, each.Provider, each.Helm)
-	now, err := b.breakers(ctx)
-	say("a burst of %d took %.1f s on the platform, %d breakers opened", n, inside.Seconds(), now-opened)
-	return figures.Burst{Environments: n, Idle: b.idle - n, Platform: inside.Seconds(), Outside: outside.Seconds(), Ratio: outside.Seconds() / inside.Seconds(), Breakers: now - opened, Requests: each}, err
-}
-
 // grow by so many idle environments, made at once, and wait until they are ready.
 func (b *bench) grow(ctx context.Context, n int) error {
 	err := together(n, func(i int) error {
@@ -202,7 +174,7 @@ func (b *bench) grow(ctx context.Context, n int) error {
 // fill up to so many idle environments.
 func (b *bench) fill(ctx context.Context, idle int) error {
 	for b.idle < idle {
-		if err := b.grow(ctx, min(idle-b.idle, burstSize)); err != nil {
+		if err := b.grow(ctx, min(idle-b.idle, b.burstSize)); err != nil {
 			return err
 		}
 		say("%d of %d idle environments are ready", b.idle, idle)

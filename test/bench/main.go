@@ -27,9 +27,10 @@ import (
 )
 
 type options struct {
-	Only    string         `enum:",environments,runners,engines,backups,night" default:"" help:"Measure only the environments, the runners, the engines, the backups or a night of backups, and leave what was measured of the others as it is."`
+	Only    string         `enum:",environments,burst,runners,engines,backups,night" default:"" help:"Measure only the environments, one burst of them, the runners, the engines, the backups or a night of backups, and leave what was measured of the others as it is."`
 	Rounds  int            `default:"20" help:"Rounds of each latency."`
 	Idle    []int          `default:"0,100" help:"How many idle environments there are while one at a time is measured, a step each, rising."`
+	Burst   int            `default:"100" help:"How many environments are made at once. The API server of a small machine does not answer in time beyond 100."`
 	Large   bool           `help:"Measure with 1,000 idle environments too."`
 	Quiet   time.Duration  `default:"5m" help:"How long to leave the idle environments alone and check what changes."`
 	Runners runnersOptions `embed:""`
@@ -39,13 +40,10 @@ type options struct {
 	Out     string         `default:"docs/benchmarks.json" help:"File to write what was measured to."`
 }
 
-// burstSize is how many environments are made at once at most: the API server of a small machine does not answer in time when
-// the bare loop asks it for more. Where there are to be more idle ones, the first burst is measured and others follow.
-const burstSize = 100
-
 // The parts of a run.
 const (
 	onlyEnvironments = "environments"
+	onlyBurst        = "burst"
 	onlyRunners      = "runners"
 	onlyEngines      = "engines"
 	onlyBackups      = "backups"
@@ -91,7 +89,7 @@ func (o *options) run(ctx context.Context) error {
 		return before.Write(o.Out)
 	}
 	r := &figures.Run{Runners: before.Runners, Engines: before.Engines, Backups: before.Backups, Night: before.Night}
-	if o.Only == onlyRunners {
+	if o.Only == onlyRunners || o.Only == onlyBurst {
 		r = before
 	} else {
 		// Before anything else runs that would be in its way.
@@ -106,12 +104,17 @@ func (o *options) run(ctx context.Context) error {
 	}
 	defer p.Stop() //nolint:errcheck // The process ends, and with it all that the platform runs.
 	// Runners first: they leave nothing.
-	if o.Only != onlyEnvironments {
+	if o.Only == "" || o.Only == onlyRunners {
 		if r.Runners, err = o.measureRunners(ctx, p); err != nil {
 			return err
 		}
 	}
-	if o.Only != onlyRunners {
+	if o.Only == onlyBurst {
+		if err := o.measureBurst(ctx, p, r); err != nil {
+			return err
+		}
+	}
+	if o.Only == "" || o.Only == onlyEnvironments {
 		if err := o.measureEnvironments(ctx, p, r); err != nil {
 			return err
 		}
@@ -122,6 +125,9 @@ func (o *options) run(ctx context.Context) error {
 func (o *options) valid() error {
 	if o.Large {
 		o.Idle = append(o.Idle, 1000)
+	}
+	if o.Burst < 1 {
+		return fmt.Errorf("cannot measure a burst of %d environments: give at least 1", o.Burst)
 	}
 	if !slices.IsSorted(o.Idle) {
 		return fmt.Errorf("cannot measure with %v idle environments: the numbers have to rise", o.Idle)
@@ -153,7 +159,7 @@ func (o *options) measureEnvironments(ctx context.Context, p *platform.Platform,
 	if r.Circumstances, err = circumstances(ctx, p); err != nil {
 		return err
 	}
-	b, err := newBench(ctx, p)
+	b, err := o.newBench(ctx, p)
 	if err != nil {
 		return err
 	}
@@ -174,7 +180,7 @@ func (o *options) measure(ctx context.Context, b *bench, r *figures.Run) error {
 	}
 	for i, idle := range o.Idle {
 		r.Sizes.Idle = o.Idle[:i+1]
-		if more := min(idle-b.idle, burstSize); more > 0 {
+		if more := min(idle-b.idle, o.Burst); more > 0 {
 			burst, err := b.burst(ctx, more)
 			if err != nil {
 				return err

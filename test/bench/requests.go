@@ -5,8 +5,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"os"
+	"path"
+	"slices"
 	"strings"
 	"sync/atomic"
 
@@ -30,9 +33,32 @@ func audited(p *local.Plane) (int64, error) {
 // An account of the API server.
 type account struct{ namespace, name string }
 
-// requestsSince the audit log was of a size, other than watches, by who sent them. A log that was turned meanwhile counts from
-// its beginning.
+// A request is a line of the audit log.
+type request struct {
+	Verb string `json:"verb"`
+	User struct {
+		Username string `json:"username"`
+	} `json:"user"`
+	Object struct {
+		Resource    string `json:"resource"`
+		Subresource string `json:"subresource"`
+	} `json:"objectRef"`
+}
+
+func (r request) account() account {
+	namespace, name, _ := strings.Cut(strings.TrimPrefix(r.User.Username, "system:serviceaccount:"), ":")
+	return account{namespace, name}
+}
+
+// requestsSince counts the requests of [readRequests] by who sent them.
 func requestsSince(p *local.Plane, size int64) (map[account]int, error) {
+	sent, err := readRequests(p, size)
+	return byAccount(sent), err
+}
+
+// readRequests returns the requests since the audit log was of a size, other than watches. A log that was turned meanwhile counts from
+// its beginning.
+func readRequests(p *local.Plane, size int64) ([]request, error) {
 	f, err := os.Open(p.AuditLog())
 	if err != nil {
 		return nil, fmt.Errorf("cannot count requests: %w", err)
@@ -43,24 +69,42 @@ func requestsSince(p *local.Plane, size int64) (map[account]int, error) {
 			return nil, fmt.Errorf("cannot count requests: %w", err)
 		}
 	}
-	sent := map[account]int{}
+	var sent []request
 	lines := bufio.NewReader(f)
 	for {
 		line, err := lines.ReadBytes('\n')
 		if err != nil {
 			return sent, nil // The end, or the middle of a line that is being written.
 		}
-		e := struct {
-			Verb string `json:"verb"`
-			User struct {
-				Username string `json:"username"`
-			} `json:"user"`
-		}{}
-		if json.Unmarshal(line, &e) != nil || e.Verb == "watch" {
-			continue
+		if r := (request{}); json.Unmarshal(line, &r) == nil && r.Verb != "watch" {
+			sent = append(sent, r)
 		}
-		namespace, name, _ := strings.Cut(strings.TrimPrefix(e.User.Username, "system:serviceaccount:"), ":")
-		sent[account{namespace, name}]++
+	}
+}
+
+// withoutLeases drops the renewals of leaders' leases, which never end.
+func withoutLeases(sent []request) []request {
+	return slices.DeleteFunc(sent, func(r request) bool { return r.Object.Resource == "leases" })
+}
+
+func byAccount(sent []request) map[account]int {
+	counts := map[account]int{}
+	for _, r := range sent {
+		counts[r.account()]++
+	}
+	return counts
+}
+
+// sayRequests prints what was sent at least once for each of n environments.
+func sayRequests(sent []request, n int) {
+	counts := map[string]int{}
+	for _, r := range sent {
+		counts[fmt.Sprintf("%s: %s %s", r.account().name, r.Verb, path.Join(r.Object.Resource, r.Object.Subresource))]++
+	}
+	for _, what := range slices.Sorted(maps.Keys(counts)) {
+		if counts[what] >= n {
+			say("%6.1f  %s", float64(counts[what])/float64(n), what)
+		}
 	}
 }
 

@@ -25,6 +25,8 @@ type Run struct {
 	Tokens []Tokens `json:"tokens"`
 	// Bursts of environments that are applied at once.
 	Bursts []Burst `json:"bursts"`
+	// BurstAlone holds the circumstances of Bursts, if they were measured in a run of their own.
+	BurstAlone *Circumstances `json:"burstAlone,omitempty"`
 	// Quiet is what changes while nothing happens.
 	Quiet []Quiet `json:"quiet"`
 	// Function is one call of the function in process.
@@ -101,8 +103,8 @@ type Burst struct {
 	Idle     int     `json:"idle"`
 	Platform float64 `json:"platform"`
 	Outside  float64 `json:"outside"`
-	// Ratio of the throughputs, the platform's to that outside.
-	Ratio float64 `json:"ratio"`
+	// Floor is the time of as many claims that compose three ConfigMaps each. Zero: it was not measured.
+	Floor float64 `json:"floor,omitempty"`
 	// Breakers of composites that opened meanwhile.
 	Breakers int `json:"breakers"`
 	// Requests to the API server, for each environment.
@@ -119,7 +121,12 @@ type Requests struct {
 	Helm float64 `json:"helm"`
 	// Outside are all that the bare loop sent.
 	Outside float64 `json:"outside"`
+	// Floor are Crossplane's for a claim of the floor.
+	Floor float64 `json:"floor,omitempty"`
 }
+
+// Together returns the requests of the platform.
+func (r Requests) Together() float64 { return r.Crossplane + r.Provider + r.Helm }
 
 // Quiet is what changed while nothing was done.
 type Quiet struct {

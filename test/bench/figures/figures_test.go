@@ -72,6 +72,20 @@ func TestMissedGoalsAreSaid(t *testing.T) {
 	}
 }
 
+func TestABurstIsHeldAgainstTheFloorAndTheBareLoop(t *testing.T) {
+	for want, b := range map[string]Burst{
+		"| 1.50 (30.00 s against 12.00 s and 8.00 s; 0 breakers opened) | met |":        {Platform: 30, Floor: 12, Outside: 8},
+		"| 1.55 (31.00 s against 12.00 s and 8.00 s; 0 breakers opened) | **missed** |": {Platform: 31, Floor: 12, Outside: 8},
+		"| <= 127 | 128 | **missed** |":                                                 {Environments: 20, Floor: 12, Requests: Requests{Helm: 128}},
+		"| 30.00 s, outside 8.00 s | floor not measured |":                              {Platform: 30, Outside: 8},
+	} {
+		out := &strings.Builder{}
+		if err := (&Run{Bursts: []Burst{b}}).Markdown(out); err != nil || !strings.Contains(out.String(), want) {
+			t.Errorf("%v: no %q in\n%s", err, want, out)
+		}
+	}
+}
+
 // TestHeadlinesAreTheWorst, so that README.md promises no more than was measured.
 func TestHeadlinesAreTheWorst(t *testing.T) {
 	latencies := []Latency{{Idle: 10, Added: Percentiles{P95: 1}}, {Idle: 20, Added: Percentiles{P95: 3}}, {Idle: 30, Added: Percentiles{P95: 2}}}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 )
@@ -13,12 +14,16 @@ import (
 const (
 	goalReady    = 2.0  // seconds, p95
 	goalGone     = 3.0  // seconds, p95
-	goalBurst    = 0.5  // of the throughput outside
+	goalBurst    = 1.5  // times the floor and the bare loop together
 	goalTokens   = 50.0 // of Crossplane's breaker
 	goalFunction = 2.0  // milliseconds, p99
 	goalMemory   = 50.0 // KiB a managed resource
 	goalSpawn    = 0.3  // seconds, p95
 )
+
+// goalRequests are those for each environment, by the size of the burst: a third fewer than the 191 and 144 of the first measurement.
+// A larger burst needs fewer, because Crossplane falls behind and so skips states.
+var goalRequests = map[int]float64{20: 127, 100: 96}
 
 // Markdown writes the tables of docs/reference/performance.md.
 func (r *Run) Markdown(w io.Writer) error {
@@ -27,6 +32,10 @@ func (r *Run) Markdown(w io.Writer) error {
 	if r.Date != "" {
 		t.WriteString("\n## Environments\n")
 		r.circumstances(t, fmt.Sprintf("%d of each latency", r.Sizes.Rounds))
+	}
+	if r.BurstAlone != nil {
+		t.WriteString("\n## The burst\n")
+		r.BurstAlone.circumstances(t, "1")
 	}
 	r.Runners.details(t)
 	r.Backups.details(t)
@@ -84,8 +93,7 @@ func (r *Run) goals(t *strings.Builder) {
 		row(t, fmt.Sprintf("added until gone, %d idle, p95", l.Idle), "< 3 s", seconds(l.Added.P95)+" of "+seconds(l.Platform.P95), l.Added.P95 < goalGone)
 	}
 	for _, b := range r.Bursts {
-		row(t, fmt.Sprintf("burst of %d, %d idle: throughput against outside", b.Environments, b.Idle), ">= 0.5",
-			fmt.Sprintf("%.2f (%s against %s; %d breakers opened)", b.Ratio, seconds(b.Platform), seconds(b.Outside), b.Breakers), b.Ratio >= goalBurst)
+		b.goals(t)
 	}
 	for _, q := range r.Quiet {
 		row(t, fmt.Sprintf("%d environments idle for %.1f min: changed resourceVersions; breakers opened", q.Environments, r.Sizes.QuietMinutes), "0; 0",
@@ -98,6 +106,23 @@ func (r *Run) goals(t *strings.Builder) {
 	r.Runners.goals(t)
 	r.Backups.goals(t)
 	r.Engines.goals(t)
+}
+
+func (b Burst) goals(t *strings.Builder) {
+	what := fmt.Sprintf("burst of %d, %d idle: ", b.Environments, b.Idle)
+	const against, goal = "time against the floor and outside together", "<= 1.5"
+	if b.Floor == 0 {
+		fmt.Fprintf(t, "| %s | %s | %s, outside %s | floor not measured |\n", what+against, goal, seconds(b.Platform), seconds(b.Outside))
+		return
+	}
+	ratio := b.Platform / (b.Floor + b.Outside)
+	have := fmt.Sprintf("%.2f (%s against %s and %s; %d breakers opened)",
+		ratio, seconds(b.Platform), seconds(b.Floor), seconds(b.Outside), b.Breakers)
+	row(t, what+against, goal, have, ratio <= goalBurst)
+	if most, ok := goalRequests[b.Environments]; ok {
+		requests := math.Round(b.Requests.Together())
+		row(t, what+"requests for each environment", fmt.Sprintf("<= %.0f", most), fmt.Sprintf("%.0f", requests), requests <= most)
+	}
 }
 
 // innerGoals are those of single parts, which users do not see.
@@ -135,11 +160,18 @@ func (r *Run) requests(t *strings.Builder) {
 	if !slices.ContainsFunc(r.Bursts, func(b Burst) bool { return b.Requests.Crossplane > 0 }) {
 		return // Older figures do not have them.
 	}
-	t.WriteString("\n## Requests\n\nRequests to the API server for each environment of a burst, watches aside. Most of the time that a burst takes is the API server's.\n\n")
-	t.WriteString("| burst of | idle | Crossplane | provider-runtime | Helm, as deployer | together | the bare loop |\n|---|---|---|---|---|---|---|\n")
+	t.WriteString("\n## Requests\n\nRequests to the API server for each environment of a burst, watches and leases aside. ")
+	t.WriteString("Most of the time that a burst takes is the API server's.\n\n")
+	t.WriteString("| burst of | idle | counted until | Crossplane | provider-runtime | Helm, as deployer | together ")
+	t.WriteString("| the floor | the bare loop |\n|---|---|---|---|---|---|---|---|---|\n")
 	for _, b := range r.Bursts {
 		q := b.Requests
-		fmt.Fprintf(t, "| %d | %d | %.0f | %.0f | %.0f | %.0f | %.0f |\n", b.Environments, b.Idle, q.Crossplane, q.Provider, q.Helm, q.Crossplane+q.Provider+q.Helm, q.Outside)
+		until, floor := "the API server is quiet", fmt.Sprintf("%.0f", q.Floor)
+		if b.Floor == 0 {
+			until, floor = "the last is ready", "not measured"
+		}
+		fmt.Fprintf(t, "| %d | %d | %s | %.0f | %.0f | %.0f | %.0f | %s | %.0f |\n",
+			b.Environments, b.Idle, until, q.Crossplane, q.Provider, q.Helm, q.Together(), floor, q.Outside)
 	}
 }
 
