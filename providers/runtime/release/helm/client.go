@@ -39,7 +39,7 @@ type Client struct {
 
 // New returns a Client that reaches only what cfg reaches, and so finds no object of another release. Use [Connect] for a cluster.
 func New(p v1alpha1.ReleaseParameters, r *render.Renderer, m meta.RESTMapper, cfg *action.Configuration) *Client {
-	none := func(*unstructured.Unstructured) (metav1.Object, error) { return nil, nil }
+	none := func(*unstructured.Unstructured) (metav1.Object, error) { return nil, nil } //nolint:nilnil // Nil means not found.
 	return &Client{cfg: cfg, renderer: r, name: p.ReleaseName, live: none, stamp: stampOf(p, m)}
 }
 
