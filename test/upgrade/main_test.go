@@ -5,6 +5,7 @@ package upgrade
 import (
 	"bytes"
 	"context"
+	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -22,14 +23,21 @@ const thisTree = "../.."
 var (
 	oldTree string
 	suite   harness.Suite
+
+	first = flag.Bool("first", false, "start from the first release, instead of the last")
 )
 
-// TestMain starts a platform of the last release. Only packages, charts and image come from there; the cluster is this tree's.
+// TestMain starts a platform of a release. Only packages, charts and image come from there; the cluster is this tree's.
 func TestMain(m *testing.M) {
 	if err := local.CanRunNode(context.Background(), func(line string) { fmt.Println(line) }); err != nil {
 		os.Exit(released.Skip(err))
 	}
-	os.Exit(released.With(thisTree, func(dir string) int {
+	flag.Parse()
+	commit := released.Last
+	if *first {
+		commit = released.First
+	}
+	os.Exit(released.With(thisTree, commit, func(dir string) int {
 		oldTree = dir
 		if err := allowOlderKubernetes(); err != nil {
 			fmt.Println("cannot prepare the release's chart:", err)
@@ -43,7 +51,7 @@ func TestMain(m *testing.M) {
 	}))
 }
 
-// allowOlderKubernetes is the one change to the release: its chart asks for a newer Kubernetes than it needs, and than runs here.
+// allowOlderKubernetes is the one change to the first release: its chart asks for a newer Kubernetes than it needs, and than runs here.
 func allowOlderKubernetes() error {
 	file := filepath.Join(oldTree, "cluster/install/Chart.yaml")
 	chart, err := os.ReadFile(file)

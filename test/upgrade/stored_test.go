@@ -30,7 +30,7 @@ func settled(t *testing.T, runner string) stored {
 		s := stored{}
 		s.addRecords(t)
 		s.addRunner(t, runner)
-		s.addWorkloads(t, suite.Admin, "globex-web")
+		s.addWorkloads(t, suite.Admin, "globex-web", "own-default", "own-path")
 		s.addWorkloads(t, suite.EdgeClient(t), "acme-dev", "acme-night", "acme-far")
 		return s
 	})

@@ -43,6 +43,7 @@ func TestUpgrade(t *testing.T) {
 	longJob := f.queue(t, "sleep: 1h")
 	registerSealedContext(t)
 	deploy(t, "far")
+	own := deployOwnImages(t)
 	f.wait(t, longJob, forgejo.StatusRunning)
 	runner := f.runnerOf(t, longJob)
 	before := settled(t, runner)
@@ -72,6 +73,7 @@ func TestUpgrade(t *testing.T) {
 	}
 
 	t.Run("Change", changeReleases)
+	t.Run("Start", func(t *testing.T) { own.wantFilesAfterAStart(t, published(t).Chart.Tags[0]) })
 	must(t, f.Cancel(longJob))
 	t.Run("Delete", deleteTenants)
 }

@@ -9,11 +9,13 @@ import (
 
 // apidiff compares the values of constants too: the names of conditions, reasons, labels and annotations.
 func TestTheGoAPIIsCompatible(t *testing.T) {
-	for _, change := range apidiff.ModuleChanges(loadAPI(t, oldTree), loadAPI(t, thisTree)).Changes {
-		if !change.Compatible {
-			t.Error(change.Message)
+	eachRelease(t, func(t *testing.T, oldTree string) {
+		for _, change := range apidiff.ModuleChanges(loadAPI(t, oldTree), loadAPI(t, thisTree)).Changes {
+			if !change.Compatible {
+				t.Error(change.Message)
+			}
 		}
-	}
+	})
 }
 
 func loadAPI(t *testing.T, tree string) *apidiff.Module {

@@ -46,30 +46,34 @@ func parse[T any](t *testing.T, text string) (v T) {
 }
 
 func TestKindsKeepTheirFields(t *testing.T) {
-	for _, pattern := range []string{"xrds/*.yaml", "package/*/crds/*.yaml"} {
-		files, err := fs.Glob(os.DirFS(oldTree), pattern)
-		if err != nil || len(files) == 0 {
-			t.Fatalf("the release has no %s: %v", pattern, err)
-		}
-		for _, file := range files {
-			old, now := parse[definition](t, read(t, oldTree, file)), parse[definition](t, read(t, thisTree, file))
-			if old.Spec.Scope != now.Spec.Scope || len(old.served()) == 0 {
-				t.Errorf("%s: scope %q with %d versions became %q", file, old.Spec.Scope, len(old.served()), now.Spec.Scope)
+	eachRelease(t, func(t *testing.T, oldTree string) {
+		for _, pattern := range []string{"xrds/*.yaml", "package/*/crds/*.yaml"} {
+			files, err := fs.Glob(os.DirFS(oldTree), pattern)
+			if err != nil || len(files) == 0 {
+				t.Fatalf("the release has no %s: %v", pattern, err)
 			}
-			for version, s := range old.served() {
-				for _, b := range breaks(version, s, now.served()[version]) {
-					t.Errorf("%s: %s", file, b)
+			for _, file := range files {
+				old, now := parse[definition](t, read(t, oldTree, file)), parse[definition](t, read(t, thisTree, file))
+				if old.Spec.Scope != now.Spec.Scope || len(old.served()) == 0 {
+					t.Errorf("%s: scope %q with %d versions became %q", file, old.Spec.Scope, len(old.served()), now.Spec.Scope)
+				}
+				for version, s := range old.served() {
+					for _, b := range breaks(version, s, now.served()[version]) {
+						t.Errorf("%s: %s", file, b)
+					}
 				}
 			}
 		}
-	}
+	})
 }
 
 func TestTheChartKeepsItsValues(t *testing.T) {
-	const file = "cluster/install/values.schema.json"
-	for _, b := range breaks("values", parse[schema](t, read(t, oldTree, file)), parse[schema](t, read(t, thisTree, file))) {
-		t.Error(b)
-	}
+	eachRelease(t, func(t *testing.T, oldTree string) {
+		const file = "cluster/install/values.schema.json"
+		for _, b := range breaks("values", parse[schema](t, read(t, oldTree, file)), parse[schema](t, read(t, thisTree, file))) {
+			t.Error(b)
+		}
+	})
 }
 
 // breaks lists where a schema refuses, drops or defaults otherwise what the old one took. It cannot judge CEL rules.

@@ -1,0 +1,125 @@
+//go:build node
+
+package upgrade
+
+import (
+	"archive/tar"
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-containerregistry/pkg/name"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
+	"github.com/google/go-containerregistry/pkg/v1/mutate"
+	"github.com/google/go-containerregistry/pkg/v1/remote"
+	"github.com/google/go-containerregistry/pkg/v1/static"
+	"github.com/google/go-containerregistry/pkg/v1/types"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/test/harness"
+)
+
+// ownImages are environments with an image of their own, by the folder that they keep.
+type ownImages map[string]*steading.Environment
+
+const (
+	// writeFiles makes a private file, a program, a link and a folder in the folder $0.
+	writeFiles = `cd "$0" && mkdir -p .ssh empty && echo key >.ssh/id && chmod 600 .ssh/id && echo mine >run && chmod 755 run && ln -s run link`
+	// listFiles prints those with their modes, owners and content.
+	listFiles = `cd "$0" && stat -c '%N %a %u' .ssh/id run link && cat .ssh/id link && test -d empty && touch empty/new && rm empty/new`
+)
+
+// deployOwnImages runs an image as user 1000, with the default home and with home.path, and writes files there. The first release
+// cannot run such images.
+func deployOwnImages(t *testing.T) ownImages {
+	t.Helper()
+	if *first {
+		return nil
+	}
+	suite.NewTenant(t, "own", steading.TenantSpec{})
+	image := pushWithUser(t)
+	all := ownImages{"/home/steading": harness.Environment("own", "default"), "/srv": harness.Environment("own", "path")}
+	for _, e := range all {
+		e.Spec.Version, e.Spec.Size = "", steading.MustResources("300m", "256Mi", "2Gi")
+		e.Spec.Runtime = &steading.Runtime{Image: image, Command: []string{"sh", "-c", "trap exit TERM; sleep 86400 & wait"}}
+	}
+	all["/srv"].Spec.Runtime.Home = &steading.HomeVolume{Path: "/srv"}
+	for _, e := range all {
+		suite.Create(t, e)
+	}
+	for home, e := range all {
+		suite.WaitFor(t, e, "ready", harness.Ready)
+		shell(t, e, writeFiles, home)
+	}
+	return all
+}
+
+// pushWithUser pushes BusyBox as an image of user 1000. Its file /srv/run has the name of one that the user writes.
+func pushWithUser(t *testing.T) string {
+	t.Helper()
+	must(t, suite.Registry.PushBusybox(t.Context(), func(line string) { t.Log(line) }))
+	tag, err := name.NewTag(suite.Registry.Host()+"/local/busybox:1", name.Insecure)
+	must(t, err)
+	image, err := remote.Image(tag, remote.WithContext(t.Context()))
+	must(t, err)
+	var files bytes.Buffer
+	w := tar.NewWriter(&files)
+	must(t, errors.Join(w.WriteHeader(&tar.Header{Name: "srv/run", Mode: 0o644}), w.Close()))
+	image, err = mutate.AppendLayers(image, static.NewLayer(files.Bytes(), types.DockerUncompressedLayer))
+	must(t, err)
+	image, err = mutate.Config(image, v1.Config{User: "1000:1000", Cmd: []string{"sh"}, Env: []string{"PATH=/bin"}})
+	must(t, err)
+	tag = tag.Tag("user")
+	must(t, remote.Write(tag, image, remote.WithContext(t.Context())))
+	return tag.String()
+}
+
+// wantFilesAfterAStart stops and starts the environments. They then run on this version of the runtime chart, with their files.
+func (all ownImages) wantFilesAfterAStart(t *testing.T, chart string) {
+	t.Helper()
+	before := map[string]string{}
+	for home, e := range all {
+		before[home] = shell(t, e, listFiles, home)
+	}
+	for _, state := range []steading.EnvironmentState{steading.StateStopped, steading.StateRunning} {
+		for _, e := range all {
+			harness.Change(t, &suite, e, func(e *steading.Environment) { e.Spec.State = state })
+		}
+		for _, e := range all {
+			suite.WaitFor(t, e, string(state), func(e *steading.Environment) bool {
+				return harness.Ready(e) && string(e.Status.Power) == string(state)
+			})
+		}
+	}
+	for home, e := range all {
+		harness.Eventually(t, e.Name+" runs on chart "+chart, func(context.Context) error {
+			pods := list(t, suite.Admin, &corev1.PodList{}, client.InNamespace(e.Status.Namespace)).Items
+			// The agent's image is tagged with the chart's version.
+			isAgent := func(c corev1.Container) bool { return strings.HasSuffix(c.Image, "/agent:"+chart) }
+			if len(pods) != 1 || !slices.ContainsFunc(pods[0].Spec.InitContainers, isAgent) || pods[0].Status.Phase != corev1.PodRunning {
+				return fmt.Errorf("the pods are %+v", pods)
+			}
+			return nil
+		})
+		if after := shell(t, e, listFiles, home); after != before[home] || !strings.Contains(after, "mine") {
+			t.Errorf("%s held\n%s\nand now holds\n%s", home, before[home], after)
+		}
+	}
+}
+
+func shell(t *testing.T, e *steading.Environment, script, arg string) string {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), suite.Kubectl(), "--kubeconfig", suite.Plane.Kubeconfig(), "-n", e.Status.Namespace,
+		"exec", "deployment/own-devops", "--", "sh", "-c", script, arg)
+	cmd.Stderr = t.Output()
+	out, err := cmd.Output()
+	must(t, err)
+	return string(out)
+}
