@@ -23,6 +23,8 @@ NODE ?= auto
 # Registry and path that packages are for, and their version.
 REGISTRY ?= ghcr.io/steading-dev
 VERSION ?= v0.1.0
+# true puts everything directly below REGISTRY, for a registry that allows no further level. Docker Hub implies it.
+FLAT ?= false
 # Architectures of the nodes that packages are for.
 PLATFORMS ?= linux/amd64,linux/arm64
 
@@ -151,6 +153,7 @@ test-long: tools ## Run the long tests: every seed of faults, real Argo CD, upgr
 	$(GO) test -timeout 60m -tags 'node long' -count=1 -run 'TestEveryJobRunsOnceThroughKills|TestARegistryWithAPrivateCA' ./test/node
 	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestThroughTheProvider ./test/process
 	@$(RUN_TESTS) upgrade $(TESTFLAGS) -rollback
+	@$(RUN_TESTS) upgrade $(TESTFLAGS) -first
 	$(GO) test -timeout 60m -tags 'node long' -count=1 ./providers/backup/recipe/servers
 	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestPage ./test/kubectl/scale
 	$(MAKE) test-previews
@@ -175,11 +178,15 @@ gremlins: ## Mutate the operators in DECIDERS one by one, and list the changes t
 .PHONY: packages
 packages: ## Build packages, charts and image for REGISTRY, VERSION and PLATFORMS into dist.
 	rm -rf dist
-	$(GO) run ./package/cmd/build --registry '$(REGISTRY)' --version '$(VERSION)' --platform '$(PLATFORMS)' save dist
+	$(GO) run ./package/cmd/build --registry '$(REGISTRY)' --flat='$(FLAT)' --version '$(VERSION)' --platform '$(PLATFORMS)' save dist
 
 .PHONY: publish
 publish: ## Build the same and push it to REGISTRY.
-	$(GO) run ./package/cmd/build --registry '$(REGISTRY)' --version '$(VERSION)' --platform '$(PLATFORMS)' push
+	$(GO) run ./package/cmd/build --registry '$(REGISTRY)' --flat='$(FLAT)' --version '$(VERSION)' --platform '$(PLATFORMS)' push
+
+.PHONY: settings
+settings: ## Print the ClusterProviderConfig that points at what publish pushes to REGISTRY.
+	@$(GO) run ./package/cmd/build --registry '$(REGISTRY)' --flat='$(FLAT)' --version '$(VERSION)' settings
 
 PLUGIN_PLATFORMS ?= linux/amd64,linux/arm64,darwin/amd64,darwin/arm64,windows/amd64
 

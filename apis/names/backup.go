@@ -45,9 +45,14 @@ func StepEgress(step string) string { return "steading-step-" + step }
 // DockerClaim is the volume claim of a runtime's docker daemon.
 func DockerClaim(tenant string) string { return Release(tenant) + "-docker" }
 
-// UnitImage is the image that is published with a runtime chart, <path>/charts/runtime.
+// UnitImage is the image that is published with a runtime chart, <path>/charts/runtime or, in a flat registry,
+// <path>/runtime-chart.
 func UnitImage(chart, version string) string {
-	return path.Join(chart, "../../unit") + ":" + strings.ReplaceAll(version, "+", "_")
+	top := path.Dir(chart)
+	if path.Base(chart) != "runtime-chart" || path.Base(top) == "charts" {
+		top = path.Dir(top)
+	}
+	return path.Join(top, "unit") + ":" + strings.ReplaceAll(version, "+", "_")
 }
 
 // ScheduledExport is the TenantExport of an environment that is due at a time.

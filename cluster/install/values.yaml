@@ -31,6 +31,7 @@ apiServerPorts: []
 
 relay:
   # Lets kubectl steading reach machines, and clusters that only the providers reach. The API server has to reach port 9443 of pods.
+  # Set it to false on EKS with an overlay network, where it cannot.
   enabled: true
 
 monitoring:

@@ -24,6 +24,8 @@ type Options struct {
 	Registry string
 	// Repository is the path prefix of all artifacts, such as steading-dev.
 	Repository string
+	// Flat puts every artifact directly below Repository, for a registry that allows no further level. Docker Hub implies it.
+	Flat bool
 	// Version of the packages, of the chart that is installed with them, and of the canonical image unless ImageTags are
 	// given: v0.1.0.
 	Version string
@@ -220,7 +222,7 @@ func (o Options) artifact(name string, tags []string, content remote.Taggable) (
 	if err != nil {
 		return Artifact{}, fmt.Errorf("cannot build %s: %w", name, err)
 	}
-	a := Artifact{Repository: path.Join(o.path(), name), Tags: tags, Digest: digest.String(), content: content}
+	a := Artifact{Repository: o.repositoryOf(name), Tags: tags, Digest: digest.String(), content: content}
 	if a.Size, err = a.size(); err != nil {
 		return Artifact{}, fmt.Errorf("cannot tell the size of %s: %w", name, err)
 	}

@@ -18,6 +18,7 @@ import (
 
 type command struct {
 	Registry string   `default:"ghcr.io/steading-dev" help:"Registry and path below which everything is. Loopback addresses are spoken to by plain HTTP."`
+	Flat     bool     `help:"Put every artifact directly below the registry's path. Default: only on Docker Hub."`
 	Version  string   `required:"" help:"Version of the packages, of the chart steading and of the canonical image, such as v0.1.0."`
 	ImageTag []string `help:"Tags of the canonical image. Default: the version."`
 	Platform []string `default:"linux/amd64,linux/arm64" help:"Platforms to build for."`
@@ -27,13 +28,14 @@ type command struct {
 	Push push `cmd:"" help:"Build everything and push it."`
 	Save save `cmd:"" help:"Build everything and write it to a folder: .xpkg files, charts as .tgz, the image's .tar."`
 
-	Plugin plugin `cmd:"" help:"Build the archives and the krew manifest of kubectl steading, and write them to a folder."`
+	Settings settings `cmd:"" help:"Print the ClusterProviderConfig that points at what push publishes."`
+	Plugin   plugin   `cmd:"" help:"Build the archives and the krew manifest of kubectl steading, and write them to a folder."`
 }
 
 func (c *command) options() build.Options {
 	host, repository, _ := strings.Cut(c.Registry, "/")
 	return build.Options{
-		RepoDir: c.Source, Registry: host, Repository: repository, Version: c.Version, ImageTags: c.ImageTag,
+		RepoDir: c.Source, Registry: host, Repository: repository, Flat: c.Flat, Version: c.Version, ImageTags: c.ImageTag,
 		Platforms: c.Platform, External: c.External, Progress: func(what string) { fmt.Fprintln(os.Stderr, what) },
 	}
 }
@@ -65,6 +67,18 @@ func (s save) Run(ctx context.Context, c *command) error {
 		}
 	}
 	return show(os.Stdout, a)
+}
+
+type settings struct{}
+
+// Run prints the settings.
+func (settings) Run(c *command) error {
+	text, err := build.Settings(c.options())
+	if err != nil {
+		return err
+	}
+	_, err = io.WriteString(os.Stdout, text)
+	return err
 }
 
 type plugin struct {

@@ -1,0 +1,47 @@
+package build
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// dockerHub lists the names of a registry whose repositories have only an account and a name.
+var dockerHub = []string{"docker.io", "index.docker.io", "registry-1.docker.io"}
+
+// repositoryOf returns where an artifact is published. Flat, charts/runtime becomes runtime-chart. A component's chart keeps its
+// name, which claims and backups know it by.
+func (o Options) repositoryOf(artifact string) string {
+	if !o.Flat && !slices.Contains(dockerHub, o.Registry) {
+		return path.Join(o.path(), artifact)
+	}
+	if chart, ok := strings.CutPrefix(artifact, "charts/"); ok {
+		return path.Join(o.path(), chart+"-chart")
+	}
+	return path.Join(o.path(), strings.TrimPrefix(artifact, ComponentCharts))
+}
+
+// settingsFile is the example of the ClusterProviderConfig in the source tree.
+const settingsFile = "package/provider-runtime/examples/clusterproviderconfig.yaml"
+
+// published matches the name of an artifact in the source files.
+var published = regexp.MustCompile(regexp.QuoteMeta(publicRegistry+"/") + `[a-z/-]+`)
+
+// Settings returns the ClusterProviderConfig that points at what a build with these options publishes.
+func Settings(o Options) (string, error) {
+	o, err := o.complete()
+	if err != nil {
+		return "", err
+	}
+	example, err := fs.ReadFile(os.DirFS(o.RepoDir), settingsFile)
+	if err != nil {
+		return "", fmt.Errorf("cannot read the example of the settings: %w", err)
+	}
+	return published.ReplaceAllStringFunc(string(example), func(name string) string {
+		return o.repositoryOf(strings.TrimPrefix(name, publicRegistry+"/"))
+	}), nil
+}
