@@ -130,7 +130,7 @@ func TestBadSchedulesAreRefused(t *testing.T) {
 
 func TestSundayIsAlsoDaySeven(t *testing.T) {
 	s, err := ParseSchedule("0 3 * * 7", "")
-	if err != nil || s.next(epoch).Weekday() != time.Sunday {
+	if err != nil || s.Next(time.Unix(0, 0)).Weekday() != time.Sunday {
 		t.Errorf("have %v, %v", s, err)
 	}
 }

@@ -6,12 +6,82 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
+	_ "time/tzdata" // The providers' images have no time zones.
 
 	"github.com/robfig/cron/v3"
 )
 
+// epoch is where the checks of an expression begin, so that they do not depend on the day.
+var epoch = time.Date(2024, 1, 1, 0, 0, 0, 0, time.UTC)
+
+// A Cron is a cron expression in a time zone.
+type Cron struct {
+	// wall works on the zone's wall clock, written as UTC.
+	wall cron.SpecSchedule
+	zone *time.Location
+}
+
+// ParseZone reads the name of a time zone, such as Europe/Berlin. The empty name is UTC.
+func ParseZone(name string) (*time.Location, error) {
+	zone, err := time.LoadLocation(name)
+	if err != nil || name == "Local" {
+		return nil, fmt.Errorf("timeZone %q is not in the IANA database: write a name such as Europe/Berlin or UTC, with its capitals", name)
+	}
+	return zone, nil
+}
+
 // ParseCron reads a cron expression of five fields, or a word such as @daily.
-func ParseCron(text string) (*cron.SpecSchedule, error) {
+func ParseCron(text string, zone *time.Location) (Cron, error) {
+	wall, err := parseFields(text)
+	if err != nil {
+		return Cron{}, err
+	}
+	wall.Location = time.UTC
+	return Cron{wall: *wall, zone: zone}, nil
+}
+
+// Location is the expression's time zone.
+func (c Cron) Location() *time.Location { return c.zone }
+
+// Never reports whether the expression names a day that does not exist.
+func (c Cron) Never() bool { return c.wall.Next(epoch).IsZero() }
+
+// Next returns the first start after a time, or zero if there is none within five years. A start that daylight saving skips or
+// repeats comes exactly once.
+func (c Cron) Next(after time.Time) time.Time {
+	// Just after the clocks were put forward, a skipped time can still be ahead.
+	_, offset := after.In(c.zone).Zone()
+	_, earlier := after.Add(-2 * time.Hour).In(c.zone).Zone()
+	for w := c.wall.Next(after.UTC().Add(time.Duration(min(offset, earlier)) * time.Second)); !w.IsZero(); w = c.wall.Next(w) {
+		if t := time.Date(w.Year(), w.Month(), w.Day(), w.Hour(), w.Minute(), 0, 0, c.zone); t.After(after) {
+			return t
+		}
+	}
+	return time.Time{}
+}
+
+// ShortestGap is the least time between two starts by the wall clock, among 1500 in a row.
+func (c Cron) ShortestGap() time.Duration {
+	t := c.wall.Next(epoch)
+	shortest := c.wall.Next(t).Sub(t)
+	for range 1500 {
+		next := c.wall.Next(t)
+		if next.IsZero() {
+			break
+		}
+		shortest, t = min(shortest, next.Sub(t)), next
+	}
+	return shortest
+}
+
+// nextShown returns when the zone's clocks next show a start. They show one that daylight saving repeats twice.
+func (c Cron) nextShown(after time.Time) time.Time {
+	c.wall.Location = c.zone
+	return c.wall.Next(after.In(c.zone))
+}
+
+func parseFields(text string) (*cron.SpecSchedule, error) {
 	fields := strings.Fields(strings.ToLower(text))
 	switch {
 	case strings.Contains(text, "="):

@@ -65,3 +65,21 @@ func FuzzStart(f *testing.F) {
 		}
 	})
 }
+
+func TestWindowsOpenWhenTheClocksChange(t *testing.T) {
+	spring, autumn := time.Date(2026, 3, 29, 1, 45, 0, 0, time.UTC), time.Date(2026, 10, 25, 0, 45, 0, 0, time.UTC)
+	for start, times := range map[string][]time.Time{
+		"30 2 * * *": {spring},
+		"0 * * * *":  {spring, autumn, autumn.Add(time.Hour), autumn.Add(2 * time.Hour)},
+	} {
+		w, err := Parse(steading.Window{Start: start, DurationSeconds: 3600, TimeZone: "Europe/Berlin"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, at := range times {
+			if _, open := w.Open(at); !open {
+				t.Errorf("%q is closed at %s", start, at)
+			}
+		}
+	}
+}
