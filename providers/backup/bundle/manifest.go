@@ -11,6 +11,8 @@ import (
 	"regexp"
 	"strings"
 	"time"
+
+	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
 // SchemaVersion is the format that this package writes, and the newest that it reads.
@@ -93,17 +95,16 @@ func (m Manifest) Size() int64 {
 // Key of a bundle's file in the bucket.
 func Key(id, path string) string { return id + "/" + path }
 
-var (
-	folders  = map[string]string{"volume": "volumes", "command": "commands", "keycloak": "identity", "openfga": "rights"}
-	suffixes = map[string]string{"secrets": ".json.age", "command": ".gz.age", "openbao": ".snap.gz.age"}
-)
-
 // Path of a store's artifact. The component is empty for what belongs to the environment itself.
 func Path(kind, component, name string) string {
 	if component != "" {
 		name = component + "_" + name // No name in Kubernetes has an underscore.
 	}
-	return cmp.Or(folders[kind], kind) + "/" + name + cmp.Or(suffixes[kind], archiveSuffix)
+	t := stores.TraitsOf(kind)
+	if kind == "secrets" { // An artifact, but no store.
+		t.Suffix = ".json.age"
+	}
+	return cmp.Or(t.Folder, kind) + "/" + name + cmp.Or(t.Suffix, archiveSuffix)
 }
 
 var (

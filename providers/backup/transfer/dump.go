@@ -38,7 +38,7 @@ func (r *run) planDump(e *v1alpha1.EnvironmentExport, export string, cold bool, 
 		p := v1alpha1.StoreProgress{StoreReference: s.StoreReference, State: v1alpha1.StoreWaiting}
 		switch dumped := !cold || slices.Contains(running, s.Component); {
 		case s.Kind == stores.Check:
-		case dumped && (s.Kind == stores.Keycloak || withoutVolume(s)):
+		case dumped && (stores.TraitsOf(s.Kind).Partial || withoutVolume(s)):
 			first = append(first, p)
 		case dumped && !s.Covered, !dumped && s.Kind == stores.Volume:
 			rest = append(rest, p)

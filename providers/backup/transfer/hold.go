@@ -46,7 +46,7 @@ func (r *run) servedForDump(planned []v1alpha1.StoreProgress) (served []v1alpha1
 		switch f, copied := r.found(s.StoreReference), s.State == v1alpha1.StoreCopied; {
 		case withoutVolume(*f) && !copied: // Its data may be in any other server.
 			return r.allStores()
-		case s.Kind == stores.Keycloak && copied && !withoutVolume(*f): // Its volumes are copied at rest.
+		case stores.TraitsOf(s.Kind).Partial && copied && !withoutVolume(*f): // Its volumes are copied at rest.
 		default:
 			served = append(served, s)
 		}
@@ -73,7 +73,7 @@ func (r *run) servedForLoad(next *runtimev1.FoundStore, saved []v1alpha1.StorePr
 // keptRunning returns the components that a safety export must not stop: they would come back empty, or sealed.
 func (r *run) keptRunning() (components []string) {
 	for _, s := range r.task.Status.AtProvider.Inventory.Stores {
-		if !r.stopped() && (withoutVolume(s) || s.Kind == stores.OpenBao && r.restores(s.StoreReference)) {
+		if !r.stopped() && (withoutVolume(s) || stores.TraitsOf(s.Kind).StaysUp && r.restores(s.StoreReference)) {
 			components = append(components, s.Component)
 		}
 	}

@@ -11,20 +11,12 @@ import (
 	"strings"
 
 	"sigs.k8s.io/yaml"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
 // Annotation in Chart.yaml that lists a chart's stores.
 const Annotation = "steading.dev/stores"
-
-// The recipes that come with Steading.
-const (
-	Postgres = "postgres"
-	MariaDB  = "mariadb"
-	Volume   = "volume"
-	Keycloak = "keycloak"
-	OpenBao  = "openbao"
-	OpenFGA  = "openfga"
-)
 
 // Command is the kind of a store that brings its own commands.
 const Command = "command"
@@ -43,39 +35,10 @@ const (
 	maxStores = 16
 )
 
-// options that each kind of store takes.
-var options = map[string][]string{
-	Postgres: {"port"},
-	MariaDB:  {"port"},
-	Volume:   {"exclude"},
-	Keycloak: {"port", "ca", "realm"},
-	OpenBao:  {"port", "ca"},
-	OpenFGA:  {"port", "ca"},
-}
-
 var label = regexp.MustCompile(`^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$`)
 
-// A Store is one body of data of a component.
-type Store struct {
-	// Name is unique in the component. A restore finds the store's artifact by it.
-	Name string `json:"name"`
-	// Recipe names one of Steading's. A store without one has Dump and Restore.
-	Recipe  string            `json:"recipe,omitempty"`
-	Options map[string]string `json:"options,omitempty"`
-	// Dump writes the data to stdout. Restore replaces the data with what it reads from stdin. Check succeeds if the component works.
-	Dump    []string `json:"dump,omitempty"`
-	Restore []string `json:"restore,omitempty"`
-	Check   []string `json:"check,omitempty"`
-	// Workload and Container lend their image, variables and user. The defaults are the only workload and its first container.
-	Workload  string `json:"workload,omitempty"`
-	Container string `json:"container,omitempty"`
-	// Service leads to the server. The default is the release's only one.
-	Service string `json:"service,omitempty"`
-	// Volumes are those of the workload's pod that the store covers. The default is all that have a claim.
-	Volumes []string `json:"volumes,omitempty"`
-	// Down says that the commands work on files, while the workload is scaled to zero.
-	Down bool `json:"down,omitempty"`
-}
+// A Store is one body of data of a component. A chart declares it as a claim does.
+type Store steading.Store
 
 // Parse the text of the annotation, a list in YAML.
 func Parse(text string) ([]Store, error) {
@@ -109,24 +72,27 @@ func (s Store) Validate() error {
 }
 
 func (s Store) validate() error {
-	known, found := options[s.Recipe]
+	t := TraitsOf(s.Recipe)
 	switch {
 	case !label.MatchString(s.Name):
 		return errors.New("a name has 1 to 63 lower-case letters, digits and inner hyphens")
 	case s.Recipe == "" && (len(s.Dump) == 0 || len(s.Restore) == 0):
 		return errors.New("name a recipe, or give both dump and restore")
-	case s.Recipe != "" && !found:
-		return fmt.Errorf("there is no recipe %q: use one of %s", s.Recipe, strings.Join(slices.Sorted(maps.Keys(options)), ", "))
+	case s.Recipe != "" && !slices.Contains(recipes(), s.Recipe):
+		return fmt.Errorf("there is no recipe %q: use one of %s", s.Recipe, strings.Join(recipes(), ", "))
 	case s.Recipe != "" && len(s.Dump)+len(s.Restore) > 0:
 		return errors.New("give either a recipe or dump and restore")
 	case s.Recipe != "" && s.Down && s.Recipe != Volume:
 		return fmt.Errorf("recipe %s needs its server: remove down", s.Recipe)
-	case s.Recipe == Keycloak && s.Options["realm"] == "":
-		return errors.New("recipe keycloak needs the option realm")
+	}
+	for _, name := range t.Required {
+		if s.Options[name] == "" {
+			return fmt.Errorf("recipe %s needs the option %s", s.Recipe, name)
+		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.Options)) {
-		if !slices.Contains(known, name) {
-			return fmt.Errorf("there is no option %q: %s takes %q", name, s.Kind(), known)
+		if !slices.Contains(t.Options, name) {
+			return fmt.Errorf("there is no option %q: %s takes %q", name, s.Kind(), t.Options)
 		}
 	}
 	for _, pattern := range s.List("exclude") {

@@ -211,7 +211,7 @@ func (in contents) declare(found *v1alpha1.Inventory, component string, s stores
 		case s.Recipe == stores.Volume:
 			v.Declaration.Options = s.Options
 		case s.Down && (further || !mounted): // The commands never see this volume.
-		case s.Recipe == stores.Keycloak: // The dump has one realm and no passwords, so it replaces no volume.
+		case stores.TraitsOf(s.Recipe).Partial: // The dump replaces no volume.
 			declared.Capacity += v.Capacity
 		default:
 			if further && !v.Covered {
