@@ -76,7 +76,7 @@ func variantOf(in compose.Input) schema.GroupVersionKind {
 }
 
 // served checks that the installed CRDs match this build. A function has no API client, so it requests the CRDs as required resources,
-// and Crossplane calls it again with them. Crossplane also watches required resources, so a held composite is reconciled as soon as a
+// and Crossplane calls it again with them. Crossplane also watches required resources, so a frozen composite is reconciled as soon as a
 // CRD changes.
 //
 // Required schemas would be cheaper. But if Crossplane reads a schema just before the API server publishes a change, it caches the old

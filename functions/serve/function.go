@@ -71,7 +71,7 @@ func ctxError(ctx context.Context) error {
 // metric's outcome: ready, progressing, held or fatal.
 func (f *Function) compose(composer compose.Composer, in compose.Input, v definitions.Verdict, rsp *fnv1.RunFunctionResponse) string {
 	if v.Holds() {
-		composer = held(composer, v.Message)
+		composer = frozen(composer, v.Message)
 	}
 	out, err := composer.Compose(in)
 	if err == nil {

@@ -85,7 +85,7 @@ func (p Player) play(ctx context.Context, pod *corev1.Pod) error {
 	if err != nil {
 		return err
 	}
-	u := &mover.Unit{Order: s.Order, Env: []string{"PATH=/usr/bin:/bin", "DATA=" + s.Order.Dir}, Patience: 10 * time.Second}
+	u := &mover.Mover{Order: s.Order, Env: []string{"PATH=/usr/bin:/bin", "DATA=" + s.Order.Dir}, Patience: 10 * time.Second}
 	report := u.Run(ctx)
 	line, err := json.Marshal(report)
 	patch, end := client.MergeFrom(pod.DeepCopy()), &corev1.ContainerStateTerminated{Message: string(line)}

@@ -73,7 +73,7 @@ type Runner func(context.Context, mover.Order) mover.Report
 // InProcess runs units with the variables of a container.
 func InProcess(env ...string) Runner {
 	return func(ctx context.Context, o mover.Order) mover.Report {
-		return (&mover.Unit{Order: o, Env: env}).Run(ctx)
+		return (&mover.Mover{Order: o, Env: env}).Run(ctx)
 	}
 }
 

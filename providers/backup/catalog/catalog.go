@@ -72,12 +72,12 @@ func (cs *Catalogs) Open(ctx context.Context, tenant string) (*Catalog, error) {
 	if c.Keys, err = bundle.ParseKeys(keys.Data); err != nil {
 		return nil, errors.Wrapf(err, "cannot use the keys in Secret %s/%s", keys.Namespace, keys.Name)
 	}
-	c.Bucket, err = cs.connect(StoreConfig(config.Spec.Destination, credential))
+	c.Bucket, err = cs.connect(BucketConfig(config.Spec.Destination, credential))
 	return c, errors.Wrap(err, "cannot use the destination of backups")
 }
 
-// StoreConfig joins a destination and its credential.
-func StoreConfig(d v1alpha1.Destination, credential *corev1.Secret) bucket.Config {
+// BucketConfig joins a destination and its credential.
+func BucketConfig(d v1alpha1.Destination, credential *corev1.Secret) bucket.Config {
 	entry := func(key string) string { return strings.TrimSpace(string(credential.Data[key])) }
 	return bucket.Config{
 		Endpoint: d.Endpoint, UnitEndpoint: d.UnitEndpoint, Region: d.Region, Bucket: d.Bucket, Prefix: d.Prefix,

@@ -74,7 +74,7 @@ func runFile(path string) Report {
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	u := &Unit{Order: order, Env: os.Environ()}
+	u := &Mover{Order: order, Env: os.Environ()}
 	result := make(chan Report)
 	go func() { result <- u.Run(ctx) }()
 	for {

@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// A Unit carries out one order.
-type Unit struct {
+// A Mover carries out one order.
+type Mover struct {
 	Order Order
 	// Env has the variables of the component's container.
 	Env []string
@@ -32,12 +32,12 @@ type Unit struct {
 }
 
 // Progress may be called while the unit runs.
-func (u *Unit) Progress() Report {
+func (u *Mover) Progress() Report {
 	return Report{DataSize: u.dataSize.Load(), Size: u.size.Load(), Changed: u.changed.Load()}
 }
 
 // Run the order to its end.
-func (u *Unit) Run(ctx context.Context) Report {
+func (u *Mover) Run(ctx context.Context) Report {
 	err := u.run(ctx)
 	report := u.Progress()
 	if err != nil {
@@ -48,7 +48,7 @@ func (u *Unit) Run(ctx context.Context) Report {
 	return report
 }
 
-func (u *Unit) run(ctx context.Context) error {
+func (u *Mover) run(ctx context.Context) error {
 	o := u.Order
 	transport, err := Transport(o.CA, nil)
 	if err := cmp.Or(err, o.validate()); err != nil {
@@ -90,7 +90,7 @@ func (u *Unit) run(ctx context.Context) error {
 	}
 }
 
-func (u *Unit) dump(ctx context.Context, r recipe.Recipe, b bucket) error {
+func (u *Mover) dump(ctx context.Context, r recipe.Recipe, b bucket) error {
 	ctx, cancel := context.WithCancel(ctx)
 	parts := newUploader(*u.Order.Upload, func(url string, part *io.SectionReader, header http.Header) error {
 		return b.put(ctx, url, part, header)
@@ -115,7 +115,7 @@ func (u *Unit) dump(ctx context.Context, r recipe.Recipe, b bucket) error {
 	return nil
 }
 
-func (u *Unit) restore(ctx context.Context, r recipe.Recipe, b bucket) error {
+func (u *Mover) restore(ctx context.Context, r recipe.Recipe, b bucket) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	d := u.Order.Download

@@ -146,10 +146,10 @@ func TestFailedDumpsSayWhy(t *testing.T) {
 		change func(*mover.Order)
 		reason string
 	}{
-		"make them larger":  {func(o *mover.Order) { o.Upload.PartSize, o.Upload.Parts = 1000, o.Upload.Parts[:2] }, mover.TooLarge},
-		"403":               {func(o *mover.Order) { o.Upload.URL += "&changed=1" }, mover.StoreRefused},
-		"recipients":        {func(o *mover.Order) { o.Recipients = nil }, mover.InvalidOrder},
-		"has no redis-dump": {func(o *mover.Order) { o.Store.Dump = []string{"redis-dump"} }, mover.CommandFailed},
+		"enlarge the volumes": {func(o *mover.Order) { o.Upload.PartSize, o.Upload.Parts = 1000, o.Upload.Parts[:2] }, mover.TooLarge},
+		"403":                 {func(o *mover.Order) { o.Upload.URL += "&changed=1" }, mover.StoreRefused},
+		"recipients":          {func(o *mover.Order) { o.Recipients = nil }, mover.InvalidOrder},
+		"has no redis-dump":   {func(o *mover.Order) { o.Store.Dump = []string{"redis-dump"} }, mover.CommandFailed},
 		"sh: error: no [redacted] (exit status 3)": {func(o *mover.Order) {
 			o.Store.Dump = script(`echo half; printf 'hello\nerror: no %s\na row\n' "$DB_PASSWORD" >&2; exit 3`)
 		}, mover.CommandFailed},
@@ -191,7 +191,7 @@ func TestReachAndCheck(t *testing.T) {
 	mute := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }))
 	defer mute.Close()
 	o.Download.URL = mute.URL + "?X-Amz-Signature=1"
-	if r := (&mover.Unit{Order: o, Patience: time.Nanosecond}).Run(t.Context()); r.Reason != mover.StoreUnreachable || strings.Contains(r.Message, "X-Amz") {
+	if r := (&mover.Mover{Order: o, Patience: time.Nanosecond}).Run(t.Context()); r.Reason != mover.StoreUnreachable || strings.Contains(r.Message, "X-Amz") {
 		t.Errorf("a store that hangs up: %+v", r)
 	}
 }

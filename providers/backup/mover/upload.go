@@ -55,7 +55,8 @@ func (u *uploader) Close() error {
 func (u *uploader) fill(b []byte) (n int, err error) {
 	if u.part == len(u.Parts) {
 		room := int64(u.part) * u.PartSize >> 20
-		return 0, failedError{TooLarge, fmt.Errorf("the dump exceeds the %d MiB that follow from the size of its volumes: make them larger", room)}
+		return 0, failedError{TooLarge, fmt.Errorf(
+			"the dump exceeds its limit of %d MiB, which depends on the size of the store's volumes: enlarge the volumes", room)}
 	}
 	turn := u.part % 2
 	if u.buffers[turn] == nil {

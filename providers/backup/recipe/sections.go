@@ -68,7 +68,7 @@ type sections struct {
 
 func readSections(r io.Reader) *sections { return &sections{archive: tar.NewReader(r)} }
 
-// open skips what is left of the current section. Read then gives the next one, which must have the name.
+// open moves to the next section, and fails unless that section has this name. Read then returns its content.
 func (s *sections) open(name string) error {
 	var err error
 	if s.section == "" {

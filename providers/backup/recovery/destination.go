@@ -61,6 +61,6 @@ func OpenDestination(ctx context.Context, from Getter, endpoint string) (*Destin
 	}
 	d.Recipients = append([]string{d.Keys.Recipient()}, spec.Recipients...)
 	spec.Destination.Endpoint = cmp.Or(endpoint, spec.Destination.Endpoint)
-	d.Bucket, err = bucket.New(catalog.StoreConfig(spec.Destination, credential))
+	d.Bucket, err = bucket.New(catalog.BucketConfig(spec.Destination, credential))
 	return d, err
 }

@@ -40,7 +40,7 @@ func (r *run) check(ctx context.Context) (bool, error) {
 	for i, s := range all {
 		if i >= current {
 			if s.store.Host != "" && r.rehearses() {
-				r.hold(r.catalog.Config.MaxRestore, r.allStores())
+				r.pause(r.catalog.Config.MaxRestore, r.allStores())
 			}
 			if report, err := r.take(ctx, s); !report.Done {
 				return false, err

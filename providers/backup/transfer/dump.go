@@ -103,7 +103,7 @@ func (r *run) seal(ctx context.Context, e *v1alpha1.EnvironmentExport) (err erro
 		Export: export, Scheduled: e.Scheduled, CreatedAt: e.StartedAt.UTC(), Recipients: r.catalog.Recipients(),
 	}}
 	if r.kind == v1alpha1.TenantRestoreKind {
-		m.Annotations = map[string]string{catalog.SafetyAnnotation: r.holder.GetName()}
+		m.Annotations = map[string]string{catalog.SafetyAnnotation: r.owner.GetName()}
 	}
 	for _, s := range e.Stores {
 		f := r.found(s.StoreReference)

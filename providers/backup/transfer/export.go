@@ -52,7 +52,7 @@ func (t *transfers) advanceExport(ctx context.Context, req reconcile.Request, ex
 		return atOnce, t.chooseEnvironments(ctx, export)
 	}
 	r := &run{
-		transfers: t, Progress: &all[i].Progress, holder: export, kind: v1alpha1.TenantExportKind,
+		transfers: t, Progress: &all[i].Progress, owner: export, kind: v1alpha1.TenantExportKind,
 		environment: runtimev1.ClaimReference{Namespace: export.Namespace, Name: all[i].Name},
 	}
 	return r.advance(ctx, func(ctx context.Context) error { return r.export(ctx, &all[i]) }), nil
@@ -97,7 +97,7 @@ func (r *run) export(ctx context.Context, e *v1alpha1.EnvironmentExport) error {
 		return err
 	}
 	if e.Bundle == "" {
-		r.planDump(e, r.holder.GetName(), r.stopped())
+		r.planDump(e, r.owner.GetName(), r.stopped())
 		return nil
 	}
 	if len(e.Stores) == 0 {
@@ -106,7 +106,7 @@ func (r *run) export(ctx context.Context, e *v1alpha1.EnvironmentExport) error {
 	if reached, err := r.preflight(ctx); !reached {
 		return err
 	}
-	r.hold(r.catalog.Config.MaxPause, r.servedForDump(e.Stores))
+	r.pause(r.catalog.Config.MaxPause, r.servedForDump(e.Stores))
 	return r.dump(ctx, e)
 }
 
@@ -119,7 +119,7 @@ func (r *run) beginExport(ctx context.Context, e *v1alpha1.EnvironmentExport) er
 		r.finish(v1alpha1.Skipped, reasonOf(why), why.Error())
 		return nil
 	}
-	if by, err := time.Parse(time.RFC3339, r.holder.GetAnnotations()[v1alpha1.AnnotationStartBy]); err == nil && r.now.After(by) {
+	if by, err := time.Parse(time.RFC3339, r.owner.GetAnnotations()[v1alpha1.AnnotationStartBy]); err == nil && r.now.After(by) {
 		return fail(steading.ReasonWindowMissed, "it could not start by %s: %s", by.Format(time.RFC3339), cmp.Or(r.Message, "provider-backup did not run"))
 	}
 	if queued, err := r.queued(ctx, r.client); queued || err != nil {

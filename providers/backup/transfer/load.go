@@ -59,7 +59,7 @@ func fits(m bundle.Manifest, spec steading.EnvironmentSpec) error {
 	}
 	for _, a := range m.Artifacts {
 		// Some storage classes let a volume hold more than its size, so a home that is as large as it was always passes.
-		if size := homeSize(now); a.Component == names.RuntimeContainer && size < homeSize(old) && size < a.DataSize {
+		if size := homeVolumeSize(now); a.Component == names.RuntimeContainer && size < homeVolumeSize(old) && size < a.DataSize {
 			return fail(reasonClaimDiffers, "the bundle's home has %s, and this one takes %s: raise spec.runtime.home.size", catalog.Size(a.DataSize), catalog.Size(size))
 		}
 		for _, c := range spec.Components {
@@ -71,7 +71,7 @@ func fits(m bundle.Manifest, spec steading.EnvironmentSpec) error {
 	return nil
 }
 
-func homeSize(r steading.Runtime) int64 {
+func homeVolumeSize(r steading.Runtime) int64 {
 	if r.Home == nil || r.Home.Size == nil {
 		return 2 << 30
 	}
@@ -124,7 +124,7 @@ func (r *run) load(ctx context.Context, saved []v1alpha1.StoreProgress) error {
 			s.State = v1alpha1.StoreCopying // The status records this state before any data changes.
 			return nil
 		case v1alpha1.StoreCopying:
-			r.hold(r.catalog.Config.MaxRestore, r.servedForLoad(r.found(s.StoreReference), saved))
+			r.pause(r.catalog.Config.MaxRestore, r.servedForLoad(r.found(s.StoreReference), saved))
 			return r.loadStore(ctx, s)
 		default:
 		}

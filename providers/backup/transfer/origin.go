@@ -69,7 +69,7 @@ func (o *origin) Observe(ctx context.Context, mg *v1alpha1.Origin) (kit.State, e
 // Apply takes the next step. A refusal is not final: the claim, the Tenant or the bucket may change.
 func (o *origin) Apply(ctx context.Context, mg *v1alpha1.Origin) error {
 	p, before := &mg.Status.AtProvider, mg.Status.AtProvider.DeepCopy()
-	r := &run{transfers: o.transfers, Progress: p, holder: mg, kind: v1alpha1.OriginKind, environment: mg.Spec.ForProvider.Claim}
+	r := &run{transfers: o.transfers, Progress: p, owner: mg, kind: v1alpha1.OriginKind, environment: mg.Spec.ForProvider.Claim}
 	o.RequeueAfter(r.advance(ctx, func(ctx context.Context) error {
 		err := r.restoreNew(ctx, mg)
 		if reasonOf(err) == "" || r.Bundle != "" {
@@ -120,7 +120,7 @@ func (r *run) restoreNew(ctx context.Context, mg *v1alpha1.Origin) error {
 	if listed, err := r.readTask(ctx); !listed {
 		return err
 	}
-	if marked, err := r.markHome(mg); !marked {
+	if marked, err := r.markHomeVolume(mg); !marked {
 		return err
 	}
 	if err := r.planLoad(); err != nil {
@@ -132,8 +132,8 @@ func (r *run) restoreNew(ctx context.Context, mg *v1alpha1.Origin) error {
 	return r.load(ctx, nil)
 }
 
-// markHome reports whether the home records that this Origin is filling it. It ends the restore if the data is older than the Origin.
-func (r *run) markHome(mg *v1alpha1.Origin) (bool, error) {
+// markHomeVolume reports whether the home volume records that this Origin is filling it. It ends the restore if the data is older than the Origin.
+func (r *run) markHomeVolume(mg *v1alpha1.Origin) (bool, error) {
 	want, seen, mark := &r.task.Spec.ForProvider, r.task.Status.AtProvider, stores.Unfinished+string(mg.UID)
 	adopted := r.claim.Annotations[names.AnnotationAdoptFrom] != "" && seen.Inventory.HomeCreated.Before(&mg.CreationTimestamp)
 	switch {
@@ -142,7 +142,8 @@ func (r *run) markHome(mg *v1alpha1.Origin) (bool, error) {
 	case strings.HasPrefix(seen.RestoredFrom, stores.Unfinished):
 		// Its owner may have removed spec.from and worked on, so the data is not overwritten.
 		return false, fail(steading.ReasonRestoreFailed,
-			"an earlier restore into these volumes did not finish; to keep what they hold, remove spec.from, since deleting the claim destroys it")
+			"an earlier restore did not finish. To keep the data now in the volumes, remove spec.from. "+
+				"To restore again, delete and reapply the claim, which erases that data")
 	case !touched(r.Stores) && (seen.RestoredFrom != "" || adopted):
 		r.finish(v1alpha1.Complete, steading.ReasonDataKept, "the environment was adopted with its data, so nothing was restored")
 	default:

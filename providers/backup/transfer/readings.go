@@ -40,7 +40,7 @@ func newReadings() *readings {
 // readBack returns a bundle once all of it was verified, and nil until then. A result is kept for a while, a
 // refusal longest: each new reading downloads the whole bundle.
 func (r *run) readBack(ctx context.Context, id string) (*bundle.Bundle, error) {
-	all, kind, key := r.readings, r.kind, string(r.holder.GetUID())+id
+	all, kind, key := r.readings, r.kind, string(r.owner.GetUID())+id
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	kept, _ := all.results.Get(key)

@@ -41,7 +41,7 @@ func (t *transfers) advanceRestore(ctx context.Context, req reconcile.Request, r
 		return 0, err
 	}
 	r := &run{
-		transfers: t, Progress: &status.Progress, holder: restore, kind: v1alpha1.TenantRestoreKind,
+		transfers: t, Progress: &status.Progress, owner: restore, kind: v1alpha1.TenantRestoreKind,
 		environment: runtimev1.ClaimReference{Namespace: restore.Namespace, Name: held},
 	}
 	again := r.advance(ctx, func(ctx context.Context) error { return r.restoreInPlace(ctx, restore) })
@@ -105,7 +105,7 @@ func (r *run) exportForSafety(ctx context.Context, restore *v1alpha1.TenantResto
 		status.Safety = &v1alpha1.EnvironmentExport{Name: r.claim.Name, UID: r.claim.UID}
 		r.planDump(status.Safety, name, true, r.keptRunning()...)
 	case status.Safety.Phase == v1alpha1.Running:
-		r.hold(r.catalog.Config.MaxRestore, r.servedForDump(status.Safety.Stores))
+		r.pause(r.catalog.Config.MaxRestore, r.servedForDump(status.Safety.Stores))
 		return r.dump(ctx, status.Safety)
 	default:
 		if err := r.verifyDump(ctx, status.Safety); err != nil || status.Safety.Phase != v1alpha1.Complete {

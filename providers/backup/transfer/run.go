@@ -70,8 +70,8 @@ func reasonOf(err error) xpv2.ConditionReason {
 type run struct {
 	*transfers
 	*v1alpha1.Progress
-	// holder is the object that requested the run, and kind is its kind.
-	holder      client.Object
+	// owner is the object that requested the run, and kind is its kind.
+	owner       client.Object
 	kind        string
 	environment runtimev1.ClaimReference
 
@@ -102,7 +102,7 @@ func (r *run) advance(ctx context.Context, step func(context.Context) error) tim
 		}
 	case (reason == runtimev1.ReasonInterrupted || reason == mover.StoreUnreachable && r.PausedSeconds > 0) && r.Attempts < maxAttempts:
 		r.Task, r.Message = "", "starting again: "+err.Error()
-		r.o.Record.Event(r.holder, event.Warning(event.Reason(reason), err))
+		r.o.Record.Event(r.owner, event.Warning(event.Reason(reason), err))
 	default:
 		r.finish(v1alpha1.Failed, reason, err.Error())
 		r.o.Claims.Event(ctx, kit.EnvironmentClaim(r.environment), event.Warning(event.Reason(reason), errors.Wrapf(err, "%s failed", r.purpose())))
@@ -110,7 +110,7 @@ func (r *run) advance(ctx context.Context, step func(context.Context) error) tim
 	return r.again
 }
 
-func (r *run) purpose() string { return r.kind + " " + r.holder.GetName() }
+func (r *run) purpose() string { return r.kind + " " + r.owner.GetName() }
 
 // wait says what the next step waits for.
 func (r *run) wait(message string) { r.Message, r.again = message, poll }

@@ -71,7 +71,7 @@ func TestWhichServersRun(t *testing.T) {
 		walk := func(want string, all []v1alpha1.StoreProgress, served func(*runtimev1.FoundStore) []v1alpha1.StoreProgress) {
 			var steps []string
 			for i, s := range all {
-				r.hold("1h", served(r.found(s.StoreReference)))
+				r.pause("1h", served(r.found(s.StoreReference)))
 				up := slices.Compact(slices.Sorted(slices.Values(r.task.Spec.ForProvider.Hold.Up)))
 				all[i].State, steps = v1alpha1.StoreCopied, append(steps, fmt.Sprintf("%s/%s%s", s.Component, s.Name, up))
 			}
@@ -93,7 +93,7 @@ func TestWhichServersRun(t *testing.T) {
 func TestADatabaseThatCameBackAsFilesRunsForItsClient(t *testing.T) {
 	r := runWith(stores.Postgres, stores.OpenFGA)
 	r.Stores = r.planned(true, r.keptRunning()...) // A safety export begins with the client's dump.
-	r.hold("1h", r.servedForLoad(r.found(r.Stores[0].StoreReference), nil))
+	r.pause("1h", r.servedForLoad(r.found(r.Stores[0].StoreReference), nil))
 	if up := r.task.Spec.ForProvider.Hold.Up; !slices.Contains(up, stores.Postgres) {
 		t.Errorf("only %v run while %s is restored", up, r.Stores[0].Describe())
 	}
@@ -131,7 +131,7 @@ func TestHalfARestoreIsNotAdopted(t *testing.T) {
 		r.claim.Annotations = map[string]string{names.AnnotationAdoptFrom: "lost"}
 		seen := &r.task.Status.AtProvider
 		seen.RestoredFrom, seen.Inventory.HomeCreated = mark, new(metav1.Unix(1, 0))
-		goesOn, err := r.markHome(&v1alpha1.Origin{ObjectMeta: metav1.ObjectMeta{UID: "ours", CreationTimestamp: metav1.Unix(2, 0)}})
+		goesOn, err := r.markHomeVolume(&v1alpha1.Origin{ObjectMeta: metav1.ObjectMeta{UID: "ours", CreationTimestamp: metav1.Unix(2, 0)}})
 		if have := cmp.Or(reasonOf(err), r.Reason); have != want || goesOn != (want == "") {
 			t.Errorf("%q: %q, goes on: %t; want %q", mark, have, goesOn, want)
 		}

@@ -46,7 +46,7 @@ func (r *run) queued(ctx context.Context, from client.Reader) (bool, error) {
 		case t.Name == r.taskKey().Name && meta.WasDeleted(&t):
 			r.wait("waiting for the environment to resume after " + p.Purpose)
 			return true, nil
-		case t.Name == r.taskKey().Name && p.Holder == r.holder.GetUID():
+		case t.Name == r.taskKey().Name && p.Holder == r.owner.GetUID():
 			return false, nil
 		case t.Name == r.taskKey().Name:
 			r.wait("waiting for " + p.Purpose)
@@ -58,7 +58,7 @@ func (r *run) queued(ctx context.Context, from client.Reader) (bool, error) {
 			}
 		}
 	}
-	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, r.client, r.holder)
+	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, r.client, r.owner)
 	if err == nil && r.kind == v1alpha1.TenantExportKind && (exports >= config.MaxConcurrent || own >= max(1, config.MaxConcurrent-1)) {
 		r.wait(fmt.Sprintf("%s: the platform runs %d exports at a time", waitingForTurn, config.MaxConcurrent))
 		return true, nil
@@ -77,7 +77,7 @@ func (r *run) beginAttempt(ctx context.Context, expected []runtimev1.StoreRefere
 	task := &runtimev1.Task{
 		ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name, Labels: kit.Labels(of.Identity), Finalizers: []string{names.Finalizer}},
 		Spec: runtimev1.TaskSpec{ForProvider: runtimev1.TaskParameters{
-			Identity: of.Identity, Claim: of.Claim, Context: of.Context, Holder: r.holder.GetUID(), Purpose: r.purpose(),
+			Identity: of.Identity, Claim: of.Claim, Context: of.Context, Holder: r.owner.GetUID(), Purpose: r.purpose(),
 			RenewedUntil: metav1.NewTime(r.now.Add(lease)), UnitImage: r.catalog.Config.UnitImage, StorePort: r.catalog.Port(),
 			StoreNetworks: r.catalog.Config.Destination.UnitNetworks, Declared: map[string][]steading.Store{}, Expected: expected,
 		}},

@@ -103,7 +103,7 @@ func TestExportDoesNotBegin(t *testing.T) {
 		e := &v1alpha1.EnvironmentExport{}
 		r := &run{
 			transfers: &transfers{client: c}, Progress: &e.Progress, now: time.Now(), environment: runtimev1.ClaimReference{Namespace: "tenant-acme", Name: "dev"},
-			holder: &v1alpha1.TenantExport{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{v1alpha1.AnnotationStartBy: "2020-01-01T07:00:00Z"}}},
+			owner: &v1alpha1.TenantExport{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{v1alpha1.AnnotationStartBy: "2020-01-01T07:00:00Z"}}},
 		}
 		if err := r.beginExport(t.Context(), e); cmp.Or(reasonOf(err), e.Reason) != want {
 			t.Errorf("%v, %+v; want %s", err, e, want)

@@ -171,7 +171,7 @@ func (e *external) inspect(ctx context.Context, w *v1alpha1.Workload) (_ kit.Sta
 	if e.want.once && e.observeOnce(ctx, w, recorded) {
 		return kit.Current, nil
 	}
-	if e.want.moveTo = e.refuge(ctx, w); e.want.moveTo != "" {
+	if e.want.moveTo = e.reserveElsewhere(ctx, w); e.want.moveTo != "" {
 		return kit.Differs, nil
 	}
 	// A workload that cannot grow is still kept at its old size.

@@ -125,8 +125,8 @@ func (e *external) draining(w *v1alpha1.Workload) bool {
 	return e.node.Spec.ForProvider.Availability == v1alpha1.NodeDrain && e.movable(w)
 }
 
-// refuge reserves room for a workload that has to leave its node. Until there is some, the workload stays and runs.
-func (e *external) refuge(ctx context.Context, w *v1alpha1.Workload) (to string) {
+// reserveElsewhere reserves room for a workload that has to leave its node. Until there is some, the workload stays and runs.
+func (e *external) reserveElsewhere(ctx context.Context, w *v1alpha1.Workload) (to string) {
 	if e.draining(w) && manages(w) {
 		to, _ = e.reserve(ctx, w)
 	}

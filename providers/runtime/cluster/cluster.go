@@ -28,7 +28,7 @@ type external struct {
 	policy address.Policy
 
 	// Observe sets these for Apply and Delete.
-	kept   *kept
+	stored *storedOffer
 	seen   state  // of the stored endpoint, read once per reconcile
 	proof  *offer // verified, and to be stored
 	guard  guard
@@ -41,7 +41,7 @@ type external struct {
 // reports why the Cluster is not ready.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.Cluster) (kit.State, error) {
 	var err error
-	if e.kept, err = e.readKept(ctx, mg); err != nil {
+	if e.stored, err = e.readStored(ctx, mg); err != nil {
 		return kit.Unknown, err
 	}
 	if meta.WasDeleted(mg) {
@@ -56,14 +56,14 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Cluster) (kit.State
 		return kit.Unknown, err
 	}
 	e.hold(ctx, mg, of)
-	if e.kept == nil {
+	if e.stored == nil {
 		return e.observeFirst(ctx, mg, of, wrong)
 	}
 	e.mark(mg)
-	if !kit.Stamped(e.kept.secret, mg.Spec.ForProvider.Identity) || e.kept.cluster == "" && e.seen.cluster != "" {
+	if !kit.Stamped(e.stored.secret, mg.Spec.ForProvider.Identity) || e.stored.cluster == "" && e.seen.cluster != "" {
 		// Store the Secret again: it was adopted and needs our identity, or it lacks the cluster's UID.
-		e.kept.cluster = cmp.Or(e.kept.cluster, e.seen.cluster)
-		e.proof = &e.kept.offer
+		e.stored.cluster = cmp.Or(e.stored.cluster, e.seen.cluster)
+		e.proof = &e.stored.offer
 		return kit.Differs, nil
 	}
 	wrong, err = e.judge(ctx, mg, of, wrong)
@@ -75,13 +75,13 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Cluster) (kit.State
 
 // use monitors the stored endpoint and registers it for the other controllers.
 func (e *external) use(ctx context.Context, mg *v1alpha1.Cluster) error {
-	if e.kept == nil {
+	if e.stored == nil {
 		return nil
 	}
-	e.monitors.add(ctx, mg.Name, e.kept.endpoint)
-	e.seen = e.monitors.to(mg.Name, e.kept.endpoint).state()
-	if e.seen.up() && e.kept.isOther(e.seen.cluster) {
-		e.seen.problem = e.kept.replaced()
+	e.monitors.add(ctx, mg.Name, e.stored.endpoint)
+	e.seen = e.monitors.to(mg.Name, e.stored.endpoint).state()
+	if e.seen.up() && e.stored.isOther(e.seen.cluster) {
+		e.seen.problem = e.stored.replaced()
 	}
 	e.describe(mg)
 	if err := e.registerCluster(mg); err != nil { //nolint:contextcheck // A cluster's watches outlive the reconcile.
@@ -124,8 +124,8 @@ func split(err error) (*UnreachedError, error) {
 // hold monitors the stored and the offered endpoint, and stops the Cluster's other monitors.
 func (e *external) hold(ctx context.Context, mg *v1alpha1.Cluster, of *offer) {
 	var endpoints []Endpoint
-	if e.kept != nil {
-		endpoints = append(endpoints, e.kept.endpoint)
+	if e.stored != nil {
+		endpoints = append(endpoints, e.stored.endpoint)
 	}
 	if of != nil {
 		endpoints = append(endpoints, of.endpoint)
@@ -168,12 +168,12 @@ func (e *external) judge(ctx context.Context, mg *v1alpha1.Cluster, of *offer, w
 	}
 	s := e.try(mg, of)
 	switch {
-	case e.kept.moves(of):
+	case e.stored.moves(of):
 		if p, err := e.refuseMove(ctx, mg, of); p != nil || err != nil {
 			return p, err
 		}
-	case of.endpoint.reaches(e.kept.endpoint):
-		if e.kept.secret.DeletionTimestamp != nil {
+	case of.endpoint.reaches(e.stored.endpoint):
+		if e.stored.secret.DeletionTimestamp != nil {
 			e.proof = of // Recreate the Secret.
 		}
 		err := e.observeGuard(ctx, mg)
@@ -194,12 +194,12 @@ func (e *external) refuseMove(ctx context.Context, mg *v1alpha1.Cluster, of *off
 	}
 	on := slices.Concat(standing.staying, standing.leaving)
 	slices.Sort(on)
-	if of.endpoint.Server == e.kept.endpoint.Server {
+	if of.endpoint.Server == e.stored.endpoint.Server {
 		return problem(steading.ReasonContextImmutable, "another cluster answers at %s than the one that the context's environments are on: %s; point the address at the old cluster again, or delete the environments, and abandon those whose cluster is gone for good",
 			of.endpoint.Server, slices.Compact(on)), nil
 	}
 	return problem(steading.ReasonContextImmutable, "spec.server cannot be changed from %s while environments are on the context: %s; delete them, or set it back",
-		e.kept.endpoint.Server, slices.Compact(on)), nil
+		e.stored.endpoint.Server, slices.Compact(on)), nil
 }
 
 // outcome returns Observe's result for a Cluster that has a stored credential.
@@ -217,7 +217,7 @@ func (e *external) outcome(ctx context.Context, mg *v1alpha1.Cluster, wrong *Unr
 // describe copies the stored endpoint's last probe result, if any, into the status.
 func (e *external) describe(mg *v1alpha1.Cluster) {
 	o := &mg.Status.AtProvider
-	o.Credential = e.kept.source
+	o.Credential = e.stored.source
 	if s := e.seen; s.tried {
 		o.Reachable = s.up()
 		if s.version != "" {
@@ -261,7 +261,7 @@ func (e *external) observeGuard(ctx context.Context, mg *v1alpha1.Cluster) error
 	if !e.seen.up() {
 		return nil
 	}
-	l := e.monitors.to(mg.Name, e.kept.endpoint)
+	l := e.monitors.to(mg.Name, e.stored.endpoint)
 	var err error
 	if e.guard, err = guardOf(mg, l); err != nil {
 		return err
@@ -291,7 +291,7 @@ func (e *external) reportGuard(mg *v1alpha1.Cluster) error {
 
 // Apply stores a verified credential, or repairs the roles and policies.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.Cluster) error {
-	if e.kept == nil {
+	if e.stored == nil {
 		return e.keepProof(ctx, mg)
 	}
 	if e.proof != nil {
@@ -318,8 +318,8 @@ func (e *external) retryGuard() {
 // renew replaces the stored endpoint with the verified one.
 func (e *external) renew(ctx context.Context, mg *v1alpha1.Cluster) error {
 	e.RequeueNow()
-	if !e.kept.moves(e.proof) {
-		e.proof.cluster = cmp.Or(e.proof.cluster, e.kept.cluster) // The new credential may be unable to read the UID.
+	if !e.stored.moves(e.proof) {
+		e.proof.cluster = cmp.Or(e.proof.cluster, e.stored.cluster) // The new credential may be unable to read the UID.
 	} else if err := e.removeGuard(ctx, mg); kerrors.IsConflict(err) {
 		return err
 	} else if err != nil {

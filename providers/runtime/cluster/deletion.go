@@ -21,7 +21,7 @@ import (
 // observeLeaving is Observe during deletion. The stored credential stays in use, because the environments need it for their own
 // deletion.
 func (e *external) observeLeaving(ctx context.Context, mg *v1alpha1.Cluster) (kit.State, error) {
-	if e.kept != nil {
+	if e.stored != nil {
 		if err := e.use(ctx, mg); err != nil {
 			return kit.Current, err
 		}
@@ -48,10 +48,10 @@ func (e *external) observeRenewal(ctx context.Context, mg *v1alpha1.Cluster) {
 	of, err := e.offered(ctx, mg)
 	_, e.unread = split(err)
 	e.hold(ctx, mg, of)
-	if of == nil || of.endpoint.reaches(e.kept.endpoint) {
+	if of == nil || of.endpoint.reaches(e.stored.endpoint) {
 		return
 	}
-	if e.try(mg, of).up() && !e.kept.moves(of) {
+	if e.try(mg, of).up() && !e.stored.moves(of) {
 		e.proof = of
 	}
 }
@@ -74,7 +74,7 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.Cluster) error {
 		e.repairGuard(ctx, mg)
 		return e.wait(ctx, mg, standing)
 	}
-	if e.kept != nil {
+	if e.stored != nil {
 		if done, err := e.unguard(ctx, mg); err != nil || !done {
 			return err
 		}
@@ -127,7 +127,7 @@ func (e *external) removeGuard(ctx context.Context, mg *v1alpha1.Cluster) error 
 	if e.seen.problem != nil {
 		return e.seen.problem
 	}
-	g, err := guardOf(mg, e.monitors.to(mg.Name, e.kept.endpoint))
+	g, err := guardOf(mg, e.monitors.to(mg.Name, e.stored.endpoint))
 	if err != nil {
 		return err
 	}
@@ -154,7 +154,7 @@ func (e *external) abandoned(ctx context.Context, mg *v1alpha1.Cluster, why erro
 // left warns that roles and policies may remain on the cluster.
 func (e *external) left(ctx context.Context, mg *v1alpha1.Cluster, why string) {
 	e.o.Claims.Event(ctx, claimOf(mg), event.Warning("Abandoned", errors.Errorf(
-		"roles and admission policies with the label %s=%s may be left on %s: %s", names.LabelManagedBy, names.ManagedBy, e.kept.endpoint.Server, why)))
+		"roles and admission policies with the label %s=%s may be left on %s: %s", names.LabelManagedBy, names.ManagedBy, e.stored.endpoint.Server, why)))
 }
 
 // clear deletes the Cluster's objects on the control plane. The stored credential goes last, so that a failure of an earlier step is
@@ -168,8 +168,8 @@ func (e *external) clear(ctx context.Context, mg *v1alpha1.Cluster) error {
 	if err := e.rights().Take(ctx, reader(p)); err != nil {
 		return err
 	}
-	if e.kept != nil {
-		if err := e.keeper.Forget(ctx, e.kept.secret); err != nil {
+	if e.stored != nil {
+		if err := e.keeper.Forget(ctx, e.stored.secret); err != nil {
 			return err
 		}
 	}

@@ -43,7 +43,7 @@ func (e Endpoints) Of(ctx context.Context, tenant, name string) (Endpoint, error
 	if err != nil {
 		return Endpoint{}, err
 	}
-	k, err := (&external{connector: e.connector, policy: policy}).readKept(ctx, mg)
+	k, err := (&external{connector: e.connector, policy: policy}).readStored(ctx, mg)
 	if k == nil {
 		return Endpoint{}, cmp.Or(err, fmt.Errorf("the cluster of context %s was never reached: see the Context's message", name))
 	}

@@ -98,11 +98,11 @@ func (c *connector) policy(ctx context.Context, mg *v1alpha1.Cluster) (address.P
 
 // registerCluster registers the stored endpoint for the other controllers, if it has changed.
 func (e *external) registerCluster(mg *v1alpha1.Cluster) error {
-	key := e.kept.endpoint.key() + string(e.kept.cluster)
+	key := e.stored.endpoint.key() + string(e.stored.cluster)
 	if !e.registered.changes(mg.Name, key) {
 		return nil
 	}
-	cfg, to := e.kept.endpoint.Config(), *e.kept
+	cfg, to := e.stored.endpoint.Config(), *e.stored
 	cfg.Wrap(func(rt http.RoundTripper) http.RoundTripper { return identityCheck{rt, to} })
 	if err := e.clusterSet.Add(clusterOf(mg), clusterclient.Context, cfg); err != nil {
 		return err

@@ -39,7 +39,7 @@ func TestAnotherSpellingOfTheServerIsNoMove(t *testing.T) {
 	if err := e.keepProof(t.Context(), w.get()); err != nil {
 		t.Fatal(err)
 	}
-	k, err := e.readKept(t.Context(), w.get())
+	k, err := e.readStored(t.Context(), w.get())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -63,8 +63,8 @@ type Cluster struct {
 	informers cache.Cache
 	dispatch  func(string, client.Object)
 	tokens    tokens
-	holdings  *holdings // shared by the tenant's clusters; nil for the platform's, which has no limits
-	kept      *kept     // nil for the platform's cluster
+	holdings  *holdings       // shared by the tenant's clusters; nil for the platform's, which has no limits
+	memory    *informerMemory // nil for the platform's cluster
 	// excess is the exceeded limit that stopped the watches, or nil.
 	excess atomic.Pointer[ExcessError]
 	// exceeded is closed to stop the watches.
@@ -114,7 +114,7 @@ func newCluster(name string, kind Kind, cfg *rest.Config, h *holdings, dispatch 
 	if err != nil {
 		return nil, err
 	}
-	if c.informers, err = newCache(watching, mapper, c.kept); err != nil {
+	if c.informers, err = newCache(watching, mapper, c.memory); err != nil {
 		return nil, err
 	}
 	c.Cache = c.informers
@@ -135,7 +135,7 @@ func (c *Cluster) bounds(kind Kind, h *holdings) (requests, watches transport.Wr
 			close(c.exceeded)
 		})
 	}
-	c.holdings, c.kept = h, newKept(h, onExcess)
+	c.holdings, c.memory = h, newInformerMemory(h, onExcess)
 	return h.answers.bound(nil), h.answers.bound(onExcess)
 }
 
@@ -160,8 +160,8 @@ func (c *Cluster) syncError() error {
 	if since := c.watched.Load(); !c.breaker.open() && (since == nil || c.Mapper.clock.Since(*since) < registering) {
 		return ErrNotYet
 	}
-	if c.kept != nil {
-		if r := c.kept.refused.Load(); r != nil {
+	if c.memory != nil {
+		if r := c.memory.refused.Load(); r != nil {
 			return fmt.Errorf("its API server does not let it be watched: %w", r.err)
 		}
 	}

@@ -84,7 +84,7 @@ func TestWhatMayNotBeWatchedIsSaid(t *testing.T) {
 		t.Fatal(err)
 	}
 	edge := clusterSet.byName["acme-edge"]
-	for edge.kept.refused.Load() == nil && ctx.Err() == nil {
+	for edge.memory.refused.Load() == nil && ctx.Err() == nil {
 		time.Sleep(time.Millisecond)
 	}
 	edge.watched.Store(new(time.Now().Add(-registering)))

@@ -40,7 +40,7 @@ func HTTPRoute() client.Object {
 }
 
 // newCache creates a cluster's cache. It holds all Namespaces, because a foreign one may have an environment's name.
-func newCache(cfg *rest.Config, mapper meta.RESTMapper, k *kept) (cache.Cache, error) {
+func newCache(cfg *rest.Config, mapper meta.RESTMapper, k *informerMemory) (cache.Cache, error) {
 	environment, err := labels.NewRequirement(names.LabelEnvironment, selection.Exists, nil)
 	if err != nil {
 		return nil, err
@@ -88,7 +88,7 @@ func (c *Cluster) watch(ctx context.Context) {
 		}
 	}()
 	defer closeIdle(c.anonymous.Transport)
-	defer c.kept.giveBack()
+	defer c.memory.giveBack()
 	for _, obj := range watched() {
 		c.inform(ctx, obj)
 	}
@@ -120,11 +120,11 @@ func (c *Cluster) handler() toolscache.ResourceEventHandler {
 	}
 	return toolscache.ResourceEventHandlerFuncs{
 		AddFunc: func(in any) {
-			c.kept.store(nil, in)
+			c.memory.store(nil, in)
 			notify(in)
 		},
 		UpdateFunc: func(before, after any) {
-			c.kept.store(before, after)
+			c.memory.store(before, after)
 			b, ok1 := before.(client.Object)
 			a, ok2 := after.(client.Object)
 			if ok1 && ok2 && b.GetResourceVersion() == a.GetResourceVersion() {
@@ -136,7 +136,7 @@ func (c *Cluster) handler() toolscache.ResourceEventHandler {
 			if gone, ok := in.(toolscache.DeletedFinalStateUnknown); ok {
 				in = gone.Obj
 			}
-			c.kept.store(in, nil)
+			c.memory.store(in, nil)
 			if gone, ok := in.(*corev1.Namespace); ok {
 				c.tokens.drop(gone.Name)
 			}

@@ -199,7 +199,7 @@ func (p *process) do(ctx context.Context, j Job) (answer, error) {
 	}
 	err = p.died(ctx, within, errors.Join(talkErr, waitErr))
 	if j.Document != nil && errors.As(err, new(*RefusedError)) {
-		err = refuse("it takes too much memory or time to read: its aliases may make it much larger than it is written")
+		err = refuse("parsing the YAML exceeded the memory or time limit: check for aliases that expand many times")
 	}
 	return answer{}, err
 }

@@ -162,7 +162,7 @@ func TestValuesOfADocument(t *testing.T) {
 	bomb := "a: &a " + strings.Repeat("x", 500000) + "\nb: [" + strings.Repeat("*a,", 100000) + "]\n"
 	for document, want := range map[string]string{
 		"a: [": "it is not YAML",
-		bomb:   "it takes too much memory or time to read",
+		bomb:   "parsing the YAML exceeded the memory or time limit",
 		"a: &a " + strings.Repeat("x", 500000) + "\nb: [*a, *a, *a]\n": "larger than 1 MiB",
 		"a: [" + strings.Repeat("{a},", 10000) + "]":                   "more than 20000 names and values",
 	} {

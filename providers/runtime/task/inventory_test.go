@@ -104,7 +104,7 @@ func TestOnlyAServerThatIsDownLendsItsVolumes(t *testing.T) {
 
 func TestAHoldDeletesNoVolume(t *testing.T) {
 	e := &external{task: &v1alpha1.Task{}, want: v1alpha1.TaskParameters{Hold: &v1alpha1.Hold{}}, seen: &v1alpha1.TaskObservation{}}
-	if _, err := e.hold(t.Context(), environment(t, "[]").workloads); err != nil || e.seen.Ended == nil || e.seen.PausedAt != nil {
+	if _, err := e.pause(t.Context(), environment(t, "[]").workloads); err != nil || e.seen.Ended == nil || e.seen.PausedAt != nil {
 		t.Errorf("the hold was not refused: %+v, %v", e.seen, err)
 	}
 }

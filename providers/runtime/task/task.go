@@ -105,7 +105,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Task) error {
 	if err != nil {
 		return err
 	}
-	for _, stage := range []func(context.Context, workloads) (waiting string, _ error){e.takeInventory, e.hold, e.runStep, e.markRestored} {
+	for _, stage := range []func(context.Context, workloads) (waiting string, _ error){e.takeInventory, e.pause, e.runStep, e.markRestored} {
 		waiting, err := stage(ctx, all)
 		if err != nil || e.seen.Ended != nil {
 			return err

@@ -70,7 +70,7 @@ func TestOpenBao(t *testing.T) {
 	// A second attempt finds a server whose keys it lacks.
 	wantUnchanged := func(words string) {
 		impatient := func(ctx context.Context, o mover.Order) mover.Report {
-			return (&mover.Unit{Order: o, Patience: time.Second}).Run(ctx)
+			return (&mover.Mover{Order: o, Patience: time.Second}).Run(ctx)
 		}
 		r := bundles.ReportOf(d.Restore(t.Context(), impatient, b, newComponent(d, stores.OpenBao, fresh.host).order))
 		if r.Reason != mover.LoginFailed || r.Changed || !strings.Contains(r.Message, words) || !strings.Contains(r.Message, "was interrupted") {

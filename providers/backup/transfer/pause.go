@@ -21,8 +21,8 @@ func withoutVolume(s runtimev1.FoundStore) bool {
 
 func (r *run) stopped() bool { return r.runtime.Spec.ForProvider.Power == steading.PowerStopped }
 
-// hold asks the Task to scale everything to zero, except the servers of these stores.
-func (r *run) hold(limit steading.Period, served []v1alpha1.StoreProgress) {
+// pause asks the Task to scale everything to zero, except the servers of these stores.
+func (r *run) pause(limit steading.Period, served []v1alpha1.StoreProgress) {
 	hold := &runtimev1.Hold{Limit: metav1.Duration{Duration: limit.Duration()}}
 	for _, s := range served {
 		if f := r.found(s.StoreReference); f.Host != "" {

@@ -17,16 +17,16 @@ import (
 func TestWhatIsWatchedHasACap(t *testing.T) {
 	large := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: "a", Annotations: map[string]string{"a": strings.Repeat("a", 1<<20)}}}
 	const fits = mostKept/(1<<20) - 1 // Besides its annotation each takes a little.
-	cases := map[string]func(t *testing.T, k *kept) (more func()){
-		"Pages": func(t *testing.T, k *kept) func() {
-			g := &gathering{kept: k, from: &toolscache.ListWatch{ListWithContextFunc: func(context.Context, metav1.ListOptions) (runtime.Object, error) {
+	cases := map[string]func(t *testing.T, k *informerMemory) (more func()){
+		"Pages": func(t *testing.T, k *informerMemory) func() {
+			g := &gathering{informerMemory: k, from: &toolscache.ListWatch{ListWithContextFunc: func(context.Context, metav1.ListOptions) (runtime.Object, error) {
 				return &metav1.PartialObjectMetadataList{ListMeta: metav1.ListMeta{Continue: "more"}, Items: []metav1.PartialObjectMetadata{*large}}, nil
 			}}}
 			return func() { _, _ = g.list(t.Context(), metav1.ListOptions{Continue: "more"}) }
 		},
-		"FirstEvents": func(t *testing.T, k *kept) func() {
+		"FirstEvents": func(t *testing.T, k *informerMemory) func() {
 			from := watch.NewFake()
-			g := &gathering{kept: k, from: &toolscache.ListWatch{WatchFuncWithContext: func(context.Context, metav1.ListOptions) (watch.Interface, error) { return from, nil }}}
+			g := &gathering{informerMemory: k, from: &toolscache.ListWatch{WatchFuncWithContext: func(context.Context, metav1.ListOptions) (watch.Interface, error) { return from, nil }}}
 			w, err := g.watch(t.Context(), metav1.ListOptions{SendInitialEvents: new(true)})
 			if err != nil {
 				t.Fatal(err)
@@ -39,12 +39,12 @@ func TestWhatIsWatchedHasACap(t *testing.T) {
 			}()
 			return func() { from.Add(large) }
 		},
-		"Stored": func(_ *testing.T, k *kept) func() { return func() { k.store(nil, large) } },
+		"Stored": func(_ *testing.T, k *informerMemory) func() { return func() { k.store(nil, large) } },
 	}
 	for name, from := range cases {
 		t.Run(name, func(t *testing.T) {
 			onExcess := make(chan string, 10)
-			more := from(t, newKept(&holdings{}, func(over *ExcessError) { onExcess <- over.Error() }))
+			more := from(t, newInformerMemory(&holdings{}, func(over *ExcessError) { onExcess <- over.Error() }))
 			for range fits {
 				more()
 			}
@@ -78,22 +78,22 @@ func TestATenantsContextsShareWhatTheyMayTake(t *testing.T) {
 	}
 	a, b, other := clusterSet.byName["acme-a"], clusterSet.byName["acme-b"], clusterSet.byName["globex-a"]
 	most := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{"a": strings.Repeat("a", mostKept/3*2)}}}
-	a.kept.store(nil, most)
-	other.kept.store(nil, most)
+	a.memory.store(nil, most)
+	other.memory.store(nil, most)
 	if a.excess.Load() != nil || other.excess.Load() != nil {
 		t.Error("one alone has too much")
 	}
-	b.kept.store(nil, most)
+	b.memory.store(nil, most)
 	if b.excess.Load() == nil {
 		t.Error("two together have not")
 	}
-	a.kept.store(nil, &metav1.PartialObjectMetadata{})
+	a.memory.store(nil, &metav1.PartialObjectMetadata{})
 	if a.excess.Load() != nil {
 		t.Error("one is stopped for the other")
 	}
-	a.kept.store(&metav1.PartialObjectMetadata{}, nil)
-	b.kept.store(nil, most) // It has not ended yet.
-	b.kept.giveBack()
+	a.memory.store(&metav1.PartialObjectMetadata{}, nil)
+	b.memory.store(nil, most) // It has not ended yet.
+	b.memory.giveBack()
 	if have, want := a.holdings.stored.Load(), weight(most); have != want {
 		t.Errorf("%d bytes are counted of what is gone", have-want)
 	}

@@ -21,8 +21,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/pods"
 )
 
-// hold scales the workloads to zero, or up where the Task needs them, and waits until they have scaled.
-func (e *external) hold(ctx context.Context, all workloads) (string, error) {
+// pause scales the workloads to zero, or up where the Task needs them, and waits until they have scaled.
+func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 	if e.want.Hold == nil {
 		return "", nil
 	}
@@ -82,7 +82,7 @@ func (e *external) up(w workload) bool { return slices.Contains(e.want.Hold.Up, 
 
 func (e *external) scale(ctx context.Context, all workloads) (changed bool, _ error) {
 	for _, w := range all {
-		before, held := w.beforeHold()
+		before, paused := w.beforePause()
 		var want int32
 		if e.up(w) {
 			want = max(1, cmp.Or(w.replicas, before))
@@ -90,7 +90,7 @@ func (e *external) scale(ctx context.Context, all workloads) (changed bool, _ er
 		if w.replicas == want {
 			continue
 		}
-		if held && want == 0 && before > 0 { // If it had zero replicas before, this Task scaled it up itself.
+		if paused && want == 0 && before > 0 { // If it had zero replicas before, this Task scaled it up itself.
 			e.end(v1alpha1.ReasonInterrupted, "something scaled "+w.ref()+" up during the pause")
 			return true, nil
 		}
@@ -117,11 +117,11 @@ func (e *external) lift(ctx context.Context) (back bool, _ error) {
 	}
 	back = true
 	for _, w := range all {
-		before, held := w.beforeHold()
-		if held {
+		before, paused := w.beforePause()
+		if paused {
 			err = errors.Join(err, e.set(ctx, w.Object, "replicas", before, nil))
 		}
-		back = back && !held && (w.settled(running) || w.failing(running))
+		back = back && !paused && (w.settled(running) || w.failing(running))
 	}
 	return back, errors.Join(err, e.suspendCronJobs(ctx, false))
 }
@@ -137,8 +137,8 @@ func broken(pod corev1.Pod) bool {
 	})
 }
 
-// beforeHold returns the replicas that the workload has when it is not held.
-func (w workload) beforeHold() (replicas int32, held bool) {
+// beforePause returns the replicas that the workload has when it is not paused.
+func (w workload) beforePause() (replicas int32, paused bool) {
 	n, err := strconv.ParseInt(w.GetAnnotations()[names.AnnotationBeforeHold], 10, 32)
 	if err != nil || n < 0 {
 		return w.replicas, false

@@ -17,10 +17,10 @@ import (
 // machinery lists the status fields that Crossplane writes.
 var machinery = []string{"conditions", "claimConditionTypes", "connectionDetails", "lastHandledReconcileAt"}
 
-// held returns a composer that keeps the status and all children unchanged. It runs c only to compute readiness: Crossplane's own
+// frozen returns a composer that keeps the status and all children unchanged. It runs c only to compute readiness: Crossplane's own
 // Ready condition may carry a newer generation than the one it was computed for. An unready claim without a message gets why as its
 // message.
-func held(c compose.Composer, why string) compose.Composer {
+func frozen(c compose.Composer, why string) compose.Composer {
 	return compose.ComposerFunc(func(in compose.Input) (compose.Output, error) {
 		st, _, err := unstructured.NestedMap(in.Composite.Object, "status")
 		if err != nil {

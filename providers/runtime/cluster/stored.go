@@ -25,18 +25,18 @@ const (
 	keyCluster = "cluster"
 )
 
-// kept is a Cluster's last working offer, stored in a Secret in steading-system.
-type kept struct {
+// storedOffer is a Cluster's last working offer, stored in a Secret in steading-system.
+type storedOffer struct {
 	secret *corev1.Secret
 	offer
 }
 
 // isOther reports whether seen differs from the stored cluster UID. It is false if either is unknown.
-func (k *kept) isOther(seen types.UID) bool {
+func (k *storedOffer) isOther(seen types.UID) bool {
 	return k.cluster != "" && seen != "" && seen != k.cluster
 }
 
-func (k *kept) replaced() *UnreachedError {
+func (k *storedOffer) replaced() *UnreachedError {
 	return problem(steading.ReasonWrongAnswer, "another cluster answers at %s than the one that the context was registered with", k.endpoint.Server)
 }
 
@@ -44,7 +44,7 @@ func (k *kept) replaced() *UnreachedError {
 // would make environments look deleted.
 type identityCheck struct {
 	http.RoundTripper
-	to kept
+	to storedOffer
 }
 
 func (f identityCheck) RoundTrip(req *http.Request) (*http.Response, error) {
@@ -64,19 +64,19 @@ func (f identityCheck) RoundTrip(req *http.Request) (*http.Response, error) {
 }
 
 // moves reports whether an offer points to a different server or cluster.
-func (k *kept) moves(of *offer) bool {
+func (k *storedOffer) moves(of *offer) bool {
 	return of.endpoint.Server != k.endpoint.Server || k.isOther(of.cluster)
 }
 
-// readKept returns the Cluster's stored endpoint, or nil.
-func (e *external) readKept(ctx context.Context, mg *v1alpha1.Cluster) (*kept, error) {
+// readStored returns the Cluster's stored endpoint, or nil.
+func (e *external) readStored(ctx context.Context, mg *v1alpha1.Cluster) (*storedOffer, error) {
 	s, err := e.keeper.Read(ctx, claimed(mg))
 	if s == nil {
 		return nil, err
 	}
 	at := Endpoint{Server: seal.NormalServer(string(s.Data[keyServer])), CA: s.Data[keyCA], Policy: e.policy,
 		Credential: Credential{token: string(s.Data[keyToken]), cert: s.Data[keyCert], key: s.Data[keyKey]}}
-	return &kept{secret: s, offer: offer{endpoint: at, source: s.Annotations[credential.AnnotationSource], cluster: types.UID(s.Data[keyCluster])}}, nil
+	return &storedOffer{secret: s, offer: offer{endpoint: at, source: s.Annotations[credential.AnnotationSource], cluster: types.UID(s.Data[keyCluster])}}, nil
 }
 
 // keepProof stores the verified offer.
@@ -84,5 +84,5 @@ func (e *external) keepProof(ctx context.Context, mg *v1alpha1.Cluster) error {
 	at := e.proof.endpoint
 	data := at.Credential.data()
 	data[keyServer], data[keyCA], data[keyCluster] = []byte(at.Server), at.CA, []byte(e.proof.cluster)
-	return e.keeper.Keep(ctx, claimed(mg), cmp.Or(e.kept, &kept{}).secret, credential.Offer{Data: data, Version: e.proof.source})
+	return e.keeper.Keep(ctx, claimed(mg), cmp.Or(e.stored, &storedOffer{}).secret, credential.Offer{Data: data, Version: e.proof.source})
 }

@@ -16,8 +16,8 @@ import (
 // objectCost is an object's estimated memory overhead over its wire size, in bytes.
 const objectCost = 1 << 10
 
-// kept tracks the memory of the informers on a tenant's cluster.
-type kept struct {
+// informerMemory tracks the memory of the informers on a tenant's cluster.
+type informerMemory struct {
 	onExcess func(*ExcessError)
 	// stored counts cached objects, and gathered those of unfinished lists.
 	stored, gathered part
@@ -33,12 +33,12 @@ type refusal struct {
 	err error
 }
 
-func newKept(h *holdings, onExcess func(*ExcessError)) *kept {
-	return &kept{onExcess: onExcess, stored: part{all: &h.stored}, gathered: part{all: &h.gathered}, turn: make(chan struct{}, 1)}
+func newInformerMemory(h *holdings, onExcess func(*ExcessError)) *informerMemory {
+	return &informerMemory{onExcess: onExcess, stored: part{all: &h.stored}, gathered: part{all: &h.gathered}, turn: make(chan struct{}, 1)}
 }
 
 // giveBack releases the cluster's part of the tenant's budget when its watches end.
-func (k *kept) giveBack() {
+func (k *informerMemory) giveBack() {
 	if k != nil {
 		k.stored.add(-k.stored.mine.Load())
 		k.gathered.add(-k.gathered.mine.Load())
@@ -58,14 +58,14 @@ func (p *part) add(more int64) int64 {
 }
 
 // store accounts for an added, changed or deleted object. Either argument may be nil.
-func (k *kept) store(before, after any) {
+func (k *informerMemory) store(before, after any) {
 	if k != nil {
 		_ = k.note(&k.stored, weight(after)-weight(before)) // onExcess reports it.
 	}
 }
 
 // note adds to a counter, and returns an error if the tenant is over the limit.
-func (k *kept) note(of *part, more int64) *ExcessError {
+func (k *informerMemory) note(of *part, more int64) *ExcessError {
 	if of.add(more) <= mostKept {
 		return nil
 	}
@@ -87,9 +87,9 @@ func weight(obj any) int64 {
 }
 
 // newInformer returns an informer that accounts for its lists. The event handler accounts for cached objects.
-func (k *kept) newInformer(lw toolscache.ListerWatcher, obj runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
+func (k *informerMemory) newInformer(lw toolscache.ListerWatcher, obj runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
 	if k != nil {
-		g := &gathering{kept: k, from: toolscache.ToListerWatcherWithContext(lw)}
+		g := &gathering{informerMemory: k, from: toolscache.ToListerWatcherWithContext(lw)}
 		lw = &toolscache.ListWatch{ListWithContextFunc: g.list, WatchFuncWithContext: g.watch}
 	}
 	return toolscache.NewSharedIndexInformer(lw, obj, resync, indexers)
@@ -98,7 +98,7 @@ func (k *kept) newInformer(lw toolscache.ListerWatcher, obj runtime.Object, resy
 // gathering accounts for an informer's unfinished list: its pages, or a watch's initial events. A server could send either without
 // end.
 type gathering struct {
-	*kept
+	*informerMemory
 	from toolscache.ListerWatcherWithContext
 	sum  atomic.Int64
 }
