@@ -15,15 +15,15 @@ func TestAPIServerPortsReachPoliciesAndProviders(t *testing.T) {
 			added = " map[port:8443 protocol:TCP] map[port:16443 protocol:TCP]"
 		}
 		head, tail, found := strings.Cut(fmt.Sprint(object), added)
-		if head+tail != fmt.Sprint(before[id]) || found && !strings.Contains(id, " provider-") {
+		if head+tail != fmt.Sprint(before[id]) || found && !strings.Contains(id, "provider") {
 			t.Errorf("%s is now %v", id, object)
 		}
 		if found {
 			changed++
 		}
 	}
-	if changed != 8 {
-		t.Errorf("%d objects have the ports, want the policy and the runtime of each provider", changed)
+	if changed != 5 {
+		t.Errorf("%d objects have the ports, want the egress policy, and the runtime of each provider", changed)
 	}
 	if _, err := render(loadChart(t), "apiServerPorts: [80]"); err == nil {
 		t.Error("the port of metadata services is taken")

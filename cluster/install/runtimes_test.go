@@ -169,8 +169,9 @@ func TestNetworkPoliciesSelectTheProcesses(t *testing.T) {
 			}) {
 				t.Errorf("port %s, which the node asks for readiness, is not open", probe.String())
 			}
-			if strings.HasPrefix(p, "function-") && len(policy.Spec.Egress) > 0 {
-				t.Error("the function talks to nobody, and may")
+			shared := objectsOf[netv1.NetworkPolicy](t, "runtimes/25-networkpolicy-providers-egress.yaml", "NetworkPolicy")[0].Spec.PodSelector.MatchExpressions[0]
+			if len(policy.Spec.Egress) > 0 || slices.Contains(shared.Values, template.Labels[shared.Key]) != strings.HasPrefix(p, "provider-") {
+				t.Error("want egress only by the shared policy, for every provider and no function")
 			}
 		})
 	}

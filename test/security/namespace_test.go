@@ -46,7 +46,7 @@ func wantDocumented(t *testing.T, namespace string) {
 		t.Fatal(err)
 	}
 	// The document abbreviates the open networks, which are those of the providers.
-	provider, err := os.ReadFile("../../cluster/install/runtimes/30-networkpolicy-provider-runtime.yaml")
+	provider, err := os.ReadFile("../../cluster/install/runtimes/25-networkpolicy-providers-egress.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

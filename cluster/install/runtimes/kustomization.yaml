@@ -8,6 +8,7 @@ resources:
 - 10-runtime-provider-forgejo.yaml
 - 10-runtime-provider-runtime.yaml
 - 20-images.yaml
+- 25-networkpolicy-providers-egress.yaml
 - 30-networkpolicy-function-steading.yaml
 - 30-networkpolicy-provider-backup.yaml
 - 30-networkpolicy-provider-engine.yaml

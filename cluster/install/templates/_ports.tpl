@@ -1,4 +1,4 @@
-{{- /* Opens more ports of API servers in a provider's own network policy, and tells it to do so in those that it writes. */ -}}
+{{- /* Opens more ports of API servers in the providers' egress policy, and tells a provider to do so in those that it writes. */ -}}
 {{- define "steading.ports" -}}
 {{- $object := fromYaml .document -}}
 {{- if eq $object.kind "NetworkPolicy" -}}

@@ -7,7 +7,7 @@
 {{- range $file, $_ := .Files.Glob "runtimes/*.yaml" }}
 {{- $text := $.Files.Get $file | replace $ours (printf "%s/" $.Values.registry) }}
 {{- range $document := splitList "\n---\n" $text }}
-{{- if and $.Values.apiServerPorts (contains "-provider-" $file) }}
+{{- if and $.Values.apiServerPorts (regexMatch "10-runtime-provider-|-providers-egress" $file) }}
 {{- $document = include "steading.ports" (dict "document" $document "ports" $.Values.apiServerPorts) }}
 {{- end }}
 {{- if and (not (dig "enabled" true ($.Values.relay | default dict))) (regexMatch "10-runtime-provider-(engine|runtime)" $file) }}

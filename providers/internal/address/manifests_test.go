@@ -26,7 +26,7 @@ func TestProvidersReachNoMoreThanPods(t *testing.T) {
 
 func providerPolicies(t *testing.T) []string {
 	t.Helper()
-	files, err := filepath.Glob("../../../cluster/install/runtimes/*-networkpolicy-provider-*.yaml")
+	files, err := filepath.Glob("../../../cluster/install/runtimes/*-networkpolicy-providers-egress.yaml")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no policies of providers: %v", err)
 	}

@@ -1,0 +1,221 @@
+# The providers call API servers, registries, machines, S3 stores and Forgejo servers wherever they are, but no metadata service of a
+# cloud. contributing/architecture.md says why the open networks are listed one by one.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: egress-of-steading-providers
+  namespace: crossplane-system
+  labels: {app.kubernetes.io/part-of: steading}
+spec:
+  podSelector:
+    matchExpressions:
+    - {key: app.kubernetes.io/name, operator: In, values: [provider-backup, provider-engine, provider-forgejo, provider-runtime]}
+  policyTypes: [Egress]
+  egress:
+  # Written by: go test ./providers/internal/address -update
+  - to:
+    - namespaceSelector: {}
+    - ipBlock: {cidr: "0.0.0.0/2"}
+    - ipBlock: {cidr: "64.0.0.0/3"}
+    - ipBlock: {cidr: "96.0.0.0/6"}
+    - ipBlock: {cidr: "100.0.0.0/10"}
+    - ipBlock: {cidr: "100.64.0.0/11"}
+    - ipBlock: {cidr: "100.96.0.0/14"}
+    - ipBlock: {cidr: "100.100.0.0/18"}
+    - ipBlock: {cidr: "100.100.64.0/19"}
+    - ipBlock: {cidr: "100.100.96.0/22"}
+    - ipBlock: {cidr: "100.100.100.0/25"}
+    - ipBlock: {cidr: "100.100.100.128/26"}
+    - ipBlock: {cidr: "100.100.100.192/29"}
+    - ipBlock: {cidr: "100.100.100.201/32"}
+    - ipBlock: {cidr: "100.100.100.202/31"}
+    - ipBlock: {cidr: "100.100.100.204/30"}
+    - ipBlock: {cidr: "100.100.100.208/28"}
+    - ipBlock: {cidr: "100.100.100.224/27"}
+    - ipBlock: {cidr: "100.100.101.0/24"}
+    - ipBlock: {cidr: "100.100.102.0/23"}
+    - ipBlock: {cidr: "100.100.104.0/21"}
+    - ipBlock: {cidr: "100.100.112.0/20"}
+    - ipBlock: {cidr: "100.100.128.0/17"}
+    - ipBlock: {cidr: "100.101.0.0/16"}
+    - ipBlock: {cidr: "100.102.0.0/15"}
+    - ipBlock: {cidr: "100.104.0.0/13"}
+    - ipBlock: {cidr: "100.112.0.0/12"}
+    - ipBlock: {cidr: "100.128.0.0/9"}
+    - ipBlock: {cidr: "101.0.0.0/8"}
+    - ipBlock: {cidr: "102.0.0.0/7"}
+    - ipBlock: {cidr: "104.0.0.0/5"}
+    - ipBlock: {cidr: "112.0.0.0/4"}
+    - ipBlock: {cidr: "128.0.0.0/3"}
+    - ipBlock: {cidr: "160.0.0.0/5"}
+    - ipBlock: {cidr: "168.0.0.0/11"}
+    - ipBlock: {cidr: "168.32.0.0/12"}
+    - ipBlock: {cidr: "168.48.0.0/13"}
+    - ipBlock: {cidr: "168.56.0.0/14"}
+    - ipBlock: {cidr: "168.60.0.0/15"}
+    - ipBlock: {cidr: "168.62.0.0/16"}
+    - ipBlock: {cidr: "168.63.0.0/17"}
+    - ipBlock: {cidr: "168.63.128.0/24"}
+    - ipBlock: {cidr: "168.63.129.0/28"}
+    - ipBlock: {cidr: "168.63.129.17/32"}
+    - ipBlock: {cidr: "168.63.129.18/31"}
+    - ipBlock: {cidr: "168.63.129.20/30"}
+    - ipBlock: {cidr: "168.63.129.24/29"}
+    - ipBlock: {cidr: "168.63.129.32/27"}
+    - ipBlock: {cidr: "168.63.129.64/26"}
+    - ipBlock: {cidr: "168.63.129.128/25"}
+    - ipBlock: {cidr: "168.63.130.0/23"}
+    - ipBlock: {cidr: "168.63.132.0/22"}
+    - ipBlock: {cidr: "168.63.136.0/21"}
+    - ipBlock: {cidr: "168.63.144.0/20"}
+    - ipBlock: {cidr: "168.63.160.0/19"}
+    - ipBlock: {cidr: "168.63.192.0/18"}
+    - ipBlock: {cidr: "168.64.0.0/10"}
+    - ipBlock: {cidr: "168.128.0.0/9"}
+    - ipBlock: {cidr: "169.0.0.0/9"}
+    - ipBlock: {cidr: "169.128.0.0/10"}
+    - ipBlock: {cidr: "169.192.0.0/11"}
+    - ipBlock: {cidr: "169.224.0.0/12"}
+    - ipBlock: {cidr: "169.240.0.0/13"}
+    - ipBlock: {cidr: "169.248.0.0/14"}
+    - ipBlock: {cidr: "169.252.0.0/15"}
+    - ipBlock: {cidr: "169.255.0.0/16"}
+    - ipBlock: {cidr: "170.0.0.0/7"}
+    - ipBlock: {cidr: "172.0.0.0/6"}
+    - ipBlock: {cidr: "176.0.0.0/4"}
+    - ipBlock: {cidr: "192.0.0.0/2"}
+    - ipBlock: {cidr: "::/1"}
+    - ipBlock: {cidr: "8000::/2"}
+    - ipBlock: {cidr: "c000::/3"}
+    - ipBlock: {cidr: "e000::/4"}
+    - ipBlock: {cidr: "f000::/5"}
+    - ipBlock: {cidr: "f800::/6"}
+    - ipBlock: {cidr: "fc00::/8"}
+    - ipBlock: {cidr: "fd00::/21"}
+    - ipBlock: {cidr: "fd00:800::/22"}
+    - ipBlock: {cidr: "fd00:c00::/23"}
+    - ipBlock: {cidr: "fd00:e00::/25"}
+    - ipBlock: {cidr: "fd00:e80::/26"}
+    - ipBlock: {cidr: "fd00:ec0::/31"}
+    - ipBlock: {cidr: "fd00:ec2::/119"}
+    - ipBlock: {cidr: "fd00:ec2::200/122"}
+    - ipBlock: {cidr: "fd00:ec2::240/124"}
+    - ipBlock: {cidr: "fd00:ec2::250/126"}
+    - ipBlock: {cidr: "fd00:ec2::255/128"}
+    - ipBlock: {cidr: "fd00:ec2::256/127"}
+    - ipBlock: {cidr: "fd00:ec2::258/125"}
+    - ipBlock: {cidr: "fd00:ec2::260/123"}
+    - ipBlock: {cidr: "fd00:ec2::280/121"}
+    - ipBlock: {cidr: "fd00:ec2::300/120"}
+    - ipBlock: {cidr: "fd00:ec2::400/118"}
+    - ipBlock: {cidr: "fd00:ec2::800/117"}
+    - ipBlock: {cidr: "fd00:ec2::1000/116"}
+    - ipBlock: {cidr: "fd00:ec2::2000/115"}
+    - ipBlock: {cidr: "fd00:ec2::4000/114"}
+    - ipBlock: {cidr: "fd00:ec2::8000/113"}
+    - ipBlock: {cidr: "fd00:ec2::1:0/112"}
+    - ipBlock: {cidr: "fd00:ec2::2:0/111"}
+    - ipBlock: {cidr: "fd00:ec2::4:0/110"}
+    - ipBlock: {cidr: "fd00:ec2::8:0/109"}
+    - ipBlock: {cidr: "fd00:ec2::10:0/108"}
+    - ipBlock: {cidr: "fd00:ec2::20:0/107"}
+    - ipBlock: {cidr: "fd00:ec2::40:0/106"}
+    - ipBlock: {cidr: "fd00:ec2::80:0/105"}
+    - ipBlock: {cidr: "fd00:ec2::100:0/104"}
+    - ipBlock: {cidr: "fd00:ec2::200:0/103"}
+    - ipBlock: {cidr: "fd00:ec2::400:0/102"}
+    - ipBlock: {cidr: "fd00:ec2::800:0/101"}
+    - ipBlock: {cidr: "fd00:ec2::1000:0/100"}
+    - ipBlock: {cidr: "fd00:ec2::2000:0/99"}
+    - ipBlock: {cidr: "fd00:ec2::4000:0/98"}
+    - ipBlock: {cidr: "fd00:ec2::8000:0/97"}
+    - ipBlock: {cidr: "fd00:ec2::1:0:0/96"}
+    - ipBlock: {cidr: "fd00:ec2::2:0:0/95"}
+    - ipBlock: {cidr: "fd00:ec2::4:0:0/94"}
+    - ipBlock: {cidr: "fd00:ec2::8:0:0/93"}
+    - ipBlock: {cidr: "fd00:ec2::10:0:0/92"}
+    - ipBlock: {cidr: "fd00:ec2::20:0:0/91"}
+    - ipBlock: {cidr: "fd00:ec2::40:0:0/90"}
+    - ipBlock: {cidr: "fd00:ec2::80:0:0/89"}
+    - ipBlock: {cidr: "fd00:ec2::100:0:0/88"}
+    - ipBlock: {cidr: "fd00:ec2::200:0:0/87"}
+    - ipBlock: {cidr: "fd00:ec2::400:0:0/86"}
+    - ipBlock: {cidr: "fd00:ec2::800:0:0/85"}
+    - ipBlock: {cidr: "fd00:ec2::1000:0:0/84"}
+    - ipBlock: {cidr: "fd00:ec2::2000:0:0/83"}
+    - ipBlock: {cidr: "fd00:ec2::4000:0:0/82"}
+    - ipBlock: {cidr: "fd00:ec2::8000:0:0/81"}
+    - ipBlock: {cidr: "fd00:ec2:0:0:1::/80"}
+    - ipBlock: {cidr: "fd00:ec2:0:0:2::/79"}
+    - ipBlock: {cidr: "fd00:ec2:0:0:4::/78"}
+    - ipBlock: {cidr: "fd00:ec2:0:0:8::/77"}
+    - ipBlock: {cidr: "fd00:ec2:0:0:10::/76"}
+    - ipBlock: {cidr: "fd00:ec2:0:0:20::/75"}
+    - ipBlock: {cidr: "fd00:ec2:0:0:40::/74"}
+    - ipBlock: {cidr: "fd00:ec2:0:0:80::/73"}
+    - ipBlock: {cidr: "fd00:ec2:0:0:100::/72"}
+    - ipBlock: {cidr: "fd00:ec2:0:0:200::/71"}
+    - ipBlock: {cidr: "fd00:ec2:0:0:400::/70"}
+    - ipBlock: {cidr: "fd00:ec2:0:0:800::/69"}
+    - ipBlock: {cidr: "fd00:ec2:0:0:1000::/68"}
+    - ipBlock: {cidr: "fd00:ec2:0:0:2000::/67"}
+    - ipBlock: {cidr: "fd00:ec2:0:0:4000::/66"}
+    - ipBlock: {cidr: "fd00:ec2:0:0:8000::/65"}
+    - ipBlock: {cidr: "fd00:ec2:0:1::/64"}
+    - ipBlock: {cidr: "fd00:ec2:0:2::/63"}
+    - ipBlock: {cidr: "fd00:ec2:0:4::/62"}
+    - ipBlock: {cidr: "fd00:ec2:0:8::/61"}
+    - ipBlock: {cidr: "fd00:ec2:0:10::/60"}
+    - ipBlock: {cidr: "fd00:ec2:0:20::/59"}
+    - ipBlock: {cidr: "fd00:ec2:0:40::/58"}
+    - ipBlock: {cidr: "fd00:ec2:0:80::/57"}
+    - ipBlock: {cidr: "fd00:ec2:0:100::/56"}
+    - ipBlock: {cidr: "fd00:ec2:0:200::/55"}
+    - ipBlock: {cidr: "fd00:ec2:0:400::/54"}
+    - ipBlock: {cidr: "fd00:ec2:0:800::/53"}
+    - ipBlock: {cidr: "fd00:ec2:0:1000::/52"}
+    - ipBlock: {cidr: "fd00:ec2:0:2000::/51"}
+    - ipBlock: {cidr: "fd00:ec2:0:4000::/50"}
+    - ipBlock: {cidr: "fd00:ec2:0:8000::/49"}
+    - ipBlock: {cidr: "fd00:ec2:1::/48"}
+    - ipBlock: {cidr: "fd00:ec2:2::/47"}
+    - ipBlock: {cidr: "fd00:ec2:4::/46"}
+    - ipBlock: {cidr: "fd00:ec2:8::/45"}
+    - ipBlock: {cidr: "fd00:ec2:10::/44"}
+    - ipBlock: {cidr: "fd00:ec2:20::/43"}
+    - ipBlock: {cidr: "fd00:ec2:40::/42"}
+    - ipBlock: {cidr: "fd00:ec2:80::/41"}
+    - ipBlock: {cidr: "fd00:ec2:100::/40"}
+    - ipBlock: {cidr: "fd00:ec2:200::/39"}
+    - ipBlock: {cidr: "fd00:ec2:400::/38"}
+    - ipBlock: {cidr: "fd00:ec2:800::/37"}
+    - ipBlock: {cidr: "fd00:ec2:1000::/36"}
+    - ipBlock: {cidr: "fd00:ec2:2000::/35"}
+    - ipBlock: {cidr: "fd00:ec2:4000::/34"}
+    - ipBlock: {cidr: "fd00:ec2:8000::/33"}
+    - ipBlock: {cidr: "fd00:ec3::/32"}
+    - ipBlock: {cidr: "fd00:ec4::/30"}
+    - ipBlock: {cidr: "fd00:ec8::/29"}
+    - ipBlock: {cidr: "fd00:ed0::/28"}
+    - ipBlock: {cidr: "fd00:ee0::/27"}
+    - ipBlock: {cidr: "fd00:f00::/24"}
+    - ipBlock: {cidr: "fd00:1000::/20"}
+    - ipBlock: {cidr: "fd00:2000::/19"}
+    - ipBlock: {cidr: "fd00:4000::/18"}
+    - ipBlock: {cidr: "fd00:8000::/17"}
+    - ipBlock: {cidr: "fd01::/16"}
+    - ipBlock: {cidr: "fd02::/15"}
+    - ipBlock: {cidr: "fd04::/14"}
+    - ipBlock: {cidr: "fd08::/13"}
+    - ipBlock: {cidr: "fd10::/12"}
+    - ipBlock: {cidr: "fd20::/11"}
+    - ipBlock: {cidr: "fd40::/10"}
+    - ipBlock: {cidr: "fd80::/9"}
+    - ipBlock: {cidr: "fe00::/9"}
+    - ipBlock: {cidr: "fec0::/10"}
+    - ipBlock: {cidr: "ff00::/8"}
+  - ports:
+    - {protocol: UDP, port: 53}
+    - {protocol: TCP, port: 53}
+    - {protocol: TCP, port: 443}
+    - {protocol: TCP, port: 6443}
