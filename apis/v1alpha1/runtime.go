@@ -172,11 +172,14 @@ type HomeVolume struct {
 
 // A Repository is a git repository that is cloned into the home.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || self.url.startsWith('https://')",message="a credential is sent by https only; change the url"
+// +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !self.url.startsWith('http://')",message="a credential is sent by https or SSH only; change the url"
+// +kubebuilder:validation:XValidation:rule="has(self.secretRef) || !self.url.matches('^(ssh://|[^:/]+@)')",message="SSH needs a key and the host's keys; set secretRef to a Secret with ssh-privatekey and known_hosts"
 type Repository struct {
-	// URL of the repository, https or http, without user or password. The clone's folder is called as its last part, without .git.
+	// URL of the repository as git clone takes it, by https, http or SSH, without a password. The clone's folder is called as its
+	// last part, without .git. Another spelling of the same repository keeps the clone.
 	// +kubebuilder:validation:MaxLength=512
-	// +kubebuilder:validation:XValidation:rule="self.matches('^https?://[A-Za-z0-9.-]+(:[0-9]+)?(/[A-Za-z0-9_.~%+-]+)*/[A-Za-z0-9_][A-Za-z0-9_.-]*$')",message="write a URL such as https://git.example.com/acme/shop, without a final slash; SSH is not supported, and a password belongs in the Secret of secretRef"
+	// +kubebuilder:validation:XValidation:rule="self.matches('^(https?://([A-Za-z0-9_.%+-]+@)?[A-Za-z0-9.-]+(:[0-9]+)?/|ssh://([A-Za-z0-9_][A-Za-z0-9_.+-]*@)?[A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]+)?/|[A-Za-z0-9_][A-Za-z0-9_.+-]*@[A-Za-z0-9][A-Za-z0-9.-]*:/?)([A-Za-z0-9_.~%+-]+/)*[A-Za-z0-9_%][A-Za-z0-9_.~%+-]*/?$') && !self.contains(':-')",message="write a URL such as https://git.example.com/acme/shop or git@git.example.com:acme/shop.git, with %20 for a space; a password belongs in the Secret of secretRef"
+	// +kubebuilder:validation:XValidation:rule="!self.matches('^https?://(glpat-[^/@]*|[^/@]{40,})@')",message="the name before @ looks like a token; remove it, and put a token into the Secret of secretRef"
 	URL string `json:"url"`
 	// Ref is a branch, a tag, a commit, or a full name such as refs/pull/7/head. A new one is checked out if the working tree is
 	// clean. Default: the repository's default branch.
@@ -184,8 +187,8 @@ type Repository struct {
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9_][A-Za-z0-9_./+@#=-]*$`
 	Ref string `json:"ref,omitempty"`
-	// SecretRef names a Secret of the tenant's namespace with the keys password (or a token there), username and ca.crt, as far
-	// as the server needs them. Everything in the runtime can read them. Default: none.
+	// SecretRef names a Secret of the tenant's namespace with the keys that the server needs: password (or a token there), username
+	// and ca.crt, or for SSH ssh-privatekey, known_hosts and passphrase. Everything in the runtime can read them. Default: none.
 	// +optional
 	SecretRef *LocalSecretReference `json:"secretRef,omitempty"`
 }

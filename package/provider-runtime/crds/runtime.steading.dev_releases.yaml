@@ -295,8 +295,8 @@ spec:
                             type: string
                           secretRef:
                             description: |-
-                              SecretRef names a Secret of the tenant's namespace with the keys password (or a token there), username and ca.crt, as far
-                              as the server needs them. Everything in the runtime can read them. Default: none.
+                              SecretRef names a Secret of the tenant's namespace with the keys that the server needs: password (or a token there), username
+                              and ca.crt, or for SSH ssh-privatekey, known_hosts and passphrase. Everything in the runtime can read them. Default: none.
                             properties:
                               name:
                                 description: Name of the Secret.
@@ -308,23 +308,30 @@ spec:
                             - name
                             type: object
                           url:
-                            description: URL of the repository, https or http, without
-                              user or password. The clone's folder is called as its
-                              last part, without .git.
+                            description: |-
+                              URL of the repository as git clone takes it, by https, http or SSH, without a password. The clone's folder is called as its
+                              last part, without .git. Another spelling of the same repository keeps the clone.
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
-                            - message: write a URL such as https://git.example.com/acme/shop,
-                                without a final slash; SSH is not supported, and a
-                                password belongs in the Secret of secretRef
-                              rule: self.matches('^https?://[A-Za-z0-9.-]+(:[0-9]+)?(/[A-Za-z0-9_.~%+-]+)*/[A-Za-z0-9_][A-Za-z0-9_.-]*$')
+                            - message: write a URL such as https://git.example.com/acme/shop
+                                or git@git.example.com:acme/shop.git, with %20 for
+                                a space; a password belongs in the Secret of secretRef
+                              rule: self.matches('^(https?://([A-Za-z0-9_.%+-]+@)?[A-Za-z0-9.-]+(:[0-9]+)?/|ssh://([A-Za-z0-9_][A-Za-z0-9_.+-]*@)?[A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]+)?/|[A-Za-z0-9_][A-Za-z0-9_.+-]*@[A-Za-z0-9][A-Za-z0-9.-]*:/?)([A-Za-z0-9_.~%+-]+/)*[A-Za-z0-9_%][A-Za-z0-9_.~%+-]*/?$')
+                                && !self.contains(':-')
+                            - message: the name before @ looks like a token; remove
+                                it, and put a token into the Secret of secretRef
+                              rule: '!self.matches(''^https?://(glpat-[^/@]*|[^/@]{40,})@'')'
                         required:
                         - url
                         type: object
                         x-kubernetes-validations:
-                        - message: a credential is sent by https only; change the
-                            url
-                          rule: '!has(self.secretRef) || self.url.startsWith(''https://'')'
+                        - message: a credential is sent by https or SSH only; change
+                            the url
+                          rule: '!has(self.secretRef) || !self.url.startsWith(''http://'')'
+                        - message: SSH needs a key and the host's keys; set secretRef
+                            to a Secret with ssh-privatekey and known_hosts
+                          rule: has(self.secretRef) || !self.url.matches('^(ssh://|[^:/]+@)')
                       runtime:
                         description: Runtime as the claim has it.
                         properties:
