@@ -121,6 +121,10 @@ test-engine: tools ## Test provider-engine on a docker daemon of its own. Needs 
 test-recipes: ## Back real databases up and restore them. Needs root on Debian 12.
 	@$(RUN_TESTS) recipes -v $(TESTFLAGS)
 
+.PHONY: test-git
+test-git: ## Clone repositories from a real sshd. Needs root on Debian 12.
+	@$(RUN_TESTS) git -v $(TESTFLAGS)
+
 .PHONY: test-page
 test-page: tools ## Test the page of kubectl steading ui in Chromium. Needs root on Debian 12.
 	@$(RUN_TESTS) page -v $(TESTFLAGS)
@@ -130,8 +134,8 @@ test-upgrade: ## Upgrade from the last release on a real node, and uninstall. Ne
 	@$(RUN_TESTS) upgrade -v $(TESTFLAGS)
 
 .PHONY: test-ci
-test-ci: tools ## Run test, test-node, test-engine, test-process, test-recipes, test-page and test-upgrade side by side.
-	@$(RUN_TESTS) node,upgrade,suites,process,engine,firsthour,recipes,page,unit $(TESTFLAGS)
+test-ci: tools ## Run test, test-node, test-engine, test-process, test-recipes, test-git, test-page and test-upgrade side by side.
+	@$(RUN_TESTS) node,upgrade,suites,process,engine,firsthour,recipes,git,page,unit $(TESTFLAGS)
 
 # The oldest Kubernetes that Steading supports, as conda-forge has it. The newest is the pinned release.
 OLDEST := 1.32.3

@@ -396,7 +396,7 @@ InUse:
   do: Close shells and connections, or stop and start the environment.
 NotCheckedOut:
   conditions: [RepositoryCurrent]
-  means: The working tree is unchanged, because checking out `spec.repository.ref` failed or would have lost work.
+  means: Checking out `spec.repository.ref` failed or would have lost work, or the clone lacks submodules, LFS files or attributes.
   do: Do what the message says, then stop and start the environment.
 Kept:
   conditions: [DataKept]

@@ -1,4 +1,4 @@
-// Package clone keeps a runtime's repository in its home.
+// Package clone keeps a runtime's repository in its home, as git clone would. It uses the image's git, or go-git where there is none.
 package clone
 
 import (
@@ -6,178 +6,243 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
 	"time"
+)
 
-	"github.com/go-git/go-git/v5"
-	"github.com/go-git/go-git/v5/config"
-	"github.com/go-git/go-git/v5/plumbing"
+// These keys of the clone's git config record what the agent did last.
+const (
+	recordURL    = "steading.url"
+	recordRef    = "steading.ref"
+	recordCommit = "steading.commit"
+	// recordBefore is the commit before that one, which tells a submodule that is behind from one that the user moved.
+	recordBefore = "steading.before"
+	// recordComplete is "true" once submodules, LFS and attributes are done.
+	recordComplete = "steading.complete"
 )
 
 const (
-	// section of the clone's git config that records the url, ref and commit last checked out.
-	section = "steading"
-	origin  = git.DefaultRemoteName
 	// updateTimeout keeps a silent server from holding up the start of a runtime that has its code.
 	updateTimeout = 5 * time.Minute
+	partialFolder = ".steading-cloning"
+	restart       = "then stop and start the environment"
 )
 
 // A clone is a repository at a ref in a folder.
 type clone struct {
-	url, ref, folder string
-	secret           secret
-	// helper is the command that gives git the credential.
-	helper string
+	address
+	ref, folder string
+	secret      secret
+	// agent is the path of this program, which git runs for the password and for SSH.
+	agent string
+	// git is the image's git. Empty: go-git is used.
+	git string
+	log io.Writer
 }
 
-// A KeptError says why a folder was left as it is. The runtime starts all the same.
+// A workTree is a clone's folder, in the hands of git or of go-git.
+type workTree interface {
+	// create clones the branches and tags, and checks nothing out.
+	create(ctx context.Context) error
+	fetch(ctx context.Context, refspecs ...string) error
+	// fetchCommit returns errNotByHash if the server sends only what its refs lead to.
+	fetchCommit(ctx context.Context, hash string) error
+	// defaultBranch is the server's. Empty: it names none.
+	defaultBranch(ctx context.Context) (string, error)
+	// commit is the hash of a revision. Empty: there is none.
+	commit(ctx context.Context, revision string) string
+	hasBranches(ctx context.Context) bool
+	// contains reports whether a commit is known to be in the history of tip.
+	contains(ctx context.Context, tip, commit string) bool
+	onBranch(ctx context.Context) bool
+	// changedFile names a file that is uncommitted or untracked. Empty: the tree is clean.
+	changedFile(ctx context.Context) (string, error)
+	// checkOut the target in a tree that is at the commit from, or has no files if that is empty.
+	checkOut(ctx context.Context, from string, to target) error
+	files(ctx context.Context) ([]file, error)
+	// complete does what a checkout leaves: submodules, LFS and attributes. Its error says what is still missing.
+	complete(ctx context.Context, before string) error
+	get(ctx context.Context, key string) string
+	// set a key of the config, or remove it if the value is empty.
+	set(ctx context.Context, key, value string) error
+}
+
+var errNotByHash = errors.New("the server does not send a commit by its hash")
+
+// A KeptError says what a folder lacks, or why it was left as it is. The runtime starts all the same.
 type KeptError struct{ error }
 
 // Ensure clones a repository into a folder, or checks out a changed ref there. agent is the path of this program.
 func Ensure(ctx context.Context, agent, url, ref, folder string) error {
-	return clone{url: url, ref: ref, folder: folder, secret: mounted, helper: agent + " credential"}.ensure(ctx)
+	a, err := parseAddress(url)
+	if err != nil {
+		return err
+	}
+	c := clone{address: a, ref: ref, folder: folder, secret: mounted, agent: agent, git: findGit(ctx, a), log: os.Stderr}
+	if c.git == "" {
+		limitMemory()
+	}
+	return c.ensure(ctx)
 }
 
-// ensure clones the repository if its folder is missing, and otherwise checks out a ref that has changed.
 func (c clone) ensure(ctx context.Context) error {
-	if _, err := os.Lstat(c.folder); !errors.Is(err, fs.ErrNotExist) {
-		if err := c.update(ctx); err != nil {
-			return KeptError{fmt.Errorf("%s was not checked out in %s: %w", cmp.Or(c.ref, "the default branch"), c.folder, err)}
+	_, err := os.Lstat(c.folder)
+	missing := errors.Is(err, fs.ErrNotExist)
+	if inside, err := os.ReadDir(c.folder); missing || err == nil && len(inside) == 0 {
+		if err := c.create(ctx); err != nil {
+			if err = c.said(err, "cannot clone %s", c.text); !missing {
+				return KeptError{err}
+			}
+			return err
 		}
+	} else {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, updateTimeout)
+		defer cancel()
+	}
+	tree, err := c.adopt(ctx)
+	if err == nil {
+		err = c.update(ctx, tree)
+	}
+	if err != nil {
+		return KeptError{c.said(err, "%s was not checked out in %s", cmp.Or(c.ref, "the default branch"), c.folder)}
+	}
+	if tree.get(ctx, recordComplete) == "true" {
 		return nil
 	}
-	if err := c.create(ctx); err != nil {
-		return fmt.Errorf("cannot clone %s: %w; check spec.repository and its Secret", c.url, err)
+	if err = tree.complete(ctx, tree.get(ctx, recordBefore)); err == nil {
+		err = tree.set(ctx, recordComplete, "true")
+	}
+	if err != nil {
+		return KeptError{c.said(err, "%s is incomplete", c.folder)}
 	}
 	return nil
 }
 
+// said is an error as the claim shows it. A server's answer may repeat the password.
+func (c clone) said(err error, format string, args ...any) error {
+	return fmt.Errorf("%s: %s", fmt.Sprintf(format, args...), redact(explain(err).Error(), c.secret.read(keyPassword)))
+}
+
+// open a working tree. support is a folder for the files that git needs.
+func (c clone) open(ctx context.Context, dir, support string) (workTree, error) {
+	settings, err := c.writeSettings(ctx, support)
+	if c.git == "" {
+		return &builtin{clone: c, dir: dir}, err
+	}
+	return &program{clone: c, dir: dir, settings: settings}, err
+}
+
 // create clones into a temporary folder, so that an interrupted clone is never mistaken for a user's work.
 func (c clone) create(ctx context.Context) error {
-	partial := filepath.Join(filepath.Dir(c.folder), ".steading-cloning")
+	partial := filepath.Join(filepath.Dir(c.folder), partialFolder)
 	if err := os.RemoveAll(partial); err != nil {
 		return err
 	}
-	repo, err := git.PlainInit(partial, false)
+	defer os.RemoveAll(partial) //nolint:errcheck // The next clone tries again.
+	dir := filepath.Join(partial, "clone")
+	tree, err := c.open(ctx, dir, partial)
 	if err != nil {
 		return err
 	}
-	if _, err := repo.CreateRemote(&config.RemoteConfig{Name: origin, URLs: []string{c.url}}); err != nil {
+	_, _ = fmt.Fprintf(c.log, "Cloning %s into %s with %s\n", c.text, c.folder, cmp.Or(c.git, "go-git"))
+	if err := tree.create(ctx); err != nil {
 		return err
 	}
-	to, err := c.fetch(ctx, repo)
+	to, err := c.resolve(ctx, tree)
 	if err != nil {
 		return err
 	}
-	if err := checkOut(repo, plumbing.ZeroHash, to); err != nil {
+	if err := c.checkOut(ctx, tree, "", to); err != nil {
 		return err
 	}
-	if err := c.record(repo, c.ref, to.commit.String()); err != nil {
+	if err := tree.set(ctx, recordURL, c.text); err != nil {
 		return err
 	}
-	return os.Rename(partial, c.folder)
+	if err := os.Remove(c.folder); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return os.Rename(dir, c.folder)
 }
 
-func (c clone) update(ctx context.Context) error {
-	repo, err := git.PlainOpen(c.folder)
+// adopt opens the folder if it is the agent's clone of this repository, and tells git there how to reach the server.
+func (c clone) adopt(ctx context.Context) (workTree, error) {
+	var tree workTree = &program{clone: c, dir: c.folder}
+	if c.git == "" {
+		tree = &builtin{clone: c, dir: c.folder}
+	}
+	was := tree.get(ctx, recordURL)
+	if !c.sameRepository(was) {
+		return nil, advised("Steading did not clone it from %s; move the folder away, %s", c.text, restart)
+	}
+	gitDir := filepath.Join(c.folder, ".git")
+	tree, err := c.open(ctx, c.folder, filepath.Join(gitDir, supportFolder))
 	if err != nil {
-		return fmt.Errorf("%w; move the folder away, then stop and start the environment", err)
+		return nil, err
 	}
-	cfg, err := repo.Config()
-	if err != nil {
-		return err
+	errs := []error{include(gitDir, filepath.Join(supportFolder, settingsFile))}
+	if tree.get(ctx, "steading.ca") != "" { // The agent of chart 0.2.0 wrote its settings into the config itself.
+		errs = append(errs, tree.set(ctx, "http."+was+".sslCAInfo", ""), tree.set(ctx, "steading.ca", ""))
 	}
-	last := cfg.Raw.Section(section)
-	if last.Option("url") != c.url {
-		return fmt.Errorf("Steading did not clone it from %s; move the folder away, then stop and start the environment", c.url) //nolint:staticcheck // A name.
-	}
-	if last.Option("ref") == c.ref {
-		if last.Option("ca") == c.caFile() {
-			return nil
+	if was != c.text {
+		if tree.get(ctx, "remote.origin.url") == was {
+			errs = append(errs, tree.set(ctx, "remote.origin.url", c.text))
 		}
-		return c.record(repo, c.ref, last.Option("commit"))
+		errs = append(errs, tree.set(ctx, recordURL, c.text))
 	}
-	ctx, cancel := context.WithTimeout(ctx, updateTimeout)
-	defer cancel()
-	to, err := c.fetch(ctx, repo)
-	if err != nil {
-		return err
+	if tree.get(ctx, recordComplete) == "" {
+		files, _ := tree.files(ctx) // An index that cannot be read fails whatever needs it.
+		errs = append(errs, mendLinks(c.folder, files))
 	}
-	from, err := leave(repo, plumbing.NewHash(last.Option("commit")), to)
-	if err != nil {
-		return err
-	}
-	if err := checkOut(repo, from, to); err != nil {
-		return err
-	}
-	return c.record(repo, c.ref, to.commit.String())
+	return tree, errors.Join(errs...)
 }
 
-// fetch all branches and tags, and find the ref.
-func (c clone) fetch(ctx context.Context, repo *git.Repository) (target, error) {
-	// Not the clone's own remote, which may lead elsewhere by now and must not get the credential.
-	remote := git.NewRemote(repo.Storer, &config.RemoteConfig{Name: origin, URLs: []string{c.url}})
-	auth, ca := c.secret.auth(), []byte(c.secret.read(keyCA))
-	ref := c.ref
-	if ref == "" {
-		all, err := remote.ListContext(ctx, &git.ListOptions{Auth: auth, CABundle: ca})
-		if err != nil {
-			return target{}, err
-		}
-		for _, r := range all {
-			if r.Name() == plumbing.HEAD {
-				ref = r.Target().String()
-			}
-		}
+// update checks out a ref that has changed, or the first commit of a repository that was empty.
+func (c clone) update(ctx context.Context, tree workTree) error {
+	ours := tree.get(ctx, recordCommit)
+	if tree.get(ctx, recordRef) == c.ref && (ours != "" || tree.commit(ctx, "HEAD") != "") {
+		return nil
 	}
-	ref = strings.TrimPrefix(ref, "refs/heads/")
-	specs := []config.RefSpec{"+refs/heads/*:refs/remotes/origin/*"}
-	if strings.HasPrefix(ref, "refs/") {
-		specs = append(specs, config.RefSpec("+"+ref+":"+ref))
+	if err := tree.fetch(ctx, allBranches, allTags); err != nil {
+		return err
 	}
-	err := remote.FetchContext(ctx, &git.FetchOptions{RefSpecs: specs, Tags: git.AllTags, Auth: auth, CABundle: ca})
-	if err != nil && !errors.Is(err, git.NoErrAlreadyUpToDate) {
-		return target{}, err
-	}
-	if !plumbing.IsHash(ref) {
-		return resolve(repo, ref)
-	}
-	// A full hash means the commit, even if a branch has that name. One from a fork is only in the refs of pull requests.
-	commit := plumbing.NewHash(ref)
-	if repo.Storer.HasEncodedObject(commit) != nil {
-		specs = []config.RefSpec{"+refs/pull/*/head:refs/pull/*/head", "+refs/merge-requests/*/head:refs/merge-requests/*/head"}
-		err := remote.FetchContext(ctx, &git.FetchOptions{RefSpecs: specs, Auth: auth, CABundle: ca})
-		if err != nil && !errors.Is(err, git.NoErrAlreadyUpToDate) {
-			return target{}, err
-		}
-	}
-	if _, err := repo.CommitObject(commit); err != nil {
-		return target{}, fmt.Errorf("the repository has no commit %s", ref)
-	}
-	return target{commit: commit}, nil
-}
-
-// record what was checked out, and tell git in the runtime how to reach the server.
-func (c clone) record(repo *git.Repository, ref, commit string) error {
-	cfg, err := repo.Config()
+	to, err := c.resolve(ctx, tree)
 	if err != nil {
 		return err
 	}
-	cfg.Raw.Section(section).SetOption("url", c.url).SetOption("ref", ref).SetOption("commit", commit).SetOption("ca", c.caFile())
-	cfg.Raw.SetOption("credential", c.url, "helper", c.helper)
-	cfg.Raw.Section("http").Subsection(c.url).RemoveOption("sslCAInfo")
-	if ca := c.caFile(); ca != "" {
-		cfg.Raw.SetOption("http", c.url, "sslCAInfo", ca)
+	ctx = context.WithoutCancel(ctx) // Half a checkout would look like the user's changes.
+	from, err := leave(ctx, tree, ours, to)
+	if err != nil {
+		return err
 	}
-	return repo.SetConfig(cfg)
+	return c.checkOut(ctx, tree, from, to)
 }
 
-func (c clone) caFile() string {
-	if c.secret.read(keyCA) == "" {
-		return ""
+// checkOut the target, and record it.
+func (c clone) checkOut(ctx context.Context, tree workTree, from string, to target) error {
+	if err := tree.checkOut(ctx, from, to); err != nil {
+		return err
 	}
-	return c.secret.file(keyCA)
+	record := [][2]string{{recordComplete, "false"}, {recordBefore, from}, {recordCommit, to.commit}, {recordRef, c.ref}}
+	if branch := "branch." + to.branch; to.branch != "" && tree.get(ctx, branch+".remote") == "" {
+		record = append(record, [2]string{branch + ".remote", "origin"}, [2]string{branch + ".merge", heads + to.branch})
+	}
+	for _, r := range record {
+		if err := tree.set(ctx, r[0], r[1]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// some names a few of many things.
+func some(all []string) string {
+	if len(all) > 3 {
+		return fmt.Sprintf("%s and %d more", strings.Join(all[:3], ", "), len(all)-3)
+	}
+	return strings.Join(all, ", ")
 }

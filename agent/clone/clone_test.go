@@ -1,14 +1,70 @@
 package clone
 
 import (
+	"context"
 	"errors"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/steading-dev/steading/test/fakes/githost"
 )
+
+// TestMain plays the agent where git runs it, with the Secret in the agent's folder.
+func TestMain(m *testing.M) {
+	if filepath.Base(os.Args[0]) != "agent" {
+		os.Exit(m.Run())
+	}
+	keys := secret(filepath.Dir(os.Args[0]))
+	if os.Args[1] == "ssh" {
+		os.Exit(keys.ssh(context.Background(), os.Args[2:]))
+	}
+	_ = keys.answer(os.Args[2], os.Stdin, os.Stdout)
+}
+
+// both runs tests with the image's git and with go-git.
+func both(t *testing.T, tests map[string]func(*testing.T)) {
+	for name, test := range tests {
+		for _, tool := range []string{"git", "go-git"} {
+			t.Run(tool+"/"+name, func(t *testing.T) {
+				t.Parallel()
+				test(t)
+			})
+		}
+	}
+}
+
+func TestClone(t *testing.T) {
+	both(t, map[string]func(*testing.T){
+		"EveryKindOfRefIsCloned":                  everyKindOfRefIsCloned,
+		"ACommitFromAForkIsCloned":                aCommitFromAForkIsCloned,
+		"ABranchCannotPassForACommit":             aBranchCannotPassForACommit,
+		"ARestartChangesNothingAndGitCanPull":     aRestartChangesNothingAndGitCanPull,
+		"ANewRefKeepsIgnoredFilesAndLocalCommits": aNewRefKeepsIgnoredFilesAndLocalCommits,
+		"WorkIsNeverOverwritten":                  workIsNeverOverwritten,
+		"AFailedCloneIsNotThere":                  aFailedCloneIsNotThere,
+		"TheTreeIsThatOfGitClone":                 theTreeIsThatOfGitClone,
+		"SubmodulesAndAttributesAreDoneOrSaid":    submodulesAndAttributesAreDoneOrSaid,
+		"AnotherSpellingKeepsTheClone":            anotherSpellingKeepsTheClone,
+		"AnEmptyRepositoryIsFilledLater":          anEmptyRepositoryIsFilledLater,
+		"AWrongPasswordIsSaidAndNotShown":         aWrongPasswordIsSaidAndNotShown,
+	})
+}
+
+func TestThePasswordIsForItsServerOnly(t *testing.T) {
+	keys := t.TempDir()
+	githost.Write(t, keys, keyPassword, "token")
+	githost.Write(t, keys, keyURL, "https://Git.Example:443/shop")
+	for request, want := range map[string]bool{"https\nhost=git.example": true, "http\nhost=git.example": false,
+		"https\nhost=git.example:8443": false, "https\nhost=other.example": false} {
+		answer := &strings.Builder{}
+		if err := secret(keys).answer("get", strings.NewReader("protocol="+request), answer); err != nil || (answer.Len() > 0) != want {
+			t.Errorf("%q: %q, %v", request, answer, err)
+		}
+	}
+}
 
 // shop has the tag v1, and a later commit on main that changes, adds and removes files.
 type shop struct {
@@ -31,9 +87,42 @@ func newShop(t *testing.T) *shop {
 	keys := t.TempDir()
 	githost.Write(t, keys, "password", githost.Token+"\n")
 	githost.Write(t, keys, keyCA, s.CA)
-	s.clone = clone{url: s.URL, folder: filepath.Join(t.TempDir(), "shop"), secret: secret(keys)}
-	s.helper = "!printf '" + strings.ReplaceAll(s.secret.answer("get"), "\n", `\n`) + "'; true"
+	self, err := os.Executable()
+	if err := errors.Join(err, os.Symlink(self, filepath.Join(keys, "agent"))); err != nil {
+		t.Fatal(err)
+	}
+	s.clone = clone{folder: filepath.Join(t.TempDir(), "shop"), secret: secret(keys), agent: filepath.Join(keys, "agent"), log: t.Output()}
+	if !strings.Contains(t.Name(), "/go-git") {
+		s.git = "git"
+	}
+	s.at(t, s.URL)
 	return s
+}
+
+// at sets the claim's URL.
+func (s *shop) at(t *testing.T, url string) {
+	t.Helper()
+	githost.Write(t, string(s.secret), keyURL, url)
+	var err error
+	if s.address, err = parseAddress(url); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func (s *shop) wantKept(t *testing.T, says string) {
+	t.Helper()
+	if err := s.ensure(t.Context()); !errors.As(err, new(KeptError)) || !strings.Contains(err.Error(), says) {
+		t.Fatalf("got %v, want it kept with %q", err, says)
+	}
+}
+
+func (s *shop) wantAsGitClone(t *testing.T) {
+	t.Helper()
+	plain := t.TempDir()
+	githost.Git(t, plain, "-c", "protocol.file.allow=always", "clone", "--recurse-submodules", s.Dir, ".")
+	if out, err := exec.Command("diff", "-rq", "--no-dereference", "--exclude=.git", plain, s.folder).CombinedOutput(); err != nil {
+		t.Errorf("%v: %s", err, out)
+	}
 }
 
 // start with a ref, after which git has to find a clean working tree at the commit.
@@ -55,7 +144,7 @@ func (s *shop) wantFile(t *testing.T, file, want string) {
 	}
 }
 
-func TestEveryKindOfRefIsCloned(t *testing.T) {
+func everyKindOfRefIsCloned(t *testing.T) {
 	s := newShop(t)
 	pull := githost.Git(t, s.Dir, "commit-tree", "-p", s.v1, "-m", "pull", "main^{tree}")
 	githost.Git(t, s.Dir, "update-ref", "refs/pull/7/head", pull)
@@ -65,20 +154,20 @@ func TestEveryKindOfRefIsCloned(t *testing.T) {
 	}
 }
 
-func TestACommitFromAForkIsCloned(t *testing.T) {
+func aCommitFromAForkIsCloned(t *testing.T) {
 	s := newShop(t)
 	pull := githost.Git(t, s.Dir, "commit-tree", "-p", s.v1, "-m", "pull", "main^{tree}")
 	githost.Git(t, s.Dir, "update-ref", "refs/pull/7/head", pull)
 	s.start(t, pull, pull)
 }
 
-func TestABranchCannotPassForACommit(t *testing.T) {
+func aBranchCannotPassForACommit(t *testing.T) {
 	s := newShop(t)
 	githost.Git(t, s.Dir, "update-ref", "refs/heads/"+s.v1, s.main)
 	s.start(t, s.v1, s.v1)
 }
 
-func TestARestartChangesNothingAndGitCanPull(t *testing.T) {
+func aRestartChangesNothingAndGitCanPull(t *testing.T) {
 	s := newShop(t)
 	s.start(t, "", s.main)
 	githost.Commit(t, s.Dir, "page", "three")
@@ -87,7 +176,7 @@ func TestARestartChangesNothingAndGitCanPull(t *testing.T) {
 	s.wantFile(t, "page", "three")
 }
 
-func TestANewRefKeepsIgnoredFilesAndLocalCommits(t *testing.T) {
+func aNewRefKeepsIgnoredFilesAndLocalCommits(t *testing.T) {
 	s := newShop(t)
 	s.start(t, "v1", s.v1)
 	githost.Write(t, s.folder, "old/my.env", "mine")
@@ -99,13 +188,13 @@ func TestANewRefKeepsIgnoredFilesAndLocalCommits(t *testing.T) {
 	s.wantFile(t, "old/my.env", "mine")
 }
 
-func TestWorkIsNeverOverwritten(t *testing.T) {
+func workIsNeverOverwritten(t *testing.T) {
 	for name, work := range map[string]func(*testing.T, *shop) (says string){
 		"uncommitted": func(_ *testing.T, s *shop) string { return s.v1[:12] + " instead of " + s.main[:12] },
 		"on no branch": func(t *testing.T, s *shop) string {
 			return githost.Commit(t, s.folder, "page", "mine")[:12] + " instead of " + s.main[:12]
 		},
-		"another repository": func(_ *testing.T, s *shop) string { s.url += ".git"; return "did not clone it" },
+		"another repository": func(_ *testing.T, s *shop) string { s.path += "-2"; return "did not clone it" },
 		"no repository": func(t *testing.T, s *shop) string {
 			s.folder = t.TempDir()
 			githost.Write(t, s.folder, "page", "mine")
@@ -126,15 +215,81 @@ func TestWorkIsNeverOverwritten(t *testing.T) {
 	}
 }
 
-func TestAFailedCloneIsNotThere(t *testing.T) {
+func aFailedCloneIsNotThere(t *testing.T) {
 	s := newShop(t)
 	for says, c := range map[string]clone{
-		"no branch, tag or commit": {url: s.url, folder: s.folder, secret: s.secret, ref: "typo"},
-		"certificate":              {url: s.url, folder: s.folder, secret: secret(t.TempDir())},
+		"no branch, tag or commit": {secret: s.secret, ref: "typo"},
+		"certificate":              {secret: secret(t.TempDir())},
 	} {
+		c.address, c.folder, c.git, c.agent, c.log = s.address, s.folder, s.git, s.agent, s.log
 		if err := c.ensure(t.Context()); err == nil || errors.As(err, new(KeptError)) || !strings.Contains(err.Error(), says) {
 			t.Errorf("got %v, want a failure with %q", err, says)
 		}
 	}
 	s.start(t, "main", s.main)
+}
+
+func theTreeIsThatOfGitClone(t *testing.T) {
+	s := newShop(t)
+	large := strings.Repeat("a line of a large file\n", 100_000)
+	githost.Commit(t, s.Dir, "large", large)
+	if err := os.Symlink("/opt/tools/lint", filepath.Join(s.Dir, "absolute")); err != nil {
+		t.Fatal(err)
+	}
+	githost.Write(t, s.Dir, "aux.c", "reserved on Windows")
+	s.start(t, "", githost.Commit(t, s.Dir, "large", large+"more"))
+	s.wantAsGitClone(t)
+	githost.Git(t, s.folder, "fsck", "--strict")
+	githost.Git(t, s.folder, "config", "extensions.worktreeConfig", "true")
+	githost.Git(t, s.Dir, "checkout", "-b", "next")
+	s.start(t, "next", githost.Commit(t, s.Dir, "large", "first"+large))
+	s.wantAsGitClone(t)
+}
+
+func submodulesAndAttributesAreDoneOrSaid(t *testing.T) {
+	s := newShop(t)
+	githost.Git(t, s.Dir, "clone", ".", "../part")
+	githost.Git(t, s.Dir, "-c", "protocol.file.allow=always", "submodule", "add", "../part")
+	githost.Write(t, s.Dir, ".gitattributes", "*.bat text eol=crlf\n")
+	commit := githost.Commit(t, s.Dir, "bin/run.bat", "echo\n")
+	if s.git == "" {
+		s.wantKept(t, "submodules (part) and what .gitattributes changes in files (bin/run.bat); use an image that has git")
+		s.git = "git"
+	}
+	s.start(t, "", commit)
+	s.wantAsGitClone(t)
+	githost.Git(t, filepath.Join(s.folder, "part"), "fetch")
+	githost.Commit(t, filepath.Join(s.Dir, "../part"), "page", "newer")
+	githost.Git(t, s.Dir, "-C", "part", "pull")
+	s.start(t, "main", githost.Commit(t, s.Dir, "page", "three"))
+	s.wantFile(t, "part/page", "newer")
+}
+
+func anotherSpellingKeepsTheClone(t *testing.T) {
+	s := newShop(t)
+	s.start(t, "v1", s.v1)
+	s.at(t, strings.Replace(s.URL, "://", "://me@", 1)+"/")
+	s.start(t, "main", s.main)
+	githost.Git(t, s.folder, "pull")
+}
+
+func anEmptyRepositoryIsFilledLater(t *testing.T) {
+	s := newShop(t)
+	githost.Git(t, s.Dir, "init", "--bare", "--initial-branch=main", "../empty")
+	s.at(t, strings.TrimSuffix(s.URL, "shop")+"empty")
+	for range 2 {
+		if err := s.ensure(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+	}
+	githost.Git(t, s.Dir, "push", "../empty", "main")
+	s.start(t, "", s.main)
+}
+
+func aWrongPasswordIsSaidAndNotShown(t *testing.T) {
+	s := newShop(t)
+	githost.Write(t, string(s.secret), keyPassword, "hunter2")
+	if err := s.ensure(t.Context()); err == nil || !strings.Contains(err.Error(), "authentication required") || strings.Contains(err.Error(), "hunter2") {
+		t.Errorf("got %v", err)
+	}
 }

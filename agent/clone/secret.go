@@ -1,13 +1,13 @@
 package clone
 
 import (
+	"bufio"
 	"cmp"
+	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
-
-	"github.com/go-git/go-git/v5/plumbing/transport"
-	"github.com/go-git/go-git/v5/plumbing/transport/http"
 )
 
 // A secret is the folder with the keys of a repository's Secret. Every key is optional.
@@ -16,32 +16,53 @@ type secret string
 // mounted is where the runtime chart mounts the repository's Secret.
 const mounted secret = "/.steading/git"
 
-// Credential answers an operation of git's credential protocol.
-func Credential(operation string) string { return mounted.answer(operation) }
-
-const keyCA = "ca.crt"
+const (
+	keyCA         = "ca.crt"
+	keyPassword   = "password"
+	keyPrivate    = "ssh-privatekey"
+	keyPassphrase = "passphrase"
+	keyKnownHosts = "known_hosts"
+	// keyURL is added by the chart. A clone's own config cannot say whom the credential is for: it may be of an earlier url.
+	keyURL = "url"
+)
 
 func (s secret) file(key string) string { return filepath.Join(string(s), key) }
 
 func (s secret) read(key string) string {
 	value, _ := os.ReadFile(s.file(key))
-	return strings.TrimRight(string(value), "\r\n")
+	return strings.TrimRight(strings.TrimPrefix(string(value), "\ufeff"), "\r\n")
 }
 
-// username defaults to "git", because servers accept a token with any name.
-func (s secret) username() string { return cmp.Or(s.read("username"), "git") }
+// isFor reports whether a server may get the credential.
+func (s secret) isFor(server address) bool {
+	own, err := parseAddress(s.read(keyURL))
+	return err == nil && server.scheme != "http" && own.sameServer(server)
+}
 
-func (s secret) auth() transport.AuthMethod {
-	if s.read("password") == "" {
+// username is the Secret's or the URL's. Most servers accept a token with any name.
+func (s secret) username(server address) string {
+	if server.host == "bitbucket.org" {
+		return cmp.Or(s.read("username"), server.user, "x-token-auth")
+	}
+	return cmp.Or(s.read("username"), server.user, "git")
+}
+
+// Credential answers an operation of git's credential protocol, for the repository's own server only.
+func Credential(operation string, request io.Reader, answer io.Writer) error {
+	return mounted.answer(operation, request, answer)
+}
+
+func (s secret) answer(operation string, request io.Reader, answer io.Writer) error {
+	asked := map[string]string{}
+	for lines := bufio.NewScanner(request); lines.Scan() && lines.Text() != ""; {
+		key, value, _ := strings.Cut(lines.Text(), "=")
+		asked[key] = value
+	}
+	server, _ := parseAddress(asked["protocol"] + "://" + asked["host"])
+	if operation != "get" || s.read(keyPassword) == "" || server.scheme != "https" || !s.isFor(server) {
 		return nil
 	}
-	return &http.BasicAuth{Username: s.username(), Password: s.read("password")}
-}
-
-// answer an operation of git's credential protocol. There is nothing to store or erase.
-func (s secret) answer(operation string) string {
-	if operation != "get" || s.auth() == nil {
-		return ""
-	}
-	return "username=" + s.username() + "\npassword=" + s.read("password") + "\n"
+	server.user = asked["username"]
+	_, err := fmt.Fprintf(answer, "username=%s\npassword=%s\n", s.username(server), s.read(keyPassword))
+	return err
 }

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -76,8 +77,11 @@ func needsDockerLike(spec steading.EnvironmentSpec) bool {
 		return true
 	}
 	r := spec.Repository
-	return r != nil && !strings.HasPrefix(r.URL, "https://") && !strings.HasPrefix(r.URL, "http://")
+	return r != nil && !plainURL.MatchString(r.URL)
 }
+
+// plainURL is the one spelling of a repository that runtime charts before 0.3.0 know.
+var plainURL = regexp.MustCompile(`^https?://[A-Za-z0-9.-]+(:[0-9]+)?(/[A-Za-z0-9_.~%+-]+)*/[A-Za-z0-9_][A-Za-z0-9_.-]*$`)
 
 // workspace returns the granted workspace, or nil. The grant holds only a digest, so known is false if the claim has changed since.
 func (s *stages) workspace() (w *runtimev1.Workspace, known bool) {

@@ -362,6 +362,7 @@ subjects:
 apiVersion: v1
 data:
   password: Yg==
+  url: aHR0cHM6Ly9naXQuZXhhbXBsZS5jb20vYWNtZS9zaG9wLmdpdA==
 kind: Secret
 metadata:
   labels:

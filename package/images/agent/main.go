@@ -3,6 +3,7 @@
 //	agent install FILE           copies itself to a volume that the pod's containers share
 //	agent clone URL REF FOLDER   clones a repository unless it is there, and checks out a changed ref
 //	agent credential get         is git's credential helper for that repository
+//	agent ssh HOST COMMAND       is git's ssh for that repository
 //	agent sample                 prints the signs of use that /proc shows
 package main
 
@@ -47,12 +48,13 @@ func run(ctx context.Context, args []string) error {
 	case len(args) == 4 && args[0] == "clone":
 		return clone.Ensure(ctx, self, args[1], args[2], args[3])
 	case len(args) == 2 && args[0] == "credential":
-		_, err := fmt.Print(clone.Credential(args[1]))
-		return err
+		return clone.Credential(args[1], os.Stdin, os.Stdout)
+	case len(args) > 0 && args[0] == "ssh":
+		os.Exit(clone.SSH(ctx, args[1:]))
 	case len(args) == 1 && args[0] == "sample":
 		return sample()
 	}
-	return errors.New("usage: agent install FILE | clone URL REF FOLDER | credential get | sample")
+	return errors.New("usage: agent install FILE | clone URL REF FOLDER | credential get | ssh HOST COMMAND | sample")
 }
 
 func install(from, to string) error {

@@ -2,6 +2,7 @@ package release
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -71,14 +72,14 @@ func (r tenantValues) settings(ctx context.Context, mg *v1alpha1.Release) (setti
 	if err := r.follow(ctx, mg, slices.Concat(variables, credential)); err != nil {
 		return settings{}, err
 	}
-	s, err := r.readSettings(ctx, p.Claim.Namespace, variables, credential)
+	s, err := r.readSettings(ctx, p.Claim.Namespace, cmp.Or(p.Workspace.Repository, &steading.Repository{}).URL, variables, credential)
 	if errors.As(err, new(*valuesError)) {
 		return settings{problem: err, version: settingsVersion(digestOf(err.Error()))}, nil
 	}
 	return s, err
 }
 
-func (r tenantValues) readSettings(ctx context.Context, namespace string, variablesFrom, credentialFrom []steading.ValuesFrom) (settings, error) {
+func (r tenantValues) readSettings(ctx context.Context, namespace, url string, variablesFrom, credentialFrom []steading.ValuesFrom) (settings, error) {
 	variables, first, err := r.merged(ctx, namespace, "spec.runtime.envFrom", variablesFrom)
 	if err != nil {
 		return settings{}, err
@@ -87,9 +88,10 @@ func (r tenantValues) readSettings(ctx context.Context, namespace string, variab
 	if err != nil {
 		return settings{}, err
 	}
-	maps.DeleteFunc(credential, func(key string, _ []byte) bool { return key != "username" && key != "password" && key != "ca.crt" })
-	if len(credentialFrom) > 0 && len(credential["password"])+len(credential["ca.crt"]) == 0 {
-		return settings{}, unusable("Secret %s has neither the key password nor ca.crt: add one, or remove spec.repository.secretRef", credentialFrom[0].Name)
+	if len(credentialFrom) > 0 {
+		if credential, err = gitCredential(url, credentialFrom[0].Name, credential); err != nil {
+			return settings{}, err
+		}
 	}
 	if bytesIn(variables)+bytesIn(credential) > maxSettings {
 		return settings{}, unusable("the runtime takes more than 256 KiB from Secrets and ConfigMaps: make them smaller")
@@ -100,6 +102,26 @@ func (r tenantValues) readSettings(ctx context.Context, namespace string, variab
 		}
 	}
 	return settings{variables: variables, credential: credential, version: settingsVersion(first + "." + second)}, nil
+}
+
+// gitCredential keeps the keys of a Secret that a repository's URL needs.
+func gitCredential(url, secret string, data map[string][]byte) (map[string][]byte, error) {
+	keys := []string{"username", "password", "ca.crt"}
+	if strings.HasPrefix(url, "https://") || strings.HasPrefix(url, "http://") {
+		if len(data["password"])+len(data["ca.crt"]) == 0 {
+			return nil, unusable("Secret %s has neither the key password nor ca.crt: add one, or remove spec.repository.secretRef", secret)
+		}
+	} else {
+		// The others are the names that Flux, Argo CD and ssh-keygen give a key.
+		names := []string{"ssh-privatekey", "identity", "sshPrivateKey", "id_ed25519", "id_ecdsa", "id_rsa"}
+		i := slices.IndexFunc(names, func(name string) bool { return len(data[name]) > 0 })
+		if i < 0 {
+			return nil, unusable("Secret %s has no key ssh-privatekey, which SSH needs: add a private key, or use an https url", secret)
+		}
+		data["ssh-privatekey"], keys = data[names[i]], append(keys, "ssh-privatekey", "known_hosts", "passphrase")
+	}
+	maps.DeleteFunc(data, func(key string, _ []byte) bool { return !slices.Contains(keys, key) })
+	return data, nil
 }
 
 // merged returns the objects' merged data, later keys winning, and its digest. The digest is salted with the objects' UIDs, so that

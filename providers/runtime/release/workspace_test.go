@@ -81,7 +81,7 @@ func TestSettingsChangeWithTheirDataAlone(t *testing.T) {
 	read := func(value string) (settings, error) {
 		secret.Data = map[string][]byte{"A": []byte(value)}
 		must(t, w.Update(t.Context(), secret))
-		return tenantValues{reader: w}.readSettings(t.Context(), "tenant-acme", []steading.ValuesFrom{{Kind: kindSecret, Name: "s"}}, nil)
+		return tenantValues{reader: w}.readSettings(t.Context(), "tenant-acme", "", []steading.ValuesFrom{{Kind: kindSecret, Name: "s"}}, nil)
 	}
 	first, _ := read("hunter2")
 	again, _ := read("hunter2")

@@ -50,10 +50,12 @@ func group(ctx context.Context, goCommand, name string) ([]suites.Suite, error) 
 	case "recipes":
 		programs := []string{"/usr/lib/postgresql/15/bin/postgres", "/usr/sbin/mariadbd", "/usr/bin/doveadm", "/usr/bin/age"}
 		return []suites.Suite{{Dir: "providers/backup/recipe/servers", Tags: "node", Timeout: timeout, SystemPrograms: programs}}, nil
+	case "git":
+		return []suites.Suite{{Dir: "agent/clone", Tags: "node", Timeout: timeout, SystemPrograms: []string{"/usr/sbin/sshd"}}}, nil
 	case "page":
 		return []suites.Suite{{Dir: "test/page", Tags: "node", Timeout: timeout, OwnTestsOnly: true, SystemPrograms: []string{"/usr/lib/chromium/chromium"}}}, nil
 	default:
-		return nil, fmt.Errorf("there is no group %q: name unit, suites, node, firsthour, engine, process, recipes, page or upgrade", name)
+		return nil, fmt.Errorf("there is no group %q: name unit, suites, node, firsthour, engine, process, recipes, git, page or upgrade", name)
 	}
 }
 

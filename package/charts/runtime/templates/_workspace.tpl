@@ -14,7 +14,7 @@
 
 {{/* The folder of the clone. */}}
 {{- define "runtime.clone" -}}
-{{ include "runtime.home" . }}/{{ base .Values.workspace.repository.url | trimSuffix ".git" }}
+{{ include "runtime.home" . }}/{{ base .Values.workspace.repository.url | splitList ":" | last | trimSuffix ".git" }}
 {{- end }}
 
 {{/* Somebody's text, or a list of texts, such that neither YAML nor the kubelet's $(NAME) changes it. */}}

@@ -1,5 +1,7 @@
 {{- range $suffix, $data := dict "variables" .Values.workspace.variables "git" .Values.workspace.credential }}
 {{- if $data }}
+{{- /* The agent gives the credential to the server of this URL only. */}}
+{{- if eq $suffix "git" }}{{ $data = merge (dict "url" (b64enc $.Values.workspace.repository.url)) $data }}{{ end }}
 ---
 apiVersion: v1
 kind: Secret

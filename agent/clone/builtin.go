@@ -1,0 +1,259 @@
+package clone
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/go-git/go-git/v5"
+	"github.com/go-git/go-git/v5/plumbing"
+	"github.com/go-git/go-git/v5/plumbing/format/config"
+	"github.com/go-git/go-git/v5/plumbing/object"
+)
+
+const useGit = "use an image that has git"
+
+// A builtin is a working tree in the hands of go-git.
+type builtin struct {
+	clone
+	dir  string
+	repo *git.Repository
+}
+
+func (b *builtin) open() (err error) {
+	if b.repo == nil {
+		b.repo, err = git.Open(newStore(b.dir), newFolder(b.dir))
+	}
+	if err != nil {
+		return advised("go-git cannot open the clone (%w); %s", err, useGit)
+	}
+	return nil
+}
+
+func (b *builtin) create(ctx context.Context) error {
+	if _, err := git.PlainInit(b.dir, false); err != nil {
+		return err
+	}
+	if err := errors.Join(b.set(ctx, "remote.origin.url", b.text), b.set(ctx, "remote.origin.fetch", allBranches)); err != nil {
+		return err
+	}
+	return b.fetch(ctx, allBranches, allTags)
+}
+
+func (b *builtin) object(revision string) *object.Commit {
+	if b.open() != nil {
+		return nil
+	}
+	hash := new(plumbing.NewHash(revision))
+	if !plumbing.IsHash(revision) {
+		var err error
+		if hash, err = b.repo.ResolveRevision(plumbing.Revision(revision)); err != nil {
+			return nil
+		}
+	}
+	commit, _ := b.repo.CommitObject(*hash)
+	return commit
+}
+
+func (b *builtin) commit(_ context.Context, revision string) string {
+	if b.open() != nil {
+		return ""
+	}
+	// A revision's syntax has no room for some names of branches.
+	if ref, err := b.repo.Reference(plumbing.ReferenceName(revision), true); err == nil && !plumbing.IsHash(revision) {
+		if commit := b.object(ref.Hash().String()); commit != nil {
+			return commit.Hash.String()
+		}
+	}
+	if commit := b.object(revision); commit != nil {
+		return commit.Hash.String()
+	}
+	return ""
+}
+
+func (b *builtin) hasBranches(context.Context) (found bool) {
+	if refs, err := newStore(b.dir).IterReferences(); err == nil {
+		_ = refs.ForEach(func(r *plumbing.Reference) error {
+			found = found || r.Name().IsRemote()
+			return nil
+		})
+	}
+	return found
+}
+
+func (b *builtin) contains(_ context.Context, tip, commit string) bool {
+	newer, older := b.object(tip), b.object(commit)
+	if newer == nil || older == nil {
+		return false
+	}
+	found, err := older.IsAncestor(newer)
+	return err == nil && found
+}
+
+func (b *builtin) onBranch(context.Context) bool {
+	head, err := newStore(b.dir).Reference(plumbing.HEAD)
+	return err == nil && head.Type() == plumbing.SymbolicReference
+}
+
+func (b *builtin) worktree() (*git.Worktree, error) {
+	if _, err := os.Stat(filepath.Join(b.dir, ".git/info/sparse-checkout")); err == nil {
+		return nil, advised("go-git cannot change a sparse checkout; %s", useGit)
+	}
+	if err := b.open(); err != nil {
+		return nil, err
+	}
+	return b.repo.Worktree()
+}
+
+func (b *builtin) changedFile(context.Context) (string, error) {
+	tree, err := b.worktree()
+	if err != nil {
+		return "", err
+	}
+	status, err := tree.Status()
+	for _, name := range slices.Sorted(maps.Keys(status)) {
+		if s := status[name]; s.Worktree != git.Unmodified || s.Staging != git.Unmodified {
+			return name, nil
+		}
+	}
+	return "", err
+}
+
+func (b *builtin) checkOut(_ context.Context, from string, to target) error {
+	tree, err := b.worktree()
+	if err != nil {
+		return err
+	}
+	// Without a list of files, go-git would also delete those that git ignores.
+	files, err := b.changed(from, to.commit)
+	if err != nil {
+		return err
+	}
+	commit := plumbing.NewHash(to.commit)
+	head := plumbing.NewHashReference(plumbing.HEAD, commit)
+	if to.branch != "" {
+		head = plumbing.NewSymbolicReference(plumbing.HEAD, plumbing.NewBranchReferenceName(to.branch))
+	}
+	if to.branch != "" && to.commit != "" {
+		if err := b.repo.Storer.SetReference(plumbing.NewHashReference(head.Target(), commit)); err != nil {
+			return err
+		}
+	}
+	if err := b.repo.Storer.SetReference(head); err != nil || len(files) == 0 {
+		return err
+	}
+	if inside, _ := os.ReadDir(b.dir); len(inside) == 1 && from == "" {
+		files = nil // There is only .git, and a long list is slow.
+	}
+	return tree.Reset(&git.ResetOptions{Commit: commit, Mode: git.HardReset, Files: files})
+}
+
+// changed lists the files that differ between two commits, of which each may be empty.
+func (b *builtin) changed(from, to string) ([]string, error) {
+	var trees [2]*object.Tree
+	for i, hash := range []string{from, to} {
+		if hash == "" {
+			continue
+		}
+		commit, err := b.repo.CommitObject(plumbing.NewHash(hash))
+		if err != nil {
+			return nil, err
+		}
+		if trees[i], err = commit.Tree(); err != nil {
+			return nil, err
+		}
+	}
+	changes, err := object.DiffTree(trees[0], trees[1])
+	var files []string
+	for _, c := range changes {
+		files = append(files, cmp.Or(c.From.Name, c.To.Name))
+	}
+	return files, err
+}
+
+func (b *builtin) files(context.Context) ([]file, error) {
+	index, err := newStore(b.dir).Index()
+	if err != nil {
+		return nil, advised("go-git cannot read the clone's index (%w); %s", err, useGit)
+	}
+	files := make([]file, len(index.Entries))
+	for i, e := range index.Entries {
+		files[i] = file{path: e.Name, hash: e.Hash.String(), mode: e.Mode}
+	}
+	return files, nil
+}
+
+// complete can only say what is missing.
+func (b *builtin) complete(ctx context.Context, before string) error {
+	files, err := b.files(ctx)
+	if err != nil {
+		return err
+	}
+	var modules, lacks []string
+	for _, s := range submodules(b.dir, files) {
+		if before != "" || unfilled(filepath.Join(b.dir, s.path)) {
+			modules = append(modules, s.path)
+		}
+	}
+	pointers, others := unconverted(b.dir, files)
+	for i, paths := range [][]string{modules, pointers, others} {
+		if len(paths) > 0 {
+			what := []string{"the submodules", "the files in Git LFS", "what .gitattributes changes in files"}[i]
+			lacks = append(lacks, fmt.Sprintf("%s (%s)", what, some(paths)))
+		}
+	}
+	switch {
+	case len(lacks) == 0:
+		return nil
+	case len(pointers) > 0:
+		return advised("it lacks %s; %s and git-lfs", strings.Join(lacks, " and "), useGit)
+	default:
+		return advised("it lacks %s; %s", strings.Join(lacks, " and "), useGit)
+	}
+}
+
+// config reads the file alone, which works whatever extensions the repository has.
+func (b *builtin) config() (*config.Config, error) {
+	all := config.New()
+	text, err := os.ReadFile(filepath.Join(b.dir, ".git/config"))
+	if err != nil {
+		return all, err
+	}
+	return all, config.NewDecoder(bytes.NewReader(text)).Decode(all)
+}
+
+func (b *builtin) get(_ context.Context, key string) string {
+	all, _ := b.config()
+	section, subsection, name := splitKey(key)
+	if subsection == "" {
+		return all.Section(section).Option(name)
+	}
+	return all.Section(section).Subsection(subsection).Option(name)
+}
+
+func (b *builtin) set(_ context.Context, key, value string) error {
+	all, err := b.config()
+	if err != nil {
+		return err
+	}
+	switch section, subsection, name := splitKey(key); {
+	case value != "":
+		all.SetOption(section, subsection, name, value)
+	case subsection == "":
+		all.Section(section).RemoveOption(name)
+	default:
+		all.Section(section).Subsection(subsection).RemoveOption(name)
+	}
+	text := &bytes.Buffer{}
+	if err := config.NewEncoder(text).Encode(all); err != nil {
+		return err
+	}
+	return replace(filepath.Join(b.dir, ".git/config"), text.Bytes())
+}

@@ -1,0 +1,52 @@
+package clone
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"strings"
+)
+
+// ownLine begins what the agent prints while git runs it, so that the agent that runs git finds it again.
+const ownLine = "steading: "
+
+// An advisedError has its remedy already.
+type advisedError struct{ error }
+
+func advised(format string, args ...any) error { return advisedError{fmt.Errorf(format, args...)} }
+
+// causes are told by the words of git, curl and go-git. The first match counts. An empty cause keeps those words.
+var causes = []struct {
+	words         *regexp.Regexp
+	cause, remedy string
+}{
+	{regexp.MustCompile(`no space left|quota exceeded`), "the home is full", "raise spec.runtime.home.size"},
+	{regexp.MustCompile(`signal 9|signal: killed|out of memory`), "git ran out of memory", "raise spec.size.memory"},
+	{regexp.MustCompile(`ssh: unable to authenticate`), "the server refuses the Secret's key",
+		"add its public key to the repository or an account there, and check the user before @"},
+	{regexp.MustCompile(`authentication (required|failed)|could not read (username|password)|error: 401`), "authentication required",
+		"put a valid token into the key password of the Secret of spec.repository.secretRef, and for Bitbucket set username too"},
+	{regexp.MustCompile(`authorization failed|error: 403`), "the server denies access", "give the token the right to read the repository"},
+	{regexp.MustCompile(`repository (\S+ )?not found|error: 404|not appear to be a git repo`), "the server has no such repository, or hides it",
+		"check spec.repository.url, and that its Secret gives access"},
+	{regexp.MustCompile(`certificate`), "", "check the host's name, or put the server's CA into the key ca.crt of the Secret"},
+	{regexp.MustCompile(`resolve host|no such host|connection refused|(failed to|couldn't) connect|timed out|timeout|deadline exceeded|unreachable`),
+		"", "check the host and port in the URL, and that spec.network allows them"},
+}
+
+// explain adds the remedy to an error of git or go-git, where its cause is known.
+func explain(err error) error {
+	if own, ok := errors.AsType[advisedError](err); ok {
+		return own
+	}
+	for _, c := range causes {
+		switch {
+		case !c.words.MatchString(strings.ToLower(err.Error())):
+		case c.cause == "":
+			return advised("%w; %s", err, c.remedy)
+		default:
+			return advised("%s; %s", c.cause, c.remedy)
+		}
+	}
+	return err
+}

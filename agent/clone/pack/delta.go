@@ -1,0 +1,97 @@
+package pack
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"io"
+	"math"
+	"os"
+
+	"github.com/go-git/go-git/v5/plumbing"
+)
+
+// inMemory is the size in bytes above which an object goes to a file.
+const inMemory = 1 << 20
+
+var errDelta = errors.New("the server sent a damaged delta")
+
+type content struct {
+	io.ReaderAt
+	size int64
+}
+
+func newContent(dir string, size int64, fill func(io.Writer) error) (*content, error) {
+	if size <= inMemory {
+		b := bytes.NewBuffer(make([]byte, 0, size))
+		err := fill(b)
+		return &content{bytes.NewReader(b.Bytes()), size}, err
+	}
+	f, err := os.CreateTemp(dir, "tmp_object_")
+	if err != nil {
+		return nil, err
+	}
+	w := bufio.NewWriterSize(f, 64<<10)
+	if err := errors.Join(os.Remove(f.Name()), fill(w), w.Flush()); err != nil {
+		return nil, errors.Join(err, f.Close())
+	}
+	return &content{f, size}, nil
+}
+
+func (c *content) drop() {
+	if f, ok := c.ReaderAt.(io.Closer); ok {
+		_ = f.Close()
+	}
+	c.ReaderAt = nil
+}
+
+// apply a delta, whose format is in gitformat-pack(5).
+func apply(dir string, base, delta *content, kind plumbing.ObjectType) (*content, plumbing.Hash, error) {
+	r := bufio.NewReaderSize(io.NewSectionReader(delta, 0, delta.size), 512)
+	from, errFrom := binary.ReadUvarint(r)
+	to, errTo := binary.ReadUvarint(r)
+	if errFrom != nil || errTo != nil || to > math.MaxInt64 || from != uint64(base.size) { //nolint:gosec // A size is positive.
+		return nil, plumbing.ZeroHash, errDelta
+	}
+	left := int64(to)
+	hash, buffer := plumbing.NewHasher(kind, left), make([]byte, min(left, 32<<10)+1)
+	result, err := newContent(dir, left, func(w io.Writer) error {
+		for w = io.MultiWriter(w, hash); left > 0; {
+			part, size, err := instruction(r, base)
+			if err != nil || size == 0 || size > left {
+				return errDelta
+			}
+			if n, err := io.CopyBuffer(w, part, buffer); err != nil || n != size {
+				return errors.Join(err, errDelta)
+			}
+			left -= size
+		}
+		return nil
+	})
+	return result, hash.Sum(), err
+}
+
+// instruction returns the next part of the result, which is in the delta or in the base.
+func instruction(r *bufio.Reader, base *content) (io.Reader, int64, error) {
+	op, err := r.ReadByte()
+	if err != nil || op < 0x80 {
+		return io.LimitReader(r, int64(op)), int64(op), err
+	}
+	// The low bits say which of four bytes of offset and three of size follow.
+	var fields int64
+	for i := range 7 {
+		if op&(1<<i) != 0 {
+			b, err := r.ReadByte()
+			if err != nil {
+				return nil, 0, err
+			}
+			fields |= int64(b) << (8 * i)
+		}
+	}
+	offset, size := fields&math.MaxUint32, fields>>32
+	if size == 0 {
+		size = 0x10000
+	}
+	return io.NewSectionReader(base, offset, size), size, nil
+}

@@ -1,0 +1,207 @@
+package clone
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/go-git/go-git/v5/plumbing/filemode"
+)
+
+// findGit returns the image's git, if it can reach the address.
+func findGit(ctx context.Context, a address) string {
+	git, err := exec.LookPath("git")
+	if err != nil {
+		return ""
+	}
+	out, _ := exec.CommandContext(ctx, git, "version").Output() //nolint:gosec // The image's git.
+	var major, minor int
+	_, _ = fmt.Sscanf(string(out), "git version %d.%d", &major, &minor)
+	version := major*1000 + minor
+	out, _ = exec.CommandContext(ctx, git, "--exec-path").Output() //nolint:gosec // The image's git.
+	_, noHTTP := os.Stat(filepath.Join(strings.TrimSpace(string(out)), "git-remote-"+a.scheme))
+	// merge-base --is-ancestor came with 1.8, and GIT_SSH_COMMAND with 2.3.
+	if a.bySSH() && version >= 2003 || noHTTP == nil && version >= 1008 {
+		return git
+	}
+	return ""
+}
+
+// A program is a working tree in the hands of the image's git.
+type program struct {
+	clone
+	dir      string
+	settings settings
+	// fresh is whether HEAD is still the server's.
+	fresh bool
+}
+
+// unwanted are variables of the runtime that would lead git to another repository, make it ask, or print the password.
+var unwanted = regexp.MustCompile(`^(GIT_(DIR|WORK_TREE|INDEX_FILE|ASKPASS|CURL_VERBOSE|TRACE\w*)|SSH_ASKPASS)=`)
+
+func (p *program) command(ctx context.Context, args ...string) *exec.Cmd {
+	// The empty helper keeps others from storing the password. git would size its memory by the node's cores.
+	all := []string{"-c", "safe.directory=*", "-c", "gc.auto=0", "-c", "fetch.prune=false", "-c", "credential.helper=",
+		"-c", "pack.threads=2", "-c", "core.deltaBaseCacheLimit=32m"}
+	if _, err := exec.LookPath("git-lfs"); err != nil {
+		all = append(all, "-c", "filter.lfs.process=", "-c", "filter.lfs.smudge=", "-c", "filter.lfs.clean=", "-c", "filter.lfs.required=false")
+	}
+	for _, s := range p.settings.pairs {
+		all = append(all, "-c", s[0]+"="+s[1])
+	}
+	cmd := exec.CommandContext(ctx, p.git, append(all, args...)...) //nolint:gosec // Users' text follows "--", or cannot begin with "-".
+	cmd.Dir = p.dir
+	// The committer is for the reflog: an old git stops if the user has no entry in /etc/passwd.
+	cmd.Env = append(slices.DeleteFunc(os.Environ(), unwanted.MatchString), "LC_ALL=C", "GIT_TERMINAL_PROMPT=0", "GIT_LFS_SKIP_SMUDGE=1",
+		"GIT_ALLOW_PROTOCOL=https:http:ssh:git", "GIT_COMMITTER_NAME=Steading", "GIT_COMMITTER_EMAIL=steading@localhost")
+	if p.bySSH() {
+		cmd.Env = append(cmd.Env, "GIT_SSH_COMMAND="+p.agent+" ssh", "GIT_SSH_VARIANT=ssh")
+	}
+	if p.settings.authorities != "" {
+		cmd.Env = append(cmd.Env, "GIT_SSL_CAINFO="+p.settings.authorities)
+	}
+	// After SIGTERM git removes its lock files.
+	cmd.Cancel, cmd.WaitDelay = func() error { return cmd.Process.Signal(syscall.SIGTERM) }, 5*time.Second
+	return cmd
+}
+
+// run git, log what it says, and return its output.
+func (p *program) run(ctx context.Context, args ...string) (string, error) {
+	cmd, said := p.command(ctx, args...), &progress{log: p.log, password: p.secret.read(keyPassword)}
+	cmd.Stderr = said
+	out, err := cmd.Output()
+	if err != nil && !errors.Is(err, exec.ErrWaitDelay) {
+		return "", cmp.Or(ctx.Err(), said.failure(err))
+	}
+	return string(out), nil
+}
+
+func (p *program) do(ctx context.Context, args ...string) error {
+	_, err := p.run(ctx, args...)
+	return err
+}
+
+// ask git a question to which failing is an answer, the empty one.
+func (p *program) ask(ctx context.Context, args ...string) string {
+	out, err := p.command(ctx, args...).Output()
+	if err != nil {
+		return ""
+	}
+	return strings.TrimSpace(string(out))
+}
+
+func (p *program) in(dir string) *program {
+	return &program{clone: p.clone, dir: dir, settings: p.settings}
+}
+
+func (p *program) create(ctx context.Context) error {
+	p.fresh = true
+	return p.in(filepath.Dir(p.dir)).do(ctx, "clone", "--progress", "--no-checkout", "--origin=origin", "--", p.text, p.dir)
+}
+
+// fetch from the claim's URL. The clone's own remote may lead elsewhere by now.
+func (p *program) fetch(ctx context.Context, refspecs ...string) error {
+	err := p.do(ctx, append([]string{"fetch", "--progress", "--no-recurse-submodules", "--", p.text}, refspecs...)...)
+	if err != nil {
+		// git fetch fails without a word if the server has no refs at all.
+		if refs, listErr := p.command(ctx, "ls-remote", "--", p.text).Output(); listErr == nil && len(refs) == 0 {
+			return nil
+		}
+	}
+	return err
+}
+
+func (p *program) fetchCommit(ctx context.Context, hash string) error {
+	err := p.fetch(ctx, "+"+hash+":"+fetchedCommit)
+	if err != nil && (strings.Contains(err.Error(), "unadvertised") || strings.Contains(err.Error(), "remote ref")) {
+		return errNotByHash
+	}
+	return err
+}
+
+var headLine = regexp.MustCompile(`(?m)^ref: refs/heads/(\S+)\tHEAD$`)
+
+func (p *program) defaultBranch(ctx context.Context) (string, error) {
+	if !p.fresh {
+		if m := headLine.FindStringSubmatch(p.ask(ctx, "ls-remote", "--symref", "--", p.text, "HEAD")); m != nil {
+			return m[1], nil
+		}
+		if known := p.ask(ctx, "symbolic-ref", remotes+"HEAD"); known != "" { // git before 2.8 cannot ask.
+			return strings.TrimPrefix(known, remotes), nil
+		}
+	}
+	return strings.TrimPrefix(p.ask(ctx, "symbolic-ref", "HEAD"), heads), nil
+}
+
+func (p *program) commit(ctx context.Context, revision string) string {
+	return p.ask(ctx, "rev-parse", "--verify", "--quiet", revision+"^{commit}")
+}
+
+func (p *program) hasBranches(ctx context.Context) bool {
+	return p.ask(ctx, "for-each-ref", "--count=1", remotes) != ""
+}
+
+func (p *program) contains(ctx context.Context, tip, commit string) bool {
+	return p.command(ctx, "merge-base", "--is-ancestor", commit, tip).Run() == nil
+}
+
+func (p *program) onBranch(ctx context.Context) bool { return p.ask(ctx, "symbolic-ref", "HEAD") != "" }
+
+func (p *program) changedFile(ctx context.Context) (string, error) {
+	out, err := p.run(ctx, "status", "--porcelain", "-z", "--untracked-files=normal", "--ignore-submodules=none")
+	first, _, _ := strings.Cut(out, "\x00")
+	return first[min(3, len(first)):], err
+}
+
+func (p *program) checkOut(ctx context.Context, from string, to target) error {
+	if to.commit == "" {
+		return p.do(ctx, "symbolic-ref", "HEAD", heads+to.branch)
+	}
+	args := []string{"-c", "core.hooksPath=/dev/null", "-c", "submodule.recurse=false", "checkout", "--quiet", "--no-overwrite-ignore"}
+	if p.fresh && from == "" {
+		args = append(args, "--force")
+	}
+	if to.branch != "" {
+		args = append(args, "-B", to.branch)
+	}
+	return p.do(ctx, append(args, to.commit+"^0", "--")...)
+}
+
+func (p *program) files(ctx context.Context) ([]file, error) {
+	out, err := p.run(ctx, "ls-files", "--stage", "-z")
+	var files []file
+	for entry := range strings.SplitSeq(out, "\x00") {
+		facts, name, _ := strings.Cut(entry, "\t")
+		if f := strings.Fields(facts); len(f) == 3 {
+			mode, _ := filemode.New(f[0])
+			files = append(files, file{path: name, hash: f[1], mode: mode})
+		}
+	}
+	return files, err
+}
+
+func (p *program) config() string { return "--file=" + filepath.Join(p.dir, ".git", "config") }
+
+func (p *program) get(ctx context.Context, key string) string {
+	return p.ask(ctx, "config", p.config(), "--get", key)
+}
+
+func (p *program) set(ctx context.Context, key, value string) error {
+	switch {
+	case value != "":
+		return p.do(ctx, "config", p.config(), "--replace-all", key, value)
+	case p.get(ctx, key) != "":
+		return p.do(ctx, "config", p.config(), "--unset-all", key)
+	default:
+		return nil
+	}
+}

@@ -1,0 +1,116 @@
+package clone
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"regexp"
+	"strings"
+)
+
+const (
+	heads       = "refs/heads/"
+	remotes     = "refs/remotes/origin/"
+	allBranches = "+" + heads + "*:" + remotes + "*"
+	allTags     = "+refs/tags/*:refs/tags/*"
+	// fetchedCommit keeps a commit that was fetched by its hash.
+	fetchedCommit = "refs/steading/commit"
+)
+
+var (
+	fullHash = regexp.MustCompile(`^([0-9a-fA-F]{40}|[0-9a-fA-F]{64})$`)
+	// plainRef can be neither an option nor a refspec.
+	plainRef = regexp.MustCompile(`^[^-+:*\s][^:*\s]*$`)
+)
+
+// A target is a commit to check out, on a branch or detached. An empty repository has a branch and no commit.
+type target struct{ commit, branch string }
+
+// resolve the ref, once branches and tags are fetched. A local branch moves forward to the server's, and stays if it has commits of
+// its own.
+func (c clone) resolve(ctx context.Context, tree workTree) (target, error) {
+	ref := strings.TrimPrefix(c.ref, heads)
+	switch {
+	case ref == "" || ref == "HEAD":
+		return resolveDefault(ctx, tree)
+	case !plainRef.MatchString(ref):
+		return target{}, advised("%q is no name of a branch, tag or commit; correct spec.repository.ref", ref)
+	case fullHash.MatchString(ref): // It means the commit, even if a branch has that name.
+		return resolveHash(ctx, tree, strings.ToLower(ref))
+	case strings.HasPrefix(ref, "refs/"):
+		if err := tree.fetch(ctx, "+"+ref+":"+ref); err != nil && !strings.Contains(strings.ToLower(err.Error()), "find remote ref") {
+			return target{}, err
+		}
+	case !tree.hasBranches(ctx) && tree.commit(ctx, ref) == "":
+		return target{branch: ref}, nil
+	}
+	if to := resolveBranch(ctx, tree, ref); to.commit != "" {
+		return to, nil
+	}
+	if commit := tree.commit(ctx, ref); commit != "" {
+		return target{commit: commit}, nil
+	}
+	return target{}, advised("the repository has no branch, tag or commit %q; correct spec.repository.ref", ref)
+}
+
+func resolveDefault(ctx context.Context, tree workTree) (target, error) {
+	branch, err := tree.defaultBranch(ctx)
+	if err != nil {
+		return target{}, err
+	}
+	if !tree.hasBranches(ctx) {
+		return target{branch: cmp.Or(branch, "main")}, nil
+	}
+	if to := resolveBranch(ctx, tree, branch); to.commit != "" {
+		return to, nil
+	}
+	return target{}, advised("the repository has no default branch; set spec.repository.ref")
+}
+
+func resolveBranch(ctx context.Context, tree workTree, branch string) target {
+	remote, local := tree.commit(ctx, remotes+branch), tree.commit(ctx, heads+branch)
+	if remote != "" && local != "" && !tree.contains(ctx, remote, local) {
+		return target{commit: local, branch: branch}
+	}
+	return target{commit: remote, branch: branch}
+}
+
+// resolveHash also finds a commit from a fork, which only the ref of a pull request leads to.
+func resolveHash(ctx context.Context, tree workTree, hash string) (target, error) {
+	if tree.commit(ctx, hash) == "" {
+		err := tree.fetchCommit(ctx, hash)
+		if errors.Is(err, errNotByHash) {
+			err = tree.fetch(ctx, "+refs/pull/*/head:refs/pull/*/head", "+refs/merge-requests/*/head:refs/merge-requests/*/head")
+		}
+		if err != nil && !strings.Contains(err.Error(), "not our ref") {
+			return target{}, err
+		}
+	}
+	if commit := tree.commit(ctx, hash); commit != "" {
+		return target{commit: commit}, nil
+	}
+	return target{}, advised("the repository has no commit %s; correct spec.repository.ref", hash)
+}
+
+// leave returns the current commit, or an error if checking out the target would lose work. ours is the commit that the agent
+// checked out last.
+func leave(ctx context.Context, tree workTree, ours string, to target) (string, error) {
+	at := tree.commit(ctx, "HEAD")
+	if at == to.commit {
+		return at, nil
+	}
+	if to.commit == "" {
+		return at, advised("the repository has no branch %q; correct spec.repository.ref", to.branch)
+	}
+	switch changed, err := tree.changedFile(ctx); {
+	case err != nil:
+		return at, err
+	case changed != "":
+		return at, advised("it stays at %.12s instead of %.12s, since it has uncommitted changes, such as %s; commit or stash them, %s",
+			cmp.Or(at, "no commit"), to.commit, changed, restart)
+	case !tree.onBranch(ctx) && at != ours && !tree.contains(ctx, to.commit, at):
+		return at, advised("it stays at %.12s instead of %.12s, since that commit may be on no branch; switch to a branch, %s",
+			at, to.commit, restart)
+	}
+	return at, nil
+}
