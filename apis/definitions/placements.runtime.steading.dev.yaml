@@ -78,10 +78,8 @@ schema:
                   properties:
                     digest:
                       type: string
-                    features:
-                      items:
-                        type: string
-                      type: array
+                    feature:
+                      type: string
                     home: {}
                     image:
                       type: string

@@ -66,7 +66,7 @@ func (s *stages) requestWorkspace() *runtimev1.WorkspaceRequest {
 		}
 	}
 	if needsDockerLike(s.env.Spec) {
-		request.Features = []runtimev1.ChartFeature{runtimev1.FeatureDockerLike}
+		request.Feature = runtimev1.FeatureDockerLike
 	}
 	return request
 }

@@ -20,10 +20,9 @@ type WorkspaceRequest struct {
 	// Home is the size that the claim asks for its home.
 	// +optional
 	Home *resource.Quantity `json:"home,omitempty"`
-	// Features that the runtime chart needs for this claim, besides workspace.
+	// Feature is the newest that the runtime chart needs for this claim. Default: workspace.
 	// +optional
-	// +listType=atomic
-	Features []ChartFeature `json:"features,omitempty"`
+	Feature ChartFeature `json:"feature,omitempty"`
 }
 
 // AnnotationSupports, in the runtime chart's Chart.yaml, lists the chart's features, separated by commas.

@@ -396,15 +396,10 @@ spec:
                           description: Digest of the claim's runtime and repository,
                             which are granted or refused as a whole.
                           type: string
-                        features:
-                          description: Features that the runtime chart needs for this
-                            claim, besides workspace.
-                          items:
-                            description: A ChartFeature is a group of values that
-                              some versions of the runtime chart lack.
-                            type: string
-                          type: array
-                          x-kubernetes-list-type: atomic
+                        feature:
+                          description: 'Feature is the newest that the runtime chart
+                            needs for this claim. Default: workspace.'
+                          type: string
                         home:
                           anyOf:
                           - type: integer

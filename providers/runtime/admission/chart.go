@@ -1,6 +1,7 @@
 package admission
 
 import (
+	"cmp"
 	"slices"
 
 	utilversion "k8s.io/apimachinery/pkg/util/version"
@@ -18,14 +19,8 @@ var features = map[v1alpha1.ChartFeature]struct{ settings, since string }{
 
 // missingFeature returns a feature that the applicant needs and the configured chart lacks, or "".
 func (s *State) missingFeature(a Applicant) v1alpha1.ChartFeature {
-	if !a.needsWorkspace() {
-		return ""
-	}
-	// The claim's own features come first: they are newer, so that one upgrade of the chart is enough.
-	for _, f := range slices.Concat(a.asked().Features, []v1alpha1.ChartFeature{v1alpha1.FeatureWorkspace}) {
-		if !slices.Contains(s.ChartFeatures, f) {
-			return f
-		}
+	if f := cmp.Or(a.asked().Feature, v1alpha1.FeatureWorkspace); a.needsWorkspace() && !slices.Contains(s.ChartFeatures, f) {
+		return f
 	}
 	return ""
 }

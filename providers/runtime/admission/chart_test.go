@@ -30,7 +30,7 @@ func (a Applicant) grantedWith(chart func(*State)) Applicant {
 func (a Applicant) down() Applicant { a.Down = true; return a }
 
 func checked(r *v1alpha1.Request) {
-	r.Workspace = &v1alpha1.WorkspaceRequest{Digest: "checked", Image: "node", Features: []v1alpha1.ChartFeature{v1alpha1.FeatureDockerLike}}
+	r.Workspace = &v1alpha1.WorkspaceRequest{Digest: "checked", Image: "node", Feature: v1alpha1.FeatureDockerLike}
 }
 
 func TestWhichChartAnEnvironmentHas(t *testing.T) {

@@ -1,4 +1,4 @@
-package main
+package prepare
 
 import (
 	"net/http"
@@ -16,7 +16,7 @@ func TestItReportsBeforeGoHasAnyModule(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.Command("go", "run", ".", "tests")
+	cmd := exec.Command("go", "run", "../cmd/prepare", "tests")
 	cmd.Env = append(os.Environ(), "GOPROXY=off", "GOMODCACHE="+t.TempDir(), "XDG_CACHE_HOME="+t.TempDir(),
 		"GOCACHE="+strings.TrimSpace(string(builds)), "STEADING_SOURCES=release,build", "STEADING_MIRROR="+mirror.URL)
 	out, err := cmd.CombinedOutput()
@@ -28,7 +28,7 @@ func TestItReportsBeforeGoHasAnyModule(t *testing.T) {
 }
 
 func TestOursArePrograms(t *testing.T) {
-	cmd := exec.Command("go", append([]string{"list", "-C", "../../..", "-find", "-f", "{{.Name}}"}, ours...)...)
+	cmd := exec.Command("go", append([]string{"list", "-C", "../..", "-find", "-f", "{{.Name}}"}, ours...)...)
 	out, err := cmd.CombinedOutput()
 	if err != nil || strings.Contains(string(out), "matched no packages") || strings.Count(string(out), "main\n") < len(ours) {
 		t.Errorf("got error %v, want a program for each of %q:\n%s", err, ours, out)

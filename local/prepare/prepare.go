@@ -1,0 +1,82 @@
+// Package prepare gets the programs of a control plane for make up or for the tests. It imports no other module, so it shows
+// progress while Go fetches and compiles Steading's.
+package prepare
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/signal"
+	"slices"
+	"strings"
+	"sync"
+	"syscall"
+	"time"
+
+	"github.com/steading-dev/steading/local/host"
+	"github.com/steading-dev/steading/local/toolchain"
+)
+
+// ours are the programs of Steading that make up builds.
+var ours = []string{
+	"./local/cmd/steading-local", "./kubectl/cmd/kubectl-steading", "./functions/cmd", "./providers/.../cmd",
+	"./providers/engine/process/shim", "./package/images/...",
+}
+
+// withContainers are the tools of a platform with a real node.
+var withContainers = slices.Concat(toolchain.AllTools, toolchain.NodeTools, []toolchain.Tool{toolchain.S3})
+
+// Main runs the command, and exits if it fails.
+func Main() {
+	if err := run(); err != nil {
+		fmt.Fprintln(os.Stderr, "prepare:", err)
+		os.Exit(1)
+	}
+}
+
+func run() error {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	began := time.Now()
+	progress := func(line string) { fmt.Printf("%6.1fs  %s\n", time.Since(began).Seconds(), line) }
+	switch strings.Join(os.Args[1:], " ") {
+	case "up", "up auto":
+		if err := host.CanRunContainers(ctx); err != nil {
+			progress("a new platform will simulate its pods: " + err.Error())
+			return prepareUp(ctx, progress, toolchain.AllTools)
+		}
+		return prepareUp(ctx, progress, withContainers)
+	case "up containerd":
+		return prepareUp(ctx, progress, withContainers)
+	case "up kwok":
+		return prepareUp(ctx, progress, toolchain.AllTools)
+	case "tests":
+		tools := slices.Concat(toolchain.AllTools, []toolchain.Tool{toolchain.Crank, toolchain.S3})
+		_, err := toolchain.Get(ctx, toolchain.Options{Progress: progress}, tools...)
+		return err
+	default:
+		return errors.New("say what to prepare: tests, or up NODE; NODE is auto, containerd or kwok")
+	}
+}
+
+// prepareUp gets the tools and compiles our programs meanwhile. The first failure ends both.
+func prepareUp(ctx context.Context, progress func(string), tools []toolchain.Tool) error {
+	cache, err := toolchain.Open(ctx, toolchain.Options{Releases: true, FixedPorts: true, Progress: progress})
+	if err != nil {
+		return err
+	}
+	ctx, fail := context.WithCancelCause(ctx)
+	defer fail(nil)
+	var compiling sync.WaitGroup
+	compiling.Go(func() {
+		if err := cache.Compile(ctx, ours...); err != nil {
+			fail(err)
+		}
+	})
+	if _, err := cache.Get(ctx, tools...); err != nil {
+		fail(err)
+	}
+	compiling.Wait()
+	return context.Cause(ctx)
+}
