@@ -216,5 +216,3 @@ func TestJudge(t *testing.T) {
 		})
 	}
 }
-
-

@@ -35,7 +35,7 @@ func (r *registries) Resolve(_ string, s charts.Source) (charts.Resolved, error)
 }
 
 func TestComponentIsTakenFromTheFirstRepositoryThatHasIt(t *testing.T) {
-	db := componentAsked("db")
+	db := dbAsked()
 	broken := db
 	broken.MoreValues = true
 	found := charts.Resolved{Digest: "sha256:found"}
@@ -58,7 +58,7 @@ func TestComponentIsTakenFromTheFirstRepositoryThatHasIt(t *testing.T) {
 		"NotAllowed":  {reason: "Unless the operator does not allow its repository any more.", asked: db, pin: &v1alpha1.Chart{Repository: "c/postgres", Version: "1.0.0", Digest: "sha256:old"}, answers: map[string]any{"a/postgres": found, "c/postgres": found}, chart: "a/postgres sha256:found"},
 		"Needs":       {reason: "What a chart needs has to be told.", asked: db, answers: map[string]any{"a/postgres": unclear}, refusal: "ComponentRefused: component db: cannot tell what Deployment acme-db needs"},
 		"NeedsUnread": {reason: "But where that may depend on values that are not read here.", asked: broken, answers: map[string]any{"a/postgres": unclear}, chart: "a/postgres sha256:found"},
-		"TooLong":     {reason: "Values are kept while the registry is asked.", asked: componentAsked("db", `{"a":"`+strings.Repeat("x", maxValues)+`"}`), refusal: "ComponentRefused: component db: its values are"},
+		"TooLong":     {reason: "Values are kept while the registry is asked.", asked: dbAsked(`{"a":"` + strings.Repeat("x", maxValues) + `"}`), refusal: "ComponentRefused: component db: its values are"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -82,7 +82,7 @@ func TestComponentIsTakenFromTheFirstRepositoryThatHasIt(t *testing.T) {
 
 // Values can be large, so the grant holds only their digest.
 func TestLedgerHoldsNoValues(t *testing.T) {
-	db := componentAsked("db", `{"a":1}`)
+	db := dbAsked(`{"a":1}`)
 	granted := &admission.Allocation{}
 	granted.Request.Components, granted.Grant.Components = []v1alpha1.ComponentRequest{db}, []v1alpha1.GrantedComponent{db.Granted(v1alpha1.Chart{Version: db.Version})}
 	p := &reconciliation{decisions: []admission.Decision{{UID: "dev", Granted: granted}}}
@@ -90,10 +90,10 @@ func TestLedgerHoldsNoValues(t *testing.T) {
 	if len(e.Request.Components) != 0 || len(e.Grant.Components) != 1 {
 		t.Errorf("entry %+v", e)
 	}
-	if !db.GrantedBy(e.Grant.Components[0]) || componentAsked("db").GrantedBy(e.Grant.Components[0]) {
+	if !db.GrantedBy(e.Grant.Components[0]) || dbAsked().GrantedBy(e.Grant.Components[0]) {
 		t.Error("the grant does not tell what was asked for")
 	}
-	if same := componentAsked("db", ` {"a": 1.0}`); !same.GrantedBy(e.Grant.Components[0]) {
+	if same := dbAsked(` {"a": 1.0}`); !same.GrantedBy(e.Grant.Components[0]) {
 		t.Error("values that are written otherwise are other values")
 	}
 }

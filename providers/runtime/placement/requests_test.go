@@ -44,18 +44,16 @@ func sized(r *steading.Resources) func(*v1alpha1.Request) {
 	return func(req *v1alpha1.Request) { req.Size = r }
 }
 
-func docker(r *v1alpha1.Request)      { r.Docker = true }
-func dryRun(r *v1alpha1.Request)      { r.DryRun = true }
-func stopped(r *v1alpha1.Request)     { r.Stopped = true }
-func noSize(r *v1alpha1.Request)      { r.Size = nil }
-func versionless(r *v1alpha1.Request) { r.Version = "" }
-func agent(r *v1alpha1.Request)       { r.Type = steading.TypeLocalAgent; r.Version = ""; r.Size = nil }
+func dryRun(r *v1alpha1.Request)  { r.DryRun = true }
+func stopped(r *v1alpha1.Request) { r.Stopped = true }
+func noSize(r *v1alpha1.Request)  { r.Size = nil }
+func agent(r *v1alpha1.Request)   { r.Type = steading.TypeLocalAgent; r.Version = ""; r.Size = nil }
 func version(v string) func(*v1alpha1.Request) {
 	return func(r *v1alpha1.Request) { r.Version = v }
 }
 
-func componentAsked(name string, values ...string) v1alpha1.ComponentRequest {
-	r := v1alpha1.ComponentRequest{Name: name, Chart: "postgres", Version: "1.0.0"}
+func dbAsked(values ...string) v1alpha1.ComponentRequest {
+	r := v1alpha1.ComponentRequest{Name: "db", Chart: "postgres", Version: "1.0.0"}
 	for _, v := range values {
 		r.Values = &apiextensionsv1.JSON{Raw: []byte(v)}
 	}
