@@ -723,6 +723,14 @@ spec:
                         maximum: 65535
                         minimum: 1
                         type: integer
+                      withinSeconds:
+                        description: |-
+                          WithinSeconds is how long after its start the runtime may take to pass the check. After that the environment has failed
+                          until the check passes, and a change is rolled back. Default: 120.
+                        format: int32
+                        maximum: 1500
+                        minimum: 1
+                        type: integer
                     type: object
                     x-kubernetes-validations:
                     - message: check either a command, or a port and its path

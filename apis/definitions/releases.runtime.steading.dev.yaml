@@ -204,6 +204,10 @@ schema:
                           maximum: 65535
                           minimum: 1
                           type: integer
+                        withinSeconds:
+                          maximum: 1500
+                          minimum: 1
+                          type: integer
                       type: object
                     shmSize: {}
                     stopTimeoutSeconds:
@@ -360,10 +364,6 @@ schema:
                   type: string
                 variablesWait:
                   type: boolean
-                volumes:
-                  items:
-                    type: string
-                  type: array
               type: object
           type: object
         conditions:

@@ -281,6 +281,10 @@ schema:
                   maximum: 65535
                   minimum: 1
                   type: integer
+                withinSeconds:
+                  maximum: 1500
+                  minimum: 1
+                  type: integer
               type: object
             shmSize: {}
             stopTimeoutSeconds:

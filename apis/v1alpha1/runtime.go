@@ -105,14 +105,23 @@ type ReadyCheck struct {
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=4096
 	Command []string `json:"command,omitempty"`
+	// WithinSeconds is how long after its start the runtime may take to pass the check. After that the environment has failed
+	// until the check passes, and a change is rolled back. Default: 120.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=1500
+	WithinSeconds int32 `json:"withinSeconds,omitempty"`
 }
 
-// Check returns the runtime's ready check with its default port, or nil.
+// Check returns the runtime's ready check with its defaults, or nil.
 func (r Runtime) Check() *ReadyCheck {
 	if r.Ready == nil {
 		return nil
 	}
 	check := *r.Ready
+	if check.WithinSeconds == 0 {
+		check.WithinSeconds = 120
+	}
 	if check.Port == 0 && len(check.Command) == 0 && len(r.Ports) > 0 {
 		check.Port = r.Ports[0].Port
 	}

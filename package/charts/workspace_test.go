@@ -15,7 +15,9 @@ func workspace() map[string]any {
 		"env":        []any{map[string]any{"name": "LOG_LEVEL", "value": "debug"}},
 		"ports":      []any{map[string]any{"name": "web", "port": 80, "exposed": true}, map[string]any{"name": "debug", "port": 9229}},
 		"repository": map[string]any{"url": "https://git.example.com/acme/shop.git", "ref": ""},
-		"variables":  map[string]any{"KEY": "YQ=="}, "variablesVersion": "1", "credential": map[string]any{"password": "Yg=="},
+		"volumes":    []any{map[string]any{"path": "/data", "folder": ".steading/volumes/data"}, map[string]any{"path": "/home/node", "folder": "image"}},
+		"imageFacts": `{"image":"node:22"}`, "init": "agent", "ready": map[string]any{"port": 80, "path": "/healthz"}, "shmSize": "1Gi", "stopTimeoutSeconds": 60,
+		"variables": map[string]any{"KEY": "YQ=="}, "variablesVersion": "1", "credential": map[string]any{"password": "Yg=="},
 	}
 }
 
@@ -30,6 +32,7 @@ func FuzzTextStaysText(f *testing.F) {
 		}
 		w := workspace()
 		w["args"], w["env"] = []any{text}, []any{map[string]any{"name": "A", "value": text}}
+		w["volumes"] = []any{map[string]any{"path": "/" + text, "folder": "image"}}
 		objects, err := render(t, values(set("workspace", w)))
 		if err != nil {
 			t.Fatal(err)
@@ -39,6 +42,9 @@ func FuzzTextStaysText(f *testing.F) {
 			t.Fatal(err)
 		}
 		c, want := d.Spec.Template.Spec.Containers[0], strings.ReplaceAll(text, "$", "$$")
+		if mount := c.VolumeMounts[1].MountPath; mount != "/"+text {
+			t.Errorf("a volume at %q, want %q", mount, "/"+text)
+		}
 		if variable := c.Env[len(c.Env)-1].Value; len(c.Args) != 1 || c.Args[0] != want || variable != want {
 			t.Errorf("arguments %q, variable %q, want %q", c.Args, variable, want)
 		}

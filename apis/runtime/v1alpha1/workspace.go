@@ -97,10 +97,6 @@ type WorkspaceObservation struct {
 	// NotCheckedOut says why the repository's ref was not checked out at the last start.
 	// +optional
 	NotCheckedOut string `json:"notCheckedOut,omitempty"`
-	// Volumes are the paths that the image declares as VOLUME, as far as a pod has shown them.
-	// +optional
-	// +listType=atomic
-	Volumes []string `json:"volumes,omitempty"`
 	// NotKept says which files do not outlive a stop, and what keeps them.
 	// +optional
 	NotKept string `json:"notKept,omitempty"`

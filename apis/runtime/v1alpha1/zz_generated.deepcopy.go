@@ -2392,11 +2392,6 @@ func (in *WorkspaceObservation) DeepCopyInto(out *WorkspaceObservation) {
 		*out = make([]apisv1alpha1.SignOfUse, len(*in))
 		copy(*out, *in)
 	}
-	if in.Volumes != nil {
-		in, out := &in.Volumes, &out.Volumes
-		*out = make([]string, len(*in))
-		copy(*out, *in)
-	}
 	if in.Ports != nil {
 		in, out := &in.Ports, &out.Ports
 		*out = new(Verdict)

@@ -34,12 +34,11 @@ caps: {}
 
 # Settings from a claim's spec.runtime and spec.repository. The provider then also sets runtime.resources and home.size.
 workspace:
-  # Whether the pod gets the agent, which clones and measures use.
+  # Whether the pod gets the agent, which fills the volume, clones, stops processes and measures use.
   enabled: false
   # Repository of the agent's image. Its tag is the chart's version.
   agent: ghcr.io/steading-dev/agent
-  # Set for an image that was not built for Steading. It runs as its own user, with a terminal, and without probes or a
-  # token.
+  # Set for an image that was not built for Steading. It runs as its own user, with a terminal, and without a token.
   ordinary: false
   # As in a container spec, but without $(NAME) expansion.
   command: []
@@ -48,6 +47,19 @@ workspace:
   workingDir: ""
   # Where the home is mounted. Empty: /home/steading.
   homePath: ""
+  # The VOLUMEs of an ordinary image, each with its folder on the home's volume: [{path: /data, folder: .steading/volumes/data}].
+  # The runtime does not start while one is missing.
+  volumes: []
+  # What the provider knows of the image. The Deployment keeps this text for it, in an annotation.
+  imageFacts: ""
+  # The first process in front of the command: agent, which needs a command, or the pod's pause container. Empty: none.
+  init: ""
+  # The check of an ordinary image: {port: 80}, {port: 80, path: /healthz} or {command: [pg_isready]}.
+  ready: {}
+  # How long processes may take to end.
+  stopTimeoutSeconds: 30
+  # Size of /dev/shm. Empty: the container runtime's 64Mi.
+  shmSize: ""
   # Each gets a Service: [{name: web, port: 3000, exposed: true}]. Only exposed ones are open to other namespaces.
   ports: []
   # Cloned into the home.

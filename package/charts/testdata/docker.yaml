@@ -8,10 +8,11 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 spec:
+  progressDeadlineSeconds: 1800
   replicas: 1
   revisionHistoryLimit: 3
   selector:
@@ -97,6 +98,14 @@ spec:
         - dockerd
         - --host=unix:///run/docker/docker.sock
         - --group=65532
+        command:
+        - sh
+        - -c
+        - |
+          mtu=$(cat /sys/class/net/eth0/mtu) || mtu=1500
+          [ "$mtu" -ge 1500 ] || set -- "$@" --mtu="$mtu" --default-network-opt=bridge=com.docker.network.driver.mtu="$mtu"
+          exec $(command -v dockerd-entrypoint.sh) "$@"
+        - sh
         env:
         - name: DOCKER_HOST
           value: unix:///run/docker/docker.sock
@@ -185,7 +194,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops-docker
   namespace: acme-dev
 spec:
@@ -204,7 +213,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops-home
   namespace: acme-dev
 spec:
@@ -223,7 +232,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -253,7 +262,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 rules:
@@ -386,7 +395,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 roleRef:
@@ -407,7 +416,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-mcp
   namespace: acme-dev
 spec:
@@ -429,6 +438,6 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev

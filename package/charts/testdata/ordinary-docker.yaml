@@ -8,11 +8,12 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 spec:
   minReadySeconds: 5
+  progressDeadlineSeconds: 1800
   replicas: 1
   revisionHistoryLimit: 3
   selector:
@@ -45,6 +46,13 @@ spec:
         - name: DOCKER_HOST
           value: unix:///run/docker/docker.sock
         image: ghcr.io/acme/acme-devops:1.4.2
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - /.steading/bin/agent
+              - stop
+              - "30"
         name: devops
         resources:
           limits:
@@ -71,6 +79,14 @@ spec:
         - dockerd
         - --host=unix:///run/docker/docker.sock
         - --group=65532
+        command:
+        - sh
+        - -c
+        - |
+          mtu=$(cat /sys/class/net/eth0/mtu) || mtu=1500
+          [ "$mtu" -ge 1500 ] || set -- "$@" --mtu="$mtu" --default-network-opt=bridge=com.docker.network.driver.mtu="$mtu"
+          exec $(command -v dockerd-entrypoint.sh) "$@"
+        - sh
         env:
         - name: DOCKER_HOST
           value: unix:///run/docker/docker.sock
@@ -112,11 +128,9 @@ spec:
       enableServiceLinks: false
       initContainers:
       - command:
-        - mkdir
-        - -p
-        - -m
+        - chmod
         - "0777"
-        - /home/steading/image
+        - /home/steading
         image: docker:28.1.1-dind
         name: prepare-home
         resources:
@@ -130,7 +144,7 @@ spec:
           allowPrivilegeEscalation: false
           capabilities:
             add:
-            - DAC_OVERRIDE
+            - FOWNER
             drop:
             - ALL
           readOnlyRootFilesystem: true
@@ -143,7 +157,7 @@ spec:
       - args:
         - install
         - /.steading/bin/agent
-        image: ghcr.io/steading-dev/agent:0.2.0
+        image: ghcr.io/steading-dev/agent:0.3.0
         name: agent
         resources:
           limits:
@@ -164,6 +178,30 @@ spec:
         volumeMounts:
         - mountPath: /.steading/bin
           name: agent
+      - command:
+        - /.steading/bin/agent
+        - prepare
+        - "2.147483648e+09"
+        - ""
+        - ""
+        image: ghcr.io/acme/acme-devops:1.4.2
+        name: prepare
+        resources:
+          limits:
+            cpu: "4"
+            memory: 16384Mi
+          requests:
+            cpu: 250m
+            memory: 1Gi
+        securityContext:
+          seccompProfile:
+            type: RuntimeDefault
+        volumeMounts:
+        - mountPath: /.steading/volume
+          name: home
+        - mountPath: /.steading/bin
+          name: agent
+          readOnly: true
       securityContext:
         supplementalGroups:
         - 65532
@@ -192,7 +230,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops-docker
   namespace: acme-dev
 spec:
@@ -211,7 +249,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops-home
   namespace: acme-dev
 spec:
@@ -230,7 +268,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -251,7 +289,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 rules:
@@ -384,7 +422,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 roleRef:
@@ -406,6 +444,6 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev

@@ -2,17 +2,19 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
+  annotations:
+    steading.dev/image-facts: '{"image":"node:22"}'
   labels:
     app.kubernetes.io/component: devops
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 spec:
-  minReadySeconds: 5
+  progressDeadlineSeconds: 1800
   replicas: 1
   revisionHistoryLimit: 3
   selector:
@@ -35,6 +37,9 @@ spec:
       - args:
         - start
         command:
+        - /.steading/bin/agent
+        - init
+        - "60"
         - npm
         env:
         - name: STEADING_TENANT
@@ -45,6 +50,8 @@ spec:
           value: acme-dev
         - name: STEADING_VERSION
           value: 1.4.2
+        - name: STEADING_READY_PORT
+          value: "80"
         - name: STEADING_REPOSITORY
           value: /home/node/shop
         - name: LOG_LEVEL
@@ -53,7 +60,20 @@ spec:
         - secretRef:
             name: acme-devops-variables
         image: ghcr.io/acme/acme-devops:1.4.2
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - /.steading/bin/agent
+              - stop
+              - "60"
         name: devops
+        readinessProbe:
+          httpGet:
+            path: /healthz
+            port: 80
+          periodSeconds: 10
+          timeoutSeconds: 10
         resources:
           limits:
             cpu: "4"
@@ -64,15 +84,27 @@ spec:
         securityContext:
           seccompProfile:
             type: RuntimeDefault
+        startupProbe:
+          failureThreshold: 1000000000
+          httpGet:
+            path: /healthz
+            port: 80
+          periodSeconds: 1
+          timeoutSeconds: 10
         stdin: true
         tty: true
         volumeMounts:
         - mountPath: /home/node
           name: home
           subPath: image
+        - mountPath: /data
+          name: home
+          subPath: .steading/volumes/data
         - mountPath: /.steading/bin
           name: agent
           readOnly: true
+        - mountPath: /dev/shm
+          name: shm
         - mountPath: /.steading/git
           name: git
           readOnly: true
@@ -82,7 +114,7 @@ spec:
       - args:
         - install
         - /.steading/bin/agent
-        image: ghcr.io/steading-dev/agent:0.2.0
+        image: ghcr.io/steading-dev/agent:0.3.0
         name: agent
         resources:
           limits:
@@ -105,6 +137,32 @@ spec:
           name: agent
       - command:
         - /.steading/bin/agent
+        - prepare
+        - "2.147483648e+09"
+        - /home/node
+        - /home/node/shop
+        - /data
+        - /home/node
+        image: ghcr.io/acme/acme-devops:1.4.2
+        name: prepare
+        resources:
+          limits:
+            cpu: "4"
+            memory: 16384Mi
+          requests:
+            cpu: 250m
+            memory: 1Gi
+        securityContext:
+          seccompProfile:
+            type: RuntimeDefault
+        volumeMounts:
+        - mountPath: /.steading/volume
+          name: home
+        - mountPath: /.steading/bin
+          name: agent
+          readOnly: true
+      - command:
+        - /.steading/bin/agent
         - clone
         - https://git.example.com/acme/shop.git
         - ""
@@ -118,6 +176,8 @@ spec:
           value: acme-dev
         - name: STEADING_VERSION
           value: 1.4.2
+        - name: STEADING_READY_PORT
+          value: "80"
         - name: STEADING_REPOSITORY
           value: /home/node/shop
         - name: LOG_LEVEL
@@ -141,9 +201,14 @@ spec:
         - mountPath: /home/node
           name: home
           subPath: image
+        - mountPath: /data
+          name: home
+          subPath: .steading/volumes/data
         - mountPath: /.steading/bin
           name: agent
           readOnly: true
+        - mountPath: /dev/shm
+          name: shm
         - mountPath: /.steading/git
           name: git
           readOnly: true
@@ -151,7 +216,7 @@ spec:
         fsGroup: 65532
         fsGroupChangePolicy: OnRootMismatch
       serviceAccountName: acme-devops
-      terminationGracePeriodSeconds: 30
+      terminationGracePeriodSeconds: 60
       volumes:
       - name: home
         persistentVolumeClaim:
@@ -159,6 +224,10 @@ spec:
       - emptyDir:
           sizeLimit: 64Mi
         name: agent
+      - emptyDir:
+          medium: Memory
+          sizeLimit: 1Gi
+        name: shm
       - name: git
         secret:
           secretName: acme-devops-git
@@ -172,7 +241,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops-home
   namespace: acme-dev
 spec:
@@ -191,7 +260,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -214,7 +283,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 rules:
@@ -347,7 +416,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 roleRef:
@@ -371,7 +440,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops-git
   namespace: acme-dev
 ---
@@ -386,7 +455,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops-variables
   namespace: acme-dev
 ---
@@ -399,7 +468,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-web
   namespace: acme-dev
 spec:
@@ -420,7 +489,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-debug
   namespace: acme-dev
 spec:
@@ -444,6 +513,6 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev

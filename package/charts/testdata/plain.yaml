@@ -8,10 +8,11 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 spec:
+  progressDeadlineSeconds: 1800
   replicas: 1
   revisionHistoryLimit: 3
   selector:
@@ -109,7 +110,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops-home
   namespace: acme-dev
 spec:
@@ -128,7 +129,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -158,7 +159,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 rules:
@@ -291,7 +292,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 roleRef:
@@ -312,7 +313,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-mcp
   namespace: acme-dev
 spec:
@@ -334,6 +335,6 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev

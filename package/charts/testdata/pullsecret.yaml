@@ -8,10 +8,11 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 spec:
+  progressDeadlineSeconds: 1800
   replicas: 1
   revisionHistoryLimit: 3
   selector:
@@ -111,7 +112,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops-home
   namespace: acme-dev
 spec:
@@ -130,7 +131,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -160,7 +161,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 rules:
@@ -293,7 +294,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev
 roleRef:
@@ -314,7 +315,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-mcp
   namespace: acme-dev
 spec:
@@ -336,6 +337,6 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.2.0
+    helm.sh/chart: runtime-0.3.0
   name: acme-devops
   namespace: acme-dev

@@ -5,6 +5,11 @@
 //	agent credential get         is git's credential helper for that repository
 //	agent ssh HOST COMMAND       is git's ssh for that repository
 //	agent sample                 prints the signs of use that /proc shows
+//	agent inspect                prints the ports that are open, and the VOLUMEs that are not kept
+//	agent init SECONDS COMMAND   runs the command, reaps orphans and passes signals on
+//	agent stop SECONDS           ends the processes that the main process would not end
+//	agent check -- COMMAND       runs the command of a ready check
+//	agent prepare BYTES HOME WORKDIR VOLUME...   fills the home and the VOLUMEs from the image
 package main
 
 import (
@@ -53,8 +58,18 @@ func run(ctx context.Context, args []string) error {
 		os.Exit(clone.SSH(ctx, args[1:]))
 	case len(args) == 1 && args[0] == "sample":
 		return sample()
+	case len(args) == 1 && args[0] == "inspect":
+		return inspect()
+	case len(args) > 2 && args[0] == "init":
+		return runInit(ctx, args[1], args[2:])
+	case len(args) == 2 && args[0] == "stop":
+		return stop(ctx, args[1])
+	case len(args) > 2 && args[0] == "check":
+		return check(ctx, args[2:])
+	case len(args) > 3 && args[0] == "prepare":
+		return prepare(args[1], args[2], args[3], args[4:])
 	}
-	return errors.New("usage: agent install FILE | clone URL REF FOLDER | credential get | ssh HOST COMMAND | sample")
+	return errors.New("the agent has no such command; it is for Steading's own use")
 }
 
 func install(from, to string) error {

@@ -520,6 +520,14 @@ spec:
                                 maximum: 65535
                                 minimum: 1
                                 type: integer
+                              withinSeconds:
+                                description: |-
+                                  WithinSeconds is how long after its start the runtime may take to pass the check. After that the environment has failed
+                                  until the check passes, and a change is rolled back. Default: 120.
+                                format: int32
+                                maximum: 1500
+                                minimum: 1
+                                type: integer
                             type: object
                             x-kubernetes-validations:
                             - message: check either a command, or a port and its path
@@ -926,13 +934,6 @@ spec:
                         description: VariablesWait is whether changed variables wait
                           until nobody uses the runtime.
                         type: boolean
-                      volumes:
-                        description: Volumes are the paths that the image declares
-                          as VOLUME, as far as a pod has shown them.
-                        items:
-                          type: string
-                        type: array
-                        x-kubernetes-list-type: atomic
                     type: object
                 type: object
               conditions:

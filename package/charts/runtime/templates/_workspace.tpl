@@ -3,13 +3,21 @@
 {{ .Values.workspace.homePath | default "/home/steading" }}
 {{- end }}
 
-{{/* The mount of the home. An ordinary image gets a folder of the volume: databases refuse one that has lost+found in it. */}}
+{{/* The mounts of the home's volume. An ordinary image gets folders of it: databases refuse one that has lost+found in it. Each
+VOLUME needs a mount at its very path, or the container runtime covers it with a folder that ends with the container. */}}
 {{- define "runtime.homeMount" -}}
 - name: home
   mountPath: {{ include "runtime.home" . | quote }}
   {{- if .Values.workspace.ordinary }}
   subPath: image
   {{- end }}
+{{- range .Values.workspace.volumes }}
+{{- if ne .path (include "runtime.home" $) }}
+- name: home
+  mountPath: {{ include "runtime.text" .path }}
+  subPath: {{ include "runtime.text" .folder }}
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{/* The folder of the clone. */}}
@@ -17,12 +25,17 @@
 {{ include "runtime.home" . }}/{{ base .Values.workspace.repository.url | splitList ":" | last | trimSuffix ".git" }}
 {{- end }}
 
+{{/* Somebody's text, such that neither YAML nor Helm changes it. */}}
+{{- define "runtime.text" -}}
+{{ . | default "" | quote | replace "<" "\\x3c" }}
+{{- end }}
+
 {{/* Somebody's text, or a list of texts, such that neither YAML nor the kubelet's $(NAME) changes it. */}}
 {{- define "runtime.literal" -}}
 {{- if kindIs "slice" . -}}
 [{{ range . }}{{ include "runtime.literal" . }}, {{ end }}]
 {{- else -}}
-{{ . | default "" | replace "$" "$$" | quote | replace "<" "\\x3c" }}
+{{ include "runtime.text" (. | default "" | replace "$" "$$") }}
 {{- end }}
 {{- end }}
 
@@ -54,6 +67,10 @@ env:
 {{- if and .Values.docker.enabled (not $own.DOCKER_HOST) }}
 - name: DOCKER_HOST
   value: unix:///run/docker/docker.sock
+{{- end }}
+{{- with $w.ready.port }}
+- name: STEADING_READY_PORT
+  value: {{ int64 . | toString | quote }}
 {{- end }}
 {{- if $w.repository.url }}
 - name: STEADING_REPOSITORY
@@ -91,6 +108,10 @@ volumeMounts:
   mountPath: /.steading/bin
   readOnly: true
 {{- end }}
+{{- if $w.shmSize }}
+- name: shm
+  mountPath: /dev/shm
+{{- end }}
 {{- if $w.credential }}
 - name: git
   mountPath: /.steading/git
@@ -115,6 +136,26 @@ volumeMounts:
   volumeMounts:
   - name: agent
     mountPath: /.steading/bin
+{{- with .Values.workspace }}
+{{- if .ordinary }}
+# In the runtime's image and without its mounts, where the image's files, user and VOLUMEs can be seen.
+{{- $command := list "/.steading/bin/agent" "prepare" (include "runtime.number" $.Values.home.size) .homePath .workingDir }}
+{{- range .volumes }}{{ $command = append $command .path }}{{ end }}
+- name: prepare
+  image: {{ $.Values.image | quote }}
+  command: {{ include "runtime.literal" $command }}
+  resources: {{- toYaml $.Values.runtime.resources | nindent 4 }}
+  securityContext:
+    seccompProfile:
+      type: RuntimeDefault
+  volumeMounts:
+  - name: home
+    mountPath: /.steading/volume
+  - name: agent
+    mountPath: /.steading/bin
+    readOnly: true
+{{- end }}
+{{- end }}
 {{- with .Values.workspace.repository }}
 {{- if .url }}
 # In the runtime's image, so that the files belong to its user.
@@ -122,5 +163,20 @@ volumeMounts:
   command: {{ include "runtime.literal" (list "/.steading/bin/agent" "clone" .url .ref (include "runtime.clone" $)) }}
   {{- include "runtime.container" $ | nindent 2 }}
 {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* What a probe of an ordinary image does. */}}
+{{- define "runtime.check" -}}
+{{- with .Values.workspace.ready -}}
+{{- if .command -}}
+exec:
+  command: {{ include "runtime.literal" (concat (list "/.steading/bin/agent" "check" "--") .command) }}
+{{- else if .path -}}
+httpGet: {port: {{ int64 .port }}, path: {{ include "runtime.text" .path }}}
+{{- else -}}
+tcpSocket: {port: {{ int64 .port }}}
+{{- end }}
+timeoutSeconds: 10
 {{- end }}
 {{- end }}

@@ -5,10 +5,16 @@ metadata:
   name: {{ include "runtime.name" . }}
   namespace: {{ .Release.Namespace }}
   labels: {{- include "runtime.labels" . | nindent 4 }}
+  {{- with $w.imageFacts }}
+  annotations:
+    steading.dev/image-facts: {{ include "runtime.text" . }}
+  {{- end }}
 spec:
   replicas: {{ ternary 0 1 .Values.stopped }}
   revisionHistoryLimit: 3
-  {{- if $w.ordinary }}
+  # A large image or repository takes longer than the default of ten minutes.
+  progressDeadlineSeconds: 1800
+  {{- if and $w.ordinary (not $w.ready) }}
   # Without probes, this tells a container that runs from one that exits at once.
   minReadySeconds: 5
   {{- end }}
@@ -28,7 +34,10 @@ spec:
       serviceAccountName: {{ include "runtime.name" . }}
       automountServiceAccountToken: {{ not $w.ordinary }}
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 30
+      terminationGracePeriodSeconds: {{ int64 $w.stopTimeoutSeconds }}
+      {{- if eq $w.init "pause" }}
+      shareProcessNamespace: true
+      {{- end }}
       {{- with .Values.imagePullSecrets }}
       imagePullSecrets: {{- toYaml . | nindent 6 }}
       {{- end }}
@@ -48,8 +57,8 @@ spec:
       - name: prepare-home
         image: {{ .Values.docker.image | quote }}
         {{- if $w.ordinary }}
-        # The image's user is not known here.
-        command: [mkdir, -p, -m, "0777", /home/steading/image]
+        # The image's user is not known here, and makes the home below this folder.
+        command: [chmod, "0777", /home/steading]
         {{- else }}
         command: [chown, "{{ int64 .Values.runtime.user }}:{{ int64 .Values.runtime.user }}", /home/steading]
         {{- end }}
@@ -60,7 +69,7 @@ spec:
           readOnlyRootFilesystem: true
           capabilities:
             drop: [ALL]
-            add: [{{ ternary "DAC_OVERRIDE" "CHOWN" $w.ordinary }}]
+            add: [{{ ternary "FOWNER" "CHOWN" $w.ordinary }}]
           seccompProfile:
             type: RuntimeDefault
         volumeMounts:
@@ -73,8 +82,9 @@ spec:
       containers:
       - name: devops
         {{- include "runtime.container" . | nindent 8 }}
+        {{- $timeout := int64 $w.stopTimeoutSeconds | toString }}
         {{- with $w.command }}
-        command: {{ include "runtime.literal" . }}
+        command: {{ include "runtime.literal" (ternary (concat (list "/.steading/bin/agent" "init" $timeout) .) . (eq $w.init "agent")) }}
         {{- end }}
         {{- with $w.args }}
         args: {{ include "runtime.literal" . }}
@@ -82,10 +92,27 @@ spec:
         {{- with $w.workingDir }}
         workingDir: {{ . | quote }}
         {{- end }}
+        {{- if $w.enabled }}
+        # The kubelet signals only the first process.
+        lifecycle:
+          preStop:
+            exec:
+              command: [/.steading/bin/agent, stop, {{ quote $timeout }}]
+        {{- end }}
         {{- if $w.ordinary }}
         # A shell or an interpreter, which is what many images start, exits without a terminal.
         stdin: true
         tty: true
+        {{- if $w.ready }}
+        # The first probe notices a start at once and never gives up, so that no check restarts the container.
+        startupProbe:
+          {{- include "runtime.check" . | nindent 10 }}
+          periodSeconds: 1
+          failureThreshold: 1000000000
+        readinessProbe:
+          {{- include "runtime.check" . | nindent 10 }}
+          periodSeconds: 10
+        {{- end }}
         {{- else }}
         ports:
         - name: mcp
@@ -107,6 +134,15 @@ spec:
       {{- if .Values.docker.enabled }}
       - name: docker
         image: {{ .Values.docker.image | quote }}
+        # Behind a bridge with a larger MTU than the pod's, containers lose large packets.
+        command:
+        - sh
+        - -c
+        - |
+          mtu=$(cat /sys/class/net/eth0/mtu) || mtu=1500
+          [ "$mtu" -ge 1500 ] || set -- "$@" --mtu="$mtu" --default-network-opt=bridge=com.docker.network.driver.mtu="$mtu"
+          exec $(command -v dockerd-entrypoint.sh) "$@"
+        - sh
         args: [dockerd, "--host=unix:///run/docker/docker.sock", "--group={{ int64 .Values.runtime.user }}"]
         env:
         - name: DOCKER_HOST
@@ -150,6 +186,12 @@ spec:
       - name: agent
         emptyDir:
           sizeLimit: 64Mi
+      {{- end }}
+      {{- with $w.shmSize }}
+      - name: shm
+        emptyDir:
+          medium: Memory
+          sizeLimit: {{ . | quote }}
       {{- end }}
       {{- if $w.credential }}
       - name: git

@@ -1,0 +1,18 @@
+// Package agent names what providers and charts need to know of the agent, the static program that Steading puts into a runtime's
+// pod. The packages below do its work, and package/images/agent is its command.
+package agent
+
+import "github.com/steading-dev/steading/agent/ready"
+
+// Program is the agent's path in the pod's containers.
+const Program = "/.steading/bin/agent"
+
+// InspectCommand prints an [Inspection] as JSON.
+func InspectCommand() []string { return []string{Program, "inspect"} }
+
+// An Inspection is what the agent sees in the runtime's own container.
+type Inspection struct {
+	ready.Ports
+	// Passing are the VOLUMEs whose files end with the container.
+	Passing []string `json:"passing,omitempty"`
+}

@@ -1,0 +1,95 @@
+//go:build linux
+
+package process
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"os/signal"
+	"syscall"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+// Init runs a command as the container's main process, and returns its exit code. It passes signals on and reaps orphans. When the
+// command has ended, the remaining processes get SIGTERM and the timeout to end. The caller has to be the first process.
+func Init(ctx context.Context, command []string, timeout time.Duration) (int, error) {
+	if os.Getpid() != 1 {
+		return 0, errors.New("an init has to be the container's first process")
+	}
+	signals, ended := make(chan os.Signal, 32), make(chan os.Signal, 1)
+	signal.Notify(ended, syscall.SIGCHLD)
+	signal.Notify(signals, passedOn()...)
+	main, err := start(command)
+	if err != nil {
+		return 0, err
+	}
+	for {
+		select {
+		case s := <-signals:
+			_ = main.Signal(s) // Its end is seen below.
+		case <-ended:
+			if code, over := reap(main.Pid); over {
+				return code, stopRest(ctx, timeout)
+			}
+		}
+	}
+}
+
+// passedOn are the signals that people and container runtimes send. The real-time ones include systemd's stop signal.
+func passedOn() []os.Signal {
+	all := []os.Signal{
+		syscall.SIGHUP, syscall.SIGINT, syscall.SIGQUIT, syscall.SIGTERM, syscall.SIGUSR1, syscall.SIGUSR2, syscall.SIGWINCH, syscall.SIGPWR,
+	}
+	for s := syscall.Signal(35); s <= 64; s++ {
+		all = append(all, s)
+	}
+	return all
+}
+
+// start runs the command in a process group of its own, which gets the terminal if there is one.
+func start(command []string) (*os.Process, error) {
+	program, err := exec.LookPath(command[0])
+	if err != nil && !errors.Is(err, exec.ErrDot) {
+		return nil, fmt.Errorf("cannot run the command: %w. Name a program that the image has in spec.runtime.command", err)
+	}
+	_, noTerminal := unix.IoctlGetInt(0, unix.TIOCGPGRP)
+	main, err := os.StartProcess(program, command, &os.ProcAttr{
+		Files: []*os.File{os.Stdin, os.Stdout, os.Stderr},
+		Sys:   &syscall.SysProcAttr{Setpgid: true, Foreground: noTerminal == nil},
+	})
+	if err != nil {
+		return nil, fmt.Errorf("cannot run the command: %w. A script needs a first line that names an interpreter of the image, and no CRLF", err)
+	}
+	return main, nil
+}
+
+// reap collects all children that have ended. If main is among them, it returns main's exit code as a shell reports it.
+func reap(main int) (code int, over bool) {
+	for {
+		var status syscall.WaitStatus
+		switch pid, err := syscall.Wait4(-1, &status, syscall.WNOHANG, nil); {
+		case errors.Is(err, syscall.EINTR):
+		case pid <= 0:
+			return code, over
+		case pid == main && status.Signaled():
+			code, over = 128+int(status.Signal()), true
+		case pid == main:
+			code, over = status.ExitStatus(), true
+		}
+	}
+}
+
+func stopRest(ctx context.Context, timeout time.Duration) error {
+	rest, err := readTable()
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	return await(ctx, ask(rest))
+}

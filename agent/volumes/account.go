@@ -1,0 +1,50 @@
+//go:build linux
+
+package volumes
+
+import (
+	"fmt"
+	"os"
+	"os/user"
+	"path"
+	"strconv"
+)
+
+// An Account is a user as the image's /etc/passwd has it. ssh and most editors take the home from there, not from HOME.
+type Account struct {
+	Name, Home string
+}
+
+// OwnAccount returns the caller's account, or the zero value if the image has none for its user.
+func OwnAccount() Account {
+	u, err := user.LookupId(strconv.Itoa(os.Getuid()))
+	if err != nil || !path.IsAbs(u.HomeDir) {
+		return Account{}
+	}
+	return Account{Name: u.Username, Home: path.Clean(u.HomeDir)}
+}
+
+// NotKept names the folder in which people would save their work and lose it, with the line that keeps it. It may be empty.
+func (j Job) NotKept() string {
+	const remedy = "is lost at each stop: to keep it%s, set spec.runtime.home.path: %s"
+	switch a := j.Account; {
+	case j.Home == "" && j.loses(a.Home):
+		return fmt.Sprintf("what is saved in %s, the home of user %s, "+remedy, a.Home, a.Name, "", a.Home)
+	case j.Home == "" && j.loses(j.WorkingDir):
+		return fmt.Sprintf("what is saved in %s, the working directory, "+remedy, j.WorkingDir, "", j.WorkingDir)
+	case a.Name != "root" && j.loses(a.Home):
+		// A server that starts as root saves nothing in /root, and the claim has named the folder that counts.
+		return fmt.Sprintf("what is saved in %s, the home of user %s, "+remedy, a.Home, a.Name, " in place of "+j.Home, a.Home)
+	default:
+		return ""
+	}
+}
+
+// loses reports whether the image has a folder that is on no volume.
+func (j Job) loses(dir string) bool {
+	if dir == "" || dir == "/" || within(dir, j.home()) || within(dir, j.Declared...) {
+		return false
+	}
+	info, err := os.Stat(j.inImage(dir))
+	return err == nil && info.IsDir()
+}

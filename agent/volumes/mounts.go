@@ -1,0 +1,46 @@
+package volumes
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/prometheus/procfs"
+)
+
+// madeForVolume matches the folders that containerd and docker make for a VOLUME, and delete with the container.
+var madeForVolume = regexp.MustCompile(`/containers/[0-9a-f]{64}/volumes/[0-9a-f]{64}$|/volumes/[0-9a-f]{64}/_data$`)
+
+// escapes are how the kernel writes some characters of a mount point.
+var escapes = strings.NewReplacer(`\040`, " ", `\011`, "\t", `\012`, "\n", `\134`, `\`)
+
+// Mounts are the mount points of a container.
+type Mounts struct {
+	// Passing are the VOLUMEs whose files end with the container.
+	Passing []string
+	// Others are all other mount points.
+	Others []string
+}
+
+// ReadMounts returns the caller's mounts.
+func ReadMounts() (Mounts, error) {
+	all, err := procfs.GetMounts()
+	if err != nil {
+		return Mounts{}, fmt.Errorf("cannot list the mounts: %w", err)
+	}
+	// Of several mounts at one path, the last is the visible one.
+	passing := map[string]bool{}
+	for _, m := range all {
+		passing[escapes.Replace(m.MountPoint)] = madeForVolume.MatchString(m.Root)
+	}
+	var m Mounts
+	for point, passes := range passing {
+		if passes {
+			m.Passing = append(m.Passing, point)
+		} else {
+			m.Others = append(m.Others, point)
+		}
+	}
+	m.Passing = Clean(m.Passing)
+	return m, nil
+}

@@ -1,0 +1,40 @@
+//go:build linux
+
+package volumes
+
+import (
+	"fmt"
+	"net/url"
+	"os"
+	"slices"
+
+	"golang.org/x/sys/unix"
+)
+
+// noteLeftBehind names VOLUMEs of earlier images whose files are on the volume, where the runtime does not see them.
+func (r *run) noteLeftBehind() {
+	entries, _ := os.ReadDir(r.at(volumesFolder)) // Without the folder there are none.
+	for _, e := range entries {
+		name, err := url.PathUnescape(e.Name())
+		volume := "/" + name
+		if err != nil || empty(r.at(asideFolder(volume))) {
+			continue
+		}
+		switch {
+		case !slices.Contains(r.Declared, volume):
+			r.notes = append(r.notes, fmt.Sprintf("the files of %s are kept but not mounted, since this image has no VOLUME there: "+
+				"the earlier image shows them again", volume))
+		case within(volume, r.home()):
+			r.notes = append(r.notes, fmt.Sprintf("the earlier files of %s are kept but not mounted, since the home has others there: "+
+				"the earlier spec.runtime.home.path shows them again", volume))
+		}
+	}
+}
+
+// noteClosedHome says so if the image's user cannot write to a home that an earlier image's user owns.
+func (r *run) noteClosedHome() {
+	if unix.Access(r.at(homeFolder), unix.W_OK) != nil {
+		r.notes = append(r.notes, fmt.Sprintf("user %d cannot write to %s, which belongs to the user of an earlier image: "+
+			"run an image as root once, and chown the files", os.Getuid(), r.home()))
+	}
+}

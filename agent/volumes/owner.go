@@ -1,0 +1,106 @@
+//go:build linux
+
+package volumes
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+)
+
+// nextHome gathers the files of a home while it changes its owner.
+const nextHome = ownFolder + "/next"
+
+// othersWrite are the permissions for which sshd refuses the keys in a home.
+const othersWrite = 0o022
+
+// ownHome gives a home at a path of the image to the image's user, and closes it to others. The default home is no part of any image,
+// and stays open to whichever user the next image has.
+func (r *run) ownHome(fresh bool) error {
+	home := r.at(homeFolder)
+	info, err := os.Stat(home)
+	switch atDefault := r.Home == "" && r.Account.Home != DefaultHome; {
+	case err != nil, atDefault && !fresh:
+		return err
+	case atDefault:
+		return os.Chmod(home, 0o777) //nolint:gosec // See above.
+	case os.Getuid() == 0:
+		return r.ownHomeAsRoot(info, fresh)
+	case int(statOf(info).Uid) != os.Getuid():
+		if err := r.takeOver(); err != nil {
+			return err
+		}
+	}
+	_ = os.Chown(home, -1, os.Getgid()) // The group is of no weight once it may not write.
+	return os.Chmod(home, info.Mode().Perm()&^othersWrite|0o700)
+}
+
+// ownHomeAsRoot follows the image, whose entrypoint may switch to a user that nobody knows here. So a home that was open to all stays
+// open, unless the image shows whose it is.
+func (r *run) ownHomeAsRoot(home fs.FileInfo, fresh bool) error {
+	dir := r.at(homeFolder)
+	if !fresh && (statOf(home).Uid != 0 || home.Mode()&othersWrite == 0) {
+		return nil
+	}
+	original, err := os.Stat(r.inImage(r.home()))
+	ofAccount := r.home() == r.Account.Home
+	switch {
+	case err == nil && (fresh || ofAccount || statOf(original).Uid != 0):
+		if err := likeInImage(dir, original); err != nil || original.Mode()&fs.ModeSticky != 0 {
+			return err
+		}
+		return os.Chmod(dir, original.Mode()&^othersWrite)
+	case ofAccount:
+		return os.Chmod(dir, 0o755) //nolint:gosec // As docker makes a volume.
+	default:
+		return nil
+	}
+}
+
+// takeOver replaces a home that the kubelet made as root. Only root can change an owner, so the files move into a folder of the
+// user's, which then takes the home's place. If a file cannot be moved, all stay.
+func (r *run) takeOver() error {
+	home, next := r.at(homeFolder), r.at(nextHome)
+	if err := os.Mkdir(next, 0o700); err != nil {
+		return err
+	}
+	err := moveAll(home, next)
+	if err == nil {
+		err = renameOver(next, home)
+	}
+	if err != nil {
+		return errors.Join(err, r.undoTakeOver())
+	}
+	return nil
+}
+
+// undoTakeOver puts back the files of a takeOver that failed or was interrupted.
+func (r *run) undoTakeOver() error {
+	next := r.at(nextHome)
+	if !exists(next) {
+		return nil
+	}
+	if err := moveAll(next, r.at(homeFolder)); err != nil {
+		return err
+	}
+	return os.Remove(next)
+}
+
+// moveAll moves a folder's content into another folder, and replaces nothing there.
+func moveAll(from, to string) error {
+	entries, err := os.ReadDir(from)
+	if err != nil {
+		return err
+	}
+	for _, e := range entries {
+		target := filepath.Join(to, e.Name())
+		if exists(target) {
+			return &fs.PathError{Op: "move", Path: target, Err: fs.ErrExist}
+		}
+		if err := os.Rename(filepath.Join(from, e.Name()), target); err != nil {
+			return err
+		}
+	}
+	return nil
+}

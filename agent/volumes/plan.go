@@ -1,0 +1,164 @@
+//go:build linux
+
+package volumes
+
+import (
+	"errors"
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+)
+
+// block is what a file or folder takes at least, on common file systems.
+const block = 4096
+
+// A plan makes a folder of the volume follow a folder of the image. Making the plan changes nothing.
+type plan struct {
+	from, to string
+	// skip are paths of the image that are mounts of their own.
+	skip []string
+	// before is the record of the last start, or nil. After is the record once the plan is applied.
+	before, after record
+
+	// remove and copy hold relative paths, each folder before its content.
+	remove, copy []string
+	// bytes is the room that the copies take.
+	bytes int64
+	// unreadable are the image's files that its user may not read.
+	unreadable []string
+}
+
+func newPlan(from, to string, skip []string, before record) (*plan, error) {
+	p := &plan{from: from, to: to, skip: skip, before: before, after: record{}}
+	if info, err := os.Stat(from); err == nil && info.IsDir() {
+		if err := p.folder(".", present); err != nil {
+			return nil, err
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(before)) {
+		if _, stays := p.after[name]; !stays && p.untouched(name) && !within(path.Join(from, name), skip...) {
+			p.remove = append(p.remove, name)
+		}
+	}
+	slices.Sort(p.remove)
+	return p, nil
+}
+
+// A place is what the volume has where the image has a folder.
+type place int
+
+const (
+	// present: a folder too, or nothing on a new volume.
+	present place = iota
+	// coming: a folder that the plan makes.
+	coming
+	// refused: the user has deleted or replaced the folder, so nothing is put there.
+	refused
+)
+
+func (p *plan) folder(dir string, at place) error {
+	entries, err := os.ReadDir(filepath.Join(p.from, dir))
+	if err != nil {
+		return p.unlessForbidden(dir, err)
+	}
+	for _, e := range entries {
+		name := path.Join(dir, e.Name())
+		if e.Type()&^(fs.ModeDir|fs.ModeSymlink) != 0 || slices.Contains(p.skip, path.Join(p.from, name)) {
+			continue
+		}
+		info, err := e.Info()
+		if err == nil {
+			err = p.file(name, info, at)
+		}
+		if err := p.unlessForbidden(name, err); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (p *plan) unlessForbidden(name string, err error) error {
+	if errors.Is(err, fs.ErrPermission) {
+		p.unreadable = append(p.unreadable, path.Join(p.from, name))
+		return nil
+	}
+	return err
+}
+
+// file decides on one file, link or folder of the image.
+func (p *plan) file(name string, info fs.FileInfo, at place) error {
+	was, known := p.before[name]
+	now := entry{Stamp: stampOf(info), Sum: was.Sum, Theirs: was.Theirs}
+	if !known || now.Stamp != was.Stamp {
+		var err error
+		if now.Sum, err = sumOf(filepath.Join(p.from, name), info); err != nil {
+			return err
+		}
+	}
+	if known && now.Sum == was.Sum && !info.IsDir() && at != coming {
+		p.after[name] = now
+		return nil
+	}
+	held, err := os.Lstat(filepath.Join(p.to, name))
+	inside := refused
+	switch absent := errors.Is(err, fs.ErrNotExist); {
+	case at == refused:
+	case at == coming, absent && !known:
+		inside = p.add(name, info)
+	case err != nil: // The user has deleted it, or closed its folder.
+	case info.IsDir() && held.IsDir():
+		inside = present
+	case known && p.untouched(name) && (!held.IsDir() || p.empties(name)):
+		if held.IsDir() || info.IsDir() {
+			p.remove = append(p.remove, name)
+		}
+		inside = p.add(name, info)
+	case !known:
+		// With a record, an equal file is the copy of a start that was interrupted.
+		now.Theirs = p.before == nil || !p.holds(name, now.Sum)
+	}
+	p.after[name] = now
+	if info.IsDir() {
+		return p.folder(name, inside)
+	}
+	return nil
+}
+
+func (p *plan) add(name string, info fs.FileInfo) place {
+	p.copy = append(p.copy, name)
+	p.bytes += (max(info.Size(), 1) + block - 1) / block * block
+	return coming
+}
+
+// untouched reports whether the volume has the file as the image had it at the last start.
+func (p *plan) untouched(name string) bool {
+	was, known := p.before[name]
+	return known && !was.Theirs && filepath.IsLocal(name) && p.reachable(path.Dir(name)) && p.holds(name, was.Sum)
+}
+
+// reachable reports whether the way to a folder leads through no link. Behind a link lie the user's files.
+func (p *plan) reachable(dir string) bool {
+	return dir == "." || p.holds(dir, sum{}) && p.reachable(path.Dir(dir))
+}
+
+func (p *plan) holds(name string, want sum) bool {
+	file := filepath.Join(p.to, name)
+	info, err := os.Lstat(file)
+	if err != nil {
+		return false
+	}
+	have, err := sumOf(file, info)
+	return err == nil && have == want
+}
+
+// empties reports whether a folder of the volume holds nothing but untouched files of the image.
+func (p *plan) empties(dir string) bool {
+	entries, err := os.ReadDir(filepath.Join(p.to, dir))
+	return err == nil && !slices.ContainsFunc(entries, func(e fs.DirEntry) bool {
+		name := path.Join(dir, e.Name())
+		return !p.untouched(name) || e.IsDir() && !p.empties(name)
+	})
+}

@@ -1,0 +1,235 @@
+//go:build linux
+
+package volumes
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+)
+
+// A Job says what [Prepare] works on.
+type Job struct {
+	// Volume is where the whole volume is mounted, and Size is how many bytes the claim gives it.
+	Volume string
+	Size   int64
+	// Image is where the image's files are. Empty: the root.
+	Image string
+	// Home is the path that the claim names for the home. Empty: [DefaultHome].
+	Home string
+	// Declared are the VOLUMEs that the runtime's container mounts.
+	Declared []string
+	// Mounts of the caller's container.
+	Mounts Mounts
+	// Account of the image's user, and the folder in which the runtime starts.
+	Account    Account
+	WorkingDir string
+	// Log gets a line before each long step.
+	Log io.Writer
+}
+
+// A run is a Job and what it has to report.
+type run struct {
+	Job
+	notes []string
+}
+
+// Prepare fills the home and the VOLUMEs from the image. It fails only on a new volume. One that has served before stays usable, and
+// the report says what it lacks.
+func Prepare(j Job) (Report, error) {
+	r := &run{Job: j}
+	if missing := r.missing(); len(missing) > 0 {
+		return Report{Missing: missing}, nil
+	}
+	fresh := !exists(r.at(homeFolder))
+	served := !fresh && !exists(r.at(unserved))
+	steps := []func() error{func() error { return r.begin(served) }, func() error { return r.prepareHome(fresh) }}
+	for _, volume := range r.Declared {
+		steps = append(steps, func() error { return r.prepareVolume(volume) })
+	}
+	for _, step := range steps {
+		switch err := step(); {
+		case err == nil:
+		case !served:
+			return Report{}, err
+		default:
+			r.notes = append(r.notes, err.Error())
+		}
+	}
+	r.noteLeftBehind()
+	if note := j.NotKept(); note != "" {
+		r.notes = append(r.notes, note)
+	}
+	report := Report{NotKept: strings.Join(r.notes, "; ")}
+	if served {
+		return report, nil
+	}
+	return report, os.Remove(r.at(unserved))
+}
+
+func (j Job) home() string            { return cmp.Or(j.Home, DefaultHome) }
+func (j Job) at(folder string) string { return filepath.Join(j.Volume, folder) }
+
+// inImage returns where the caller finds a path of the image, with links resolved.
+func (j Job) inImage(p string) string {
+	p = filepath.Join(cmp.Or(j.Image, "/"), p)
+	if resolved, err := filepath.EvalSymlinks(p); err == nil {
+		return resolved
+	}
+	return p
+}
+
+func (j Job) allInImage(paths ...string) []string {
+	all := make([]string, len(paths))
+	for i, p := range paths {
+		all[i] = j.inImage(p)
+	}
+	return all
+}
+
+// missing returns the VOLUMEs that the runtime's container would lose.
+func (r *run) missing() []string {
+	kept := r.allInImage(append(slices.Clone(r.Declared), r.home())...)
+	return slices.DeleteFunc(slices.Clone(r.Mounts.Passing), func(p string) bool { return slices.Contains(kept, r.inImage(p)) })
+}
+
+// begin makes our own folders, for any user that a later image may have, and clears what an interrupted start has left.
+func (r *run) begin(served bool) error {
+	defer syscall.Umask(syscall.Umask(0))
+	err := os.MkdirAll(r.at(volumesFolder), 0o777) //nolint:gosec // The runtime sees neither folder.
+	if err == nil {
+		err = errors.Join(r.clear(), r.undoTakeOver())
+	}
+	if err == nil && !served {
+		err = os.WriteFile(r.at(unserved), nil, 0o666) //nolint:gosec // It is empty.
+	}
+	if err != nil {
+		return fmt.Errorf("cannot write to the home's volume: %w. Ask the operator for a storage class that honours fsGroup", err)
+	}
+	return nil
+}
+
+func (r *run) clear() error {
+	return errors.Join(os.RemoveAll(r.at(partialFolder)), os.RemoveAll(r.at(partialFile)))
+}
+
+func (r *run) prepareHome(fresh bool) error {
+	home := r.at(homeFolder)
+	var before record
+	if !fresh {
+		before = readRecord(r.at(recordFile))
+		if before == nil {
+			r.removeMountPoints()
+		}
+		if err := r.ownHome(false); err != nil {
+			_, _ = fmt.Fprintln(r.Log, "the home keeps its owner:", err)
+			r.noteClosedHome()
+		}
+	}
+	p, err := r.plan(r.home(), home, before)
+	if err != nil {
+		return err
+	}
+	save := func() error { return p.after.write(r.at(recordFile), r.at(partialFile)) }
+	switch {
+	case fresh:
+		if err = r.fill(p, save); err == nil {
+			err = r.ownHome(true)
+		}
+	case before == nil || !maps.Equal(before, p.after):
+		if err = errors.Join(r.clear(), p.apply(home, r.at(partialFile))); err == nil {
+			err = save()
+		}
+	}
+	return r.explain(r.home(), err)
+}
+
+// removeMountPoints removes the empty folders that a container runtime made as root for VOLUMEs below the home.
+func (r *run) removeMountPoints() {
+	for _, volume := range slices.Backward(r.Declared) {
+		if volume == r.home() || !within(volume, r.home()) {
+			continue
+		}
+		dir := r.at(Folder(r.home(), volume))
+		if info, err := os.Lstat(dir); err == nil && info.IsDir() && statOf(info).Uid == 0 {
+			_ = os.Remove(dir) // It fails for a folder with files, which stays.
+		}
+	}
+}
+
+func (r *run) prepareVolume(volume string) error {
+	folder, aside := r.at(Folder(r.home(), volume)), r.at(asideFolder(volume))
+	if folder != aside && !empty(aside) {
+		// The home has moved to or above the VOLUME, whose files move with it.
+		if makeParent(folder) == nil && renameOver(aside, folder) == nil {
+			return nil
+		}
+	}
+	if volume == r.home() || !empty(folder) {
+		return nil
+	}
+	p, err := r.plan(volume, folder, nil)
+	if err != nil || exists(folder) && len(p.copy) == 0 { // An empty folder keeps the owner that an entrypoint gave it.
+		return err
+	}
+	return r.explain(volume, r.fill(p, func() error { return makeParent(folder) }))
+}
+
+// plan compares a path of the image with a folder of the volume, and checks that there is room.
+func (r *run) plan(path, folder string, before record) (*plan, error) {
+	from := r.inImage(path)
+	mounts := r.allInImage(slices.Concat(r.Mounts.Others, r.Declared, []string{r.home()})...)
+	p, err := newPlan(from, folder, slices.DeleteFunc(mounts, func(m string) bool { return within(from, m) || m == "/" }), before)
+	if err != nil {
+		return nil, r.explain(path, err)
+	}
+	if err := r.room(path, p.bytes); err != nil {
+		return nil, err
+	}
+	if len(p.unreadable) > 0 {
+		r.notes = append(r.notes, fmt.Sprintf("%s of the image is left out, since the image's user may not read it", p.unreadable[0]))
+	}
+	if len(p.copy) > 0 {
+		_, _ = fmt.Fprintf(r.Log, "copying %d files and folders (%s) from %s of the image\n", len(p.copy), amount(p.bytes), path)
+	}
+	return p, nil
+}
+
+// fill applies a plan beside its folder, calls before, and then puts the whole folder in its place.
+func (r *run) fill(p *plan, before func() error) error {
+	staging := r.at(partialFolder)
+	if err := errors.Join(r.clear(), os.Mkdir(staging, 0o755)); err != nil { //nolint:gosec // As docker makes a volume.
+		return err
+	}
+	if err := p.apply(staging, r.at(partialFile)); err != nil {
+		return errors.Join(err, r.clear())
+	}
+	// The volume's root passes its group on, which the image knows nothing of.
+	_ = os.Chown(staging, -1, os.Getgid())
+	err := os.Chmod(staging, 0o755) //nolint:gosec // As above.
+	if original, absent := os.Stat(p.from); absent == nil && original.IsDir() {
+		err = likeInImage(staging, original)
+	}
+	if err = errors.Join(err, before()); err != nil {
+		return err
+	}
+	return renameOver(staging, p.to)
+}
+
+func (r *run) explain(path string, err error) error {
+	switch {
+	case err == nil:
+		return nil
+	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):
+		return fmt.Errorf("the home's volume is too full for the image's files in %s: raise spec.runtime.home.size", path)
+	default:
+		return fmt.Errorf("cannot copy the image's files in %s to the home's volume: %w", path, err)
+	}
+}

@@ -1,0 +1,36 @@
+//go:build linux
+
+package volumes
+
+import (
+	"fmt"
+	"syscall"
+)
+
+const (
+	mebi = 1 << 20
+	gibi = 1 << 30
+)
+
+// room fails if the volume cannot take so many more bytes, and names a size that can.
+func (j Job) room(path string, need int64) error {
+	var fs syscall.Statfs_t
+	if need == 0 || syscall.Statfs(j.Volume, &fs) != nil {
+		return nil //nolint:nilerr // Without figures, the copy itself will tell.
+	}
+	total, free := int64(fs.Blocks)*fs.Bsize, int64(fs.Bavail)*fs.Bsize //nolint:gosec // No disk has 2^63 bytes.
+	used := total - free
+	if j.Size > 0 && total > 2*j.Size {
+		// The volume is a folder of a larger disk, whose figures say nothing of the folder.
+		used, free = 0, min(free, j.Size)
+	}
+	if need <= free {
+		return nil
+	}
+	// A tenth more is for the file system's own use, and for the first work.
+	enough := max((used+need)*11/10, j.Size)/gibi + 1
+	return fmt.Errorf("the image's files in %s need %s, and the home's volume has %s free: set spec.runtime.home.size to %dGi",
+		path, amount(need), amount(free), enough)
+}
+
+func amount(bytes int64) string { return fmt.Sprintf("%dMi", (bytes+mebi-1)/mebi) }

@@ -1,0 +1,100 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"strconv"
+	"syscall"
+	"time"
+
+	"github.com/steading-dev/steading/agent"
+	"github.com/steading-dev/steading/agent/process"
+	"github.com/steading-dev/steading/agent/ready"
+	"github.com/steading-dev/steading/agent/volumes"
+)
+
+// volumeMount is where the runtime chart mounts the whole volume for prepare.
+const volumeMount = "/.steading/volume"
+
+// The kubelet cuts long termination messages. VOLUMEs beyond mostMissing are reported by the next pod.
+const (
+	mostMissing = 8
+	longestNote = 1000
+)
+
+func prepare(size, home, workingDir string, declared []string) error {
+	bytes, err := strconv.ParseFloat(size, 64)
+	if err != nil {
+		return fmt.Errorf("cannot read the home's size: %w", err)
+	}
+	mounts, err := volumes.ReadMounts()
+	if err != nil {
+		return err
+	}
+	if workingDir == "" {
+		workingDir, _ = os.Getwd() // Without one there is nothing to say of it.
+	}
+	report, err := volumes.Prepare(volumes.Job{
+		Volume: volumeMount, Size: int64(bytes), Home: home, Declared: declared, Mounts: mounts,
+		Account: volumes.OwnAccount(), WorkingDir: workingDir, Log: os.Stderr,
+	})
+	if err != nil {
+		return err
+	}
+	report.Missing = report.Missing[:min(len(report.Missing), mostMissing)]
+	report.NotKept = fmt.Sprintf("%.*s", longestNote, report.NotKept)
+	message, err := json.Marshal(report)
+	if err != nil {
+		return err
+	}
+	if err := os.WriteFile("/dev/termination-log", message, 0o600); err != nil { //nolint:gosec // The path is fixed.
+		return err
+	}
+	if len(report.Missing) > 0 {
+		fmt.Fprintln(os.Stderr, "the runtime waits until these volumes of the image are mounted:", report.Missing)
+		os.Exit(1)
+	}
+	return nil
+}
+
+func runInit(ctx context.Context, seconds string, command []string) error {
+	timeout, err := time.ParseDuration(seconds + "s")
+	if err != nil {
+		return err
+	}
+	code, err := process.Init(ctx, command, timeout)
+	if err == nil {
+		os.Exit(code)
+	}
+	return err
+}
+
+func stop(ctx context.Context, seconds string) error {
+	timeout, err := time.ParseDuration(seconds + "s")
+	if err != nil {
+		return err
+	}
+	return process.Stop(ctx, timeout)
+}
+
+// check stays the command's parent, which tells a sample that the command is no use of the runtime.
+func check(ctx context.Context, command []string) error {
+	cmd := exec.CommandContext(ctx, command[0], command[1:]...) //nolint:gosec // The claim's own command, in its own container.
+	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
+	// The kubelet kills only the agent when the check takes too long.
+	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	return cmd.Run()
+}
+
+func inspect() error {
+	ports, noPorts := ready.Listening("/proc")
+	mounts, noMounts := volumes.ReadMounts()
+	if err := errors.Join(noPorts, noMounts); err != nil {
+		return err
+	}
+	return json.NewEncoder(os.Stdout).Encode(agent.Inspection{Ports: ports, Passing: mounts.Passing})
+}
