@@ -3,6 +3,7 @@ package environment
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
@@ -24,7 +25,8 @@ func (s *stages) conditions(out compose.Output) []xpv2.Condition {
 	cs = append(cs, s.paused()...)
 	cs = append(cs, s.scheduled()...)
 	cs = append(cs, s.workspaceConditions()...)
-	return append(cs, s.exposed(), s.certified())
+	cs = append(cs, s.exposed(), s.certified())
+	return append(cs, s.findings()...)
 }
 
 // withdrawn sets the stages' conditions to False once the environment has expired or is only recorded. Crossplane never removes a
@@ -211,7 +213,7 @@ func (s *stages) status(out compose.Output) steading.EnvironmentStatus {
 		}
 	}
 	if st.Message == "" {
-		st.Message = cmp.Or(s.unseen(), out.Waiting(), s.nothingToRun())
+		st.Message = cmp.Or(s.unseen(), out.Waiting(), s.nothingToRun(), s.finding())
 	}
 	return st
 }
@@ -254,10 +256,22 @@ func (s *stages) phase(out compose.Output) steading.EnvironmentPhase {
 	}
 }
 
-// firstProblem returns the first message of a False condition, ignoring NotExposed.
+// finding returns what a ready runtime's owner should know: a silent port, or else files that are not kept.
+func (s *stages) finding() string {
+	seen := s.seen()
+	if seen.Ports != nil && !seen.Ports.OK {
+		return seen.Ports.Message
+	}
+	return seen.NotKept
+}
+
+// harmless reasons never stand in front of a problem.
+var harmless = []xpv2.ConditionReason{steading.ReasonNotExposed, steading.ReasonNotKept, steading.ReasonNotListening}
+
+// firstProblem returns the first message of a False condition that is not harmless.
 func firstProblem(cs []xpv2.Condition) string {
 	for _, c := range cs {
-		if c.Status == "False" && c.Message != "" && c.Reason != steading.ReasonNotExposed {
+		if c.Status == "False" && c.Message != "" && !slices.Contains(harmless, c.Reason) {
 			return c.Message
 		}
 	}

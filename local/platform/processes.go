@@ -86,11 +86,15 @@ func (p *Platform) runProvider(ctx context.Context, b built, name string) error 
 	if err != nil {
 		return err
 	}
+	args := []string{"--health-address=" + health, "--metrics-address=" + metrics}
+	if name == Provider {
+		args = append(args, "--no-read-images") // Simulated pods run no image, so no registry is asked.
+	}
 	ctx, cancel := context.WithTimeout(ctx, providerReady)
 	defer cancel()
 	return p.run(ctx, local.Component{
 		Name: name, Path: b.programs[name],
-		Args:  slices.Concat([]string{"--health-address=" + health, "--metrics-address=" + metrics}, relay, p.options.ProviderArgs),
+		Args:  slices.Concat(args, relay, p.options.ProviderArgs),
 		Env:   append([]string{"KUBECONFIG=" + kubeconfig, "POD_NAMESPACE=" + names.SystemNamespace}, p.options.ProviderEnv...),
 		Ready: ready("http://" + health + "/readyz"),
 	})

@@ -20,6 +20,7 @@ func TestEnvironments(t *testing.T) { //nolint:tparallel // Later tests judge wh
 		"backup round trip":                     backupRoundTrip,
 		"owners get in":                         ownersGetIn,
 		"ordinary images":                       ordinaryImages,
+		"images as under docker":                imagesAsUnderDocker,
 		"failures are told in their own words":  failuresInTheirOwnWords,
 		"a quota that is exceeded is told":      quotaExceeded,
 		"an upgrade that failed is rolled back": failedUpgradeRollsBack,

@@ -27,6 +27,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/providers/runtime/edge"
 	"github.com/steading-dev/steading/providers/runtime/home"
+	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 	"github.com/steading-dev/steading/providers/runtime/oci"
 	"github.com/steading-dev/steading/providers/runtime/placement"
 	"github.com/steading-dev/steading/providers/runtime/release"
@@ -37,16 +38,22 @@ import (
 // name of the provider, its lease and its events.
 const name = names.ProviderRuntime
 
+// flags that this provider has beside those of every provider.
+type flags struct {
+	Relay      relay.Flags `embed:""`
+	ReadImages bool        `default:"true" negatable:"" help:"Ask the registry of a claim's image for its volumes and command."`
+}
+
 func main() {
 	render.ServeIfAsked()
 	// Helm quotes conflicting values in the standard log, and they may come from a Secret.
 	log.SetOutput(io.Discard)
-	f, r := program.Flags{}, relay.Flags{}
+	f, r := program.Flags{}, flags{}
 	k := kong.Parse(&f, kong.Embed(&r), kong.Name(name), kong.Description("Makes Steading's tenants and environments true."), kong.UsageOnError())
 	k.FatalIfErrorf(provider(r).Run(ctrl.SetupSignalHandler(), f, f.Logger(os.Stderr, name)), "%s", name)
 }
 
-func provider(r relay.Flags) program.Provider {
+func provider(r flags) program.Provider {
 	return program.Provider{
 		Name:         name,
 		GroupVersion: v1alpha1.GroupVersion,
@@ -62,7 +69,7 @@ func provider(r relay.Flags) program.Provider {
 	}
 }
 
-func setup(mgr manager.Manager, o kit.Options, r relay.Flags) error {
+func setup(mgr manager.Manager, o kit.Options, r flags) error {
 	if err := home.Setup(mgr, o); err != nil {
 		return err
 	}
@@ -87,7 +94,7 @@ func setup(mgr manager.Manager, o kit.Options, r relay.Flags) error {
 	if err := boundary.Setup(mgr, o, clusterSet); err != nil {
 		return err
 	}
-	if err := access.Setup(mgr, o, clusterSet, r); err != nil {
+	if err := access.Setup(mgr, o, clusterSet, r.Relay); err != nil {
 		return err
 	}
 	if err := task.Setup(mgr, o, clusterSet, release.Puller(mgr.GetAPIReader(), pulled)); err != nil {
@@ -96,5 +103,9 @@ func setup(mgr manager.Manager, o kit.Options, r relay.Flags) error {
 	if err := edge.Setup(mgr, o, clusterSet); err != nil {
 		return err
 	}
-	return release.Setup(mgr, release.Options{Options: o, ClusterSet: clusterSet, Charts: pulled, Render: renderer})
+	releases := release.Options{Options: o, ClusterSet: clusterSet, Charts: pulled, Render: renderer}
+	if r.ReadImages {
+		releases.Images = imagefacts.NewReader()
+	}
+	return release.Setup(mgr, releases)
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"strconv"
+	"sync"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -55,6 +56,12 @@ func (e *external) deploy(ctx context.Context, p v1alpha1.ReleaseParameters, ima
 	if err != nil {
 		return image, err
 	}
+	chart := sync.OnceValues(e.source.chart(ctx, p))
+	dockerLike, err := e.dockerLike(ctx, p, chart)
+	if err != nil {
+		return image, err
+	}
+	vs = render.Merge(render.Merge(vs, workspaceValues(p.Workspace, e.settings)), dockerLike)
 	h, err := e.cluster.helm(ctx, p)
 	if err != nil {
 		return image, err
@@ -64,7 +71,7 @@ func (e *external) deploy(ctx context.Context, p v1alpha1.ReleaseParameters, ima
 	e.forWorkspace(h, p, l, e.settings.version)
 	l[helm.LabelChoice], l[helm.LabelReason] = string(image.Choice), image.Reason
 	return image, e.settings.redact(h.Deploy(ctx, helm.Deployment{
-		Chart: e.source.chart(ctx, p), Values: render.Merge(vs, workspaceValues(p.Workspace, e.settings)), Labels: l, Circumstances: e.circumstances,
+		Chart: chart, Values: vs, Labels: l, Circumstances: e.circumstances,
 		Description: fmt.Sprintf("version %s, %s", p.Version, p.Power),
 	}))
 }

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
 
+	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/activity"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
@@ -21,6 +22,7 @@ type cluster interface {
 	history(ctx context.Context, p v1alpha1.ReleaseParameters) (helm.History, error)
 	helm(ctx context.Context, p v1alpha1.ReleaseParameters) (*helm.Client, error)
 	events(ctx context.Context, p v1alpha1.ReleaseParameters, of types.UID) ([]corev1.Event, error)
+	inspect(ctx context.Context, pod *corev1.Pod) (agent.Inspection, error)
 	sample(ctx context.Context, pod *corev1.Pod) (activity.Sample, error)
 }
 

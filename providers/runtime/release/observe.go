@@ -52,8 +52,10 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State
 		// A corrected claim does not wait for the hook of a first install. A migration of real data is left to finish.
 		e.operations.interrupt(keyOf(mg))
 	}
-	if sample > 0 {
-		v.again = min(cmp.Or(v.again, sample), sample)
+	for _, due := range []time.Duration{sample, s.inspectAfter} {
+		if due > 0 {
+			v.again = min(cmp.Or(v.again, due), due)
+		}
 	}
 	if !v.quiet {
 		if err := e.report(ctx, mg, s, v); err != nil {

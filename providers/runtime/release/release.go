@@ -20,6 +20,7 @@ type external struct {
 	operations    *operations
 	usage         usage.Log
 	meters        *meters
+	inspections   *inspections
 	rollbackAfter time.Duration
 	// patience and hookTimeout come from the provider config. Zero means the default.
 	patience, hookTimeout time.Duration

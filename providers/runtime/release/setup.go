@@ -24,6 +24,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
+	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 	"github.com/steading-dev/steading/providers/runtime/oci"
 	"github.com/steading-dev/steading/providers/runtime/render"
 	"github.com/steading-dev/steading/providers/runtime/usage"
@@ -42,6 +43,8 @@ type Options struct {
 	Charts *oci.ChartCache
 	// Render renders charts. May be shared likewise. Nil: a renderer with the default limits.
 	Render *render.Renderer
+	// Images reads the images that claims name from their registries. Nil: only pods tell of their images.
+	Images *imagefacts.Reader
 	// RollbackAfter is how long the rollout of an upgrade may fail before it is rolled back. 0: [RollbackAfter].
 	RollbackAfter time.Duration
 }
@@ -156,13 +159,14 @@ func (w enqueuer) all(ctx context.Context, tenant, environment string) []string 
 }
 
 type connector struct {
-	o          Options
-	operations *operations
-	client     client.Client
-	system     client.Reader
-	values     valuesSource
-	meters     meters
-	tags       *cache.Expiring
+	o           Options
+	operations  *operations
+	client      client.Client
+	system      client.Reader
+	values      valuesSource
+	meters      meters
+	inspections inspections
+	tags        *cache.Expiring
 }
 
 // Connect returns a client for the Release's cluster. During deletion it leaves connection errors to Observe, which reports them as
@@ -170,7 +174,7 @@ type connector struct {
 func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Release) (kit.External[*v1alpha1.Release], error) {
 	e := &external{
 		o: c.o.Options, operations: c.operations, rollbackAfter: c.o.RollbackAfter, system: c.system, boundaries: c.client,
-		usage: usage.Log{Client: c.client, Reader: c.system}, values: c.values, meters: &c.meters,
+		usage: usage.Log{Client: c.client, Reader: c.system}, values: c.values, meters: &c.meters, inspections: &c.inspections,
 	}
 	t, err := c.o.ClusterSet.Get(ctx, clusterOf(mg))
 	if err != nil {
@@ -193,7 +197,7 @@ func (c *connector) configure(ctx context.Context, e *external, mg *v1alpha1.Rel
 	if err != nil {
 		return err
 	}
-	e.source = registries{secrets: c.system, config: config, charts: c.o.Charts, tags: c.tags}
+	e.source = registries{secrets: c.system, config: config, charts: c.o.Charts, tags: c.tags, images: c.o.Images}
 	e.patience, e.hookTimeout = config.SchedulingPatience.Duration(), config.HookTimeout.Duration()
 	return nil
 }

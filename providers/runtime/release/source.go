@@ -12,6 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 	"github.com/steading-dev/steading/providers/runtime/oci"
 )
 
@@ -21,6 +22,8 @@ type source interface {
 	chart(ctx context.Context, p v1alpha1.ReleaseParameters) func() ([]byte, error)
 	// image chooses the image for the version asked for.
 	image(ctx context.Context, p v1alpha1.ReleaseParameters) (*steading.ChosenImage, error)
+	// facts adds what the registry says of the claim's image to the known facts.
+	facts(ctx context.Context, p v1alpha1.ReleaseParameters, known imagefacts.Facts) imagefacts.Facts
 	// published returns the digest of an image's tag, or "" if unknown. Unless fresh is true, the result may be minutes old.
 	published(ctx context.Context, p v1alpha1.ReleaseParameters, image string, fresh bool) string
 }
@@ -31,6 +34,7 @@ type registries struct {
 	config  v1alpha1.ProviderConfigSpec
 	charts  *oci.ChartCache
 	tags    *cache.Expiring
+	images  *imagefacts.Reader // may be nil
 }
 
 // Puller returns a function that pulls a Release's chart. It reads the pull Secret through secrets.

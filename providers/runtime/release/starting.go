@@ -28,7 +28,7 @@ func (e *external) starting(ctx context.Context, s observation) time.Duration {
 		return 0
 	}
 	r, err := w.Judge(0, s.parameters.Power, s.now)
-	if err != nil || r.Reason != steading.ReasonRollingOut {
+	if err != nil || r.Reason != steading.ReasonRollingOut || r.Missing {
 		return 0
 	}
 	left := max(0, s.operation.ended.Add(quietNew).Sub(s.now))

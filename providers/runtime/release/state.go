@@ -23,6 +23,8 @@ type observation struct {
 	usable bool
 	// starting is how long no verdict is needed, since new pods are starting.
 	starting time.Duration
+	// inspectAfter is when the agent is next asked about silent ports, or zero.
+	inspectAfter time.Duration
 	// foreign is set if somebody else owns the Helm release.
 	foreign error
 	history helm.History

@@ -62,7 +62,7 @@ func (e *external) movedInRegistry(ctx context.Context, mg *v1alpha1.Release) st
 	return fmt.Sprintf("tag %s has moved in its registry from %.19s to %.19s, which nodes that have the old image may not pull: publish it as a new version", st.Image.Ref, remembered(st, key), digest)
 }
 
-// tagOfTenant reports whether an image is a tag in the tenant's registry. Only nodes contact the other registries that a claim may name.
+// tagOfTenant reports whether an image is a tag in the tenant's registry. Other registries are not polled.
 func tagOfTenant(i *steading.ChosenImage, r *steading.Registry) bool {
 	if i.Reason == imageRequested {
 		return r != nil && strings.HasPrefix(i.Ref, r.Prefix+"/") && !strings.Contains(i.Ref, "@")

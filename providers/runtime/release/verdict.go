@@ -275,7 +275,7 @@ func (s observation) rollingOut(last helm.Record) verdict {
 		return v
 	}
 	if left := s.since(last).Add(quiet).Sub(s.now); r.Reason == steading.ReasonRollingOut && (s.status.State == v1alpha1.ReleaseDeploying || s.status.State == "") && left > 0 {
-		v.quiet, v.again = true, left
+		v.quiet, v.again = true, min(cmp.Or(v.again, left), left)
 	}
 	if !r.Failing {
 		return v

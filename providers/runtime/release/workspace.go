@@ -40,12 +40,16 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 		return 0, err
 	}
 	seen := &v1alpha1.WorkspaceObservation{Home: e.home}
+	if before := s.status.Workspace; before != nil && p.Workspace.Image() != "" {
+		seen.NotKept = before.NotKept // It holds until the next pod tells.
+	}
 	mg.Status.AtProvider.Workspace = seen
 	if s.rollout == nil || s.rollout.Pod == nil {
 		e.meters.forget(keyOf(mg))
 		return 0, nil
 	}
 	seen.NotCheckedOut = notCheckedOut(s.rollout.Pod)
+	s.inspectAfter = e.inspectRuntime(ctx, mg, s.rollout, seen)
 
 	idleAfter, restarts := p.StopAfterIdle.Duration(), e.onlyVariablesChanged(*s)
 	every := min(max(idleAfter/3, 5*time.Second), time.Minute)

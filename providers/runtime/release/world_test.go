@@ -21,11 +21,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	clientfake "sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/activity"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
@@ -109,6 +111,7 @@ func (w *world) restart() {
 		usage:         usage.Log{Client: w, Reader: w},
 		rollbackAfter: time.Minute,
 		meters:        &meters{},
+		inspections:   &inspections{},
 		system:        w, boundaries: w, client: w, cache: w, cluster: fakeCluster{w}, source: fakeSource{w}, values: fakeValues{w},
 	}
 }
@@ -176,6 +179,14 @@ func (f fakeSource) image(_ context.Context, p v1alpha1.ReleaseParameters) (*ste
 	i := f.w.image
 	i.Ref = "r/devops:" + p.Version
 	return &i, f.w.imageErr
+}
+
+func (fakeSource) facts(_ context.Context, _ v1alpha1.ReleaseParameters, known imagefacts.Facts) imagefacts.Facts {
+	return known
+}
+
+func (fakeCluster) inspect(context.Context, *corev1.Pod) (agent.Inspection, error) {
+	return agent.Inspection{}, nil
 }
 
 func (f fakeSource) published(context.Context, v1alpha1.ReleaseParameters, string, bool) string {

@@ -18,6 +18,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/pods"
+	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 )
 
 // Progress says how far a release's workloads are, and what they wait for.
@@ -25,7 +26,9 @@ type Progress struct {
 	Done bool
 	// Pod is a running pod of a finished rollout, or nil.
 	Pod *corev1.Pod
-	// Missing is true if workloads were deleted.
+	// Facts are what is known of that pod's image. They are set if the rollout is done.
+	Facts *imagefacts.Facts
+	// Missing is true if workloads were deleted, or lack a mount. Deploying the same request again mends that.
 	Missing bool
 	// Failing is true if the rollout is unlikely to finish without intervention.
 	Failing bool
@@ -51,9 +54,11 @@ func (w Workloads) Judge(expected int, power steading.Power, now time.Time) (Pro
 		waiting = "pods are stopping"
 	}
 	if waiting == "" {
-		return Progress{Done: true, Pod: w.serving()}, nil
+		return Progress{Done: true, Pod: w.serving(), Facts: new(w.Facts())}, nil
 	}
-	for _, find := range []func(string, time.Time) (Progress, bool){w.rejectedPods, w.failedPods, w.unscheduledPods, w.pastDeadline} {
+	for _, find := range []func(string, time.Time) (Progress, bool){
+		w.rejectedPods, w.unmountedVolumes, w.failedPods, w.unscheduledPods, w.uncheckedRuntime, w.pastDeadline,
+	} {
 		if r, found := find(waiting, now); found {
 			return r, nil
 		}

@@ -27,6 +27,8 @@ type Workloads struct {
 	statefulSets []appsv1.StatefulSet
 	replicaSets  []appsv1.ReplicaSet
 	pods         []corev1.Pod
+	// check is the runtime's ready check, or nil.
+	check *steading.ReadyCheck
 	// Patience is how long a pod may be unschedulable. Zero means [DefaultPatience].
 	Patience time.Duration
 }
@@ -43,6 +45,9 @@ func Read(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters, po
 		return Workloads{}, err
 	}
 	w := Workloads{}
+	if p.Workspace != nil && p.Workspace.Runtime != nil {
+		w.check = p.Workspace.Runtime.Check()
+	}
 	for _, d := range deployments.Items {
 		if d.Annotations[ReleaseNameAnnotation] == p.ReleaseName {
 			w.deployments = append(w.deployments, d)

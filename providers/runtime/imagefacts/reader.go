@@ -1,0 +1,91 @@
+package imagefacts
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/distribution/reference"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
+	"k8s.io/apimachinery/pkg/util/cache"
+)
+
+const (
+	// patience is how long a start waits for a registry.
+	patience = 5 * time.Second
+	// silence is how long a registry that did not answer in time is left alone.
+	silence = 5 * time.Minute
+	// memory is how long an image's configuration is remembered.
+	memory = 24 * time.Hour
+	// longestCommand is the most bytes of a command that are kept.
+	longestCommand = 1024
+)
+
+// A Registry answers with one tenant's credentials.
+type Registry interface {
+	Digest(ctx context.Context, image string) (string, error)
+	Config(ctx context.Context, repository, digest string) (v1.Config, error)
+}
+
+// A Reader asks registries for facts. It reads each digest's configuration once, because Docker Hub counts that as a pull.
+type Reader struct{ configs, silent *cache.Expiring }
+
+// NewReader returns a Reader that remembers nothing yet.
+func NewReader() *Reader { return &Reader{configs: cache.NewExpiring(), silent: cache.NewExpiring()} }
+
+// Update adds what the registry says to the known facts. If the registry says nothing, they stay as they are.
+func (r *Reader) Update(ctx context.Context, registry Registry, known Facts) Facts {
+	image, err := reference.ParseDockerRef(known.Image)
+	if err != nil {
+		return known
+	}
+	host := reference.Domain(image)
+	if _, silent := r.silent.Get(host); silent {
+		return known
+	}
+	limited, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	read, err := r.read(limited, registry, image, known)
+	if err != nil {
+		if limited.Err() != nil && ctx.Err() == nil {
+			r.silent.Set(host, true, silence)
+		}
+		return known
+	}
+	// A node may still have the tag's earlier image, so no volume is dropped.
+	read.Image = known.Image
+	return read.With(known.Volumes)
+}
+
+func (r *Reader) read(ctx context.Context, registry Registry, image reference.Named, known Facts) (Facts, error) {
+	digest, err := digestOf(ctx, registry, image)
+	if err != nil || digest == known.Digest {
+		return known, err
+	}
+	key := image.Name() + "@" + digest
+	cached, _ := r.configs.Get(key)
+	if f, ok := cached.(Facts); ok {
+		return f, nil
+	}
+	config, err := registry.Config(ctx, image.Name(), digest)
+	if err != nil {
+		return Facts{}, err
+	}
+	f := Facts{Digest: digest}.With(slices.Collect(maps.Keys(config.Volumes)))
+	if len(strings.Join(slices.Concat(config.Entrypoint, config.Cmd), " ")) <= longestCommand {
+		f.Entrypoint, f.Cmd = config.Entrypoint, config.Cmd
+	}
+	if f.Check() == nil {
+		r.configs.Set(key, f, memory)
+	}
+	return f, nil
+}
+
+func digestOf(ctx context.Context, registry Registry, image reference.Named) (string, error) {
+	if pinned, ok := image.(reference.Digested); ok {
+		return pinned.Digest().String(), nil
+	}
+	return registry.Digest(ctx, image.String())
+}

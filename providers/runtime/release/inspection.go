@@ -1,0 +1,121 @@
+package release
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/agent"
+	"github.com/steading-dev/steading/agent/ready"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/imagefacts"
+	"github.com/steading-dev/steading/providers/runtime/release/rollout"
+)
+
+// A silent port is asked about soon after the start, and then ever more seldom. Ports that listen are not asked about again.
+const soonestInspection, latestInspection = 2 * time.Second, time.Minute
+
+// An inspection is the agent's last answer from one run of the runtime's container.
+type inspection struct {
+	container   string
+	first, last time.Time
+	answered    bool
+	agent.Inspection
+}
+
+// inspections are kept in memory, by Release.
+type inspections struct{ sync.Map }
+
+// inspectRuntime adds to the observation which files are not kept and which ports are silent. It returns when to look again, or zero.
+func (e *external) inspectRuntime(ctx context.Context, mg *v1alpha1.Release, r *rollout.Progress, seen *v1alpha1.WorkspaceObservation) time.Duration {
+	report, reported := imagefacts.ReportOf(r.Pod)
+	runtime := mg.Spec.ForProvider.Workspace.Runtime
+	if !reported || runtime == nil {
+		return 0
+	}
+	notes, container := []string{report.NotKept}, runtimeContainerID(r.Pod)
+	if r.Facts.Digest == "" && !strings.HasPrefix(container, "containerd:") && !strings.HasPrefix(container, "docker:") {
+		notes = append(notes, "the image's volumes are unknown and not kept, since neither its registry nor the node shows them: "+
+			"set spec.runtime.home.path to the folder with the data")
+	}
+	var ports []ready.Port
+	for _, p := range runtime.Ports {
+		ports = append(ports, ready.Port{Name: p.Name, Number: p.Port})
+	}
+	var again time.Duration
+	if len(ports) > 0 || r.Facts.Digest == "" && len(r.Facts.Volumes) > 0 {
+		var i inspection
+		i, again = e.inspection(ctx, mg, r.Pod, ports)
+		if len(i.Passing) > 0 {
+			notes = append(notes, "what is saved in "+strings.Join(i.Passing, ", ")+" is lost at each stop, since the image declares "+
+				"that VOLUME by way of a link: let the Tenant's pull Secret read the image, or declare the real path")
+		}
+		seen.Ports = i.verdict(ports)
+	}
+	seen.NotKept = kit.CleanMessage(strings.Join(slices.DeleteFunc(notes, func(n string) bool { return n == "" }), "; "))
+	return again
+}
+
+// inspection asks the agent if that is due, and returns its last answer and the time until the next question.
+func (e *external) inspection(ctx context.Context, mg *v1alpha1.Release, pod *corev1.Pod, ports []ready.Port) (inspection, time.Duration) {
+	stored, _ := e.inspections.Load(keyOf(mg))
+	i, _ := stored.(inspection)
+	now := e.o.Clock.Now()
+	if id := runtimeContainerID(pod); id != i.container {
+		i = inspection{container: id, first: now}
+	}
+	settled := func() bool { return i.answered && i.Problem(ports) == "" }
+	due := func() time.Time {
+		return i.last.Add(min(max(i.last.Sub(i.first)/4, soonestInspection), latestInspection))
+	}
+	if !settled() && (i.last.IsZero() || !now.Before(due())) {
+		if answer, err := e.cluster.inspect(ctx, pod); err == nil {
+			i.Inspection, i.answered = answer, true
+		}
+		i.last = now
+		e.inspections.Store(keyOf(mg), i)
+	}
+	if settled() {
+		return i, 0
+	}
+	return i, max(due().Sub(now), time.Second)
+}
+
+func (i inspection) verdict(ports []ready.Port) *v1alpha1.Verdict {
+	switch problem := i.Problem(ports); {
+	case !i.answered || len(ports) == 0:
+		return nil
+	case problem != "":
+		return &v1alpha1.Verdict{Reason: string(steading.ReasonNotListening), Message: problem}
+	default:
+		return &v1alpha1.Verdict{OK: true}
+	}
+}
+
+func runtimeContainerID(pod *corev1.Pod) string {
+	for _, c := range pod.Status.ContainerStatuses {
+		if c.Name == names.RuntimeContainer {
+			return c.ContainerID
+		}
+	}
+	return ""
+}
+
+func (c connectedCluster) inspect(ctx context.Context, pod *corev1.Pod) (agent.Inspection, error) {
+	i := agent.Inspection{}
+	out, err := c.Exec(ctx, pod.Namespace, pod.Name, names.RuntimeContainer, agent.InspectCommand())
+	if err != nil {
+		return i, err
+	}
+	err = json.Unmarshal(out, &i)
+	return i, errors.Wrap(err, "cannot read the agent's answer")
+}
