@@ -8,6 +8,8 @@ import (
 	"io/fs"
 	"maps"
 	"slices"
+
+	"github.com/steading-dev/steading/providers/internal/pullsecret"
 )
 
 // An Image that a node has.
@@ -17,6 +19,8 @@ type Image struct {
 	Names []string
 	// Digests that registries know it by: sha256:hex.
 	Digests []string
+	// Entrypoint and Cmd of its configuration. Only [Images.Image] has to fill them in.
+	Entrypoint, Cmd []string `json:",omitempty"`
 }
 
 // A Build makes an image.
@@ -29,10 +33,10 @@ type Build struct {
 }
 
 // A Login to a registry.
-type Login struct{ Username, Password string }
+type Login = pullsecret.Login
 
-// Logins by the registry's host, such as docker.io or registry.example.com:5000.
-type Logins map[string]Login
+// Logins to registries. An engine uses the first that matches an image.
+type Logins = pullsecret.Logins
 
 // BuildContext returns a [Build.Context] of texts by path.
 func BuildContext(files map[string]string) (io.Reader, error) {

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/steading-dev/steading/providers/internal/pullsecret"
+
 	"github.com/moby/moby/api/types/container"
 	"github.com/moby/moby/api/types/jsonstream"
 	"github.com/moby/moby/api/types/registry"
@@ -30,8 +32,10 @@ func (e *Engine) Build(ctx context.Context, b engine.Build, log io.Writer) error
 	for name, value := range b.Args {
 		o.BuildArgs[name] = &value
 	}
-	for host, login := range b.Logins {
-		if host == "docker.io" {
+	for key := range b.Logins { // The builder knows neither paths nor wildcards.
+		host := pullsecret.HostOf(key)
+		login := b.Logins.For(host, "")[0]
+		if host == pullsecret.DockerHub {
 			host = "https://index.docker.io/v1/" // The daemon's key for Docker Hub.
 		}
 		o.AuthConfigs[host] = registry.AuthConfig{Username: login.Username, Password: login.Password}

@@ -32,7 +32,10 @@ func Check(names []string) error {
 	return nil
 }
 
-// Login returns the login to an image's registry, or the zero one.
+// Login returns the first login for an image, or the zero one.
 func Login(image reference.Named, logins engine.Logins) engine.Login {
-	return logins[reference.Domain(image)]
+	if all := logins.For(reference.Domain(image), reference.Path(image)); len(all) > 0 {
+		return all[0]
+	}
+	return engine.Login{}
 }

@@ -1,11 +1,13 @@
 package pull
 
 import (
+	"cmp"
 	"context"
-	"encoding/json"
-	"maps"
-	"slices"
-	"strings"
+
+	"github.com/distribution/reference"
+
+	"github.com/steading-dev/steading/providers/engine/imagename"
+	"github.com/steading-dev/steading/providers/internal/pullsecret"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	corev1 "k8s.io/api/core/v1"
@@ -14,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// Logins reads Secrets of type kubernetes.io/dockerconfigjson. Later ones win, and empty names are left out.
+// Logins reads Secrets of type kubernetes.io/dockerconfigjson. For each host the last one wins, and empty names are left out.
 func Logins(ctx context.Context, r client.Reader, namespace string, secrets ...string) (engine.Logins, error) {
 	all := engine.Logins{}
 	for _, name := range secrets {
@@ -25,38 +27,32 @@ func Logins(ctx context.Context, r client.Reader, namespace string, secrets ...s
 		if err := r.Get(ctx, key, secret); err != nil {
 			return nil, errors.Wrapf(err, "cannot read the registry logins in Secret %s", key)
 		}
-		logins, ok := parseLogins(secret.Data[corev1.DockerConfigJsonKey])
-		if !ok {
+		logins, err := pullsecret.Parse(secret.Data[corev1.DockerConfigJsonKey])
+		if err != nil {
 			return nil, errors.Errorf("Secret %s has no valid key %s: make it with kubectl create secret docker-registry", key, corev1.DockerConfigJsonKey)
 		}
-		maps.Copy(all, logins)
+		all = logins.Over(all)
 	}
 	return all, nil
 }
 
-// parseLogins returns false instead of an error, because the error might quote the Secret.
-func parseLogins(config []byte) (engine.Logins, bool) {
-	var file struct {
-		Auths map[string]struct {
-			Username string `json:"username"`
-			Password string `json:"password"`
-			Auth     []byte `json:"auth"`
-		} `json:"auths"`
+// withEachLogin pulls with one matching login after the other, as the kubelet does. It returns the first error if none works.
+func withEachLogin(ctx context.Context, on engine.Images, image string, logins engine.Logins) (first error) {
+	named, err := imagename.Parse(image)
+	if err != nil {
+		return on.Pull(ctx, image, nil) // A virt node has names of its own.
 	}
-	if json.Unmarshal(config, &file) != nil {
-		return nil, false
+	host := reference.Domain(named)
+	matching := logins.For(host, reference.Path(named))
+	if len(matching) == 0 {
+		return on.Pull(ctx, image, nil)
 	}
-	logins := engine.Logins{}
-	for _, server := range slices.Sorted(maps.Keys(file.Auths)) {
-		a := file.Auths[server]
-		if len(a.Auth) > 0 {
-			a.Username, a.Password, _ = strings.Cut(string(a.Auth), ":")
+	for _, login := range matching {
+		err := on.Pull(ctx, image, engine.Logins{host: login})
+		if err == nil {
+			return nil
 		}
-		host, _, _ := strings.Cut(strings.TrimPrefix(strings.TrimPrefix(server, "https://"), "http://"), "/")
-		if host == "index.docker.io" || host == "registry-1.docker.io" {
-			host = "docker.io"
-		}
-		logins[host] = engine.Login{Username: a.Username, Password: a.Password}
+		first = cmp.Or(first, err)
 	}
-	return logins, true
+	return first
 }

@@ -1,32 +1,44 @@
 package pull
 
 import (
+	"context"
+	"errors"
 	"strings"
 	"testing"
 
+	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/imagename"
 )
 
-const config = `{"auths": {"https://index.docker.io/v1/": {"auth": "dTpwOnE="}, "example.com:5000": {"username": "a", "password": "b"}}}`
+// refusing is a node whose registry accepts only the password "right". It notes those that it was sent.
+type refusing struct {
+	engine.Images
 
-func TestALoginGoesOnlyToItsRegistry(t *testing.T) {
-	logins, _ := parseLogins([]byte(config))
-	for name, want := range map[string]string{"redis": "p:q", "example.com:5000/x:1": "b", "example.com/x": ""} {
-		if image, _ := imagename.Parse(name); imagename.Login(image, logins).Password != want {
-			t.Errorf("%s: got %v, want password %q", name, imagename.Login(image, logins), want)
-		}
-	}
+	sent []string
 }
 
-func FuzzParseLogins(f *testing.F) {
-	f.Add([]byte(config))
-	f.Add([]byte(`{"auths": {"": null, "/": {"auth": ""}}}`))
-	f.Fuzz(func(t *testing.T, text []byte) {
-		logins, _ := parseLogins(text)
-		for host := range logins {
-			if strings.Contains(host, "/") {
-				t.Errorf("%q is no host", host)
-			}
+func (r *refusing) Pull(_ context.Context, name string, logins engine.Logins) error {
+	image, _ := imagename.Parse(name)
+	password := imagename.Login(image, logins).Password
+	if r.sent = append(r.sent, password); password != "right" {
+		return errors.New("denied")
+	}
+	return nil
+}
+
+func TestALoginGoesOnlyToItsRegistry(t *testing.T) {
+	logins := engine.Logins{
+		"index.docker.io": {Password: "hub"}, "*.example.com": {Password: "wild"},
+		"example.com:5000": {Password: "right"}, "example.com:5000/team": {Password: "expired"}, "example.com:5000/other": {Password: "other"},
+	}
+	for name, want := range map[string]string{
+		"redis": "hub", "eu.example.com/x": "wild", "example.com/x": "",
+		"example.com:5000/x:1": "right", "example.com:5000/team/x": "expired right",
+	} {
+		on := &refusing{}
+		err := withEachLogin(t.Context(), on, name, logins)
+		if got := strings.Join(on.sent, " "); got != want || (err == nil) != strings.HasSuffix(want, "right") {
+			t.Errorf("%s: sent %q with the result %v, want %q", name, got, err, want)
 		}
-	})
+	}
 }

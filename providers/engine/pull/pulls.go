@@ -64,7 +64,7 @@ func (p *Pulls) Ensure(ctx context.Context, on engine.Images, r Request, logins 
 func (p *Pulls) fetch(ctx context.Context, on engine.Images, r Request, logins engine.Logins) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	err := on.Pull(ctx, r.Image, logins)
+	err := withEachLogin(ctx, on, r.Image, logins)
 	if err == nil {
 		_, err = on.Image(ctx, r.Image) // A node that only claims success must not cause a busy loop.
 	}

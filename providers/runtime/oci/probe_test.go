@@ -10,8 +10,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/steading-dev/steading/providers/internal/pullsecret"
+
 	"github.com/google/go-cmp/cmp"
-	"github.com/google/go-containerregistry/pkg/authn"
 )
 
 // TestProbe is the table of the published-image probe, row by row.
@@ -23,7 +24,7 @@ func TestProbe(t *testing.T) {
 	control, tenant, absent := f.host+"/steading/devops:1.4.2", f.host+"/acme/acme-devops:1.4.2", f.host+"/globex/globex-devops:1.4.2"
 	untrusted := strings.TrimPrefix(untrustedRegistry(t).URL, "https://")
 	wrong := func(c *Client) {
-		c.Credentials = Credentials{f.host: authn.AuthConfig{Username: user, Password: "wrong"}}
+		c.Credentials = Credentials{f.host: pullsecret.Login{Username: user, Password: "wrong"}}
 	}
 	none := func(c *Client) { c.Credentials = nil }
 

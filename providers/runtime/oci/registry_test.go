@@ -14,7 +14,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/google/go-containerregistry/pkg/authn"
+	"github.com/steading-dev/steading/providers/internal/pullsecret"
+
 	"github.com/google/go-containerregistry/pkg/name"
 	"github.com/google/go-containerregistry/pkg/registry"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
@@ -133,7 +134,8 @@ func (f *fakeRegistry) requests() []*http.Request {
 
 // client that may speak plain HTTP to the registry.
 func (f *fakeRegistry) client() Client {
-	return Client{Insecure: []string{f.host}, Timeout: 2 * time.Second, Credentials: Credentials{f.host: authn.AuthConfig{Username: user, Password: password}}}
+	login := pullsecret.Login{Username: user, Password: password}
+	return Client{Insecure: []string{f.host}, Timeout: 2 * time.Second, Credentials: Credentials{f.host: login}}
 }
 
 func (f *fakeRegistry) push(t *testing.T, repository, tag string, img v1.Image) string {

@@ -29,13 +29,13 @@ func (c Client) read(ctx context.Context, repo name.Repository, limit int64, ask
 	if err != nil {
 		return err
 	}
-	credentials := c.Credentials.of(repo)
+	credentials := c.Credentials.For(repo.RegistryStr(), repo.RepositoryStr())
 	if s.credential = len(credentials) > 0; !s.credential {
 		return s.try(ctx, repo, authn.Anonymous, ask)
 	}
 	var refusal error
-	for _, auth := range credentials {
-		err := s.try(ctx, repo, auth, ask)
+	for _, login := range credentials {
+		err := s.try(ctx, repo, authn.FromConfig(authn.AuthConfig{Username: login.Username, Password: login.Password}), ask)
 		if !denied(err) && !errors.Is(err, ErrAbsent) {
 			return err
 		}

@@ -8,6 +8,8 @@ import (
 	"net/http"
 	"slices"
 	"time"
+
+	"github.com/steading-dev/steading/providers/internal/pullsecret"
 )
 
 // maxRedirects of one request. Registries redirect blobs to object storage, once.
@@ -68,7 +70,7 @@ func (b *limitedBody) Read(p []byte) (int, error) {
 
 // listed reports whether host is one of hosts, ports included.
 func listed(hosts []string, host string) bool {
-	return slices.ContainsFunc(hosts, func(h string) bool { return hostOf(h) == hostOf(host) })
+	return slices.ContainsFunc(hosts, func(h string) bool { return pullsecret.HostOf(h) == pullsecret.HostOf(host) })
 }
 
 // checkRedirect limits redirects and rejects those to another host's private IP address, so that a registry cannot aim the provider at
