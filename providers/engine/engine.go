@@ -79,6 +79,12 @@ type Checker interface {
 	Check(ctx context.Context, scratch Ref, spec Spec, limits Limits, files []File) error
 }
 
+// A Restarter is an engine that can leave a workload stopped when it exits, as if it ran once.
+type Restarter interface {
+	// SetRestart says whether the node restarts a workload that does not run once.
+	SetRestart(ctx context.Context, id string, restart bool) error
+}
+
 // A Finder is an engine that finds workloads by name, for a control plane that has lost their UIDs.
 type Finder interface {
 	// FindUID returns the UID that a workload was created with, or [ErrNotFound].
@@ -140,6 +146,10 @@ type Node struct {
 	Type, Version   string
 	CPUs            int64
 	Memory, Storage int64 // bytes; zero is unknown
+	// Architecture as Go names it, such as amd64. Empty: the node runs no program of ours.
+	Architecture string
+	// Rootless is true if the workloads' networks are out of the reach of the machine's firewall.
+	Rootless bool
 	// Resources are further documents of the node, by name.
 	Resources map[string]string
 }

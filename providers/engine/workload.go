@@ -25,15 +25,20 @@ type Spec struct {
 	User string
 	// Once leaves the workload stopped when it exits. Otherwise the node restarts it, whatever the exit code, until Stop.
 	Once bool
+	// ShmSize is the size of /dev/shm in bytes. Zero: 64Mi.
+	ShmSize int64
 	// Stdin keeps input open for Attach, and TTY gives the process a terminal.
 	Stdin, TTY bool
 	Health     *HealthCheck
 
 	// Publish maps TCP ports to the node's addresses that they are reached at.
 	Publish map[uint16]netip.AddrPort
-	// Volumes maps names to paths. A volume belongs to the Ref's UID, and starts with what the image has at its path.
+	// Volumes maps names to paths. A volume belongs to the Ref's UID, and starts with what the image has at its path. A workload
+	// that has any also gets one for each VOLUME of its image, named by [ImageVolume].
 	Volumes map[string]string
-	DNS     []netip.Addr
+	// Existing names volumes that hold data. Create returns [ErrNotFound] rather than make one of them anew.
+	Existing []string
+	DNS      []netip.Addr
 
 	// CapDrop and then CapAdd change docker's default set, less NET_RAW. Names lack CAP_, and ALL drops all.
 	CapDrop, CapAdd []string
@@ -98,8 +103,14 @@ type Workload struct {
 	Revision string
 	State    State
 	Limits   Limits
+	// Program is the first word of its command line.
+	Program string
 	// User of the spec, or else of the image.
 	User string
+	// Volumes maps the names of its volumes to their paths. An Incomplete workload has the names of those that are left.
+	Volumes map[string]string
+	// Offline is true while it runs without its own network. A stop and a start connect it again.
+	Offline bool
 	// Ports that are published while it runs. A stopped workload has them too.
 	Ports map[uint16]netip.AddrPort
 	// Networks that it has joined with Connect, and its addresses there while it runs.

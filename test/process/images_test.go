@@ -190,3 +190,24 @@ func TestAStalledPullEndsWithItsContext(t *testing.T) {
 	refused(t, <-ended, context.Canceled)
 	await(t, "the pull has left nothing", func() bool { return shell(t, "ls /var/lib/steading/partial") == "" })
 }
+
+func TestAnImagesVolumesAreKeptAndALostOneShows(t *testing.T) {
+	ctx, with := t.Context(), registry.Host()+"/volumes:1"
+	base, err := mutate.Config(empty.Image, v1.Config{
+		Cmd: []string{"/none"}, Volumes: map[string]struct{}{"/data": {}, "/home/db": {}, "/sys/fs/cgroup": {}},
+	})
+	must(t, err)
+	must(t, errors.Join(push(with, base, layer("data/seed", "seed")), node.Pull(ctx, with, nil)))
+	spec := engine.Spec{Image: with, Volumes: map[string]string{"home": "/home"}}
+	w := create(t, spec)
+	w.write("/data/table", "rows ")
+	w.write("/home/db/table", "more ")
+	must(t, node.Remove(ctx, w.ref, engine.RemoveOptions{KeepVolumes: true}))
+	must(t, errOf(node.Create(ctx, w.ref, spec, limits)))
+	contains(t, w.read("/data/table")+w.read("/home/db/table")+w.read("/data/seed"), "rows more seed")
+
+	shell(t, "rm -r "+process.VolumeFolder("", w.ref, "home"))
+	if seen := w.inspect(); seen.State != engine.Incomplete || len(seen.Volumes) != 1 {
+		t.Errorf("without its home it is %+v, want it incomplete with the image's volume", seen)
+	}
+}

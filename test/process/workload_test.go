@@ -244,3 +244,18 @@ func TestBadArgumentsAreRefused(t *testing.T) {
 	w = create(t, engine.Spec{Image: image, Binds: []engine.Bind{{Source: "/home/absent", Target: "/x", ReadOnly: true}}})
 	refused(t, node.Start(t.Context(), w.id), nil, `cannot mount "/home/absent"`)
 }
+
+// Ubuntu's needrestart restarts the services that use an updated library.
+func TestARestartedUnitRepeatsNoSingleRun(t *testing.T) {
+	shell(t, "mkdir -p /etc/needrestart/conf.d")
+	spec := sleeper()
+	spec.Once = true
+	w := start(t, spec)
+	await(t, "it has begun", func() bool { return strings.Contains(shell(t, "journalctl -u "+w.unit()), "asleep") })
+	began := w.inspect().StartedAt
+	shell(t, "systemctl restart "+w.unit())
+	if seen := w.inspect(); seen.State != engine.Stopped || !seen.StartedAt.Equal(began) {
+		t.Errorf("the run that began at %s is now %+v", began, seen)
+	}
+	contains(t, shell(t, "cat /etc/needrestart/conf.d/steading.conf"), "override_rc", "eru-")
+}

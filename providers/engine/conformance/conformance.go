@@ -77,6 +77,8 @@ var cases = []struct {
 	{"Build", build, ""},
 	{"Networks", networks, ""},
 	{"Stop", stops, Kernel},
+	{"LastRun", lastRun, Kernel},
+	{"LostVolume", lostVolume, Kernel},
 	{"Confinement", confinement, Kernel},
 	{"Symlinks", symlinks, Kernel},
 	{"Terminal", terminal, Kernel},

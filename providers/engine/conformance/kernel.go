@@ -35,10 +35,36 @@ func stops(ctx context.Context, t *trial) {
 	}
 }
 
+func lastRun(ctx context.Context, t *trial) {
+	restarter, ok := t.Engine.(engine.Restarter)
+	if !ok {
+		t.Fatal("an engine with real processes has to be a Restarter, for the stop of an environment")
+	}
+	w := t.start(ctx, t.spec("await", "/end"))
+	t.must(restarter.SetRestart(ctx, w.id, false))
+	t.write(ctx, w, "/end", "now")
+	t.await(ctx, "it stays stopped", func() bool { return t.inspect(ctx, w).State == engine.Stopped })
+	equal(t, "restarts", t.inspect(ctx, w).Restarts, 0)
+}
+
+func lostVolume(ctx context.Context, t *trial) {
+	spec := t.spec("sleep")
+	spec.Volumes = map[string]string{"data": "/data"}
+	w := t.create(ctx, spec)
+	equal(t, "the volume's path", t.inspect(ctx, w).Volumes["data"], "/data")
+	t.must(t.Engine.Remove(ctx, w.ref, engine.RemoveOptions{KeepVolumes: true}))
+	_, left := t.inspect(ctx, w).Volumes["data"]
+	equal(t, "the volume is left", left, true)
+	spec.Volumes["lost"], spec.Existing = "/lost", []string{"data", "lost"}
+	t.fails("a workload whose volume is lost", errOf(t.Engine.Create(ctx, w.ref, spec, t.limits(1))), engine.ErrNotFound)
+	_, made := t.inspect(ctx, w).Volumes["lost"]
+	equal(t, "the lost volume is made anew", made, false)
+}
+
 func confinement(ctx context.Context, t *trial) {
 	spec := t.spec("sleep")
 	spec.User, spec.WorkingDir, spec.Volumes = "1234:5678", "/data", map[string]string{"data": "/data"}
-	spec.CapDrop, spec.CapAdd = []string{"ALL"}, []string{"CHOWN"}
+	spec.CapDrop, spec.CapAdd, spec.ShmSize = []string{"ALL"}, []string{"CHOWN"}, 96<<20
 	w := t.create(ctx, spec)
 	t.must(t.Engine.CopyTo(ctx, w.id, engine.File{Path: "/data", UID: 1234, GID: 5678, Mode: fs.ModeDir | 0o755}, nil))
 	t.must(t.Engine.Start(ctx, w.id))
@@ -47,6 +73,7 @@ func confinement(ctx context.Context, t *trial) {
 	equal(t, "those of a command", t.output(ctx, w, engine.Command{Args: argv("id"), User: "7:8", WorkingDir: "/"}), "7 8 /")
 	t.run(ctx, w, "append", "/data/own", "own")
 	equal(t, "what the user wrote to the volume", t.read(ctx, w, "/data/own"), "own")
+	equal(t, "the size of /dev/shm", strings.Contains(t.run(ctx, w, "read", "/proc/self/mounts"), "size=98304k"), true)
 	status := t.run(ctx, w, "read", "/proc/self/status")
 	for _, want := range []string{"NoNewPrivs:\t1", "CapBnd:\t0000000000000001"} {
 		equal(t, want, strings.Contains(status, want), true)

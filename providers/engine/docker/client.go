@@ -15,7 +15,7 @@ import (
 type hijacking struct{}
 
 // newClient does TLS in the dialer. Given a TLS config, the client would dial by itself for exec and attach, past the address policy.
-func newClient(o Options) (*moby.Client, error) {
+func newClient(o Options, received moby.ResponseHook) (*moby.Client, error) {
 	network, address, _ := strings.Cut(o.Endpoint, "://")
 	dial := o.Dialer.DialContext
 	if o.TLS != nil {
@@ -30,7 +30,7 @@ func newClient(o Options) (*moby.Client, error) {
 		return conn, err
 	}
 	// WithHost comes first, or it would replace the dialer and use the environment's proxy.
-	return moby.New(moby.WithHost(o.Endpoint), moby.WithScheme("http"), moby.WithResponseHook(o.bound), moby.WithHTTPClient(&http.Client{
+	return moby.New(moby.WithHost(o.Endpoint), moby.WithScheme("http"), moby.WithResponseHook(received), moby.WithHTTPClient(&http.Client{
 		Transport: transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}))
 }

@@ -109,3 +109,48 @@ func TestAnUntrustedAnswerHasFewValues(t *testing.T) {
 		}
 	}
 }
+
+func TestALongPullIsBoundedOnlyInEachMessage(t *testing.T) {
+	progress := `{"status":"Downloading","progressDetail":{"current":1,"total":2},"id":"` + strings.Repeat("}", 1000) + "\"}\r\n"
+	for answer, refused := range map[string]bool{
+		strings.Repeat(progress, 2*maxAnswer/len(progress)):              false,
+		progress + `{"status":"` + strings.Repeat("}", maxAnswer) + `"}`: true,
+	} {
+		e, _ := daemon(t, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, answer) })
+		if err := e.Pull(t.Context(), "redis", nil); (err != nil) != refused {
+			t.Errorf("%d bytes: got %v", len(answer), err)
+		}
+	}
+}
+
+func TestPodmanAndRootlessDockerAreRecognized(t *testing.T) {
+	const info = `{"MemoryLimit":true,"CpuCfsQuota":true,"PidsLimit":true,"SecurityOptions":["name=seccomp,profile=default","name=rootless"]}`
+	for server, want := range map[string]error{"Libpod/4.3.1 (linux)": engine.ErrUnsupported, "Docker/29.0.0 (linux)": nil} {
+		e, _ := daemon(t, func(w http.ResponseWriter, _ *http.Request) {
+			w.Header().Set("Server", server)
+			_, _ = io.WriteString(w, info)
+		})
+		if node, err := e.Node(t.Context()); !errors.Is(err, want) || node.Rootless != (want == nil) {
+			t.Errorf("%s: got %+v, %v", server, node, err)
+		}
+	}
+}
+
+func TestDocker29IsAskedForMoreOpenFiles(t *testing.T) {
+	for version, want := range map[string]bool{"1.51": false, "1.52": true} {
+		var created []byte
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			w.Header().Set("Api-Version", version)
+			created, _ = io.ReadAll(r.Body)
+			_, _ = io.WriteString(w, `{}`)
+		}))
+		e, err := New(Options{Endpoint: "tcp://" + server.Listener.Addr().String(), Dialer: &net.Dialer{}})
+		if err == nil {
+			_, err = e.Create(t.Context(), engine.Ref{}, engine.Spec{Image: "redis", HostNetwork: true}, engine.Limits{})
+		}
+		server.Close()
+		if err != nil || bytes.Contains(created, []byte(`{"Name":"nofile","Hard":65535,"Soft":65535}`)) != want {
+			t.Errorf("API %s: got %v and %s", version, err, created)
+		}
+	}
+}

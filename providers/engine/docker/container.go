@@ -5,13 +5,17 @@ import (
 	"errors"
 	"time"
 
+	"github.com/moby/moby/api/types/container"
 	moby "github.com/moby/moby/client"
 
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// Start starts a container.
+// Start starts a container, and gives it its network back first.
 func (e *Engine) Start(ctx context.Context, id string) error {
+	if err := e.reconnect(ctx, id); err != nil {
+		return err
+	}
 	_, err := e.api.ContainerStart(ctx, id, moby.ContainerStartOptions{})
 	return failure(ctx, err, "start the container")
 }
@@ -20,6 +24,16 @@ func (e *Engine) Start(ctx context.Context, id string) error {
 func (e *Engine) Stop(ctx context.Context, id string, grace time.Duration) error {
 	_, err := e.api.ContainerStop(ctx, id, moby.ContainerStopOptions{Timeout: new(int((grace + time.Second - 1) / time.Second))})
 	return failure(ctx, err, "stop the container")
+}
+
+// SetRestart changes a container's restart policy.
+func (e *Engine) SetRestart(ctx context.Context, id string, restart bool) error {
+	policy := &container.RestartPolicy{Name: container.RestartPolicyDisabled}
+	if restart {
+		policy.Name = container.RestartPolicyUnlessStopped
+	}
+	_, err := e.api.ContainerUpdate(ctx, id, moby.ContainerUpdateOptions{RestartPolicy: policy})
+	return failure(ctx, err, "change the container's restart policy")
 }
 
 // Suspend pauses a container.
@@ -48,23 +62,23 @@ func (e *Engine) Wait(ctx context.Context, id string) (int, error) {
 	}
 }
 
-// Remove removes a container and its network. Its anonymous volumes always go with it.
+// Remove removes a container and its network.
 func (e *Engine) Remove(ctx context.Context, ref engine.Ref, o engine.RemoveOptions) error {
 	c, err := e.find(ctx, ref)
+	var kept bool
+	if err == nil && o.KeepVolumes {
+		if kept, err = e.keepAnonymous(ctx, ref, c); err != nil {
+			return err
+		}
+	}
 	if err == nil {
-		_, err = e.api.ContainerRemove(ctx, c.ID, moby.ContainerRemoveOptions{RemoveVolumes: true, Force: o.Force})
+		_, err = e.api.ContainerRemove(ctx, c.ID, moby.ContainerRemoveOptions{RemoveVolumes: !kept, Force: o.Force})
 	}
 	if err != nil && !absent(err) {
 		return failure(ctx, err, "remove the container")
 	}
-	if err := e.removeNetworks(ctx, ref); err != nil || o.KeepVolumes {
+	if err := e.removeNetworks(ctx, ref); err != nil {
 		return err
 	}
-	all, err := e.api.VolumeList(ctx, moby.VolumeListOptions{Filters: ownedBy(ref)})
-	for _, v := range all.Items {
-		if _, err := e.api.VolumeRemove(ctx, v.Name, moby.VolumeRemoveOptions{}); ignoreNotFound(err) != nil {
-			return failure(ctx, err, "remove the container's volume")
-		}
-	}
-	return failure(ctx, err, "list volumes")
+	return e.removeVolumes(ctx, ref, o.KeepVolumes)
 }

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/moby/moby/api/types/container"
 	"github.com/moby/moby/api/types/mount"
@@ -23,19 +24,24 @@ func (e *Engine) Create(ctx context.Context, ref engine.Ref, spec engine.Spec, l
 	if err := checkSpec(spec); err != nil {
 		return "", err
 	}
-	volumes, err := e.volumesOf(ctx, spec)
+	volumes, err := e.volumeMounts(ctx, ref, spec)
 	if err != nil {
 		return "", err
 	}
-	spec.Volumes = volumes
 	host := hostConfigOf(ref, spec)
-	host.Resources, host.LogConfig = resourcesOf(limits), e.logConfig(ref)
+	host.Resources, host.LogConfig, host.Mounts = resourcesOf(limits), e.logConfig(ref), append(host.Mounts, volumes...)
 	if !spec.HostNetwork {
 		if err := e.createNetwork(ctx, ref); err != nil {
 			return "", err
 		}
 	}
+	if host.Ulimits, err = e.ulimits(ctx); err != nil {
+		return "", err
+	}
 	got, err := e.api.ContainerCreate(ctx, moby.ContainerCreateOptions{Name: nameOf(ref), Config: configOf(ref, spec), HostConfig: host})
+	if err != nil && strings.Contains(err.Error(), mustExist) {
+		return "", fmt.Errorf("cannot create the container with one of its volumes: %w", engine.ErrNotFound)
+	}
 	return got.ID, failure(ctx, err, "create the container")
 }
 
@@ -46,10 +52,10 @@ func (e *Engine) Check(ctx context.Context, scratch engine.Ref, spec engine.Spec
 	}
 	host := hostConfigOf(scratch, spec)
 	host.Resources, host.LogConfig, host.NetworkMode = resourcesOf(limits), e.logConfig(scratch), network.NetworkNone
-	for _, m := range host.Mounts {
-		if m.VolumeOptions != nil {
-			m.VolumeOptions.NoCopy = true
-		}
+	for name, at := range spec.Volumes {
+		m := volumeMount(scratch, name, at)
+		m.VolumeOptions.NoCopy = true
+		host.Mounts = append(host.Mounts, m)
 	}
 	_, err := e.api.ContainerCreate(ctx, moby.ContainerCreateOptions{Name: nameOf(scratch), Config: configOf(scratch, spec), HostConfig: host})
 	return cmp.Or(failure(ctx, err, "create the container"), e.Remove(ctx, scratch, engine.RemoveOptions{}))
@@ -85,7 +91,7 @@ func configOf(ref engine.Ref, spec engine.Spec) *container.Config {
 func hostConfigOf(ref engine.Ref, spec engine.Spec) *container.HostConfig {
 	h := &container.HostConfig{
 		NetworkMode: network.NetworkHost, PortBindings: network.PortMap{}, Privileged: spec.Privileged,
-		CapDrop: append([]string{"NET_RAW"}, spec.CapDrop...), CapAdd: spec.CapAdd,
+		CapDrop: append([]string{"NET_RAW"}, spec.CapDrop...), CapAdd: spec.CapAdd, ShmSize: spec.ShmSize,
 	}
 	if !spec.HostNetwork {
 		h.NetworkMode, h.DNS = container.NetworkMode(names.ContainerNetwork(ref.UID)), spec.DNS
@@ -98,11 +104,6 @@ func hostConfigOf(ref engine.Ref, spec engine.Spec) *container.HostConfig {
 	}
 	for number, at := range spec.Publish {
 		h.PortBindings[tcp(number)] = []network.PortBinding{{HostIP: at.Addr(), HostPort: strconv.Itoa(int(at.Port()))}}
-	}
-	for name, path := range spec.Volumes {
-		h.Mounts = append(h.Mounts, mount.Mount{
-			Type: mount.TypeVolume, Source: names.ContainerVolume(ref.UID, name), Target: path, VolumeOptions: &mount.VolumeOptions{Labels: labelsOf(ref)},
-		})
 	}
 	for _, b := range spec.Binds {
 		h.Mounts = append(h.Mounts, mount.Mount{Type: mount.TypeBind, Source: b.Source, Target: b.Target, ReadOnly: b.ReadOnly})

@@ -6,6 +6,10 @@ import (
 	"crypto/tls"
 	"fmt"
 	"net"
+	"net/http"
+	"slices"
+	"strings"
+	"sync/atomic"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	moby "github.com/moby/moby/client"
@@ -33,20 +37,34 @@ type Options struct {
 type Engine struct {
 	api     *moby.Client
 	options Options
+	// podman is whether the last answer came from Podman, which serves docker's API without its log driver.
+	podman atomic.Bool
 }
 
 // New returns an engine. Its first call connects, and negotiates the API version.
 func New(o Options) (*Engine, error) {
-	api, err := newClient(o)
-	if err != nil {
+	e := &Engine{options: o}
+	var err error
+	if e.api, err = newClient(o, e.received); err != nil {
 		return nil, errors.Wrapf(err, "cannot use endpoint %s", o.Endpoint)
 	}
-	return &Engine{api: api, options: o}, nil
+	return e, nil
 }
+
+func (e *Engine) received(r *http.Response) {
+	e.podman.Store(strings.HasPrefix(r.Header.Get("Server"), "Libpod/"))
+	e.options.bound(r)
+}
+
+var architectures = map[string]string{"x86_64": "amd64", "aarch64": "arm64"}
 
 // Node describes the daemon's machine.
 func (e *Engine) Node(ctx context.Context) (engine.Node, error) {
 	got, err := e.api.Info(ctx, moby.InfoOptions{})
+	if e.podman.Load() {
+		return engine.Node{}, fmt.Errorf(
+			"%w: it runs Podman, which is not supported: install Docker Engine, or connect it as process:// over SSH", engine.ErrUnsupported)
+	}
 	if err != nil {
 		return engine.Node{}, failure(ctx, err, "reach docker")
 	}
@@ -54,7 +72,10 @@ func (e *Engine) Node(ctx context.Context) (engine.Node, error) {
 	if !info.MemoryLimit || !info.CPUCfsQuota || !info.PidsLimit { // Docker would drop the limits with a warning.
 		return engine.Node{}, fmt.Errorf("%w: docker cannot limit memory, CPU and processes there: enable these cgroup controllers", engine.ErrUnsupported)
 	}
-	return engine.Node{Type: "docker", Version: info.ServerVersion, CPUs: int64(info.NCPU), Memory: info.MemTotal}, nil
+	return engine.Node{
+		Type: "docker", Version: info.ServerVersion, CPUs: int64(info.NCPU), Memory: info.MemTotal,
+		Architecture: architectures[info.Architecture], Rootless: slices.Contains(info.SecurityOptions, "name=rootless"),
+	}, nil
 }
 
 // Ping pings the daemon.

@@ -19,7 +19,11 @@ func (e *Engine) Image(ctx context.Context, name string) (engine.Image, error) {
 		return engine.Image{}, err
 	}
 	got, err := e.api.ImageInspect(ctx, name)
-	return imageOf(got.ID, got.RepoTags, got.RepoDigests), failure(ctx, err, "inspect image "+name)
+	image := imageOf(got.ID, got.RepoTags, got.RepoDigests)
+	if got.Config != nil {
+		image.Entrypoint, image.Cmd = got.Config.Entrypoint, got.Config.Cmd
+	}
+	return image, failure(ctx, err, "inspect image "+name)
 }
 
 // ListImages lists the daemon's images.

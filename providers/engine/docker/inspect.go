@@ -25,13 +25,23 @@ func (e *Engine) Inspect(ctx context.Context, ref engine.Ref) (engine.Workload, 
 	if !absent(err) {
 		return engine.Workload{}, err
 	}
-	if left, err := e.networks(ctx, ref); err != nil || len(left) > 0 {
-		return engine.Workload{State: engine.Incomplete}, err
+	return e.remains(ctx, ref, err)
+}
+
+// remains returns what is left of a workload without a container, or absence if nothing is.
+func (e *Engine) remains(ctx context.Context, ref engine.Ref, absence error) (engine.Workload, error) {
+	left := engine.Workload{State: engine.Incomplete, Volumes: map[string]string{}}
+	volumes, err := e.volumes(ctx, ref)
+	for name := range volumes {
+		left.Volumes[name] = ""
 	}
-	if left, err := e.api.VolumeList(ctx, moby.VolumeListOptions{Filters: ownedBy(ref)}); err != nil || len(left.Items) > 0 {
-		return engine.Workload{State: engine.Incomplete}, failure(ctx, err, "list volumes")
+	if err != nil || len(volumes) > 0 {
+		return left, err
 	}
-	return engine.Workload{}, err
+	if networks, err := e.networks(ctx, ref); err != nil || len(networks) > 0 {
+		return left, err
+	}
+	return engine.Workload{}, absence
 }
 
 // FindUID reads the labels of the container with that name.
@@ -83,6 +93,9 @@ func workloadOf(c container.InspectResponse) engine.Workload {
 		Restarts: c.RestartCount, ExitCode: c.State.ExitCode, OutOfMemory: c.State.OOMKilled,
 		Unhealthy: c.State.Health != nil && c.State.Health.Status != container.Healthy,
 	}
+	w.Program = c.Path
+	w.Volumes, _ = volumesOf(c)
+	w.Offline = w.State == engine.Running && offline(c)
 	for name, n := range c.NetworkSettings.Networks {
 		if n != nil && name != string(c.HostConfig.NetworkMode) {
 			w.Networks[name] = n.IPAddress

@@ -7,6 +7,7 @@ import (
 
 	"github.com/moby/moby/api/types/container"
 	moby "github.com/moby/moby/client"
+	"github.com/moby/moby/client/pkg/versions"
 	"k8s.io/utils/ptr"
 
 	"github.com/steading-dev/steading/providers/engine"
@@ -14,6 +15,19 @@ import (
 
 // cpuPeriod is in microseconds. Limits are a quota of it, because docker refuses NanoCPUs above the machine's count.
 const cpuPeriod = 100_000
+
+// openFiles is what bare machines allow too.
+const openFiles = 65535
+
+// ulimits raise the 1,024 open files that Docker gives since version 29, whose API is 1.52. Older daemons pass on their own limit,
+// which is higher or cannot be raised.
+func (e *Engine) ulimits(ctx context.Context) ([]*container.Ulimit, error) {
+	daemon, err := e.api.Ping(ctx, moby.PingOptions{})
+	if err != nil || versions.LessThan(daemon.APIVersion, "1.52") {
+		return nil, failure(ctx, err, "reach docker")
+	}
+	return []*container.Ulimit{{Name: "nofile", Soft: openFiles, Hard: openFiles}}, nil
+}
 
 // SetLimits updates a container's cgroup.
 func (e *Engine) SetLimits(ctx context.Context, id string, limits engine.Limits) error {

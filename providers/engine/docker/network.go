@@ -5,7 +5,10 @@ import (
 	"crypto/rand"
 	"fmt"
 	"net/netip"
+	"slices"
 	"strings"
+
+	"github.com/moby/moby/api/types/container"
 
 	"github.com/moby/moby/api/types/network"
 	moby "github.com/moby/moby/client"
@@ -33,6 +36,46 @@ func (e *Engine) createNetwork(ctx context.Context, ref engine.Ref) error {
 		Options: map[string]string{"com.docker.network.bridge.name": (bridgePrefix + strings.ToLower(rand.Text()))[:15]},
 	})
 	return failure(ctx, err, "create the container's network")
+}
+
+// offline reports whether a container is not attached to its own network. Docker 29 detaches one whose ports it could not bind, and
+// starts it without a network the next time (moby issue 51758).
+func offline(c container.InspectResponse) bool {
+	own := names.ContainerNetwork(refOf(c.Config.Labels).UID)
+	return string(c.HostConfig.NetworkMode) == own && c.NetworkSettings.Networks[own] == nil
+}
+
+// reconnect attaches a stopped container to its own network, which a prune may have removed. The container keeps its files, which a
+// new one would not.
+func (e *Engine) reconnect(ctx context.Context, id string) error {
+	c, err := e.inspect(ctx, id)
+	if err != nil {
+		return err
+	}
+	ref := refOf(c.Config.Labels)
+	own := names.ContainerNetwork(ref.UID)
+	if c.State.Running || string(c.HostConfig.NetworkMode) != own {
+		return nil
+	}
+	have, err := e.networks(ctx, ref)
+	if err != nil {
+		return err
+	}
+	attached := c.NetworkSettings.Networks[own] // It has no ID before the first start.
+	isAttached := func(n network.Summary) bool { return attached.NetworkID == "" || attached.NetworkID == n.ID }
+	if attached != nil && slices.ContainsFunc(have, isAttached) {
+		return nil
+	}
+	if attached != nil {
+		if _, err := e.api.NetworkDisconnect(ctx, own, moby.NetworkDisconnectOptions{Container: id, Force: true}); ignoreNotFound(err) != nil {
+			return failure(ctx, err, "detach the container from its lost network")
+		}
+	}
+	if err := e.createNetwork(ctx, ref); err != nil {
+		return err
+	}
+	_, err = e.api.NetworkConnect(ctx, own, moby.NetworkConnectOptions{Container: id, EndpointConfig: &network.EndpointSettings{}})
+	return failure(ctx, err, "attach the container to its network")
 }
 
 func (e *Engine) removeNetworks(ctx context.Context, ref engine.Ref) error {

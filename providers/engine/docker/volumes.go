@@ -2,38 +2,144 @@ package docker
 
 import (
 	"context"
-	"crypto/sha256"
-	"fmt"
 	"maps"
 	"path"
 	"slices"
 	"strings"
 
+	"github.com/moby/moby/api/types/container"
+	"github.com/moby/moby/api/types/mount"
+	"github.com/moby/moby/api/types/volume"
+	moby "github.com/moby/moby/client"
+
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// volumesOf returns a workload's volumes, and one for each VOLUME of its image below them. Docker would mount an anonymous volume
-// there, which is lost with the container.
-func (e *Engine) volumesOf(ctx context.Context, spec engine.Spec) (map[string]string, error) {
-	all := maps.Clone(spec.Volumes)
-	if len(all) == 0 {
-		return all, nil
+// mustExist is an option that docker's volume driver does not know. Docker ignores it for a volume that exists, and refuses to create
+// one with it. No check beforehand could do that, since a prune may run at any moment.
+const mustExist = "steading-must-exist"
+
+// volumeMounts mounts a workload's volumes, and one for each VOLUME of its image. Docker would mount an anonymous volume there, which
+// is lost with the container.
+func (e *Engine) volumeMounts(ctx context.Context, ref engine.Ref, spec engine.Spec) ([]mount.Mount, error) {
+	if len(spec.Volumes) == 0 {
+		return nil, nil
 	}
 	image, err := e.api.ImageInspect(ctx, spec.Image)
-	if err != nil || image.Config == nil {
-		return all, failure(ctx, err, "inspect image "+spec.Image)
+	if err != nil {
+		return nil, failure(ctx, err, "inspect image "+spec.Image)
 	}
-	declared := slices.Collect(maps.Values(spec.Volumes))
-	mounted := slices.Clone(declared)
-	for _, b := range spec.Binds {
-		mounted = append(mounted, b.Target)
+	if image.Config != nil {
+		spec.Volumes = spec.WithImageVolumes(slices.Collect(maps.Keys(image.Config.Volumes)))
 	}
-	for at := range image.Config.Volumes {
-		at = path.Clean(at)
-		below := slices.ContainsFunc(declared, func(p string) bool { return strings.HasPrefix(at, path.Clean(p)+"/") })
-		if below && !slices.ContainsFunc(mounted, func(p string) bool { return path.Clean(p) == at }) {
-			all[fmt.Sprintf("image_%.8x", sha256.Sum256([]byte(at)))] = at
+	have, err := e.volumes(ctx, ref)
+	var all []mount.Mount
+	for name, at := range spec.Volumes {
+		m := volumeMount(ref, name, at)
+		if v, ok := have[name]; ok {
+			m.Source = v.Name
+		}
+		if slices.Contains(spec.Existing, name) {
+			m.VolumeOptions.DriverConfig = &mount.Driver{Name: "local", Options: map[string]string{mustExist: ""}}
+		}
+		all = append(all, m)
+	}
+	return all, err
+}
+
+func volumeMount(ref engine.Ref, name, at string) mount.Mount {
+	return mount.Mount{
+		Type: mount.TypeVolume, Source: names.ContainerVolume(ref.UID, name), Target: at,
+		VolumeOptions: &mount.VolumeOptions{Labels: labelsOf(ref)},
+	}
+}
+
+// listVolumes goes by name and not by label, so that it finds a volume which the machine's owner has restored.
+func (e *Engine) listVolumes(ctx context.Context, ref engine.Ref) ([]volume.Volume, error) {
+	prefix := names.ContainerVolume(ref.UID, "")
+	got, err := e.api.VolumeList(ctx, moby.VolumeListOptions{Filters: moby.Filters{}.Add("name", prefix)})
+	foreign := func(v volume.Volume) bool { return !strings.HasPrefix(v.Name, prefix) }
+	return slices.DeleteFunc(got.Items, foreign), failure(ctx, err, "list volumes")
+}
+
+// volumes returns the docker volumes that hold a workload's data, by the workload's names for them.
+func (e *Engine) volumes(ctx context.Context, ref engine.Ref) (map[string]volume.Volume, error) {
+	listed, err := e.listVolumes(ctx, ref)
+	all := map[string]volume.Volume{}
+	for _, v := range listed {
+		name := strings.TrimPrefix(v.Name, names.ContainerVolume(ref.UID, ""))
+		if anonymous := v.Labels[names.LabelStandsFor]; anonymous != "" {
+			got, err := e.api.VolumeInspect(ctx, anonymous, moby.VolumeInspectOptions{})
+			if ignoreNotFound(err) != nil {
+				return nil, failure(ctx, err, "inspect a volume")
+			} else if err != nil {
+				continue
+			}
+			v = got.Volume
+		}
+		all[name] = v
+	}
+	return all, err
+}
+
+// volumesOf returns the paths of a container's volumes by name, and the anonymous ones among them. A container has such volumes if
+// it was created before every VOLUME was kept, or replaces one that was.
+func volumesOf(c container.InspectResponse) (paths, anonymous map[string]string) {
+	paths, anonymous = map[string]string{}, map[string]string{}
+	for _, m := range c.Mounts {
+		name, named := strings.CutPrefix(m.Name, names.ContainerVolume(refOf(c.Config.Labels).UID, ""))
+		if m.Type != mount.TypeVolume {
+			continue
+		}
+		if !named {
+			name = engine.ImageVolume(m.Destination)
+			anonymous[name] = m.Name
+		}
+		paths[name] = path.Clean(m.Destination)
+	}
+	if len(paths) == len(anonymous) { // A workload without volumes keeps nothing.
+		return nil, nil
+	}
+	return paths, anonymous
+}
+
+// keepAnonymous notes a container's anonymous volumes for the next container, and reports whether there are any. Docker can neither
+// rename nor label a volume, so each gets an empty one that stands for it.
+func (e *Engine) keepAnonymous(ctx context.Context, ref engine.Ref, c container.InspectResponse) (bool, error) {
+	_, anonymous := volumesOf(c)
+	for name, source := range anonymous {
+		labels := labelsOf(ref)
+		labels[names.LabelStandsFor] = source
+		if _, err := e.api.VolumeCreate(ctx, moby.VolumeCreateOptions{Name: names.ContainerVolume(ref.UID, name), Labels: labels}); err != nil {
+			return false, failure(ctx, err, "keep the container's volume")
 		}
 	}
-	return all, nil
+	return len(anonymous) > 0, nil
+}
+
+// removeVolumes removes a workload's volumes. With onlyStale it removes only those that stand for a volume which is gone.
+func (e *Engine) removeVolumes(ctx context.Context, ref engine.Ref, onlyStale bool) error {
+	listed, err := e.listVolumes(ctx, ref)
+	for _, v := range listed {
+		anonymous := v.Labels[names.LabelStandsFor]
+		var err error
+		switch {
+		case onlyStale && anonymous == "":
+			continue
+		case onlyStale:
+			if _, err = e.api.VolumeInspect(ctx, anonymous, moby.VolumeInspectOptions{}); err == nil {
+				continue
+			}
+		case anonymous != "":
+			_, err = e.api.VolumeRemove(ctx, anonymous, moby.VolumeRemoveOptions{})
+		}
+		if err = ignoreNotFound(err); err == nil {
+			_, err = e.api.VolumeRemove(ctx, v.Name, moby.VolumeRemoveOptions{})
+		}
+		if ignoreNotFound(err) != nil {
+			return failure(ctx, err, "remove the container's volume")
+		}
+	}
+	return err
 }

@@ -127,6 +127,10 @@ func describe(ctx context.Context, c *connection, n *v1alpha1.EngineNode) error 
 	if err != nil {
 		return err
 	}
+	if seen.Rootless && n.Spec.ForProvider.Firewalled {
+		return fmt.Errorf("%w: docker runs rootless there, out of the firewall's reach: run it as root, or remove firewalled",
+			engine.ErrUnsupported)
+	}
 	o := &n.Status.AtProvider
 	o.Type, o.Version, o.CPUs, o.Resources = fmt.Sprintf("%.32s", seen.Type), fmt.Sprintf("%.128s", seen.Version), seen.CPUs, seen.Resources
 	if n.Spec.ForProvider.Context != nil { // A tenant's machine may report anything.

@@ -28,6 +28,7 @@ func nameOrID(name string) (string, error) {
 // Image returns an image that the node has unpacked.
 func (e *Engine) Image(ctx context.Context, name string) (engine.Image, error) {
 	image, err := e.findImage(ctx, name)
+	image.Entrypoint, image.Cmd = image.Config.Entrypoint, image.Config.Cmd
 	return image.Image, err
 }
 

@@ -44,6 +44,11 @@ func (e *Engine) Stop(ctx context.Context, id string, grace time.Duration) error
 	return e.do(ctx, wire.Request{Op: wire.Stop, ID: id, Grace: grace})
 }
 
+// SetRestart holds for the present run. Start restarts a workload in any case.
+func (e *Engine) SetRestart(ctx context.Context, id string, restart bool) error {
+	return e.do(ctx, wire.Request{Op: wire.SetRestart, ID: id, Restart: restart})
+}
+
 // Suspend freezes the workload's slice.
 func (e *Engine) Suspend(ctx context.Context, id string) error {
 	return e.do(ctx, wire.Request{Op: wire.Suspend, ID: id})

@@ -20,6 +20,7 @@ import (
 	"golang.org/x/crypto/ssh"
 
 	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/process/internal/store"
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
@@ -60,9 +61,10 @@ type Engine struct {
 }
 
 var (
-	_ engine.Engine  = (*Engine)(nil)
-	_ engine.Checker = (*Engine)(nil)
-	_ engine.Meter   = (*Engine)(nil)
+	_ engine.Engine    = (*Engine)(nil)
+	_ engine.Checker   = (*Engine)(nil)
+	_ engine.Restarter = (*Engine)(nil)
+	_ engine.Meter     = (*Engine)(nil)
 )
 
 // ErrPrivateKey means that the private key is missing or unusable.
@@ -74,9 +76,16 @@ var ErrLogin = errors.New("the node refuses the login")
 // plainPath needs no escaping for systemd or overlayfs.
 var plainPath = regexp.MustCompile(`^(/\w[\w.-]*)+$`)
 
+const defaultRoot = "/var/lib/steading"
+
+// VolumeFolder returns where a machine with an [Options.Root] has a workload's volume.
+func VolumeFolder(root string, ref engine.Ref, name string) string {
+	return (&store.Workload{Root: store.Root(cmp.Or(root, defaultRoot)), ID: store.IDOf(ref)}).Volume(name)
+}
+
 // New checks the options, and returns an engine.
 func New(o Options) (*Engine, error) {
-	if o.Root = cmp.Or(o.Root, "/var/lib/steading"); !plainPath.MatchString(o.Root) {
+	if o.Root = cmp.Or(o.Root, defaultRoot); !plainPath.MatchString(o.Root) {
 		return nil, fmt.Errorf("%w: the root %q has to be an absolute path of letters, digits, dots and dashes", engine.ErrInvalid, o.Root)
 	}
 	login, err := newLogin(o)

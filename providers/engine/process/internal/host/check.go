@@ -58,6 +58,8 @@ func checkSpec(w *store.Workload) error {
 	switch {
 	case !w.OwnNetwork() && len(spec.Publish) > 0:
 		return invalid("a workload that is raw or in the host's network listens there by itself: remove publish")
+	case spec.Raw && spec.ShmSize != 0:
+		return invalid("a raw workload uses the host's /dev/shm: remove shmSize")
 	case spec.Raw && len(spec.DNS) > 0:
 		return invalid("a raw workload uses the host's resolvers: remove dns")
 	}

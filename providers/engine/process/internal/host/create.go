@@ -4,7 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
+	"path"
+	"slices"
+	"strings"
 
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/process/internal/rootfs"
@@ -44,6 +48,7 @@ func createFiles(ctx context.Context, w *store.Workload) error {
 	if err := os.MkdirAll(w.Path("logs"), 0o700); err != nil {
 		return err
 	}
+	w.Spec.Volumes = w.Spec.WithImageVolumes(volumesElsewhere(w))
 	for name, target := range w.Spec.Volumes {
 		if err := createVolume(ctx, w, name, target); err != nil {
 			return fmt.Errorf("cannot create volume %s: %w", name, err)
@@ -55,9 +60,20 @@ func createFiles(ctx context.Context, w *store.Workload) error {
 	return w.WriteMeta()
 }
 
+// volumesElsewhere returns the image's VOLUMEs, without those that a declared volume holds already.
+func volumesElsewhere(w *store.Workload) []string {
+	declared := slices.Collect(maps.Values(w.Spec.Volumes))
+	return slices.DeleteFunc(slices.Collect(maps.Keys(w.Image.Config.Volumes)), func(at string) bool {
+		return slices.ContainsFunc(declared, func(parent string) bool { return strings.HasPrefix(path.Join("/", at), path.Clean(parent)+"/") })
+	})
+}
+
 func createVolume(ctx context.Context, w *store.Workload, name, target string) error {
 	if store.Exists(w.Volume(name)) {
 		return nil
+	}
+	if slices.Contains(w.Spec.Existing, name) {
+		return engine.ErrNotFound
 	}
 	partial := w.Volume(".partial")
 	if err := errors.Join(os.RemoveAll(partial), rootfs.MakeFolders(partial)); err != nil {

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
+	"os"
 	"slices"
 	"time"
 
@@ -14,16 +16,34 @@ import (
 func inspect(root store.Root, ref engine.Ref) (engine.Workload, error) {
 	w, err := root.Workload(store.IDOf(ref))
 	if err == nil {
-		return observe(w)
+		o, err := observe(w)
+		if o.State == engine.Stopped && lacksVolume(w) { // A start would mount an empty folder.
+			return remains(w), err
+		}
+		return o, err
 	}
 	rest := store.Workload{Root: root, ID: store.IDOf(ref)}
 	if err := checkRoot(&rest); err != nil {
 		return engine.Workload{}, err
 	}
 	if errors.Is(err, engine.ErrNotFound) && (store.Exists(rest.Path("")) || store.Exists(rest.Volume(""))) {
-		return engine.Workload{State: engine.Incomplete}, nil
+		return remains(&rest), nil
 	}
 	return engine.Workload{}, err
+}
+
+func lacksVolume(w *store.Workload) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Keys(w.Spec.Volumes)), func(name string) bool { return !store.Exists(w.Volume(name)) })
+}
+
+// remains describes an incomplete workload by the volumes that are left of it.
+func remains(w *store.Workload) engine.Workload {
+	left := engine.Workload{State: engine.Incomplete, Volumes: map[string]string{}}
+	entries, _ := os.ReadDir(w.Volume("")) // Without the folder there are none.
+	for _, e := range entries {
+		left.Volumes[e.Name()] = ""
+	}
+	return left
 }
 
 func findUID(root store.Root, ref engine.Ref) (uid string, _ error) {
@@ -55,8 +75,11 @@ func observe(w *store.Workload) (engine.Workload, error) {
 	active := w.Active() // Read this first, because the status is final once the unit is gone.
 	status, err := w.Status()
 	o := engine.Workload{
-		ID: w.ID, Revision: w.Spec.Revision, Limits: w.Limits, User: w.Main().User, Ports: w.Spec.Publish,
+		ID: w.ID, Revision: w.Spec.Revision, Limits: w.Limits, User: w.Main().User, Ports: w.Spec.Publish, Volumes: w.Spec.Volumes,
 		StartedAt: status.StartedAt, Restarts: max(0, status.Runs-1), Unhealthy: w.Spec.Health != nil && (!status.Healthy || !active),
+	}
+	if args := w.Main().Args; len(args) > 0 {
+		o.Program = args[0]
 	}
 	switch {
 	case !active || status.Phase == store.Ended:

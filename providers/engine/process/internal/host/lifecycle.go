@@ -29,6 +29,7 @@ func start(ctx context.Context, w *store.Workload) error {
 	if err != nil {
 		return err
 	}
+	exemptFromNeedrestart()
 	if err := startUnit(ctx, w); err != nil {
 		return err
 	}
@@ -57,6 +58,13 @@ func stop(ctx context.Context, w *store.Workload, grace time.Duration) error {
 		_, _ = io.Copy(io.Discard, supervisor.In)
 	}
 	return stopUnit(ctx, w)
+}
+
+func setRestart(w *store.Workload, restart bool) error {
+	if restart || !w.Active() {
+		return os.RemoveAll(w.LastRunMark())
+	}
+	return os.WriteFile(w.LastRunMark(), nil, 0o600)
 }
 
 // suspend uses the kernel's freezer itself. After systemctl freeze, some versions cannot stop or restart the unit (systemd issue 37569).

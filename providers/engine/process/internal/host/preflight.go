@@ -33,7 +33,7 @@ func describe(ctx context.Context, root store.Root) (engine.Node, error) {
 	memory, disk := unix.Sysinfo_t{}, unix.Statfs_t{}
 	err := errors.Join(unix.Sysinfo(&memory), unix.Statfs(string(root), &disk))
 	return engine.Node{
-		Type: "process", Version: strconv.Itoa(version), CPUs: int64(runtime.NumCPU()),
+		Type: "process", Version: strconv.Itoa(version), CPUs: int64(runtime.NumCPU()), Architecture: runtime.GOARCH,
 		Memory: int64(memory.Totalram) * int64(memory.Unit), Storage: int64(disk.Blocks) * int64(disk.Bsize), //nolint:gosec,unconvert // The types vary by architecture.
 	}, err
 }

@@ -73,7 +73,7 @@ func answer(ctx context.Context, root store.Root, r wire.Request, stream *wire.S
 		return nil, removeImage(ctx, root, r.Name)
 	case wire.Prune:
 		return nil, prune(ctx, root)
-	case wire.Start, wire.Stop, wire.Suspend, wire.Resume, wire.SetLimits, wire.Commit:
+	case wire.Start, wire.Stop, wire.Suspend, wire.Resume, wire.SetLimits, wire.SetRestart, wire.Commit:
 		return nil, locked(ctx, root, r.ID, func(w *store.Workload) error { return change(ctx, w, r) })
 	default:
 		return access(ctx, root, r, stream)
@@ -92,6 +92,8 @@ func change(ctx context.Context, w *store.Workload, r wire.Request) error {
 		return resume(w)
 	case wire.SetLimits:
 		return setLimits(ctx, w, r.Limits)
+	case wire.SetRestart:
+		return setRestart(w, r.Restart)
 	default:
 		return commit(ctx, w, r.Image.Names)
 	}

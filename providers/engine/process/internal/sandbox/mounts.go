@@ -1,9 +1,12 @@
 package sandbox
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
+
+	"github.com/steading-dev/steading/providers/engine"
 
 	"golang.org/x/sys/unix"
 
@@ -42,7 +45,7 @@ func mountAll(w *store.Workload) error {
 	if w.Spec.Privileged {
 		sys = inert
 	}
-	err = errors.Join(mount("proc", "/proc", inert, ""), mount("sysfs", "/sys", sys, ""), mountDevices(w.Spec.Privileged),
+	err = errors.Join(mount("proc", "/proc", inert, ""), mount("sysfs", "/sys", sys, ""), mountDevices(w.Spec),
 		rootfs.Attach(cgroup, "/sys/fs/cgroup", true))
 	if err != nil || w.Spec.Privileged {
 		return err
@@ -91,8 +94,8 @@ func mount(source, target string, flags uintptr, options string) error {
 	return nil
 }
 
-func mountDevices(all bool) (err error) {
-	if all {
+func mountDevices(spec engine.Spec) (err error) {
+	if spec.Privileged {
 		err = mount("devtmpfs", "/dev", unix.MS_NOSUID, "")
 	} else {
 		err = makeDevices()
@@ -101,7 +104,7 @@ func mountDevices(all bool) (err error) {
 		return err
 	}
 	return errors.Join(mount("devpts", "/dev/pts", unix.MS_NOSUID|unix.MS_NOEXEC, "newinstance,ptmxmode=0666,mode=0620,gid=5"),
-		mount("tmpfs", "/dev/shm", inert, "mode=1777,size=64m"))
+		mount("tmpfs", "/dev/shm", inert, fmt.Sprintf("mode=1777,size=%d", cmp.Or(spec.ShmSize, 64<<20))))
 }
 
 func makeDevices() error {

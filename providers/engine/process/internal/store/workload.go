@@ -80,6 +80,9 @@ func (w *Workload) Runtime(name string) string { return filepath.Join(RuntimeFol
 // Socket is where the supervisor listens.
 func (w *Workload) Socket() string { return w.Runtime("control/socket") }
 
+// LastRunMark exists while the present run is not to be followed by another.
+func (w *Workload) LastRunMark() string { return w.Runtime("last-run") }
+
 // Active reports whether systemd runs the unit, or is about to restart it. A stop between two runs leaves the runtime directory
 // behind, and the unit's file goes a moment late.
 func (w *Workload) Active() bool { return Exists(w.Runtime("")) && Exists(UnitFolder+"/"+w.Unit()) }

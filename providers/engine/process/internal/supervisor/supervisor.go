@@ -55,6 +55,10 @@ func Run(ctx context.Context, w *store.Workload) error {
 	if err != nil {
 		return err
 	}
+	if w.Spec.Once && before.Phase != store.Starting { // Somebody on the machine has restarted the unit.
+		_, err := daemon.SdNotify(false, daemon.SdNotifyReady)
+		return err
+	}
 	s := &supervisor{workload: w, status: before, started: make(chan struct{}), stops: make(chan time.Duration, 16)}
 	s.stopOnSignal()
 	if err := s.listen(ctx); err != nil {
@@ -76,7 +80,7 @@ func Run(ctx context.Context, w *store.Workload) error {
 		Phase: store.Restarting, Runs: before.Runs + 1, ExitCode: code, Failure: wire.NewError(failure),
 		OutOfMemory: code != 0 && w.Event("memory.events", "oom_kill") != kills, Backoff: backoff(before.Backoff, time.Since(begun)),
 	}
-	if stopped || w.Spec.Once {
+	if stopped || w.Spec.Once || store.Exists(w.LastRunMark()) {
 		end.Phase = store.Ended
 	}
 	s.report(func(status *store.Status) {

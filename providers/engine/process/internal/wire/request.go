@@ -24,6 +24,7 @@ const (
 	Resume      Op = "resume"
 	Wait        Op = "wait"
 	SetLimits   Op = "setLimits"
+	SetRestart  Op = "setRestart"
 	Remove      Op = "remove"
 	Usage       Op = "usage"
 	Logs        Op = "logs"
@@ -51,6 +52,7 @@ type Request struct {
 	Spec    engine.Spec          `json:"spec,omitzero"`
 	Limits  engine.Limits        `json:"limits,omitzero"`
 	Grace   time.Duration        `json:"grace,omitzero"`
+	Restart bool                 `json:"restart,omitzero"`
 	Remove  engine.RemoveOptions `json:"remove,omitzero"`
 	Logs    engine.LogOptions    `json:"logs,omitzero"`
 	File    engine.File          `json:"file,omitzero"`
@@ -79,12 +81,13 @@ type Image struct {
 
 // Config is the part of an OCI image's configuration that workloads inherit.
 type Config struct {
-	Entrypoint []string `json:"Entrypoint,omitempty"`
-	Cmd        []string `json:"Cmd,omitempty"`
-	Env        []string `json:"Env,omitempty"`
-	User       string   `json:"User,omitempty"`
-	WorkingDir string   `json:"WorkingDir,omitempty"`
-	StopSignal string   `json:"StopSignal,omitempty"`
+	Entrypoint []string            `json:"Entrypoint,omitempty"`
+	Cmd        []string            `json:"Cmd,omitempty"`
+	Env        []string            `json:"Env,omitempty"`
+	User       string              `json:"User,omitempty"`
+	WorkingDir string              `json:"WorkingDir,omitempty"`
+	StopSignal string              `json:"StopSignal,omitempty"`
+	Volumes    map[string]struct{} `json:"Volumes,omitempty"`
 }
 
 // A Blob describes content before it is sent.

@@ -1,0 +1,16 @@
+package host
+
+import "os"
+
+const needrestartOverride = `# Written by Steading. A workload's unit holds a container, whose programs come from its image.
+$nrconf{override_rc}{qr(^eru-[0-9a-f]{32}\.service$)} = 0;
+`
+
+// exemptFromNeedrestart keeps Ubuntu from restarting all workloads after it has updated a library that slirp4netns uses. A machine
+// without needrestart lacks the folder, and a read-only one gets no updates, so a failure does not matter.
+func exemptFromNeedrestart() {
+	const file = "/etc/needrestart/conf.d/steading.conf"
+	if _, err := os.Lstat(file); err != nil {
+		_ = os.WriteFile(file, []byte(needrestartOverride), 0o644) //nolint:gosec // As the folder's other files.
+	}
+}
