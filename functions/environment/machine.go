@@ -6,8 +6,10 @@ import (
 	"strings"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"k8s.io/apimachinery/pkg/api/equality"
 
 	enginev1 "github.com/steading-dev/steading/apis/engine/v1alpha1"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/functions/compose"
 )
@@ -45,7 +47,7 @@ func (s *stages) composeOnMachine(out compose.Output) (compose.Output, error) {
 	if err := s.emitWorkload(&out); err != nil {
 		return compose.Output{}, err
 	}
-	out.Ready = out.Children[placement].Ready && out.Children[workload].Ready ||
+	out.Ready = out.Children[placement].Ready && out.Children[workload].Ready || s.resizes(out) ||
 		s.followsSchedule() && s.workload != nil && !s.workload.Failed() && s.workload.Status.AtProvider.StaleSince == nil
 	out.Conditions = slices.Concat([]xpv2.Condition{s.admitted(), s.placed(), s.workloadDeployed(out), s.portsExposed()}, s.restored(), s.scheduled())
 	// Crossplane keeps the conditions that the claim had before it was placed.
@@ -66,14 +68,54 @@ func (s *stages) composeOnMachine(out compose.Output) (compose.Output, error) {
 	}
 	out.Status = &status
 	out.Events = s.events(status, out.Conditions)
+	out.Conditions = append(out.Conditions, s.findings()...)
 	return out, nil
+}
+
+// resizes reports whether a ready environment is only changing its size, which interrupts nothing. Any other change makes the claim
+// unready in its first reconcile, and so in the later ones too.
+func (s *stages) resizes(out compose.Output) bool {
+	asked, _ := out.Children[placement].Object.(*runtimev1.Placement)
+	desired, _ := out.Children[workload].Object.(*enginev1.Workload)
+	if asked == nil || desired == nil || s.placement == nil || s.workload == nil || s.refusal() != nil {
+		return false
+	}
+	request := asked.Spec.ForProvider.Request
+	request.Size = s.placement.Spec.ForProvider.Request.Size
+	_, failed := compose.Failure(s.workload)
+	return s.env.Status.GetCondition(xpv2.TypeReady).Status == "True" && s.workload.GetCondition(xpv2.TypeReady).Status == "True" && !failed &&
+		equality.Semantic.DeepEqual(request, s.placement.Spec.ForProvider.Request) &&
+		equality.Semantic.DeepEqual(unsized(desired), unsized(s.workload))
+}
+
+// unsized returns a Workload's parameters without those that never touch its container's processes.
+func unsized(w *enginev1.Workload) *enginev1.WorkloadParameters {
+	p := w.Spec.ForProvider.DeepCopy()
+	if p.Resources, p.AcceptLoss = (enginev1.Resources{}), ""; p.Environment != nil {
+		p.Environment.Caps, p.Environment.Ports = steading.Resources{}, nil
+	}
+	return p
+}
+
+// seenOnMachine returns what provider-engine has seen of the workspace.
+func (s *stages) seenOnMachine() runtimev1.WorkspaceObservation {
+	seen := runtimev1.WorkspaceObservation{Unmeasured: "use is not measured on a machine"}
+	if s.workload != nil {
+		o := s.workload.Status.AtProvider
+		seen.NotKept, seen.Ports = cmp.Or(o.Lost, o.NotKept), o.Listening
+	}
+	return seen
 }
 
 // workloadDeployed derives the condition Deployed from the Workload.
 func (s *stages) workloadDeployed(out compose.Output) xpv2.Condition {
 	switch {
 	case out.Children[workload].Ready && s.power() == steading.PowerStopped:
-		return compose.True(steading.ConditionDeployed, steading.ReasonStopped, "the container is stopped")
+		message := "the container is stopped"
+		if waits := s.workload.GetCondition(xpv2.TypeReady).Message; waits != "" {
+			message += ", and " + waits
+		}
+		return compose.True(steading.ConditionDeployed, steading.ReasonStopped, message)
 	case out.Children[workload].Ready:
 		return compose.True(steading.ConditionDeployed, steading.ReasonDeployed, "")
 	case s.workload == nil:
@@ -93,6 +135,7 @@ var claimReasons = map[xpv2.ConditionReason]xpv2.ConditionReason{
 	enginev1.ReasonSourceMissing: steading.ReasonValuesUnusable,
 	enginev1.ReasonUnplaced:      steading.ReasonUnschedulable,
 	enginev1.ReasonFailed:        steading.ReasonDeployFailed,
+	enginev1.ReasonVolumeLost:    steading.ReasonDeployFailed,
 	enginev1.ReasonUnsupported:   steading.ReasonDeployFailed,
 }
 

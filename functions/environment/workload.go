@@ -44,7 +44,7 @@ func (s *stages) emitWorkload(out *compose.Output) error {
 			p.Publish = nil
 		}
 	}
-	p.State = enginev1.WorkloadRunning
+	p.State, p.AcceptLoss = enginev1.WorkloadRunning, fmt.Sprintf("%.64s", s.env.Annotations[names.AnnotationAcceptLoss])
 	if s.power() == steading.PowerStopped {
 		p.State = enginev1.WorkloadStopped
 	}
@@ -62,15 +62,19 @@ func (s *stages) emitWorkload(out *compose.Output) error {
 func (s *stages) workloadOf(g runtimev1.Grant) enginev1.WorkloadParameters {
 	r := s.runtime()
 	p := enginev1.WorkloadParameters{
-		Node:        names.Context(s.id.Tenant, g.Context),
-		Environment: &enginev1.WorkloadEnvironment{Identity: s.id, Claim: s.claim, Version: g.Version, Caps: *g.Caps},
-		Image:       g.Image.Ref,
-		Command:     r.Command,
-		Args:        r.Args,
-		WorkingDir:  r.WorkingDir,
-		Env:         s.variables(r, g.Version),
-		Volumes:     []enginev1.Volume{{Name: "home", Path: cmp.Or(homePath(r), defaultHome)}},
-		Resources:   enginev1.Resources{CPU: g.Caps.CPU, Memory: g.Caps.Memory},
+		Node: names.Context(s.id.Tenant, g.Context),
+		Environment: &enginev1.WorkloadEnvironment{
+			Identity: s.id, Claim: s.claim, Version: g.Version, Caps: *g.Caps, Ready: r.Check(), Ports: r.Ports,
+		},
+		Image:      g.Image.Ref,
+		Command:    r.Command,
+		Args:       r.Args,
+		WorkingDir: r.WorkingDir,
+		Env:        s.variables(r, g.Version),
+		Volumes:    []enginev1.Volume{{Name: "home", Path: cmp.Or(homePath(r), defaultHome)}},
+		Resources:  enginev1.Resources{CPU: g.Caps.CPU, Memory: g.Caps.Memory},
+
+		Init: r.Init, ShmSize: r.ShmSize, StopTimeoutSeconds: r.StopTimeoutSeconds,
 	}
 	if r.Image == "" {
 		p.User, p.Capabilities = defaultUser, &enginev1.Capabilities{Drop: []string{"ALL"}}

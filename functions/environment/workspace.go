@@ -170,7 +170,7 @@ func (s *stages) exposedPorts() []string {
 // seen returns the provider's observation of the workspace.
 func (s *stages) seen() runtimev1.WorkspaceObservation {
 	if s.onMachine() {
-		return runtimev1.WorkspaceObservation{Unmeasured: "use is not measured on a machine"}
+		return s.seenOnMachine()
 	}
 	if s.release == nil || s.release.Status.AtProvider.Workspace == nil {
 		return runtimev1.WorkspaceObservation{}

@@ -147,3 +147,17 @@ func TestATenantsWorkloadRunsOnce(t *testing.T) {
 		onHost(t, w, 0)
 	}
 }
+
+// Docker 29 detaches a container whose ports it could not bind, and then starts it without a network (moby issue 51758).
+func TestAContainerGetsItsNetworkBack(t *testing.T) {
+	t.Parallel()
+	w := deploy(t, connect(t, "offline").Name, "web")
+	first := inspect(t, w).ID
+	_, err := daemon.NetworkDisconnect(t.Context(), names.ContainerNetwork(string(w.UID)), moby.NetworkDisconnectOptions{Container: first})
+	must(t, err)
+	_, err = daemon.ContainerRestart(t.Context(), first, moby.ContainerRestartOptions{})
+	must(t, err)
+	ask(t, w, "/run")
+	equal(t, "the container", inspect(t, w).ID, first)
+	onHost(t, w, 1)
+}

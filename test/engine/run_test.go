@@ -3,12 +3,16 @@
 package engine
 
 import (
+	"context"
+	"fmt"
 	"testing"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	moby "github.com/moby/moby/client"
 
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine/conformance/guest"
+	"github.com/steading-dev/steading/test/harness"
 )
 
 func newExecution(name string, w *v1alpha1.Workload, args ...string) *v1alpha1.Execution {
@@ -42,8 +46,16 @@ func TestExecutions(t *testing.T) {
 		ready(t, x)
 		equal(t, "output of "+x.Name, x.Status.AtProvider.Output, want)
 	}
+	ready(t, w)
 	says(t, fails, xpv2.TypeReady, v1alpha1.ReasonFailed, "code 9")
-	says(t, hangs, xpv2.TypeReady, v1alpha1.ReasonFailed, "within 1s")
+	says(t, hangs, xpv2.TypeReady, v1alpha1.ReasonFailed, "within 1s, and was killed")
+	harness.Eventually(t, "only the workload's own process is left", func(ctx context.Context) error {
+		top, err := daemon.ContainerTop(ctx, w.Status.AtProvider.ID, moby.ContainerTopOptions{})
+		if err != nil || len(top.Processes) != 1 {
+			return fmt.Errorf("it has %q: %w", top.Processes, err)
+		}
+		return nil
+	})
 	raw := &v1alpha1.RawOperation{ObjectMeta: named("exec")}
 	raw.Spec.ForProvider = v1alpha1.RawOperationParameters{Workload: w.Name, Operation: "any"}
 	suite.Create(t, raw)

@@ -27,6 +27,7 @@ func TestEnvironmentsOnAMachine(t *testing.T) {
 	push(t, guest, "workspace", "2")
 	push(t, guest, "workspace", "moving")
 	push(t, guest, "own/images-devops", "2")
+	pushShells(t)
 	devops := build.Program{Name: "devops", File: harness.Compile(t, "../../package/images/devops")}
 	push(t, devops, "devops", "1")
 	push(t, devops, "devops", "2")
@@ -38,6 +39,7 @@ func TestEnvironmentsOnAMachine(t *testing.T) {
 		for name, test := range map[string]func(*testing.T){
 			"Life": testLife, "Hours": testHours, "DefaultImage": testDefaultImage, "Mistakes": testMistakes, "Isolation": testIsolation,
 			"Credentials": testCredentials, "Commands": testCommands, "Enter": testEnter,
+			"Orphans": testOrphans, "Stop": testStop, "Data": testData, "Ready": testReady, "Resize": testResize,
 		} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
@@ -45,6 +47,7 @@ func TestEnvironmentsOnAMachine(t *testing.T) {
 			})
 		}
 	})
+	t.Run("Pruned", testPruned)
 	t.Run("Outage", testOutage)
 	t.Run("Power", testPower)
 }
@@ -191,6 +194,13 @@ func testMistakes(t *testing.T) {
 	only(func(s *settings) { s.Expose.Services = []string{"web", "db"} })
 	says(t, e, steading.EnvironmentRunning, "add db to spec.runtime.ports")
 	equal(t, "the process after changes that failed", ask(t, e, "/run"), process)
+
+	only(func(s *settings) { s.Runtime.Image, s.State = guestImage("absent"), steading.StateStopped })
+	powered(t, e, steading.PowerStopped)
+	equal(t, "runs after a stop without its image", inspect(t, e).State.Running, false)
+	has(t, e, steading.ConditionDeployed, steading.ReasonStopped, "the registry has no such image: correct spec.runtime.image")
+	only(func(s *settings) { s.Runtime.Command = []string{"absent"} })
+	says(t, e, steading.EnvironmentFailed, "check that the image has the program of spec.runtime.command")
 }
 
 func testIsolation(t *testing.T) {

@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/moby/moby/api/types/container"
 	moby "github.com/moby/moby/client"
 	corev1 "k8s.io/api/core/v1"
@@ -96,6 +97,26 @@ func until(t *testing.T, o client.Object, what string, holds func() bool) {
 		text, err := json.Marshal(o)
 		return errors.Join(err, errors.New(string(text)))
 	})
+}
+
+// has waits for a condition's reason, and words in its message.
+func has(t *testing.T, e *steading.Environment, kind xpv2.ConditionType, reason xpv2.ConditionReason, words string) {
+	t.Helper()
+	until(t, e, string(reason)+" "+words, func() bool {
+		c := e.Status.GetCondition(kind)
+		return c.Reason == reason && strings.Contains(c.Message, words)
+	})
+	t.Log(e.Status.GetCondition(kind).Message)
+}
+
+func turn(t *testing.T, e *steading.Environment, to steading.Power) {
+	t.Helper()
+	change(t, e, func(s *settings) {
+		if s.State = steading.StateRunning; to == steading.PowerStopped {
+			s.State = steading.StateStopped
+		}
+	})
+	powered(t, e, to)
 }
 
 func powered(t *testing.T, e *steading.Environment, p steading.Power) {

@@ -16,6 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/conformance/guest"
 	"github.com/steading-dev/steading/test/harness"
 )
 
@@ -35,10 +36,14 @@ func environment(t *testing.T) {
 
 	e := &steading.Environment{ObjectMeta: name, Spec: steading.EnvironmentSpec{
 		Type: steading.TypeRuntime, ContextRef: &steading.ContextReference{Name: c.Name}, Size: steading.MustResources("1", "128Mi", "1Gi"),
-		Runtime: &steading.Runtime{Image: image, Ports: []steading.Port{{Name: "web", Port: 8080}}},
+		Runtime: &steading.Runtime{
+			Image: image, Ports: []steading.Port{{Name: "web", Port: 8080}}, Ready: &steading.ReadyCheck{Path: "/run"}, Init: new(true),
+		},
 	}}
 	suite.Create(t, e)
 	suite.WaitFor(t, e, "ready", harness.Ready)
+	until(t, e, "listens", func() bool { return e.Status.GetCondition(steading.ConditionListening).Status == corev1.ConditionTrue })
+	contains(t, shell(t, "busybox ps"), "agent init 30 "+guest.Path)
 	direct := &http.Client{Transport: &http.Transport{DialContext: root.DialContext, DisableKeepAlives: true}}
 	await(t, "it answers at its address", func() bool {
 		resp, err := direct.Get("http://" + e.Status.Address + "/limits")

@@ -28,7 +28,10 @@ var suite harness.Suite
 
 func init() {
 	runTests = func(m *testing.M) int {
-		return suite.Run(m, platform.Options{Name: "process", Providers: []string{platform.Provider, platform.EngineProvider}, ProviderArgs: harness.NoPolling()})
+		return suite.Run(m, platform.Options{
+			Name: "process", ProviderArgs: harness.NoPolling(),
+			Providers: []string{platform.Provider, platform.EngineProvider, platform.RunnersProvider},
+		})
 	}
 }
 
@@ -69,6 +72,7 @@ func TestThroughTheProvider(t *testing.T) {
 	must(t, suite.Admin.Create(t.Context(), config))
 	t.Run("Virt", virtualMachine)
 	t.Run("Environment", environment)
+	t.Run("Runner", runner)
 	t.Run("Process", bareMachine)
 }
 

@@ -41,7 +41,7 @@ type server struct {
 type container struct {
 	engine.Workload
 	ref    engine.Ref
-	engine engine.Access
+	engine engine.Engine
 }
 
 // subresource opens an engine for each request. Only the leader keeps its engines current, and streams must not delay its calls.

@@ -7,25 +7,21 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"os"
-	"path/filepath"
 	"strconv"
 	"time"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/agent"
+	"github.com/steading-dev/steading/providers/engine/agent/inside"
 	"github.com/steading-dev/steading/providers/engine/enter/forward"
 	"github.com/steading-dev/steading/providers/internal/relay"
 )
 
-const (
-	// forwarder is where a container gets its copy of the shim.
-	forwarder      = "/.steading-forward"
-	installTimeout = 2 * time.Minute
-)
+const installTimeout = 2 * time.Minute
 
-var errNoForwarder = errors.New("cannot run " + forwarder + " in the container")
+var errNoForwarder = errors.New("cannot run " + inside.Path + " in the container, which may be out of memory or processes")
 
 // servePort connects the caller to a port on the container's loopback. Docker's API has no call for that, and published ports are
 // often out of the provider's reach. So a command in the container makes the connection.
@@ -58,7 +54,8 @@ func (c container) connect(ctx context.Context, port string, s relay.Streams) er
 	received, stdout := io.Pipe()
 	context.AfterFunc(ctx, func() { _, _ = stdin.Close(), received.Close() })
 	go func() {
-		_, err := c.engine.Exec(ctx, c.ID, engine.Command{Args: []string{forwarder, forward.Command, port}}, engine.Streams{Stdin: stdin, Stdout: stdout})
+		command := engine.Command{Args: []string{inside.Path, forward.Command, port}}
+		_, err := c.engine.Exec(ctx, c.ID, command, engine.Streams{Stdin: stdin, Stdout: stdout})
 		stdout.CloseWithError(err)
 	}()
 	output := bufio.NewReader(received)
@@ -77,40 +74,8 @@ func (c container) connect(ctx context.Context, port string, s relay.Streams) er
 	return err
 }
 
-// install tries the shim of each architecture, since engines do not tell the machine's.
 func (c container) install(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, installTimeout)
 	defer cancel()
-	self, err := os.Executable()
-	if err != nil {
-		return err
-	}
-	shims, _ := filepath.Glob(filepath.Join(filepath.Dir(self), "steading-shim-*"))
-	for ; !c.hasForwarder(ctx); shims = shims[1:] {
-		if len(shims) == 0 {
-			return fmt.Errorf("%w: it is out of memory, or provider-engine was not built for its architecture", errNoForwarder)
-		}
-		if err := c.upload(ctx, shims[0]); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (c container) hasForwarder(ctx context.Context) bool {
-	code, err := c.engine.Exec(ctx, c.ID, engine.Command{Args: []string{forwarder, forward.Command, "0"}}, engine.Streams{})
-	return err == nil && code == 0
-}
-
-func (c container) upload(ctx context.Context, shim string) error {
-	f, err := os.Open(shim) //nolint:gosec // A file of the provider's image.
-	if err != nil {
-		return err
-	}
-	defer f.Close() //nolint:errcheck // It was only read.
-	info, err := f.Stat()
-	if err != nil {
-		return err
-	}
-	return c.engine.CopyTo(ctx, c.ID, engine.File{Path: forwarder, Size: info.Size(), Mode: 0o555}, f)
+	return agent.Container{Engine: c.engine, ID: c.ID}.Install(ctx)
 }

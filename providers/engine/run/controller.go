@@ -26,7 +26,8 @@ import (
 const (
 	maxOutput = 16 << 10
 	// recheck is the requeue delay of a run that cannot begin yet.
-	recheck = 2 * time.Second
+	recheck      = 2 * time.Second
+	abortTimeout = 2 * time.Minute
 )
 
 var errInterrupted = errors.New("the provider restarted meanwhile, so the outcome is unknown: create another one to repeat it")
@@ -42,6 +43,8 @@ type kind[T xpresource.ModernManaged] struct {
 	prepare func(context.Context, T) (job[T], error)
 	// resume takes the place of a job that was interrupted. It may be nil.
 	resume job[T]
+	// abort ends what a job has left running at its timeout. It may be nil.
+	abort func(context.Context, T) error
 	// adopt copies a job's results.
 	adopt func(to, from T)
 }
@@ -134,12 +137,25 @@ func (e *external[T]) launch(ctx context.Context, obj T, work job[T]) {
 		defer cancel()
 		output := &engine.Tail{Most: maxOutput}
 		if l.err = work(ctx, l.obj, output); l.err != nil && ctx.Err() != nil {
-			l.err = errors.Errorf("it did not end within %s", limit)
+			l.err = e.kind.timedOut(ctx, l.obj, limit)
 		}
 		e.kind.record(l.obj).Output = output.String()
 		l.done.Store(true)
 		e.ended.Enqueue(name)
 	}()
+}
+
+// timedOut aborts a job whose context has ended, unless a deletion was the cause.
+func (k kind[T]) timedOut(ctx context.Context, obj T, limit time.Duration) error {
+	if k.abort == nil || !errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		return errors.Errorf("it did not end within %s", limit)
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), abortTimeout)
+	defer cancel()
+	if err := k.abort(ctx, obj); err != nil {
+		return errors.Errorf("it did not end within %s, and may still run (%w): stop its Workload to end it", limit, err)
+	}
+	return errors.Errorf("it did not end within %s, and was killed: raise timeoutSeconds if it needs longer", limit)
 }
 
 func (e *external[T]) finish(obj T, err error) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"maps"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -14,7 +15,12 @@ import (
 
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/agent"
 )
+
+// executionVariable marks the processes of an Execution with its UID. Docker has no call that kills a command, so the agent finds
+// them by it.
+const executionVariable = "STEADING_EXECUTION"
 
 func (t targets) executions() kind[*v1alpha1.Execution] {
 	return kind[*v1alpha1.Execution]{
@@ -22,6 +28,7 @@ func (t targets) executions() kind[*v1alpha1.Execution] {
 		timeout: func(x *v1alpha1.Execution) int32 { return x.Spec.ForProvider.TimeoutSeconds },
 		adopt:   func(to, from *v1alpha1.Execution) { to.Status.AtProvider = from.Status.AtProvider },
 		prepare: t.prepareExecution,
+		abort:   t.killExecution,
 		resume:  t.resumeExecution,
 	}
 }
@@ -37,6 +44,10 @@ func (t targets) prepareExecution(ctx context.Context, x *v1alpha1.Execution) (j
 	return func(ctx context.Context, x *v1alpha1.Execution, output io.Writer) error {
 		p := x.Spec.ForProvider
 		command := engine.Command{Args: p.Command, Env: p.Env, User: p.User, WorkingDir: p.WorkingDir}
+		if in.killable() {
+			command.Env = map[string]string{executionVariable: string(x.UID)}
+			maps.Copy(command.Env, p.Env)
+		}
 		command.Record = func(id string) error {
 			x.Status.AtProvider.ID = id
 			// The UID keeps the patch from applying to a later Execution of the same name.
@@ -53,6 +64,23 @@ func (t targets) prepareExecution(ctx context.Context, x *v1alpha1.Execution) (j
 		}
 		return exited(x, code)
 	}, nil
+}
+
+// killable reports whether the agent can run in the workload.
+func (in target) killable() bool {
+	host := in.workload.Spec.ForProvider.Host
+	return in.node.Status.AtProvider.Type != "virt" && (host == nil || !host.Raw)
+}
+
+func (t targets) killExecution(ctx context.Context, x *v1alpha1.Execution) error {
+	in, err := t.find(ctx, x.Spec.ForProvider.Workload)
+	if err != nil {
+		return err
+	}
+	if !in.killable() {
+		return errors.New("nothing kills a command in a virtual machine or a raw workload")
+	}
+	return agent.Container{Engine: in.engine, ID: in.id}.Kill(ctx, x.Spec.ForProvider.User, executionVariable, string(x.UID))
 }
 
 func (t targets) resumeExecution(ctx context.Context, x *v1alpha1.Execution, _ io.Writer) error {

@@ -10,7 +10,9 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"golang.org/x/sync/singleflight"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/util/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
@@ -27,12 +29,14 @@ import (
 // Setup adds the controller to the manager.
 func Setup(mgr manager.Manager, o kit.Options, engines *node.Engines) error {
 	c, pulls := mgr.GetClient(), pull.New(engines.Workloads.EnqueueKey)
-	steps := newPace()
+	steps, stops, visits := newPace(), &singleflight.Group{}, cache.NewExpiring()
 	return kit.Managed[*v1alpha1.Workload]{
 		Connect: func(ctx context.Context, w *v1alpha1.Workload) (kit.External[*v1alpha1.Workload], error) {
-			e := &external{client: c, uncached: mgr.GetAPIReader(), claims: o.Claims, engines: engines, pulls: pulls, pace: steps, now: o.Clock.Now}
+			e := &external{
+				client: c, uncached: mgr.GetAPIReader(), claims: o.Claims, engines: engines, pulls: pulls, pace: steps, stops: stops, now: o.Clock.Now,
+			}
 			if w.Spec.ForProvider.Environment != nil {
-				return ofEnvironment{e}, engines.Ledger.Load(ctx, c)
+				return ofEnvironment{e, visits}, engines.Ledger.Load(ctx, c)
 			}
 			return e, engines.Ledger.Load(ctx, c)
 		},
@@ -50,6 +54,7 @@ type external struct {
 	engines  *node.Engines
 	pulls    *pull.Pulls
 	pace     pace
+	stops    *singleflight.Group // by UID
 	now      func() time.Time
 
 	node   v1alpha1.EngineNode
@@ -143,13 +148,21 @@ func (e *external) connect(ctx context.Context, w *v1alpha1.Workload) error {
 		return errors.Wrap(err, "cannot read the EngineNode")
 	case !node.Reachable(&e.node):
 		why := cmp.Or(e.node.GetCondition(steading.ConditionReachable).Message, "see its conditions")
-		return waiting(v1alpha1.ReasonNodeNotReady, "EngineNode %s is not ready: %s", name, why)
+		return waiting(v1alpha1.ReasonNodeNotReady, "%s is not ready: %s", e.nodeName(), why)
 	}
 	if e.config, err = node.ConfigOf(ctx, e.client, &e.node); err != nil {
 		return err
 	}
 	e.engine, err = e.engines.Of(ctx, &e.node)
 	return err
+}
+
+// nodeName names the node by the object that its owner has written.
+func (e *external) nodeName() string {
+	if of := e.node.Spec.ForProvider.Context; of != nil {
+		return "Context " + of.Claim.Name
+	}
+	return "EngineNode " + e.node.Name
 }
 
 // inspect compares the container with the spec, and gathers what the next step needs.
@@ -168,6 +181,7 @@ func (e *external) inspect(ctx context.Context, w *v1alpha1.Workload) (_ kit.Sta
 	}
 	e.want = wantedBy(w)
 	record(w, e.want, e.have)
+	w.Status.AtProvider.Lost = e.loss(w)
 	if e.want.once && e.observeOnce(ctx, w, recorded) {
 		return kit.Current, nil
 	}
@@ -179,7 +193,7 @@ func (e *external) inspect(ctx context.Context, w *v1alpha1.Workload) (_ kit.Sta
 		return kit.Unknown, err
 	}
 	if err := e.prepare(ctx, w); err != nil {
-		return kit.Unknown, err
+		return e.unprepared(w, err)
 	}
 	if missing {
 		return kit.Missing, nil
@@ -194,13 +208,27 @@ func (e *external) inspect(ctx context.Context, w *v1alpha1.Workload) (_ kit.Sta
 	return kit.CurrentIf(e.want.next(e.have) == nothing), nil
 }
 
+// unprepared lets a workload count as stopped although its next container cannot be made yet. Only its start has to wait.
+func (e *external) unprepared(w *v1alpha1.Workload, why error) (kit.State, error) {
+	if w.Spec.ForProvider.State != v1alpha1.WorkloadStopped || !errors.As(why, new(*waitError)) {
+		return kit.Unknown, why
+	}
+	w.Status.AtProvider.State = v1alpha1.WorkloadStopped
+	w.SetConditions(xpv2.Available().WithObservedGeneration(w.Generation).WithMessage("its next start has to wait: " + why.Error()))
+	return kit.Current, nil
+}
+
 // Apply takes one step. The next reconcile sees what came of it.
 func (e *external) Apply(ctx context.Context, w *v1alpha1.Workload) error {
-	err := e.takeStep(ctx, w)
-	if err == nil {
+	switch err := e.takeStep(ctx, w); {
+	case errors.Is(err, errStopping):
+		e.RequeueAfter(retry)
+	case err != nil:
+		return explain(w, err)
+	default:
 		e.RequeueAfter(e.pace.next(w))
 	}
-	return err
+	return nil
 }
 
 func (e *external) takeStep(ctx context.Context, w *v1alpha1.Workload) error {
@@ -210,7 +238,7 @@ func (e *external) takeStep(ctx context.Context, w *v1alpha1.Workload) error {
 	case create:
 		return e.create(ctx, w)
 	case stop:
-		return e.stop(ctx)
+		return e.stop(ctx, w)
 	case resume:
 		return e.engine.Resume(ctx, e.have.ID)
 	case resize:
@@ -231,7 +259,9 @@ func (e *external) Delete(ctx context.Context, w *v1alpha1.Workload) error {
 		return nil
 	}
 	e.RequeueNow()
-	if err := e.remove(ctx, w, engine.RemoveOptions{}); err != nil {
+	if err := e.remove(ctx, w, engine.RemoveOptions{}); errors.Is(err, errStopping) {
+		return nil
+	} else if err != nil {
 		return err
 	}
 	if e.pace.next(w) > atOnce {

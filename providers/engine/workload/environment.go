@@ -11,6 +11,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/cache"
 
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
@@ -20,11 +21,17 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// minReady is how long an environment's container must run to be ready, which rules out one that exits at once.
+// minReady is how long an environment's container must run to be ready without a check, which rules out one that exits at once.
 const minReady = 5 * time.Second
 
 // ofEnvironment is one reconcile of a workload that an Environment composes. It tells the claim about a deletion.
-type ofEnvironment struct{ *external }
+type ofEnvironment struct {
+	*external
+	visits *cache.Expiring // the last visit, by UID
+}
+
+// ownImage reports whether an environment runs an image that its claim names. Only the default image is given a user.
+func ownImage(p v1alpha1.WorkloadParameters) bool { return p.Environment != nil && p.User == "" }
 
 func claimOf(w *v1alpha1.Workload) kit.Claim {
 	return kit.EnvironmentClaim(cmp.Or(w.Spec.ForProvider.Environment, &v1alpha1.WorkloadEnvironment{}).Claim)
@@ -44,13 +51,35 @@ func (e ofEnvironment) Observe(ctx context.Context, w *v1alpha1.Workload) (kit.S
 	}
 	before := w.GetCondition(xpv2.TypeReady)
 	state, err := e.external.Observe(ctx, w)
-	// The node's clock may be ahead.
-	if ran := e.now().Sub(e.have.StartedAt); before.Status != corev1.ConditionTrue && kit.IsReady(w) && e.have.State == engine.Running && ran.Abs() < minReady {
-		w.SetConditions(before) // This keeps the transition time if the condition is unchanged.
-		kit.MarkNotReady(w, v1alpha1.ReasonUpdating, "the container is starting")
-		e.RequeueAfter(minReady - ran)
+	switch {
+	case err != nil || e.engine == nil: // The status stays as it was last seen.
+	case e.have.State != engine.Running:
+		w.Status.AtProvider.Listening = nil
+	case kit.IsReady(w) && e.want.next(e.have) == nothing:
+		if reason, message := e.unready(ctx, w, before); reason != "" {
+			w.SetConditions(before) // This keeps the transition time if the condition is unchanged.
+			kit.MarkNotReady(w, reason, message)
+		}
 	}
 	return state, err
+}
+
+// unready says why a container that runs as it should is not ready. The reason is empty if it is ready.
+func (e ofEnvironment) unready(ctx context.Context, w *v1alpha1.Workload, before xpv2.Condition) (xpv2.ConditionReason, string) {
+	v, wasReady := e.visit(ctx, w), before.Status == corev1.ConditionTrue
+	switch ran := e.now().Sub(e.have.StartedAt); {
+	case w.Spec.ForProvider.Environment.Ready != nil:
+		if v.failures == 0 || wasReady && before.ObservedGeneration == w.Generation && v.failures < maxFailures {
+			return "", ""
+		}
+		return steading.ReasonCheckFailing, kit.CleanMessage(fmt.Sprintf(
+			"spec.runtime.ready does not pass, because %.400s: wait if it is starting, or %s", v.failure, wordsFor(w).log))
+	case !wasReady && ran.Abs() < minReady: // The node's clock may be ahead.
+		e.RequeueAfter(minReady - ran)
+		return v1alpha1.ReasonUpdating, "the container is starting"
+	default:
+		return "", ""
+	}
 }
 
 // observeLeaving stops waiting for a container that cannot be removed, once an operator has abandoned it.

@@ -30,6 +30,9 @@ func (e *external) prepare(ctx context.Context, w *v1alpha1.Workload) (err error
 		return nil
 	}
 	e.RequeueAfter(retry)
+	if lost := w.Status.AtProvider.Lost; lost != "" {
+		return &waitError{v1alpha1.ReasonVolumeLost, lost} // It is not cleaned, since a volume's name holds a UID.
+	}
 	if e.want.sources, err = e.readSources(ctx, w); err != nil {
 		return err
 	}
@@ -41,7 +44,7 @@ func (e *external) prepare(ctx context.Context, w *v1alpha1.Workload) (err error
 		if err := e.pulls.Ensure(ctx, e.engine, r, func() (engine.Logins, error) { return e.logins(ctx, w) }); errors.Is(err, pull.ErrUnderWay) {
 			return waiting(v1alpha1.ReasonPulling, "%s", err)
 		} else if err != nil {
-			return waiting(steading.ReasonImagePull, "%s", err)
+			return waiting(steading.ReasonImagePull, "%s", explainPull(w, image, err))
 		}
 	}
 	return e.pin(ctx, w)

@@ -35,10 +35,10 @@ func report(w *v1alpha1.Workload, want wanted, have engine.Workload, now time.Ti
 	case next != nothing:
 		kit.MarkNotReady(w, v1alpha1.ReasonUpdating, "the container has to be "+string(next))
 	case have.State == engine.Restarting:
-		kit.MarkNotReady(w, steading.ReasonContainerCrashing, exitMessage(have)+": see its log on the node")
+		kit.MarkNotReady(w, steading.ReasonContainerCrashing, exitMessage(have)+": "+wordsFor(w).afterExit(have))
 	case have.State == engine.Running && have.Restarts > 0 && ran.Abs() < steadyAfter: // The node's clock may be ahead.
 		if w.GetCondition(xpv2.TypeReady).Reason != steading.ReasonContainerCrashing {
-			kit.MarkNotReady(w, steading.ReasonContainerCrashing, "the container was restarted: see its log on the node")
+			kit.MarkNotReady(w, steading.ReasonContainerCrashing, "the container was restarted: "+wordsFor(w).log)
 		}
 		return steadyAfter - ran
 	case have.State == engine.Running && have.Unhealthy:
@@ -69,12 +69,18 @@ const (
 	maxPorts = 64
 )
 
-// record puts what the node says into the status. The ports of a missing container stay, for the next one.
+// record puts what the node says into the status. The ports and volumes of a missing container stay, for the next one.
 func record(w *v1alpha1.Workload, want wanted, have engine.Workload) {
 	o := &w.Status.AtProvider
 	if have.State == engine.Incomplete {
-		*o = v1alpha1.WorkloadObservation{Node: o.Node, Granted: o.Granted, Ports: o.Ports, PinnedImage: o.PinnedImage, AdoptedUID: o.AdoptedUID}
+		*o = v1alpha1.WorkloadObservation{
+			Node: o.Node, Granted: o.Granted, Ports: o.Ports, PinnedImage: o.PinnedImage, AdoptedUID: o.AdoptedUID,
+			Volumes: o.Volumes, NotKept: o.NotKept,
+		}
 		return
+	}
+	if !have.StartedAt.IsZero() {
+		o.Volumes = usedVolumes(have)
 	}
 	o.ID, o.State, o.Ports, o.StartedAt = fmt.Sprintf("%.*s", maxID, have.ID), states[have.State], nil, nil
 	o.Resources = ledger.Amount{MilliCPU: have.Limits.MilliCPU, Memory: have.Limits.Memory}.Resources()

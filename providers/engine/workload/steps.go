@@ -3,6 +3,7 @@ package workload
 import (
 	"cmp"
 	"context"
+	"maps"
 	"net/netip"
 	"slices"
 	"time"
@@ -16,8 +17,6 @@ import (
 	"github.com/steading-dev/steading/providers/engine/pull"
 )
 
-const defaultStopSeconds = 10
-
 func (e *external) create(ctx context.Context, w *v1alpha1.Workload) error {
 	if meta.WasDeleted(&e.node) {
 		return errors.Errorf("EngineNode %s is being deleted and takes no new container: use another node", e.node.Name)
@@ -27,7 +26,10 @@ func (e *external) create(ctx context.Context, w *v1alpha1.Workload) error {
 		return errors.Wrapf(err, "cannot use the address of EngineNode %s", e.node.Name)
 	}
 	spec := specOf(w.Spec.ForProvider, e.want)
-	spec.Image = pull.ImageOf(w)
+	spec.Image, spec.Existing = pull.ImageOf(w), slices.Sorted(maps.Keys(e.have.Volumes))
+	if err := e.addInit(ctx, w, &spec); err != nil {
+		return err
+	}
 	if spec.Publish, err = e.allot(ctx, w, at); err != nil {
 		return err
 	}
@@ -70,6 +72,9 @@ func specOf(p v1alpha1.WorkloadParameters, want wanted) engine.Spec {
 		CapDrop: capabilities.Drop, CapAdd: capabilities.Add, Setuid: p.AllowPrivilegeEscalation,
 		Privileged: host.Privileged, HostNetwork: host.Network, Raw: host.Raw,
 	}
+	if p.ShmSize != nil {
+		spec.ShmSize = p.ShmSize.Value()
+	}
 	for _, v := range p.Volumes {
 		spec.Volumes[v.Name] = v.Path
 	}
@@ -91,6 +96,14 @@ func (e *external) start(ctx context.Context, w *v1alpha1.Workload) error {
 		if err := e.furnish(ctx, w); err != nil {
 			return err
 		}
+		if err := e.copyInit(ctx); err != nil {
+			return err
+		}
+	}
+	if on, ok := e.engine.(engine.Restarter); ok && !fresh && !e.want.once { // The last stop may have turned restarts off.
+		if err := on.SetRestart(ctx, e.have.ID, true); err != nil {
+			return err
+		}
 	}
 	err := e.engine.Start(ctx, e.have.ID)
 	if fresh && errors.Is(err, engine.ErrPortInUse) { // The next container gets other ports.
@@ -100,20 +113,13 @@ func (e *external) start(ctx context.Context, w *v1alpha1.Workload) error {
 	return err
 }
 
-func (e *external) stop(ctx context.Context) error {
-	if e.have.State == engine.Incomplete || e.have.State == engine.Stopped {
-		return nil
-	}
-	return e.engine.Stop(ctx, e.have.ID, seconds(ptr.Deref(e.config.StopTimeoutSeconds, defaultStopSeconds)))
-}
-
 func (e *external) remove(ctx context.Context, w *v1alpha1.Workload, o engine.RemoveOptions) error {
 	if e.have.ID != "" { // A copy or a check may have been interrupted.
 		if err := e.engine.Remove(ctx, donorOf(w), engine.RemoveOptions{}); err != nil {
 			return err
 		}
 	}
-	if err := e.stop(ctx); err != nil {
+	if err := e.stop(ctx, w); err != nil {
 		return err
 	}
 	return e.engine.Remove(ctx, refOf(w), o)

@@ -5,6 +5,8 @@ import (
 	"net"
 	"testing"
 
+	"golang.org/x/sync/singleflight"
+
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
@@ -21,7 +23,7 @@ func newVM(t *testing.T, state v1alpha1.WorkloadState) (*external, *v1alpha1.Wor
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = on.Close() })
-	e, w := &external{engine: on}, &v1alpha1.Workload{}
+	e, w := &external{engine: on, stops: &singleflight.Group{}}, &v1alpha1.Workload{}
 	w.Name, w.UID, w.Spec.ForProvider = "vm", "1", v1alpha1.WorkloadParameters{
 		Group: "kvm", Image: "debian", State: state, Resources: v1alpha1.Resources{CPU: resource.MustParse("1"), Memory: resource.MustParse("1Gi")},
 	}

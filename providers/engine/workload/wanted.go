@@ -50,6 +50,7 @@ func settingsOf(p v1alpha1.WorkloadParameters) string {
 	host := ptr.Deref(p.Host, v1alpha1.HostAccess{})
 	host.Networks, host.CPUSet, host.MemoryNodes = nil, "", ""
 	p.Host, p.Environment, p.PullSecrets, p.State, p.Resources, p.MaxTasks = &host, nil, nil, "", v1alpha1.Resources{}, 0
+	p.StopTimeoutSeconds, p.AcceptLoss = 0, ""
 	text, _ := json.Marshal(p) //nolint:errchkjson // It came as JSON.
 	return digest(text)
 }
@@ -90,6 +91,8 @@ func (w wanted) next(have engine.Workload) step {
 	case have.State == engine.Incomplete:
 		return create
 	case w.state == v1alpha1.WorkloadStopped && have.State != engine.Stopped:
+		return stop
+	case have.Offline && !w.once:
 		return stop
 	case w.state != v1alpha1.WorkloadSuspended && have.State == engine.Suspended:
 		return resume

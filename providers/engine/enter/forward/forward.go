@@ -1,4 +1,4 @@
-// Package forward is the end of a forwarded port that runs in a container, as a command of the shim.
+// Package forward is the end of a forwarded port that runs in a container, as a command of the agent.
 package forward
 
 import (
@@ -10,7 +10,7 @@ import (
 
 // Containers keep their copy through upgrades of the provider, so these must not change.
 const (
-	// Command is the shim's first argument. The port is its second.
+	// Command is the agent's first argument. The port is its second.
 	Command = "forward"
 	// Connected or Refused is the first line of its output.
 	Connected = "connected\n"

@@ -3,7 +3,8 @@
 //	shim serve ROOT          answers the provider on standard input and output, for as long as the SSH session lasts
 //	shim supervise ROOT ID   is the main process of a workload's unit
 //	shim init ROOT ID        prepares the workload's namespaces, and becomes its command
-//	shim forward PORT        runs inside a workload of any engine, and connects standard input and output to its port
+//
+// Inside a workload of any engine it is the agent, with the commands of package inside.
 package main
 
 import (
@@ -14,7 +15,7 @@ import (
 	"os/signal"
 	"syscall"
 
-	"github.com/steading-dev/steading/providers/engine/enter/forward"
+	"github.com/steading-dev/steading/providers/engine/agent/inside"
 	"github.com/steading-dev/steading/providers/engine/process/internal/host"
 	"github.com/steading-dev/steading/providers/engine/process/internal/sandbox"
 	"github.com/steading-dev/steading/providers/engine/process/internal/store"
@@ -23,6 +24,9 @@ import (
 
 func main() {
 	log.SetFlags(0)
+	if os.Args[0] == inside.Path {
+		os.Exit(inside.Main(context.Background(), os.Args[1:]))
+	}
 	syscall.Umask(0o022)
 	// A lost session or journal must not end a step halfway. Children would inherit signals that are ignored.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE, syscall.SIGHUP)
@@ -34,9 +38,6 @@ func main() {
 func run(args []string) error {
 	if len(args) == 2 && args[0] == "serve" {
 		return host.Serve(store.Root(args[1]))
-	}
-	if len(args) == 2 && args[0] == forward.Command {
-		return forward.Run(context.Background(), args[1], os.Stdin, os.Stdout)
 	}
 	if len(args) != 3 || args[0] != "supervise" && args[0] != "init" {
 		return errors.New("this program belongs to Steading's provider-engine, which starts it")

@@ -1,0 +1,74 @@
+package environment
+
+import (
+	"reflect"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// TestNoFieldOfTheRuntimeIsDroppedOnAMachine sets each field in turn, including those that are added later.
+func TestNoFieldOfTheRuntimeIsDroppedOnAMachine(t *testing.T) {
+	// Admission decides on these, and its grant says what the Workload gets.
+	granted := map[string]bool{"Image": true, "Home.Size": true}
+	effect := func(r steading.Runtime) (carried, asked any) {
+		s := &stages{placement: &runtimev1.Placement{}, env: &steading.Environment{Spec: steading.EnvironmentSpec{
+			Type: steading.TypeRuntime, ContextRef: &steading.ContextReference{Name: "forge"}, Runtime: &r,
+		}}}
+		request := s.requestWorkspace()
+		request.Digest = ""
+		g := runtimev1.Grant{Caps: &steading.Resources{}, Image: &steading.ChosenImage{}}
+		return []any{s.workloadOf(g), s.clusterOnly()}, request
+	}
+	walked := 0
+	var r steading.Runtime
+	setEach(t, reflect.ValueOf(&r).Elem(), "", func(field string, set func()) {
+		carried, asked := effect(*r.DeepCopy())
+		set()
+		carriedNow, askedNow := effect(*r.DeepCopy())
+		if granted[field] {
+			carried, carriedNow = asked, askedNow
+		}
+		if walked++; equality.Semantic.DeepEqual(carried, carriedNow) {
+			t.Errorf("spec.runtime's %s has no effect on a machine: carry it over in workloadOf, or refuse it in clusterOnly", field)
+		}
+	})
+	if walked < reflect.TypeOf(r).NumField() {
+		t.Errorf("only %d fields were set", walked)
+	}
+}
+
+// setEach visits each leaf below a value, with a function that sets it. A list gets one item.
+func setEach(t *testing.T, v reflect.Value, name string, visit func(name string, set func())) {
+	defer v.SetZero()
+	leaf := func(value any) { visit(name, func() { v.Set(reflect.ValueOf(value).Convert(v.Type())) }) }
+	switch kind := v.Kind(); {
+	case v.Type() == reflect.TypeFor[resource.Quantity]():
+		leaf(resource.MustParse("1Gi"))
+	case kind == reflect.String:
+		leaf("set")
+	case kind == reflect.Bool:
+		leaf(true)
+	case v.CanInt():
+		leaf(7)
+	case kind == reflect.Pointer:
+		v.Set(reflect.New(v.Type().Elem()))
+		setEach(t, v.Elem(), name, visit)
+	case kind == reflect.Slice:
+		v.Set(reflect.MakeSlice(v.Type(), 1, 1))
+		setEach(t, v.Index(0), name, visit)
+	case kind == reflect.Struct:
+		if name != "" {
+			name += "."
+		}
+		for field, value := range v.Fields() {
+			setEach(t, value, name+field.Name, visit)
+		}
+	default:
+		t.Fatalf("%s is a %s, which this test cannot set yet", name, kind)
+	}
+}

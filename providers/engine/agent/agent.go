@@ -1,0 +1,130 @@
+// Package agent puts the shim into containers, and runs it there. Package inside has its commands.
+package agent
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/agent/inside"
+)
+
+// maxAnswer bounds what is kept of the agent's output. The container's user can replace the agent.
+const maxAnswer = 64 << 10
+
+// ErrAbsent means that provider-engine has no agent for a node.
+var ErrAbsent = errors.New("provider-engine has no agent for this kind of machine")
+
+// A Container is a workload that can have an agent.
+type Container struct {
+	Engine engine.Engine
+	ID     string
+}
+
+// Find returns the file of a node's agent, or [ErrAbsent].
+func Find(ctx context.Context, on engine.Engine) (string, error) {
+	node, err := on.Node(ctx)
+	if err != nil {
+		return "", err
+	}
+	self, err := os.Executable()
+	if err != nil {
+		return "", err
+	}
+	file := filepath.Join(filepath.Dir(self), "steading-shim-"+node.Architecture)
+	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) {
+		return "", ErrAbsent
+	}
+	return file, nil
+}
+
+// Copy copies the agent into the container, which need not run.
+func (c Container) Copy(ctx context.Context) error {
+	file, err := Find(ctx, c.Engine)
+	if err != nil {
+		return err
+	}
+	f, err := os.Open(file) //nolint:gosec // A file of the provider's image.
+	if err != nil {
+		return err
+	}
+	defer f.Close() //nolint:errcheck // It was only read.
+	info, err := f.Stat()
+	if err != nil {
+		return err
+	}
+	return c.Engine.CopyTo(ctx, c.ID, engine.File{Path: inside.Path, Size: info.Size(), Mode: 0o555}, f)
+}
+
+// Install copies the agent into a running container, unless that has the present version.
+func (c Container) Install(ctx context.Context) error {
+	if version, err := c.exec(ctx, "", "version"); err == nil && version == inside.Version {
+		return nil
+	}
+	return c.Copy(ctx)
+}
+
+// WithInit returns a command line that runs another behind the agent's init. Timeout is what the processes that outlive the command
+// get to end.
+func WithInit(command []string, timeout time.Duration) []string {
+	return slices.Concat([]string{inside.Path, "init", seconds(timeout)}, command)
+}
+
+// Stop ends the processes that the stop signal would not reach, as far as the user may. It reports whether that signal can end the
+// rest. The container may exit meanwhile.
+func (c Container) Stop(ctx context.Context, user string, timeout time.Duration) (signalWorks bool, _ error) {
+	if err := c.Install(ctx); err != nil {
+		return true, err
+	}
+	answer, err := c.exec(ctx, user, "stop", seconds(timeout))
+	return answer != inside.Deaf, err
+}
+
+// Kill kills the user's processes that have a variable, and their descendants.
+func (c Container) Kill(ctx context.Context, user, name, value string) error {
+	if err := c.Install(ctx); err != nil {
+		return err
+	}
+	_, err := c.exec(ctx, user, "kill", name+"="+value)
+	return err
+}
+
+// Inspect asks the agent a question. It is called often, so it looks after the agent only when that fails.
+func (c Container) Inspect(ctx context.Context, q inside.Question) (f inside.Findings, _ error) {
+	question, err := json.Marshal(q)
+	if err != nil {
+		return f, err
+	}
+	answer, err := c.exec(ctx, "", "inspect", string(question))
+	if err != nil {
+		if err = c.Install(ctx); err == nil {
+			answer, err = c.exec(ctx, "", "inspect", string(question))
+		}
+	}
+	if err == nil {
+		err = json.Unmarshal([]byte(answer), &f)
+	}
+	return f, err
+}
+
+func (c Container) exec(ctx context.Context, user string, args ...string) (string, error) {
+	out, problem := &engine.Tail{Most: maxAnswer}, &engine.Tail{Most: 256}
+	command := engine.Command{Args: append([]string{inside.Path}, args...), User: user}
+	code, err := c.Engine.Exec(ctx, c.ID, command, engine.Streams{Stdout: out, Stderr: problem})
+	if err == nil && code != 0 {
+		why := cmp.Or(problem.String(), "the container may be out of memory or processes")
+		err = fmt.Errorf("%s exits with code %d: %s", inside.Path, code, why)
+	}
+	return out.String(), err
+}
+
+func seconds(d time.Duration) string { return strconv.Itoa(int(d / time.Second)) }

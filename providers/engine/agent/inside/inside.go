@@ -1,0 +1,91 @@
+// Package inside is what the shim does in a container, under the name that the agent has on clusters:
+//
+//	agent version                 prints [Version]
+//	agent init SECONDS COMMAND    runs the command, reaps orphans and passes signals on
+//	agent stop SECONDS            ends the processes that the main process would not end
+//	agent inspect QUESTION        answers a [Question] with [Findings], both in JSON
+//	agent kill VARIABLE=VALUE     kills the processes that have the variable, and their descendants
+//	agent forward PORT            connects standard input and output to a port
+package inside
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"strings"
+	"time"
+
+	"github.com/steading-dev/steading/agent"
+	"github.com/steading-dev/steading/agent/process"
+	"github.com/steading-dev/steading/providers/engine/enter/forward"
+)
+
+const (
+	// Path of the agent in a container.
+	Path = agent.Program
+	// Version has to rise when a command is added or changed. Containers keep their copy through upgrades of the provider.
+	Version = "1"
+	// Deaf is what stop prints if the first process is left, and no signal but SIGKILL can end it.
+	Deaf = "deaf"
+)
+
+// Main runs a command, and returns its exit code.
+func Main(ctx context.Context, args []string) int {
+	code, err := run(ctx, args)
+	if err == nil {
+		return code
+	}
+	fmt.Fprintln(os.Stderr, err)
+	if errors.Is(err, exec.ErrNotFound) || errors.Is(err, os.ErrNotExist) {
+		return 127 // As a shell says that there is no such command.
+	}
+	return 1
+}
+
+func run(ctx context.Context, args []string) (int, error) {
+	switch {
+	case len(args) == 1 && args[0] == "version":
+		_, err := fmt.Print(Version)
+		return 0, err
+	case len(args) > 2 && args[0] == "init":
+		timeout, err := time.ParseDuration(args[1] + "s")
+		if err != nil {
+			return 0, err
+		}
+		return process.Init(ctx, args[2:], timeout)
+	case len(args) == 2 && args[0] == "stop":
+		return 0, stop(ctx, args[1])
+	case len(args) == 2 && args[0] == "inspect":
+		return 0, inspect(ctx, args[1], os.Stdout)
+	case len(args) == 2 && args[0] == "kill":
+		return 0, kill(args[1])
+	case len(args) == 2 && args[0] == forward.Command:
+		return 0, forward.Run(ctx, args[1], os.Stdin, os.Stdout)
+	}
+	return 0, errors.New("the agent has no such command; it is for Steading's own use")
+}
+
+func stop(ctx context.Context, seconds string) error {
+	timeout, err := time.ParseDuration(seconds + "s")
+	if err != nil {
+		return err
+	}
+	if err := process.Stop(ctx, timeout); err != nil {
+		return err
+	}
+	// The kernel drops a signal to the first process unless that handles it or waits for it.
+	status, err := os.ReadFile("/proc/1/status")
+	const none = ":\t0000000000000000\n"
+	if strings.Contains(string(status), "SigCgt"+none) && strings.Contains(string(status), "SigBlk"+none) && sleeps() {
+		_, err = fmt.Print(Deaf)
+	}
+	return err
+}
+
+// sleeps reports whether the first process is a program that only waits. Another may be finishing its work without any signal.
+func sleeps() bool {
+	line, _ := os.ReadFile("/proc/1/cmdline") // Without it the answer is no.
+	return process.WantsInit(strings.Split(strings.TrimSuffix(string(line), "\x00"), "\x00"))
+}

@@ -1,0 +1,52 @@
+package inside
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"github.com/steading-dev/steading/agent/ready"
+	"github.com/steading-dev/steading/agent/volumes"
+)
+
+// A Question is what the provider wants to know of an environment's container.
+type Question struct {
+	// Check to run, if any.
+	Check *Check `json:"check,omitempty"`
+	// Home is the path that the claim names, if any, and Volumes are the paths of all volumes.
+	Home    string   `json:"home,omitempty"`
+	Volumes []string `json:"volumes,omitempty"`
+}
+
+// Findings answer a [Question].
+type Findings struct {
+	Ports ready.Ports `json:"ports"`
+	// Failure says why the check does not pass.
+	Failure string `json:"failure,omitempty"`
+	// NotKept names a folder in which people would lose their work.
+	NotKept string `json:"notKept,omitempty"`
+}
+
+func inspect(ctx context.Context, question string, out io.Writer) (err error) {
+	var q Question
+	if err := json.Unmarshal([]byte(question), &q); err != nil {
+		return fmt.Errorf("cannot read the question: %w", err)
+	}
+	var f Findings
+	if q.Check != nil {
+		if err := q.Check.run(ctx); err != nil {
+			f.Failure = err.Error()
+		}
+	}
+	if f.Ports, err = ready.Listening("/proc"); err != nil {
+		return err
+	}
+	dir, _ := os.Getwd() // A folder that is gone holds nothing.
+	job := volumes.Job{Home: q.Home, Declared: q.Volumes, Account: volumes.OwnAccount(), WorkingDir: dir}
+	// A stop ends a pod, but keeps a machine's container.
+	f.NotKept = strings.Replace(job.NotKept(), "at each stop", "whenever the container is replaced", 1)
+	return json.NewEncoder(out).Encode(f)
+}

@@ -1,0 +1,136 @@
+package workload
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/steading-dev/steading/apis/engine/v1alpha1"
+	"github.com/steading-dev/steading/providers/engine"
+)
+
+// words name things as the person who reads a workload's messages knows them: by the Environment, or else by the Workload.
+type words struct{ fields, memory, address, login, log string }
+
+func wordsFor(w *v1alpha1.Workload) words {
+	of := w.Spec.ForProvider.Environment
+	if of == nil {
+		return words{
+			fields: "spec.forProvider.", memory: "spec.forProvider.resources.memory", address: "the EngineNode's address",
+			login: "spec.forProvider.pullSecrets", log: "see its log on the node",
+		}
+	}
+	return words{
+		fields: "spec.runtime.", memory: "spec.size.memory", address: "the Context's spec.machine.address",
+		login: "the Tenant's spec.registry.pullSecretRef", log: "see kubectl steading logs " + of.Identity.Tenant + "/" + of.Identity.Environment,
+	}
+}
+
+func (s words) field(name string) string { return s.fields + name }
+
+// afterExit says what to do about a container that keeps exiting.
+func (s words) afterExit(have engine.Workload) string {
+	switch {
+	case have.OutOfMemory:
+		return "raise " + s.memory + ", or " + s.log
+	case have.ExitCode == 127: // A shell or the init found no such program.
+		return "check that the image has the program of " + s.field("command") + ", and " + s.log
+	default:
+		return s.log
+	}
+}
+
+// An advice is a cause and its remedy, for the errors that have one of some phrases. Docker gives most errors no type.
+type advice struct {
+	phrases []string
+	text    string
+}
+
+func (s words) onFullDisk() advice {
+	return advice{[]string{"no space left on device"}, "the machine's disk is full: have its owner make room"}
+}
+
+func (s words) onSteps() []advice {
+	return []advice{
+		s.onFullDisk(),
+		{
+			[]string{"non-overlapping IPv4 address pool", "address pools have been fully subnetted"},
+			"docker has no network left on the machine: have its owner set default-address-pools in daemon.json",
+		},
+		{
+			[]string{"cannot assign requested address"},
+			"the machine does not have " + s.address + ": bring that address up there, or register the machine with one that it has",
+		},
+		{
+			[]string{"port is already allocated", "address already in use"},
+			"another program on the machine has taken a published port: end that program, or publish no port and then publish it again",
+		},
+		{
+			[]string{"executable file not found", `exec: "`, "cannot execute", "No command specified", "no command specified", "names no command"},
+			"the container's command cannot run: name a program of the image in " + s.field("command"),
+		},
+		{[]string{"exec format error"}, "the image is not built for the machine's processor: name another in " + s.field("image")},
+		{
+			[]string{"unable to find user", "unable to find group"},
+			"the container's user is not in the image's /etc/passwd: give the user by number",
+		},
+		{
+			[]string{"memory.limit_in_bytes", "memory.memsw.limit_in_bytes", "unable to set memory limit"},
+			"the container uses more memory than it is to get: free some, stop it first, or raise " + s.memory,
+		},
+		{
+			[]string{"error setting rlimit"},
+			"docker may not give a container 65,535 open files: have the machine's owner raise LimitNOFILE of containerd",
+		},
+	}
+}
+
+func (s words) onPulls() []advice {
+	return []advice{
+		s.onFullDisk(),
+		{[]string{"toomanyrequests", "answers 429"}, "the registry limits the machine's pulls: wait, or put a login into " + s.login},
+		{
+			[]string{"unauthorized", "denied", "no basic auth credentials", "answers 401", "answers 403"},
+			"the registry has no such image or wants a login: correct " + s.field("image") + ", or put a login into " + s.login,
+		},
+		{
+			[]string{"no matching manifest", "it is built for"},
+			"the image is not built for the machine's processor: name another in " + s.field("image"),
+		},
+		{
+			[]string{"manifest unknown", "not found", engine.ErrNotFound.Error()},
+			"the registry has no such image: correct " + s.field("image"),
+		},
+		{
+			[]string{"x509:", "HTTP response to HTTPS client"},
+			"the registry has no certificate that is trusted: give it one, or have its CA installed",
+		},
+		{
+			[]string{"no such host", "connection refused", "i/o timeout", "network is unreachable", "Client.Timeout"},
+			"the registry cannot be reached: check its name in " + s.field("image") + ", and the way to it",
+		},
+	}
+}
+
+// explain puts the cause and the remedy before a step's error, if they are known.
+func explain(w *v1alpha1.Workload, err error) error { return advise(wordsFor(w).onSteps(), err) }
+
+// explainPull is explain for the pull of an image.
+func explainPull(w *v1alpha1.Workload, image string, err error) error {
+	s := wordsFor(w)
+	if image != w.Status.AtProvider.PinnedImage {
+		return advise(s.onPulls(), err)
+	}
+	// Docker 29 gives a digest also to an image that was built on the machine, and forgets the digest when the tag is built again.
+	return fmt.Errorf("the machine no longer has the image that this tag first named, and cannot pull it: "+
+		"wait if the registry is away, or else name another tag in %s (%w)", s.field("image"), err)
+}
+
+func advise(known []advice, err error) error {
+	for _, a := range known {
+		if slices.ContainsFunc(a.phrases, func(phrase string) bool { return strings.Contains(err.Error(), phrase) }) {
+			return fmt.Errorf("%s (%w)", a.text, err)
+		}
+	}
+	return err
+}

@@ -1,0 +1,70 @@
+package workload
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/steading-dev/steading/agent/process"
+	"github.com/steading-dev/steading/apis/engine/v1alpha1"
+	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/agent"
+	"github.com/steading-dev/steading/providers/engine/agent/inside"
+)
+
+// addInit puts the agent's init in front of a new container's command, if that is to have one. The default is no part of the
+// settings' digest, so a container without an init is not replaced to get one.
+func (e *external) addInit(ctx context.Context, w *v1alpha1.Workload, spec *engine.Spec) error {
+	p := w.Spec.ForProvider
+	if !ptr.Deref(p.Init, p.Environment != nil) {
+		return nil
+	}
+	command, err := e.commandLine(ctx, *spec)
+	if err != nil || len(command) == 0 {
+		return err
+	}
+	if p.Init == nil && !wantsInit(command, len(p.Command) > 0) {
+		return nil
+	}
+	switch _, err := agent.Find(ctx, e.engine); {
+	case errors.Is(err, agent.ErrAbsent) && p.Init == nil:
+		return nil
+	case errors.Is(err, agent.ErrAbsent), spec.Raw:
+		return fmt.Errorf("no init can run in this container on %s: remove %s", e.nodeName(), wordsFor(w).field("init"))
+	case err != nil:
+		return err
+	}
+	spec.Command, spec.Args = agent.WithInit(command, max(e.stopTimeout(w), environmentStopTimeout)), nil
+	return nil
+}
+
+func wantsInit(command []string, ofClaim bool) bool {
+	return process.WantsInit(command) || ofClaim && !process.IsInit(command)
+}
+
+// commandLine merges a spec's command with its image's, as docker does.
+func (e *external) commandLine(ctx context.Context, spec engine.Spec) ([]string, error) {
+	if len(spec.Command) > 0 {
+		return slices.Concat(spec.Command, spec.Args), nil
+	}
+	image, err := e.engine.Image(ctx, spec.Image)
+	if len(spec.Args) > 0 {
+		image.Cmd = spec.Args
+	}
+	return slices.Concat(image.Entrypoint, image.Cmd), err
+}
+
+// copyInit gives a container the init that its command line names.
+func (e *external) copyInit(ctx context.Context) error {
+	if e.have.Program != inside.Path {
+		return nil
+	}
+	return e.container().Copy(ctx)
+}
+
+func (e *external) container() agent.Container {
+	return agent.Container{Engine: e.engine, ID: e.have.ID}
+}

@@ -1,0 +1,82 @@
+package workload
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/steading-dev/steading/apis/engine/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/engine"
+	"github.com/steading-dev/steading/providers/engine/process"
+)
+
+// maxVolumes bounds the status, like the length of a name or path.
+const (
+	maxVolumes = 64
+	maxName    = 1024
+)
+
+// usedVolumes returns the volumes of a container, or nil.
+func usedVolumes(have engine.Workload) *v1alpha1.UsedVolumes {
+	if len(have.Volumes) == 0 {
+		return nil
+	}
+	used := &v1alpha1.UsedVolumes{Paths: map[string]string{}, Run: digest(fmt.Append(nil, have.ID, have.StartedAt.Unix()))[:8]}
+	for _, name := range slices.Sorted(maps.Keys(have.Volumes))[:min(len(have.Volumes), maxVolumes)] {
+		used.Paths[fmt.Sprintf("%.*s", maxName, name)] = fmt.Sprintf("%.*s", maxName, have.Volumes[name])
+	}
+	return used
+}
+
+// lostVolumes returns the volumes that held data and that the next container would get anew. Only a node without the container can
+// have lost one.
+func lostVolumes(w *v1alpha1.Workload, have engine.Workload) []string {
+	used := w.Status.AtProvider.Volumes
+	if used == nil || have.State != engine.Incomplete {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(used.Paths)), func(name string) bool {
+		_, left := have.Volumes[name]
+		declared := slices.ContainsFunc(w.Spec.ForProvider.Volumes, func(v v1alpha1.Volume) bool { return v.Name == name })
+		return left || !declared && !engine.IsImageVolume(name)
+	})
+}
+
+// loss says which files are lost and how to go on. It is empty if none are, or if the owner has accepted that.
+func (e *external) loss(w *v1alpha1.Workload) string {
+	lost := lostVolumes(w, e.have)
+	if len(lost) == 0 {
+		return ""
+	}
+	used := w.Status.AtProvider.Volumes
+	value := "lost-" + digest(fmt.Append(nil, used.Run, lost))[:8]
+	if w.Spec.ForProvider.AcceptLoss == value {
+		return ""
+	}
+	var paths []string
+	for _, name := range lost {
+		paths = append(paths, used.Paths[name])
+	}
+	accept := "set spec.forProvider.acceptLoss: " + value
+	if of := w.Spec.ForProvider.Environment; of != nil {
+		accept = fmt.Sprintf("run kubectl annotate --overwrite environment %s -n %s %s=%s",
+			of.Claim.Name, of.Claim.Namespace, names.AnnotationAcceptLoss, value)
+	}
+	return fmt.Sprintf("the machine has lost the files in %.300s, as after docker system prune --volumes. "+
+		"Restore %.300s there, or to go on without them %s", strings.Join(paths, ", "), e.placesOf(w, lost), accept)
+}
+
+// placesOf names volumes as the machine's owner sees them.
+func (e *external) placesOf(w *v1alpha1.Workload, volumes []string) string {
+	var all []string
+	for _, name := range volumes {
+		place := "volume " + names.ContainerVolume(refOf(w).UID, name)
+		if e.node.Status.AtProvider.Type == "process" {
+			place = "folder " + process.VolumeFolder(e.config.Process.Root, refOf(w), name)
+		}
+		all = append(all, place)
+	}
+	return strings.Join(all, ", ")
+}

@@ -1,0 +1,129 @@
+package workload
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/steading-dev/steading/agent/ready"
+	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/apis/engine/v1alpha1"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/engine/agent/inside"
+	"github.com/steading-dev/steading/providers/internal/kit"
+)
+
+const (
+	// maxFailures is how often in a row the check of a ready environment has to fail, as with the kubelet.
+	maxFailures = 3
+	// No event tells what happens inside a container. These are the bounds of the pause between two visits.
+	leastPause = 500 * time.Millisecond
+	checkPause = 10 * time.Second
+	portsPause = 30 * time.Second
+	// visitTimeout leaves time to copy the agent first.
+	visitTimeout = inside.CheckTimeout + 30*time.Second
+)
+
+// A visit is what the agent last found in an environment's container.
+type visit struct {
+	// run is the container's start, and generation is the Workload's.
+	run        time.Time
+	generation int64
+	// first is when the first visit of both was made, and due is when the next one is. Zero: none is needed.
+	first, due time.Time
+
+	findings *inside.Findings // nil until the agent has answered
+	// failure says why the check does not pass, and failures counts the visits in a row at which it did not.
+	failure  string
+	failures int
+}
+
+// visit asks the agent if that is due, and records the last findings in the status.
+func (e ofEnvironment) visit(ctx context.Context, w *v1alpha1.Workload) visit {
+	p := w.Spec.ForProvider
+	if !ownImage(p) && len(p.Environment.Ports) == 0 {
+		w.Status.AtProvider.Listening, w.Status.AtProvider.NotKept = nil, ""
+		return visit{}
+	}
+	last, _ := e.visits.Get(w.UID)
+	v, _ := last.(visit)
+	if now := e.now(); !v.run.Equal(e.have.StartedAt) || v.generation != w.Generation {
+		v = visit{run: e.have.StartedAt, generation: w.Generation, first: now, due: now}
+	}
+	if !v.due.IsZero() && !e.now().Before(v.due) {
+		e.ask(ctx, w, &v)
+	}
+	e.visits.Set(w.UID, v, 24*time.Hour)
+	if !v.due.IsZero() {
+		e.RequeueAfter(max(v.due.Sub(e.now()), atOnce))
+	}
+	if v.findings != nil {
+		e.note(w, *v.findings)
+	}
+	return v
+}
+
+// ask makes a visit, and sets the time of the next. While something is amiss the pause grows with the time that it has been so.
+func (e ofEnvironment) ask(ctx context.Context, w *v1alpha1.Workload, v *visit) {
+	ctx, cancel := context.WithTimeout(ctx, visitTimeout)
+	defer cancel()
+	of := w.Spec.ForProvider.Environment
+	found, err := e.container().Inspect(ctx, e.question(w))
+	if v.failure = found.Failure; err == nil {
+		v.findings = &found
+	} else {
+		v.failure = fmt.Sprintf("it cannot run (%v)", err)
+	}
+	if v.failures++; v.failure == "" {
+		v.failures = 0
+	}
+	pause := portsPause
+	if of.Ready != nil {
+		pause = checkPause
+	}
+	switch now := e.now(); {
+	case v.failures > 0 || found.Ports.Problem(declared(of)) != "":
+		v.due = now.Add(min(max(now.Sub(v.first)/8, leastPause), pause))
+	case of.Ready != nil || len(of.Ports) > 0:
+		v.due = now.Add(pause)
+	default:
+		v.due = time.Time{}
+	}
+}
+
+func (e ofEnvironment) question(w *v1alpha1.Workload) inside.Question {
+	p, q := w.Spec.ForProvider, inside.Question{Volumes: slices.Sorted(maps.Values(e.have.Volumes))}
+	if check := p.Environment.Ready; check != nil {
+		q.Check = &inside.Check{Port: check.Port, Path: check.Path, Command: check.Command}
+	}
+	if len(p.Volumes) > 0 && p.Volumes[0].Path != volumes.DefaultHome {
+		q.Home = p.Volumes[0].Path
+	}
+	return q
+}
+
+// note puts findings into the status. A port that is silent in a container's first seconds is not worth saying.
+func (e ofEnvironment) note(w *v1alpha1.Workload, found inside.Findings) {
+	p, seen := w.Spec.ForProvider, &w.Status.AtProvider
+	if seen.NotKept = ""; ownImage(p) {
+		seen.NotKept = kit.CleanMessage(found.NotKept)
+	}
+	switch problem := found.Ports.Problem(declared(p.Environment)); {
+	case len(p.Environment.Ports) == 0, problem != "" && e.now().Sub(e.have.StartedAt).Abs() < minReady:
+		seen.Listening = nil
+	case problem != "":
+		seen.Listening = &runtimev1.Verdict{Reason: string(steading.ReasonNotListening), Message: problem}
+	default:
+		seen.Listening = &runtimev1.Verdict{OK: true}
+	}
+}
+
+func declared(of *v1alpha1.WorkloadEnvironment) (all []ready.Port) {
+	for _, p := range of.Ports {
+		all = append(all, ready.Port{Name: p.Name, Number: p.Port})
+	}
+	return all
+}

@@ -1,0 +1,119 @@
+//go:build node
+
+package machines
+
+import (
+	"testing"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"k8s.io/apimachinery/pkg/api/resource"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/test/harness"
+)
+
+// patient is a stop timeout that no test waits for, so a stop that ends was not ended by it.
+const patient = 600
+
+func testOrphans(t *testing.T) {
+	e := newWorld(t, "orphans", steading.TenantSpec{}).shell("shell")
+	r := e.Spec.Runtime
+	r.Command, r.StopTimeoutSeconds, r.ShmSize = []string{"sleep", "100000"}, patient, new(resource.MustParse("96Mi"))
+	suite.Create(t, e)
+	powered(t, e, steading.PowerRunning)
+	equal(t, "/dev/shm", inside(t, e, "df -m /dev/shm | awk 'NR == 2 { print $2 }'"), "96")
+	const orphans, zombies = "for i in $(seq 20); do (sleep 0 &); done", "cat /proc/[0-9]*/stat 2>/dev/null | grep -c 'sleep) Z'"
+	inside(t, e, orphans)
+	prints(t, e, "cat /proc/[0-9]*/stat 2>/dev/null | grep -c '(sleep)'", "1")
+	turn(t, e, steading.PowerStopped)
+	equal(t, "exit code after SIGTERM", inspect(t, e).State.ExitCode, 143)
+
+	change(t, e, func(s *settings) { s.Runtime.Init, s.State = new(false), steading.StateRunning })
+	powered(t, e, steading.PowerRunning)
+	inside(t, e, orphans)
+	prints(t, e, zombies, "20")
+	turn(t, e, steading.PowerStopped) // No signal can end this first process, so the stop does not wait for it.
+}
+
+func testStop(t *testing.T) {
+	e := newWorld(t, "stop", steading.TenantSpec{}).shell("shell")
+	e.Spec.Runtime.StopTimeoutSeconds = patient
+	suite.Create(t, e)
+	powered(t, e, steading.PowerRunning)
+	// The worker needs longer than a reconcile waits for a stop.
+	inside(t, e, `cd; echo 'trap "sleep 7; echo saved >work; exit" TERM; echo unsaved >work; while :; do sleep 1; done' >worker
+		setsid sh worker >/dev/null 2>&1 &`)
+	prints(t, e, "cat ~/work", "unsaved")
+	turn(t, e, steading.PowerStopped)
+	equal(t, "restarts during the stop", inspect(t, e).RestartCount, 0)
+	turn(t, e, steading.PowerRunning)
+	equal(t, "the work", inside(t, e, "cat ~/work"), "saved")
+	equal(t, "the machine restarts it again", inspect(t, e).HostConfig.RestartPolicy.IsUnlessStopped(), true)
+}
+
+func testData(t *testing.T) {
+	w := newWorld(t, "data", steading.TenantSpec{})
+	e, plain := w.shell("dev-1"), w.shell("dev-1")
+	e.Spec.Runtime.Home, plain.Name = &steading.HomeVolume{Path: "/home/dev"}, "plain"
+	suite.Create(t, e, plain)
+	has(t, plain, steading.ConditionDataKept, steading.ReasonNotKept, "is replaced: to keep it, set spec.runtime.home.path: /home/dev")
+	powered(t, plain, steading.PowerRunning)
+	powered(t, e, steading.PowerRunning)
+	equal(t, "DataKept with the home at the account's", e.Status.GetCondition(steading.ConditionDataKept).Reason, "")
+	equal(t, "the home's owner and mode", inside(t, e, "stat -c '%u %a' /home/dev"), "1000 755")
+	equal(t, "the image's file", inside(t, e, "cat ~/tool; for f in /data/a ~/db/b ~/settings; do printf mine >$f; done"), "1")
+
+	change(t, e, func(s *settings) { s.Runtime.Image = guestImage("dev-2") })
+	until(t, e, "has the next image", func() bool { return e.Status.DeployedVersion == "dev-2" })
+	equal(t, "the VOLUMEs and the home", inside(t, e, "cat /data/a ~/db/b ~/settings"), "mineminemine")
+	suite.Delete(t, e)
+	suite.WantGone(t, e)
+	equal(t, "left on the host", onHost(t, e), 0)
+}
+
+func testReady(t *testing.T) {
+	e := newWorld(t, "ready", steading.TenantSpec{}).shell("shell")
+	e.Spec.Runtime.Ports = []steading.Port{{Name: "web", Port: 8080}}
+	suite.Create(t, e)
+	has(t, e, steading.ConditionListening, steading.ReasonNotListening, "nothing listens on port 8080 (web)")
+	powered(t, e, steading.PowerRunning)
+	first := inspect(t, e).State.StartedAt
+	checks := func(check steading.ReadyCheck, failure, remedy string) {
+		t.Helper()
+		change(t, e, func(s *settings) { s.Runtime.Ready = &check })
+		has(t, e, steading.ConditionDeployed, steading.ReasonCheckFailing, failure)
+		until(t, e, "is not ready", func() bool { return !harness.Ready(e) })
+		inside(t, e, remedy)
+		powered(t, e, steading.PowerRunning)
+	}
+	inside(t, e, "httpd -p 127.0.0.1:8080 -h ~")
+	checks(steading.ReadyCheck{}, "port 8080 accepts no connection", "killall httpd; until httpd -p 8080 -h ~; do sleep 1; done")
+	has(t, e, steading.ConditionListening, steading.ReasonListening, "")
+	checks(steading.ReadyCheck{Path: "/health"}, "answers GET /health with status 404", "touch ~/health")
+	checks(steading.ReadyCheck{Command: []string{"test", "-e", "/tmp/well"}}, "exits with code 1", "touch /tmp/well")
+	equal(t, "the container's start after checks that failed", inspect(t, e).State.StartedAt, first)
+}
+
+func testResize(t *testing.T) {
+	w := newWorld(t, "resize", steading.TenantSpec{})
+	e := w.environment("dev")
+	suite.Create(t, e)
+	powered(t, e, steading.PowerRunning)
+	watcher, err := client.NewWithWatch(suite.Plane.Config(), client.Options{Scheme: suite.Admin.Scheme()})
+	must(t, err)
+	versions, err := watcher.Watch(t.Context(), &steading.EnvironmentList{}, client.InNamespace(e.Namespace))
+	must(t, err)
+	defer versions.Stop()
+	change(t, e, func(s *settings) { s.Size = steading.MustResources("250m", "96Mi", "1Gi") })
+	for v := range versions.ResultChan() {
+		seen, _ := v.Object.(*steading.Environment)
+		if seen == nil || seen.Status.GetCondition(xpv2.TypeReady).Status != "True" {
+			t.Fatalf("it is not ready during a resize: %+v", v.Object)
+		}
+		if seen.Status.Caps.Memory.String() == "96Mi" && seen.Status.GetCondition(steading.ConditionDeployed).Status == "True" {
+			break
+		}
+	}
+	equal(t, "limits", ask(t, e, "/limits"), "25000 100663296 4096")
+}
