@@ -1,0 +1,56 @@
+// Package session runs a command in a container so that its input and output arrive whole, or the caller learns that they did not.
+//
+// A container runtime drops the end of an exec's output if the process exits before a slow reader has it, and leaves the process
+// running if the caller disappears. So the plugin execs the agent instead of the command, and both speak SSH over that exec's standard
+// input and output. [Serve] is the agent's side, [Dial] the plugin's. The exit code travels behind the last byte of output, and the
+// agent stays until the caller has both.
+//
+// SSH is here for its channels and flow control. It authenticates nobody: the API server has checked the caller, and the caller the API
+// server.
+package session
+
+import (
+	"io"
+	"net"
+	"time"
+)
+
+// ReaperName is the process name of an agent whose session is over, and that stays only to reap what the session left running.
+const ReaperName = "agent-reaper"
+
+// The protocol's names. SSH's own channel "session" takes a line for a shell, which an image may not have.
+const (
+	commandChannel = "command@steading.dev"
+	windowChange   = "window-change"
+	exitStatus     = "exit-status"
+	keepAlive      = "keepalive@openssh.com"
+)
+
+// heartbeat is the time between a client's signs of life.
+const heartbeat = 15 * time.Second
+
+// An opening asks for a commandChannel.
+type opening struct {
+	// Args are separated by NUL, which no argument can contain.
+	Args            string
+	Input, Terminal bool
+	Columns, Rows   uint32
+}
+
+// A window is the payload of windowChange.
+type window struct{ Columns, Rows, Width, Height uint32 }
+
+// An exit is the payload of exitStatus.
+type exit struct{ Code uint32 }
+
+// A connection presents a stream as the net.Conn that the SSH library wants. The library sets no deadlines.
+type connection struct {
+	io.Reader
+	io.WriteCloser
+}
+
+func (connection) LocalAddr() net.Addr              { return &net.UnixAddr{} }
+func (connection) RemoteAddr() net.Addr             { return &net.UnixAddr{} }
+func (connection) SetDeadline(time.Time) error      { return nil }
+func (connection) SetReadDeadline(time.Time) error  { return nil }
+func (connection) SetWriteDeadline(time.Time) error { return nil }
