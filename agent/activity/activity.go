@@ -3,8 +3,10 @@ package activity
 
 import "time"
 
+const program = "/.steading/bin/agent"
+
 // Command prints a [Sample] as JSON, in a container that has the agent.
-func Command() []string { return []string{"/.steading/bin/agent", "sample"} }
+func Command() []string { return []string{program, "sample"} }
 
 // A Sample is what a container's /proc shows at one moment.
 type Sample struct {
@@ -12,20 +14,48 @@ type Sample struct {
 	Sessions int `json:"sessions"`
 	// Connections to ports that the container listens on.
 	Connections int `json:"connections"`
+	// Traces are connections of the last minute that the kernel still remembers, and that cannot be those of a ready check.
+	Traces int `json:"traces,omitempty"`
 	// Accepted counts all connections ever accepted, so that short ones between two samples are seen.
 	Accepted uint64 `json:"accepted"`
+	// Dialed counts all connections that were ever opened from inside.
+	Dialed uint64 `json:"dialed,omitempty"`
 	// CPU time of all processes and their ended children.
 	CPU time.Duration `json:"cpu"`
 }
 
+// A Check is the container's readiness probe. The zero value is none.
+type Check struct {
+	Period time.Duration
+	// Command is whether it runs in the container. Otherwise it connects from the node.
+	Command bool
+}
+
+// Use says in which ways a container was used. The zero value is idleness.
+type Use struct{ Sessions, Connections, CPU bool }
+
 // workPercent is the share of one core above which a container counts as busy. Idle servers stay below it.
 const workPercent = 2
 
-// UsedSince reports whether the container was used since an earlier sample. Counters that went back count as use: a process
-// ended, or the container restarted.
-func (s *Sample) UsedSince(before Sample, elapsed time.Duration) bool {
+// UseSince returns the use since an earlier sample. Counters that went back count as use: a process ended, or the container restarted.
+func (s *Sample) UseSince(before Sample, elapsed time.Duration, check Check) Use {
 	worked := s.CPU - before.CPU
-	return before.open() || s.open() || s.Accepted != before.Accepted || worked < 0 || worked > elapsed*workPercent/100
+	return Use{
+		Sessions:    before.Sessions > 0 || s.Sessions > 0,
+		Connections: before.Connections > 0 || s.Connections > 0 || s.askedSince(before, elapsed, check),
+		CPU:         worked < 0 || worked > elapsed*workPercent/100,
+	}
 }
 
-func (s *Sample) open() bool { return s.Sessions > 0 || s.Connections > 0 }
+// askedSince reports whether connections came and went that the check does not explain.
+func (s *Sample) askedSince(before Sample, elapsed time.Duration, check Check) bool {
+	if check.Period <= 0 || s.Accepted < before.Accepted {
+		return s.Accepted != before.Accepted
+	}
+	accepted, checks := s.Accepted-before.Accepted, uint64(elapsed/check.Period)+1 //nolint:gosec // Time does not go back.
+	if check.Command {
+		// What a command opens to its own container is both dialed and accepted. It may open two connections.
+		return s.Traces > 0 || accepted > s.Dialed-before.Dialed || accepted > 2*checks
+	}
+	return s.Traces > 0 || accepted > checks
+}

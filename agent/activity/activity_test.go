@@ -8,6 +8,8 @@ import (
 	"testing"
 	"testing/fstest"
 	"time"
+
+	"github.com/steading-dev/steading/agent/session"
 )
 
 type files map[string]string
@@ -25,7 +27,7 @@ func sockets(port, state int) string {
 func accepted(n int) string { return fmt.Sprintf("Tcp: PassiveOpens\nTcp: %d\n", n) }
 
 // take a sample, as process 9, of a waiting server with these changes.
-func take(t *testing.T, changes files, healthPort uint64) Sample {
+func take(t *testing.T, changes files, ports Ports) Sample {
 	t.Helper()
 	all := files{"1/stat": process(0, 7, 100), "2/stat": process(1, 7, 0), "9/stat": process(0, 0, 0), "9/net/snmp": accepted(1), "net/tcp": sockets(1, listening)}
 	maps.Copy(all, changes)
@@ -36,7 +38,7 @@ func take(t *testing.T, changes files, healthPort uint64) Sample {
 	if err := os.CopyFS(root, proc); err != nil {
 		t.Fatal(err)
 	}
-	s, err := Take(root, 9, healthPort)
+	s, err := Take(root, 9, ports)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -62,14 +64,54 @@ func TestWhatCountsAsUse(t *testing.T) {
 		"a health check":             {changes: files{"net/tcp": sockets(9100, established), "9/net/snmp": accepted(9)}, healthPort: 9100},
 		"a request beside them":      {changes: files{"net/tcp": sockets(3000, timeWait)}, healthPort: 9100, used: true},
 	} {
-		if now := take(t, tc.changes, tc.healthPort); now.UsedSince(take(t, nil, tc.healthPort), time.Minute) != tc.used {
+		ports := Ports{Health: tc.healthPort}
+		if now := take(t, tc.changes, ports); (now.UseSince(take(t, nil, ports), time.Minute, Check{}) != Use{}) != tc.used {
 			t.Errorf("%s: %+v, want used %t", name, now, tc.used)
 		}
 	}
 }
 
 func TestAnUnreadableProcIsNotIdle(t *testing.T) {
-	if s, err := Take(t.TempDir(), 9, 0); err == nil {
+	if s, err := Take(t.TempDir(), 9, Ports{}); err == nil {
 		t.Errorf("got %+v, want an error", s)
+	}
+}
+
+func TestThePlatformsOwnWorkIsNoUse(t *testing.T) {
+	named := func(name string, parent, terminal, ticks int) string {
+		return strings.Replace(process(parent, terminal, ticks), "a b", name, 1)
+	}
+	traces := func(peer string, n int) string {
+		return strings.Repeat(fmt.Sprintf("0: 0200000A:0BB8 %s:9999 06 00000000:00000000 00:00000000 00000000 0 0 1\n", peer), n)
+	}
+	opens := func(dialed, accepted int) string {
+		return fmt.Sprintf("Tcp: ActiveOpens PassiveOpens\nTcp: %d %d\n", dialed, accepted+1)
+	}
+	port, command, checks := Check{Period: 10 * time.Second}, Check{Period: 10 * time.Second, Command: true}, "header\n"+traces("0100000A", 6)
+	for name, tc := range map[string]struct {
+		changes files
+		check   Check
+		want    Use
+	}{
+		"an agent that only reaps": {changes: files{"5/stat": named(session.ReaperName, 0, 0, 0), "6/stat": process(5, 0, 0)}},
+		"a session":                {changes: files{"5/stat": named("agent", 0, 0, 0), "5/cmdline": strings.Join(session.AgentCommand(), "\x00")}, want: Use{Sessions: true}},
+		"shared processes":         {changes: files{"1/stat": named("pause", 0, 0, 0), "2/stat": process(0, 7, 100)}},
+		"checks of a port":         {changes: files{"net/tcp6": checks, "9/net/snmp": opens(0, 7)}, check: port},
+		"a request beside them":    {changes: files{"net/tcp6": checks + traces("0900000A", 1), "9/net/snmp": opens(0, 7)}, check: port, want: Use{Connections: true}},
+		"requests without a trace": {changes: files{"9/net/snmp": opens(0, 8)}, check: port, want: Use{Connections: true}},
+		"a command that connects": {check: command, changes: files{
+			"5/stat": named("agent", 0, 0, 0), "5/cmdline": program + "\x00check\x00--", "6/stat": process(5, 0, 500),
+			"net/tcp": sockets(3000, established), "9/net/snmp": opens(6, 6),
+		}},
+		"a request beside it": {changes: files{"9/net/snmp": opens(6, 7)}, check: command, want: Use{Connections: true}},
+	} {
+		ports := Ports{}
+		if tc.check == port {
+			ports.Ready = 3000
+		}
+		now := take(t, tc.changes, ports)
+		if got := now.UseSince(take(t, nil, ports), time.Minute, tc.check); got != tc.want {
+			t.Errorf("%s: %+v is %+v, want %+v", name, now, got, tc.want)
+		}
 	}
 }

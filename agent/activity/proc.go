@@ -4,6 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/prometheus/procfs"
@@ -16,15 +19,32 @@ const (
 	listening   = 0x0a
 )
 
-// Take samples the proc file system at root, excluding the process self. It ignores connections to healthPort, unless that is 0.
-func Take(root string, self int, healthPort uint64) (Sample, error) {
-	s := Sample{}
+// A check every ten seconds leaves six traces, since the kernel remembers a connection for a minute.
+const fewestChecks, mostChecks = 3, 7
+
+// reaperName is session.ReaperName. Providers import this package, and need no SSH.
+const reaperName = "agent-reaper"
+
+// Ports that health checks connect to. Zero is none.
+type Ports struct {
+	// Health serves nothing else, so all connections to it are ignored.
+	Health uint64
+	// Ready also serves real requests.
+	Ready uint64
+}
+
+// Take samples the proc file system at root, excluding the process self.
+func Take(root string, self int, ports Ports) (Sample, error) {
+	s, checking := Sample{}, false
 	proc, err := procfs.NewFS(root)
 	if err == nil {
-		err = errors.Join(s.processes(proc, self), s.sockets(proc, healthPort))
+		checking, err = s.processes(proc, self)
+	}
+	if err == nil {
+		err = s.sockets(proc, ports, checking)
 	}
 	// The kernel's counter includes health checks.
-	if err == nil && healthPort == 0 {
+	if err == nil && ports.Health == 0 {
 		err = s.accepted(proc, self)
 	}
 	if err != nil {
@@ -33,30 +53,79 @@ func Take(root string, self int, healthPort uint64) (Sample, error) {
 	return s, nil
 }
 
-func (s *Sample) processes(proc procfs.FS, self int) error {
+// processes also reports whether a ready check's command is running.
+func (s *Sample) processes(proc procfs.FS, self int) (checking bool, _ error) {
 	all, err := proc.AllProcs()
 	if err != nil {
-		return err
+		return false, err
 	}
-	stats := map[int]procfs.ProcStat{}
+	stats, errands := map[int]procfs.ProcStat{}, map[int]bool{}
 	for _, p := range all {
 		// A process that cannot be read has just ended.
 		if stat, err := p.Stat(); err == nil && p.PID != self {
-			stats[p.PID] = stat
+			errand := errandOf(p, stat)
+			stats[p.PID], errands[p.PID], checking = stat, errand != "", checking || errand == "check"
 		}
 	}
+	first := firstOf(stats)
 	for pid, stat := range stats {
+		if errands[rootOf(stats, pid)] {
+			continue
+		}
 		const tick = 10 * time.Millisecond
 		s.CPU += (time.Duration(stat.UTime+stat.STime) + time.Duration(stat.CUTime+stat.CSTime)) * tick //nolint:gosec // Ticks are far below 2^63.
-		// Processes from kubectl exec have their parent outside the container. The terminal of PID 1 is not a session.
-		if pid != 1 && stat.State != "Z" && (stat.PPID == 0 || stat.TTY != 0 && stat.TTY != stats[1].TTY) {
+		// Processes from kubectl exec have their parent outside the container. The first process's terminal is not a session.
+		entered := stat.PPID == 0 && pid != 1 && pid != first && stat.Comm != reaperName
+		if stat.State != "Z" && (entered || stat.TTY != 0 && stat.TTY != stats[first].TTY) {
 			s.Sessions++
 		}
 	}
-	return nil
+	return checking, nil
 }
 
-func (s *Sample) sockets(proc procfs.FS, healthPort uint64) error {
+// errandOf names what a process does for the platform: a command of the agent, or the container runtime's start of a command. It is
+// empty for other processes.
+func errandOf(p procfs.Proc, stat procfs.ProcStat) string {
+	if stat.PPID != 0 || p.PID == 1 {
+		return ""
+	}
+	args, _ := p.CmdLine() // A process that is ending has none.
+	switch {
+	case strings.HasPrefix(stat.Comm, "runc:["), stat.Comm == "agent" && len(args) == 0:
+		return "passing"
+	case len(args) > 1 && args[0] == program && args[1] != "session" && args[1] != "init":
+		return args[1]
+	default:
+		return ""
+	}
+}
+
+// firstOf returns the container's first process. Where a pod's containers share their processes, PID 1 is the pause container.
+func firstOf(stats map[int]procfs.ProcStat) int {
+	first := 1
+	if stats[1].Comm != "pause" {
+		return first
+	}
+	for _, pid := range slices.Sorted(maps.Keys(stats)) {
+		if pid != 1 && stats[pid].PPID == 0 && (first == 1 || stats[pid].Starttime < stats[first].Starttime) {
+			first = pid
+		}
+	}
+	return first
+}
+
+// rootOf returns the oldest ancestor in the container. Reused PIDs could form a circle.
+func rootOf(stats map[int]procfs.ProcStat, pid int) int {
+	for range len(stats) {
+		if stats[pid].PPID == 0 {
+			break
+		}
+		pid = stats[pid].PPID
+	}
+	return pid
+}
+
+func (s *Sample) sockets(proc procfs.FS, ports Ports, checking bool) error {
 	all, err := proc.NetTCP() //nolint:staticcheck // The suggested replacement, netlink, pays off only with thousands of sockets.
 	if err != nil {
 		return err
@@ -68,17 +137,41 @@ func (s *Sample) sockets(proc procfs.FS, healthPort uint64) error {
 	all = append(all, v6...)
 	served := map[uint64]bool{}
 	for _, socket := range all {
-		if socket.St == listening && socket.LocalPort != healthPort {
+		if socket.St == listening && socket.LocalPort != ports.Health {
 			served[socket.LocalPort] = true
 		}
 	}
+	node := nodeOf(all, ports.Ready)
 	for _, socket := range all {
+		inside, incoming := socket.RemAddr.IsLoopback() || socket.RemAddr.Equal(socket.LocalAddr), served[socket.LocalPort]
+		switch {
+		case socket.LocalPort == ports.Ready && socket.RemAddr.String() == node, inside && checking:
 		// With health checks the accept counter is unusable, so TIME_WAIT is the only trace of a short connection.
-		if served[socket.LocalPort] && (socket.St == established || healthPort != 0 && socket.St == timeWait) {
+		case incoming && (socket.St == established || ports.Health != 0 && socket.St == timeWait):
 			s.Connections++
+		case socket.St != timeWait:
+		case incoming && !inside, ports.Ready != 0 && inside && (incoming || served[socket.RemPort]):
+			s.Traces++
 		}
 	}
 	return nil
+}
+
+// nodeOf returns the address that has left as many traces on the ready port as a check does, or nothing. The node's own address
+// depends on the network plugin.
+func nodeOf(sockets procfs.NetTCP, ready uint64) string {
+	traces := map[string]int{}
+	for _, socket := range sockets {
+		if socket.St == timeWait && socket.LocalPort == ready && !socket.RemAddr.IsLoopback() {
+			traces[socket.RemAddr.String()]++
+		}
+	}
+	for peer, n := range traces {
+		if n >= fewestChecks && n <= mostChecks {
+			return peer
+		}
+	}
+	return ""
 }
 
 func (s *Sample) accepted(proc procfs.FS, self int) error {
@@ -89,6 +182,9 @@ func (s *Sample) accepted(proc procfs.FS, self int) error {
 	snmp, err := p.Snmp()
 	if n := snmp.PassiveOpens; n != nil {
 		s.Accepted = uint64(*n)
+	}
+	if n := snmp.ActiveOpens; n != nil {
+		s.Dialed = uint64(*n)
 	}
 	return err
 }

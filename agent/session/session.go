@@ -15,6 +15,9 @@ import (
 	"time"
 )
 
+// AgentCommand serves a session, in a container that has the agent.
+func AgentCommand() []string { return []string{"/.steading/bin/agent", "session"} }
+
 // ReaperName is the process name of an agent whose session is over, and that stays only to reap what the session left running.
 const ReaperName = "agent-reaper"
 

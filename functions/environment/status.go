@@ -184,7 +184,7 @@ var inProgress = map[string]bool{string(steading.ReasonExposing): true, string(s
 
 func (s *stages) status(out compose.Output) steading.EnvironmentStatus {
 	st := steading.EnvironmentStatus{Phase: s.phase(out), Message: cmp.Or(s.pause(), firstProblem(out.Conditions))}
-	st.Schedule = s.schedule()
+	st.Schedule, st.KeptAwakeBy = s.schedule(), s.seen().KeptAwakeBy
 	if m := s.scheduleMessage(); m != "" && (out.Ready || st.Message == "") {
 		st.Message = m
 	}

@@ -10,6 +10,7 @@
 //	agent stop SECONDS           ends the processes that the main process would not end
 //	agent check -- COMMAND       runs the command of a ready check
 //	agent prepare BYTES HOME WORKDIR VOLUME...   fills the home and the VOLUMEs from the image
+//	agent session                runs a command for kubectl steading exec
 package main
 
 import (
@@ -25,6 +26,7 @@ import (
 
 	"github.com/steading-dev/steading/agent/activity"
 	"github.com/steading-dev/steading/agent/clone"
+	"github.com/steading-dev/steading/agent/session"
 )
 
 func main() {
@@ -68,6 +70,8 @@ func run(ctx context.Context, args []string) error {
 		return check(ctx, args[2:])
 	case len(args) > 3 && args[0] == "prepare":
 		return prepare(args[1], args[2], args[3], args[4:])
+	case len(args) == 1 && args[0] == "session":
+		return session.Serve(ctx)
 	}
 	return errors.New("the agent has no such command; it is for Steading's own use")
 }
@@ -83,7 +87,8 @@ func install(from, to string) error {
 func sample() error {
 	// Only the default image has this variable, and health checks.
 	healthPort, _ := strconv.ParseUint(os.Getenv("STEADING_METRICS_PORT"), 10, 16)
-	s, err := activity.Take("/proc", os.Getpid(), healthPort)
+	readyPort, _ := strconv.ParseUint(os.Getenv("STEADING_READY_PORT"), 10, 16)
+	s, err := activity.Take("/proc", os.Getpid(), activity.Ports{Health: healthPort, Ready: readyPort})
 	if err != nil {
 		return err
 	}

@@ -25,6 +25,7 @@ type meter struct {
 	at     time.Time
 	sample activity.Sample
 	unused time.Duration
+	seen   sightings
 	// problem says why there is no sample.
 	problem string
 }
@@ -41,6 +42,9 @@ func (e *external) measure(ctx context.Context, mg *v1alpha1.Release, pod *corev
 		m.problem = "work in the docker sidecar cannot be seen"
 		return m
 	}
+	if m.problem = foreignSidecar(pod); m.problem != "" {
+		return m
+	}
 	stored, _ := e.meters.byRelease.Load(keyOf(mg))
 	before, _ := stored.(meter)
 	elapsed := m.at.Sub(before.at)
@@ -55,8 +59,13 @@ func (e *external) measure(ctx context.Context, mg *v1alpha1.Release, pod *corev
 		if before.problem == "" {
 			e.o.Claims.Event(ctx, claimOf(mg), event.Warning("UseUnknown", err))
 		}
-	case before.pod == m.pod && before.problem == "" && elapsed <= longestGap && !m.sample.UsedSince(before.sample, elapsed):
-		m.unused = before.unused + elapsed
+	case before.pod == m.pod && before.problem == "" && elapsed <= longestGap:
+		use := m.sample.UseSince(before.sample, elapsed, checkOf(pod))
+		if use == (activity.Use{}) {
+			m.unused = before.unused + elapsed
+		}
+		m.seen = before.seen
+		m.seen.note(use, m.at)
 	}
 	e.meters.byRelease.Store(keyOf(mg), m)
 	return m

@@ -61,7 +61,7 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 		return 0, nil
 	}
 	m := e.measure(ctx, mg, s.rollout.Pod, every)
-	seen.Unmeasured = m.problem
+	seen.Unmeasured, seen.KeptAwakeBy = m.problem, m.seen.within(idleAfter, m.at)
 	if restarts && m.unused < restartAfter {
 		seen.VariablesWait, s.from = true, settingsVersion(s.history.Last().Settings).from()
 	}
