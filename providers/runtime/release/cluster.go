@@ -24,6 +24,7 @@ type cluster interface {
 	events(ctx context.Context, p v1alpha1.ReleaseParameters, of types.UID) ([]corev1.Event, error)
 	inspect(ctx context.Context, pod *corev1.Pod) (agent.Inspection, error)
 	sample(ctx context.Context, pod *corev1.Pod) (activity.Sample, error)
+	keepLog(ctx context.Context, p v1alpha1.ReleaseParameters) error
 }
 
 // connectedCluster implements cluster. It uses Helm and reads events as the deployer of the namespace.

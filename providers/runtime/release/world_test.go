@@ -161,6 +161,8 @@ func (f fakeCluster) sample(context.Context, *corev1.Pod) (activity.Sample, erro
 	return f.w.sample, f.w.sampleErr
 }
 
+func (fakeCluster) keepLog(context.Context, v1alpha1.ReleaseParameters) error { return nil }
+
 type fakeSource struct{ w *world }
 
 func (f fakeSource) chart(context.Context, v1alpha1.ReleaseParameters) func() ([]byte, error) {

@@ -1,0 +1,85 @@
+// Package failedlog keeps the end of a failing version's log before a rollback deletes its pod.
+//
+// The log goes into a ConfigMap of the environment's namespace. The roles that read logs there also read ConfigMaps, and none of them
+// reads Secrets. The ConfigMap has no owner and no finalizer, and goes with the namespace.
+package failedlog
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	typed "k8s.io/client-go/kubernetes/typed/core/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+)
+
+const (
+	mostLines, mostBytes = 500, 64 << 10
+	// mostRead bounds a log of very long lines, of which mostBytes are kept.
+	mostRead = 4 << 20
+	// patience is how long a rollback waits for a slow node.
+	patience = 5 * time.Second
+)
+
+// Keep stores the log of the newest unready pod that the selector matches, in place of the release's earlier one. If there is no log
+// to read, it only removes the earlier one.
+func Keep(ctx context.Context, core typed.CoreV1Interface, namespace, release, selector string) error {
+	maps, name := core.ConfigMaps(namespace), names.FailedLog(release)
+	if err := maps.Delete(ctx, name, metav1.DeleteOptions{}); err != nil && !kerrors.IsNotFound(err) {
+		return fmt.Errorf("cannot delete ConfigMap %s: %w", name, err)
+	}
+	pods, err := core.Pods(namespace).List(ctx, metav1.ListOptions{LabelSelector: selector})
+	if err != nil {
+		return fmt.Errorf("cannot list the pods in namespace %s: %w", namespace, err)
+	}
+	slices.SortFunc(pods.Items, func(a, b corev1.Pod) int { return b.CreationTimestamp.Compare(a.CreationTimestamp.Time) })
+	for _, pod := range pods.Items {
+		container := failing(pod)
+		if container == "" {
+			continue
+		}
+		log, err := tail(ctx, core.Pods(namespace), pod.Name, container)
+		if err != nil {
+			return fmt.Errorf("cannot read the log of container %s: %w", container, err)
+		}
+		kept := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: name}, BinaryData: map[string][]byte{names.FailedLogKey: log}}
+		if _, err := maps.Create(ctx, kept, metav1.CreateOptions{}); err != nil {
+			return fmt.Errorf("cannot create ConfigMap %s: %w", name, err)
+		}
+		break
+	}
+	return nil
+}
+
+// failing returns a pod's first container that has run and is not ready, or nothing. An init container is ready once it has succeeded.
+func failing(pod corev1.Pod) string {
+	if pod.DeletionTimestamp != nil || pod.Status.Phase == corev1.PodSucceeded {
+		return ""
+	}
+	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+		if ran := c.State.Waiting == nil || c.LastTerminationState.Terminated != nil; ran && (!c.Ready || c.RestartCount > 0 && c.State.Running != nil) {
+			return c.Name
+		}
+	}
+	return ""
+}
+
+func tail(ctx context.Context, pods typed.PodInterface, pod, container string) ([]byte, error) {
+	// The context is canceled instead of timing out, so that one slow node does not trip the whole cluster's breaker.
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer time.AfterFunc(patience, cancel).Stop()
+	stream, err := pods.GetLogs(pod, &corev1.PodLogOptions{Container: container, TailLines: new(int64(mostLines))}).Stream(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer stream.Close() //nolint:errcheck // It was only read.
+	log, err := io.ReadAll(io.LimitReader(stream, mostRead))
+	return log[max(0, len(log)-mostBytes):], err
+}

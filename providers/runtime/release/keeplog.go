@@ -1,0 +1,38 @@
+package release
+
+import (
+	"context"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	typed "k8s.io/client-go/kubernetes/typed/core/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/release/failedlog"
+)
+
+// keepLog keeps the log of the version that is about to be rolled back. The rollback goes on without it.
+func (e *external) keepLog(ctx context.Context, p v1alpha1.ReleaseParameters, want string) {
+	if e.history.Last().Failed == want {
+		return // This repeats a rollback, and the pod is gone.
+	}
+	if err := e.cluster.keepLog(ctx, p); err != nil {
+		e.o.Log.Info("Cannot keep the log of a version that is rolled back", "namespace", p.Namespace, "error", err)
+	}
+}
+
+func (c connectedCluster) keepLog(ctx context.Context, p v1alpha1.ReleaseParameters) error {
+	cfg, err := c.Deployer(ctx, p.Namespace)
+	if err != nil {
+		return err
+	}
+	core, err := typed.NewForConfig(cfg)
+	if err != nil {
+		return errors.Wrap(err, "cannot make the deployer's client")
+	}
+	selector := "app.kubernetes.io/instance=" + p.ReleaseName
+	if p.Component != nil {
+		selector = names.LabelComponent + "=" + p.Component.Name
+	}
+	return failedlog.Keep(ctx, core, p.Namespace, p.ReleaseName, selector)
+}
