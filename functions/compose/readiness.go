@@ -31,6 +31,34 @@ func Satisfied(in Input, name string, observed Conditioned, desired client.Objec
 	if !IsReady(observed) {
 		return false, nil
 	}
+	return hasSpec(in, name, desired)
+}
+
+// Answered reports whether the observed child has the desired spec, and its provider has reported on that spec. A child that is not
+// both observed and desired has nothing to report.
+func Answered(in Input, name string, desired client.Object) (bool, error) {
+	observed, exists := in.Children[name]
+	if !exists || desired == nil {
+		return true, nil
+	}
+	reported, err := DecodeChild[struct {
+		Status xpv2.ConditionedStatus `json:"status"`
+	}](in, name)
+	if err != nil {
+		return false, err
+	}
+	// A provider may sync without a new verdict, so Ready decides where there is one and the provider works.
+	c, synced := reported.Status.GetCondition(xpv2.TypeReady), reported.Status.GetCondition(xpv2.TypeSynced)
+	if c.ObservedGeneration == 0 || synced.Status == "False" {
+		c = synced
+	}
+	if c.ObservedGeneration < observed.GetGeneration() {
+		return false, nil
+	}
+	return hasSpec(in, name, desired)
+}
+
+func hasSpec(in Input, name string, desired client.Object) (bool, error) {
 	want, err := runtime.DefaultUnstructuredConverter.ToUnstructured(desired)
 	if err != nil {
 		return false, err

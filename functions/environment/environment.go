@@ -30,6 +30,16 @@ func Compose(in compose.Input) (compose.Output, error) {
 	if err != nil {
 		return compose.Output{}, err
 	}
+	out, err := s.compose()
+	if err != nil {
+		return compose.Output{}, err
+	}
+	observed, err := s.observedCondition(out)
+	out.Conditions = append(out.Conditions, observed...)
+	return out, err
+}
+
+func (s *stages) compose() (compose.Output, error) {
 	out := compose.Output{}
 	if err := s.emitOrigin(&out); err != nil {
 		return compose.Output{}, err

@@ -283,6 +283,7 @@ func TestWhatIsNotDeployedWaitsForNothing(t *testing.T) {
 			for _, c := range l.out.Conditions {
 				have[c.Type] = c.Reason
 			}
+			delete(have, steading.ConditionObserved)
 			if diff := cmp.Diff(tc.want, have); diff != "" {
 				t.Errorf("%s -want +have:\n%s", tc.reason, diff)
 			}

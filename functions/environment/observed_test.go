@@ -1,0 +1,32 @@
+package environment
+
+import (
+	"testing"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+func TestAnEarlierRefusalIsNotSaidOfANewSpec(t *testing.T) {
+	l := begin(t, steading.EnvironmentSpec{Type: steading.TypeRuntime, Version: "1", State: steading.StateRunning})
+	refuse := func(p *runtimev1.Placement) {
+		p.Status.AtProvider.Refusal = &runtimev1.Refusal{Reason: "QuotaExceeded", Message: "too much"}
+		p.SetConditions(xpv2.ReconcileSuccess().WithObservedGeneration(p.Generation))
+	}
+	edit(t, l.in, placement, refuse)
+	first := condition(l.run().out, steading.ConditionObserved).Message
+	if err := unstructured.SetNestedField(l.in.Composite.Object, "2", "spec", "version"); err != nil || first == "" {
+		t.Fatalf("%v; the refusal is about %q", err, first)
+	}
+	changed := condition(l.run().out, steading.ConditionObserved).Message
+	l.in.Children[placement].SetGeneration(9)
+	undecided := condition(l.run().out, steading.ConditionObserved).Message
+	edit(t, l.in, placement, refuse)
+	decided := condition(l.run().out, steading.ConditionObserved).Message
+	if changed+undecided != "" || decided == "" || decided == first {
+		t.Errorf("got %q, %q, %q and %q, want only the first and another last", first, changed, undecided, decided)
+	}
+}
