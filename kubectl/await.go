@@ -38,7 +38,7 @@ func follow(ctx context.Context, c *caller.Caller, ref caller.Ref, done func(*ch
 	}
 }
 
-// await follows a claim until done, and returns its last chain. Each step gets a line on standard error.
+// await follows a claim until done is true of its last change, and returns its last chain. Each step gets a line on standard error.
 func await(cmd *cobra.Command, c *caller.Caller, claim caller.Claim, timeout time.Duration, done func(*chain.Chain) bool) (*chain.Chain, error) {
 	ctx, cancel := withTimeout(cmd.Context(), timeout)
 	defer cancel()
@@ -51,7 +51,7 @@ func await(cmd *cobra.Command, c *caller.Caller, claim caller.Claim, timeout tim
 			_ = s.flush() // The command goes on without its progress.
 		}
 		last = now
-		return done(now)
+		return !now.Behind && done(now)
 	})
 	if err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		err = fmt.Errorf("timed out after %s; the platform keeps trying: kubectl steading why %s", timeout, argumentFor(chain.Summarize(claim)))
@@ -60,6 +60,9 @@ func await(cmd *cobra.Command, c *caller.Caller, claim caller.Claim, timeout tim
 }
 
 func progress(c *chain.Chain) string {
+	if c.Behind {
+		return marks[chain.Waiting] + " Changed: the platform has yet to answer"
+	}
 	line := marks[c.State] + " " + c.Phase
 	switch {
 	case c.Cause == nil, c.Cause.Reason == "" && c.Message == "":

@@ -64,7 +64,15 @@ func (o *create) run(cmd *cobra.Command, args []string) error {
 	if err := o.report(cmd, e, "created"); err != nil {
 		return err
 	}
-	return o.await(cmd, e, func(c *chain.Chain) bool { return c.State.Urgency() == 0 }, hasFailed)
+	var notKept string
+	err = o.await(cmd, e, func(c *chain.Chain) bool {
+		notKept = c.NotKept()
+		return c.State.Urgency() == 0
+	}, hasFailed)
+	if err == nil && notKept != "" {
+		say(cmd.ErrOrStderr(), "Note: "+notKept)
+	}
+	return err
 }
 
 // newEnvironment is an empty environment in the named tenant, or else in the caller's only one.

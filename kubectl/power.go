@@ -92,7 +92,8 @@ func (o *power) run(cmd *cobra.Command, args []string) error {
 
 // failed returns the test for a start that has failed. After a change, it ignores the failure that the status had before.
 func (o *power) failed(before *steading.Environment, changed bool) func(*chain.Chain) bool {
-	current := !changed || before.Status.Phase == steading.EnvironmentPending
+	// The condition Observed tells that better, but an older platform lacks it.
+	current := !changed || before.Status.GetCondition(steading.ConditionObserved).Reason != "" || before.Status.Phase == steading.EnvironmentPending
 	return func(c *chain.Chain) bool {
 		current = current || c.Message != before.Status.Message
 		return o.state == steading.StateRunning && current && hasFailed(c)

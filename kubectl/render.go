@@ -90,6 +90,9 @@ func (s *screen) cause(c *chain.Chain) {
 	if note != "" {
 		table.add("Note", note)
 	}
+	if notKept := c.NotKept(); !strings.Contains(note, notKept) {
+		table.add("Note", notKept)
+	}
 	s.block(wrap, table)
 }
 

@@ -23,7 +23,7 @@ type settings struct {
 	image, version, context     string
 	cpu, memory, storage        string
 	homeSize, homePath          string
-	repository, ref             string
+	repository, ref, ready      string
 	stopAfterIdle, expireAfter  string
 	ports, variables, sources   []string
 	command                     []string
@@ -36,6 +36,7 @@ func (s *settings) flags(cmd *cobra.Command, c *caller.Caller) {
 	f.StringVar(&s.image, "image", "", "Image to run, such as node:22")
 	f.StringVar(&s.version, "version", "", "Version of the tenant's or the platform's image, instead of --image")
 	f.StringSliceVar(&s.ports, "port", nil, "Port that it listens on, as `[NAME=]NUMBER`; the name defaults to web (repeatable)")
+	f.StringVar(&s.ready, "ready", "", "`CHECK` that it works: a port (8080), an HTTP path (/healthz, 8080/healthz) or a command (pg_isready -q)")
 	f.StringArrayVar(&s.variables, "env", nil, "Variable, as `NAME=VALUE` (repeatable)")
 	f.StringSliceVar(&s.sources, "env-from", nil, "Variables from `secret/NAME` or configmap/NAME (repeatable)")
 	f.StringVar(&s.cpu, "cpu", "", "CPU, such as 500m")
@@ -91,7 +92,7 @@ func (s *settings) apply(e *steading.Environment) error {
 		}
 	}
 	runtime := cmp.Or(spec.Runtime, &steading.Runtime{})
-	err := errors.Join(s.applyRuntime(runtime), s.applyPorts(runtime), s.applyVariables(runtime))
+	err := errors.Join(s.applyRuntime(runtime), s.applyPorts(runtime), s.applyVariables(runtime), s.applyReady(runtime))
 	if !reflect.ValueOf(*runtime).IsZero() {
 		spec.Runtime = runtime
 	}
@@ -162,6 +163,33 @@ func (s *settings) applyPorts(r *steading.Runtime) error {
 		}
 		seen[name] = true
 		r.Ports = put(r.Ports, steading.Port{Name: name, Port: int32(port)}, func(p steading.Port) bool { return p.Name == name })
+	}
+	return nil
+}
+
+// readyAddress is a port, a path, or both.
+var readyAddress = regexp.MustCompile(`^:?([0-9]*)(/\S*)?$`)
+
+// applyReady takes for a command whatever is no address. A command that needs a shell gets one.
+func (s *settings) applyReady(r *steading.Runtime) error {
+	text := strings.TrimSpace(s.ready)
+	switch address := readyAddress.FindStringSubmatch(text); {
+	case text == "":
+	case strings.HasPrefix(text, "http://"), strings.HasPrefix(text, "https://"):
+		return fmt.Errorf("--ready %q is a URL: write its port and path, as in 8080/healthz", text)
+	case address != nil:
+		port, err := strconv.ParseUint(address[1], 10, 16)
+		if (err != nil || port == 0) && (address[1] != "" || address[2] == "") {
+			return fmt.Errorf("--ready %q is not a port: write a number from 1 to 65535", text)
+		}
+		if port == 0 && len(r.Ports) == 0 {
+			return fmt.Errorf("--ready %q is a path without a port: add --port, or write 8080%s; for a program, write \"exec %s\"", text, text, text)
+		}
+		r.Ready = &steading.ReadyCheck{Port: int32(port), Path: address[2]}
+	case strings.ContainsAny(text, "\"'\\$`|&;<>()*~\n"), strings.Contains(strings.Fields(text)[0], "="):
+		r.Ready = &steading.ReadyCheck{Command: []string{"sh", "-c", text}}
+	default:
+		r.Ready = &steading.ReadyCheck{Command: strings.Fields(strings.TrimPrefix(text, "exec "))}
 	}
 	return nil
 }

@@ -43,7 +43,7 @@ func statusCommand(c *caller.Caller) *cobra.Command {
 		RunE:              o.run,
 	}
 	outputFlag(cmd, &o.format)
-	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "Print progress until the claim is ready or deleted")
+	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "Print progress until the claim is ready, rolled back or deleted")
 	cmd.Flags().DurationVar(&o.timeout, "timeout", 0, "How long --watch waits (default: no limit)")
 	cmd.Flags().BoolVar(&o.all, "all", false, "List every claim, not only the 20 most urgent of each kind")
 	return cmd
@@ -59,7 +59,7 @@ func (o *status) run(cmd *cobra.Command, args []string) error {
 	}
 	if o.watch {
 		name, deleting := title(c), c.Claim.GetDeletionTimestamp() != nil
-		c, err = await(cmd, o.caller, c.Claim, o.timeout, func(c *chain.Chain) bool { return c.State.Urgency() == 0 })
+		c, err = await(cmd, o.caller, c.Claim, o.timeout, func(c *chain.Chain) bool { return c.State.Urgency() == 0 || wasRolledBack(c) })
 		if kerrors.IsNotFound(err) {
 			say(cmd.ErrOrStderr(), name+" is deleted")
 			if !deleting {
@@ -71,7 +71,17 @@ func (o *status) run(cmd *cobra.Command, args []string) error {
 			return err
 		}
 	}
-	return o.showOne(cmd, c)
+	if err := o.showOne(cmd, c); err != nil || !o.watch || !wasRolledBack(c) {
+		return err
+	}
+	return caller.Exit(1)
+}
+
+// wasRolledBack reports whether an environment's last change was undone. Unlike a refusal, that lasts until the next change.
+func wasRolledBack(c *chain.Chain) bool {
+	e, ok := c.Claim.(*steading.Environment)
+	return ok && c.State == chain.Broken && e.Status.Phase == steading.EnvironmentRunning &&
+		e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRolledBack
 }
 
 // readChain takes KIND NAME as well as KIND/NAME, like kubectl get.

@@ -29,6 +29,10 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 	switch xpv2.ConditionReason(cause.Reason) {
 	case steading.ReasonContainerCrashing, "CrashLoopBackOff", "Error":
 		cause.Advice = "Read its log: kubectl steading logs " + s.Tenant + "/" + s.Name + componentFlag(path)
+	case steading.ReasonRolledBack:
+		cause.Advice += " Read the failed version's log: kubectl steading logs " + s.Tenant + "/" + s.Name + componentFlag(path) + " --rolled-back"
+	case steading.ReasonCheckFailing:
+		cause.Advice = "If it is not just starting, correct spec.runtime.ready or read its log: kubectl steading logs " + s.Tenant + "/" + s.Name
 	case steading.ReasonImagePull, "ErrImagePull", "ImagePullBackOff":
 		cause.Advice = "Check the image's name and tag (spec.runtime.image or spec.version), and whether its registry needs a login."
 	case "OOMKilled":

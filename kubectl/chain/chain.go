@@ -22,6 +22,8 @@ type Chain struct {
 	// Notes say what is not shown, and why.
 	Notes []string     `json:"notes,omitempty"`
 	Claim caller.Claim `json:"-"`
+	// Behind is whether all this is still about the claim before its last change. Only [Follow] sets it.
+	Behind bool `json:"-"`
 }
 
 // State sums up a claim or a part.

@@ -13,6 +13,7 @@ import (
 var (
 	unwanted = []xpv2.ConditionReason{
 		steading.ReasonNotExposed, steading.ReasonRecord, steading.ReasonPlanned, steading.ReasonExpired, steading.ReasonSuspended,
+		steading.ReasonNotKept,
 	}
 	// consequences only point to another condition.
 	consequences = []xpv2.ConditionReason{
@@ -22,13 +23,15 @@ var (
 		"", "Waiting", "Pulling", "Updating", xpv2.ReasonCreating, xpv2.ReasonDeleting, steading.ReasonPendingDecision,
 		steading.ReasonRollingOut, steading.ReasonExposing, steading.ReasonIssuing, steading.ReasonCredentialPending,
 		steading.ReasonRestoring, steading.ReasonInUse, steading.ReasonHeld, steading.ReasonDefinitionsNotReady,
+		steading.ReasonCheckFailing,
 	}
 )
 
 // minor conditions may be false on a claim that does its job.
 var minor = []xpv2.ConditionType{
 	steading.ConditionExposed, steading.ConditionCertificateReady, steading.ConditionScheduled, steading.ConditionVariablesCurrent,
-	steading.ConditionRepositoryCurrent, steading.ConditionGuarded, steading.ConditionBackedUp,
+	steading.ConditionRepositoryCurrent, steading.ConditionGuarded, steading.ConditionBackedUp, steading.ConditionDataKept,
+	steading.ConditionListening,
 }
 
 // inverted conditions are a problem when they are true.
@@ -61,7 +64,7 @@ func conditionParts(status xpv2.ConditionedStatus, deleted bool) []Part {
 	for _, c := range status.Conditions {
 		state := StateOf(c)
 		switch {
-		case c.Type == xpv2.TypeReady, c.Type == xpv2.TypeSynced && state == Good, state == Off && c.Message == "":
+		case c.Type == xpv2.TypeReady, c.Type == steading.ConditionObserved, c.Type == xpv2.TypeSynced && state == Good, state == Off && c.Message == "":
 		case deleted && c.Type != steading.ConditionDeletionBlocked:
 		default:
 			parts = append(parts, Part{Kind: KindCondition, Name: string(c.Type), State: state, Reason: string(c.Reason), Message: c.Message})

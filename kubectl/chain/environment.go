@@ -76,6 +76,14 @@ func (c *Chain) Refused() bool {
 	})
 }
 
+// NotKept says which of an environment's files do not outlive a stop. It is a note, and no fault.
+func (c *Chain) NotKept() string {
+	if e, ok := c.Claim.(*steading.Environment); ok && e.Status.GetCondition(steading.ConditionDataKept).Status == corev1.ConditionFalse {
+		return e.Status.GetCondition(steading.ConditionDataKept).Message
+	}
+	return ""
+}
+
 // stagesOf returns the stages that the claim records, and the one that is under way.
 func stagesOf(e *steading.Environment, now time.Time) []Stage {
 	var stages []Stage

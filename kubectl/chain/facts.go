@@ -51,6 +51,11 @@ func (c *Chain) environmentFacts(e *steading.Environment) {
 	c.fact("Ports", ports...)
 	if s.Schedule != nil {
 		c.fact("Idle stop", string(s.Schedule.StopAfterIdle))
+		var signs []string
+		for _, sign := range s.KeptAwakeBy {
+			signs = append(signs, string(sign))
+		}
+		c.fact("Kept awake by", signs...)
 		c.fact("Expires", date(s.Schedule.ExpiresAt))
 	}
 	for _, step := range s.Plan {

@@ -76,6 +76,9 @@ func Follow(ctx context.Context, c *caller.Caller, ref caller.Ref, show func(*Ch
 			return err
 		}
 		r := read(ctx, c, claim)
+		if r.Behind, err = isBehind(ctx, c, claim); err != nil {
+			return err
+		}
 		if err := ctx.Err(); err != nil || show(&r.Chain) {
 			return err
 		}

@@ -34,7 +34,7 @@ type place interface {
 // A choice has the flags that say what to enter, and how.
 type choice struct {
 	component, container string
-	relay                bool
+	relay, rolledBack    bool
 }
 
 func (ch *choice) addRelayFlag(cmd *cobra.Command) {

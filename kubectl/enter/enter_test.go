@@ -97,3 +97,18 @@ func TestACommandsExitCodeIsPassedOn(t *testing.T) {
 		}
 	}
 }
+
+func TestTheLogIsOfWhatHoldsTheRuntimeUp(t *testing.T) {
+	for clone, want := range map[string]string{
+		`state: {running: {}}`: "clone",
+		`state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}`: "clone",
+		`state: {waiting: {reason: ImagePullBackOff}}`:                                         "devops",
+		`state: {terminated: {exitCode: 0}}`:                                                   "devops",
+	} {
+		p := pod{Pod: decode[corev1.Pod](t, `status: {containerStatuses: [{name: devops, state: {waiting: {}}}],
+  initContainerStatuses: [{name: agent, state: {terminated: {exitCode: 0}}}, {name: clone, `+clone+`}]}`)}
+		if got := p.holdingUp("devops"); got != want {
+			t.Errorf("%s: got %s, want %s", clone, got, want)
+		}
+	}
+}

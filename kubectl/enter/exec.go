@@ -91,7 +91,7 @@ func descriptor(stream any) int {
 type window struct {
 	descriptor int
 	done       <-chan struct{}
-	last       remotecommand.TerminalSize
+	last       *remotecommand.TerminalSize
 }
 
 func (w *window) Next() *remotecommand.TerminalSize {
@@ -100,8 +100,8 @@ func (w *window) Next() *remotecommand.TerminalSize {
 		if err != nil {
 			return nil
 		}
-		if size := (remotecommand.TerminalSize{Width: uint16(width), Height: uint16(height)}); size != w.last { //nolint:gosec // The system's are 16 bits too.
-			w.last = size
+		if size := (remotecommand.TerminalSize{Width: uint16(width), Height: uint16(height)}); w.last == nil || size != *w.last { //nolint:gosec // The system's are 16 bits too.
+			w.last = &size
 			return &size
 		}
 		select {

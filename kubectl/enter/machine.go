@@ -25,6 +25,9 @@ func newMachine(v *visit) (place, error) {
 }
 
 func (m machine) logs(ctx context.Context, query url.Values, out io.Writer) error {
+	if m.visit.rolledBack {
+		return fmt.Errorf("environment %s is on a machine, which keeps no log of a replaced container: leave out --rolled-back", m.visit.env.Name)
+	}
 	if query.Has("previous") {
 		return fmt.Errorf("environment %s is on a machine, where the log includes earlier runs: leave out --previous", m.visit.env.Name)
 	}
@@ -35,7 +38,7 @@ func (m machine) exec(ctx context.Context, query url.Values, s remotecommand.Str
 	if m.visit.env.Status.Power == steading.PowerStopped {
 		return m.visit.lacks("running container")
 	}
-	return m.stream(ctx, "exec", query, s)
+	return checked(ctx, s, func(ctx context.Context, s remotecommand.StreamOptions) error { return m.stream(ctx, "exec", query, s) })
 }
 
 func (m machine) port(ctx context.Context, service, port string) (carrier, error) {

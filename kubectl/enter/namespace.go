@@ -23,6 +23,9 @@ type namespace struct {
 }
 
 func (n *namespace) logs(ctx context.Context, query url.Values, out io.Writer) error {
+	if n.rolledBack {
+		return n.rolledBackLog(ctx, query, out)
+	}
 	p, err := n.chosenPod(ctx)
 	if err != nil {
 		return err
@@ -31,7 +34,12 @@ func (n *namespace) logs(ctx context.Context, query url.Values, out io.Writer) e
 	if err != nil {
 		return err
 	}
-	request := client.Get().AbsPath(p.path("log")).Param("container", n.containerOf(p))
+	container := n.containerOf(p)
+	if first := p.holdingUp(container); n.container == "" && first != container {
+		n.say("Container %s has not started. This is the log of %s, which runs before it.", container, first)
+		container = first
+	}
+	request := client.Get().AbsPath(p.path("log")).Param("container", container)
 	for key := range query {
 		request.Param(key, query.Get(key))
 	}
@@ -51,7 +59,16 @@ func (n *namespace) exec(ctx context.Context, query url.Values, s remotecommand.
 	if !p.runs(n.containerOf(p)) {
 		return n.lacks("running container " + n.containerOf(p))
 	}
+	if p.hasAgent(n.containerOf(p)) {
+		if err := p.execByAgent(ctx, n.containerOf(p), query["command"], s); !errors.Is(err, errNoSession) {
+			return err
+		}
+	}
 	query.Set("container", n.containerOf(p))
+	return checked(ctx, s, func(ctx context.Context, s remotecommand.StreamOptions) error { return p.exec(ctx, query, s) })
+}
+
+func (p pod) exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
 	cfg, at, err := locate(p.via, p.path("exec"), query)
 	if err != nil {
 		return err

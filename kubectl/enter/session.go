@@ -63,7 +63,11 @@ func (v *visit) logIn(ctx context.Context) (*session, error) {
 			return nil, err
 		}
 		s.server = rest.AnonymousClientConfig(own)
-		return s, s.check(ctx, patience)
+		if err = s.check(ctx, patience); kerrors.IsUnauthorized(err) {
+			err = fmt.Errorf("%s refuses the tokens of service accounts, as proxies like Rancher's do: ask the platform's operator to turn on "+
+				"JWT Authentication for the cluster, or use a kubeconfig with the API server's own address: %w", own.Host, err)
+		}
+		return s, err
 	}
 	s.server = &rest.Config{Host: t.Server, TLSClientConfig: rest.TLSClientConfig{CAData: []byte(t.CABundle)}}
 	if !v.relay {

@@ -19,6 +19,7 @@ func TestEnvironments(t *testing.T) { //nolint:tparallel // Later tests judge wh
 		"two run":                               twoEnvironmentsRun,
 		"backup round trip":                     backupRoundTrip,
 		"owners get in":                         ownersGetIn,
+		"sessions and logs":                     sessionsAndLogs,
 		"ordinary images":                       ordinaryImages,
 		"images as under docker":                imagesAsUnderDocker,
 		"failures are told in their own words":  failuresInTheirOwnWords,

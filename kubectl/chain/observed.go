@@ -1,0 +1,32 @@
+package chain
+
+import (
+	"context"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// isBehind reports whether an environment's status is still about an earlier spec. It reads the claim again, untyped, since the
+// platform may know more fields than the plugin. A platform that lacks the condition Observed is never behind.
+func isBehind(ctx context.Context, c *caller.Caller, claim caller.Claim) (bool, error) {
+	e, ok := claim.(*steading.Environment)
+	if !ok || e.DeletionTimestamp != nil {
+		return false, nil
+	}
+	observed := e.Status.GetCondition(steading.ConditionObserved)
+	if synced := e.Status.GetCondition(xpv2.TypeSynced); observed.Reason != steading.ReasonCurrent || StateOf(synced) == Broken {
+		return false, nil
+	}
+	now, err := caller.Get[struct {
+		Metadata metav1.ObjectMeta `json:"metadata"`
+		Spec     map[string]any    `json:"spec"`
+	}](ctx, c, caller.RefOf(e))
+	if err != nil {
+		return false, err
+	}
+	return observed.Message != steading.ObservedMessage(now.Spec, now.Metadata.Annotations), nil
+}
