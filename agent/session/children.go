@@ -42,7 +42,7 @@ func adoptOrphans() *children {
 
 // start runs the command. It can succeed only once.
 func (c *children) start(program string, args []string, attributes *syscall.ProcAttr) (*child, error) {
-	pid, err := syscall.ForkExec(program, args, attributes)
+	pid, err := syscall.ForkExec(program, args, attributes) //nolint:gosec // The caller may run anything here.
 	if err != nil {
 		return nil, err
 	}

@@ -35,7 +35,7 @@ func (p pod) execByAgent(ctx context.Context, container string, command []string
 		// The API server ignores "runs", but its audit log then shows the command.
 		query := url.Values{"container": {container}, "command": agent.AgentCommand(), "runs": command, "stdin": {"true"}, "stdout": {"true"}}
 		err := p.exec(ctx, query, remotecommand.StreamOptions{Stdin: input, Stdout: output})
-		input.CloseWithError(err)
+		_ = input.CloseWithError(err) // It cannot fail.
 		output.CloseWithError(err)
 	}()
 	client, err := agent.Dial(fromAgent, toAgent)
