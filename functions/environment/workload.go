@@ -64,7 +64,7 @@ func (s *stages) workloadOf(g runtimev1.Grant) enginev1.WorkloadParameters {
 	p := enginev1.WorkloadParameters{
 		Node: names.Context(s.id.Tenant, g.Context),
 		Environment: &enginev1.WorkloadEnvironment{
-			Identity: s.id, Claim: s.claim, Version: g.Version, Caps: *g.Caps, Ready: r.Check(), Ports: r.Ports,
+			Identity: s.id, Claim: s.claim, Version: g.Version, Caps: *g.Caps, Ready: r.Check(),
 		},
 		Image:      g.Image.Ref,
 		Command:    r.Command,
@@ -75,6 +75,9 @@ func (s *stages) workloadOf(g runtimev1.Grant) enginev1.WorkloadParameters {
 		Resources:  enginev1.Resources{CPU: g.Caps.CPU, Memory: g.Caps.Memory},
 
 		Init: r.Init, ShmSize: r.ShmSize, StopTimeoutSeconds: r.StopTimeoutSeconds,
+	}
+	if len(r.Ports) > 0 {
+		p.Environment.Ports = &r.Ports
 	}
 	if r.Image == "" {
 		p.User, p.Capabilities = defaultUser, &enginev1.Capabilities{Drop: []string{"ALL"}}

@@ -208,7 +208,15 @@ type WorkloadEnvironment struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
-	Ports []steading.Port `json:"ports,omitempty"`
+	Ports *[]steading.Port `json:"ports,omitempty"` // A pointer keeps the struct comparable, as it was released.
+}
+
+// DeclaredPorts returns the ports, or nil.
+func (e *WorkloadEnvironment) DeclaredPorts() []steading.Port {
+	if e.Ports == nil {
+		return nil
+	}
+	return *e.Ports
 }
 
 // Resources are amounts of CPU and memory.

@@ -1388,8 +1388,12 @@ func (in *WorkloadEnvironment) DeepCopyInto(out *WorkloadEnvironment) {
 	}
 	if in.Ports != nil {
 		in, out := &in.Ports, &out.Ports
-		*out = make([]apisv1alpha1.Port, len(*in))
-		copy(*out, *in)
+		*out = new([]apisv1alpha1.Port)
+		if **in != nil {
+			in, out := *in, *out
+			*out = make([]apisv1alpha1.Port, len(*in))
+			copy(*out, *in)
+		}
 	}
 }
 

@@ -44,7 +44,7 @@ type visit struct {
 // visit asks the agent if that is due, and records the last findings in the status.
 func (e ofEnvironment) visit(ctx context.Context, w *v1alpha1.Workload) visit {
 	p := w.Spec.ForProvider
-	if !ownImage(p) && len(p.Environment.Ports) == 0 {
+	if !ownImage(p) && len(p.Environment.DeclaredPorts()) == 0 {
 		w.Status.AtProvider.Listening, w.Status.AtProvider.NotKept = nil, ""
 		return visit{}
 	}
@@ -87,7 +87,7 @@ func (e ofEnvironment) ask(ctx context.Context, w *v1alpha1.Workload, v *visit) 
 	switch now := e.now(); {
 	case v.failures > 0 || found.Ports.Problem(declared(of)) != "":
 		v.due = now.Add(min(max(now.Sub(v.first)/8, leastPause), pause))
-	case of.Ready != nil || len(of.Ports) > 0:
+	case of.Ready != nil || len(of.DeclaredPorts()) > 0:
 		v.due = now.Add(pause)
 	default:
 		v.due = time.Time{}
@@ -112,7 +112,7 @@ func (e ofEnvironment) note(w *v1alpha1.Workload, found inside.Findings) {
 		seen.NotKept = kit.CleanMessage(found.NotKept)
 	}
 	switch problem := found.Ports.Problem(declared(p.Environment)); {
-	case len(p.Environment.Ports) == 0, problem != "" && e.now().Sub(e.have.StartedAt).Abs() < minReady:
+	case len(p.Environment.DeclaredPorts()) == 0, problem != "" && e.now().Sub(e.have.StartedAt).Abs() < minReady:
 		seen.Listening = nil
 	case problem != "":
 		seen.Listening = &runtimev1.Verdict{Reason: string(steading.ReasonNotListening), Message: problem}
@@ -122,7 +122,7 @@ func (e ofEnvironment) note(w *v1alpha1.Workload, found inside.Findings) {
 }
 
 func declared(of *v1alpha1.WorkloadEnvironment) (all []ready.Port) {
-	for _, p := range of.Ports {
+	for _, p := range of.DeclaredPorts() {
 		all = append(all, ready.Port{Name: p.Name, Number: p.Port})
 	}
 	return all

@@ -15,7 +15,7 @@ func TestAnUpgradeReplacesNoContainer(t *testing.T) {
 	p := v1alpha1.WorkloadParameters{
 		Node: "a", Image: "redis", Args: []string{"x"}, Publish: []int32{80},
 		State: v1alpha1.WorkloadStopped, MaxTasks: 20, PullSecrets: []string{"s"}, Host: &v1alpha1.HostAccess{CPUSet: "0"},
-		StopTimeoutSeconds: 5, AcceptLoss: "lost-1", Environment: &v1alpha1.WorkloadEnvironment{Ports: []steading.Port{{Port: 80}}},
+		StopTimeoutSeconds: 5, AcceptLoss: "lost-1", Environment: &v1alpha1.WorkloadEnvironment{Ports: &[]steading.Port{{Port: 80}}},
 	}
 	const stored = `{"node":"a","image":"redis","args":["x"],"publish":[80],"host":{},"resources":{"cpu":"0","memory":"0"}}`
 	if settingsOf(p) != digest([]byte(stored)) {
