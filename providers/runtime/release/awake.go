@@ -9,6 +9,7 @@ import (
 
 	"github.com/steading-dev/steading/agent/activity"
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
@@ -36,21 +37,22 @@ func (s *sightings) within(period time.Duration, now time.Time) []steading.SignO
 	return signs
 }
 
-// checkOf returns the readiness probe of the runtime's container.
-func checkOf(pod *corev1.Pod) activity.Check {
-	for _, c := range pod.Spec.Containers {
-		if p := c.ReadinessProbe; c.Name == names.RuntimeContainer && p != nil {
-			return activity.Check{Period: time.Duration(p.PeriodSeconds) * time.Second, Command: p.Exec != nil}
-		}
+// checkPeriod is how often the runtime chart repeats a ready check.
+const checkPeriod = 10 * time.Second
+
+// checkOf returns the ready check that a workspace asks for.
+func checkOf(w *v1alpha1.Workspace) activity.Check {
+	if w == nil || w.Runtime == nil || w.Runtime.Ready == nil {
+		return activity.Check{}
 	}
-	return activity.Check{}
+	return activity.Check{Period: checkPeriod, Command: len(w.Runtime.Ready.Command) > 0}
 }
 
 // foreignSidecar explains that a container which something else has added, such as a mesh's proxy, makes use unknown. It is empty
-// without one.
+// without one. It reads the status, because cached pods have no spec.
 func foreignSidecar(pod *corev1.Pod) string {
-	for i, c := range slices.Concat(pod.Spec.Containers, pod.Spec.InitContainers) {
-		if c.Name != names.RuntimeContainer && (i < len(pod.Spec.Containers) || c.RestartPolicy != nil) {
+	for _, c := range slices.Concat(pod.Status.ContainerStatuses, pod.Status.InitContainerStatuses) {
+		if c.Name != names.RuntimeContainer && c.State.Running != nil {
 			return fmt.Sprintf("use cannot be told from the traffic of the sidecar %s; use hours, or turn its injection off for this namespace", c.Name)
 		}
 	}

@@ -24,16 +24,17 @@ func TestASignOfUseStaysForTheIdlePeriod(t *testing.T) {
 }
 
 func TestAMeshsProxyMakesUseUnknown(t *testing.T) {
-	own, proxy := corev1.Container{Name: names.RuntimeContainer}, corev1.Container{Name: "istio-proxy", RestartPolicy: new(corev1.ContainerRestartPolicyAlways)}
+	running := corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}
+	own, proxy := corev1.ContainerStatus{Name: names.RuntimeContainer, State: running}, corev1.ContainerStatus{Name: "istio-proxy", State: running}
 	for name, tc := range map[string]struct {
-		spec    corev1.PodSpec
+		status  corev1.PodStatus
 		unknown bool
 	}{
-		"a clone":          {spec: corev1.PodSpec{Containers: []corev1.Container{own}, InitContainers: []corev1.Container{{Name: "clone"}}}},
-		"a container":      {spec: corev1.PodSpec{Containers: []corev1.Container{own, proxy}}, unknown: true},
-		"a native sidecar": {spec: corev1.PodSpec{Containers: []corev1.Container{own}, InitContainers: []corev1.Container{proxy}}, unknown: true},
+		"a clone":          {status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{own}, InitContainerStatuses: []corev1.ContainerStatus{{Name: "clone"}}}},
+		"a container":      {status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{own, proxy}}, unknown: true},
+		"a native sidecar": {status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{own}, InitContainerStatuses: []corev1.ContainerStatus{proxy}}, unknown: true},
 	} {
-		if got := foreignSidecar(&corev1.Pod{Spec: tc.spec}); (got != "") != tc.unknown || tc.unknown && !strings.Contains(got, proxy.Name) {
+		if got := foreignSidecar(&corev1.Pod{Status: tc.status}); (got != "") != tc.unknown || tc.unknown && !strings.Contains(got, proxy.Name) {
 			t.Errorf("%s: got %q", name, got)
 		}
 	}

@@ -60,7 +60,7 @@ func (e *external) measure(ctx context.Context, mg *v1alpha1.Release, pod *corev
 			e.o.Claims.Event(ctx, claimOf(mg), event.Warning("UseUnknown", err))
 		}
 	case before.pod == m.pod && before.problem == "" && elapsed <= longestGap:
-		use := m.sample.UseSince(before.sample, elapsed, checkOf(pod))
+		use := m.sample.UseSince(before.sample, elapsed, checkOf(mg.Spec.ForProvider.Workspace))
 		if use == (activity.Use{}) {
 			m.unused = before.unused + elapsed
 		}
