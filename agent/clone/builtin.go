@@ -190,6 +190,20 @@ func (b *builtin) files(context.Context) ([]file, error) {
 	return files, nil
 }
 
+func (b *builtin) forgetSize(_ context.Context, f file) error {
+	store := newStore(b.dir)
+	index, err := store.Index()
+	if err != nil {
+		return err
+	}
+	entry, err := index.Entry(f.path)
+	if err != nil {
+		return err
+	}
+	entry.Size = 0
+	return store.SetIndex(index)
+}
+
 // complete can only say what is missing.
 func (b *builtin) complete(ctx context.Context, before string) error {
 	files, err := b.files(ctx)

@@ -64,6 +64,8 @@ type workTree interface {
 	// checkOut the target in a tree that is at the commit from, or has no files if that is empty.
 	checkOut(ctx context.Context, from string, to target) error
 	files(ctx context.Context) ([]file, error)
+	// forgetSize of a file in the index. git takes a file of another size for changed, without reading it.
+	forgetSize(ctx context.Context, f file) error
 	// complete does what a checkout leaves: submodules, LFS and attributes. Its error says what is still missing.
 	complete(ctx context.Context, before string) error
 	get(ctx context.Context, key string) string
@@ -196,7 +198,7 @@ func (c clone) adopt(ctx context.Context) (workTree, error) {
 	}
 	if tree.get(ctx, recordComplete) == "" {
 		files, _ := tree.files(ctx) // An index that cannot be read fails whatever needs it.
-		errs = append(errs, mendLinks(c.folder, files))
+		errs = append(errs, mendLinks(ctx, tree, c.folder, files))
 	}
 	return tree, errors.Join(errs...)
 }

@@ -47,6 +47,7 @@ func TestClone(t *testing.T) {
 		"AFailedCloneIsNotThere":                  aFailedCloneIsNotThere,
 		"TheTreeIsThatOfGitClone":                 theTreeIsThatOfGitClone,
 		"SubmodulesAndAttributesAreDoneOrSaid":    submodulesAndAttributesAreDoneOrSaid,
+		"LinksOfAnEarlierAgentAreMended":          linksOfAnEarlierAgentAreMended,
 		"AnotherSpellingKeepsTheClone":            anotherSpellingKeepsTheClone,
 		"AnEmptyRepositoryIsFilledLater":          anEmptyRepositoryIsFilledLater,
 		"AWrongPasswordIsSaidAndNotShown":         aWrongPasswordIsSaidAndNotShown,
@@ -292,4 +293,32 @@ func aWrongPasswordIsSaidAndNotShown(t *testing.T) {
 	if err := s.ensure(t.Context()); err == nil || !strings.Contains(err.Error(), "authentication required") || strings.Contains(err.Error(), "hunter2") {
 		t.Errorf("got %v", err)
 	}
+}
+
+// The agent of chart 0.2.0 put its temporary folder in front of an absolute link, and had that link's size in the index.
+func linksOfAnEarlierAgentAreMended(t *testing.T) {
+	s := newShop(t)
+	if err := os.Symlink("/etc/hosts", filepath.Join(s.Dir, "link")); err != nil {
+		t.Fatal(err)
+	}
+	commit := githost.Commit(t, s.Dir, "page", "three")
+	s.start(t, "", commit)
+	link, wrong := filepath.Join(s.folder, "link"), filepath.Join(filepath.Dir(s.folder), partialFolder, "etc/hosts")
+	githost.Git(t, s.folder, "config", "--unset", recordComplete)
+	store := newStore(s.folder)
+	index, err := store.Index()
+	if err != nil {
+		t.Fatal(err)
+	}
+	entry, err := index.Entry("link")
+	if err != nil {
+		t.Fatal(err)
+	}
+	entry.Size = uint32(len(wrong))
+	if err := errors.Join(store.SetIndex(index), os.Remove(link), os.Symlink(wrong, link)); err != nil {
+		t.Fatal(err)
+	}
+	s.start(t, "", commit)
+	s.wantAsGitClone(t)
+	s.start(t, "v1", s.v1)
 }

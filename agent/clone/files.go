@@ -3,6 +3,7 @@ package clone
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"io"
 	"os"
 	"path"
@@ -120,7 +121,7 @@ func hashOf(name string) string {
 }
 
 // mendLinks takes the folder off absolute links that the agent of chart 0.2.0 put in front of them.
-func mendLinks(dir string, files []file) error {
+func mendLinks(ctx context.Context, tree workTree, dir string, files []file) error {
 	for _, f := range files {
 		if f.mode != filemode.Symlink {
 			continue
@@ -136,6 +137,9 @@ func mendLinks(dir string, files []file) error {
 				return err
 			}
 			if err := os.Symlink(want, link); err != nil {
+				return err
+			}
+			if err := tree.forgetSize(ctx, f); err != nil {
 				return err
 			}
 		}

@@ -205,3 +205,7 @@ func (p *program) set(ctx context.Context, key, value string) error {
 		return nil
 	}
 }
+
+func (p *program) forgetSize(ctx context.Context, f file) error {
+	return p.do(ctx, "update-index", "--cacheinfo", fmt.Sprintf("%o,%s,%s", uint32(f.mode), f.hash, f.path))
+}

@@ -14,14 +14,35 @@ import (
 	"github.com/steading-dev/steading/test/fakes/githost"
 )
 
-func TestSSH(t *testing.T) {
+func install(t *testing.T, program, debianPackage string) {
+	t.Helper()
 	if os.Geteuid() != 0 && os.Getenv("CI") != "true" {
-		t.Skip("installing and running sshd needs root")
+		t.Skip("installing " + debianPackage + " needs root")
 	}
-	err := local.InstallPrograms(t.Context(), func(s string) { t.Log(s) }, "the test of SSH", map[string]string{"/usr/sbin/sshd": "openssh-server"})
-	if err != nil {
+	if err := local.InstallPrograms(t.Context(), func(s string) { t.Log(s) }, t.Name(), map[string]string{program: debianPackage}); err != nil {
 		t.Fatal(err)
 	}
+}
+
+func TestLFS(t *testing.T) {
+	install(t, "/usr/bin/git-lfs", "git-lfs")
+	both(t, map[string]func(*testing.T){"FilesAreFetchedOrSaid": func(t *testing.T) {
+		s := newShop(t)
+		githost.Git(t, s.Dir, "lfs", "install", "--local")
+		githost.Git(t, s.Dir, "lfs", "track", "*.bin")
+		githost.Write(t, s.Dir, ".lfsconfig", "[lfs]\nurl = file://"+s.Dir+"/.git\n")
+		commit := githost.Commit(t, s.Dir, "model.bin", "weights")
+		if s.git == "" {
+			s.wantKept(t, "model.bin")
+			s.git = "git"
+		}
+		s.start(t, "", commit)
+		s.wantFile(t, "model.bin", "weights")
+	}})
+}
+
+func TestSSH(t *testing.T) {
+	install(t, "/usr/sbin/sshd", "openssh-server")
 	if err := os.MkdirAll("/run/sshd", 0o755); err != nil {
 		t.Fatal(err)
 	}

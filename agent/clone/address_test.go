@@ -1,0 +1,27 @@
+package clone
+
+import (
+	"strings"
+	"testing"
+)
+
+// FuzzAnAddressIsNoOption: git and ssh get the URL and its host as arguments.
+func FuzzAnAddressIsNoOption(f *testing.F) {
+	for _, seed := range []string{"https://Git.Example:443/a%20b/", "git@host:a/b.git", "ssh://-oProxyCommand=x/a", "a@b:-c", "https://u:p@h/a"} {
+		f.Add(seed)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		a, err := parseAddress(text)
+		if err != nil {
+			return
+		}
+		for _, part := range []string{a.text, a.host, a.path} {
+			if strings.HasPrefix(part, "-") || strings.ContainsAny(part, " \n") {
+				t.Errorf("%q has the part %q", text, part)
+			}
+		}
+		if !a.sameRepository(text) {
+			t.Errorf("%q is not its own repository", text)
+		}
+	})
+}
