@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"maps"
 	"os"
 	"os/exec"
@@ -137,6 +138,15 @@ func packages(t *testing.T) []listed {
 	cmd.Stdout, cmd.Stderr = &out, &said
 	if err := cmd.Run(); err != nil {
 		t.Fatalf("cannot list packages: %v\n%s", err, said.String())
+	}
+	// Go's test cache sees only the files that the test itself looks at.
+	if err := fs.WalkDir(os.DirFS(top), ".", func(name string, e fs.DirEntry, err error) error {
+		if err == nil && e.IsDir() && strings.HasPrefix(e.Name(), ".") && name != "." {
+			return fs.SkipDir
+		}
+		return err
+	}); err != nil {
+		t.Fatal(err)
 	}
 	var all []listed
 	for d := json.NewDecoder(&out); ; {

@@ -51,7 +51,7 @@ func TestAdmissionAndThePluginStaySmall(t *testing.T) {
 				continue
 			}
 			if chain := reach(imports, pkg, forbidden, seen); chain != nil {
-				t.Error(strings.Join(chain, " imports "))
+				t.Errorf("%s must not reach %s, see CONTRIBUTING.md: %s", folder, chain[len(chain)-1], strings.Join(chain, " imports "))
 			}
 		}
 	}

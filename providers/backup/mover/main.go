@@ -20,7 +20,7 @@ const (
 	memoryLimit = 46 << 20
 )
 
-// Main runs the unit's command line, without the program's name, and returns the exit code.
+// Main runs the mover's command line, without the program's name, and returns the exit code.
 func Main(args []string) int {
 	var err error
 	switch {

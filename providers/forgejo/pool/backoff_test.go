@@ -118,8 +118,8 @@ func TestABurstDoublesOnce(t *testing.T) {
 	}
 }
 
-// TestATallyIsReadBack from the record that was counted last, when the provider ended before the status was written.
-func TestATallyIsReadBack(t *testing.T) {
+// TestACountIsReadBack from the record that was counted last, when the provider ended before the status was written.
+func TestACountIsReadBack(t *testing.T) {
 	written := Backoff{Verdicts: 7, Failures: 2, Next: epoch}
 	counted := instance("acme-linux-0", ended(forgejov1.RunnerExited, 0))
 	last := written.count(&counted, 30*time.Second)

@@ -35,7 +35,7 @@
 //
 //   - [ConfigOf] reads the provider config that an object names.
 //   - [Stamp] marks what a controller creates. Ask [ClaimReporter.Ours] before changing or deleting what exists.
-//   - Secrets are not cached. Package referred watches them by name, and package address guards connections to users' servers.
+//   - Secrets are not cached. Package tenantrefs watches them by name, and package address guards connections to users' servers.
 //   - Package keep compares Kubernetes objects with what is wanted, and repairs them.
 //   - A deletion waits for its [Dependents], and watches them with [Gone]. It tells the claim with [ClaimReporter.WaitingFor], or
 //     with [ClaimReporter.DeletionBlocked] if somebody has to act.

@@ -15,10 +15,10 @@ type Backups struct {
 	Circumstances
 	MiB   int `json:"mib"`
 	Pairs int `json:"pairs"`
-	// Out and Back compare the unit with tar, gzip, age and curl.
+	// Out and Back compare the mover with tar, gzip, age and curl.
 	Out  Transfer `json:"out"`
 	Back Transfer `json:"back"`
-	// PeakMiB is the most resident memory of a unit.
+	// PeakMiB is the most resident memory of a mover.
 	PeakMiB float64 `json:"peakMiB"`
 }
 
@@ -28,7 +28,7 @@ type Transfer struct {
 	ByHand float64 `json:"byHand"`
 }
 
-// Ratio is the unit's speed, with that by hand as 1.
+// Ratio is the mover's speed, with that by hand as 1.
 func (t Transfer) Ratio() float64 { return t.ByHand / t.Unit }
 
 func (b *Backups) goals(t *strings.Builder) {
@@ -41,7 +41,7 @@ func (b *Backups) goals(t *strings.Builder) {
 	}
 	speed("backup", b.Out)
 	speed("restore", b.Back)
-	row(t, "memory of the unit meanwhile", "< 64 MiB", fmt.Sprintf("%.0f MiB", b.PeakMiB), b.PeakMiB < goalBackupMemory)
+	row(t, "memory of the mover meanwhile", "< 64 MiB", fmt.Sprintf("%.0f MiB", b.PeakMiB), b.PeakMiB < goalBackupMemory)
 }
 
 func (b *Backups) details(t *strings.Builder) {

@@ -38,7 +38,7 @@ type Run struct {
 	Runners *Runners `json:"runners,omitempty"`
 	// Night is what was measured of scheduled backups.
 	Night *Night `json:"night,omitempty"`
-	// Backups is what was measured of the unit.
+	// Backups is what was measured of the mover.
 	Backups *Backups `json:"backups,omitempty"`
 	// Engines is what was measured of provider-engine.
 	Engines *Engines `json:"engines,omitempty"`
