@@ -36,6 +36,8 @@ type Run struct {
 
 	// Runners is what was measured of runner pools.
 	Runners *Runners `json:"runners,omitempty"`
+	// Images is what was measured on a real node.
+	Images *Images `json:"images,omitempty"`
 	// Night is what was measured of scheduled backups.
 	Night *Night `json:"night,omitempty"`
 	// Backups is what was measured of the mover.

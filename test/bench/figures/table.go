@@ -38,6 +38,7 @@ func (r *Run) Markdown(w io.Writer) error {
 		r.BurstAlone.circumstances(t, "1")
 	}
 	r.Runners.details(t)
+	r.Images.details(t)
 	r.Backups.details(t)
 	r.Night.details(t)
 	r.Engines.details(t)
@@ -104,6 +105,7 @@ func (r *Run) goals(t *strings.Builder) {
 			fmt.Sprintf("%.0f KiB (%.0f MiB, base %.0f MiB)", m.KiBEach, m.MiB, m.BaseMiB), m.KiBEach < goalMemory)
 	}
 	r.Runners.goals(t)
+	r.Images.goals(t)
 	r.Backups.goals(t)
 	r.Engines.goals(t)
 }

@@ -1,0 +1,45 @@
+package figures
+
+import (
+	"fmt"
+	"strings"
+)
+
+const (
+	goalImageAdded = 3.0 // seconds
+	// goalShellStop leaves room for the second in which the kubelet looks at its containers.
+	goalShellStop = 1.0 // seconds
+)
+
+// Images is an environment with its own image on a real node. Outside is a plain Deployment of a web server.
+type Images struct {
+	Circumstances
+	Rounds int `json:"rounds"`
+	// Create, Start and Stop are of that web server with a ready check.
+	Create Latency `json:"create"`
+	Start  Latency `json:"start"`
+	Stop   Latency `json:"stop"`
+	// ShellStop is the stop of an image that starts a shell.
+	ShellStop Percentiles `json:"shellStop"`
+}
+
+func (i *Images) goals(t *strings.Builder) {
+	if i == nil {
+		return
+	}
+	added := func(what string, l Latency) {
+		have := fmt.Sprintf("%s (%s against %s)", seconds(l.Added.P50), seconds(l.Platform.P50), seconds(l.Outside.P50))
+		row(t, "real node, p50: added to a plain Deployment by "+what, "<= 3 s", have, l.Added.P50 <= goalImageAdded)
+	}
+	added("a creation", i.Create)
+	added("a start", i.Start)
+	have := fmt.Sprintf("%s against %s; the plain Deployment %s", seconds(i.ShellStop.P50), seconds(i.Stop.Platform.P50), seconds(i.Stop.Outside.P50))
+	row(t, "real node, p50: stop of a shell against that of a web server", "within 1 s", have, i.ShellStop.P50 <= i.Stop.Platform.P50+goalShellStop)
+}
+
+func (i *Images) details(t *strings.Builder) {
+	if i != nil {
+		t.WriteString("\n## Images on a real node\n")
+		i.circumstances(t, fmt.Sprintf("%d, with the image on the node", i.Rounds))
+	}
+}
