@@ -19,8 +19,8 @@ import (
 
 func init() {
 	// By default go-git also withholds multi_ack, without which Azure DevOps refuses a client.
-	transport.UnsupportedCapabilities = []capability.Capability{capability.ThinPack} //nolint:reassign // It has no other switch.
-	gitssh.DefaultSSHConfig = nil                                                    //nolint:reassign // The same.
+	transport.UnsupportedCapabilities = []capability.Capability{capability.ThinPack}
+	gitssh.DefaultSSHConfig = nil
 }
 
 type sshAuth struct{ config *ssh.ClientConfig }

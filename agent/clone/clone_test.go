@@ -37,6 +37,7 @@ func both(t *testing.T, tests map[string]func(*testing.T)) {
 }
 
 func TestClone(t *testing.T) {
+	t.Parallel()
 	both(t, map[string]func(*testing.T){
 		"EveryKindOfRefIsCloned":                  everyKindOfRefIsCloned,
 		"ACommitFromAForkIsCloned":                aCommitFromAForkIsCloned,

@@ -29,7 +29,7 @@ const (
 func (s secret) file(key string) string { return filepath.Join(string(s), key) }
 
 func (s secret) read(key string) string {
-	value, _ := os.ReadFile(s.file(key))
+	value, _ := os.ReadFile(s.file(key)) //nolint:gosec // A key of the mounted Secret.
 	return strings.TrimRight(strings.TrimPrefix(string(value), "\ufeff"), "\r\n")
 }
 

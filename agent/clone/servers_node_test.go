@@ -25,6 +25,7 @@ func install(t *testing.T, program, debianPackage string) {
 }
 
 func TestLFS(t *testing.T) {
+	t.Parallel()
 	install(t, "/usr/bin/git-lfs", "git-lfs")
 	both(t, map[string]func(*testing.T){"FilesAreFetchedOrSaid": func(t *testing.T) {
 		s := newShop(t)
@@ -42,6 +43,7 @@ func TestLFS(t *testing.T) {
 }
 
 func TestSSH(t *testing.T) {
+	t.Parallel()
 	install(t, "/usr/sbin/sshd", "openssh-server")
 	if err := os.MkdirAll("/run/sshd", 0o755); err != nil {
 		t.Fatal(err)

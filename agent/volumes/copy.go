@@ -43,7 +43,7 @@ func flush(dir string) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(unix.Syncfs(int(d.Fd())), d.Close()) //nolint:gosec // A descriptor is small.
+	return errors.Join(unix.Syncfs(int(d.Fd())), d.Close())
 }
 
 // copyOne copies a file or a link, or makes an empty folder.

@@ -76,7 +76,7 @@ func newJob(t *testing.T, home string, declared ...string) *Job {
 }
 
 // start prepares the volume for a new image.
-func (j *Job) start(t *testing.T, image files) Report {
+func start(t *testing.T, j *Job, image files) Report {
 	t.Helper()
 	j.Image = t.TempDir()
 	image.write(t, j.Image)
@@ -100,7 +100,7 @@ func TestTheHomeFollowsTheImageWhereNobodyChangedIt(t *testing.T) {
 		"same": "1", "follows": "1", "changed": "1", "deleted": "1", "dropped": "1", "dropped-changed": "1", "link": "->/abs/1",
 		"old/a": "1", "shared/a": "1", "gone/a": "1", "swapped/a": "1", "to-file/a": "1", "to-dir": "1", "odd \n\xff name": "1",
 	}
-	j.start(t, below("home/dev", first))
+	start(t, j, below("home/dev", first))
 	wantFiles(t, home, first)
 
 	check(t, os.Remove(filepath.Join(home, "deleted")))
@@ -115,7 +115,7 @@ func TestTheHomeFollowsTheImageWhereNobodyChangedIt(t *testing.T) {
 		"shared/b": "mine", "swapped": "->copy", "copy/a": "1", "to-file": "2", "to-dir/a": "2", "odd \n\xff name": "2",
 	}
 	for range 2 {
-		if r := j.start(t, below("home/dev", second)); r.NotKept != "" {
+		if r := start(t, j, below("home/dev", second)); r.NotKept != "" {
 			t.Error(r.NotKept)
 		}
 		wantFiles(t, home, want)
@@ -125,15 +125,15 @@ func TestTheHomeFollowsTheImageWhereNobodyChangedIt(t *testing.T) {
 func TestFilesOfAHomeWithoutARecordCountAsChanged(t *testing.T) {
 	j := newJob(t, "/app")
 	files{"equal": "1", "work": "mine"}.write(t, j.at(homeFolder))
-	j.start(t, files{"app/equal": "1", "app/added": "1"})
-	j.start(t, files{"app/equal": "2", "app/added": "2"})
+	start(t, j, files{"app/equal": "1", "app/added": "1"})
+	start(t, j, files{"app/equal": "2", "app/added": "2"})
 	wantFiles(t, j.at(homeFolder), files{"equal": "1", "work": "mine", "added": "2"})
 }
 
 func TestAVolumeIsFilledOnce(t *testing.T) {
 	j := newJob(t, "/data", "/data", "/data/db", "/etc/my app", "/nowhere")
-	j.start(t, files{"data/top": "1", "data/db/seed": "1", "etc/my app/conf": "1"})
-	j.start(t, files{"data/top": "2", "data/db/seed": "2", "data/db/more": "2", "etc/my app/conf": "2"})
+	start(t, j, files{"data/top": "1", "data/db/seed": "1", "etc/my app/conf": "1"})
+	start(t, j, files{"data/top": "2", "data/db/seed": "2", "data/db/more": "2", "etc/my app/conf": "2"})
 	wantFiles(t, j.at(homeFolder), files{"top": "2", "db/seed": "1"})
 	wantFiles(t, j.at(volumesFolder), files{"etc%2Fmy%20app/conf": "1", "nowhere/": ""})
 }
@@ -142,10 +142,10 @@ func TestAVolumeMovesIntoAHomeThatMovesAboveIt(t *testing.T) {
 	for _, home := range []string{"/var/lib/db", "/var/lib/db/data"} {
 		j := newJob(t, "", "/var/lib/db/data")
 		image := files{"var/lib/db/data/": ""}
-		j.start(t, image)
+		start(t, j, image)
 		files{"rows": "mine"}.write(t, j.at(Folder(DefaultHome, "/var/lib/db/data")))
 		j.Home = home
-		if r := j.start(t, image); r.NotKept != "" {
+		if r := start(t, j, image); r.NotKept != "" {
 			t.Error(r.NotKept)
 		}
 		wantFiles(t, j.at(Folder(home, "/var/lib/db/data")), files{"rows": "mine"})
@@ -154,14 +154,14 @@ func TestAVolumeMovesIntoAHomeThatMovesAboveIt(t *testing.T) {
 
 func TestFilesThatAreNoLongerMountedAreSaid(t *testing.T) {
 	j := newJob(t, "", "/data")
-	j.start(t, files{"data/rows": "1"})
+	start(t, j, files{"data/rows": "1"})
 	files{"notes": "mine"}.write(t, j.at(homeFolder))
 	j.Home = "/data"
-	if r := j.start(t, nil); !strings.Contains(r.NotKept, "the earlier spec.runtime.home.path shows them again") {
+	if r := start(t, j, nil); !strings.Contains(r.NotKept, "the earlier spec.runtime.home.path shows them again") {
 		t.Errorf("after the home took the volume's path: %q", r.NotKept)
 	}
 	j.Home, j.Declared = "", nil
-	if r := j.start(t, nil); !strings.Contains(r.NotKept, "the files of /data are kept but not mounted") {
+	if r := start(t, j, nil); !strings.Contains(r.NotKept, "the files of /data are kept but not mounted") {
 		t.Errorf("after the image dropped the volume: %q", r.NotKept)
 	}
 	wantFiles(t, j.at(volumesFolder), files{"data/rows": "1"})
@@ -170,7 +170,7 @@ func TestFilesThatAreNoLongerMountedAreSaid(t *testing.T) {
 func TestAVolumeThatThePodDoesNotMountStopsTheStart(t *testing.T) {
 	j := newJob(t, "/home", "/var/run/db")
 	j.Mounts.Passing = []string{"/data", "/home", "/home/data", "/run/db"}
-	r := j.start(t, files{"var/run": "->../run", "run/db/": ""})
+	r := start(t, j, files{"var/run": "->../run", "run/db/": ""})
 	if diff := cmp.Diff([]string{"/data", "/home/data"}, r.Missing); diff != "" {
 		t.Errorf("-want, +have:\n%s", diff)
 	}
@@ -192,7 +192,7 @@ func TestWhatDoesNotFitBlocksOnlyANewVolume(t *testing.T) {
 			}
 			j.Volume = t.TempDir()
 			files{"work": "mine"}.write(t, j.at(homeFolder))
-			if r := j.start(t, image); !strings.Contains(r.NotKept, remedy) {
+			if r := start(t, j, image); !strings.Contains(r.NotKept, remedy) {
 				t.Errorf("on a volume that has served: %q", r.NotKept)
 			}
 			wantFiles(t, j.at(homeFolder), files{"work": "mine"})
@@ -233,7 +233,7 @@ func TestTheHomeBelongsToItsUserAlone(t *testing.T) {
 		check(t, os.Chmod(j.at(homeFolder), 0o777|fs.ModeSetgid))
 	}
 	j.Account = Account{"dev", "/home/dev"}
-	j.start(t, files{"home/dev/.profile": "1"})
+	start(t, j, files{"home/dev/.profile": "1"})
 	wantFiles(t, j.at(homeFolder), files{"work/a": "mine", ".profile": "1"})
 	info, err := os.Stat(j.at(homeFolder))
 	check(t, err)
@@ -267,7 +267,7 @@ func runAsAnotherUser(t *testing.T) {
 func TestAnInterruptedTakeOverLosesNothing(t *testing.T) {
 	j := newJob(t, "/app")
 	files{homeFolder + "/a": "1", nextHome + "/b": "2"}.write(t, j.Volume)
-	j.start(t, nil)
+	start(t, j, nil)
 	wantFiles(t, j.at(homeFolder), files{"a": "1", "b": "2"})
 }
 

@@ -25,7 +25,7 @@ type WorkspaceRequest struct {
 	Feature ChartFeature `json:"feature,omitempty"`
 }
 
-// AnnotationSupports, in the runtime chart's Chart.yaml, lists the chart's features, separated by commas.
+// AnnotationSupports in the runtime chart's Chart.yaml lists the chart's features, separated by commas.
 const AnnotationSupports = "steading.dev/supports"
 
 // A ChartFeature is a group of values that some versions of the runtime chart lack.

@@ -51,7 +51,7 @@ func prepare(size, home, workingDir string, declared []string) error {
 	if err != nil {
 		return err
 	}
-	if err := os.WriteFile("/dev/termination-log", message, 0o600); err != nil { //nolint:gosec // The path is fixed.
+	if err := os.WriteFile("/dev/termination-log", message, 0o600); err != nil {
 		return err
 	}
 	if len(report.Missing) > 0 {
