@@ -9,7 +9,7 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
-	"sync/atomic"
+	"sync"
 	"syscall"
 	"time"
 
@@ -21,7 +21,9 @@ var reapers = []string{"agent", "pause", "tini", "tini-static", "docker-init", "
 
 // children are the session's command, and the orphans that it leaves.
 type children struct {
-	command atomic.Pointer[child]
+	// mu is held while the command starts, so that a stop never overlooks one that runs already.
+	mu      sync.Mutex
+	command *child
 	// none is closed when the command and all orphans have ended.
 	none chan struct{}
 }
@@ -42,14 +44,23 @@ func adoptOrphans() *children {
 
 // start runs the command. It can succeed only once.
 func (c *children) start(program string, args []string, attributes *syscall.ProcAttr) (*child, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	pid, err := syscall.ForkExec(program, args, attributes) //nolint:gosec // The caller may run anything here.
 	if err != nil {
 		return nil, err
 	}
 	command := &child{pid: pid, ended: make(chan struct{})}
-	c.command.Store(command)
+	c.command = command
 	go c.reap(command)
 	return command, nil
+}
+
+// started returns the command, or nil.
+func (c *children) started() *child {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.command
 }
 
 func (c *children) reap(command *child) {
@@ -75,7 +86,7 @@ func (c *children) reap(command *child) {
 func (c *children) overdue(stopping context.Context, after time.Duration) <-chan struct{} {
 	due := make(chan struct{})
 	context.AfterFunc(stopping, func() {
-		if command := c.command.Load(); command != nil {
+		if command := c.started(); command != nil {
 			<-command.ended
 			time.Sleep(after)
 		}
@@ -87,7 +98,7 @@ func (c *children) overdue(stopping context.Context, after time.Duration) <-chan
 // linger waits until no child is left, or the container stops. It leaves the children to a first process that reaps.
 func (c *children) linger(stopping context.Context) {
 	first, _ := os.ReadFile("/proc/1/comm") // An unknown one is not trusted.
-	if c.command.Load() == nil || slices.Contains(reapers, strings.TrimSpace(string(first))) {
+	if c.started() == nil || slices.Contains(reapers, strings.TrimSpace(string(first))) {
 		return
 	}
 	_ = os.WriteFile("/proc/self/comm", []byte(ReaperName), 0) // Otherwise it counts as use, which is the safe side.
