@@ -184,7 +184,10 @@ var inProgress = map[string]bool{string(steading.ReasonExposing): true, string(s
 
 func (s *stages) status(out compose.Output) steading.EnvironmentStatus {
 	st := steading.EnvironmentStatus{Phase: s.phase(out), Message: cmp.Or(s.pause(), firstProblem(out.Conditions))}
-	st.Schedule, st.KeptAwakeBy = s.schedule(), s.seen().KeptAwakeBy
+	st.Schedule = s.schedule()
+	if signs := s.seen().KeptAwakeBy; signs != nil {
+		st.KeptAwakeBy = *signs
+	}
 	if m := s.scheduleMessage(); m != "" && (out.Ready || st.Message == "") {
 		st.Message = m
 	}

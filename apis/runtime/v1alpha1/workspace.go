@@ -87,7 +87,7 @@ type WorkspaceObservation struct {
 	// KeptAwakeBy are the signs of use that were seen within the last stopAfterIdle.
 	// +optional
 	// +listType=atomic
-	KeptAwakeBy []steading.SignOfUse `json:"keptAwakeBy,omitempty"`
+	KeptAwakeBy *[]steading.SignOfUse `json:"keptAwakeBy,omitempty"` // A pointer keeps the struct comparable, as it was released.
 	// Unmeasured says why use cannot be measured. The runtime then counts as used.
 	// +optional
 	Unmeasured string `json:"unmeasured,omitempty"`

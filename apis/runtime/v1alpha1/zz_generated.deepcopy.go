@@ -2389,8 +2389,12 @@ func (in *WorkspaceObservation) DeepCopyInto(out *WorkspaceObservation) {
 	}
 	if in.KeptAwakeBy != nil {
 		in, out := &in.KeptAwakeBy, &out.KeptAwakeBy
-		*out = make([]apisv1alpha1.SignOfUse, len(*in))
-		copy(*out, *in)
+		*out = new([]apisv1alpha1.SignOfUse)
+		if **in != nil {
+			in, out := *in, *out
+			*out = make([]apisv1alpha1.SignOfUse, len(*in))
+			copy(*out, *in)
+		}
 	}
 	if in.Ports != nil {
 		in, out := &in.Ports, &out.Ports

@@ -61,7 +61,10 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 		return 0, nil
 	}
 	m := e.measure(ctx, mg, s.rollout.Pod, every)
-	seen.Unmeasured, seen.KeptAwakeBy = m.problem, m.seen.within(idleAfter, m.at)
+	seen.Unmeasured = m.problem
+	if signs := m.seen.within(idleAfter, m.at); len(signs) > 0 {
+		seen.KeptAwakeBy = &signs
+	}
 	if restarts && m.unused < restartAfter {
 		seen.VariablesWait, s.from = true, settingsVersion(s.history.Last().Settings).from()
 	}
