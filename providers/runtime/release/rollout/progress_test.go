@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
@@ -26,6 +27,7 @@ func unbound(since time.Duration) corev1.PodStatus {
 
 func TestJudge(t *testing.T) {
 	two := []appsv1.ReplicaSet{fixture.ReplicaSet("old", "9"), fixture.ReplicaSet("new", "10")}
+	done := Progress{Done: true, Facts: &imagefacts.Facts{}}
 	cases := map[string]struct {
 		reason string
 		w      Workloads
@@ -34,12 +36,12 @@ func TestJudge(t *testing.T) {
 		// expected workloads
 		expected int
 	}{
-		"Done":     {reason: "all are available", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment(fixture.Available)}}, want: Progress{Done: true}},
-		"Nothing":  {reason: "a chart without workloads has nothing to roll out", want: Progress{Done: true}},
+		"Done":     {reason: "all are available", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment(fixture.Available)}}, want: done},
+		"Nothing":  {reason: "a chart without workloads has nothing to roll out", want: done},
 		"Missing":  {reason: "a workload was deleted", expected: 1, want: Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: "1 of 1 workloads were deleted; they are made anew"}},
 		"Waiting":  {reason: "the Deployment waits", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment()}}, want: Progress{Reason: steading.ReasonRollingOut, Message: "Deployment acme-devops is rolling out"}},
 		"Unseen":   {reason: "the controller has not seen the change yet, so that its status is of the one before", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment(unseen)}}, want: Progress{Reason: steading.ReasonRollingOut, Message: "Deployment acme-devops is rolling out"}},
-		"Stopped":  {reason: "scaled to zero with no pod left", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment(fixture.ScaledToZero)}}, power: steading.PowerStopped, want: Progress{Done: true}},
+		"Stopped":  {reason: "scaled to zero with no pod left", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment(fixture.ScaledToZero)}}, power: steading.PowerStopped, want: done},
 		"Stopping": {reason: "a pod is left", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment(fixture.ScaledToZero)}, replicaSets: two, pods: []corev1.Pod{fixture.Pod("new", corev1.PodStatus{})}}, power: steading.PowerStopped, want: Progress{Reason: steading.ReasonRollingOut, Message: "pods are stopping"}},
 		"Pull": {
 			reason: "the kubelet's own word", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment()}, replicaSets: two, pods: []corev1.Pod{fixture.Pod("new", fixture.WaitingFor("ErrImagePull", "r:2: not found", nil))}},
