@@ -59,6 +59,10 @@ const (
 	AnnotationHostSuffix = "steading.dev/host-suffix"
 	// AnnotationAwakeUntil on an Environment keeps hours and idleness from stopping it until a time, in RFC 3339.
 	AnnotationAwakeUntil = "steading.dev/awake-until"
+	// AnnotationRestart on an Environment has it stopped and started once for each new value.
+	AnnotationRestart = "steading.dev/restart"
+	// LabelAgent on an Environment identifies the coding agent that made it through kubectl steading mcp.
+	LabelAgent = "steading.dev/agent"
 	// AnnotationPlanFor on a new Environment in state Planned names the environment that its plan is for.
 	AnnotationPlanFor = "steading.dev/plan-for"
 	// AnnotationAcceptLoss on an Environment lets it start with empty volumes after its machine has lost them. The claim's message
@@ -204,6 +208,9 @@ const ContextCredentialReader = "steading:context-credential-reader"
 
 // AgeIdentity is the Secret in steading-system whose key identity.txt holds the identities that age ciphertext is made to.
 const AgeIdentity = "steading-age-identity"
+
+// About is the ConfigMap in [SystemNamespace] that tells every user the platform's version and its feed of releases.
+const About = "steading-about"
 
 // AnnotationGuards followed by a context's tenant and name, is on each guard object of a target, once for every context that
 // counts on it.

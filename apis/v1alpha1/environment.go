@@ -307,6 +307,11 @@ type EnvironmentStatus struct {
 	// +optional
 	Power Power `json:"power,omitempty"`
 
+	// Restart is the value of the annotation steading.dev/restart for which the environment was last stopped, up to 64 characters.
+	// While the annotation has another value, the environment stops. It then starts again.
+	// +optional
+	Restart string `json:"restart,omitempty"`
+
 	// Namespace is where the environment runs, on the cluster of its context.
 	// +optional
 	Namespace string `json:"namespace,omitempty"`

@@ -1,0 +1,18 @@
+package v1alpha1
+
+import (
+	"fmt"
+
+	"github.com/steading-dev/steading/apis/names"
+)
+
+// AskedRestart returns the annotation steading.dev/restart as status.restart repeats it.
+func (e *Environment) AskedRestart() string {
+	return fmt.Sprintf("%.64s", e.Annotations[names.AnnotationRestart])
+}
+
+// AwaitsRestart reports whether the annotation asks for a restart for which the environment has not been stopped yet.
+func (e *Environment) AwaitsRestart() bool {
+	asked := e.AskedRestart()
+	return asked != "" && asked != e.Status.Restart
+}
