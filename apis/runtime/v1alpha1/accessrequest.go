@@ -22,33 +22,60 @@ type AccessRequest struct {
 
 // AccessRequestSpec is what is asked for. It cannot be changed.
 // +kubebuilder:validation:XValidation:rule="self == oldSelf",message="spec cannot be changed: create another AccessRequest"
-// +kubebuilder:validation:XValidation:rule="has(self.recipient) == (self.type == 'Token')",message="set recipient for type Token, and only for that"
+// +kubebuilder:validation:XValidation:rule="self.type == 'Ticket' || has(self.recipient) == (self.type == 'Token')",message="set recipient for type Token, and only for that"
+// +kubebuilder:validation:XValidation:rule="self.type == 'Ticket' ? has(self.ticket) && has(self.recipient) : !has(self.ticket)",message="type Ticket needs ticket and recipient, and no other type has a ticket"
 type AccessRequestSpec struct {
 	// Environment by name.
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Environment string `json:"environment"`
-	// Type is Token for a token of the environment's namespace, or Relay for a connection through a provider.
+	// Type is Token for a token of the environment's namespace, Relay for a connection through a provider, or Ticket for a way past
+	// the login of its addresses.
 	Type AccessType `json:"type"`
 	// Recipient is the age public key to which the token is encrypted.
 	// +optional
 	// +kubebuilder:validation:MaxLength=62
 	Recipient string `json:"recipient,omitempty"`
+	// Ticket says who asks for a ticket, and for which kind.
+	// +optional
+	Ticket *TicketRequest `json:"ticket,omitempty"`
+}
+
+// A TicketRequest asks for a link that signs a browser in at one host, or for a token that opens all hosts of the environment.
+type TicketRequest struct {
+	// User who asks, as kubectl auth whoami prints it. Any other name is refused.
+	// +kubebuilder:validation:MaxLength=512
+	User string `json:"user"`
+	// Groups of that user, all of them.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=512
+	// +kubebuilder:validation:items:MaxLength=512
+	Groups []string `json:"groups,omitempty"`
+	// Service asks for a link to the host of this exposed service. Without it, the answer is a token.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	Service string `json:"service,omitempty"`
+	// Seconds for which the token, or the browser's session, lasts. At most a day.
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=86400
+	Seconds int32 `json:"seconds"`
 }
 
 // AccessType is what an AccessRequest asks for.
-// +kubebuilder:validation:Enum=Token;Relay
+// +kubebuilder:validation:Enum=Token;Relay;Ticket
 type AccessType string
 
 // Types of access.
 const (
-	AccessToken AccessType = "Token"
-	AccessRelay AccessType = "Relay"
+	AccessToken  AccessType = "Token"
+	AccessRelay  AccessType = "Relay"
+	AccessTicket AccessType = "Ticket"
 )
 
 // AccessRequestStatus has exactly one field once the request is answered.
 type AccessRequestStatus struct {
-	// Token answers a request of type Token.
+	// Token answers a request of type Token or Ticket.
 	// +optional
 	Token *IssuedToken `json:"token,omitempty"`
 	// Relay answers a request of type Relay. It is an API group that is served while the request exists.
@@ -62,7 +89,8 @@ type AccessRequestStatus struct {
 // Answered reports whether the provider has answered.
 func (s AccessRequestStatus) Answered() bool { return s != AccessRequestStatus{} }
 
-// An IssuedToken has the rights of steading:environment-owner in one environment's namespace.
+// An IssuedToken has the rights of steading:environment-owner in one environment's namespace. For a request of type Ticket, it is
+// the link or the token that was asked for.
 type IssuedToken struct {
 	// Ciphertext is the bearer token, encrypted with age.
 	Ciphertext []byte `json:"ciphertext"`
