@@ -152,6 +152,21 @@ RouteRefused:
   conditions: [Exposed]
   means: The Gateway refused the route.
   do: Allow the environment's namespace on its listener.
+Gated:
+  conditions: [GateReady]
+  means: Requests pass the gate, or no longer need it.
+GateMissing:
+  conditions: [Exposed, GateReady]
+  means: The operator has not turned the gate on, or it cannot be installed on the cluster. An address behind a login stays closed.
+  do: Set `spec.gate` in the ClusterProviderConfig, or give the Context's credential the right that the message names.
+GateDown:
+  conditions: [Exposed, GateReady]
+  means: No pod of the gate is ready. An address behind a login stays closed, and no request wakes the environment.
+  do: Look at the pods in the namespace `steading-gate` of the environment's cluster.
+SideDoor:
+  conditions: [Exposed, GateReady]
+  means: A route or a network policy in the environment's namespace leads past the login.
+  do: Turn it off in the values of the component that made it, or delete it.
 ServiceMissing:
   conditions: [Exposed]
   means: The exposed Service or port does not exist.

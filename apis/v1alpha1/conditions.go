@@ -30,6 +30,8 @@ const (
 	ConditionObserved xpv2.ConditionType = "Observed"
 	// ConditionExposed is true when the exposed services have a name and a route.
 	ConditionExposed xpv2.ConditionType = "Exposed"
+	// ConditionGateReady says whether the gate stands in front of the exposed services. It is absent if they never needed it.
+	ConditionGateReady xpv2.ConditionType = "GateReady"
 	// ConditionCertificateReady is true when the exposed services have a certificate.
 	ConditionCertificateReady xpv2.ConditionType = "CertificateReady"
 	// ConditionDeletionBlocked is true when deletion waits for something that will not go away by itself.
@@ -167,6 +169,14 @@ const (
 	ReasonCAMismatch        xpv2.ConditionReason = "CAMismatch"
 	ReasonAddressRefused    xpv2.ConditionReason = "AddressRefused"
 	ReasonWrongAnswer       xpv2.ConditionReason = "WrongAnswer"
+)
+
+// Reasons of GateReady. Behind a login, Exposed is false for the same reasons.
+const (
+	ReasonGated       xpv2.ConditionReason = "Gated"
+	ReasonGateMissing xpv2.ConditionReason = "GateMissing"
+	ReasonGateDown    xpv2.ConditionReason = "GateDown"
+	ReasonSideDoor    xpv2.ConditionReason = "SideDoor"
 )
 
 // Reasons of Deployed=False and ComponentsDeployed=False.

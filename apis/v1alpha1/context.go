@@ -181,6 +181,18 @@ type ContextIngress struct {
 	// set either this or className. A change also applies to what is exposed already.
 	// +optional
 	GatewayRef *GatewayReference `json:"gatewayRef,omitempty"`
+
+	// WildcardRecord says that *.<zone> leads to the addresses already. Steading then makes no DNS records, and needs no
+	// external-dns. Default false. A change to true removes the records that Steading has made.
+	// +optional
+	WildcardRecord bool `json:"wildcardRecord,omitempty"`
+
+	// Port at which browsers reach the ingress controller or Gateway. It only goes into links. Default: 443, or 80 without a
+	// certificate.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=65535
+	Port int32 `json:"port,omitempty"`
 }
 
 // GatewayReference names a Gateway of the Gateway API on the context's cluster.

@@ -189,6 +189,17 @@ type Expose struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(a, self.exists_one(b, a.find('^[^:]*') == b.find('^[^:]*')))",message="a service has one host, which leads to one port: name each service once"
 	// +listType=set
 	Services []string `json:"services,omitempty"`
+
+	// Access says who may open the addresses: Owners (the Tenant's), SignedIn (everybody who can sign in to the platform) or
+	// Public. The Tenant may narrow it; status.access says what holds. A change restarts nothing. Default: the tenant's, or else
+	// Public.
+	// +optional
+	Access Access `json:"access,omitempty"`
+
+	// Wake lets a request start the environment after it was stopped as idle. The request is answered once it runs. Default: the
+	// tenant's, or else false.
+	// +optional
+	Wake *bool `json:"wake,omitempty"`
 }
 
 // A Component is a Helm chart deployed beside the runtime.
@@ -331,6 +342,14 @@ type EnvironmentStatus struct {
 	// Hostname of the first exposed service. Absent while it has none.
 	// +optional
 	Hostname string `json:"hostname,omitempty"`
+
+	// URL of the first exposed service. Absent while it has none.
+	// +optional
+	URL string `json:"url,omitempty"`
+
+	// Access says who may open the addresses, after the tenant's default and limit. Absent: everybody.
+	// +optional
+	Access Access `json:"access,omitempty"`
 
 	// Address of the first exposed port, as host:port. Only an environment on a machine has one.
 	// +optional

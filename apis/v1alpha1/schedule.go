@@ -80,6 +80,10 @@ type EnvironmentPolicy struct {
 	// others may use them, and a start waits until there is room. Default Keep.
 	// +optional
 	WhileStopped StoppedPolicy `json:"whileStopped,omitempty"`
+
+	// Expose sets who may open the environments' addresses, and whether a request starts them. Default: none.
+	// +optional
+	Expose *ExposePolicy `json:"expose,omitempty"`
 }
 
 // StoppedPolicy says whether a stopped environment counts in its tenant's CPU and memory.
@@ -126,6 +130,9 @@ type ScheduleStatus struct {
 	// Expiring is true during the last day before that.
 	// +optional
 	Expiring bool `json:"expiring,omitempty"`
+	// Visited is true while a recent request through the gate keeps the environment awake.
+	// +optional
+	Visited bool `json:"visited,omitempty"`
 }
 
 // Is reports whether there is a schedule, and it is in that state.
@@ -135,7 +142,7 @@ func (s *ScheduleStatus) Is(state ScheduleState) bool { return s != nil && s.Sta
 func (s *ScheduleStatus) Stops() bool { return s != nil && s.State != ScheduleAwake }
 
 // A SignOfUse keeps an environment from being stopped as idle.
-// +kubebuilder:validation:Enum=Sessions;Connections;CPU
+// +kubebuilder:validation:Enum=Sessions;Connections;CPU;Requests
 type SignOfUse string
 
 // Signs of use.
@@ -146,4 +153,6 @@ const (
 	SignConnections SignOfUse = "Connections"
 	// SignCPU is more work than an idle server does.
 	SignCPU SignOfUse = "CPU"
+	// SignRequests is a request through the gate, also to a component.
+	SignRequests SignOfUse = "Requests"
 )

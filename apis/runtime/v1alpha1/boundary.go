@@ -58,6 +58,9 @@ type BoundaryParameters struct {
 	// Network narrows what pods can connect to. Absent: everything but the metadata services of clouds.
 	// +optional
 	Network *steading.Network `json:"network,omitempty"`
+	// BehindLogin is whether only the gate may reach the namespace's pods. Admission then refuses other ways in.
+	// +optional
+	BehindLogin bool `json:"behindLogin,omitempty"`
 	// PullSecretRef names the Secret in steading-system to copy for image pulls.
 	// +optional
 	PullSecretRef *steading.LocalSecretReference `json:"pullSecretRef,omitempty"`

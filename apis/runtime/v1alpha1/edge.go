@@ -51,7 +51,25 @@ type EdgeParameters struct {
 	Services []ExposedService `json:"services"`
 	// CertificateSecret is the name of the TLS Secret in the environment's namespace.
 	CertificateSecret string `json:"certificateSecret"`
+	// Gate is what the services need of the gate. Absent: their routes lead to them directly.
+	// +optional
+	Gate *EdgeGate `json:"gate,omitempty"`
 }
+
+// EdgeGate is what an environment needs of the gate, after its tenant's defaults and limits.
+type EdgeGate struct {
+	// Access says who may pass.
+	Access steading.Access `json:"access"`
+	// Wake is whether a request starts an idle environment.
+	// +optional
+	Wake bool `json:"wake,omitempty"`
+	// WakeOutsideHours is whether it also starts one that is outside its hours.
+	// +optional
+	WakeOutsideHours bool `json:"wakeOutsideHours,omitempty"`
+}
+
+// NeedsLogin reports whether visitors have to sign in. It is false for nil.
+func (g *EdgeGate) NeedsLogin() bool { return g != nil && g.Access.NeedsLogin() }
 
 // Exposure says how services on a context are reached.
 type Exposure struct {
@@ -95,6 +113,26 @@ type EdgeObservation struct {
 	// Certificate is whether the certificate is issued and copied.
 	// +optional
 	Certificate Verdict `json:"certificate,omitempty"`
+	// URL of the first host that is routed.
+	// +optional
+	URL string `json:"url,omitempty"`
+	// Gate is whether the routes lead to a gate that is ready. Absent: the Edge has nothing in the gate's namespace.
+	// +optional
+	Gate *Verdict `json:"gate,omitempty"`
+	// Closed is true while the hosts answer 503 for a restore.
+	// +optional
+	Closed bool `json:"closed,omitempty"`
+	// LastVisit is the last request that the gate has reported.
+	// +optional
+	LastVisit *Visit `json:"lastVisit,omitempty"`
+}
+
+// A Visit is a request that the gate has reported.
+type Visit struct {
+	// Mark is what the gate wrote. It differs for each report.
+	Mark string `json:"mark"`
+	// SeenAt is when the provider saw the mark. The gate's clock may differ.
+	SeenAt metav1.Time `json:"seenAt"`
 }
 
 // A Verdict is true, or false for a reason.

@@ -308,6 +308,9 @@ type TenantSettings struct {
 	// WhileStopped is the tenant's policy for stopped environments.
 	// +optional
 	WhileStopped steading.StoppedPolicy `json:"whileStopped,omitempty"`
+	// Expose is the tenant's policy for addresses.
+	// +optional
+	Expose *steading.ExposePolicy `json:"expose,omitempty"`
 }
 
 // PlacementList is a list of placements.

@@ -87,6 +87,25 @@ type ProviderConfigSpec struct {
 	// +optional
 	// +kubebuilder:validation:Enum=sync;upsert-only
 	DNSPolicy string `json:"dnsPolicy,omitempty"`
+
+	// Gate turns on the proxy that expose.access and expose.wake need; {} is enough. It is installed on a cluster when the first
+	// environment there needs it. Default: none, and addresses that ask for a login stay closed.
+	// +optional
+	Gate *GateSettings `json:"gate,omitempty"`
+}
+
+// GateSettings say how the gate runs on each cluster.
+type GateSettings struct {
+	// LoginURL is where browsers reach the login of the Helm chart: https://login.services.example.com. Default: none, and people
+	// sign in by kubectl steading open.
+	// +optional
+	// +kubebuilder:validation:MaxLength=300
+	// +kubebuilder:validation:XValidation:rule="self.matches('^(https://[-a-z0-9.]+|http://[-a-z0-9.]*localhost)(:[0-9]+)?$')",message="write https://host or https://host:port, without a path"
+	LoginURL string `json:"loginURL,omitempty"`
+
+	// Image of the gate, with its tag. Default: the image gate of the runtime chart's registry and version.
+	// +optional
+	Image string `json:"image,omitempty"`
 }
 
 // DNSUpsertOnly is the policy of an external-dns that deletes no record.

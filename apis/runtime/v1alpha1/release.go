@@ -74,6 +74,9 @@ type ReleaseParameters struct {
 	// Docker is whether the privileged docker sidecar may run in the namespace. The runtime's chart then has it.
 	// +optional
 	Docker bool `json:"docker,omitempty"`
+	// BehindLogin is whether only the gate may reach the namespace's pods. The chart's network policies then open no port.
+	// +optional
+	BehindLogin bool `json:"behindLogin,omitempty"`
 	// Registry of the tenant's own image.
 	// +optional
 	Registry *steading.Registry `json:"registry,omitempty"`

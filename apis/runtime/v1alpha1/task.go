@@ -88,6 +88,9 @@ type TaskParameters struct {
 type Hold struct {
 	// Limit is how long it may last. Then the Task ends, whatever runs.
 	Limit metav1.Duration `json:"limit"`
+	// Closed is whether the environment's addresses answer 503 meanwhile, as a restore needs it.
+	// +optional
+	Closed bool `json:"closed,omitempty"`
 	// Up are the workloads that have to run instead, as kind/name.
 	// +listType=atomic
 	// +optional

@@ -1,0 +1,26 @@
+package names
+
+import (
+	"path"
+	"strings"
+)
+
+// Names of what puts a login and waking in front of exposed services.
+const (
+	// Gate names the gate's Deployment, Service, ServiceAccount, Role and network policy.
+	Gate = "steading-gate"
+	// LabelBehindLogin is "true" on the namespace of an environment that only the gate may reach.
+	LabelBehindLogin = "steading.dev/behind-login"
+)
+
+// GateRouteOf is the HTTPRoute of one exposed service in the gate's namespace. The dot keeps environments apart.
+func GateRouteOf(tenant, environment, service string) string {
+	return Environment(tenant, environment) + "." + service
+}
+
+// GateImage is the gate's image that is published with a runtime chart.
+func GateImage(chart, version string) string {
+	top, unit := path.Split(UnitImage(chart, version))
+	_, tag, _ := strings.Cut(unit, ":")
+	return top + "gate:" + tag
+}
