@@ -397,6 +397,14 @@ RehearsalFailed:
   conditions: [BackedUp]
   means: The last restore into a scratch environment failed, or did not end within `spec.backup.window`.
   do: Correct what the message says. The next rehearsal that passes clears it.
+NoSchedule:
+  conditions: [BackedUp]
+  means: Neither the Tenant nor any of its environments has a schedule, so nothing is backed up.
+  do: Set `spec.backup.schedule` on the Tenant, or on each Environment that needs backups.
+ServerBroken:
+  conditions: [BackedUp]
+  means: A database did not answer at its environment's last export, so its files were copied as they were.
+  do: Mend the database, or restore an earlier export. The next export that dumps it clears this.
 BundleShrunk:
   conditions: [BackedUp]
   means: An environment's bundle shrank by more than half, so none of its bundles expires.

@@ -16,6 +16,8 @@ const (
 	OrderType = "steading.dev/task-order"
 	// OrderKey is its entry that the unit reads.
 	OrderKey = "order"
+	// ChartSecretsType is the type of [FoundSecrets], [SavedSecrets] and [OriginSecrets].
+	ChartSecretsType = "steading.dev/chart-secrets"
 	// StepVolume is where a step's pod has the volume that it copies.
 	StepVolume = "/volume"
 	// LabelRehearsal on a scratch Environment names the environment whose bundle it tries.
@@ -35,6 +37,23 @@ func BackupSecrets(environment string) string { return "steading-backup-" + envi
 
 // Order is the Secret in steading-system with the order of a step.
 func Order(task, step string) string { return task + ".order-" + step }
+
+// RevisedOrder is the Secret with a later revision of that order. Revision 0 is the [Order] itself.
+func RevisedOrder(task, step string, revision int32) string {
+	if revision == 0 {
+		return Order(task, step)
+	}
+	return fmt.Sprintf("%s-%d", Order(task, step), revision)
+}
+
+// FoundSecrets is the Secret in steading-system with the Secrets of an environment's components, as the Task with this UID found them.
+func FoundSecrets(task, uid string) string { return fmt.Sprintf("%s.found-%.8s", task, uid) }
+
+// SavedSecrets is the Secret in steading-system with those of a bundle, for the Task with this UID to put back.
+func SavedSecrets(task, uid string) string { return fmt.Sprintf("%s.saved-%.8s", task, uid) }
+
+// OriginSecrets is the Secret in steading-system with those of a bundle, for the new environment whose composite has this UID.
+func OriginSecrets(uid string) string { return "origin-secrets." + uid }
 
 // Step is the Job and the Secret of a step in an environment.
 func Step(tenant, step string) string { return Release(tenant) + "-step-" + step }

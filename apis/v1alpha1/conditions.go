@@ -65,6 +65,8 @@ const (
 	ReasonWindowMissed      xpv2.ConditionReason = "WindowMissed"
 	ReasonRehearsalFailed   xpv2.ConditionReason = "RehearsalFailed"
 	ReasonBundleShrunk      xpv2.ConditionReason = "BundleShrunk"
+	ReasonNoSchedule        xpv2.ConditionReason = "NoSchedule"
+	ReasonServerBroken      xpv2.ConditionReason = "ServerBroken"
 )
 
 // Condition types of a Tenant and a Context, besides those above.

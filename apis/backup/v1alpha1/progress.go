@@ -62,6 +62,10 @@ type Progress struct {
 	// +listType=atomic
 	// +optional
 	NotIncluded []runtimev1.Omission `json:"notIncluded,omitempty"`
+	// Notes say what to look at after a restore that has succeeded.
+	// +listType=atomic
+	// +optional
+	Notes []string `json:"notes,omitempty"`
 }
 
 // StoreProgress is how far one store is.
@@ -79,6 +83,12 @@ type StoreProgress struct {
 	// SHA256 of those.
 	// +optional
 	SHA256 string `json:"sha256,omitempty"`
+	// Damage says why the store's server could not take the restore. Its volumes are then emptied, and it starts afresh.
+	// +optional
+	Damage string `json:"damage,omitempty"`
+	// Emptied is true once that has happened.
+	// +optional
+	Emptied bool `json:"emptied,omitempty"`
 }
 
 // StoreState is how far one store is.

@@ -23,7 +23,8 @@ type ProviderConfigSpec struct {
 	// +kubebuilder:default="10m"
 	// +optional
 	MaxPause steading.Period `json:"maxPause,omitempty"`
-	// MaxRestore is how long a restore may keep an environment down before it fails. Default 6h.
+	// MaxRestore is how long a restore may keep an environment down before it fails. It also limits the export of a stopped
+	// environment. Default 6h.
 	// +kubebuilder:default="6h"
 	// +optional
 	MaxRestore steading.Period `json:"maxRestore,omitempty"`
@@ -39,6 +40,8 @@ type ProviderConfigSpec struct {
 }
 
 // A Destination is a bucket of an S3 server.
+//
+// +kubebuilder:validation:XValidation:rule="has(self.credentialsSecretRef) != (has(self.podIdentity) && self.podIdentity)",message="set either credentialsSecretRef or podIdentity"
 type Destination struct {
 	// Endpoint is the server's URL: https://s3.eu-central-1.amazonaws.com.
 	// +kubebuilder:validation:MaxLength=2048
@@ -72,7 +75,17 @@ type Destination struct {
 	// +optional
 	CABundle string `json:"caBundle,omitempty"`
 	// CredentialsSecretRef names the Secret in steading-system with accessKeyID, secretAccessKey and, optionally, sessionToken.
-	CredentialsSecretRef steading.LocalSecretReference `json:"credentialsSecretRef"`
+	// +optional
+	CredentialsSecretRef steading.LocalSecretReference `json:"credentialsSecretRef,omitzero"`
+	// PodIdentity takes the credential from the identity of provider-backup's pod instead: a web identity (IRSA), or EKS Pod Identity.
+	// Default false.
+	// +optional
+	PodIdentity bool `json:"podIdentity,omitempty"`
+	// MaxParts is how many parts the server allows in one upload. Default: 10000, or 1000 at Scaleway.
+	// +kubebuilder:validation:Minimum=100
+	// +kubebuilder:validation:Maximum=10000
+	// +optional
+	MaxParts int32 `json:"maxParts,omitempty"`
 }
 
 // ProviderConfigStatus is the status of a ProviderConfig.

@@ -73,6 +73,12 @@ type TaskParameters struct {
 	// +listType=atomic
 	// +optional
 	Expected []StoreReference `json:"expected,omitempty"`
+	// Prepared is true once the steps that come before any pause have passed. Only the holder reads it.
+	// +optional
+	Prepared bool `json:"prepared,omitempty"`
+	// RestoreSecrets asks to put back what charts generated, from a Secret of steading-system that is named after the Task.
+	// +optional
+	RestoreSecrets bool `json:"restoreSecrets,omitempty"`
 	// Hold pauses the environment until the Task ends.
 	// +optional
 	Hold *Hold `json:"hold,omitempty"`
@@ -102,6 +108,9 @@ type Step struct {
 	// ID tells steps apart. The unit's order is in a Secret of steading-system that is named after it.
 	// +kubebuilder:validation:Pattern=`^[0-9a-f]{12}$`
 	ID string `json:"id"`
+	// Revision counts the orders that have replaced the first, with newly signed URLs. The running pod gets the last.
+	// +optional
+	Revision int32 `json:"revision,omitempty"`
 	// Store that the pod gets access to. Absent: none.
 	// +optional
 	Store *StoreReference `json:"store,omitempty"`
@@ -134,9 +143,26 @@ type TaskObservation struct {
 	// RestoredFrom is the bundle that the home's volume claim records.
 	// +optional
 	RestoredFrom string `json:"restoredFrom,omitempty"`
+	// Unserved says that a step cannot start, because the server that it needs does not run.
+	// +optional
+	Unserved *Unserved `json:"unserved,omitempty"`
+	// SecretsRestored is true once what charts generated is back.
+	// +optional
+	SecretsRestored bool `json:"secretsRestored,omitempty"`
 	// Ended says why the Task gave up. It then runs nothing more.
 	// +optional
 	Ended *TaskEnd `json:"ended,omitempty"`
+}
+
+// Unserved is a step whose server does not run.
+type Unserved struct {
+	// Step by its ID.
+	Step string `json:"step"`
+	// Message says what is wrong with the server.
+	Message string `json:"message"`
+	// Damaged is true if the server was started and does not get ready, so its data may be the cause.
+	// +optional
+	Damaged bool `json:"damaged,omitempty"`
 }
 
 // Reasons of a Task.
@@ -171,6 +197,9 @@ type Inventory struct {
 	// +listType=atomic
 	// +optional
 	NotIncluded []Omission `json:"notIncluded,omitempty"`
+	// Secrets counts the Secrets of components. Their copy is in a Secret of steading-system that is named after the Task.
+	// +optional
+	Secrets int32 `json:"secrets,omitempty"`
 	// HomeCreated is when the home's volume was claimed.
 	// +optional
 	HomeCreated *metav1.Time `json:"homeCreated,omitempty"`
@@ -197,12 +226,22 @@ type FoundStore struct {
 	// Host is the Service of a store whose workload has to run. Absent: the store is read from its volumes.
 	// +optional
 	Host string `json:"host,omitempty"`
+	// Replicas are the hosts of the workload's pods, if it has several and only one of them may take writes.
+	// +listType=atomic
+	// +optional
+	Replicas []string `json:"replicas,omitempty"`
+	// Broken says why the store's server does not run, although it should.
+	// +optional
+	Broken string `json:"broken,omitempty"`
 	// VolumeClaim of a volume.
 	// +optional
 	VolumeClaim string `json:"volumeClaim,omitempty"`
 	// Covered is true for a volume whose data a declared store has. Only a cold copy takes it.
 	// +optional
 	Covered bool `json:"covered,omitempty"`
+	// CoveredBy is the workload of that store, as kind/name.
+	// +optional
+	CoveredBy string `json:"coveredBy,omitempty"`
 	// Capacity of the store's volumes in bytes.
 	// +optional
 	Capacity int64 `json:"capacity,omitempty"`
@@ -222,6 +261,9 @@ type Omission struct {
 type StepObservation struct {
 	// ID of the step.
 	ID string `json:"id"`
+	// Revision of the order that its pod has got.
+	// +optional
+	Revision int32 `json:"revision,omitempty"`
 	// Exited is true once the unit has ended.
 	// +optional
 	Exited bool `json:"exited,omitempty"`
