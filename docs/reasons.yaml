@@ -36,6 +36,18 @@ DockerDenied:
   conditions: [Admitted]
   means: The Tenant does not allow the docker sidecar.
   do: Set `spec.docker.enabled` to false, or have the operator allow it.
+ClassDenied:
+  conditions: [Admitted]
+  means: The operator has no such class, or the Tenant does not allow it.
+  do: Choose one that the message lists, or have the operator add it to `spec.classes` of the Tenant.
+ClassUnavailable:
+  conditions: [Placed]
+  means: The cluster lacks the runtime class, the storage class or the nodes that the class names.
+  do: Add what the message names to the cluster, or choose another class or Context.
+ClassCannotChange:
+  conditions: [Admitted]
+  means: The environment runs, or its volumes are in another storage class than the new class names.
+  do: Stop the environment. For another storage class, create a new environment from a backup.
 ImageDenied:
   conditions: [Admitted]
   means: The image is not allowed.

@@ -133,6 +133,13 @@ const (
 	ReasonWaitingForBoundary  xpv2.ConditionReason = "WaitingForBoundary"
 )
 
+// Reasons of Admitted=False and Placed=False for an environment's class.
+const (
+	ReasonClassDenied       xpv2.ConditionReason = "ClassDenied"
+	ReasonClassUnavailable  xpv2.ConditionReason = "ClassUnavailable"
+	ReasonClassCannotChange xpv2.ConditionReason = "ClassCannotChange"
+)
+
 // Reasons of conditions that are true.
 const (
 	ReasonReachable xpv2.ConditionReason = "Reachable"

@@ -101,6 +101,14 @@ type EnvironmentSpec struct {
 	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="an amount is zero or more and below 1E, in digits and a unit, without sign and exponent: 8, 500m, 20Gi"
 	Size *Resources `json:"size,omitempty"`
 
+	// Class names one of the operator's classes, which says on which nodes and volumes the environment runs, in which sandbox, and with
+	// how many GPUs. The Tenant's status.classes lists them. A change takes effect when the environment next stops. Default: the
+	// Tenant's default class, or none.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	Class string `json:"class,omitempty"`
+
 	// Docker asks for the docker sidecar, which the operator has to allow in the Tenant. Default: none.
 	// +optional
 	// +kubebuilder:default={}
@@ -367,6 +375,20 @@ type EnvironmentStatus struct {
 	// Share is the part of caps that the runtime has: its container's limits, and its home. Absent without spec.runtime.
 	// +optional
 	Share *Resources `json:"share,omitempty"`
+
+	// Class that was granted. Absent: the environment has none.
+	// +optional
+	Class string `json:"class,omitempty"`
+
+	// ExtendedResources that the class gives the environment, such as GPUs.
+	// +optional
+	ExtendedResources map[string]int64 `json:"extendedResources,omitempty"`
+
+	// UnlistedImages are the repositories of its components' images that the operator's allowedImages does not cover. Their pods are
+	// refused once the operator sets allowedImagesFor to AllPods.
+	// +optional
+	// +listType=atomic
+	UnlistedImages []string `json:"unlistedImages,omitempty"`
 
 	// Schedule says what hours, idleness and expiry mean for the environment now. Absent if none of them applies.
 	// +optional

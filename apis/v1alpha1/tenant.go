@@ -53,6 +53,10 @@ type TenantSpec struct {
 	// +optional
 	Environments *EnvironmentPolicy `json:"environments,omitempty"`
 
+	// Classes says which of the operator's classes environments may have, and which one they have by default. Default: none.
+	// +optional
+	Classes *TenantClasses `json:"classes,omitempty"`
+
 	// Backup backs the tenant's environments up on a schedule. Default: none, and there are only exports on request. Removing it
 	// deletes no bundle.
 	// +optional
@@ -148,6 +152,13 @@ type Quota struct {
 	// +kubebuilder:default={cpu: "160", memory: "368640Mi", storage: "720Gi"}
 	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="an amount is zero or more and below 1E, in digits and a unit, without sign and exponent: 8, 500m, 20Gi"
 	Total *Resources `json:"total,omitempty"`
+
+	// ExtendedResources is how many of each extended resource the classes of all environments may have together:
+	// {nvidia.com/gpu: 4}. Default: none of any. Lowering it takes nothing from existing environments.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=32
+	// +kubebuilder:validation:XValidation:rule="self.all(k, self[k] >= 0)",message="the amount of an extended resource is zero or more"
+	ExtendedResources *map[string]int64 `json:"extendedResources,omitempty"` // A pointer keeps the struct comparable.
 }
 
 // A Registry of OCI images.
@@ -242,6 +253,11 @@ type TenantStatus struct {
 	// +optional
 	Usage *Usage `json:"usage,omitempty"`
 
+	// Classes that the tenant's environments may have.
+	// +optional
+	// +listType=atomic
+	Classes []OfferedClass `json:"classes,omitempty"`
+
 	// Backup sums up the scheduled backups. The condition BackedUp says what is wrong with them.
 	// +optional
 	Backup *BackupStatus `json:"backup,omitempty"`
@@ -274,6 +290,10 @@ type Usage struct {
 	Memory UsageOf `json:"memory"`
 	// Storage in bytes.
 	Storage UsageOf `json:"storage"`
+	// ExtendedResources that the tenant may have or has, by name.
+	// +optional
+	// +listType=atomic
+	ExtendedResources *[]ExtendedUsage `json:"extendedResources,omitempty"` // A pointer keeps the struct comparable.
 }
 
 // UsageOf one resource.

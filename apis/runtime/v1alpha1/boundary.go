@@ -55,6 +55,13 @@ type BoundaryParameters struct {
 	// Docker is whether the privileged docker sidecar may run. The namespace's Pod Security level depends on it.
 	// +optional
 	Docker bool `json:"docker,omitempty"`
+	// Class that every pod and volume has to keep to. Absent: none.
+	// +optional
+	Class *GrantedClass `json:"class,omitempty"`
+	// AllowedImages are the registries, paths and repositories of the images that pods may run. Absent: any image.
+	// +optional
+	// +listType=atomic
+	AllowedImages []string `json:"allowedImages,omitempty"`
 	// Network narrows what pods can connect to. Absent: everything but the metadata services of clouds.
 	// +optional
 	Network *steading.Network `json:"network,omitempty"`

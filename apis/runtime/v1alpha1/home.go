@@ -66,6 +66,10 @@ type HomeObservation struct {
 	// Usage is what admission counts with. Written by admission.
 	// +optional
 	Usage *steading.Usage `json:"usage,omitempty"`
+	// Classes that the tenant's environments may have. Written by admission.
+	// +optional
+	// +listType=atomic
+	Classes []steading.OfferedClass `json:"classes,omitempty"`
 	// RecentUsageEvents are the last twenty, newest first. Written by admission.
 	// +optional
 	// +listType=atomic

@@ -67,6 +67,9 @@ type Request struct {
 	// Size asked for. Absent: the tenant's quota.perEnvironment.
 	// +optional
 	Size *steading.Resources `json:"size,omitempty"`
+	// Class asked for by name. Empty: the tenant's default, if it has one.
+	// +optional
+	Class string `json:"class,omitempty"`
 	// Docker asks for the docker sidecar.
 	// +optional
 	Docker bool `json:"docker,omitempty"`
@@ -218,6 +221,9 @@ type Grant struct {
 	// Version of the runtime.
 	// +optional
 	Version string `json:"version,omitempty"`
+	// Class that was granted. Absent: the environment has none.
+	// +optional
+	Class *GrantedClass `json:"class,omitempty"`
 	// Docker is whether the docker sidecar was granted.
 	// +optional
 	Docker bool `json:"docker,omitempty"`
@@ -235,7 +241,7 @@ type Grant struct {
 	// Workspace that was granted. Absent: the runtime is as its chart has it.
 	// +optional
 	Workspace *GrantedWorkspace `json:"workspace,omitempty"`
-	// GivenBack is whether the CPU and memory of caps are free for others. The environment stays stopped while they are.
+	// GivenBack is whether CPU, memory and extended resources are free for others. The environment stays stopped while they are.
 	// +optional
 	GivenBack bool `json:"givenBack,omitempty"`
 }
@@ -308,6 +314,13 @@ type TenantSettings struct {
 	// WhileStopped is the tenant's policy for stopped environments.
 	// +optional
 	WhileStopped steading.StoppedPolicy `json:"whileStopped,omitempty"`
+	// AllowedImages are the registries, paths and repositories of the images that the tenant may run, the platform's own included.
+	// +optional
+	// +listType=atomic
+	AllowedImages []string `json:"allowedImages,omitempty"`
+	// AllowedImagesFor says which pods allowedImages holds for.
+	// +optional
+	AllowedImagesFor ImageScope `json:"allowedImagesFor,omitempty"`
 	// Expose is the tenant's policy for addresses.
 	// +optional
 	Expose *steading.ExposePolicy `json:"expose,omitempty"`

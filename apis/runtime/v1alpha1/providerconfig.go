@@ -27,6 +27,19 @@ type ProviderConfigSpec struct {
 	// +kubebuilder:validation:items:MinLength=1
 	AllowedImages []string `json:"allowedImages,omitempty"`
 
+	// AllowedImagesFor is Runtime or AllPods. With Runtime, charts may run any image, and status.unlistedImages of an Environment names
+	// those that allowedImages does not cover. With AllPods, new pods with such an image are refused. Default Runtime.
+	// +optional
+	AllowedImagesFor ImageScope `json:"allowedImagesFor,omitempty"`
+
+	// Classes that Tenants may allow. An environment takes a change of its class up when it next stops. Removing a class stops nothing.
+	// Default: none.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=64
+	Classes []Class `json:"classes,omitempty"`
+
 	// PlatformTenant is the name under which the platform's operators publish the image of their own tenant, the one with
 	// operations: true, if that is not the tenant's name: <registry prefix>/<platformTenant>-devops. When the canonical
 	// image runs because the tenant's own does not exist, and an image exists under this name, status.image of its

@@ -77,6 +77,9 @@ type ReleaseParameters struct {
 	// BehindLogin is whether only the gate may reach the namespace's pods. The chart's network policies then open no port.
 	// +optional
 	BehindLogin bool `json:"behindLogin,omitempty"`
+	// Class that its pods and volumes get. Absent: none.
+	// +optional
+	Class *GrantedClass `json:"class,omitempty"`
 	// Registry of the tenant's own image.
 	// +optional
 	Registry *steading.Registry `json:"registry,omitempty"`
@@ -165,6 +168,10 @@ type ReleaseObservation struct {
 	// Digests are what the tags of its images stood for when they were first seen, by image.
 	// +optional
 	Digests *map[string]string `json:"digests,omitempty"` // A pointer keeps the type comparable.
+	// Repositories of the images that a component's chart names, such as docker.io/library/postgres.
+	// +optional
+	// +listType=atomic
+	Repositories *[]string `json:"repositories,omitempty"` // A pointer keeps the type comparable.
 	// FailedRequest is a digest of the request that failed and was rolled back; the same request is not tried again.
 	// +optional
 	FailedRequest string `json:"failedRequest,omitempty"`
@@ -181,6 +188,12 @@ type Deployed struct {
 	Power steading.Power `json:"power"`
 	// Caps it was deployed with.
 	Caps steading.Resources `json:"caps"`
+	// Class it was deployed in.
+	// +optional
+	Class string `json:"class,omitempty"`
+	// ExtendedResources that the environment had by its class.
+	// +optional
+	ExtendedResources *map[string]int64 `json:"extendedResources,omitempty"` // A pointer keeps the type comparable.
 	// Revision of the Helm release that was deployed.
 	Revision int64 `json:"revision"`
 	// Made is when that revision was made. It tells revisions apart when the namespace was deleted and the release installed

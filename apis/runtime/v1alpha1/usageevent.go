@@ -43,6 +43,12 @@ type UsageEventSpec struct {
 	// Caps it had.
 	// +optional
 	Caps *steading.Resources `json:"caps,omitempty"`
+	// Class it had.
+	// +optional
+	Class string `json:"class,omitempty"`
+	// ExtendedResources it had by its class.
+	// +optional
+	ExtendedResources *map[string]int64 `json:"extendedResources,omitempty"` // A pointer keeps the type comparable.
 }
 
 // Transition of an environment.

@@ -1,0 +1,21 @@
+package names
+
+// The admission policies for pods read these on an environment's namespace. Lists are separated by commas.
+const (
+	// LabelClass names the environment's class.
+	LabelClass = "steading.dev/class"
+	// AnnotationRuntimeClass names the RuntimeClass of every pod.
+	AnnotationRuntimeClass = "steading.dev/runtime-class"
+	// AnnotationUserNamespace is "true" if every pod has hostUsers: false.
+	AnnotationUserNamespace = "steading.dev/user-namespace"
+	// AnnotationNodeSelector lists the labels that every pod selects, each as key=value.
+	AnnotationNodeSelector = "steading.dev/node-selector"
+	// AnnotationTolerations lists what pods may tolerate, each as key=value:effect. An asterisk stands for any.
+	AnnotationTolerations = "steading.dev/tolerations"
+	// AnnotationStorageClass names the StorageClass of every volume.
+	AnnotationStorageClass = "steading.dev/storage-class"
+	// AnnotationExtendedResources lists the extended resources that pods may ask for.
+	AnnotationExtendedResources = "steading.dev/extended-resources"
+	// AnnotationAllowedImages lists the registries, paths and repositories of the images that pods may run.
+	AnnotationAllowedImages = "steading.dev/allowed-images"
+)
