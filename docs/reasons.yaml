@@ -295,7 +295,7 @@ DefinitionsNotReady:
   means: A kind is not installed yet.
   do: If this lasts, install the named package.
 Current:
-  conditions: [DefinitionsCurrent, Observed, RepositoryCurrent, Scheduled, VariablesCurrent]
+  conditions: [DefinitionsCurrent, DeletionSaved, Observed, RepositoryCurrent, Scheduled, VariablesCurrent]
   means: It is up to date.
 Polled:
   conditions: [QueueWatched]
@@ -398,9 +398,12 @@ OnSchedule:
   conditions: [BackedUp]
   means: No scheduled export has failed or is overdue.
 ExportFailed:
-  conditions: [BackedUp]
+  conditions: [BackedUp, DeletionSaved]
   means: The last export of an environment failed.
-  do: Correct what the message says. A TenantExport that completes clears it.
+  do: Correct what the message says. A TenantExport that completes clears `BackedUp`, and an export before a deletion is tried again.
+Exporting:
+  conditions: [DeletionSaved]
+  means: A removed component or an expired environment is exported before it is deleted.
 WindowMissed:
   conditions: [BackedUp]
   means: An export could not start within `spec.backup.window`.

@@ -30,6 +30,16 @@ const (
 	AnnotationSizeAccepted = "steading.dev/size-accepted"
 	// AnnotationRestoredFrom on a home's volume claim names the bundle that the environment was restored from.
 	AnnotationRestoredFrom = "steading.dev/restored-from"
+	// AnnotationSkipFinalExport on an Environment, set to true, lets components be removed and the environment expire without an export.
+	AnnotationSkipFinalExport = "steading.dev/skip-final-export"
+	// AnnotationPurgeVolumes on an Environment lists the UIDs of kept volumes to delete, separated by commas.
+	AnnotationPurgeVolumes = "steading.dev/purge-volumes"
+	// LabelKept marks the volume claims and Secrets that a removed component has left.
+	LabelKept = "steading.dev/kept"
+	// LabelFinalExport on a TenantExport has the UID and generation of the FinalExport that it serves.
+	LabelFinalExport = "steading.dev/final-export"
+	// IdentityKey is the entry with age private keys in the Secret of a keySecretRef.
+	IdentityKey = "identity"
 )
 
 // BackupSecrets is the RoleBinding in a tenant's namespace by which provider-backup reads and restores what a claim names.
@@ -84,6 +94,19 @@ func Scratch(random string) string { return fmt.Sprintf("rehearsal-%.8s", string
 
 // SafetyExport is the export that precedes the TenantRestore with this name and UID.
 func SafetyExport(restore, uid string) string { return fmt.Sprintf("before-%s-%.5s", restore, uid) }
+
+// FinalExport is a TenantExport that precedes a deletion in an environment.
+func FinalExport(environment string, at time.Time) string {
+	return environment + at.UTC().Format("-final-20060102-150405")
+}
+
+// RequestedExport is a TenantExport that an owner asks for without naming it.
+func RequestedExport(environment string, at time.Time) string {
+	return environment + at.UTC().Format("-20060102-150405")
+}
+
+// Downloads is the folder in the bucket with the files that a tenant's owners have asked for. No tenant has an underscore in its name.
+func Downloads(tenant string) string { return "owners_downloads/" + tenant }
 
 // Bundle is the folder of a bundle. The UID of what writes it keeps exports of the same name apart.
 func Bundle(tenant, export, environment string, at time.Time, uid string) string {

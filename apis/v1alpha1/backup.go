@@ -19,9 +19,14 @@ type BackupSource struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",message="write the name of a Tenant"
 	// +optional
 	Tenant string `json:"tenant,omitempty"`
+	// KeySecretRef names a Secret of the tenant's namespace whose entry identity has the age private key of a bundle that the platform
+	// cannot open. It may be deleted after the restore. Default: the platform's keys.
+	// +optional
+	KeySecretRef *LocalSecretReference `json:"keySecretRef,omitempty"`
 }
 
 // TenantBackup says when a tenant's environments are backed up, and how long their bundles are kept.
+// +kubebuilder:validation:XValidation:rule="!self.?recipientsOnly.orValue(false) || size(self.?recipients.orValue([])) > 0",message="recipientsOnly needs at least one of recipients"
 type TenantBackup struct {
 	// Schedule as a cron expression: "0 3 * * *". Default: only environments with a schedule of their own are backed up.
 	// +kubebuilder:validation:MaxLength=128
@@ -56,6 +61,14 @@ type TenantBackup struct {
 	// +kubebuilder:validation:items:XValidation:rule="self.startsWith('age1')",message="write an age public key, which begins with age1"
 	// +optional
 	Recipients []string `json:"recipients,omitempty"`
+	// RecipientsOnly encrypts the data of new bundles to recipients alone. The platform then verifies them by digest only, rehearses
+	// none, and needs an owner's key to restore one. Default false.
+	// +optional
+	RecipientsOnly bool `json:"recipientsOnly,omitempty"`
+	// KeepDeleted exports an environment before one of its components is removed and before it expires, and keeps that bundle for this
+	// long, such as 30d. Default: no such export.
+	// +optional
+	KeepDeleted Period `json:"keepDeleted,omitempty"`
 }
 
 // Retention keeps a bundle that any of its tiers keeps.

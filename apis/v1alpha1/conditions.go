@@ -50,9 +50,12 @@ const (
 	ConditionRestored xpv2.ConditionType = "Restored"
 	// ConditionBackedUp says whether a tenant's scheduled exports work.
 	ConditionBackedUp xpv2.ConditionType = "BackedUp"
+	// ConditionDeletionSaved is false while a deletion waits for its export. It is absent if none ever did.
+	ConditionDeletionSaved xpv2.ConditionType = "DeletionSaved"
 
 	ReasonHeld              xpv2.ConditionReason = "Held"
 	ReasonResumed           xpv2.ConditionReason = "Resumed"
+	ReasonExporting         xpv2.ConditionReason = "Exporting"
 	ReasonNoDestination     xpv2.ConditionReason = "NoDestination"
 	ReasonBundleRefused     xpv2.ConditionReason = "BundleRefused"
 	ReasonRestoring         xpv2.ConditionReason = "Restoring"

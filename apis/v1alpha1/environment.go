@@ -256,6 +256,11 @@ type Component struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	Stores []Store `json:"stores,omitempty"`
+
+	// KeepVolumes keeps the component's volumes and Secrets when it is removed from the list. They are listed in status.keptVolumes,
+	// and a component of the same name finds them again. Set it before you remove the component. Default false.
+	// +optional
+	KeepVolumes bool `json:"keepVolumes,omitempty"`
 }
 
 // ValuesFrom names a key that holds chart values as YAML.
@@ -404,6 +409,11 @@ type EnvironmentStatus struct {
 	// +listType=map
 	// +listMapKey=name
 	Components []ComponentStatus `json:"components,omitempty"`
+
+	// KeptVolumes are those that removed components have left. They count towards the storage of the size until they are purged.
+	// +optional
+	// +listType=atomic
+	KeptVolumes []KeptVolume `json:"keptVolumes,omitempty"`
 
 	// Plan says, while state is Planned, what would happen, in order.
 	// +optional

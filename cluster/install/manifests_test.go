@@ -200,7 +200,7 @@ func TestProvidersAreNarrowedWhereverTheyWrite(t *testing.T) {
 			policies: []string{"refuse-provider-backup-elsewhere", "refuse-forging-backups"},
 			exempt: []string{"events", "backup.steading.dev/clusterproviderconfigs", "backup.steading.dev/clusterproviderconfigs/status",
 				"steading.dev/environments/status", "steading.dev/tenants/status"},
-			writes: 6,
+			writes: 8,
 		},
 		"provider-forgejo": {
 			roles:    []string{"steading:provider-forgejo", "steading:runner-spawner", "steading:runner-token-reader"},

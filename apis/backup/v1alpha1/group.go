@@ -24,6 +24,8 @@ const (
 	TenantExportKind          = "TenantExport"
 	TenantRestoreKind         = "TenantRestore"
 	OriginKind                = "Origin"
+	FinalExportKind           = "FinalExport"
+	BundleRequestKind         = "BundleRequest"
 	BackupScheduleKind        = "BackupSchedule"
 	ProviderConfigKind        = "ProviderConfig"
 	ClusterProviderConfigKind = "ClusterProviderConfig"

@@ -4,6 +4,8 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
 // A TenantExport backs environments up, once: each into an encrypted bundle of its own. It lives in the tenant's namespace.
@@ -37,17 +39,23 @@ type TenantExportSpec struct {
 	// +kubebuilder:validation:items:MaxLength=63
 	// +optional
 	Environments []string `json:"environments,omitempty"`
-	// Trigger is Request. The platform alone writes Schedule, and Found for bundles in the bucket that had no TenantExport.
+	// Trigger is Request. The platform alone writes Schedule, Deletion, and Found for bundles in the bucket that had no TenantExport.
 	// +kubebuilder:default=Request
 	// +optional
 	Trigger Trigger `json:"trigger,omitempty"`
+	// KeepFor is how long the bundles stay, such as 7d. Default: until an operator deletes them.
+	// +optional
+	KeepFor steading.Period `json:"keepFor,omitempty"`
+	// Encryption makes bundles whose data the platform cannot open. Default: as the Tenant's spec.backup says.
+	// +optional
+	Encryption *Encryption `json:"encryption,omitempty"`
 }
 
 // AnnotationStartBy on a TenantExport is the time, in RFC 3339, after which it fails instead of pausing an environment.
 const AnnotationStartBy = "backup.steading.dev/start-by"
 
 // Trigger says why a TenantExport exists.
-// +kubebuilder:validation:Enum=Request;Schedule;Found
+// +kubebuilder:validation:Enum=Request;Schedule;Found;Deletion
 type Trigger string
 
 // Triggers of exports.
@@ -55,6 +63,7 @@ const (
 	TriggerRequest  Trigger = "Request"
 	TriggerSchedule Trigger = "Schedule"
 	TriggerFound    Trigger = "Found"
+	TriggerDeletion Trigger = "Deletion"
 )
 
 // TenantExportStatus is how far an export is.
@@ -95,6 +104,15 @@ type EnvironmentExport struct {
 	// VerifiedAt is when the whole bundle was read back.
 	// +optional
 	VerifiedAt *metav1.Time `json:"verifiedAt,omitempty"`
+	// ExpiresAt is when the bundle is deleted. Absent: retention or an operator decides.
+	// +optional
+	ExpiresAt *metav1.Time `json:"expiresAt,omitempty"`
+	// SafetyOf names the TenantRestore that made the bundle before it replaced the data.
+	// +optional
+	SafetyOf string `json:"safetyOf,omitempty"`
+	// Encryption is set if the platform cannot open the bundle's data. The bundle was then verified by its digests only.
+	// +optional
+	Encryption *Encryption `json:"encryption,omitempty"`
 	// Claim is the Environment as it was, with spec.from, as YAML to apply. Absent once the claims of one export exceed 512 KiB.
 	// +optional
 	Claim string `json:"claim,omitempty"`

@@ -24,6 +24,7 @@ type TenantRestore struct {
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a restore cannot be changed; create another"
+	// +kubebuilder:validation:XValidation:rule="has(self.path) || !(has(self.volume) || has(self.overwrite))",message="volume and overwrite need a path"
 	Spec   TenantRestoreSpec   `json:"spec"`
 	Status TenantRestoreStatus `json:"status,omitempty"`
 }
@@ -38,6 +39,12 @@ type TenantRestoreSpec struct {
 	EnvironmentUID types.UID `json:"environmentUID"`
 	// From names the bundle.
 	From steading.BackupSource `json:"from"`
+
+	Selection `json:",inline"`
+
+	// Overwrite replaces what is at the path. Default false: the old version is put beside it. With a path there is no safety export.
+	// +optional
+	Overwrite bool `json:"overwrite,omitempty"`
 }
 
 // TenantRestoreStatus is how far a restore is.

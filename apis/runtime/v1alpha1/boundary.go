@@ -71,6 +71,10 @@ type BoundaryParameters struct {
 	// PullSecretRef names the Secret in steading-system to copy for image pulls.
 	// +optional
 	PullSecretRef *steading.LocalSecretReference `json:"pullSecretRef,omitempty"`
+	// Purge has the UIDs of kept volumes to delete.
+	// +optional
+	// +listType=atomic
+	Purge []string `json:"purge,omitempty"`
 }
 
 // Bounds of the default limits: thousandths of a CPU, and bytes.
@@ -138,6 +142,10 @@ type BoundaryObservation struct {
 	// +optional
 	// +listType=atomic
 	Blockers []string `json:"blockers,omitempty"`
+	// KeptVolumes are those that removed components have left.
+	// +optional
+	// +listType=atomic
+	KeptVolumes []steading.KeptVolume `json:"keptVolumes,omitempty"`
 	// FirstReadyAt is when the namespace was first ready.
 	// +optional
 	FirstReadyAt *metav1.Time `json:"firstReadyAt,omitempty"`

@@ -324,6 +324,9 @@ type TenantSettings struct {
 	// Expose is the tenant's policy for addresses.
 	// +optional
 	Expose *steading.ExposePolicy `json:"expose,omitempty"`
+	// KeepDeleted is how long the bundle of an export before a deletion stays. Absent: there is no such export.
+	// +optional
+	KeepDeleted steading.Period `json:"keepDeleted,omitempty"`
 }
 
 // PlacementList is a list of placements.

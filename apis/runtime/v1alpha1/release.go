@@ -105,6 +105,9 @@ type ReleaseComponent struct {
 	// DefaultMemory is the limit of those containers of its Deployments and StatefulSets that set none. Absent: the namespace's.
 	// +optional
 	DefaultMemory *resource.Quantity `json:"defaultMemory,omitempty"`
+	// KeepVolumes spares its volume claims and Secrets when it is uninstalled. A change redeploys nothing.
+	// +optional
+	KeepVolumes bool `json:"keepVolumes,omitempty"`
 }
 
 // ReleaseStatus is the observed state of a Release.

@@ -2,7 +2,7 @@
 - apiGroups: [runtime.steading.dev]
   kinds: [AccessRequest, Ledger, ProviderConfigUsage, Task, UsageEvent]
 - apiGroups: [backup.steading.dev, engine.steading.dev, forgejo.steading.dev]
-  kinds: [ProviderConfigUsage]
+  kinds: [BundleRequest, ProviderConfigUsage]
 # Argo CD 3.2 has these as its default, which this list takes the place of.
 - apiGroups: ['', discovery.k8s.io]
   kinds: [Endpoints, EndpointSlice]

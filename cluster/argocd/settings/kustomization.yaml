@@ -29,6 +29,7 @@ configMapGenerator:
   - resource.customizations.health.steading.dev_XRunnerPool=health/reconciled.lua
   - resource.customizations.health.steading.dev_XTenant=health/reconciled.lua
   - resource.customizations.health.backup.steading.dev_BackupSchedule=health/reconciled.lua
+  - resource.customizations.health.backup.steading.dev_FinalExport=health/reconciled.lua
   - resource.customizations.health.backup.steading.dev_Origin=health/reconciled.lua
   - resource.customizations.health.engine.steading.dev_EngineGroup=health/reconciled.lua
   - resource.customizations.health.engine.steading.dev_EngineNode=health/reconciled.lua
@@ -43,7 +44,7 @@ configMapGenerator:
   - resource.customizations.health.runtime.steading.dev_Home=health/reconciled.lua
   - resource.customizations.health.runtime.steading.dev_Placement=health/reconciled.lua
   - resource.customizations.health.runtime.steading.dev_Release=health/reconciled.lua
-  # What else is ours. AccessRequest, Ledger, Task, UsageEvent and ProviderConfigUsage are excluded.
+  # What else is ours. AccessRequest, BundleRequest, Ledger, Task, UsageEvent and ProviderConfigUsage are excluded.
   - resource.customizations.health.backup.steading.dev_TenantExport=health/backup.lua
   - resource.customizations.health.backup.steading.dev_TenantRestore=health/backup.lua
   - resource.customizations.health.forgejo.steading.dev_RunnerInstance=health/runnerinstance.lua

@@ -12,6 +12,10 @@ rules:
 - apiGroups: [backup.steading.dev]
   resources: [tenantexports, tenantrestores]
   verbs: [create, delete, deletecollection, get, list, patch, update, watch]
+# For kubectl steading backups --path, and download.
+- apiGroups: [backup.steading.dev]
+  resources: [bundlerequests]
+  verbs: [create, delete, get, list, watch]
 - apiGroups: [""]
   resources: [configmaps, secrets]
   verbs: [create, delete, deletecollection, get, list, patch, update, watch]

@@ -6,15 +6,18 @@ metadata:
   labels: {app.kubernetes.io/part-of: steading}
 rules:
 - apiGroups: [backup.steading.dev]
-  resources: [backupschedules, clusterproviderconfigs, origins, providerconfigs, providerconfigusages, tenantexports, tenantrestores]
+  resources: [backupschedules, bundlerequests, clusterproviderconfigs, finalexports, origins, providerconfigs, providerconfigusages, tenantexports, tenantrestores]
   verbs: [list, watch]
 - apiGroups: [backup.steading.dev]
-  resources: [clusterproviderconfigs, clusterproviderconfigs/status, tenantexports/status, tenantrestores/status]
+  resources: [bundlerequests/status, clusterproviderconfigs, clusterproviderconfigs/status, tenantexports/status, tenantrestores/status]
   verbs: [update]
 # Scheduled exports, and those of bundles that it finds in the bucket.
 - apiGroups: [backup.steading.dev]
   resources: [tenantexports]
   verbs: [create, delete]
+- apiGroups: [backup.steading.dev]
+  resources: [bundlerequests]
+  verbs: [delete]
 - apiGroups: [steading.dev]
   resources: [environments, tenants]
   verbs: [get, list, watch]
@@ -43,7 +46,9 @@ rules:
   resources: [customresourcedefinitions]
   resourceNames:
   - backupschedules.backup.steading.dev
+  - bundlerequests.backup.steading.dev
   - clusterproviderconfigs.backup.steading.dev
+  - finalexports.backup.steading.dev
   - origins.backup.steading.dev
   - providerconfigs.backup.steading.dev
   - providerconfigusages.backup.steading.dev
@@ -77,14 +82,14 @@ metadata:
 rules:
 # Finalizers and status.
 - apiGroups: [backup.steading.dev]
-  resources: [backupschedules, backupschedules/status, origins, origins/status, providerconfigs, providerconfigs/status]
+  resources: [backupschedules, backupschedules/status, finalexports, finalexports/status, origins, origins/status, providerconfigs, providerconfigs/status]
   verbs: [update]
 - apiGroups: [backup.steading.dev]
   resources: [providerconfigusages]
   verbs: [create, delete, update]
 # Asked for where the OwnerReferencesPermissionEnforcement admission plugin is on.
 - apiGroups: [backup.steading.dev]
-  resources: [backupschedules/finalizers, origins/finalizers]
+  resources: [backupschedules/finalizers, finalexports/finalizers, origins/finalizers]
   verbs: [update]
 - apiGroups: [runtime.steading.dev]
   resources: [tasks]

@@ -38,7 +38,7 @@ spec:
       operations: [CREATE, UPDATE]
     - apiGroups: [backup.steading.dev]
       apiVersions: ["*"]
-      resources: [backupschedules, backupschedules/status, origins, origins/status]
+      resources: [backupschedules, backupschedules/status, finalexports, finalexports/status, origins, origins/status]
       operations: [CREATE, UPDATE]
   variables:
   - name: operator

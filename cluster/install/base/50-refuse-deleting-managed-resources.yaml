@@ -23,7 +23,7 @@ spec:
       operations: [DELETE]
     - apiGroups: [backup.steading.dev]
       apiVersions: ["*"]
-      resources: [backupschedules, origins]
+      resources: [backupschedules, finalexports, origins]
       operations: [DELETE]
   variables:
   - name: operator

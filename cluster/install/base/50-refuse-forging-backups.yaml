@@ -11,11 +11,11 @@ spec:
     resourceRules:
     - apiGroups: [backup.steading.dev]
       apiVersions: ["*"]
-      resources: [tenantexports, tenantrestores]
+      resources: [bundlerequests, tenantexports, tenantrestores]
       operations: [CREATE]
     - apiGroups: [backup.steading.dev]
       apiVersions: ["*"]
-      resources: [tenantexports/status, tenantrestores/status]
+      resources: [bundlerequests/status, tenantexports/status, tenantrestores/status]
       operations: [UPDATE]
   variables:
   - name: backup

@@ -51,7 +51,9 @@
   in: all namespaces
   names:
   - backupschedules.backup.steading.dev
+  - bundlerequests.backup.steading.dev
   - clusterproviderconfigs.backup.steading.dev
+  - finalexports.backup.steading.dev
   - origins.backup.steading.dev
   - providerconfigs.backup.steading.dev
   - providerconfigusages.backup.steading.dev
@@ -82,6 +84,28 @@
   - reason: backups live in a suite of their own
     test: TestBackups
     verbs:
+    - delete
+    - list
+    - watch
+  resource: bundlerequests
+  role: ClusterRole steading:provider-backup
+- account: provider-backup
+  group: backup.steading.dev
+  in: all namespaces
+  rare:
+  - reason: backups live in a suite of their own
+    test: TestBackups
+    verbs:
+    - update
+  resource: bundlerequests/status
+  role: ClusterRole steading:provider-backup
+- account: provider-backup
+  group: backup.steading.dev
+  in: all namespaces
+  rare:
+  - reason: backups live in a suite of their own
+    test: TestBackups
+    verbs:
     - list
     - update
     - watch
@@ -96,6 +120,17 @@
     verbs:
     - update
   resource: clusterproviderconfigs/status
+  role: ClusterRole steading:provider-backup
+- account: provider-backup
+  group: backup.steading.dev
+  in: all namespaces
+  rare:
+  - reason: backups live in a suite of their own
+    test: TestBackups
+    verbs:
+    - list
+    - watch
+  resource: finalexports
   role: ClusterRole steading:provider-backup
 - account: provider-backup
   group: backup.steading.dev
@@ -316,6 +351,36 @@
     verbs:
     - update
   resource: backupschedules/status
+  role: Role steading-system/provider-backup
+- account: provider-backup
+  group: backup.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: backups live in a suite of their own
+    test: TestBackups
+    verbs:
+    - update
+  resource: finalexports
+  role: Role steading-system/provider-backup
+- account: provider-backup
+  group: backup.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: the admission plugin for owner references asks for it where it is on
+    test: TestInstalled
+    verbs:
+    - update
+  resource: finalexports/finalizers
+  role: Role steading-system/provider-backup
+- account: provider-backup
+  group: backup.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: backups live in a suite of their own
+    test: TestBackups
+    verbs:
+    - update
+  resource: finalexports/status
   role: Role steading-system/provider-backup
 - account: provider-backup
   group: backup.steading.dev

@@ -1,0 +1,18 @@
+package v1alpha1
+
+import (
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// A KeptVolume is a volume claim that a removed component has left.
+type KeptVolume struct {
+	// Name of the volume claim.
+	Name string `json:"name"`
+	// Component that had it.
+	Component string `json:"component"`
+	// Size that it requests.
+	Size resource.Quantity `json:"size"`
+	// UID of the volume claim. The Environment's annotation steading.dev/purge-volumes deletes the volumes whose UIDs it lists.
+	UID types.UID `json:"uid"`
+}
