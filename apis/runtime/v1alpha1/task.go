@@ -101,6 +101,47 @@ type Hold struct {
 	// +listType=atomic
 	// +optional
 	Up []string `json:"up,omitempty"`
+	// Freeze stops the runtime's processes where they are, instead of scaling it to zero. Default: it is scaled to zero.
+	// +optional
+	Freeze Freeze `json:"freeze,omitempty"`
+}
+
+// Freeze says which of the runtime's processes have to be frozen. If that is not possible, the runtime is scaled to zero.
+// +kubebuilder:validation:Enum=All;Possible
+type Freeze string
+
+// Kinds of freezes.
+const (
+	// FreezeAll needs every process that may write.
+	FreezeAll Freeze = "All"
+	// FreezePossible lets processes run that cannot be frozen, such as a container's first.
+	FreezePossible Freeze = "Possible"
+)
+
+// Stillness says how a hold keeps the runtime from writing.
+// +kubebuilder:validation:Enum=Frozen;Stopped
+type Stillness string
+
+// Kinds of stillness.
+const (
+	RuntimeFrozen  Stillness = "Frozen"
+	RuntimeStopped Stillness = "Stopped"
+)
+
+// FreezeObservation is the freeze of a Task. It is written before the freeze begins.
+type FreezeObservation struct {
+	// Pod whose processes may be frozen. Absent once they are thawed.
+	// +optional
+	Pod string `json:"pod,omitempty"`
+	// RenewedAt is when the timer that thaws them was last set.
+	// +optional
+	RenewedAt *metav1.Time `json:"renewedAt,omitempty"`
+	// Milliseconds for which they were frozen.
+	// +optional
+	Milliseconds int64 `json:"milliseconds,omitempty"`
+	// Refused says why the runtime is scaled to zero instead.
+	// +optional
+	Refused string `json:"refused,omitempty"`
 }
 
 // A Step is one run of the unit in a pod.
