@@ -45,7 +45,7 @@ type Progress struct {
 	// CompletedAt is when it ended.
 	// +optional
 	CompletedAt *metav1.Time `json:"completedAt,omitempty"`
-	// PausedSeconds is how long workloads were held at zero. Their restart comes on top.
+	// PausedSeconds is how long workloads were frozen or held at zero. Their restart comes on top.
 	// +optional
 	PausedSeconds int64 `json:"pausedSeconds,omitempty"`
 	// Attempts counts the starts. A new attempt copies every store again.
@@ -74,6 +74,21 @@ type StoreProgress struct {
 
 	// State is Waiting, Copying, Copied, or Checked once a restored store has answered.
 	State StoreState `json:"state"`
+	// Base is the earlier bundle with the full copy of this volume. This bundle has what changed since.
+	// +optional
+	Base string `json:"base,omitempty"`
+	// Ahead is the full copy that was made before the pause. Its size is zero if none was needed.
+	// +optional
+	Ahead *StoredFile `json:"ahead,omitempty"`
+	// Index is the file by which later exports tell what has changed.
+	// +optional
+	Index *StoredFile `json:"index,omitempty"`
+	// Amended is true if the archive ends with what changed while it was written.
+	// +optional
+	Amended bool `json:"amended,omitempty"`
+	// WholeDataSize is the bytes that a full copy of the volume would have, before compression.
+	// +optional
+	WholeDataSize int64 `json:"wholeDataSize,omitempty"`
 	// DataSize is the bytes copied, before compression.
 	// +optional
 	DataSize int64 `json:"dataSize,omitempty"`
@@ -89,6 +104,19 @@ type StoreProgress struct {
 	// Emptied is true once that has happened.
 	// +optional
 	Emptied bool `json:"emptied,omitempty"`
+}
+
+// A StoredFile is a further file of a store in a bundle.
+type StoredFile struct {
+	// DataSize is its bytes before compression.
+	// +optional
+	DataSize int64 `json:"dataSize,omitempty"`
+	// Size is its bytes in the bucket.
+	// +optional
+	Size int64 `json:"size,omitempty"`
+	// SHA256 of those.
+	// +optional
+	SHA256 string `json:"sha256,omitempty"`
 }
 
 // StoreState is how far one store is.

@@ -33,6 +33,11 @@ type ProviderConfigSpec struct {
 	// +kubebuilder:validation:Minimum=1
 	// +optional
 	MaxConcurrent int32 `json:"maxConcurrent,omitempty"`
+	// FullEvery is the age of a volume's full copy at which an export makes a new one. Until then, bundles hold what changed since.
+	// With 1s, every bundle is whole. Default 7d.
+	// +kubebuilder:default="7d"
+	// +optional
+	FullEvery steading.Period `json:"fullEvery,omitempty"`
 	// UnitImage has the program that copies data in environments. Default: the image "unit" of the runtime chart's registry
 	// and version.
 	// +optional

@@ -101,6 +101,18 @@ type EnvironmentExport struct {
 	// Size of the bundle in bytes.
 	// +optional
 	Size int64 `json:"size,omitempty"`
+	// WholeSize estimates the bytes that the bundle would have if it referred to no other.
+	// +optional
+	WholeSize int64 `json:"wholeSize,omitempty"`
+	// DataAt is the moment that the bundle holds: when the environment paused.
+	// +optional
+	DataAt *metav1.Time `json:"dataAt,omitempty"`
+	// FrozenMilliseconds is how long the runtime's processes were frozen.
+	// +optional
+	FrozenMilliseconds int64 `json:"frozenMilliseconds,omitempty"`
+	// Restarted says why the runtime was stopped and started again instead of frozen.
+	// +optional
+	Restarted string `json:"restarted,omitempty"`
 	// VerifiedAt is when the whole bundle was read back.
 	// +optional
 	VerifiedAt *metav1.Time `json:"verifiedAt,omitempty"`

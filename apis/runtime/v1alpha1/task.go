@@ -152,6 +152,9 @@ type Step struct {
 	// Revision counts the orders that have replaced the first, with newly signed URLs. The running pod gets the last.
 	// +optional
 	Revision int32 `json:"revision,omitempty"`
+	// Limit is how long a step may take that begins before the hold. Absent: as long as the hold.
+	// +optional
+	Limit *metav1.Duration `json:"limit,omitempty"`
 	// Store that the pod gets access to. Absent: none.
 	// +optional
 	Store *StoreReference `json:"store,omitempty"`
@@ -178,6 +181,12 @@ type TaskObservation struct {
 	// PausedAt is when the hold began. It is absent again once the workloads are back.
 	// +optional
 	PausedAt *metav1.Time `json:"pausedAt,omitempty"`
+	// Still says that the hold is in force, and what has become of the runtime.
+	// +optional
+	Still Stillness `json:"still,omitempty"`
+	// Freeze of the runtime, if the hold has asked for one.
+	// +optional
+	Freeze *FreezeObservation `json:"freeze,omitempty"`
 	// Step that runs, or ran last.
 	// +optional
 	Step *StepObservation `json:"step,omitempty"`
@@ -277,6 +286,9 @@ type FoundStore struct {
 	// VolumeClaim of a volume.
 	// +optional
 	VolumeClaim string `json:"volumeClaim,omitempty"`
+	// Shared is true for a volume that a second pod can read while its workload runs.
+	// +optional
+	Shared bool `json:"shared,omitempty"`
 	// Covered is true for a volume whose data a declared store has. Only a cold copy takes it.
 	// +optional
 	Covered bool `json:"covered,omitempty"`
@@ -308,6 +320,9 @@ type StepObservation struct {
 	// Exited is true once the unit has ended.
 	// +optional
 	Exited bool `json:"exited,omitempty"`
+	// Silent is true while the unit runs and its output cannot be read.
+	// +optional
+	Silent bool `json:"silent,omitempty"`
 	// Report is the unit's last line.
 	// +optional
 	Report string `json:"report,omitempty"`
