@@ -91,6 +91,20 @@ type Destination struct {
 	// +kubebuilder:validation:Maximum=10000
 	// +optional
 	MaxParts int32 `json:"maxParts,omitempty"`
+	// Lock protects each new file of a bundle from deletion. The bucket needs Object Lock. Default: no lock is set.
+	// +optional
+	Lock *ObjectLock `json:"lock,omitempty"`
+}
+
+// An ObjectLock is the retention that S3 keeps for a file.
+type ObjectLock struct {
+	// Mode is Governance, which a user with the right to bypass it can lift, or Compliance, which nobody can. Default Governance.
+	// +kubebuilder:validation:Enum=Governance;Compliance
+	// +kubebuilder:default=Governance
+	// +optional
+	Mode string `json:"mode,omitempty"`
+	// Period for which a file is locked once it is written: 30d.
+	Period steading.Period `json:"period"`
 }
 
 // ProviderConfigStatus is the status of a ProviderConfig.
