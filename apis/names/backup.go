@@ -14,7 +14,7 @@ const (
 	BackupSecretsRole = "steading:backup-secrets"
 	// OrderType is the type of an [Order].
 	OrderType = "steading.dev/task-order"
-	// OrderKey is its entry that the unit reads.
+	// OrderKey is its entry that the mover reads.
 	OrderKey = "order"
 	// ChartSecretsType is the type of [FoundSecrets], [SavedSecrets] and [OriginSecrets].
 	ChartSecretsType = "steading.dev/chart-secrets"

@@ -72,7 +72,7 @@ type Runtime struct {
 	Init *bool `json:"init,omitempty"`
 
 	// StopTimeoutSeconds is how long processes may take to end at a stop or a change, before they are killed. A stop is over as
-	// soon as all have ended. Default: 30.
+	// soon as all have ended. Default: 30 on a cluster, and on a machine the operator's setting or 10.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=600

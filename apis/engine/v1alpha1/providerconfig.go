@@ -21,7 +21,7 @@ type ProviderConfigSpec struct {
 	// +optional
 	RegistrySecret string `json:"registrySecret,omitempty"`
 	// StopTimeoutSeconds is how long a workload may take to exit before it is killed, unless it sets a time itself.
-	// Default 10, and 30 for environments.
+	// Default 10.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=45

@@ -144,9 +144,9 @@ type FreezeObservation struct {
 	Refused string `json:"refused,omitempty"`
 }
 
-// A Step is one run of the unit in a pod.
+// A Step is one run of the mover in a pod.
 type Step struct {
-	// ID tells steps apart. The unit's order is in a Secret of steading-system that is named after it.
+	// ID tells steps apart. The mover's order is in a Secret of steading-system that is named after it.
 	// +kubebuilder:validation:Pattern=`^[0-9a-f]{12}$`
 	ID string `json:"id"`
 	// Revision counts the orders that have replaced the first, with newly signed URLs. The running pod gets the last.
@@ -317,13 +317,13 @@ type StepObservation struct {
 	// Revision of the order that its pod has got.
 	// +optional
 	Revision int32 `json:"revision,omitempty"`
-	// Exited is true once the unit has ended.
+	// Exited is true once the mover has ended.
 	// +optional
 	Exited bool `json:"exited,omitempty"`
-	// Silent is true while the unit runs and its output cannot be read.
+	// Silent is true while the mover runs and its output cannot be read.
 	// +optional
 	Silent bool `json:"silent,omitempty"`
-	// Report is the unit's last line.
+	// Report is the mover's last line.
 	// +optional
 	Report string `json:"report,omitempty"`
 }

@@ -37,7 +37,7 @@ func (e *external) addInit(ctx context.Context, w *v1alpha1.Workload, spec *engi
 	case err != nil:
 		return err
 	}
-	spec.Command, spec.Args = agent.WithInit(command, max(e.stopTimeout(w), environmentStopTimeout)), nil
+	spec.Command, spec.Args = agent.WithInit(command, max(e.stopTimeout(w), defaultStopTimeout)), nil
 	return nil
 }
 

@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	workloadStopTimeout    = 10 * time.Second
-	environmentStopTimeout = 30 * time.Second
+	// defaultStopTimeout is docker's.
+	defaultStopTimeout = 10 * time.Second
 	// leastGrace is what the main process gets although others have used the time up, as with the kubelet.
 	leastGrace = 2 * time.Second
 	// stopPatience is how long a reconcile waits for a stop, which may take longer than a reconcile may.
@@ -28,10 +28,8 @@ func (e *external) stopTimeout(w *v1alpha1.Workload) time.Duration {
 		return seconds(p.StopTimeoutSeconds)
 	case e.config.StopTimeoutSeconds != nil:
 		return seconds(*e.config.StopTimeoutSeconds)
-	case p.Environment != nil:
-		return environmentStopTimeout
 	default:
-		return workloadStopTimeout
+		return defaultStopTimeout
 	}
 }
 
