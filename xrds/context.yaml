@@ -215,6 +215,19 @@ spec:
                     - name
                     - namespace
                     type: object
+                  port:
+                    description: |-
+                      Port at which browsers reach the ingress controller or Gateway. It only goes into links. Default: 443, or 80 without a
+                      certificate.
+                    format: int32
+                    maximum: 65535
+                    minimum: 1
+                    type: integer
+                  wildcardRecord:
+                    description: |-
+                      WildcardRecord says that *.<zone> leads to the addresses already. Steading then makes no DNS records, and needs no
+                      external-dns. Default false. A change to true removes the records that Steading has made.
+                    type: boolean
                 required:
                 - addresses
                 type: object

@@ -71,6 +71,17 @@ spec:
                 required:
                 - schedule
                 type: object
+              class:
+                description: |-
+                  Class names one of the operator's classes, which says on which nodes and volumes the environment runs, in which sandbox, and with
+                  how many GPUs. The Tenant's status.classes lists them. A change takes effect when the environment next stops. Default: the
+                  Tenant's default class, or none.
+                maxLength: 63
+                type: string
+                x-kubernetes-validations:
+                - message: write a name of lower-case letters, digits and hyphens,
+                    with a letter or digit at both ends
+                  rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
               components:
                 description: |-
                   Components are Helm charts deployed beside the runtime, in the same namespace and within the same size. A change has
@@ -90,6 +101,11 @@ spec:
                       - message: write the chart's name in lower case, such as postgres,
                           without oci://, repository or version
                         rule: self.matches("^[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*(/[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*)*$")
+                    keepVolumes:
+                      description: |-
+                        KeepVolumes keeps the component's volumes and Secrets when it is removed from the list. They are listed in status.keptVolumes,
+                        and a component of the same name finds them again. Set it before you remove the component. Default false.
+                      type: boolean
                     name:
                       description: |-
                         Name of the component. Its Helm release is called <tenant>-<name>. After a change of the name, the old release is
@@ -307,6 +323,16 @@ spec:
                   Expose makes services of the environment reachable from outside the cluster, by name and with a certificate. Default:
                   the service mcp.
                 properties:
+                  access:
+                    description: |-
+                      Access says who may open the addresses: Owners (the Tenant's), SignedIn (everybody who can sign in to the platform) or
+                      Public. The Tenant may narrow it; status.access says what holds. A change restarts nothing. Default: the tenant's, or else
+                      Public.
+                    enum:
+                    - Owners
+                    - SignedIn
+                    - Public
+                    type: string
                   enabled:
                     default: true
                     description: |-
@@ -336,6 +362,11 @@ spec:
                     - message: 'a service has one host, which leads to one port: name
                         each service once'
                       rule: self.all(a, self.exists_one(b, a.find('^[^:]*') == b.find('^[^:]*')))
+                  wake:
+                    description: |-
+                      Wake lets a request start the environment after it was stopped as idle. The request is answered once it runs. Default: the
+                      tenant's, or else false.
+                    type: boolean
                 type: object
               from:
                 description: |-
@@ -358,6 +389,24 @@ spec:
                     x-kubernetes-validations:
                     - message: write the name of a TenantExport
                       rule: self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')
+                  keySecretRef:
+                    description: |-
+                      KeySecretRef names a Secret of the tenant's namespace whose entry identity has the age private key of a bundle that the platform
+                      cannot open. It may be deleted after the restore. Default: the platform's keys.
+                    properties:
+                      name:
+                        description: Name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: write a name of lower-case letters, digits, hyphens
+                            and dots, with a letter or digit at both ends and without
+                            a namespace
+                          rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$")
+                    required:
+                    - name
+                    type: object
                   tenant:
                     description: 'Tenant that had it. An operator allows another tenant''s
                       bundles with steading.dev/adopt-from on this Tenant. Default:
@@ -757,7 +806,7 @@ spec:
                   stopTimeoutSeconds:
                     description: |-
                       StopTimeoutSeconds is how long processes may take to end at a stop or a change, before they are killed. A stop is over as
-                      soon as all have ended. Default: 30.
+                      soon as all have ended. Default: 30 on a cluster, and on a machine the operator's setting or 10.
                     format: int32
                     maximum: 600
                     minimum: 1
@@ -923,6 +972,14 @@ spec:
           status:
             description: EnvironmentStatus is what is true of an environment.
             properties:
+              access:
+                description: 'Access says who may open the addresses, after the tenant''s
+                  default and limit. Absent: everybody.'
+                enum:
+                - Owners
+                - SignedIn
+                - Public
+                type: string
               address:
                 description: Address of the first exposed port, as host:port. Only
                   an environment on a machine has one.
@@ -959,6 +1016,10 @@ spec:
                 - memory
                 - storage
                 type: object
+              class:
+                description: 'Class that was granted. Absent: the environment has
+                  none.'
+                type: string
               components:
                 description: Components as they are deployed, in the order of the
                   spec; those that are being uninstalled come last.
@@ -1020,6 +1081,13 @@ spec:
                 description: DeployedVersion is the version that was last deployed
                   with success.
                 type: string
+              extendedResources:
+                additionalProperties:
+                  format: int64
+                  type: integer
+                description: ExtendedResources that the class gives the environment,
+                  such as GPUs.
+                type: object
               hostname:
                 description: Hostname of the first exposed service. Absent while it
                   has none.
@@ -1060,7 +1128,41 @@ spec:
                   - Sessions
                   - Connections
                   - CPU
+                  - Requests
                   type: string
+                type: array
+                x-kubernetes-list-type: atomic
+              keptVolumes:
+                description: KeptVolumes are those that removed components have left.
+                  They count towards the storage of the size until they are purged.
+                items:
+                  description: A KeptVolume is a volume claim that a removed component
+                    has left.
+                  properties:
+                    component:
+                      description: Component that had it.
+                      type: string
+                    name:
+                      description: Name of the volume claim.
+                      type: string
+                    size:
+                      anyOf:
+                      - type: integer
+                      - type: string
+                      description: Size that it requests.
+                      pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                      x-kubernetes-int-or-string: true
+                    uid:
+                      description: UID of the volume claim. The Environment's annotation
+                        steading.dev/purge-volumes deletes the volumes whose UIDs
+                        it lists.
+                      type: string
+                  required:
+                  - component
+                  - name
+                  - size
+                  - uid
+                  type: object
                 type: array
                 x-kubernetes-list-type: atomic
               message:
@@ -1118,6 +1220,11 @@ spec:
                 - Running
                 - Stopped
                 type: string
+              restart:
+                description: |-
+                  Restart is the value of the annotation steading.dev/restart for which the environment was last stopped, up to 64 characters.
+                  While the annotation has another value, the environment stops. It then starts again.
+                type: string
               schedule:
                 description: Schedule says what hours, idleness and expiry mean for
                   the environment now. Absent if none of them applies.
@@ -1161,6 +1268,10 @@ spec:
                     - message: write one number up to 9999 and one of s, m, h, d,
                         such as 90m or 14d; for no limit, leave the field out
                       rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+                  visited:
+                    description: Visited is true while a recent request through the
+                      gate keeps the environment awake.
+                    type: boolean
                 required:
                 - since
                 - state
@@ -1224,6 +1335,18 @@ spec:
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
+              unlistedImages:
+                description: |-
+                  UnlistedImages are the repositories of its components' images that the operator's allowedImages does not cover. Their pods are
+                  refused once the operator sets allowedImagesFor to AllPods.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
+              url:
+                description: URL of the first exposed service. Absent while it has
+                  none.
+                type: string
             type: object
         required:
         - spec

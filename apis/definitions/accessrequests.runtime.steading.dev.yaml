@@ -13,10 +13,30 @@ schema:
         recipient:
           maxLength: 62
           type: string
+        ticket:
+          properties:
+            groups:
+              items:
+                maxLength: 512
+                type: string
+              maxItems: 512
+              type: array
+            seconds:
+              maximum: 86400
+              minimum: 1
+              type: integer
+            service:
+              maxLength: 63
+              type: string
+            user:
+              maxLength: 512
+              type: string
+          type: object
         type:
           enum:
           - Token
           - Relay
+          - Ticket
           type: string
       type: object
     status:

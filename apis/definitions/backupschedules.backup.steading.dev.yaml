@@ -50,6 +50,9 @@ schema:
                       minimum: 0
                       type: integer
                   type: object
+                keepDeleted:
+                  maxLength: 32
+                  type: string
                 minInterval:
                   maxLength: 32
                   type: string
@@ -59,6 +62,8 @@ schema:
                     type: string
                   maxItems: 8
                   type: array
+                recipientsOnly:
+                  type: boolean
                 rehearse:
                   maxLength: 128
                   type: string

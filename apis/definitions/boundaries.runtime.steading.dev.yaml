@@ -9,6 +9,12 @@ schema:
       properties:
         forProvider:
           properties:
+            allowedImages:
+              items:
+                type: string
+              type: array
+            behindLogin:
+              type: boolean
             caps:
               properties:
                 cpu: {}
@@ -21,6 +27,63 @@ schema:
                   type: string
                 namespace:
                   type: string
+              type: object
+            class:
+              properties:
+                addedTolerations:
+                  items:
+                    type: string
+                  type: array
+                extendedResources:
+                  additionalProperties:
+                    type: integer
+                  maxProperties: 8
+                  type: object
+                name:
+                  type: string
+                nodeSelector:
+                  additionalProperties:
+                    maxLength: 63
+                    type: string
+                  maxProperties: 16
+                  type: object
+                overheadCPU: {}
+                overheadMemory: {}
+                runtimeClassName:
+                  maxLength: 253
+                  type: string
+                runtimeResources:
+                  additionalProperties:
+                    type: integer
+                  type: object
+                storageClassName:
+                  maxLength: 253
+                  type: string
+                tolerations:
+                  items:
+                    properties:
+                      effect:
+                        enum:
+                        - NoSchedule
+                        - PreferNoSchedule
+                        - NoExecute
+                        type: string
+                      key:
+                        maxLength: 317
+                        type: string
+                      operator:
+                        enum:
+                        - Equal
+                        - Exists
+                        type: string
+                      value:
+                        maxLength: 63
+                        type: string
+                    type: object
+                  maxItems: 16
+                  type: array
+                userNamespace:
+                  type: boolean
               type: object
             context:
               type: string
@@ -84,6 +147,10 @@ schema:
                   minLength: 1
                   type: string
               type: object
+            purge:
+              items:
+                type: string
+              type: array
           type: object
         managementPolicies:
           items:
@@ -119,6 +186,18 @@ schema:
               type: array
             firstReadyAt:
               type: string
+            keptVolumes:
+              items:
+                properties:
+                  component:
+                    type: string
+                  name:
+                    type: string
+                  size: {}
+                  uid:
+                    type: string
+                type: object
+              type: array
             namespace:
               type: string
             quota:

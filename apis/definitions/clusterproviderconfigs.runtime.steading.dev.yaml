@@ -12,6 +12,11 @@ schema:
             minLength: 1
             type: string
           type: array
+        allowedImagesFor:
+          enum:
+          - Runtime
+          - AllPods
+          type: string
         allowedTargets:
           items:
             type: string
@@ -33,6 +38,62 @@ schema:
                   type: string
               type: object
           type: object
+        classes:
+          items:
+            properties:
+              description:
+                maxLength: 253
+                type: string
+              extendedResources:
+                additionalProperties:
+                  type: integer
+                maxProperties: 8
+                type: object
+              name:
+                maxLength: 63
+                type: string
+              nodeSelector:
+                additionalProperties:
+                  maxLength: 63
+                  type: string
+                maxProperties: 16
+                type: object
+              runtimeClassName:
+                maxLength: 253
+                type: string
+              scalesFromZero:
+                type: boolean
+              storageClassName:
+                maxLength: 253
+                type: string
+              tolerations:
+                items:
+                  properties:
+                    effect:
+                      enum:
+                      - NoSchedule
+                      - PreferNoSchedule
+                      - NoExecute
+                      type: string
+                    key:
+                      maxLength: 317
+                      type: string
+                    operator:
+                      enum:
+                      - Equal
+                      - Exists
+                      type: string
+                    value:
+                      maxLength: 63
+                      type: string
+                  type: object
+                maxItems: 16
+                type: array
+              userNamespace:
+                type: boolean
+            type: object
+          maxItems: 64
+          type: array
         components:
           items:
             properties:
@@ -46,6 +107,14 @@ schema:
           - sync
           - upsert-only
           type: string
+        gate:
+          properties:
+            image:
+              type: string
+            loginURL:
+              maxLength: 300
+              type: string
+          type: object
         hookTimeout:
           maxLength: 32
           type: string
@@ -87,6 +156,12 @@ schema:
                           minLength: 1
                           type: string
                       type: object
+                    port:
+                      maximum: 65535
+                      minimum: 1
+                      type: integer
+                    wildcardRecord:
+                      type: boolean
                   type: object
                 zone:
                   type: string

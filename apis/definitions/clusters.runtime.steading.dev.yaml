@@ -87,6 +87,12 @@ schema:
                       minLength: 1
                       type: string
                   type: object
+                port:
+                  maximum: 65535
+                  minimum: 1
+                  type: integer
+                wildcardRecord:
+                  type: boolean
               type: object
             maxEnvironments:
               type: integer

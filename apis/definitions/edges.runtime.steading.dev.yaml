@@ -46,9 +46,28 @@ schema:
                           minLength: 1
                           type: string
                       type: object
+                    port:
+                      maximum: 65535
+                      minimum: 1
+                      type: integer
+                    wildcardRecord:
+                      type: boolean
                   type: object
                 zone:
                   type: string
+              type: object
+            gate:
+              properties:
+                access:
+                  enum:
+                  - Owners
+                  - SignedIn
+                  - Public
+                  type: string
+                wake:
+                  type: boolean
+                wakeOutsideHours:
+                  type: boolean
               type: object
             identity:
               properties:
@@ -112,7 +131,18 @@ schema:
                 reason:
                   type: string
               type: object
+            closed:
+              type: boolean
             exposed:
+              properties:
+                message:
+                  type: string
+                ok:
+                  type: boolean
+                reason:
+                  type: string
+              type: object
+            gate:
               properties:
                 message:
                   type: string
@@ -125,6 +155,15 @@ schema:
               items:
                 type: string
               type: array
+            lastVisit:
+              properties:
+                mark:
+                  type: string
+                seenAt:
+                  type: string
+              type: object
+            url:
+              type: string
           type: object
         conditions:
           items:

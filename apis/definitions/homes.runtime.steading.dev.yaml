@@ -54,6 +54,9 @@ schema:
                           minimum: 0
                           type: integer
                       type: object
+                    keepDeleted:
+                      maxLength: 32
+                      type: string
                     minInterval:
                       maxLength: 32
                       type: string
@@ -63,6 +66,8 @@ schema:
                         type: string
                       maxItems: 8
                       type: array
+                    recipientsOnly:
+                      type: boolean
                     rehearse:
                       maxLength: 128
                       type: string
@@ -74,6 +79,18 @@ schema:
                       type: string
                     window:
                       maxLength: 32
+                      type: string
+                  type: object
+                classes:
+                  properties:
+                    allowed:
+                      items:
+                        maxLength: 63
+                        type: string
+                      maxItems: 64
+                      type: array
+                    default:
+                      maxLength: 63
                       type: string
                   type: object
                 deletionPolicy:
@@ -114,6 +131,25 @@ schema:
                           type: array
                         stopAfterIdle:
                           maxLength: 32
+                          type: string
+                      type: object
+                    expose:
+                      properties:
+                        access:
+                          enum:
+                          - Owners
+                          - SignedIn
+                          - Public
+                          type: string
+                        wake:
+                          type: boolean
+                        wakeOutsideHours:
+                          type: boolean
+                        widestAccess:
+                          enum:
+                          - Owners
+                          - SignedIn
+                          - Public
                           type: string
                       type: object
                     maxAge:
@@ -157,6 +193,11 @@ schema:
                   type: string
                 quota:
                   properties:
+                    extendedResources:
+                      additionalProperties:
+                        type: integer
+                      maxProperties: 32
+                      type: object
                     maxEnvironments:
                       maximum: 100000
                       minimum: 0
@@ -218,6 +259,19 @@ schema:
       properties:
         atProvider:
           properties:
+            classes:
+              items:
+                properties:
+                  description:
+                    type: string
+                  extendedResources:
+                    additionalProperties:
+                      type: integer
+                    type: object
+                  name:
+                    type: string
+                type: object
+              type: array
             environments:
               properties:
                 refused:
@@ -256,6 +310,16 @@ schema:
                     limit: {}
                     projected: {}
                   type: object
+                extendedResources:
+                  items:
+                    properties:
+                      free: {}
+                      limit: {}
+                      name:
+                        type: string
+                      projected: {}
+                    type: object
+                  type: array
                 memory:
                   properties:
                     free: {}

@@ -24,6 +24,13 @@ schema:
                 export:
                   maxLength: 100
                   type: string
+                keySecretRef:
+                  properties:
+                    name:
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                  type: object
                 tenant:
                   maxLength: 20
                   type: string
@@ -85,6 +92,10 @@ schema:
                     type: string
                 type: object
               type: array
+            notes:
+              items:
+                type: string
+              type: array
             pausedSeconds:
               type: integer
             phase:
@@ -103,10 +114,36 @@ schema:
             stores:
               items:
                 properties:
+                  ahead:
+                    properties:
+                      dataSize:
+                        type: integer
+                      sha256:
+                        type: string
+                      size:
+                        type: integer
+                    type: object
+                  amended:
+                    type: boolean
+                  base:
+                    type: string
                   component:
+                    type: string
+                  damage:
                     type: string
                   dataSize:
                     type: integer
+                  emptied:
+                    type: boolean
+                  index:
+                    properties:
+                      dataSize:
+                        type: integer
+                      sha256:
+                        type: string
+                      size:
+                        type: integer
+                    type: object
                   kind:
                     type: string
                   name:
@@ -122,6 +159,8 @@ schema:
                     - Copied
                     - Checked
                     type: string
+                  wholeDataSize:
+                    type: integer
                 type: object
               type: array
             task:

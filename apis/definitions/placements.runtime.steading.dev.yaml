@@ -27,6 +27,8 @@ schema:
               type: object
             request:
               properties:
+                class:
+                  type: string
                 clusterOnly:
                   items:
                     type: string
@@ -126,6 +128,12 @@ schema:
                     memory: {}
                     storage: {}
                   type: object
+                class:
+                  type: string
+                extendedResources:
+                  additionalProperties:
+                    type: integer
+                  type: object
                 made:
                   type: string
                 power:
@@ -164,6 +172,12 @@ schema:
                           minLength: 1
                           type: string
                       type: object
+                    port:
+                      maximum: 65535
+                      minimum: 1
+                      type: integer
+                    wildcardRecord:
+                      type: boolean
                   type: object
                 zone:
                   type: string
@@ -186,6 +200,63 @@ schema:
                       type: string
                     version:
                       type: string
+                  type: object
+                class:
+                  properties:
+                    addedTolerations:
+                      items:
+                        type: string
+                      type: array
+                    extendedResources:
+                      additionalProperties:
+                        type: integer
+                      maxProperties: 8
+                      type: object
+                    name:
+                      type: string
+                    nodeSelector:
+                      additionalProperties:
+                        maxLength: 63
+                        type: string
+                      maxProperties: 16
+                      type: object
+                    overheadCPU: {}
+                    overheadMemory: {}
+                    runtimeClassName:
+                      maxLength: 253
+                      type: string
+                    runtimeResources:
+                      additionalProperties:
+                        type: integer
+                      type: object
+                    storageClassName:
+                      maxLength: 253
+                      type: string
+                    tolerations:
+                      items:
+                        properties:
+                          effect:
+                            enum:
+                            - NoSchedule
+                            - PreferNoSchedule
+                            - NoExecute
+                            type: string
+                          key:
+                            maxLength: 317
+                            type: string
+                          operator:
+                            enum:
+                            - Equal
+                            - Exists
+                            type: string
+                          value:
+                            maxLength: 63
+                            type: string
+                        type: object
+                      maxItems: 16
+                      type: array
+                    userNamespace:
+                      type: boolean
                   type: object
                 components:
                   items:
@@ -293,9 +364,42 @@ schema:
                 stopAfterIdle:
                   maxLength: 32
                   type: string
+                visited:
+                  type: boolean
               type: object
             tenant:
               properties:
+                allowedImages:
+                  items:
+                    type: string
+                  type: array
+                allowedImagesFor:
+                  enum:
+                  - Runtime
+                  - AllPods
+                  type: string
+                expose:
+                  properties:
+                    access:
+                      enum:
+                      - Owners
+                      - SignedIn
+                      - Public
+                      type: string
+                    wake:
+                      type: boolean
+                    wakeOutsideHours:
+                      type: boolean
+                    widestAccess:
+                      enum:
+                      - Owners
+                      - SignedIn
+                      - Public
+                      type: string
+                  type: object
+                keepDeleted:
+                  maxLength: 32
+                  type: string
                 operations:
                   type: boolean
                 owners:

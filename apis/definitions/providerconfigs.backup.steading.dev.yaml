@@ -24,6 +24,23 @@ schema:
             endpoint:
               maxLength: 2048
               type: string
+            lock:
+              properties:
+                mode:
+                  enum:
+                  - Governance
+                  - Compliance
+                  type: string
+                period:
+                  maxLength: 32
+                  type: string
+              type: object
+            maxParts:
+              maximum: 10000
+              minimum: 100
+              type: integer
+            podIdentity:
+              type: boolean
             prefix:
               type: string
             region:
@@ -39,6 +56,9 @@ schema:
             virtualHosted:
               type: boolean
           type: object
+        fullEvery:
+          maxLength: 32
+          type: string
         keysSecretRef:
           properties:
             name:

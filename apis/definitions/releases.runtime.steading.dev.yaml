@@ -9,6 +9,8 @@ schema:
       properties:
         forProvider:
           properties:
+            behindLogin:
+              type: boolean
             caps:
               properties:
                 cpu: {}
@@ -31,9 +33,68 @@ schema:
                 namespace:
                   type: string
               type: object
+            class:
+              properties:
+                addedTolerations:
+                  items:
+                    type: string
+                  type: array
+                extendedResources:
+                  additionalProperties:
+                    type: integer
+                  maxProperties: 8
+                  type: object
+                name:
+                  type: string
+                nodeSelector:
+                  additionalProperties:
+                    maxLength: 63
+                    type: string
+                  maxProperties: 16
+                  type: object
+                overheadCPU: {}
+                overheadMemory: {}
+                runtimeClassName:
+                  maxLength: 253
+                  type: string
+                runtimeResources:
+                  additionalProperties:
+                    type: integer
+                  type: object
+                storageClassName:
+                  maxLength: 253
+                  type: string
+                tolerations:
+                  items:
+                    properties:
+                      effect:
+                        enum:
+                        - NoSchedule
+                        - PreferNoSchedule
+                        - NoExecute
+                        type: string
+                      key:
+                        maxLength: 317
+                        type: string
+                      operator:
+                        enum:
+                        - Equal
+                        - Exists
+                        type: string
+                      value:
+                        maxLength: 63
+                        type: string
+                    type: object
+                  maxItems: 16
+                  type: array
+                userNamespace:
+                  type: boolean
+              type: object
             component:
               properties:
                 defaultMemory: {}
+                keepVolumes:
+                  type: boolean
                 name:
                   type: string
                 valuesFrom:
@@ -262,6 +323,12 @@ schema:
                     memory: {}
                     storage: {}
                   type: object
+                class:
+                  type: string
+                extendedResources:
+                  additionalProperties:
+                    type: integer
+                  type: object
                 made:
                   type: string
                 power:
@@ -309,6 +376,12 @@ schema:
                     memory: {}
                     storage: {}
                   type: object
+                class:
+                  type: string
+                extendedResources:
+                  additionalProperties:
+                    type: integer
+                  type: object
                 made:
                   type: string
                 power:
@@ -323,6 +396,10 @@ schema:
               type: object
             reason:
               type: string
+            repositories:
+              items:
+                type: string
+              type: array
             revision:
               type: integer
             state:
@@ -345,6 +422,7 @@ schema:
                     - Sessions
                     - Connections
                     - CPU
+                    - Requests
                     type: string
                   type: array
                 notCheckedOut:

@@ -85,6 +85,13 @@ schema:
               type: array
             hold:
               properties:
+                closed:
+                  type: boolean
+                freeze:
+                  enum:
+                  - All
+                  - Possible
+                  type: string
                 limit:
                   type: string
                 up:
@@ -103,16 +110,24 @@ schema:
                 uid:
                   type: string
               type: object
+            prepared:
+              type: boolean
             purpose:
               type: string
             renewedUntil:
               type: string
+            restoreSecrets:
+              type: boolean
             restoredFrom:
               type: string
             step:
               properties:
                 id:
                   type: string
+                limit:
+                  type: string
+                revision:
+                  type: integer
                 store:
                   properties:
                     component:
@@ -169,6 +184,17 @@ schema:
                 reason:
                   type: string
               type: object
+            freeze:
+              properties:
+                milliseconds:
+                  type: integer
+                pod:
+                  type: string
+                refused:
+                  type: string
+                renewedAt:
+                  type: string
+              type: object
             inventory:
               properties:
                 homeCreated:
@@ -184,9 +210,13 @@ schema:
                         type: string
                     type: object
                   type: array
+                secrets:
+                  type: integer
                 stores:
                   items:
                     properties:
+                      broken:
+                        type: string
                       capacity:
                         type: integer
                       chart:
@@ -197,6 +227,8 @@ schema:
                         type: string
                       covered:
                         type: boolean
+                      coveredBy:
+                        type: string
                       declaration:
                         properties:
                           check:
@@ -255,6 +287,12 @@ schema:
                         type: string
                       name:
                         type: string
+                      replicas:
+                        items:
+                          type: string
+                        type: array
+                      shared:
+                        type: boolean
                       volumeClaim:
                         type: string
                       workload:
@@ -266,6 +304,8 @@ schema:
               type: string
             restoredFrom:
               type: string
+            secretsRestored:
+              type: boolean
             step:
               properties:
                 exited:
@@ -273,6 +313,24 @@ schema:
                 id:
                   type: string
                 report:
+                  type: string
+                revision:
+                  type: integer
+                silent:
+                  type: boolean
+              type: object
+            still:
+              enum:
+              - Frozen
+              - Stopped
+              type: string
+            unserved:
+              properties:
+                damaged:
+                  type: boolean
+                message:
+                  type: string
+                step:
                   type: string
               type: object
           type: object

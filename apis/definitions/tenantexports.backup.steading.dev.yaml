@@ -7,17 +7,34 @@ schema:
   properties:
     spec:
       properties:
+        encryption:
+          properties:
+            lockedIdentity:
+              maxLength: 2048
+              type: string
+            recipients:
+              items:
+                maxLength: 2048
+                type: string
+              maxItems: 8
+              minItems: 1
+              type: array
+          type: object
         environments:
           items:
             maxLength: 63
             type: string
           maxItems: 256
           type: array
+        keepFor:
+          maxLength: 32
+          type: string
         trigger:
           enum:
           - Request
           - Schedule
           - Found
+          - Deletion
           type: string
       type: object
     status:
@@ -50,6 +67,25 @@ schema:
                 type: string
               completedAt:
                 type: string
+              dataAt:
+                type: string
+              encryption:
+                properties:
+                  lockedIdentity:
+                    maxLength: 2048
+                    type: string
+                  recipients:
+                    items:
+                      maxLength: 2048
+                      type: string
+                    maxItems: 8
+                    minItems: 1
+                    type: array
+                type: object
+              expiresAt:
+                type: string
+              frozenMilliseconds:
+                type: integer
               message:
                 type: string
               name:
@@ -65,6 +101,10 @@ schema:
                       type: string
                   type: object
                 type: array
+              notes:
+                items:
+                  type: string
+                type: array
               pausedSeconds:
                 type: integer
               phase:
@@ -78,6 +118,10 @@ schema:
                 type: string
               reason:
                 type: string
+              restarted:
+                type: string
+              safetyOf:
+                type: string
               scheduled:
                 type: boolean
               size:
@@ -87,10 +131,36 @@ schema:
               stores:
                 items:
                   properties:
+                    ahead:
+                      properties:
+                        dataSize:
+                          type: integer
+                        sha256:
+                          type: string
+                        size:
+                          type: integer
+                      type: object
+                    amended:
+                      type: boolean
+                    base:
+                      type: string
                     component:
+                      type: string
+                    damage:
                       type: string
                     dataSize:
                       type: integer
+                    emptied:
+                      type: boolean
+                    index:
+                      properties:
+                        dataSize:
+                          type: integer
+                        sha256:
+                          type: string
+                        size:
+                          type: integer
+                      type: object
                     kind:
                       type: string
                     name:
@@ -106,6 +176,8 @@ schema:
                       - Copied
                       - Checked
                       type: string
+                    wholeDataSize:
+                      type: integer
                   type: object
                 type: array
               task:
@@ -114,6 +186,8 @@ schema:
                 type: string
               verifiedAt:
                 type: string
+              wholeSize:
+                type: integer
             type: object
           type: array
         message:

@@ -7,6 +7,9 @@ schema:
   properties:
     spec:
       properties:
+        component:
+          maxLength: 30
+          type: string
         environment:
           maxLength: 63
           minLength: 1
@@ -21,10 +24,25 @@ schema:
             export:
               maxLength: 100
               type: string
+            keySecretRef:
+              properties:
+                name:
+                  maxLength: 253
+                  minLength: 1
+                  type: string
+              type: object
             tenant:
               maxLength: 20
               type: string
           type: object
+        overwrite:
+          type: boolean
+        path:
+          maxLength: 4096
+          type: string
+        volume:
+          maxLength: 253
+          type: string
       type: object
     status:
       properties:
@@ -64,6 +82,10 @@ schema:
                 type: string
             type: object
           type: array
+        notes:
+          items:
+            type: string
+          type: array
         pausedSeconds:
           type: integer
         phase:
@@ -87,6 +109,25 @@ schema:
               type: string
             completedAt:
               type: string
+            dataAt:
+              type: string
+            encryption:
+              properties:
+                lockedIdentity:
+                  maxLength: 2048
+                  type: string
+                recipients:
+                  items:
+                    maxLength: 2048
+                    type: string
+                  maxItems: 8
+                  minItems: 1
+                  type: array
+              type: object
+            expiresAt:
+              type: string
+            frozenMilliseconds:
+              type: integer
             message:
               type: string
             name:
@@ -102,6 +143,10 @@ schema:
                     type: string
                 type: object
               type: array
+            notes:
+              items:
+                type: string
+              type: array
             pausedSeconds:
               type: integer
             phase:
@@ -115,6 +160,10 @@ schema:
               type: string
             reason:
               type: string
+            restarted:
+              type: string
+            safetyOf:
+              type: string
             scheduled:
               type: boolean
             size:
@@ -124,10 +173,36 @@ schema:
             stores:
               items:
                 properties:
+                  ahead:
+                    properties:
+                      dataSize:
+                        type: integer
+                      sha256:
+                        type: string
+                      size:
+                        type: integer
+                    type: object
+                  amended:
+                    type: boolean
+                  base:
+                    type: string
                   component:
+                    type: string
+                  damage:
                     type: string
                   dataSize:
                     type: integer
+                  emptied:
+                    type: boolean
+                  index:
+                    properties:
+                      dataSize:
+                        type: integer
+                      sha256:
+                        type: string
+                      size:
+                        type: integer
+                    type: object
                   kind:
                     type: string
                   name:
@@ -143,6 +218,8 @@ schema:
                     - Copied
                     - Checked
                     type: string
+                  wholeDataSize:
+                    type: integer
                 type: object
               type: array
             task:
@@ -151,6 +228,8 @@ schema:
               type: string
             verifiedAt:
               type: string
+            wholeSize:
+              type: integer
           type: object
         safetyExport:
           type: string
@@ -159,10 +238,36 @@ schema:
         stores:
           items:
             properties:
+              ahead:
+                properties:
+                  dataSize:
+                    type: integer
+                  sha256:
+                    type: string
+                  size:
+                    type: integer
+                type: object
+              amended:
+                type: boolean
+              base:
+                type: string
               component:
+                type: string
+              damage:
                 type: string
               dataSize:
                 type: integer
+              emptied:
+                type: boolean
+              index:
+                properties:
+                  dataSize:
+                    type: integer
+                  sha256:
+                    type: string
+                  size:
+                    type: integer
+                type: object
               kind:
                 type: string
               name:
@@ -178,6 +283,8 @@ schema:
                 - Copied
                 - Checked
                 type: string
+              wholeDataSize:
+                type: integer
             type: object
           type: array
         task:

@@ -13,8 +13,14 @@ schema:
             memory: {}
             storage: {}
           type: object
+        class:
+          type: string
         context:
           type: string
+        extendedResources:
+          additionalProperties:
+            type: integer
+          type: object
         identity:
           properties:
             environment:

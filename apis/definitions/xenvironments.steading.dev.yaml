@@ -15,6 +15,9 @@ schema:
               maxLength: 128
               type: string
           type: object
+        class:
+          maxLength: 63
+          type: string
         components:
           items:
             properties:
@@ -22,6 +25,8 @@ schema:
                 maxLength: 255
                 minLength: 1
                 type: string
+              keepVolumes:
+                type: boolean
               name:
                 maxLength: 30
                 minLength: 1
@@ -126,6 +131,12 @@ schema:
           type: string
         expose:
           properties:
+            access:
+              enum:
+              - Owners
+              - SignedIn
+              - Public
+              type: string
             enabled:
               type: boolean
             services:
@@ -134,6 +145,8 @@ schema:
                 type: string
               maxItems: 16
               type: array
+            wake:
+              type: boolean
           type: object
         from:
           properties:
@@ -143,6 +156,13 @@ schema:
             export:
               maxLength: 100
               type: string
+            keySecretRef:
+              properties:
+                name:
+                  maxLength: 253
+                  minLength: 1
+                  type: string
+              type: object
             tenant:
               maxLength: 20
               type: string
@@ -322,6 +342,12 @@ schema:
       type: object
     status:
       properties:
+        access:
+          enum:
+          - Owners
+          - SignedIn
+          - Public
+          type: string
         address:
           type: string
         caps:
@@ -330,6 +356,8 @@ schema:
             memory: {}
             storage: {}
           type: object
+        class:
+          type: string
         components:
           items:
             properties:
@@ -366,6 +394,10 @@ schema:
           type: object
         deployedVersion:
           type: string
+        extendedResources:
+          additionalProperties:
+            type: integer
+          type: object
         hostname:
           type: string
         image:
@@ -389,7 +421,20 @@ schema:
             - Sessions
             - Connections
             - CPU
+            - Requests
             type: string
+          type: array
+        keptVolumes:
+          items:
+            properties:
+              component:
+                type: string
+              name:
+                type: string
+              size: {}
+              uid:
+                type: string
+            type: object
           type: array
         message:
           type: string
@@ -424,6 +469,8 @@ schema:
           - Running
           - Stopped
           type: string
+        restart:
+          type: string
         schedule:
           properties:
             expiresAt:
@@ -447,6 +494,8 @@ schema:
             stopAfterIdle:
               maxLength: 32
               type: string
+            visited:
+              type: boolean
           type: object
         share:
           properties:
@@ -465,6 +514,12 @@ schema:
                 type: string
             type: object
           type: array
+        unlistedImages:
+          items:
+            type: string
+          type: array
+        url:
+          type: string
       type: object
   type: object
 version: v1alpha1

@@ -13,6 +13,15 @@ func (l *BackupScheduleList) GetItems() []resource.Managed {
 	return items
 }
 
+// GetItems of this FinalExportList.
+func (l *FinalExportList) GetItems() []resource.Managed {
+	items := make([]resource.Managed, len(l.Items))
+	for i := range l.Items {
+		items[i] = &l.Items[i]
+	}
+	return items
+}
+
 // GetItems of this OriginList.
 func (l *OriginList) GetItems() []resource.Managed {
 	items := make([]resource.Managed, len(l.Items))

@@ -138,6 +138,16 @@ spec:
                             minimum: 0
                             type: integer
                         type: object
+                      keepDeleted:
+                        description: |-
+                          KeepDeleted exports an environment before one of its components is removed and before it expires, and keeps that bundle for this
+                          long, such as 30d. Default: no such export.
+                        maxLength: 32
+                        type: string
+                        x-kubernetes-validations:
+                        - message: write one number up to 9999 and one of s, m, h,
+                            d, such as 90m or 14d; for no limit, leave the field out
+                          rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                       minInterval:
                         default: 12h
                         description: MinInterval is the shortest time that an environment's
@@ -161,6 +171,11 @@ spec:
                         maxItems: 8
                         type: array
                         x-kubernetes-list-type: set
+                      recipientsOnly:
+                        description: |-
+                          RecipientsOnly encrypts the data of new bundles to recipients alone. The platform then verifies them by digest only, rehearses
+                          none, and needs an owner's key to restore one. Default false.
+                        type: boolean
                       rehearse:
                         description: |-
                           Rehearse is a cron expression. Each time, the newest bundle of one environment is restored into a scratch environment, which
@@ -190,6 +205,10 @@ spec:
                             d, such as 90m or 14d; for no limit, leave the field out
                           rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                     type: object
+                    x-kubernetes-validations:
+                    - message: recipientsOnly needs at least one of recipients
+                      rule: '!self.?recipientsOnly.orValue(false) || size(self.?recipients.orValue([]))
+                        > 0'
                 required:
                 - claim
                 - identity

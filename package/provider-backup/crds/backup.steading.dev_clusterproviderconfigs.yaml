@@ -86,6 +86,43 @@ spec:
                     x-kubernetes-validations:
                     - message: write a URL without path or password, such as https://s3.example.com
                       rule: self.matches('^https?://[^/@ ]+/?$')
+                  lock:
+                    description: 'Lock protects each new file of a bundle from deletion.
+                      The bucket needs Object Lock. Default: no lock is set.'
+                    properties:
+                      mode:
+                        default: Governance
+                        description: Mode is Governance, which a user with the right
+                          to bypass it can lift, or Compliance, which nobody can.
+                          Default Governance.
+                        enum:
+                        - Governance
+                        - Compliance
+                        type: string
+                      period:
+                        description: 'Period for which a file is locked once it is
+                          written: 30d.'
+                        maxLength: 32
+                        type: string
+                        x-kubernetes-validations:
+                        - message: write one number up to 9999 and one of s, m, h,
+                            d, such as 90m or 14d; for no limit, leave the field out
+                          rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+                    required:
+                    - period
+                    type: object
+                  maxParts:
+                    description: 'MaxParts is how many parts the server allows in
+                      one upload. Default: 10000, or 1000 at Scaleway.'
+                    format: int32
+                    maximum: 10000
+                    minimum: 100
+                    type: integer
+                  podIdentity:
+                    description: |-
+                      PodIdentity takes the credential from the identity of provider-backup's pod instead: a web identity (IRSA), or EKS Pod Identity.
+                      Default false.
+                    type: boolean
                   prefix:
                     description: 'Prefix is a folder in the bucket. Default: its root.'
                     type: string
@@ -116,9 +153,23 @@ spec:
                     type: boolean
                 required:
                 - bucket
-                - credentialsSecretRef
                 - endpoint
                 type: object
+                x-kubernetes-validations:
+                - message: set either credentialsSecretRef or podIdentity
+                  rule: has(self.credentialsSecretRef) != (has(self.podIdentity) &&
+                    self.podIdentity)
+              fullEvery:
+                default: 7d
+                description: |-
+                  FullEvery is the age of a volume's full copy at which an export makes a new one. Until then, bundles hold what changed since.
+                  With 1s, every bundle is whole. Default 7d.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: write one number up to 9999 and one of s, m, h, d, such
+                    as 90m or 14d; for no limit, leave the field out
+                  rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               keysSecretRef:
                 description: |-
                   KeysSecretRef names the Secret in steading-system with the entries identity, signing-key and, optionally, trusted-keys.
@@ -152,8 +203,9 @@ spec:
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               maxRestore:
                 default: 6h
-                description: MaxRestore is how long a restore may keep an environment
-                  down before it fails. Default 6h.
+                description: |-
+                  MaxRestore is how long a restore may keep an environment down before it fails. It also limits the export of a stopped
+                  environment. Default 6h.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:

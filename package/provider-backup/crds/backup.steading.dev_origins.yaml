@@ -94,6 +94,20 @@ spec:
                         x-kubernetes-validations:
                         - message: write the name of a TenantExport
                           rule: self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')
+                      keySecretRef:
+                        description: |-
+                          KeySecretRef names a Secret of the tenant's namespace whose entry identity has the age private key of a bundle that the platform
+                          cannot open. It may be deleted after the restore. Default: the platform's keys.
+                        properties:
+                          name:
+                            description: Name of the Secret.
+                            maxLength: 253
+                            minLength: 1
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                            type: string
+                        required:
+                        - name
+                        type: object
                       tenant:
                         description: 'Tenant that had it. An operator allows another
                           tenant''s bundles with steading.dev/adopt-from on this Tenant.
@@ -227,9 +241,16 @@ spec:
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic
+                  notes:
+                    description: Notes say what to look at after a restore that has
+                      succeeded.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
                   pausedSeconds:
-                    description: PausedSeconds is how long workloads were held at
-                      zero. Their restart comes on top.
+                    description: PausedSeconds is how long workloads were frozen or
+                      held at zero. Their restart comes on top.
                     format: int64
                     type: integer
                   phase:
@@ -255,13 +276,61 @@ spec:
                     items:
                       description: StoreProgress is how far one store is.
                       properties:
+                        ahead:
+                          description: Ahead is the full copy that was made before
+                            the pause. Its size is zero if none was needed.
+                          properties:
+                            dataSize:
+                              description: DataSize is its bytes before compression.
+                              format: int64
+                              type: integer
+                            sha256:
+                              description: SHA256 of those.
+                              type: string
+                            size:
+                              description: Size is its bytes in the bucket.
+                              format: int64
+                              type: integer
+                          type: object
+                        amended:
+                          description: Amended is true if the archive ends with what
+                            changed while it was written.
+                          type: boolean
+                        base:
+                          description: Base is the earlier bundle with the full copy
+                            of this volume. This bundle has what changed since.
+                          type: string
                         component:
                           description: Component that has it, or devops for the runtime.
+                          type: string
+                        damage:
+                          description: Damage says why the store's server could not
+                            take the restore. Its volumes are then emptied, and it
+                            starts afresh.
                           type: string
                         dataSize:
                           description: DataSize is the bytes copied, before compression.
                           format: int64
                           type: integer
+                        emptied:
+                          description: Emptied is true once that has happened.
+                          type: boolean
+                        index:
+                          description: Index is the file by which later exports tell
+                            what has changed.
+                          properties:
+                            dataSize:
+                              description: DataSize is its bytes before compression.
+                              format: int64
+                              type: integer
+                            sha256:
+                              description: SHA256 of those.
+                              type: string
+                            size:
+                              description: Size is its bytes in the bucket.
+                              format: int64
+                              type: integer
+                          type: object
                         kind:
                           description: Kind is its recipe, or command.
                           type: string
@@ -284,6 +353,11 @@ spec:
                           - Copied
                           - Checked
                           type: string
+                        wholeDataSize:
+                          description: WholeDataSize is the bytes that a full copy
+                            of the volume would have, before compression.
+                          format: int64
+                          type: integer
                       required:
                       - component
                       - kind

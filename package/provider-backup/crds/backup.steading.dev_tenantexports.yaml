@@ -62,6 +62,30 @@ spec:
             default: {}
             description: TenantExportSpec says what to back up.
             properties:
+              encryption:
+                description: 'Encryption makes bundles whose data the platform cannot
+                  open. Default: as the Tenant''s spec.backup says.'
+                properties:
+                  lockedIdentity:
+                    description: LockedIdentity is the private key of a recipient,
+                      as an armored age file that a passphrase opens. It is kept with
+                      the bundle.
+                    maxLength: 2048
+                    pattern: ^-----BEGIN AGE ENCRYPTED FILE-----
+                    type: string
+                  recipients:
+                    description: Recipients are age public keys.
+                    items:
+                      maxLength: 2048
+                      pattern: ^age1
+                      type: string
+                    maxItems: 8
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
+                required:
+                - recipients
+                type: object
               environments:
                 description: 'Environments by name. They are exported one after the
                   other. Default: all of the tenant.'
@@ -71,14 +95,24 @@ spec:
                 maxItems: 256
                 type: array
                 x-kubernetes-list-type: set
+              keepFor:
+                description: 'KeepFor is how long the bundles stay, such as 7d. Default:
+                  until an operator deletes them.'
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: write one number up to 9999 and one of s, m, h, d, such
+                    as 90m or 14d; for no limit, leave the field out
+                  rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               trigger:
                 default: Request
                 description: Trigger is Request. The platform alone writes Schedule,
-                  and Found for bundles in the bucket that had no TenantExport.
+                  Deletion, and Found for bundles in the bucket that had no TenantExport.
                 enum:
                 - Request
                 - Schedule
                 - Found
+                - Deletion
                 type: string
             type: object
             x-kubernetes-validations:
@@ -155,6 +189,46 @@ spec:
                       description: CompletedAt is when it ended.
                       format: date-time
                       type: string
+                    dataAt:
+                      description: 'DataAt is the moment that the bundle holds: when
+                        the environment paused.'
+                      format: date-time
+                      type: string
+                    encryption:
+                      description: Encryption is set if the platform cannot open the
+                        bundle's data. The bundle was then verified by its digests
+                        only.
+                      properties:
+                        lockedIdentity:
+                          description: LockedIdentity is the private key of a recipient,
+                            as an armored age file that a passphrase opens. It is
+                            kept with the bundle.
+                          maxLength: 2048
+                          pattern: ^-----BEGIN AGE ENCRYPTED FILE-----
+                          type: string
+                        recipients:
+                          description: Recipients are age public keys.
+                          items:
+                            maxLength: 2048
+                            pattern: ^age1
+                            type: string
+                          maxItems: 8
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - recipients
+                      type: object
+                    expiresAt:
+                      description: 'ExpiresAt is when the bundle is deleted. Absent:
+                        retention or an operator decides.'
+                      format: date-time
+                      type: string
+                    frozenMilliseconds:
+                      description: FrozenMilliseconds is how long the runtime's processes
+                        were frozen.
+                      format: int64
+                      type: integer
                     message:
                       description: Message says what happens now, or what went wrong.
                       type: string
@@ -183,9 +257,16 @@ spec:
                         type: object
                       type: array
                       x-kubernetes-list-type: atomic
+                    notes:
+                      description: Notes say what to look at after a restore that
+                        has succeeded.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
                     pausedSeconds:
-                      description: PausedSeconds is how long workloads were held at
-                        zero. Their restart comes on top.
+                      description: PausedSeconds is how long workloads were frozen
+                        or held at zero. Their restart comes on top.
                       format: int64
                       type: integer
                     phase:
@@ -200,6 +281,14 @@ spec:
                       type: string
                     reason:
                       description: Reason for the phase.
+                      type: string
+                    restarted:
+                      description: Restarted says why the runtime was stopped and
+                        started again instead of frozen.
+                      type: string
+                    safetyOf:
+                      description: SafetyOf names the TenantRestore that made the
+                        bundle before it replaced the data.
                       type: string
                     scheduled:
                       description: Scheduled is true if retention applies to the bundle.
@@ -218,14 +307,62 @@ spec:
                       items:
                         description: StoreProgress is how far one store is.
                         properties:
+                          ahead:
+                            description: Ahead is the full copy that was made before
+                              the pause. Its size is zero if none was needed.
+                            properties:
+                              dataSize:
+                                description: DataSize is its bytes before compression.
+                                format: int64
+                                type: integer
+                              sha256:
+                                description: SHA256 of those.
+                                type: string
+                              size:
+                                description: Size is its bytes in the bucket.
+                                format: int64
+                                type: integer
+                            type: object
+                          amended:
+                            description: Amended is true if the archive ends with
+                              what changed while it was written.
+                            type: boolean
+                          base:
+                            description: Base is the earlier bundle with the full
+                              copy of this volume. This bundle has what changed since.
+                            type: string
                           component:
                             description: Component that has it, or devops for the
                               runtime.
+                            type: string
+                          damage:
+                            description: Damage says why the store's server could
+                              not take the restore. Its volumes are then emptied,
+                              and it starts afresh.
                             type: string
                           dataSize:
                             description: DataSize is the bytes copied, before compression.
                             format: int64
                             type: integer
+                          emptied:
+                            description: Emptied is true once that has happened.
+                            type: boolean
+                          index:
+                            description: Index is the file by which later exports
+                              tell what has changed.
+                            properties:
+                              dataSize:
+                                description: DataSize is its bytes before compression.
+                                format: int64
+                                type: integer
+                              sha256:
+                                description: SHA256 of those.
+                                type: string
+                              size:
+                                description: Size is its bytes in the bucket.
+                                format: int64
+                                type: integer
+                            type: object
                           kind:
                             description: Kind is its recipe, or command.
                             type: string
@@ -248,6 +385,11 @@ spec:
                             - Copied
                             - Checked
                             type: string
+                          wholeDataSize:
+                            description: WholeDataSize is the bytes that a full copy
+                              of the volume would have, before compression.
+                            format: int64
+                            type: integer
                         required:
                         - component
                         - kind
@@ -266,6 +408,11 @@ spec:
                       description: VerifiedAt is when the whole bundle was read back.
                       format: date-time
                       type: string
+                    wholeSize:
+                      description: WholeSize estimates the bytes that the bundle would
+                        have if it referred to no other.
+                      format: int64
+                      type: integer
                   required:
                   - name
                   type: object

@@ -58,6 +58,11 @@ spec:
           spec:
             description: TenantRestoreSpec says whose data to replace, and with what.
             properties:
+              component:
+                description: 'Component whose data is meant; devops is the runtime.
+                  Default: all, or with a path the runtime.'
+                maxLength: 30
+                type: string
               environment:
                 description: Environment whose data is replaced.
                 maxLength: 63
@@ -86,6 +91,20 @@ spec:
                     x-kubernetes-validations:
                     - message: write the name of a TenantExport
                       rule: self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')
+                  keySecretRef:
+                    description: |-
+                      KeySecretRef names a Secret of the tenant's namespace whose entry identity has the age private key of a bundle that the platform
+                      cannot open. It may be deleted after the restore. Default: the platform's keys.
+                    properties:
+                      name:
+                        description: Name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                        type: string
+                    required:
+                    - name
+                    type: object
                   tenant:
                     description: 'Tenant that had it. An operator allows another tenant''s
                       bundles with steading.dev/adopt-from on this Tenant. Default:
@@ -96,6 +115,22 @@ spec:
                     - message: write the name of a Tenant
                       rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                 type: object
+              overwrite:
+                description: 'Overwrite replaces what is at the path. Default false:
+                  the old version is put beside it. With a path there is no safety
+                  export.'
+                type: boolean
+              path:
+                description: Path of one file or folder. In the runtime it is absolute,
+                  or begins at the home. In a component it begins at the volume's
+                  top.
+                maxLength: 4096
+                type: string
+              volume:
+                description: 'Volume of that component that has the path. Default:
+                  its only one.'
+                maxLength: 253
+                type: string
             required:
             - environment
             - environmentUID
@@ -104,6 +139,8 @@ spec:
             x-kubernetes-validations:
             - message: a restore cannot be changed; create another
               rule: self == oldSelf
+            - message: volume and overwrite need a path
+              rule: has(self.path) || !(has(self.volume) || has(self.overwrite))
           status:
             description: TenantRestoreStatus is how far a restore is.
             properties:
@@ -190,9 +227,15 @@ spec:
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
+              notes:
+                description: Notes say what to look at after a restore that has succeeded.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
               pausedSeconds:
-                description: PausedSeconds is how long workloads were held at zero.
-                  Their restart comes on top.
+                description: PausedSeconds is how long workloads were frozen or held
+                  at zero. Their restart comes on top.
                 format: int64
                 type: integer
               phase:
@@ -228,6 +271,45 @@ spec:
                     description: CompletedAt is when it ended.
                     format: date-time
                     type: string
+                  dataAt:
+                    description: 'DataAt is the moment that the bundle holds: when
+                      the environment paused.'
+                    format: date-time
+                    type: string
+                  encryption:
+                    description: Encryption is set if the platform cannot open the
+                      bundle's data. The bundle was then verified by its digests only.
+                    properties:
+                      lockedIdentity:
+                        description: LockedIdentity is the private key of a recipient,
+                          as an armored age file that a passphrase opens. It is kept
+                          with the bundle.
+                        maxLength: 2048
+                        pattern: ^-----BEGIN AGE ENCRYPTED FILE-----
+                        type: string
+                      recipients:
+                        description: Recipients are age public keys.
+                        items:
+                          maxLength: 2048
+                          pattern: ^age1
+                          type: string
+                        maxItems: 8
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - recipients
+                    type: object
+                  expiresAt:
+                    description: 'ExpiresAt is when the bundle is deleted. Absent:
+                      retention or an operator decides.'
+                    format: date-time
+                    type: string
+                  frozenMilliseconds:
+                    description: FrozenMilliseconds is how long the runtime's processes
+                      were frozen.
+                    format: int64
+                    type: integer
                   message:
                     description: Message says what happens now, or what went wrong.
                     type: string
@@ -256,9 +338,16 @@ spec:
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic
+                  notes:
+                    description: Notes say what to look at after a restore that has
+                      succeeded.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
                   pausedSeconds:
-                    description: PausedSeconds is how long workloads were held at
-                      zero. Their restart comes on top.
+                    description: PausedSeconds is how long workloads were frozen or
+                      held at zero. Their restart comes on top.
                     format: int64
                     type: integer
                   phase:
@@ -273,6 +362,14 @@ spec:
                     type: string
                   reason:
                     description: Reason for the phase.
+                    type: string
+                  restarted:
+                    description: Restarted says why the runtime was stopped and started
+                      again instead of frozen.
+                    type: string
+                  safetyOf:
+                    description: SafetyOf names the TenantRestore that made the bundle
+                      before it replaced the data.
                     type: string
                   scheduled:
                     description: Scheduled is true if retention applies to the bundle.
@@ -291,13 +388,61 @@ spec:
                     items:
                       description: StoreProgress is how far one store is.
                       properties:
+                        ahead:
+                          description: Ahead is the full copy that was made before
+                            the pause. Its size is zero if none was needed.
+                          properties:
+                            dataSize:
+                              description: DataSize is its bytes before compression.
+                              format: int64
+                              type: integer
+                            sha256:
+                              description: SHA256 of those.
+                              type: string
+                            size:
+                              description: Size is its bytes in the bucket.
+                              format: int64
+                              type: integer
+                          type: object
+                        amended:
+                          description: Amended is true if the archive ends with what
+                            changed while it was written.
+                          type: boolean
+                        base:
+                          description: Base is the earlier bundle with the full copy
+                            of this volume. This bundle has what changed since.
+                          type: string
                         component:
                           description: Component that has it, or devops for the runtime.
+                          type: string
+                        damage:
+                          description: Damage says why the store's server could not
+                            take the restore. Its volumes are then emptied, and it
+                            starts afresh.
                           type: string
                         dataSize:
                           description: DataSize is the bytes copied, before compression.
                           format: int64
                           type: integer
+                        emptied:
+                          description: Emptied is true once that has happened.
+                          type: boolean
+                        index:
+                          description: Index is the file by which later exports tell
+                            what has changed.
+                          properties:
+                            dataSize:
+                              description: DataSize is its bytes before compression.
+                              format: int64
+                              type: integer
+                            sha256:
+                              description: SHA256 of those.
+                              type: string
+                            size:
+                              description: Size is its bytes in the bucket.
+                              format: int64
+                              type: integer
+                          type: object
                         kind:
                           description: Kind is its recipe, or command.
                           type: string
@@ -320,6 +465,11 @@ spec:
                           - Copied
                           - Checked
                           type: string
+                        wholeDataSize:
+                          description: WholeDataSize is the bytes that a full copy
+                            of the volume would have, before compression.
+                          format: int64
+                          type: integer
                       required:
                       - component
                       - kind
@@ -338,6 +488,11 @@ spec:
                     description: VerifiedAt is when the whole bundle was read back.
                     format: date-time
                     type: string
+                  wholeSize:
+                    description: WholeSize estimates the bytes that the bundle would
+                      have if it referred to no other.
+                    format: int64
+                    type: integer
                 required:
                 - name
                 type: object
@@ -355,13 +510,60 @@ spec:
                 items:
                   description: StoreProgress is how far one store is.
                   properties:
+                    ahead:
+                      description: Ahead is the full copy that was made before the
+                        pause. Its size is zero if none was needed.
+                      properties:
+                        dataSize:
+                          description: DataSize is its bytes before compression.
+                          format: int64
+                          type: integer
+                        sha256:
+                          description: SHA256 of those.
+                          type: string
+                        size:
+                          description: Size is its bytes in the bucket.
+                          format: int64
+                          type: integer
+                      type: object
+                    amended:
+                      description: Amended is true if the archive ends with what changed
+                        while it was written.
+                      type: boolean
+                    base:
+                      description: Base is the earlier bundle with the full copy of
+                        this volume. This bundle has what changed since.
+                      type: string
                     component:
                       description: Component that has it, or devops for the runtime.
+                      type: string
+                    damage:
+                      description: Damage says why the store's server could not take
+                        the restore. Its volumes are then emptied, and it starts afresh.
                       type: string
                     dataSize:
                       description: DataSize is the bytes copied, before compression.
                       format: int64
                       type: integer
+                    emptied:
+                      description: Emptied is true once that has happened.
+                      type: boolean
+                    index:
+                      description: Index is the file by which later exports tell what
+                        has changed.
+                      properties:
+                        dataSize:
+                          description: DataSize is its bytes before compression.
+                          format: int64
+                          type: integer
+                        sha256:
+                          description: SHA256 of those.
+                          type: string
+                        size:
+                          description: Size is its bytes in the bucket.
+                          format: int64
+                          type: integer
+                      type: object
                     kind:
                       description: Kind is its recipe, or command.
                       type: string
@@ -384,6 +586,11 @@ spec:
                       - Copied
                       - Checked
                       type: string
+                    wholeDataSize:
+                      description: WholeDataSize is the bytes that a full copy of
+                        the volume would have, before compression.
+                      format: int64
+                      type: integer
                   required:
                   - component
                   - kind

@@ -127,7 +127,7 @@ spec:
               stopTimeoutSeconds:
                 description: |-
                   StopTimeoutSeconds is how long a workload may take to exit before it is killed, unless it sets a time itself.
-                  Default 10, and 30 for environments.
+                  Default 10.
                 format: int32
                 maximum: 45
                 minimum: 0

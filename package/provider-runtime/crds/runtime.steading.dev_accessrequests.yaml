@@ -64,12 +64,46 @@ spec:
                   encrypted.
                 maxLength: 62
                 type: string
+              ticket:
+                description: Ticket says who asks for a ticket, and for which kind.
+                properties:
+                  groups:
+                    description: Groups of that user, all of them.
+                    items:
+                      maxLength: 512
+                      type: string
+                    maxItems: 512
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  seconds:
+                    description: Seconds for which the token, or the browser's session,
+                      lasts. At most a day.
+                    format: int32
+                    maximum: 86400
+                    minimum: 1
+                    type: integer
+                  service:
+                    description: Service asks for a link to the host of this exposed
+                      service. Without it, the answer is a token.
+                    maxLength: 63
+                    type: string
+                  user:
+                    description: User who asks, as kubectl auth whoami prints it.
+                      Any other name is refused.
+                    maxLength: 512
+                    type: string
+                required:
+                - seconds
+                - user
+                type: object
               type:
-                description: Type is Token for a token of the environment's namespace,
-                  or Relay for a connection through a provider.
+                description: |-
+                  Type is Token for a token of the environment's namespace, Relay for a connection through a provider, or Ticket for a way past
+                  the login of its addresses.
                 enum:
                 - Token
                 - Relay
+                - Ticket
                 type: string
             required:
             - environment
@@ -79,7 +113,12 @@ spec:
             - message: 'spec cannot be changed: create another AccessRequest'
               rule: self == oldSelf
             - message: set recipient for type Token, and only for that
-              rule: has(self.recipient) == (self.type == 'Token')
+              rule: self.type == 'Ticket' || has(self.recipient) == (self.type ==
+                'Token')
+            - message: type Ticket needs ticket and recipient, and no other type has
+                a ticket
+              rule: 'self.type == ''Ticket'' ? has(self.ticket) && has(self.recipient)
+                : !has(self.ticket)'
           status:
             description: AccessRequestStatus has exactly one field once the request
               is answered.
@@ -92,7 +131,7 @@ spec:
                   that is served while the request exists.
                 type: string
               token:
-                description: Token answers a request of type Token.
+                description: Token answers a request of type Token or Ticket.
                 properties:
                   caBundle:
                     description: CABundle verifies that server, in PEM.

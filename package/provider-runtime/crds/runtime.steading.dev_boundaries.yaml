@@ -65,6 +65,17 @@ spec:
               forProvider:
                 description: ForProvider is what the grant says.
                 properties:
+                  allowedImages:
+                    description: 'AllowedImages are the registries, paths and repositories
+                      of the images that pods may run. Absent: any image.'
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  behindLogin:
+                    description: BehindLogin is whether only the gate may reach the
+                      namespace's pods. Admission then refuses other ways in.
+                    type: boolean
                   caps:
                     description: Caps of the namespace.
                     properties:
@@ -109,6 +120,121 @@ spec:
                     required:
                     - name
                     - namespace
+                    type: object
+                  class:
+                    description: 'Class that every pod and volume has to keep to.
+                      Absent: none.'
+                    properties:
+                      addedTolerations:
+                        description: AddedTolerations are those of the RuntimeClass,
+                          each as key=value:effect. An asterisk stands for any.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      extendedResources:
+                        additionalProperties:
+                          format: int64
+                          type: integer
+                        description: |-
+                          ExtendedResources that each environment has, as whole numbers: {nvidia.com/gpu: 1}. The runtime gets what components leave. They
+                          count in spec.quota.extendedResources of the Tenant. Default: none.
+                        maxProperties: 8
+                        type: object
+                      name:
+                        description: Name of the class.
+                        type: string
+                      nodeSelector:
+                        additionalProperties:
+                          description: A LabelValue is the value of a node's label.
+                          maxLength: 63
+                          pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
+                          type: string
+                        description: 'NodeSelector has the labels of the nodes that
+                          pods run on. A chart may add further labels. Default: any
+                          node.'
+                        maxProperties: 16
+                        type: object
+                      overheadCPU:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: OverheadCPU counts in the quota for each pod.
+                        pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                        x-kubernetes-int-or-string: true
+                      overheadMemory:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: OverheadMemory counts in the quota for each pod.
+                        pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                        x-kubernetes-int-or-string: true
+                      runtimeClassName:
+                        description: |-
+                          RuntimeClassName names the RuntimeClass of every pod, such as gvisor. Its overhead counts in the environment's size. Default: the
+                          node's own runtime.
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                        type: string
+                      runtimeResources:
+                        additionalProperties:
+                          format: int64
+                          type: integer
+                        description: RuntimeResources is the part of extendedResources
+                          that the runtime's container has.
+                        type: object
+                      storageClassName:
+                        description: |-
+                          StorageClassName names the StorageClass of every volume. An environment keeps the one that it was created with. Default: what
+                          charts name, or else the cluster's default.
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                        type: string
+                      tolerations:
+                        description: 'Tolerations that every pod has. A pod that asks
+                          for others is refused. Default: none.'
+                        items:
+                          description: A Toleration lets pods run on nodes that have
+                            a taint.
+                          properties:
+                            effect:
+                              description: 'Effect is NoSchedule, PreferNoSchedule
+                                or NoExecute. Default: all three.'
+                              enum:
+                              - NoSchedule
+                              - PreferNoSchedule
+                              - NoExecute
+                              type: string
+                            key:
+                              description: Key of the taint.
+                              maxLength: 317
+                              pattern: ^([a-z0-9][-a-z0-9.]*/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$
+                              type: string
+                            operator:
+                              description: Operator is Equal, or Exists for any value.
+                                Default Equal.
+                              enum:
+                              - Equal
+                              - Exists
+                              type: string
+                            value:
+                              description: Value of the taint.
+                              maxLength: 63
+                              pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
+                              type: string
+                          required:
+                          - key
+                          type: object
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      userNamespace:
+                        description: |-
+                          UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. Kubernetes has that from
+                          1.33 on. Default false.
+                        type: boolean
+                    required:
+                    - name
                     type: object
                   context:
                     description: Context whose cluster it is on, or "platform".
@@ -253,6 +379,12 @@ spec:
                     required:
                     - name
                     type: object
+                  purge:
+                    description: Purge has the UIDs of kept volumes to delete.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
                 required:
                 - caps
                 - claim
@@ -336,6 +468,39 @@ spec:
                     description: FirstReadyAt is when the namespace was first ready.
                     format: date-time
                     type: string
+                  keptVolumes:
+                    description: KeptVolumes are those that removed components have
+                      left.
+                    items:
+                      description: A KeptVolume is a volume claim that a removed component
+                        has left.
+                      properties:
+                        component:
+                          description: Component that had it.
+                          type: string
+                        name:
+                          description: Name of the volume claim.
+                          type: string
+                        size:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          description: Size that it requests.
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          x-kubernetes-int-or-string: true
+                        uid:
+                          description: UID of the volume claim. The Environment's
+                            annotation steading.dev/purge-volumes deletes the volumes
+                            whose UIDs it lists.
+                          type: string
+                      required:
+                      - component
+                      - name
+                      - size
+                      - uid
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   namespace:
                     description: Namespace that was made.
                     type: string

@@ -67,6 +67,14 @@ spec:
                   type: string
                 type: array
                 x-kubernetes-list-type: set
+              allowedImagesFor:
+                description: |-
+                  AllowedImagesFor is Runtime or AllPods. With Runtime, charts may run any image, and status.unlistedImages of an Environment names
+                  those that allowedImages does not cover. With AllPods, new pods with such an image are refused. Default Runtime.
+                enum:
+                - Runtime
+                - AllPods
+                type: string
               allowedTargets:
                 description: |-
                   AllowedTargets are CIDRs of loopback, link-local or control plane addresses that contexts may use. Others of these
@@ -106,6 +114,131 @@ spec:
                 required:
                 - issuerRef
                 type: object
+              classes:
+                description: |-
+                  Classes that Tenants may allow. An environment takes a change of its class up when it next stops. Removing a class stops nothing.
+                  Default: none.
+                items:
+                  description: A Class says on which nodes and volumes an environment
+                    runs, and in which sandbox. It holds for every pod of the environment.
+                  properties:
+                    description:
+                      description: Description is shown to the owners of tenants that
+                        may use the class.
+                      maxLength: 253
+                      type: string
+                    extendedResources:
+                      additionalProperties:
+                        format: int64
+                        type: integer
+                      description: |-
+                        ExtendedResources that each environment has, as whole numbers: {nvidia.com/gpu: 1}. The runtime gets what components leave. They
+                        count in spec.quota.extendedResources of the Tenant. Default: none.
+                      maxProperties: 8
+                      type: object
+                    name:
+                      description: Name that Tenants allow and Environments choose.
+                      maxLength: 63
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                    nodeSelector:
+                      additionalProperties:
+                        description: A LabelValue is the value of a node's label.
+                        maxLength: 63
+                        pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
+                        type: string
+                      description: 'NodeSelector has the labels of the nodes that
+                        pods run on. A chart may add further labels. Default: any
+                        node.'
+                      maxProperties: 16
+                      type: object
+                    runtimeClassName:
+                      description: |-
+                        RuntimeClassName names the RuntimeClass of every pod, such as gvisor. Its overhead counts in the environment's size. Default: the
+                        node's own runtime.
+                      maxLength: 253
+                      pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                      type: string
+                    scalesFromZero:
+                      description: |-
+                        ScalesFromZero says that an autoscaler adds the class's nodes when a pod needs one. Default false, and a cluster without such a
+                        node gets no environment of the class.
+                      type: boolean
+                    storageClassName:
+                      description: |-
+                        StorageClassName names the StorageClass of every volume. An environment keeps the one that it was created with. Default: what
+                        charts name, or else the cluster's default.
+                      maxLength: 253
+                      pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                      type: string
+                    tolerations:
+                      description: 'Tolerations that every pod has. A pod that asks
+                        for others is refused. Default: none.'
+                      items:
+                        description: A Toleration lets pods run on nodes that have
+                          a taint.
+                        properties:
+                          effect:
+                            description: 'Effect is NoSchedule, PreferNoSchedule or
+                              NoExecute. Default: all three.'
+                            enum:
+                            - NoSchedule
+                            - PreferNoSchedule
+                            - NoExecute
+                            type: string
+                          key:
+                            description: Key of the taint.
+                            maxLength: 317
+                            pattern: ^([a-z0-9][-a-z0-9.]*/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$
+                            type: string
+                          operator:
+                            description: Operator is Equal, or Exists for any value.
+                              Default Equal.
+                            enum:
+                            - Equal
+                            - Exists
+                            type: string
+                          value:
+                            description: Value of the taint.
+                            maxLength: 63
+                            pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
+                            type: string
+                        required:
+                        - key
+                        type: object
+                      maxItems: 16
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    userNamespace:
+                      description: |-
+                        UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. Kubernetes has that from
+                        1.33 on. Default false.
+                      type: boolean
+                  required:
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - message: a key of nodeSelector is the name of a label, such as
+                      example.com/pool
+                    rule: '!has(self.nodeSelector) || self.nodeSelector.all(k, k.matches(''^([a-z0-9][-a-z0-9.]*/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$''))'
+                  - message: an extended resource has a domain, as in nvidia.com/gpu;
+                      CPU, memory and storage are set in spec.size of an Environment
+                    rule: '!has(self.extendedResources) || self.extendedResources.all(k,
+                      k.matches(''^[a-z0-9][-a-z0-9.]*/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$''))'
+                  - message: the amount of an extended resource is a whole number
+                      from 1 to 1000000000000
+                    rule: '!has(self.extendedResources) || self.extendedResources.all(k,
+                      self.extendedResources[k] > 0 && self.extendedResources[k] <=
+                      1000000000000)'
+                  - message: a toleration with operator Exists has no value
+                    rule: '!has(self.tolerations) || self.tolerations.all(t, !has(t.operator)
+                      || t.operator != ''Exists'' || !has(t.value) || size(t.value)
+                      == 0)'
+                maxItems: 64
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
               components:
                 description: |-
                   Components are the repositories with charts of components, in the order in which they are searched. Default: none, and
@@ -133,6 +266,26 @@ spec:
                 - sync
                 - upsert-only
                 type: string
+              gate:
+                description: |-
+                  Gate turns on the proxy that expose.access and expose.wake need; {} is enough. It is installed on a cluster when the first
+                  environment there needs it. Default: none, and addresses that ask for a login stay closed.
+                properties:
+                  image:
+                    description: 'Image of the gate, with its tag. Default: the image
+                      gate of the runtime chart''s registry and version.'
+                    type: string
+                  loginURL:
+                    description: |-
+                      LoginURL is where browsers reach the login of the Helm chart: https://login.services.example.com. Default: none, and people
+                      sign in by kubectl steading open.
+                    maxLength: 300
+                    type: string
+                    x-kubernetes-validations:
+                    - message: write https://host or https://host:port, without a
+                        path
+                      rule: self.matches('^(https://[-a-z0-9.]+|http://[-a-z0-9.]*localhost)(:[0-9]+)?$')
+                type: object
               hookTimeout:
                 description: HookTimeout is how long each hook of a chart may run,
                   not counting the wait for a node. Default 10m.
@@ -247,6 +400,19 @@ spec:
                             - name
                             - namespace
                             type: object
+                          port:
+                            description: |-
+                              Port at which browsers reach the ingress controller or Gateway. It only goes into links. Default: 443, or 80 without a
+                              certificate.
+                            format: int32
+                            maximum: 65535
+                            minimum: 1
+                            type: integer
+                          wildcardRecord:
+                            description: |-
+                              WildcardRecord says that *.<zone> leads to the addresses already. Steading then makes no DNS records, and needs no
+                              external-dns. Default false. A change to true removes the records that Steading has made.
+                            type: boolean
                         required:
                         - addresses
                         type: object

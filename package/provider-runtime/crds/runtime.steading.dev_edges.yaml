@@ -140,6 +140,19 @@ spec:
                             - name
                             - namespace
                             type: object
+                          port:
+                            description: |-
+                              Port at which browsers reach the ingress controller or Gateway. It only goes into links. Default: 443, or 80 without a
+                              certificate.
+                            format: int32
+                            maximum: 65535
+                            minimum: 1
+                            type: integer
+                          wildcardRecord:
+                            description: |-
+                              WildcardRecord says that *.<zone> leads to the addresses already. Steading then makes no DNS records, and needs no
+                              external-dns. Default false. A change to true removes the records that Steading has made.
+                            type: boolean
                         required:
                         - addresses
                         type: object
@@ -152,6 +165,27 @@ spec:
                     required:
                     - ingress
                     - zone
+                    type: object
+                  gate:
+                    description: 'Gate is what the services need of the gate. Absent:
+                      their routes lead to them directly.'
+                    properties:
+                      access:
+                        description: Access says who may pass.
+                        enum:
+                        - Owners
+                        - SignedIn
+                        - Public
+                        type: string
+                      wake:
+                        description: Wake is whether a request starts an idle environment.
+                        type: boolean
+                      wakeOutsideHours:
+                        description: WakeOutsideHours is whether it also starts one
+                          that is outside its hours.
+                        type: boolean
+                    required:
+                    - access
                     type: object
                   identity:
                     description: Identity of the environment.
@@ -287,8 +321,25 @@ spec:
                         description: Reason in a word.
                         type: string
                     type: object
+                  closed:
+                    description: Closed is true while the hosts answer 503 for a restore.
+                    type: boolean
                   exposed:
                     description: Exposed is whether names and routes stand.
+                    properties:
+                      message:
+                        description: Message in a sentence.
+                        type: string
+                      ok:
+                        description: OK is whether it is so.
+                        type: boolean
+                      reason:
+                        description: Reason in a word.
+                        type: string
+                    type: object
+                  gate:
+                    description: 'Gate is whether the routes lead to a gate that is
+                      ready. Absent: the Edge has nothing in the gate''s namespace.'
                     properties:
                       message:
                         description: Message in a sentence.
@@ -306,6 +357,25 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  lastVisit:
+                    description: LastVisit is the last request that the gate has reported.
+                    properties:
+                      mark:
+                        description: Mark is what the gate wrote. It differs for each
+                          report.
+                        type: string
+                      seenAt:
+                        description: SeenAt is when the provider saw the mark. The
+                          gate's clock may differ.
+                        format: date-time
+                        type: string
+                    required:
+                    - mark
+                    - seenAt
+                    type: object
+                  url:
+                    description: URL of the first host that is routed.
+                    type: string
                 type: object
               conditions:
                 description: Conditions of the resource.

@@ -150,6 +150,17 @@ spec:
                                 minimum: 0
                                 type: integer
                             type: object
+                          keepDeleted:
+                            description: |-
+                              KeepDeleted exports an environment before one of its components is removed and before it expires, and keeps that bundle for this
+                              long, such as 30d. Default: no such export.
+                            maxLength: 32
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write one number up to 9999 and one of s, m,
+                                h, d, such as 90m or 14d; for no limit, leave the
+                                field out
+                              rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                           minInterval:
                             default: 12h
                             description: MinInterval is the shortest time that an
@@ -176,6 +187,11 @@ spec:
                             maxItems: 8
                             type: array
                             x-kubernetes-list-type: set
+                          recipientsOnly:
+                            description: |-
+                              RecipientsOnly encrypts the data of new bundles to recipients alone. The platform then verifies them by digest only, rehearses
+                              none, and needs an owner's key to restore one. Default false.
+                            type: boolean
                           rehearse:
                             description: |-
                               Rehearse is a cron expression. Each time, the newest bundle of one environment is restored into a scratch environment, which
@@ -205,6 +221,34 @@ spec:
                                 h, d, such as 90m or 14d; for no limit, leave the
                                 field out
                               rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+                        type: object
+                        x-kubernetes-validations:
+                        - message: recipientsOnly needs at least one of recipients
+                          rule: '!self.?recipientsOnly.orValue(false) || size(self.?recipients.orValue([]))
+                            > 0'
+                      classes:
+                        description: 'Classes says which of the operator''s classes
+                          environments may have, and which one they have by default.
+                          Default: none.'
+                        properties:
+                          allowed:
+                            description: |-
+                              Allowed are the classes that spec.class of an Environment may name. Removing one stops nothing, but an environment that names it
+                              gets no new version or size.
+                            items:
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                            maxItems: 64
+                            type: array
+                            x-kubernetes-list-type: set
+                          default:
+                            description: |-
+                              Default is the class of an environment on a cluster that names none. It is allowed without being listed. An existing environment
+                              takes a change up when it next stops. Default: none, and such an environment has no class.
+                            maxLength: 63
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                            type: string
                         type: object
                       deletionPolicy:
                         default: Retain
@@ -299,6 +343,38 @@ spec:
                                     s, m, h, d, such as 90m or 14d; for no limit,
                                     leave the field out
                                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+                            type: object
+                          expose:
+                            description: 'Expose sets who may open the environments''
+                              addresses, and whether a request starts them. Default:
+                              none.'
+                            properties:
+                              access:
+                                description: Access holds where an environment does
+                                  not set expose.access. Default Public.
+                                enum:
+                                - Owners
+                                - SignedIn
+                                - Public
+                                type: string
+                              wake:
+                                description: Wake holds where an environment does
+                                  not set expose.wake. Default false.
+                                type: boolean
+                              wakeOutsideHours:
+                                description: |-
+                                  WakeOutsideHours lets a request also start an environment outside its hours. It then runs until no request has come for
+                                  its stopAfterIdle, or for an hour if it has none. Default false.
+                                type: boolean
+                              widestAccess:
+                                description: WidestAccess replaces an access that
+                                  is wider. SignedIn forbids public addresses. Default
+                                  Public.
+                                enum:
+                                - Owners
+                                - SignedIn
+                                - Public
+                                type: string
                             type: object
                           maxAge:
                             description: 'MaxAge is the age at which every environment
@@ -405,6 +481,19 @@ spec:
                           Quota is what the tenant may use. Lowering it below what is in use stops nothing that runs, but new environments and
                           larger sizes are refused. What runs still gets new versions.
                         properties:
+                          extendedResources:
+                            additionalProperties:
+                              format: int64
+                              type: integer
+                            description: |-
+                              ExtendedResources is how many of each extended resource the classes of all environments may have together:
+                              {nvidia.com/gpu: 4}. Default: none of any. Lowering it takes nothing from existing environments.
+                            maxProperties: 32
+                            type: object
+                            x-kubernetes-validations:
+                            - message: the amount of an extended resource is zero
+                                or more
+                              rule: self.all(k, self[k] >= 0)
                           maxEnvironments:
                             default: 10
                             description: |-
@@ -614,6 +703,31 @@ spec:
               atProvider:
                 description: AtProvider is what was seen.
                 properties:
+                  classes:
+                    description: Classes that the tenant's environments may have.
+                      Written by admission.
+                    items:
+                      description: An OfferedClass is a class that a tenant's environments
+                        may have.
+                      properties:
+                        description:
+                          description: Description that the operator gave the class.
+                          type: string
+                        extendedResources:
+                          additionalProperties:
+                            format: int64
+                            type: integer
+                          description: ExtendedResources that each environment of
+                            the class has.
+                          type: object
+                        name:
+                          description: Name to write in spec.class of an Environment.
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   environments:
                     description: Environments counts the tenant's environments. Written
                       by admission.
@@ -717,6 +831,47 @@ spec:
                         - limit
                         - projected
                         type: object
+                      extendedResources:
+                        description: ExtendedResources that the tenant may have or
+                          has, by name.
+                        items:
+                          description: ExtendedUsage is a tenant's usage of one extended
+                            resource.
+                          properties:
+                            free:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              description: Free is the limit less what is projected,
+                                never below zero.
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              x-kubernetes-int-or-string: true
+                            limit:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              description: Limit is the tenant's total.
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              x-kubernetes-int-or-string: true
+                            name:
+                              description: 'Name of the resource: nvidia.com/gpu.'
+                              type: string
+                            projected:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              description: Projected is the sum of the granted sizes,
+                                those being deleted included.
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              x-kubernetes-int-or-string: true
+                          required:
+                          - free
+                          - limit
+                          - name
+                          - projected
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
                       memory:
                         description: Memory in bytes.
                         properties:

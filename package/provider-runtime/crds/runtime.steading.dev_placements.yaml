@@ -102,6 +102,10 @@ spec:
                   request:
                     description: Request to decide on.
                     properties:
+                      class:
+                        description: 'Class asked for by name. Empty: the tenant''s
+                          default, if it has one.'
+                        type: string
                       clusterOnly:
                         description: ClusterOnly names further settings of the claim
                           that a machine cannot honour. It is empty if no machine
@@ -359,6 +363,16 @@ spec:
                         - memory
                         - storage
                         type: object
+                      class:
+                        description: Class it was deployed in.
+                        type: string
+                      extendedResources:
+                        additionalProperties:
+                          format: int64
+                          type: integer
+                        description: ExtendedResources that the environment had by
+                          its class.
+                        type: object
                       made:
                         description: |-
                           Made is when that revision was made. It tells revisions apart when the namespace was deleted and the release installed
@@ -444,6 +458,19 @@ spec:
                             - name
                             - namespace
                             type: object
+                          port:
+                            description: |-
+                              Port at which browsers reach the ingress controller or Gateway. It only goes into links. Default: 443, or 80 without a
+                              certificate.
+                            format: int32
+                            maximum: 65535
+                            minimum: 1
+                            type: integer
+                          wildcardRecord:
+                            description: |-
+                              WildcardRecord says that *.<zone> leads to the addresses already. Steading then makes no DNS records, and needs no
+                              external-dns. Default false. A change to true removes the records that Steading has made.
+                            type: boolean
                         required:
                         - addresses
                         type: object
@@ -514,6 +541,123 @@ spec:
                         - repository
                         - version
                         type: object
+                      class:
+                        description: 'Class that was granted. Absent: the environment
+                          has none.'
+                        properties:
+                          addedTolerations:
+                            description: AddedTolerations are those of the RuntimeClass,
+                              each as key=value:effect. An asterisk stands for any.
+                            items:
+                              type: string
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          extendedResources:
+                            additionalProperties:
+                              format: int64
+                              type: integer
+                            description: |-
+                              ExtendedResources that each environment has, as whole numbers: {nvidia.com/gpu: 1}. The runtime gets what components leave. They
+                              count in spec.quota.extendedResources of the Tenant. Default: none.
+                            maxProperties: 8
+                            type: object
+                          name:
+                            description: Name of the class.
+                            type: string
+                          nodeSelector:
+                            additionalProperties:
+                              description: A LabelValue is the value of a node's label.
+                              maxLength: 63
+                              pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
+                              type: string
+                            description: 'NodeSelector has the labels of the nodes
+                              that pods run on. A chart may add further labels. Default:
+                              any node.'
+                            maxProperties: 16
+                            type: object
+                          overheadCPU:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: OverheadCPU counts in the quota for each
+                              pod.
+                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                            x-kubernetes-int-or-string: true
+                          overheadMemory:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: OverheadMemory counts in the quota for each
+                              pod.
+                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                            x-kubernetes-int-or-string: true
+                          runtimeClassName:
+                            description: |-
+                              RuntimeClassName names the RuntimeClass of every pod, such as gvisor. Its overhead counts in the environment's size. Default: the
+                              node's own runtime.
+                            maxLength: 253
+                            pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                            type: string
+                          runtimeResources:
+                            additionalProperties:
+                              format: int64
+                              type: integer
+                            description: RuntimeResources is the part of extendedResources
+                              that the runtime's container has.
+                            type: object
+                          storageClassName:
+                            description: |-
+                              StorageClassName names the StorageClass of every volume. An environment keeps the one that it was created with. Default: what
+                              charts name, or else the cluster's default.
+                            maxLength: 253
+                            pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                            type: string
+                          tolerations:
+                            description: 'Tolerations that every pod has. A pod that
+                              asks for others is refused. Default: none.'
+                            items:
+                              description: A Toleration lets pods run on nodes that
+                                have a taint.
+                              properties:
+                                effect:
+                                  description: 'Effect is NoSchedule, PreferNoSchedule
+                                    or NoExecute. Default: all three.'
+                                  enum:
+                                  - NoSchedule
+                                  - PreferNoSchedule
+                                  - NoExecute
+                                  type: string
+                                key:
+                                  description: Key of the taint.
+                                  maxLength: 317
+                                  pattern: ^([a-z0-9][-a-z0-9.]*/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$
+                                  type: string
+                                operator:
+                                  description: Operator is Equal, or Exists for any
+                                    value. Default Equal.
+                                  enum:
+                                  - Equal
+                                  - Exists
+                                  type: string
+                                value:
+                                  description: Value of the taint.
+                                  maxLength: 63
+                                  pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
+                                  type: string
+                              required:
+                              - key
+                              type: object
+                            maxItems: 16
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          userNamespace:
+                            description: |-
+                              UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. Kubernetes has that from
+                              1.33 on. Default false.
+                            type: boolean
+                        required:
+                        - name
+                        type: object
                       components:
                         description: Components to deploy beside the runtime.
                         items:
@@ -577,9 +721,9 @@ spec:
                         description: Docker is whether the docker sidecar was granted.
                         type: boolean
                       givenBack:
-                        description: GivenBack is whether the CPU and memory of caps
-                          are free for others. The environment stays stopped while
-                          they are.
+                        description: GivenBack is whether CPU, memory and extended
+                          resources are free for others. The environment stays stopped
+                          while they are.
                         type: boolean
                       image:
                         description: Image to run on a machine, in place of a chart.
@@ -768,6 +912,10 @@ spec:
                         - message: write one number up to 9999 and one of s, m, h,
                             d, such as 90m or 14d; for no limit, leave the field out
                           rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+                      visited:
+                        description: Visited is true while a recent request through
+                          the gate keeps the environment awake.
+                        type: boolean
                     required:
                     - since
                     - state
@@ -776,6 +924,59 @@ spec:
                     description: Tenant has the tenant's settings that the environment's
                       other parts need.
                     properties:
+                      allowedImages:
+                        description: AllowedImages are the registries, paths and repositories
+                          of the images that the tenant may run, the platform's own
+                          included.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      allowedImagesFor:
+                        description: AllowedImagesFor says which pods allowedImages
+                          holds for.
+                        enum:
+                        - Runtime
+                        - AllPods
+                        type: string
+                      expose:
+                        description: Expose is the tenant's policy for addresses.
+                        properties:
+                          access:
+                            description: Access holds where an environment does not
+                              set expose.access. Default Public.
+                            enum:
+                            - Owners
+                            - SignedIn
+                            - Public
+                            type: string
+                          wake:
+                            description: Wake holds where an environment does not
+                              set expose.wake. Default false.
+                            type: boolean
+                          wakeOutsideHours:
+                            description: |-
+                              WakeOutsideHours lets a request also start an environment outside its hours. It then runs until no request has come for
+                              its stopAfterIdle, or for an hour if it has none. Default false.
+                            type: boolean
+                          widestAccess:
+                            description: WidestAccess replaces an access that is wider.
+                              SignedIn forbids public addresses. Default Public.
+                            enum:
+                            - Owners
+                            - SignedIn
+                            - Public
+                            type: string
+                        type: object
+                      keepDeleted:
+                        description: 'KeepDeleted is how long the bundle of an export
+                          before a deletion stays. Absent: there is no such export.'
+                        maxLength: 32
+                        type: string
+                        x-kubernetes-validations:
+                        - message: write one number up to 9999 and one of s, m, h,
+                            d, such as 90m or 14d; for no limit, leave the field out
+                          rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                       operations:
                         description: Operations marks the platform's own tenant.
                         type: boolean

@@ -68,6 +68,11 @@ spec:
               forProvider:
                 description: ForProvider is what to deploy.
                 properties:
+                  behindLogin:
+                    description: BehindLogin is whether only the gate may reach the
+                      namespace's pods. The chart's network policies then open no
+                      port.
+                    type: boolean
                   caps:
                     description: |-
                       Caps of the namespace. The runtime's chart sizes its containers by them. A component is not redeployed when they
@@ -132,6 +137,120 @@ spec:
                     - name
                     - namespace
                     type: object
+                  class:
+                    description: 'Class that its pods and volumes get. Absent: none.'
+                    properties:
+                      addedTolerations:
+                        description: AddedTolerations are those of the RuntimeClass,
+                          each as key=value:effect. An asterisk stands for any.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      extendedResources:
+                        additionalProperties:
+                          format: int64
+                          type: integer
+                        description: |-
+                          ExtendedResources that each environment has, as whole numbers: {nvidia.com/gpu: 1}. The runtime gets what components leave. They
+                          count in spec.quota.extendedResources of the Tenant. Default: none.
+                        maxProperties: 8
+                        type: object
+                      name:
+                        description: Name of the class.
+                        type: string
+                      nodeSelector:
+                        additionalProperties:
+                          description: A LabelValue is the value of a node's label.
+                          maxLength: 63
+                          pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
+                          type: string
+                        description: 'NodeSelector has the labels of the nodes that
+                          pods run on. A chart may add further labels. Default: any
+                          node.'
+                        maxProperties: 16
+                        type: object
+                      overheadCPU:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: OverheadCPU counts in the quota for each pod.
+                        pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                        x-kubernetes-int-or-string: true
+                      overheadMemory:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: OverheadMemory counts in the quota for each pod.
+                        pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                        x-kubernetes-int-or-string: true
+                      runtimeClassName:
+                        description: |-
+                          RuntimeClassName names the RuntimeClass of every pod, such as gvisor. Its overhead counts in the environment's size. Default: the
+                          node's own runtime.
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                        type: string
+                      runtimeResources:
+                        additionalProperties:
+                          format: int64
+                          type: integer
+                        description: RuntimeResources is the part of extendedResources
+                          that the runtime's container has.
+                        type: object
+                      storageClassName:
+                        description: |-
+                          StorageClassName names the StorageClass of every volume. An environment keeps the one that it was created with. Default: what
+                          charts name, or else the cluster's default.
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                        type: string
+                      tolerations:
+                        description: 'Tolerations that every pod has. A pod that asks
+                          for others is refused. Default: none.'
+                        items:
+                          description: A Toleration lets pods run on nodes that have
+                            a taint.
+                          properties:
+                            effect:
+                              description: 'Effect is NoSchedule, PreferNoSchedule
+                                or NoExecute. Default: all three.'
+                              enum:
+                              - NoSchedule
+                              - PreferNoSchedule
+                              - NoExecute
+                              type: string
+                            key:
+                              description: Key of the taint.
+                              maxLength: 317
+                              pattern: ^([a-z0-9][-a-z0-9.]*/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$
+                              type: string
+                            operator:
+                              description: Operator is Equal, or Exists for any value.
+                                Default Equal.
+                              enum:
+                              - Equal
+                              - Exists
+                              type: string
+                            value:
+                              description: Value of the taint.
+                              maxLength: 63
+                              pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
+                              type: string
+                          required:
+                          - key
+                          type: object
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      userNamespace:
+                        description: |-
+                          UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. Kubernetes has that from
+                          1.33 on. Default false.
+                        type: boolean
+                    required:
+                    - name
+                    type: object
                   component:
                     description: Component to deploy. Absent for the runtime.
                     properties:
@@ -144,6 +263,10 @@ spec:
                           the namespace''s.'
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
+                      keepVolumes:
+                        description: KeepVolumes spares its volume claims and Secrets
+                          when it is uninstalled. A change redeploys nothing.
+                        type: boolean
                       name:
                         description: Name of the component.
                         type: string
@@ -548,7 +671,7 @@ spec:
                           stopTimeoutSeconds:
                             description: |-
                               StopTimeoutSeconds is how long processes may take to end at a stop or a change, before they are killed. A stop is over as
-                              soon as all have ended. Default: 30.
+                              soon as all have ended. Default: 30 on a cluster, and on a machine the operator's setting or 10.
                             format: int32
                             maximum: 600
                             minimum: 1
@@ -721,6 +844,16 @@ spec:
                         - memory
                         - storage
                         type: object
+                      class:
+                        description: Class it was deployed in.
+                        type: string
+                      extendedResources:
+                        additionalProperties:
+                          format: int64
+                          type: integer
+                        description: ExtendedResources that the environment had by
+                          its class.
+                        type: object
                       made:
                         description: |-
                           Made is when that revision was made. It tells revisions apart when the namespace was deleted and the release installed
@@ -832,6 +965,16 @@ spec:
                         - memory
                         - storage
                         type: object
+                      class:
+                        description: Class it was deployed in.
+                        type: string
+                      extendedResources:
+                        additionalProperties:
+                          format: int64
+                          type: integer
+                        description: ExtendedResources that the environment had by
+                          its class.
+                        type: object
                       made:
                         description: |-
                           Made is when that revision was made. It tells revisions apart when the namespace was deleted and the release installed
@@ -862,6 +1005,13 @@ spec:
                     description: 'Reason for a state other than Deployed: one of the
                       reasons of the Deployed condition.'
                     type: string
+                  repositories:
+                    description: Repositories of the images that a component's chart
+                      names, such as docker.io/library/postgres.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
                   revision:
                     description: Revision of the Helm release.
                     format: int64
@@ -901,6 +1051,7 @@ spec:
                           - Sessions
                           - Connections
                           - CPU
+                          - Requests
                           type: string
                         type: array
                         x-kubernetes-list-type: atomic

@@ -189,6 +189,18 @@ spec:
                   hold:
                     description: Hold pauses the environment until the Task ends.
                     properties:
+                      closed:
+                        description: Closed is whether the environment's addresses
+                          answer 503 meanwhile, as a restore needs it.
+                        type: boolean
+                      freeze:
+                        description: 'Freeze stops the runtime''s processes where
+                          they are, instead of scaling it to zero. Default: it is
+                          scaled to zero.'
+                        enum:
+                        - All
+                        - Possible
+                        type: string
                       limit:
                         description: Limit is how long it may last. Then the Task
                           ends, whatever runs.
@@ -224,6 +236,10 @@ spec:
                     - tenant
                     - uid
                     type: object
+                  prepared:
+                    description: Prepared is true once the steps that come before
+                      any pause have passed. Only the holder reads it.
+                    type: boolean
                   purpose:
                     description: 'Purpose names that for people: export nightly.'
                     type: string
@@ -232,6 +248,10 @@ spec:
                       renews it. A step that runs may finish first.
                     format: date-time
                     type: string
+                  restoreSecrets:
+                    description: RestoreSecrets asks to put back what charts generated,
+                      from a Secret of steading-system that is named after the Task.
+                    type: boolean
                   restoredFrom:
                     description: RestoredFrom is a bundle to record on the home's
                       volume claim.
@@ -240,10 +260,20 @@ spec:
                     description: Step to run, once the hold is in force.
                     properties:
                       id:
-                        description: ID tells steps apart. The unit's order is in
+                        description: ID tells steps apart. The mover's order is in
                           a Secret of steading-system that is named after it.
                         pattern: ^[0-9a-f]{12}$
                         type: string
+                      limit:
+                        description: 'Limit is how long a step may take that begins
+                          before the hold. Absent: as long as the hold.'
+                        type: string
+                      revision:
+                        description: Revision counts the orders that have replaced
+                          the first, with newly signed URLs. The running pod gets
+                          the last.
+                        format: int32
+                        type: integer
                       store:
                         description: 'Store that the pod gets access to. Absent: none.'
                         properties:
@@ -373,6 +403,28 @@ spec:
                     - message
                     - reason
                     type: object
+                  freeze:
+                    description: Freeze of the runtime, if the hold has asked for
+                      one.
+                    properties:
+                      milliseconds:
+                        description: Milliseconds for which they were frozen.
+                        format: int64
+                        type: integer
+                      pod:
+                        description: Pod whose processes may be frozen. Absent once
+                          they are thawed.
+                        type: string
+                      refused:
+                        description: Refused says why the runtime is scaled to zero
+                          instead.
+                        type: string
+                      renewedAt:
+                        description: RenewedAt is when the timer that thaws them was
+                          last set.
+                        format: date-time
+                        type: string
+                    type: object
                   inventory:
                     description: Inventory of the environment, taken once.
                     properties:
@@ -402,12 +454,22 @@ spec:
                           type: object
                         type: array
                         x-kubernetes-list-type: atomic
+                      secrets:
+                        description: Secrets counts the Secrets of components. Their
+                          copy is in a Secret of steading-system that is named after
+                          the Task.
+                        format: int32
+                        type: integer
                       stores:
                         description: Stores that can be copied.
                         items:
                           description: A FoundStore is a volume, or a store that a
                             component declares.
                           properties:
+                            broken:
+                              description: Broken says why the store's server does
+                                not run, although it should.
+                              type: string
                             capacity:
                               description: Capacity of the store's volumes in bytes.
                               format: int64
@@ -426,6 +488,10 @@ spec:
                               description: Covered is true for a volume whose data
                                 a declared store has. Only a cold copy takes it.
                               type: boolean
+                            coveredBy:
+                              description: CoveredBy is the workload of that store,
+                                as kind/name.
+                              type: string
                             declaration:
                               description: Declaration of the store.
                               properties:
@@ -519,6 +585,18 @@ spec:
                             name:
                               description: Name within the component.
                               type: string
+                            replicas:
+                              description: Replicas are the hosts of the workload's
+                                pods, if it has several and only one of them may take
+                                writes.
+                              items:
+                                type: string
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            shared:
+                              description: Shared is true for a volume that a second
+                                pod can read while its workload runs.
+                              type: boolean
                             volumeClaim:
                               description: VolumeClaim of a volume.
                               type: string
@@ -544,20 +622,57 @@ spec:
                     description: RestoredFrom is the bundle that the home's volume
                       claim records.
                     type: string
+                  secretsRestored:
+                    description: SecretsRestored is true once what charts generated
+                      is back.
+                    type: boolean
                   step:
                     description: Step that runs, or ran last.
                     properties:
                       exited:
-                        description: Exited is true once the unit has ended.
+                        description: Exited is true once the mover has ended.
                         type: boolean
                       id:
                         description: ID of the step.
                         type: string
                       report:
-                        description: Report is the unit's last line.
+                        description: Report is the mover's last line.
                         type: string
+                      revision:
+                        description: Revision of the order that its pod has got.
+                        format: int32
+                        type: integer
+                      silent:
+                        description: Silent is true while the mover runs and its output
+                          cannot be read.
+                        type: boolean
                     required:
                     - id
+                    type: object
+                  still:
+                    description: Still says that the hold is in force, and what has
+                      become of the runtime.
+                    enum:
+                    - Frozen
+                    - Stopped
+                    type: string
+                  unserved:
+                    description: Unserved says that a step cannot start, because the
+                      server that it needs does not run.
+                    properties:
+                      damaged:
+                        description: Damaged is true if the server was started and
+                          does not get ready, so its data may be the cause.
+                        type: boolean
+                      message:
+                        description: Message says what is wrong with the server.
+                        type: string
+                      step:
+                        description: Step by its ID.
+                        type: string
+                    required:
+                    - message
+                    - step
                     type: object
                 type: object
               conditions:

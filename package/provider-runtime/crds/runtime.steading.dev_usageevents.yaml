@@ -93,9 +93,18 @@ spec:
                 - memory
                 - storage
                 type: object
+              class:
+                description: Class it had.
+                type: string
               context:
                 description: Context it ran on.
                 type: string
+              extendedResources:
+                additionalProperties:
+                  format: int64
+                  type: integer
+                description: ExtendedResources it had by its class.
+                type: object
               identity:
                 description: Identity of the environment.
                 properties:

@@ -1,0 +1,423 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.20.0
+  name: finalexports.backup.steading.dev
+spec:
+  group: backup.steading.dev
+  names:
+    categories:
+    - crossplane
+    - managed
+    - steading
+    - backup
+    kind: FinalExport
+    listKind: FinalExportList
+    plural: finalexports
+    singular: finalexport
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.conditions[?(@.type=='Ready')].status
+      name: READY
+      type: string
+    - jsonPath: .status.conditions[?(@.type=='Synced')].status
+      name: SYNCED
+      type: string
+    - jsonPath: .status.atProvider.export
+      name: EXPORT
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: AGE
+      type: date
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          A FinalExport backs an environment up before components are uninstalled or the environment expires. It is ready once the
+          deletion may go on.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: FinalExportSpec is the desired state of the FinalExport.
+            properties:
+              forProvider:
+                description: ForProvider is what is asked for.
+                properties:
+                  claim:
+                    description: Claim that the FinalExport serves.
+                    properties:
+                      name:
+                        description: Name of the claim.
+                        type: string
+                      namespace:
+                        description: Namespace of the claim.
+                        type: string
+                    required:
+                    - name
+                    - namespace
+                    type: object
+                  components:
+                    description: Components that the claim no longer has.
+                    items:
+                      description: A Component is a Helm chart deployed beside the
+                        runtime.
+                      properties:
+                        chart:
+                          description: |-
+                            Chart is the chart's name, without repository and version. The repositories that the operator allows are searched in
+                            order; the first that has this version is used. Another name replaces the deployed chart.
+                          maxLength: 255
+                          minLength: 1
+                          pattern: ^[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*(/[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*)*$
+                          type: string
+                        keepVolumes:
+                          description: |-
+                            KeepVolumes keeps the component's volumes and Secrets when it is removed from the list. They are listed in status.keptVolumes,
+                            and a component of the same name finds them again. Set it before you remove the component. Default false.
+                          type: boolean
+                        name:
+                          description: |-
+                            Name of the component. Its Helm release is called <tenant>-<name>. After a change of the name, the old release is
+                            uninstalled and a new one installed.
+                          maxLength: 30
+                          minLength: 1
+                          pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                          x-kubernetes-validations:
+                          - message: devops, mcp, edge and what begins with devops-
+                              are names of the runtime's own objects; choose another
+                            rule: '!(self in [''devops'', ''mcp'', ''edge'']) && !self.startsWith(''devops-'')'
+                        stores:
+                          description: |-
+                            Stores say how to back up the component's databases. Default: what its chart declares; other volumes are copied as they
+                            are. A change holds from the next export on.
+                          items:
+                            description: 'A Store says how to back up a component''s
+                              data: by a recipe, or by a pair of commands in its image.'
+                            properties:
+                              check:
+                                description: 'Check is a command that fails unless
+                                  the restored store works. Default: none.'
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 32
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              container:
+                                description: 'Container whose image, variables and
+                                  user the commands get. Default: the first.'
+                                maxLength: 253
+                                type: string
+                              down:
+                                description: 'Down runs the commands on the workload''s
+                                  volumes while it is at zero. Default false: it runs.'
+                                type: boolean
+                              dump:
+                                description: Dump is a command that writes the data
+                                  to its standard output.
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 32
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              name:
+                                description: Name of the store within the component.
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              options:
+                                additionalProperties:
+                                  type: string
+                                description: 'Options of the recipe. Default: none.'
+                                maxProperties: 16
+                                type: object
+                              recipe:
+                                description: 'Recipe that ships with Steading, such
+                                  as postgres or mariadb. Default: none, and dump
+                                  and restore are needed.'
+                                maxLength: 253
+                                type: string
+                              restore:
+                                description: Restore is a command that replaces the
+                                  data with its standard input.
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 32
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              service:
+                                description: 'Service at which the commands reach
+                                  the workload. Default: one that selects its pods.'
+                                maxLength: 253
+                                type: string
+                              volumes:
+                                description: 'Volumes of the pod that need no copy
+                                  beside this store. Default: all.'
+                                items:
+                                  maxLength: 4096
+                                  type: string
+                                maxItems: 32
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              workload:
+                                description: 'Workload is the Deployment or StatefulSet;
+                                  {release} stands for the Helm release. Default:
+                                  the component''s only one.'
+                                maxLength: 253
+                                type: string
+                            required:
+                            - name
+                            type: object
+                          maxItems: 8
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        values:
+                          description: |-
+                            Values for the chart. They override those of valuesFrom. They are not secret: put secrets into a Secret that
+                            valuesFrom names. At most 32 KiB. Default: the chart's own. A change has to be admitted again, and redeploys the
+                            component.
+                          nullable: true
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        valuesFrom:
+                          description: |-
+                            ValuesFrom are Secrets or ConfigMaps of the tenant's namespace that hold values for the chart. Later ones override
+                            earlier ones, and values overrides them all. Together they may have 1 MiB. Default: none. When one of them changes, the
+                            component is redeployed. Admission does not read them: if they make the chart need more, leave room for it in spec.size.
+                          items:
+                            description: ValuesFrom names a key that holds chart values
+                              as YAML.
+                            properties:
+                              key:
+                                default: values.yaml
+                                description: Key in the object, which holds a YAML
+                                  mapping. Default values.yaml.
+                                maxLength: 253
+                                type: string
+                              kind:
+                                description: Kind is Secret or ConfigMap.
+                                enum:
+                                - Secret
+                                - ConfigMap
+                                type: string
+                              name:
+                                description: Name of the object in the tenant's namespace.
+                                maxLength: 253
+                                minLength: 1
+                                pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                                type: string
+                            required:
+                            - kind
+                            - name
+                            type: object
+                          maxItems: 8
+                          type: array
+                        version:
+                          description: Version of the chart, exactly. It is pinned
+                            by digest when it is admitted. A new version that fails
+                            is rolled back.
+                          maxLength: 128
+                          minLength: 1
+                          pattern: ^[A-Za-z0-9_][A-Za-z0-9._+-]*$
+                          type: string
+                      required:
+                      - chart
+                      - name
+                      - version
+                      type: object
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  expired:
+                    description: Expired is true if the whole environment is about
+                      to be deleted.
+                    type: boolean
+                  identity:
+                    description: Identity of the environment.
+                    properties:
+                      environment:
+                        description: Environment by name. Empty for what belongs to
+                          the tenant as a whole.
+                        type: string
+                      tenant:
+                        description: Tenant by name.
+                        type: string
+                      uid:
+                        description: UID of the composite.
+                        type: string
+                    required:
+                    - tenant
+                    - uid
+                    type: object
+                  keepFor:
+                    description: KeepFor is how long the bundle stays.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: write one number up to 9999 and one of s, m, h, d,
+                        such as 90m or 14d; for no limit, leave the field out
+                      rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+                required:
+                - claim
+                - identity
+                - keepFor
+                type: object
+              managementPolicies:
+                default:
+                - '*'
+                description: |-
+                  THIS IS A BETA FIELD. It is on by default but can be opted out
+                  through a Crossplane feature flag.
+                  ManagementPolicies specify the array of actions Crossplane is allowed to
+                  take on the managed and external resources.
+                  See the design doc for more information: https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
+                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md
+                items:
+                  description: |-
+                    A ManagementAction represents an action that the Crossplane controllers
+                    can take on an external resource.
+                  enum:
+                  - Observe
+                  - Create
+                  - Update
+                  - Delete
+                  - LateInitialize
+                  - '*'
+                  type: string
+                type: array
+              providerConfigRef:
+                default:
+                  kind: ClusterProviderConfig
+                  name: default
+                description: |-
+                  ProviderConfigReference specifies how the provider that will be used to
+                  create, observe, update, and delete this managed resource should be
+                  configured.
+                properties:
+                  kind:
+                    description: Kind of the referenced object.
+                    type: string
+                  name:
+                    description: Name of the referenced object.
+                    type: string
+                required:
+                - kind
+                - name
+                type: object
+              writeConnectionSecretToRef:
+                description: |-
+                  WriteConnectionSecretToReference specifies the namespace and name of a
+                  Secret to which any connection details for this managed resource should
+                  be written. Connection details frequently include the endpoint, username,
+                  and password required to connect to the managed resource.
+                properties:
+                  name:
+                    description: Name of the secret.
+                    type: string
+                required:
+                - name
+                type: object
+            required:
+            - forProvider
+            type: object
+          status:
+            description: FinalExportStatus is the observed state of the FinalExport.
+            properties:
+              atProvider:
+                description: AtProvider is what was seen.
+                properties:
+                  export:
+                    description: Export is the TenantExport that has the data. Absent
+                      until it is complete, and if there was nothing to export.
+                    type: string
+                type: object
+              conditions:
+                description: Conditions of the resource.
+                items:
+                  description: A Condition that may apply to a resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        LastTransitionTime is the last time this condition transitioned from one
+                        status to another.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        A Message containing details about this condition's last transition from
+                        one status to another, if any.
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        ObservedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      type: integer
+                    reason:
+                      description: A Reason for this condition's last transition from
+                        one status to another.
+                      type: string
+                    status:
+                      description: Status of this condition; is it currently True,
+                        False, or Unknown?
+                      type: string
+                    type:
+                      description: |-
+                        Type of this condition. At most one of each condition type may apply to
+                        a resource at any point in time.
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              lastHandledReconcileAt:
+                description: |-
+                  LastHandledReconcileAt holds the value of the most recent
+                  reconcile-requested-at annotation token that the controller has
+                  processed. Users can compare this to the annotation to determine
+                  whether a reconcile request has been handled.
+                type: string
+              observedGeneration:
+                description: |-
+                  ObservedGeneration is the latest metadata.generation
+                  which resulted in either a ready state, or stalled due to error
+                  it can not recover from without human intervention.
+                format: int64
+                type: integer
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
