@@ -52,6 +52,8 @@ const (
 	AgentImage = "agent"
 	// UnitImage has the program that dumps and restores the data of environments.
 	UnitImage = "unit"
+	// GateImage has the proxy and the login in front of exposed services.
+	GateImage = "gate"
 	// RuntimeChart is the chart that environments are deployed from.
 	RuntimeChart = "charts/runtime"
 	// SteadingChart is the chart of what a control plane needs besides the packages.
@@ -92,6 +94,8 @@ type Artifacts struct {
 	Agent Artifact
 	// Unit is the image that backups need, tagged and left empty in the same way.
 	Unit Artifact
+	// Gate is the image that a login and waking need, tagged and left empty in the same way.
+	Gate Artifact
 	// Components are charts that environments may have beside the runtime.
 	Components []Artifact
 	// Packages for Crossplane, by name: function-steading, provider-runtime.
@@ -101,7 +105,7 @@ type Artifacts struct {
 // All artifacts in the order in which they are pushed.
 func (a *Artifacts) All() []Artifact {
 	all := append([]Artifact{a.Image, a.Install, a.Chart}, a.Components...)
-	for _, image := range []Artifact{a.Agent, a.Unit} {
+	for _, image := range []Artifact{a.Agent, a.Unit, a.Gate} {
 		if image.Repository != "" {
 			all = append(all, image)
 		}
@@ -149,6 +153,9 @@ func All(ctx context.Context, o Options) (*Artifacts, error) {
 		return nil, err
 	}
 	if a.Unit, err = o.optionalImage(ctx, UnitImage, a.Chart.Tags); err != nil {
+		return nil, err
+	}
+	if a.Gate, err = o.optionalImage(ctx, GateImage, a.Chart.Tags); err != nil {
 		return nil, err
 	}
 	if a.Agent, err = o.optionalImage(ctx, AgentImage, a.Chart.Tags); err != nil {

@@ -1,0 +1,10 @@
+// Package gate runs the two servers that stand in front of exposed services, and connects them to Kubernetes.
+//
+// A [Proxy] runs on each cluster, behind its Ingress or Gateway. It reads routes from ConfigMaps of its own namespace, and holds no
+// credential of the platform. A [Login] runs on the platform's cluster, if there is an OIDC provider.
+//
+//	browser ─▶ proxy ─▶ login ─▶ OIDC provider ─▶ login ─ticket─▶ proxy ─cookie─▶ app
+//
+// Packages proxy and login have the handlers, and know no Kubernetes. Packages route, ticket and site are what they share with
+// provider-runtime and the plugin.
+package gate

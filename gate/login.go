@@ -1,0 +1,139 @@
+package gate
+
+import (
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"log/slog"
+	"net"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/cache"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/gate/login"
+)
+
+var (
+	edges   = schema.GroupVersionResource{Group: "runtime.steading.dev", Version: "v1alpha1", Resource: "edges"}
+	tenants = schema.GroupVersionResource{Group: "steading.dev", Version: "v1alpha1", Resource: "tenants"}
+)
+
+// A Login is the platform's login. Only Config, Listener and Options are required.
+type Login struct {
+	Config   *rest.Config
+	Listener net.Listener
+	Options  login.Options
+	// Drain is how long open requests may take after the end.
+	Drain time.Duration
+	// Ready is called once the hosts and owners are read.
+	Ready func()
+	Log   *slog.Logger
+}
+
+// Run serves until ctx is done.
+func (l Login) Run(ctx context.Context) error {
+	defer func() { _ = l.Listener.Close() }()
+	if err := l.Options.Check(); err != nil {
+		return err
+	}
+	client, err := newClient(l.Config)
+	if err != nil {
+		return err
+	}
+	p, log := &platform{client: client}, cmp.Or(l.Log, slog.Default())
+	if p.edges, err = p.watch(ctx, edges, []string{"spec", "forProvider", "identity"}, []string{"spec", "forProvider", "services"}); err != nil {
+		return err
+	}
+	if p.tenants, err = p.watch(ctx, tenants, []string{"spec", "owners"}); err != nil {
+		return err
+	}
+	handler, err := login.New(l.Options, p, log)
+	if err != nil {
+		return err
+	}
+	if l.Ready != nil {
+		l.Ready()
+	}
+	return serve(ctx, l.Listener, handler, l.Drain, log)
+}
+
+// A platform answers from watches, so that strangers cause no requests to the API server.
+type platform struct {
+	client         dynamic.Interface
+	edges, tenants cache.Store
+}
+
+// An edge and a tenant repeat the parts of those kinds that the login reads. Their packages would bring Crossplane's into the program.
+type edge struct {
+	Spec struct {
+		ForProvider struct {
+			Identity struct {
+				Tenant string `json:"tenant"`
+				UID    string `json:"uid"`
+			} `json:"identity"`
+			Services []service `json:"services"`
+		} `json:"forProvider"`
+	} `json:"spec"`
+}
+
+type service struct {
+	Host string `json:"host"`
+}
+
+type tenant struct {
+	Spec struct {
+		Owners []struct {
+			Kind      string `json:"kind"`
+			Namespace string `json:"namespace"`
+			Name      string `json:"name"`
+		} `json:"owners"`
+	} `json:"spec"`
+}
+
+func (p *platform) watch(ctx context.Context, r schema.GroupVersionResource, fields ...[]string) (cache.Store, error) {
+	return watch(ctx, p.client.Resource(r).Namespace(names.SystemNamespace), "", cache.InformerOptions{
+		Handler: cache.ResourceEventHandlerFuncs{}, Transform: only(fields...),
+	})
+}
+
+// Environment finds the Edge by the host's second label. A tenant chooses the zone of its Context, but never that label.
+func (p *platform) Environment(host string) (login.Environment, bool) {
+	_, domain, _ := strings.Cut(host, ".")
+	name, _, _ := strings.Cut(domain, ".")
+	var (
+		e edge
+		t tenant
+	)
+	if !read(p.edges, name, &e) || !slices.Contains(e.Spec.ForProvider.Services, service{host}) ||
+		!read(p.tenants, e.Spec.ForProvider.Identity.Tenant, &t) {
+		return login.Environment{}, false
+	}
+	env := login.Environment{UID: e.Spec.ForProvider.Identity.UID}
+	for _, o := range t.Spec.Owners {
+		env.Owners.Add(o.Kind, o.Namespace, o.Name)
+	}
+	return env, true
+}
+
+func read(from cache.Store, name string, into any) bool {
+	obj, _, _ := from.GetByKey(name)
+	u, ok := obj.(*unstructured.Unstructured)
+	return ok && runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, into) == nil
+}
+
+// Key reads the Secret for each ticket, so a new key needs no restart.
+func (p *platform) Key(ctx context.Context) (ed25519.PrivateKey, error) {
+	seed, err := readKey(ctx, p.client, names.SystemNamespace, names.TicketKey)
+	if err != nil {
+		return nil, err
+	}
+	return ed25519.NewKeyFromSeed(seed), nil
+}

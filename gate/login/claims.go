@@ -1,0 +1,88 @@
+package login
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/steading-dev/steading/gate/ticket"
+)
+
+// maxName keeps a session within the size of a cookie.
+const maxName = 512
+
+// Claims turn an ID token into a user and groups. The fields mean what kube-apiserver's --oidc-* flags mean, defaults included.
+type Claims struct {
+	// Username is the claim with the user's name. Default: sub.
+	Username string
+	// UsernamePrefix is "-" for none. Default: none for the claim email, and otherwise the issuer and "#".
+	UsernamePrefix string
+	// Groups is the claim with the user's groups. Default: none.
+	Groups       string
+	GroupsPrefix string
+	// Required are claims that have to have these values.
+	Required map[string]string
+}
+
+func (c Claims) visitor(issuer string, claims map[string]any) (ticket.Visitor, error) {
+	for _, name := range slices.Sorted(maps.Keys(c.Required)) {
+		if have, _ := claims[name].(string); have != c.Required[name] {
+			return ticket.Visitor{}, refusedError(fmt.Sprintf("your account's claim %s does not have the value that this platform requires", name))
+		}
+	}
+	claim := cmp.Or(c.Username, "sub")
+	name, _ := claims[claim].(string)
+	verified, stated := claims["email_verified"]
+	trusted := !stated || verified == true
+	who := ticket.Visitor{User: c.prefix(issuer) + name}
+	switch {
+	case name == "":
+		return who, refusedError(fmt.Sprintf("the identity provider sent no claim %s, so ask the platform's operator to check the login's scopes", claim))
+	case claim == "email" && !trusted:
+		return who, refusedError("your email address is not verified")
+	// An owner may be a ServiceAccount, whose name no provider may give out.
+	case !printable(who.User), strings.HasPrefix(who.User, "system:"):
+		return who, refusedError("your account's name cannot be used here")
+	}
+	if email, _ := claims["email"].(string); trusted && printable(email) {
+		who.Email = email
+	}
+	if c.Groups != "" {
+		who.Groups = c.groups(claims[c.Groups])
+	}
+	return who, nil
+}
+
+func (c Claims) prefix(issuer string) string {
+	switch {
+	case c.UsernamePrefix == "-":
+		return ""
+	case c.UsernamePrefix == "" && c.Username != "email":
+		return issuer + "#"
+	default:
+		return c.UsernamePrefix
+	}
+}
+
+// groups reads a list of strings, or a single one.
+func (c Claims) groups(claim any) []string {
+	list, ok := claim.([]any)
+	if !ok {
+		list = []any{claim}
+	}
+	var groups []string
+	for _, item := range list {
+		if name, ok := item.(string); ok {
+			groups = append(groups, c.GroupsPrefix+name)
+		}
+	}
+	return groups
+}
+
+// printable reports whether a value reaches the app unchanged in a header.
+func printable(value string) bool {
+	return len(value) <= maxName && value == strings.TrimSpace(value) && !strings.ContainsFunc(value, unicode.IsControl)
+}

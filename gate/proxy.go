@@ -1,0 +1,123 @@
+package gate
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"log/slog"
+	"net"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/cache"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/gate/proxy"
+	"github.com/steading-dev/steading/gate/route"
+)
+
+// A Proxy is the gate of one cluster. Only Config and Listener are required.
+type Proxy struct {
+	Config   *rest.Config
+	Listener net.Listener
+	// Hold is how long a request waits for a start. Default: [proxy.DefaultHold].
+	Hold time.Duration
+	// Drain is how long open requests may take after the end.
+	Drain time.Duration
+	// Dial connects to a backend in place of the network, as for simulated pods.
+	Dial proxy.DialFunc
+	// Ready is called once the routes are read.
+	Ready func()
+	Log   *slog.Logger
+}
+
+// Run serves until ctx is done. While the API server is away, the last routes hold.
+func (p Proxy) Run(ctx context.Context) error {
+	defer func() { _ = p.Listener.Close() }()
+	log := cmp.Or(p.Log, slog.Default())
+	client, err := newClient(p.Config)
+	if err != nil {
+		return err
+	}
+	key, err := awaitCookieKey(ctx, client, log)
+	if err != nil {
+		return err
+	}
+	// Requests that drain may still wait for a start, so routes and reports outlast ctx.
+	behind, stop := context.WithCancel(context.WithoutCancel(ctx))
+	defer stop()
+	starting := context.AfterFunc(ctx, stop)
+	routes := routeMaps{client.Resource(configMaps).Namespace(names.GateNamespace)}
+	g := proxy.New(proxy.Options{Cluster: routes, CookieKey: key, Hold: p.Hold, Dial: p.Dial, Log: log})
+	_, err = watch(behind, routes.client, names.LabelGateRoute+"=true", cache.InformerOptions{
+		Handler: follower{g, log}, Transform: only([]string{"data", route.Field}),
+	})
+	if err != nil {
+		return err
+	}
+	starting()
+	go g.Report(behind)
+	if p.Ready != nil {
+		p.Ready()
+	}
+	return serve(ctx, p.Listener, g, p.Drain, log)
+}
+
+func awaitCookieKey(ctx context.Context, client dynamic.Interface, log *slog.Logger) ([]byte, error) {
+	for last := ""; ; {
+		key, err := readKey(ctx, client, names.GateNamespace, names.GateCookieKey)
+		if err == nil {
+			return key, nil
+		}
+		if err.Error() != last {
+			log.Info("Waiting for the key of cookies", "cause", err)
+			last = err.Error()
+		}
+		select {
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		case <-time.After(500 * time.Millisecond):
+		}
+	}
+}
+
+// A follower gives a gate the routes from an informer.
+type follower struct {
+	gate *proxy.Gate
+	log  *slog.Logger
+}
+
+func routeText(obj any) (name, text string) {
+	if u, ok := obj.(*unstructured.Unstructured); ok {
+		text, _, _ = unstructured.NestedString(u.Object, "data", route.Field)
+		name = u.GetName()
+	}
+	return name, text
+}
+
+// OnAdd closes the hosts of a route that it cannot read.
+func (f follower) OnAdd(obj any, _ bool) {
+	name, text := routeText(obj)
+	var r route.Route
+	if err := json.Unmarshal([]byte(text), &r); err != nil {
+		f.log.Error("Cannot read a route, so its hosts are closed", "route", name, "error", err)
+		r = route.Route{}
+	}
+	f.gate.Set(name, r)
+}
+
+// OnUpdate ignores the gate's own annotations.
+func (f follower) OnUpdate(before, after any) {
+	_, old := routeText(before)
+	if _, text := routeText(after); text != old {
+		f.OnAdd(after, false)
+	}
+}
+
+func (f follower) OnDelete(obj any) {
+	if name, err := cache.DeletionHandlingObjectToName(obj); err == nil {
+		f.gate.Remove(name.Name)
+	}
+}

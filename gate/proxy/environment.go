@@ -1,0 +1,156 @@
+package proxy
+
+import (
+	"bytes"
+	"context"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"github.com/steading-dev/steading/gate/route"
+	"github.com/steading-dev/steading/gate/ticket"
+)
+
+// maxVerified bounds the passes that are remembered for one environment.
+const maxVerified = 128
+
+// An environment is what outlives the changes of a route.
+type environment struct {
+	name  string
+	route atomic.Pointer[version]
+
+	mu sync.Mutex
+	// open has the requests that are held or passing, with the function that ends each.
+	open map[*visit]context.CancelFunc
+	held int
+	reports
+}
+
+// A version of a route. Its route never changes.
+type version struct {
+	route.Route
+	// replaced is closed when there is a newer version.
+	replaced chan struct{}
+
+	mu sync.Mutex
+	// verified saves checking a signature at each request.
+	verified map[string]*ticket.Pass
+}
+
+func newEnvironment(name string) *environment {
+	e := &environment{name: name, open: map[*visit]context.CancelFunc{}}
+	e.route.Store(&version{replaced: make(chan struct{})})
+	return e
+}
+
+func (e *environment) current() *version { return e.route.Load() }
+
+func (e *environment) replace(r route.Route) {
+	next := &version{Route: r, replaced: make(chan struct{})}
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	before := e.route.Swap(next)
+	close(before.replaced)
+	e.reports.follow(r.State)
+	for v, end := range e.open {
+		_, routed := next.host(v.host)
+		if !routed || r.Restore != "" || !next.admits(v.visitor) || v.visitor != nil && !bytes.Equal(r.PublicKey, before.PublicKey) {
+			end()
+		}
+	}
+}
+
+// enter registers a request until leave is called. Its context ends when a new route would refuse it.
+func (e *environment) enter(ctx context.Context, v *visit) (_ context.Context, leave func()) {
+	ctx, end := context.WithCancel(ctx)
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	e.open[v] = end
+	e.used = e.used || e.current().State == route.Running
+	return ctx, func() {
+		end()
+		e.mu.Lock()
+		defer e.mu.Unlock()
+		delete(e.open, v)
+	}
+}
+
+// hold counts a request that waits, until release is called. It returns nil if too many wait.
+func (g *Gate) hold(e *environment) (release func()) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if e.held >= maxHeldEach || g.held.Load() >= maxHeldAll {
+		return nil
+	}
+	e.held++
+	g.held.Add(1)
+	return func() {
+		e.mu.Lock()
+		defer e.mu.Unlock()
+		e.held--
+		g.held.Add(-1)
+	}
+}
+
+func (r *version) host(name string) (route.Host, bool) {
+	if i := slices.IndexFunc(r.Hosts, func(h route.Host) bool { return h.Name == name }); i >= 0 {
+		return r.Hosts[i], true
+	}
+	return route.Host{}, false
+}
+
+// backends returns where a host's requests may go now.
+func (r *version) backends(host string) []string {
+	if r.State != route.Running && r.State != route.Starting {
+		return nil
+	}
+	h, _ := r.host(host)
+	return h.Backends
+}
+
+// admits reports whether a visitor may pass. Nil has not signed in.
+func (r *version) admits(who *ticket.Visitor) bool {
+	switch r.Access {
+	case route.AccessPublic:
+		return true
+	case route.AccessSignedIn:
+		return who != nil
+	case route.AccessOwners:
+		return who != nil && (who.Guest || r.Owners.Include(who.User, who.Groups))
+	default:
+		return false
+	}
+}
+
+// secret signs the route's sessions. With the public key in it, a new key of the platform ends all sessions.
+func (r *version) secret(cookieKey []byte) []byte { return slices.Concat(cookieKey, r.PublicKey) }
+
+// verify returns the pass in a session or a token, if it is valid for the host.
+func (r *version) verify(kind ticket.Kind, text, host string, cookieKey []byte) (*ticket.Pass, error) {
+	r.mu.Lock()
+	p := r.verified[text]
+	r.mu.Unlock()
+	if p != nil {
+		return p, p.Check(kind, r.UID, host)
+	}
+	var err error
+	if kind == ticket.Session {
+		p, err = ticket.Unseal(text, r.secret(cookieKey))
+	} else {
+		p, err = ticket.Verify(text, r.PublicKey)
+	}
+	if err == nil {
+		err = p.Check(kind, r.UID, host)
+	}
+	if err != nil {
+		return nil, err
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if len(r.verified) == 0 || len(r.verified) >= maxVerified {
+		r.verified = map[string]*ticket.Pass{}
+	}
+	r.verified[strings.Clone(text)] = p // The text is part of a header that may be far longer.
+	return p, nil
+}

@@ -1,0 +1,131 @@
+package proxy
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log"
+	"math/rand/v2"
+	"net/http"
+	"net/http/httputil"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/steading-dev/steading/gate/page"
+	"github.com/steading-dev/steading/gate/site"
+)
+
+// quiet drops the complaints about apps and clients that hang up. Tenants could fill the gate's log with them.
+var quiet = log.New(io.Discard, "", 0)
+
+// fromIngress are the headers that the ingress controller sets. The app gets them as it would without a gate.
+var fromIngress = []string{"Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto"}
+
+var hungUp = page.Page{
+	Status: http.StatusBadGateway, Tone: page.Broken, Title: "The app gave no answer",
+	Text: "It closed the connection, or does not speak HTTP on this port. It may have received your request.",
+}
+
+// forward sends the request to one of the host's backends. It returns false if none accepts a connection; the request is then untouched.
+func (v *visit) forward(ctx context.Context) bool {
+	all := v.route.backends(v.host)
+	if len(all) == 0 {
+		return false
+	}
+	r := v.r.WithContext(ctx)
+	r.Body = io.NopCloser(v.r.Body) // A failed try would close the body.
+	first := rand.IntN(len(all))    //nolint:gosec // It only spreads the load.
+	for i := range all {
+		err := v.send(r, all[(first+i)%len(all)])
+		if errors.Is(err, errNotSent) {
+			continue
+		}
+		if err == nil {
+			_ = v.r.Body.Close() // The transport must not read it after the handler has returned.
+		} else if !v.refuse() {
+			v.show(hungUp)
+		}
+		return true
+	}
+	return false
+}
+
+// send returns an error if there was no response to pass back.
+func (v *visit) send(r *http.Request, backend string) (failure error) {
+	p := httputil.ReverseProxy{
+		Transport: v.gate.backends.transport(r), BufferPool: v.gate.backends, ErrorLog: quiet,
+		Rewrite:        func(p *httputil.ProxyRequest) { v.rewrite(p, backend) },
+		ModifyResponse: v.prepareResponse,
+		ErrorHandler:   func(_ http.ResponseWriter, _ *http.Request, err error) { failure = err },
+	}
+	p.ServeHTTP(v.w, r)
+	return failure
+}
+
+func (v *visit) rewrite(p *httputil.ProxyRequest, backend string) {
+	out := p.Out
+	out.URL.Scheme, out.URL.Host, out.URL.RawQuery = "http", backend, p.In.URL.RawQuery
+	out.Trailer = nil // Some servers merge trailers into the headers.
+	for _, name := range fromIngress {
+		if values, ok := p.In.Header[name]; ok {
+			out.Header[name] = values
+		}
+	}
+	for name := range out.Header {
+		if namesUser(name) {
+			delete(out.Header, name)
+		}
+	}
+	if cookies := appCookies(out.Header["Cookie"]); cookies != "" {
+		out.Header.Set("Cookie", cookies)
+	} else {
+		out.Header.Del("Cookie")
+	}
+	if who := v.visitor; who != nil {
+		out.Header.Set(site.HeaderUser, who.User)
+		if who.Email != "" {
+			out.Header.Set(site.HeaderEmail, who.Email)
+		}
+	}
+}
+
+// identityHeaders are the gate's own, and those that an app written for oauth2-proxy also trusts.
+var identityHeaders = []string{site.HeaderToken, site.HeaderUser, site.HeaderEmail, "X-Forwarded-Groups", "X-Forwarded-Preferred-Username"}
+
+// namesUser ignores the kind of separator, since CGI, PHP and WSGI read X_Forwarded.User as X-Forwarded-User.
+func namesUser(header string) bool {
+	header = strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+			return r
+		}
+		return '-'
+	}, header)
+	return slices.ContainsFunc(identityHeaders, func(name string) bool { return strings.EqualFold(name, header) })
+}
+
+// appCookies returns the cookies that are not the gate's, each exactly as it came.
+func appCookies(lines []string) string {
+	var kept []string
+	for _, line := range lines {
+		for pair := range strings.SplitSeq(line, ";") {
+			if pair = strings.TrimSpace(pair); pair != "" && !site.OurCookie(pair) {
+				kept = append(kept, pair)
+			}
+		}
+	}
+	return strings.Join(kept, "; ")
+}
+
+func (v *visit) prepareResponse(res *http.Response) error {
+	if set, ok := res.Header["Set-Cookie"]; ok {
+		res.Header["Set-Cookie"] = slices.DeleteFunc(set, site.OurCookie)
+	}
+	if _, ok := res.Header["Content-Type"]; !ok {
+		v.w.Header()["Content-Type"] = nil // Otherwise the server guesses one.
+	}
+	if v.r.ContentLength != 0 {
+		_ = http.NewResponseController(v.w).EnableFullDuplex() // An app may answer while it still reads. HTTP/2 always allows that.
+	}
+	return nil
+}

@@ -1,0 +1,120 @@
+// Package proxy is the gate: it lets visitors in, holds their requests while an environment starts, and passes them on. It knows
+// Kubernetes only as a [Cluster].
+package proxy
+
+import (
+	"cmp"
+	"context"
+	"log/slog"
+	"net/http"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/steading-dev/steading/gate/route"
+	"github.com/steading-dev/steading/gate/site"
+)
+
+// DefaultHold ends before the minute after which many load balancers give up.
+const DefaultHold = 55 * time.Second
+
+// Limits of the requests that wait for a start.
+const (
+	maxHeldEach = 500
+	maxHeldAll  = 4000
+)
+
+// A Cluster keeps what a gate writes. Routes are named as their ConfigMaps.
+type Cluster interface {
+	// Annotate sets annotations on a route.
+	Annotate(ctx context.Context, name string, annotations map[string]string) error
+	// Spend records the use of a ticket for all replicas. It returns false if the ticket was used before.
+	Spend(ctx context.Context, name, ticket string, expires int64) (bool, error)
+}
+
+// Options of a gate.
+type Options struct {
+	Cluster Cluster
+	// CookieKey signs sessions. All replicas have the same.
+	CookieKey []byte
+	// Hold is how long a request waits for a start. Default: [DefaultHold].
+	Hold time.Duration
+	// Dial connects to a backend. Default: by the network.
+	Dial DialFunc
+	Log  *slog.Logger
+}
+
+// A Gate serves the hosts of its routes. It writes to its cluster only while [Gate.Report] runs.
+type Gate struct {
+	o        Options
+	backends *backends
+	spent    spent
+	held     atomic.Int32
+	// urgent tells Report that something is due before its next tick.
+	urgent chan struct{}
+
+	mu     sync.RWMutex
+	byName map[string]*environment
+	byHost map[string]*environment
+}
+
+// New returns a gate without routes.
+func New(o Options) *Gate {
+	o.Hold = cmp.Or(o.Hold, DefaultHold)
+	return &Gate{
+		o: o, backends: newBackends(o.Dial), urgent: make(chan struct{}, 1),
+		byName: map[string]*environment{}, byHost: map[string]*environment{},
+	}
+}
+
+// Set adds or replaces a route. Open requests go on, unless the new route would refuse them.
+func (g *Gate) Set(name string, r route.Route) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	e := g.byName[name]
+	if e == nil {
+		e = newEnvironment(name)
+	}
+	for _, h := range e.current().Hosts {
+		if g.byHost[h.Name] == e {
+			delete(g.byHost, h.Name)
+		}
+	}
+	e.replace(r)
+	for _, h := range r.Hosts {
+		g.byHost[h.Name] = e
+	}
+	if g.byName[name] = e; len(r.Hosts) == 0 && r.Restore == "" {
+		delete(g.byName, name)
+	}
+	if r.Restore != "" {
+		g.hurry()
+	}
+}
+
+// Remove removes a route, and ends its requests.
+func (g *Gate) Remove(name string) { g.Set(name, route.Route{}) }
+
+// ServeHTTP signs the visitor in before anything else, so that strangers start nothing and learn nothing.
+func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	host := site.Hostname(r.Host)
+	g.mu.RLock()
+	e := g.byHost[host]
+	g.mu.RUnlock()
+	if e == nil {
+		unknownHost.Write(w, r)
+		return
+	}
+	v := &visit{gate: g, env: e, route: e.current(), host: host, w: w, r: r}
+	switch {
+	case v.route.Restore != "":
+		v.show(restoring())
+	case v.route.Access != route.AccessPublic && !v.signIn(r.Context()):
+	case r.URL.Path == site.WaitPath:
+		v.watch(r.Context())
+	case r.URL.Path == site.EnterPath, r.URL.Path == site.SignInPath, r.URL.Path == site.SignOutPath:
+		v.redirect("/") // The host has no login, or no longer.
+	default:
+		v.pass(r.Context())
+	}
+}

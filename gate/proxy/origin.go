@@ -1,0 +1,48 @@
+package proxy
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/steading-dev/steading/gate/route"
+)
+
+// fromElsewhere reports whether a page outside this environment made the browser send the request. All environments share a site, so
+// SameSite lets the cookie go along. Following a link is allowed, as with SameSite=Lax.
+func (v *visit) fromElsewhere() bool {
+	h := v.r.Header
+	site, origin := h.Get("Sec-Fetch-Site"), h.Get("Origin")
+	switch {
+	case site == "same-origin", site == "none":
+		return false
+	case v.r.Method == http.MethodGet && h.Get("Sec-Fetch-Mode") == "navigate" && h.Get("Sec-Fetch-Dest") == "document":
+		return false
+	case origin != "":
+		return !v.isOwn(origin + "/")
+	case site == "":
+		return false // It is no browser, or one that sends Origin with all but plain reads.
+	default:
+		return !v.isOwn(h.Get("Referer"))
+	}
+}
+
+// isOwn reports whether a URL is on one of the environment's hosts.
+func (v *visit) isOwn(address string) bool {
+	return slices.ContainsFunc(v.route.Hosts, func(h route.Host) bool { return strings.HasPrefix(address, v.origin(h.Name)+"/") })
+}
+
+func (v *visit) isOwnPreflight() bool {
+	return v.r.Method == http.MethodOptions && v.r.Header.Get("Access-Control-Request-Method") != "" && v.isOwn(v.r.Header.Get("Origin")+"/")
+}
+
+// allowPreflight answers for the app. A preflight has no cookie, so passing it on would let strangers reach and wake the app.
+func (v *visit) allowPreflight() {
+	in, out := v.r.Header, v.w.Header()
+	out.Set("Access-Control-Allow-Origin", in.Get("Origin"))
+	out.Set("Access-Control-Allow-Credentials", "true")
+	out.Set("Access-Control-Allow-Methods", in.Get("Access-Control-Request-Method"))
+	out.Set("Access-Control-Allow-Headers", in.Get("Access-Control-Request-Headers"))
+	out.Set("Vary", "Origin")
+	v.w.WriteHeader(http.StatusNoContent)
+}

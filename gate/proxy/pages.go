@@ -1,0 +1,125 @@
+package proxy
+
+import (
+	"fmt"
+	"net/http"
+	"net/url"
+
+	"github.com/steading-dev/steading/gate/page"
+	"github.com/steading-dev/steading/gate/route"
+	"github.com/steading-dev/steading/gate/site"
+)
+
+var unknownHost = page.Page{
+	Status: http.StatusNotFound, Tone: page.Broken, Title: "Nothing is at this address",
+	Text: "Its environment was deleted, or no longer exposes this service.",
+}
+
+var foreign = page.Page{
+	Status: http.StatusForbidden, Tone: page.Locked, Title: "Another site sent this request",
+	Text: "Your login counts only for links that you follow, and for requests from this environment's own pages.",
+}
+
+var needsTLS = page.Page{
+	Status: http.StatusServiceUnavailable, Tone: page.Broken, Title: "The login needs https",
+	Text: "This request came without TLS. If https does not work at this address, ask the platform's operator for a certificate.",
+}
+
+func restoring() page.Page {
+	return page.Page{
+		Status: http.StatusServiceUnavailable, Tone: page.Busy, Title: "A restore is in progress",
+		Text: "This address answers again when the restore has ended.", Watch: site.WaitPath,
+	}
+}
+
+func crowded() page.Page {
+	return page.Page{
+		Status: http.StatusServiceUnavailable, Tone: page.Paused, Title: "Too many requests are waiting",
+		Text: "The environment is not ready yet. Your request was not passed on, so you can send it again.",
+	}
+}
+
+// late is the answer to a request that was held in vain.
+func late(r *version) page.Page {
+	p := waiting(r)
+	p.Tone, p.Title = page.Paused, r.Environment+" is not ready yet"
+	p.Text = "Your request was not passed on, so you can send it again."
+	return p
+}
+
+func waiting(r *version) page.Page {
+	p := page.Page{
+		Status: http.StatusServiceUnavailable, Tone: page.Busy, Title: r.Environment + " is starting", Detail: r.Message,
+		Text: "Keep this tab open. Your page appears as soon as the app answers.", Watch: site.WaitPath + "?seen=" + r.progress(),
+	}
+	switch r.State {
+	case route.Asleep:
+		p.Step = 1
+	case route.Starting:
+		p.Step = 2
+	case route.Running:
+		p.Step, p.Title = 3, r.Environment+" does not answer yet"
+		p.Text = "The environment runs, but nothing accepts connections on this service's port. Your page appears when that changes."
+	case route.Blocked:
+		p.Tone, p.Title = page.Paused, r.Environment+" cannot start now"
+		p.Text = "Your page appears here as soon as it can."
+		p.Advice, p.Command = "Its owners learn more with:", r.command("why")
+	default:
+		p.Tone, p.Title, p.Text = page.Paused, r.Environment+" is stopped", "Opening this address does not start it."
+		p.Advice, p.Command = "Its owners can start it with:", r.command("start")
+	}
+	return p
+}
+
+// needsToken is for a client that cannot follow a login. The problem is that of the token that it sent, if any.
+func needsToken(r *version, problem string) page.Page {
+	return page.Page{
+		Status: http.StatusUnauthorized, Tone: page.Locked, Title: "This address needs a login", Text: problem,
+		Advice: "Open it in a browser, or send the header " + site.HeaderToken + " with the output of:", Command: r.command("token"),
+	}
+}
+
+// needsPlugin is for a browser on a platform without an OIDC provider.
+func needsPlugin(r *version) page.Page {
+	return page.Page{
+		Status: http.StatusUnauthorized, Tone: page.Locked, Title: "This address needs a login",
+		Advice: "This command prints a link that signs you in:", Command: r.command("open"),
+	}
+}
+
+func (v *visit) notAnOwner(path string) page.Page {
+	return page.Page{
+		Status: http.StatusForbidden, Tone: page.Locked, Title: "Only its owners can open this",
+		Text: fmt.Sprintf("You are not an owner of the tenant %s. Ask whoever sent you the link for access.", v.route.Tenant),
+		Link: v.signInLink("Use another account", url.Values{site.ParamReturn: {path}, site.ParamAgain: {"true"}}),
+	}
+}
+
+func (v *visit) badTicket(problem error) page.Page {
+	p := page.Page{
+		Status: http.StatusForbidden, Tone: page.Locked, Title: "This link does not sign you in",
+		Text: fmt.Sprintf("The link was refused: %s.", problem), Link: v.signInLink("Sign in", nil),
+	}
+	if v.route.Login == "" {
+		p.Advice, p.Command = "This command prints a new one:", v.route.command("open")
+	}
+	return p
+}
+
+func (v *visit) signedOut() page.Page {
+	return page.Page{
+		Status: http.StatusOK, Tone: page.Locked, Title: "You are signed out",
+		Text: "This holds for this address. You stay signed in at others, and at your identity provider.", Link: v.signInLink("Sign in", nil),
+	}
+}
+
+func (v *visit) signInLink(label string, query url.Values) page.Link {
+	if v.route.Login == "" {
+		return page.Link{}
+	}
+	return page.Link{Label: label, URL: (&url.URL{Path: site.SignInPath, RawQuery: query.Encode()}).String()}
+}
+
+func (r *version) command(verb string) string {
+	return fmt.Sprintf("kubectl steading %s %s/%s", verb, r.Tenant, r.Environment)
+}

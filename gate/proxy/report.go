@@ -1,0 +1,131 @@
+package proxy
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/steading-dev/steading/gate/route"
+)
+
+const (
+	// askEvery is how often a start is asked for while somebody waits.
+	askEvery     = 10 * time.Second
+	writeTimeout = 10 * time.Second
+)
+
+// reports is what an environment has yet to tell its cluster, and when it last did.
+type reports struct {
+	wanted, used    bool
+	askedAt, usedAt time.Time
+	// confirmed is the last restore that the gate has closed for.
+	confirmed string
+	writing   bool
+}
+
+func wakes(s route.State) bool { return s == route.Asleep || s == route.Blocked }
+
+func (r *reports) follow(s route.State) {
+	r.wanted = r.wanted && wakes(s)
+	if s == route.Running {
+		r.askedAt = time.Time{}
+	}
+}
+
+// askForStart has a start asked for, if the environment sleeps.
+func (g *Gate) askForStart(e *environment) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if wakes(e.current().State) && time.Since(e.askedAt) >= askEvery {
+		e.wanted = true
+		g.hurry()
+	}
+}
+
+func (g *Gate) hurry() {
+	select {
+	case g.urgent <- struct{}{}:
+	default:
+	}
+}
+
+// Report writes requests for starts, use, and confirmations of restores to the cluster, until ctx is done. No request waits for a write.
+func (g *Gate) Report(ctx context.Context) {
+	var writes sync.WaitGroup
+	defer writes.Wait()
+	tick := time.NewTicker(time.Second)
+	defer tick.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-tick.C:
+		case <-g.urgent:
+		}
+		g.mu.RLock()
+		all := slices.Collect(maps.Values(g.byName))
+		g.mu.RUnlock()
+		for _, e := range all {
+			if due := e.due(time.Now()); len(due) > 0 {
+				writes.Go(func() { g.write(ctx, e, due) })
+			}
+		}
+	}
+}
+
+// due returns the annotations to write now. If there are any, the caller has to write them.
+func (e *environment) due(now time.Time) map[string]string {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if e.writing || !e.wanted && !e.used && len(e.open) == 0 && e.current().Restore == e.confirmed {
+		return nil
+	}
+	r, due := e.current(), map[string]string{}
+	stamp := now.UTC().Format(time.RFC3339Nano)
+	if r.Restore == "" {
+		e.confirmed = ""
+	}
+	if r.Restore != e.confirmed {
+		due[route.AnnotationHeld], e.confirmed = r.Restore, r.Restore
+	}
+	if (e.wanted || e.held > 0) && wakes(r.State) && r.Restore == "" && now.Sub(e.askedAt) >= askEvery {
+		due[route.AnnotationWake], e.askedAt = stamp, now
+	}
+	e.wanted = false
+	every := time.Duration(r.ReportSeconds) * time.Second
+	switch {
+	case every <= 0, r.State != route.Running:
+		e.used = false
+	case (e.used || len(e.open) > 0) && now.Sub(e.usedAt) >= every:
+		due[route.AnnotationUsed], e.usedAt, e.used = stamp, now, false
+	}
+	e.writing = len(due) > 0
+	return due
+}
+
+// write makes the annotations due again if it fails.
+func (g *Gate) write(ctx context.Context, e *environment, due map[string]string) {
+	limited, cancel := context.WithTimeout(ctx, writeTimeout)
+	defer cancel()
+	err := g.o.Cluster.Annotate(limited, e.name, due)
+	if err != nil && ctx.Err() == nil {
+		g.o.Log.Error("Cannot write to a route, and will try again", "route", e.name, "error", err)
+	}
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	e.writing = false
+	if err == nil {
+		return
+	}
+	if due[route.AnnotationHeld] != "" {
+		e.confirmed = ""
+	}
+	if due[route.AnnotationWake] != "" {
+		e.wanted, e.askedAt = true, time.Time{}
+	}
+	if due[route.AnnotationUsed] != "" {
+		e.used = true
+	}
+}

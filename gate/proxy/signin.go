@@ -1,0 +1,192 @@
+package proxy
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/steading-dev/steading/gate/page"
+	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/gate/ticket"
+)
+
+// Cookies of a gate.
+const (
+	sessionCookie = "session"
+	// browserCookie is a random value. A ticket from the login names it, and is worthless in any other browser.
+	browserCookie = "browser"
+	browserLife   = time.Hour
+)
+
+var (
+	errSpent        = errors.New("it was used before")
+	errOtherBrowser = errors.New("the login began in another browser, or this browser keeps no cookies")
+)
+
+// signIn finds out who visits a host with a login. It returns false if it has answered the request itself.
+func (v *visit) signIn(ctx context.Context) bool {
+	switch path := v.r.URL.Path; {
+	case !site.Local(v.host) && v.r.Header.Get("X-Forwarded-Proto") == "http":
+		v.withoutTLS()
+	case path == site.EnterPath:
+		v.redeem(ctx)
+	case path == site.SignInPath:
+		v.toLogin(v.r.URL.Query().Get(site.ParamReturn), v.r.URL.Query().Has(site.ParamAgain))
+	case path == site.SignOutPath:
+		v.cookies().Set(v.w, sessionCookie, "", 0)
+		v.show(v.signedOut())
+	case v.isOwnPreflight():
+		v.allowPreflight()
+	default:
+		return v.identify()
+	}
+	return false
+}
+
+// withoutTLS takes no cookie and no token. It links to https, because a redirect would loop behind a balancer that ends TLS unannounced.
+func (v *visit) withoutTLS() {
+	p := needsTLS
+	p.Link = page.Link{Label: "Open with https", URL: "https://" + v.host + ownPath(v.r.URL.RequestURI())}
+	v.show(p)
+}
+
+func (v *visit) identify() bool {
+	if token := v.r.Header.Get(site.HeaderToken); token != "" {
+		p, err := v.route.verify(ticket.Token, token, v.host, nil)
+		if err != nil {
+			v.show(needsToken(v.route, fmt.Sprintf("The token was refused: %s.", err)))
+			return false
+		}
+		return v.admit(p, "/")
+	}
+	switch p := v.session(); {
+	case p == nil && page.Navigation(v.r):
+		v.toLogin(v.r.URL.RequestURI(), false)
+	case p == nil:
+		v.show(needsToken(v.route, ""))
+	case v.fromElsewhere():
+		v.show(foreign)
+	default:
+		return v.admit(p, v.r.URL.RequestURI())
+	}
+	return false
+}
+
+// admit ends a session that the route refuses, so that the next visit reads the user's groups again.
+func (v *visit) admit(p *ticket.Pass, path string) bool {
+	if v.visitor = &p.Visitor; v.route.admits(v.visitor) {
+		return true
+	}
+	if p.Kind == ticket.Session {
+		v.cookies().Set(v.w, sessionCookie, "", 0)
+	}
+	v.show(v.notAnOwner(path))
+	return false
+}
+
+// session returns the browser's valid session, or nil.
+func (v *visit) session() *ticket.Pass {
+	for _, c := range v.r.CookiesNamed(v.cookies().Name(sessionCookie)) {
+		if p, err := v.route.verify(ticket.Session, c.Value, v.host, v.gate.o.CookieKey); err == nil {
+			return p
+		}
+	}
+	return nil
+}
+
+// toLogin sends the browser to the login, which sends it back with a ticket for the path.
+func (v *visit) toLogin(path string, again bool) {
+	if v.route.Login == "" {
+		v.show(needsPlugin(v.route))
+		return
+	}
+	browser := rand.Text()
+	if c, err := v.r.Cookie(v.cookies().Name(browserCookie)); err == nil && len(c.Value) == len(browser) {
+		browser = c.Value // Another tab may be in the middle of its login.
+	}
+	v.cookies().Set(v.w, browserCookie, browser, browserLife)
+	query := url.Values{site.ParamReturn: {v.origin(v.host) + ownPath(path)}, site.ParamBrowser: {ticket.Digest(browser)}}
+	if again {
+		query.Set(site.ParamAgain, "true")
+	}
+	page.Redirect(v.w, v.route.Login+site.StartPath+"?"+query.Encode())
+}
+
+// redeem exchanges a ticket for a session.
+func (v *visit) redeem(ctx context.Context) {
+	p, err := ticket.Verify(v.r.URL.Query().Get(site.ParamTicket), v.route.PublicKey)
+	if err != nil {
+		v.show(v.badTicket(err))
+		return
+	}
+	if err = p.Check(ticket.Ticket, v.route.UID, v.host); err == nil {
+		err = v.spend(ctx, p)
+	}
+	switch {
+	case err != nil && p.Host == v.host && v.session() != nil:
+		v.redirect(p.Path) // The back button, or a second tab that signed in at the same time.
+	case err != nil:
+		v.show(v.badTicket(err))
+	case v.admit(p, p.Path):
+		session := ticket.Pass{Visitor: p.Visitor, Kind: ticket.Session, Environment: p.Environment, Host: p.Host, Expires: p.SessionEnds}
+		sealed, err := session.Seal(v.route.secret(v.gate.o.CookieKey))
+		if err != nil {
+			v.show(v.badTicket(err))
+			return
+		}
+		v.cookies().Set(v.w, sessionCookie, sealed, time.Until(time.Unix(p.SessionEnds, 0)))
+		v.redirect(p.Path)
+	}
+}
+
+// spend uses a ticket up. A link from the plugin works in any browser, so all replicas have to learn of its use.
+func (v *visit) spend(ctx context.Context, p *ticket.Pass) error {
+	if p.Browser == "" {
+		first, err := v.gate.o.Cluster.Spend(ctx, v.env.name, p.ID, p.Expires)
+		if err != nil {
+			v.gate.o.Log.Error("Cannot record the use of a link", "route", v.env.name, "error", err)
+			return errors.New("the gate cannot record its use now, so try again")
+		}
+		if !first {
+			return errSpent
+		}
+		return nil
+	}
+	began := func(c *http.Cookie) bool { return ticket.Digest(c.Value) == p.Browser }
+	if !slices.ContainsFunc(v.r.CookiesNamed(v.cookies().Name(browserCookie)), began) {
+		return errOtherBrowser
+	}
+	if !v.gate.spent.add(p) {
+		return errSpent
+	}
+	return nil
+}
+
+// spent has the IDs of the tickets that were used here, until they expire.
+type spent struct {
+	mu      sync.Mutex
+	expires map[string]int64
+}
+
+// add returns false for a ticket that was added before.
+func (s *spent) add(p *ticket.Pass) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if _, used := s.expires[p.ID]; used {
+		return false
+	}
+	if s.expires == nil {
+		s.expires = map[string]int64{}
+	}
+	now := time.Now().Unix()
+	maps.DeleteFunc(s.expires, func(_ string, expires int64) bool { return expires < now })
+	s.expires[p.ID] = p.Expires
+	return true
+}

@@ -1,0 +1,116 @@
+package gate
+
+import (
+	"context"
+	"encoding/base64"
+	"fmt"
+	"log/slog"
+	"net"
+	"net/http"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	apiwatch "k8s.io/apimachinery/pkg/watch"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/cache"
+
+	"github.com/steading-dev/steading/apis/names"
+)
+
+const (
+	// idleTimeout is above that of ingress controllers, so that they close a connection first and lose no request.
+	idleTimeout = 15 * time.Minute
+	keySize     = 32
+)
+
+var secrets = schema.GroupVersionResource{Version: "v1", Resource: "secrets"}
+
+// serve answers HTTP/1.1 and HTTP/2 without TLS until ctx is done. Open requests then get the time to drain.
+func serve(ctx context.Context, l net.Listener, h http.Handler, drain time.Duration, log *slog.Logger) error {
+	base, end := context.WithCancel(context.WithoutCancel(ctx))
+	defer end() // It ends WebSockets, which the server no longer knows.
+	s := &http.Server{
+		Handler: h, ReadHeaderTimeout: time.Minute, IdleTimeout: idleTimeout, MaxHeaderBytes: 128 << 10, Protocols: &http.Protocols{},
+		ErrorLog: slog.NewLogLogger(log.Handler(), slog.LevelWarn), BaseContext: func(net.Listener) context.Context { return base },
+	}
+	s.Protocols.SetHTTP1(true)
+	s.Protocols.SetUnencryptedHTTP2(true)
+	failed := make(chan error, 1)
+	go func() { failed <- s.Serve(l) }()
+	select {
+	case err := <-failed:
+		return fmt.Errorf("cannot serve on %s: %w", l.Addr(), err)
+	case <-ctx.Done():
+	}
+	draining, cancel := context.WithTimeout(base, drain)
+	defer cancel()
+	_ = s.Shutdown(draining) // Close ends what is left.
+	return s.Close()
+}
+
+// newClient returns a client without a rate limit, so that no start waits behind reports of use. The typed clients would double the program.
+func newClient(config *rest.Config) (*dynamic.DynamicClient, error) {
+	config = rest.CopyConfig(config)
+	config.QPS = -1
+	return dynamic.NewForConfig(config)
+}
+
+// watch keeps a store of the objects that a label selects, until ctx is done. It returns once they are read.
+func watch(ctx context.Context, from dynamic.ResourceInterface, label string, o cache.InformerOptions) (cache.Store, error) {
+	o.ObjectType = &unstructured.Unstructured{}
+	o.ListerWatcher = &cache.ListWatch{
+		ListWithContextFunc: func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
+			o.LabelSelector = label
+			return from.List(ctx, o)
+		},
+		WatchFuncWithContext: func(ctx context.Context, o metav1.ListOptions) (apiwatch.Interface, error) {
+			o.LabelSelector = label
+			return from.Watch(ctx, o)
+		},
+	}
+	store, informer := cache.NewInformerWithOptions(o)
+	go informer.RunWithContext(ctx)
+	if !cache.WaitForCacheSync(ctx.Done(), informer.HasSynced) {
+		return nil, ctx.Err()
+	}
+	return store, nil
+}
+
+// only returns a transform that keeps an object's name and the fields at the paths, to save memory.
+func only(paths ...[]string) cache.TransformFunc {
+	return func(in any) (any, error) {
+		whole, ok := in.(*unstructured.Unstructured)
+		if !ok {
+			return in, nil
+		}
+		part := &unstructured.Unstructured{}
+		part.SetName(whole.GetName())
+		part.SetResourceVersion(whole.GetResourceVersion())
+		for _, path := range paths {
+			if value, found, _ := unstructured.NestedFieldNoCopy(whole.Object, path...); found {
+				if err := unstructured.SetNestedField(part.Object, value, path...); err != nil {
+					return nil, err
+				}
+			}
+		}
+		return part, nil
+	}
+}
+
+// readKey reads one of the two Secrets that provider-runtime makes.
+func readKey(ctx context.Context, c dynamic.Interface, namespace, name string) ([]byte, error) {
+	secret, err := c.Resource(secrets).Namespace(namespace).Get(ctx, name, metav1.GetOptions{})
+	if err != nil {
+		return nil, fmt.Errorf("cannot read the Secret %s/%s: %w", namespace, name, err)
+	}
+	encoded, _, _ := unstructured.NestedString(secret.Object, "data", names.KeyField)
+	key, err := base64.StdEncoding.DecodeString(encoded)
+	if err != nil || len(key) != keySize {
+		return nil, fmt.Errorf("the Secret %s/%s has no entry %s of %d bytes: delete it to get a new one", namespace, name, names.KeyField, keySize)
+	}
+	return key, nil
+}

@@ -1,0 +1,98 @@
+// Package site has what the gate, the login and the plugin agree on in HTTP: paths, headers, and the rules for cookies.
+package site
+
+import (
+	"net"
+	"net/http"
+	"net/url"
+	"strings"
+	"time"
+)
+
+// Paths that a gate answers itself, on every host.
+const (
+	Reserved    = "/.steading/"
+	EnterPath   = Reserved + "enter"
+	SignInPath  = Reserved + "sign-in"
+	SignOutPath = Reserved + "sign-out"
+	WaitPath    = Reserved + "wait"
+)
+
+// StartPath is where a gate sends a browser on the login's host.
+const StartPath = "/start"
+
+// Parameters of queries.
+const (
+	// ParamTicket is the ticket at [EnterPath].
+	ParamTicket = "ticket"
+	// ParamReturn is the whole URL to return to at [StartPath], and only its path at [SignInPath].
+	ParamReturn = "return"
+	// ParamBrowser ties a ticket to the browser that began the login.
+	ParamBrowser = "browser"
+	// ParamAgain asks the OIDC provider to let the user choose an account.
+	ParamAgain = "again"
+)
+
+// Headers.
+const (
+	// HeaderToken carries a script's token, so that Authorization stays the app's.
+	HeaderToken = "Steading-Token"
+	// HeaderUser and HeaderEmail tell the app who has signed in. oauth2-proxy uses the same names.
+	HeaderUser  = "X-Forwarded-User"
+	HeaderEmail = "X-Forwarded-Email"
+)
+
+// MaxReturn is the length of the longest path that survives a login. The login keeps it in a cookie.
+const MaxReturn = 2000
+
+// Link returns the URL at which a ticket is redeemed. Only the scheme and the host of the address count.
+func Link(address *url.URL, ticket string) string {
+	u := url.URL{Scheme: address.Scheme, Host: address.Host, Path: EnterPath, RawQuery: url.Values{ParamTicket: {ticket}}.Encode()}
+	return u.String()
+}
+
+// Hostname returns the name in a Host header, in lower case and without its port.
+func Hostname(host string) string {
+	if name, _, err := net.SplitHostPort(host); err == nil {
+		host = name
+	}
+	return strings.ToLower(host)
+}
+
+// Local reports whether browsers resolve a name to their own machine. Only there does a login work without TLS.
+func Local(hostname string) bool {
+	return hostname == "localhost" || strings.HasSuffix(hostname, ".localhost")
+}
+
+// Cookies names and sets the cookies of one host. None is valid on another host.
+type Cookies struct {
+	// Plain is true for a local host without TLS.
+	Plain bool
+}
+
+const cookiePrefix, hostOnly = "steading-gate-", "__Host-"
+
+// Name returns a cookie's name. Browsers let no other host of the zone set a cookie that begins with __Host-.
+func (c Cookies) Name(short string) string {
+	if c.Plain {
+		return cookiePrefix + short
+	}
+	return hostOnly + cookiePrefix + short
+}
+
+// Set sets a cookie for a time. Less than a second deletes it.
+func (c Cookies) Set(w http.ResponseWriter, short, value string, life time.Duration) {
+	seconds := int(life.Seconds())
+	if seconds <= 0 {
+		seconds = -1
+	}
+	http.SetCookie(w, &http.Cookie{ //nolint:gosec // Only a local host lacks Secure.
+		Name: c.Name(short), Value: value, Path: "/", MaxAge: seconds, Secure: !c.Plain, HttpOnly: true, SameSite: http.SameSiteLaxMode,
+	})
+}
+
+// OurCookie reports whether NAME=VALUE, as in the headers Cookie and Set-Cookie, is a cookie of the gate.
+func OurCookie(pair string) bool {
+	// Browsers send a cookie without a name as its bare value, so =NAME=VALUE comes back as NAME=VALUE.
+	return strings.HasPrefix(strings.TrimPrefix(strings.TrimLeft(pair, " \t="), hostOnly), cookiePrefix)
+}

@@ -1,0 +1,148 @@
+// Command gate is the proxy in front of exposed services, and the login that signs people in to them.
+package main
+
+import (
+	"context"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"net/http"
+	"os"
+	"os/signal"
+	"strconv"
+	"strings"
+	"sync/atomic"
+	"syscall"
+	"time"
+
+	"github.com/alecthomas/kong"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
+	"k8s.io/klog/v2"
+
+	"github.com/steading-dev/steading/gate"
+	"github.com/steading-dev/steading/gate/login"
+	"github.com/steading-dev/steading/gate/proxy"
+	"github.com/steading-dev/steading/gate/route"
+)
+
+// drain ends before a pod's default grace period.
+const drain = 25 * time.Second
+
+type command struct {
+	Listen     string `default:":${port}" help:"Address for visitors. It speaks HTTP/1.1 and HTTP/2, without TLS."`
+	Health     string `default:":${healthPort}" help:"Address of /healthz and /readyz."`
+	Kubeconfig string `type:"existingfile" help:"Kubeconfig to use. Default: the pod's ServiceAccount."`
+
+	Proxy proxyCommand `cmd:"" help:"Serve the routes of this cluster."`
+	Login loginCommand `cmd:"" help:"Sign people in at an OIDC provider. Give claims and prefixes as the API server has them."`
+}
+
+type proxyCommand struct {
+	Hold time.Duration `default:"${hold}" help:"How long a request waits for its environment to start."`
+}
+
+type loginCommand struct {
+	URL              string            `required:"" help:"Where browsers reach this login. The redirect URI is URL/callback."`
+	Issuer           string            `required:"" help:"URL of the OIDC provider."`
+	ClientID         string            `required:"" help:"ID of the login at the provider."`
+	ClientSecretFile string            `type:"existingfile" help:"File with the client's secret. A public client has none."`
+	CAFile           string            `name:"ca-file" type:"existingfile" help:"Certificates that verify the provider. Default: the public ones."`
+	Scope            []string          `default:"email,profile" help:"Scopes to ask for beside openid."`
+	UsernameClaim    string            `default:"sub" help:"Claim with the user's name."`
+	UsernamePrefix   string            `help:"Prefix of users' names, or - for none. Default: none for the claim email, and otherwise ISSUER#."`
+	GroupsClaim      string            `help:"Claim with the user's groups."`
+	GroupsPrefix     string            `help:"Prefix of groups' names."`
+	RequiredClaim    map[string]string `mapsep:"none" placeholder:"CLAIM=VALUE" help:"Claim that has to have a value. Can be repeated."`
+	Session          time.Duration     `default:"1h" help:"How long a browser stays signed in at one host."`
+}
+
+func main() {
+	c := &command{}
+	k := kong.Parse(c, kong.Name("gate"), kong.Description("Puts a login and waking in front of exposed services."), kong.Vars{
+		"port": strconv.Itoa(route.Port), "healthPort": strconv.Itoa(route.HealthPort), "hold": proxy.DefaultHold.String(),
+	})
+	slog.SetDefault(slog.New(slog.NewJSONHandler(os.Stderr, nil)))
+	klog.SetSlogLogger(slog.Default())
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	if err := c.run(ctx, k.Command()); !errors.Is(err, context.Canceled) {
+		k.FatalIfErrorf(err)
+	}
+}
+
+func (c *command) run(ctx context.Context, name string) error {
+	config, err := c.config()
+	if err != nil {
+		return err
+	}
+	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", c.Listen)
+	if err != nil {
+		return err
+	}
+	ready, err := serveHealth(ctx, c.Health)
+	if err != nil {
+		return err
+	}
+	if name == "proxy" {
+		return gate.Proxy{Config: config, Listener: l, Hold: c.Proxy.Hold, Drain: drain, Ready: ready}.Run(ctx)
+	}
+	o, err := c.Login.options()
+	if err != nil {
+		return err
+	}
+	return gate.Login{Config: config, Listener: l, Options: o, Drain: drain, Ready: ready}.Run(ctx)
+}
+
+func (c *command) config() (*rest.Config, error) {
+	if c.Kubeconfig == "" {
+		return rest.InClusterConfig()
+	}
+	return clientcmd.BuildConfigFromFlags("", c.Kubeconfig)
+}
+
+// serveHealth answers until the process ends. /readyz fails before ready is called, and after ctx is done.
+func serveHealth(ctx context.Context, address string) (ready func(), _ error) {
+	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
+	if err != nil {
+		return nil, err
+	}
+	var serving atomic.Bool
+	mux := http.NewServeMux()
+	mux.HandleFunc("GET /healthz", func(http.ResponseWriter, *http.Request) {})
+	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, _ *http.Request) {
+		if !serving.Load() || ctx.Err() != nil {
+			w.WriteHeader(http.StatusServiceUnavailable)
+		}
+	})
+	go func() { _ = (&http.Server{Handler: mux, ReadHeaderTimeout: time.Minute}).Serve(l) }() // The probes show a failure.
+	return func() { serving.Store(true) }, nil
+}
+
+func (c *loginCommand) options() (login.Options, error) {
+	o := login.Options{
+		URL: c.URL, Session: c.Session, Provider: login.Provider{Issuer: c.Issuer, ClientID: c.ClientID, Scopes: c.Scope},
+		Claims: login.Claims{
+			Username: c.UsernameClaim, UsernamePrefix: c.UsernamePrefix, Groups: c.GroupsClaim, GroupsPrefix: c.GroupsPrefix, Required: c.RequiredClaim,
+		},
+	}
+	if c.ClientSecretFile != "" {
+		secret, err := os.ReadFile(c.ClientSecretFile)
+		if err != nil {
+			return o, err
+		}
+		o.Provider.ClientSecret = strings.TrimSpace(string(secret))
+	}
+	if c.CAFile != "" {
+		bundle, err := os.ReadFile(c.CAFile)
+		if err != nil {
+			return o, err
+		}
+		if o.Provider.Roots = x509.NewCertPool(); !o.Provider.Roots.AppendCertsFromPEM(bundle) {
+			return o, fmt.Errorf("%s has no certificate in PEM", c.CAFile)
+		}
+	}
+	return o, nil
+}

@@ -1,0 +1,61 @@
+// Package oidc runs an OIDC provider for tests: ZITADEL's certified library, with the storage and the login form of its example.
+package oidc
+
+import (
+	"context"
+	"log/slog"
+	"net/http/httptest"
+	"testing"
+
+	"github.com/zitadel/oidc/v3/example/server/exampleop"
+	"github.com/zitadel/oidc/v3/example/server/storage"
+	"github.com/zitadel/oidc/v3/pkg/oidc"
+	"github.com/zitadel/oidc/v3/pkg/op"
+)
+
+// The provider's only client, and the password of all users.
+const (
+	ClientID     = "steading"
+	ClientSecret = "client-secret"
+	Password     = "secret"
+)
+
+// Users has the groups of each user. The name is the claim sub, and NAME@example.com is the claim email.
+type Users map[string][]string
+
+// Start runs a provider until the test ends, and returns its issuer. Its form has the fields id, username and password.
+func Start(t *testing.T, redirectURI string, users Users) string {
+	t.Helper()
+	s := httptest.NewUnstartedServer(nil)
+	issuer := "http://" + s.Listener.Addr().String()
+	clients := map[string]*storage.Client{ClientID: storage.WebClient(ClientID, ClientSecret, redirectURI)}
+	s.Config.Handler = exampleop.SetupServer(issuer, withGroups{storage.NewStorageWithClients(users, clients), users}, slog.New(slog.DiscardHandler), false)
+	s.Start()
+	t.Cleanup(s.Close)
+	return issuer
+}
+
+// GetUserByID returns nil for an unknown user.
+func (u Users) GetUserByID(name string) *storage.User {
+	if _, ok := u[name]; !ok {
+		return nil
+	}
+	return &storage.User{ID: name, Username: name, Password: Password, Email: name + "@example.com", EmailVerified: true}
+}
+
+// GetUserByUsername is the same as GetUserByID.
+func (u Users) GetUserByUsername(name string) *storage.User { return u.GetUserByID(name) }
+
+// ExampleClientID is required by the example's storage, and unused.
+func (Users) ExampleClientID() string { return storage.ServiceUserID }
+
+// withGroups puts the email address and the groups into the ID token, as Dex and Keycloak do.
+type withGroups struct {
+	*storage.Storage
+	users Users
+}
+
+func (s withGroups) SetUserinfoFromRequest(ctx context.Context, info *oidc.UserInfo, r op.IDTokenRequest, _ []string) error {
+	info.AppendClaims("groups", s.users[r.GetSubject()])
+	return s.Storage.SetUserinfoFromRequest(ctx, info, r, r.GetScopes())
+}
