@@ -20,7 +20,7 @@ import (
 
 // Commands returns the commands.
 func Commands(c *caller.Caller) []*cobra.Command {
-	return []*cobra.Command{logsCommand(c), execCommand(c), openCommand(c), connectCommand(c), credentialCommand(c)}
+	return []*cobra.Command{logsCommand(c), execCommand(c), openCommand(c), tokenCommand(c), connectCommand(c), credentialCommand(c)}
 }
 
 // A place is where an environment runs: a namespace or a machine. Queries are those of a pod's subresources.

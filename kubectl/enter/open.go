@@ -20,10 +20,11 @@ func openCommand(c *caller.Caller) *cobra.Command {
 	var (
 		ch        choice
 		localPort uint16
+		forward   bool
 	)
 	cmd := &cobra.Command{
 		Use:   "open ENVIRONMENT [SERVICE[:PORT] | PORT]",
-		Short: "Forward a local port to an environment, and print its address",
+		Short: "Print an address of an environment: a forwarded port, or a link past its login",
 		Example: `  # Reach the first exposed service
   kubectl steading open dev
 
@@ -39,10 +40,15 @@ func openCommand(c *caller.Caller) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return v.open(cmd, cmp.Or(cmp.Or(args[1:]...), ch.component, firstService(v.env)), localPort)
+			target := cmp.Or(cmp.Or(args[1:]...), ch.component, firstService(v.env))
+			if service, ok := v.behindLogin(target); ok && !forward && localPort == 0 && ch == (choice{}) {
+				return v.signIn(cmd, service)
+			}
+			return v.open(cmd, target, localPort)
 		},
 	}
 	ch.addPodFlags(cmd)
+	cmd.Flags().BoolVar(&forward, "forward", false, "Forward a port even to a service that has an address behind a login")
 	cmd.Flags().Uint16Var(&localPort, "port", 0, "Listen on this port of 127.0.0.1 instead of a free one")
 	return cmd
 }

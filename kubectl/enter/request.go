@@ -34,9 +34,10 @@ type accessRequest struct {
 }
 
 type requestSpec struct {
-	Environment string `json:"environment"`
-	Type        string `json:"type"`
-	Recipient   string `json:"recipient,omitempty"`
+	Environment string         `json:"environment"`
+	Type        string         `json:"type"`
+	Recipient   string         `json:"recipient,omitempty"`
+	Ticket      *ticketRequest `json:"ticket,omitempty"`
 }
 
 type requestStatus struct {
@@ -47,20 +48,26 @@ type requestStatus struct {
 
 // A token opens the environment's namespace.
 type token struct {
-	Ciphertext []byte `json:"ciphertext"`
-	Server     string `json:"server"`
-	CABundle   string `json:"caBundle"`
+	Ciphertext []byte      `json:"ciphertext"`
+	Server     string      `json:"server"`
+	CABundle   string      `json:"caBundle"`
+	ExpiresAt  metav1.Time `json:"expiresAt"`
 
 	bearer string
 }
 
-// token asks for a token. Its key exists only in this process, so others who read the request learn nothing.
 func (v *visit) token(ctx context.Context) (token, error) {
+	return v.secret(ctx, requestSpec{Type: "Token"})
+}
+
+// secret asks for an encrypted answer. Its key exists only in this process, so others who read the request learn nothing.
+func (v *visit) secret(ctx context.Context, spec requestSpec) (token, error) {
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
 		return token{}, err
 	}
-	answer, err := v.request(ctx, requestSpec{Type: "Token", Recipient: key.Recipient().String()})
+	spec.Recipient = key.Recipient().String()
+	answer, err := v.request(ctx, spec)
 	if err != nil {
 		return token{}, err
 	}

@@ -1,7 +1,7 @@
 # Reserves Crossplane's fields of a claim for Crossplane, the garbage collector and operators. With them a tenant could bind
 # another's composite, keep a composite after deletion, choose a composition or pause reconciling. Steading's annotations
 # adopt-from, abandon and break-glass are reserved too. A claim passes its annotations to its composite, which break-glass would
-# unlock.
+# unlock. An AccessRequest for a ticket may name only its creator.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -64,7 +64,17 @@ spec:
     expression: "has(object.metadata.finalizers) ? object.metadata.finalizers : []"
   - name: oldFinalizers
     expression: "oldObject != null && has(oldObject.metadata.finalizers) ? oldObject.metadata.finalizers : []"
+  - name: groups
+    expression: "has(request.userInfo.groups) ? request.userInfo.groups : []"
   validations:
+  # An app trusts the name in a ticket, so not even an operator chooses it. With fewer groups, an owner would pass for a guest, whom
+  # no change of the Tenant's owners shuts out.
+  - expression: >-
+      request.resource.resource != 'accessrequests' || !has(variables.spec.ticket) ||
+      variables.spec.ticket.user == request.userInfo.username &&
+      sets.equivalent(has(variables.spec.ticket.groups) ? variables.spec.ticket.groups : [], variables.groups)
+    reason: Forbidden
+    message: spec.ticket must have your own user and all your groups, as kubectl auth whoami prints them
   - expression: variables.system || size(variables.fields) == 0
     reason: Forbidden
     messageExpression: >-

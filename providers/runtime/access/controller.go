@@ -28,7 +28,10 @@ const retry = 200 * time.Millisecond
 
 // Setup adds the controller of AccessRequests and the relay to the manager.
 func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, f relay.Flags) error {
-	r := &reconciler{client: mgr.GetClient(), clock: o.Clock, clusterSet: clusterSet, endpoints: cluster.NewEndpoints(mgr, o), relays: f.Enabled()}
+	r := &reconciler{
+		client: mgr.GetClient(), uncached: mgr.GetAPIReader(), clock: o.Clock,
+		clusterSet: clusterSet, endpoints: cluster.NewEndpoints(mgr, o), relays: f.Enabled(),
+	}
 	return errors.Join(
 		kit.Controller[*v1alpha1.AccessRequest]{Name: "accessrequest", Reconciler: r}.Setup(mgr, o),
 		tunnel(r.endpoints).Setup(mgr, f, o.Log),
@@ -37,6 +40,7 @@ func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, f 
 
 type reconciler struct {
 	client     client.Client
+	uncached   client.Reader
 	clock      clock.PassiveClock
 	clusterSet *clusterclient.Set
 	endpoints  cluster.Endpoints
@@ -79,6 +83,10 @@ func (r *reconciler) answer(ctx context.Context, q *v1alpha1.AccessRequest) erro
 		return err
 	}
 	switch grant := p.Status.AtProvider.Grant; {
+	case q.Spec.Type == v1alpha1.AccessTicket && grant.OnMachine():
+		return errors.New("the environment is on a machine, which has no gate: use open")
+	case q.Spec.Type == v1alpha1.AccessTicket:
+		q.Status.Token, err = r.issueTicket(ctx, p.Spec.ForProvider.Identity, q.Spec)
 	case q.Spec.Type == v1alpha1.AccessToken && grant.OnMachine():
 		return errors.New("the environment is on a machine, which has no Kubernetes API: use logs, exec or open")
 	case q.Spec.Type == v1alpha1.AccessToken:

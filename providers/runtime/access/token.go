@@ -30,11 +30,13 @@ const (
 	maxToken = 16 << 10
 )
 
+var errNoRecipient = errors.New("spec.recipient is not an age public key: age-keygen makes one")
+
 // issue returns a token for an environment on a context, encrypted to the recipient.
 func (r *reconciler) issue(ctx context.Context, id v1alpha1.Identity, on, recipient string) (*v1alpha1.IssuedToken, error) {
 	to, err := age.ParseX25519Recipient(recipient)
 	if err != nil {
-		return nil, errors.New("spec.recipient is not an age public key: age-keygen makes one")
+		return nil, errNoRecipient
 	}
 	t, err := r.clusterSet.Get(ctx, clusterclient.NameOf(id.Tenant, on))
 	if err != nil {

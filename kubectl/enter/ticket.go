@@ -1,0 +1,107 @@
+package enter
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	authenticationv1 "k8s.io/api/authentication/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+const (
+	longestToken = 24 * time.Hour
+	// guestLife is what provider-runtime grants to those who are no owners.
+	guestLife = 10 * time.Minute
+	// linkSession is how long a link keeps a browser signed in: a working day, since the next link takes a terminal.
+	linkSession = 8 * time.Hour
+)
+
+type ticketRequest struct {
+	User    string   `json:"user"`
+	Groups  []string `json:"groups,omitempty"`
+	Service string   `json:"service,omitempty"`
+	Seconds int64    `json:"seconds"`
+}
+
+func tokenCommand(c *caller.Caller) *cobra.Command {
+	var life time.Duration
+	cmd := &cobra.Command{
+		Use:   "token ENVIRONMENT",
+		Short: "Print a token that lets a script past the login of one environment",
+		Example: `  # Call an address that is behind a login
+  curl -H "` + site.HeaderToken + `: $(kubectl steading token dev)" https://web.acme-dev.example.com
+
+  # Get one for a whole day
+  kubectl steading token dev --duration 24h`,
+		Args:              cobra.ExactArgs(1),
+		ValidArgsFunction: c.CompleteEnvironment,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if life < time.Second || life > longestToken {
+				return fmt.Errorf("a token cannot last %s: give --duration between 1s and 24h", life)
+			}
+			v, err := (&choice{}).visit(cmd, c, args[0])
+			if err != nil {
+				return err
+			}
+			t, err := v.ticket(cmd.Context(), "", life)
+			if err != nil {
+				return err
+			}
+			if !v.env.Status.Access.NeedsLogin() {
+				v.say("Environment %s is not behind a login, so its addresses need no token.", v.env.Name)
+			}
+			_, err = fmt.Fprintln(cmd.OutOrStdout(), t)
+			return err
+		},
+	}
+	cmd.Flags().DurationVar(&life, "duration", time.Hour, "How long the token lasts, at most 24h")
+	return cmd
+}
+
+// behindLogin returns the exposed service that a target of open means, if its address needs a login.
+func (v *visit) behindLogin(target string) (service string, ok bool) {
+	if !v.env.Status.Access.NeedsLogin() || v.env.Status.URL == "" {
+		return "", false
+	}
+	service, _, _ = strings.Cut(target, ":")
+	named := func(entry string) bool { return entry == target || strings.HasPrefix(entry, target+":") }
+	return service, target == firstService(v.env) || target != mcp.Name && slices.ContainsFunc(v.env.Spec.Expose.Services, named)
+}
+
+// signIn prints a link that signs a browser in at a service's address.
+func (v *visit) signIn(cmd *cobra.Command, service string) error {
+	link, err := v.ticket(cmd.Context(), service, linkSession)
+	if err != nil {
+		return err
+	}
+	v.say("This link signs you in to %s of environment %s. It works once, within two minutes.", service, v.env.Name)
+	_, err = fmt.Fprintln(cmd.OutOrStdout(), link)
+	return err
+}
+
+// ticket returns a link to a service, or without a service a token.
+func (v *visit) ticket(ctx context.Context, service string, life time.Duration) (string, error) {
+	self := &authenticationv1.SelfSubjectReview{TypeMeta: metav1.TypeMeta{APIVersion: "authentication.k8s.io/v1", Kind: "SelfSubjectReview"}}
+	if err := v.platform.Create(ctx, caller.Ref{Resource: authenticationv1.SchemeGroupVersion.WithResource("selfsubjectreviews")}, self); err != nil {
+		return "", fmt.Errorf("cannot ask the API server who you are: %w", err)
+	}
+	who := self.Status.UserInfo
+	t, err := v.secret(ctx, requestSpec{
+		Type: "Ticket", Ticket: &ticketRequest{User: who.Username, Groups: who.Groups, Service: service, Seconds: int64(life.Seconds())},
+	})
+	if err != nil {
+		return "", err
+	}
+	// The minute allows for clocks that differ.
+	if left := time.Until(t.ExpiresAt.Time); left < life-time.Minute && left < guestLife+time.Minute {
+		v.say("You are not an owner of tenant %s, so this lasts ten minutes.", v.tenant)
+	}
+	return t.bearer, nil
+}

@@ -1,0 +1,100 @@
+package access
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"net"
+	"net/url"
+	"slices"
+	"time"
+
+	"filippo.io/age"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/gate/route"
+	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/gate/ticket"
+	"github.com/steading-dev/steading/providers/runtime/ticketkey"
+)
+
+// issueTicket returns a link or a token for the gate, encrypted to the recipient. An admission policy has checked who asks.
+func (r *reconciler) issueTicket(ctx context.Context, id v1alpha1.Identity, q v1alpha1.AccessRequestSpec) (*v1alpha1.IssuedToken, error) {
+	to, err := age.ParseX25519Recipient(q.Recipient)
+	if err != nil {
+		return nil, errNoRecipient
+	}
+	p, err := r.pass(ctx, id, q.Ticket)
+	if err != nil {
+		return nil, err
+	}
+	issued := &v1alpha1.IssuedToken{ExpiresAt: metav1.Unix(p.Expires, 0)}
+	var address *url.URL
+	if q.Ticket.Service != "" {
+		if address, err = r.address(ctx, id, q.Ticket.Service); err != nil {
+			return nil, err
+		}
+		p.Kind, p.Host, p.ID = ticket.Ticket, address.Hostname(), rand.Text()
+		p.SessionEnds, p.Expires = p.Expires, time.Now().Add(ticket.Life).Unix()
+	}
+	key, err := ticketkey.Private(ctx, r.uncached, r.client)
+	if err != nil {
+		return nil, err
+	}
+	text, err := p.Sign(key)
+	if err != nil {
+		return nil, err
+	}
+	if address != nil {
+		text = site.Link(address, text)
+	}
+	issued.Ciphertext, err = encrypt(text, to)
+	return issued, err
+}
+
+// pass returns a token for whoever asks. The gate checks an owner against the Tenant at each request. It cannot see the RBAC that lets
+// anybody else ask, so their passes are as short as their other tokens.
+func (r *reconciler) pass(ctx context.Context, id v1alpha1.Identity, q *v1alpha1.TicketRequest) (*ticket.Pass, error) {
+	home := &v1alpha1.Home{}
+	if err := r.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Home(id.Tenant)}, home); err != nil {
+		return nil, fmt.Errorf("cannot read the owners of tenant %s: %w", id.Tenant, err)
+	}
+	var owners route.Owners
+	for _, o := range home.Spec.ForProvider.Settings.Owners {
+		owners.Add(o.Kind, o.Namespace, o.Name)
+	}
+	who := ticket.Visitor{User: q.User, Groups: owners.Among(q.Groups), Guest: !owners.Include(q.User, q.Groups)}
+	seconds := int64(q.Seconds)
+	if who.Guest {
+		seconds = min(seconds, tokenSeconds)
+	}
+	return &ticket.Pass{Visitor: who, Kind: ticket.Token, Environment: string(id.UID), Expires: time.Now().Unix() + seconds}, nil
+}
+
+// address returns where browsers reach an exposed service.
+func (r *reconciler) address(ctx context.Context, id v1alpha1.Identity, service string) (*url.URL, error) {
+	edge := &v1alpha1.Edge{}
+	err := r.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Environment(id.Tenant, id.Environment)}, edge)
+	if err != nil && !kerrors.IsNotFound(err) {
+		return nil, err
+	}
+	services := edge.Spec.ForProvider.Services
+	i := slices.IndexFunc(services, func(s v1alpha1.ExposedService) bool { return s.Name == service })
+	if i < 0 {
+		return nil, fmt.Errorf("the service %s is not exposed: add it to spec.expose.services", service)
+	}
+	first, err := url.Parse(edge.Status.AtProvider.URL)
+	if err != nil || first.Host == "" {
+		return nil, errors.New("the environment has no address yet: see its condition Exposed")
+	}
+	address := &url.URL{Scheme: first.Scheme, Host: services[i].Host}
+	if first.Port() != "" {
+		address.Host = net.JoinHostPort(address.Host, first.Port())
+	}
+	return address, nil
+}
