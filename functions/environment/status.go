@@ -184,7 +184,7 @@ var inProgress = map[string]bool{string(steading.ReasonExposing): true, string(s
 
 func (s *stages) status(out compose.Output) steading.EnvironmentStatus {
 	st := steading.EnvironmentStatus{Phase: s.phase(out), Message: cmp.Or(s.pause(), firstProblem(out.Conditions))}
-	st.Schedule = s.schedule()
+	st.Schedule, st.Restart = s.schedule(), s.lastRestart()
 	if signs := s.seen().KeptAwakeBy; signs != nil {
 		st.KeptAwakeBy = *signs
 	}

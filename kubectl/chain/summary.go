@@ -91,6 +91,8 @@ func phaseOf(e *steading.Environment) string {
 	stopped := s.Power == steading.PowerStopped
 	shouldStop := e.Spec.State == steading.StateStopped || s.Schedule.Stops() && !s.Schedule.Is(steading.ScheduleWaitingForRoom)
 	switch changes := deployed && e.Spec.State != steading.StatePlanned && stopped != shouldStop; {
+	case deployed && e.Spec.State == steading.StateRunning && e.AwaitsRestart():
+		return Stopping
 	case changes && stopped:
 		return Starting
 	case changes:
