@@ -3,10 +3,8 @@ package kubectl
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -70,24 +68,4 @@ func (o *change) await(cmd *cobra.Command, e *steading.Environment, succeeded, f
 	s.why(last)
 	s.block(wrap, rows{{"The claim stays. To correct it: kubectl edit environment " + e.Name + " -n " + e.Namespace}})
 	return errors.Join(s.flush(), caller.Exit(1))
-}
-
-// hasFailed reports whether an environment was refused, or could not be deployed. Other faults often pass by themselves.
-func hasFailed(c *chain.Chain) bool {
-	e, ok := c.Claim.(*steading.Environment)
-	if !ok || c.State != chain.Broken {
-		return false
-	}
-	// Crossplane writes the conditions after the phase, and the report needs both.
-	broken := func(t xpv2.ConditionType) bool { return chain.StateOf(e.Status.GetCondition(t)) == chain.Broken }
-	switch e.Status.Phase {
-	case steading.EnvironmentPending:
-		return broken(steading.ConditionAdmitted) || broken(steading.ConditionPlaced)
-	case steading.EnvironmentFailed:
-		return broken(steading.ConditionDeployed) || broken(steading.ConditionRestored)
-	default:
-		return e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRolledBack ||
-			e.Status.GetCondition(steading.ConditionBoundaryReady).Reason == steading.ReasonForeignNamespace ||
-			slices.ContainsFunc(e.Status.Components, func(c steading.ComponentStatus) bool { return c.State == steading.ComponentFailed })
-	}
 }

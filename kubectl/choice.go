@@ -24,9 +24,10 @@ func (c choice) String() string { return *c.value }
 func (c choice) Type() string   { return strings.Join(c.words, "|") }
 
 func (c choice) Set(word string) error {
-	if !slices.Contains(c.words, word) {
+	i := slices.IndexFunc(c.words, func(w string) bool { return strings.EqualFold(w, word) })
+	if i < 0 {
 		return errors.New("choose one of " + strings.Join(c.words, ", "))
 	}
-	*c.value = word
+	*c.value = c.words[i]
 	return nil
 }

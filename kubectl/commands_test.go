@@ -13,8 +13,6 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
@@ -54,24 +52,33 @@ spec:
   type: runtime
   contextRef: {name: edge}
   size: {cpu: "1", memory: 4Gi, storage: 5Gi}
-  expose: {enabled: false}
-  network: {isolated: true}
-  repository: {url: "https://example.com/shop", ref: main}
+  class: gpu
+  expose: {enabled: false, access: SignedIn, wake: false}
+  network: {isolated: true, allow: [{cidr: 10.0.8.7/32, port: 443}, {cidr: "fd00::/8"}]}
+  repository: {url: "https://example.com/shop", ref: main, secretRef: {name: git}}
+  hours: [{start: "30 8 * * *", durationSeconds: 1800, timeZone: Asia/Tokyo}]
   stopAfterIdle: 2h
   expireAfter: 14d
   runtime:
     image: node:22
     command: [npm, --silent, start]
     ports: [{name: web, port: 80}, {name: api, port: 8080}]
-    env: [{name: A, value: "b=c,d"}]
+    env: [{name: A, value: "b=c,d"}, {name: B, value: '"as written" '}]
+    workingDir: /data/shop
     envFrom: [{kind: Secret, name: keys}]
     home: {size: 3Gi, path: /data}
 `
 
 func TestCreateWritesAManifestWithoutACluster(t *testing.T) {
+	t.Setenv("TZ", "Asia/Tokyo")
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("variables", []byte("# A flag wins.\nA=1\r\n\n  B=\"as written\" \n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
 	out, _ := execute(t.Context(), t, `create acme/shop --dry-run=client -o yaml --on edge --memory 4Gi --no-expose --isolated
 		--repository https://example.com/shop --ref main --stop-after-idle 2h --expire-after 14d --image node:22 --port 80,api=8080
-		--env A=b=c,d --env-from secret/keys --home-size 3Gi --home-path /data -- npm --silent start`)
+		--class gpu --access signedin --wake=false --allow 10.0.8.7/32:443,fd00::/8 --repository-secret git --hours 8:30-9
+		--workdir /data/shop -e A=b=c,d --env-file variables --env-from secret/keys --home-size 3Gi --home-path /data -- npm --silent start`)
 	want, _ := readManifest(strings.NewReader(shop))
 	got, err := readManifest(strings.NewReader(out))
 	if diff := cmp.Diff(want, got); err != nil || diff != "" || strings.Contains(out, "{}") {
@@ -82,23 +89,28 @@ func TestCreateWritesAManifestWithoutACluster(t *testing.T) {
 func TestMistakesSayWhatToDo(t *testing.T) {
 	const create = "create acme/shop --dry-run=client --image nginx "
 	for line, want := range map[string]string{
-		"stauts":                    "Did you mean this?",
-		"status":                    "set KUBECONFIG",
-		"status -o wide":            "choose one of json, yaml",
-		"status -n default":         "write -n tenant-NAME",
-		"status --watch":            "needs a name",
-		"why":                       "give one name",
-		"stop pool/linux":           "is for environments",
-		"stop acme/web -n tenant-b": "leave -n out",
-		"plan -f " + os.DevNull:     "give exactly one",
-		"create acme/shop":          "--image or --version",
-		create + "--memory 4GB":     "512Mi or 4Gi",
-		create + "--port 8080:80":   "as in api=8080",
-		create + "--port 80,443":    "name each",
-		create + "--env A":          "NAME=VALUE",
-		create + "--env-from keys":  "secret/NAME",
-		create + "--ref main":       "needs --repository",
-		create + "--\x1b[2J":        `--\x1b[2J`,
+		"stauts":                      "Did you mean this?",
+		"status":                      "set KUBECONFIG",
+		"status -o wide":              "choose one of json, yaml",
+		"status -n default":           "write -n tenant-NAME",
+		"status --watch":              "needs a name",
+		"why":                         "give one name",
+		"stop pool/linux":             "is for environments",
+		"stop acme/web -n tenant-b":   "leave -n out",
+		"plan -f " + os.DevNull:       "give exactly one",
+		"create acme/shop":            "--image or --version",
+		create + "--memory 4GB":       "512Mi or 4Gi",
+		create + "--port 8080:80":     "as in api=8080",
+		create + "--port 80,443":      "name each",
+		create + "--env A":            "NAME=VALUE",
+		create + "--env-from keys":    "secret/NAME",
+		create + "--hours 8":          "Mon-Fri 8:00-20:00",
+		create + "--allow 10.0.0.1":   "10.0.8.0/24",
+		create + "--allow 10.0.0.0/8": "needs --isolated",
+		create + "--access all":       "Owners, SignedIn, Public",
+		"delete":                      "give a name",
+		create + "--ref main":         "needs --repository",
+		create + "--\x1b[2J":          `--\x1b[2J`,
 	} {
 		if out, code := execute(t.Context(), t, line); code != 1 || !strings.Contains(out, want) {
 			t.Errorf("%q: exit code %d, want 1 and %q:\n%s", line, code, want, out)
@@ -145,24 +157,6 @@ func TestAnInterruptedPlanDeletesOnlyDrafts(t *testing.T) {
 	server.Close()
 	if code != 130 || !slices.Equal(deleted, []string{"left", "plan"}) {
 		t.Errorf("exit code %d, deleted %q:\n%s", code, deleted, out)
-	}
-}
-
-func TestArgoSetsTheStateOnlyIfTheManifestHasIt(t *testing.T) {
-	for _, tc := range []struct {
-		manager, applied string
-		want             bool
-	}{
-		{argoManager, `{"spec": {"state": "Running"}}`, true},
-		{argoManager, `{"spec": {}}`, false},
-		{"kubectl-client-side-apply", `{"spec": {"state": "Running"}}`, false},
-	} {
-		e := &steading.Environment{}
-		e.Annotations = map[string]string{corev1.LastAppliedConfigAnnotation: tc.applied}
-		e.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: tc.manager, Operation: metav1.ManagedFieldsOperationUpdate}}
-		if argoSetsState(e) != tc.want {
-			t.Errorf("%+v: got the opposite", tc)
-		}
 	}
 }
 

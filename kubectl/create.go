@@ -30,8 +30,11 @@ With some of them, the others are 1 CPU, 1Gi and 5Gi, or 4, 16Gi and 5Gi for --v
 		Example: `  # A small web server
   kubectl steading create globex/shop --image nginx:1.27 --port 80 --memory 512Mi
 
-  # A workspace with your code, on the context edge
-  kubectl steading create dev --image node:22 --on edge --repository https://git.example.com/acme/shop -- sleep infinity
+  # A workspace with your code and variables, on the context edge
+  kubectl steading create dev --image node:22 --on edge --repository https://git.example.com/acme/shop --env-file .env
+
+  # One that runs on working days, and stops when nobody uses it
+  kubectl steading create dev --image node:22 --hours 'Mon-Fri 8:00-20:00' --stop-after-idle 2h
 
   # Only write the manifest, for git
   kubectl steading create globex/shop --image nginx:1.27 --dry-run=client -o yaml > shop.yaml`,
@@ -68,7 +71,7 @@ func (o *create) run(cmd *cobra.Command, args []string) error {
 	err = o.await(cmd, e, func(c *chain.Chain) bool {
 		notKept = c.NotKept()
 		return c.State.Urgency() == 0
-	}, hasFailed)
+	}, (*chain.Chain).Failed)
 	if err == nil && notKept != "" {
 		say(cmd.ErrOrStderr(), "Note: "+notKept)
 	}

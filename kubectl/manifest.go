@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/power"
 )
 
 var environmentType = metav1.TypeMeta{APIVersion: steading.GroupVersion.String(), Kind: steading.EnvironmentKind}
@@ -31,7 +32,7 @@ type manifest struct {
 func manifestOf(e *steading.Environment) *manifest {
 	e = e.DeepCopy()
 	maps.DeleteFunc(e.Annotations, func(key, _ string) bool {
-		return strings.HasPrefix(key, "kubectl.kubernetes.io/") || strings.HasPrefix(key, "crossplane.io/") || key == argoTrackingID
+		return strings.HasPrefix(key, "kubectl.kubernetes.io/") || strings.HasPrefix(key, "crossplane.io/") || key == power.ArgoTrackingID
 	})
 	m := &manifest{TypeMeta: environmentType, Metadata: metav1.ObjectMeta{Namespace: e.Namespace, Name: e.Name, Labels: e.Labels, Annotations: e.Annotations}}
 	m.Spec.EnvironmentSpec, m.Spec.Docker, m.Spec.Expose = e.Spec, e.Spec.Docker, e.Spec.Expose

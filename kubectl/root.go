@@ -41,7 +41,7 @@ func Command(version string) *cobra.Command {
 	c := caller.New(root.PersistentFlags())
 	add(root, groupLook, statusCommand(c), whyCommand(c), ui.Command(c))
 	add(root, groupUse, enter.Commands(c)...)
-	add(root, groupAct, createCommand(c), planCommand(c), stopCommand(c), startCommand(c))
+	add(root, groupAct, createCommand(c), planCommand(c), stopCommand(c), startCommand(c), restartCommand(c), deleteCommand(c))
 	root.AddCommand(completionCommand(), optionsCommand())
 	completeKubectlFlags(root, c)
 	shortenHelp(root)

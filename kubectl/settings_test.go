@@ -25,3 +25,34 @@ func FuzzReady(f *testing.F) {
 		}
 	})
 }
+
+func FuzzHours(f *testing.F) {
+	wants := map[string]string{
+		"Mon-Fri 8:00-20:00 Europe/Berlin": "{0 8 * * 1-5 43200 Europe/Berlin}", "fri-monday,Wed 22:30-6 UTC": "{30 22 * * 5-7,1,3 27000 UTC}",
+		"0-24 UTC": "{0 0 * * * 86400 UTC}", "Sun-Thu 9-17 Asia/Jerusalem": "{0 9 * * 7,1-4 28800", "8-8 UTC": "different times",
+		"8-25 UTC": "different times", "Mo-Fr 8-20": "write days as", "8-20 Berlin": "IANA", "8-20 Local": "IANA", "0 8 * * 1-5": "Mon-Fri",
+	}
+	for text := range wants {
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		w, err := parseHours(text)
+		if got := fmt.Sprint(w, err); !strings.Contains(got, wants[text]) || err == nil && (w.DurationSeconds < 60 || w.DurationSeconds > 86400) {
+			t.Errorf("%q: got %s, want %s", text, got, wants[text])
+		}
+	})
+}
+
+func FuzzVariables(f *testing.F) {
+	wants := map[string]string{
+		"\uFEFFA=1\r\n #B=2\nC=a#b=\n": "[A=1 C=a#b=]", "A=1\nexport B=2": "line 2", "TOKEN": "line 1", "A=\xff": "line 1", "=1": "line 1",
+	}
+	for text := range wants {
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		if got := fmt.Sprint(parseVariables(text)); !strings.Contains(got, wants[text]) {
+			t.Errorf("%q: got %s, want %s", text, got, wants[text])
+		}
+	})
+}

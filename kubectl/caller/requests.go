@@ -37,6 +37,8 @@ type Ref struct {
 	Labels, Fields string
 	// DryRun has the API server check a write without storing it.
 	DryRun bool
+	// UID keeps a deletion from hitting a later object of the same name.
+	UID types.UID
 }
 
 // Path on the API server, without the selectors.
@@ -88,7 +90,15 @@ func (c *Caller) Delete(ctx context.Context, ref Ref) error {
 	if ref.Name == "" { // The API server would delete all of them.
 		return fmt.Errorf("cannot delete %s without a name", ref.Resource.Resource)
 	}
-	if err := c.do(ctx, http.MethodDelete, ref, nil, nil); !kerrors.IsNotFound(err) {
+	var options any
+	if ref.UID != "" {
+		only := metav1.NewPreconditionDeleteOptions(string(ref.UID))
+		if ref.DryRun { // The API server ignores the query of a deletion that has a body.
+			only.DryRun = []string{metav1.DryRunAll}
+		}
+		options = only
+	}
+	if err := c.do(ctx, http.MethodDelete, ref, options, nil); !kerrors.IsNotFound(err) {
 		return err
 	}
 	return nil

@@ -76,6 +76,26 @@ func (c *Chain) Refused() bool {
 	})
 }
 
+// Failed reports whether an environment was refused, or could not be deployed. Other faults often pass by themselves.
+func (c *Chain) Failed() bool {
+	e, ok := c.Claim.(*steading.Environment)
+	if !ok || c.State != Broken {
+		return false
+	}
+	// Crossplane writes the conditions after the phase, and the report needs both.
+	broken := func(t xpv2.ConditionType) bool { return StateOf(e.Status.GetCondition(t)) == Broken }
+	switch e.Status.Phase {
+	case steading.EnvironmentPending:
+		return broken(steading.ConditionAdmitted) || broken(steading.ConditionPlaced)
+	case steading.EnvironmentFailed:
+		return broken(steading.ConditionDeployed) || broken(steading.ConditionRestored)
+	default:
+		return e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRolledBack ||
+			e.Status.GetCondition(steading.ConditionBoundaryReady).Reason == steading.ReasonForeignNamespace ||
+			slices.ContainsFunc(e.Status.Components, func(c steading.ComponentStatus) bool { return c.State == steading.ComponentFailed })
+	}
+}
+
 // NotKept says which of an environment's files do not outlive a stop. It is a note, and no fault.
 func (c *Chain) NotKept() string {
 	if e, ok := c.Claim.(*steading.Environment); ok && e.Status.GetCondition(steading.ConditionDataKept).Status == corev1.ConditionFalse {

@@ -1,0 +1,131 @@
+// Package power has the rules by which the plugin stops, starts and restarts an environment, for people and for coding agents.
+package power
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/chain"
+)
+
+// defaultAwake is how long a start overrides hours and idleness.
+const defaultAwake = 2 * time.Hour
+
+// ErrGit means that Argo CD would undo a change of spec.state.
+var ErrGit = errors.New("git sets its state, and Argo CD would undo the change")
+
+// A Change sets an environment's state.
+type Change struct {
+	State steading.EnvironmentState
+	// Restart stops an environment before it starts.
+	Restart bool
+	// Awake is how long hours and idleness may not stop it. Zero: two hours, if they stop it now.
+	Awake time.Duration
+}
+
+// Check says why the change should not be made. Only [ErrGit] may be overruled.
+func (o *Change) Check(e *steading.Environment) error {
+	switch {
+	case e.DeletionTimestamp != nil:
+		return errors.New("it is being deleted")
+	case e.Status.Phase == steading.EnvironmentExpired:
+		return errors.New(e.Status.Message)
+	case e.Spec.Type != steading.TypeRuntime:
+		return fmt.Errorf("it is of type %s, which the platform does not run", e.Spec.Type)
+	case e.Spec.State == steading.StatePlanned:
+		return fmt.Errorf("it is Planned, and another state would carry the plan out; if you want that, set spec.state to %s with kubectl edit", o.State)
+	case e.Spec.Version == "" && (e.Spec.Runtime == nil || e.Spec.Runtime.Image == "") && e.Status.Context == nil:
+		return errors.New("it has nothing to run: set spec.runtime.image or spec.version")
+	case o.Restart && e.Status.Power != "" && !observes(e):
+		return errors.New("this platform is too old for a restart: stop and start the environment")
+	case e.Spec.State != o.State && argoSetsState(e):
+		return ErrGit
+	default:
+		return nil
+	}
+}
+
+// observes reports whether the platform writes the condition Observed, which came with restarts.
+func observes(e *steading.Environment) bool {
+	return e.Status.GetCondition(steading.ConditionObserved).Reason != ""
+}
+
+// Asleep reports whether hours or idleness stop an environment.
+func Asleep(e *steading.Environment) bool {
+	return e.Status.Schedule.Is(steading.ScheduleOutsideHours) || e.Status.Schedule.Is(steading.ScheduleIdle)
+}
+
+// A Patch is a change as a JSON merge patch. The zero value changes nothing.
+type Patch struct {
+	Metadata struct {
+		Annotations Annotations `json:"annotations,omitzero"`
+	} `json:"metadata,omitzero"`
+	Spec struct {
+		State steading.EnvironmentState `json:"state,omitempty"`
+	} `json:"spec,omitzero"`
+}
+
+// Annotations are those that a change sets.
+type Annotations struct {
+	AwakeUntil string `json:"steading.dev/awake-until,omitempty"`
+	Restart    string `json:"steading.dev/restart,omitempty"`
+}
+
+// Edit changes the environment in memory, and returns the same change as a patch.
+func (o *Change) Edit(e *steading.Environment) Patch {
+	var p Patch
+	if e.Spec.State != o.State {
+		e.Spec.State, p.Spec.State = o.State, o.State
+	}
+	set := &p.Metadata.Annotations
+	if o.State == steading.StateRunning && (Asleep(e) || o.Awake > 0) {
+		set.AwakeUntil = time.Now().Add(cmp.Or(o.Awake, defaultAwake)).Format(time.RFC3339)
+		metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationAwakeUntil, set.AwakeUntil)
+	}
+	if o.Restart {
+		set.Restart = time.Now().Format(time.RFC3339Nano)
+		metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationRestart, set.Restart)
+	}
+	return p
+}
+
+// Failed returns the test for a start that has failed. After a patch, it ignores the failure that the status had before.
+func (o *Change) Failed(before *steading.Environment, p Patch) func(*chain.Chain) bool {
+	// The condition Observed tells that better, but an older platform lacks it.
+	current := p == Patch{} || observes(before) || before.Status.Phase == steading.EnvironmentPending
+	return func(c *chain.Chain) bool {
+		e, ok := c.Claim.(*steading.Environment)
+		current = current || c.Message != before.Status.Message
+		return ok && o.State == steading.StateRunning && current && c.Failed() && (!o.Restart || !e.AwaitsRestart())
+	}
+}
+
+// Reached reports whether the change is complete. It does not ask for Ready: an environment also stops and starts while
+// another change of it is refused.
+func (o *Change) Reached(c *chain.Chain) bool {
+	e, ok := c.Claim.(*steading.Environment)
+	if !ok || o.Restart && e.AwaitsRestart() {
+		return false
+	}
+	if e.Status.Phase == steading.EnvironmentPending {
+		return o.State == steading.StateStopped
+	}
+	behind := slices.ContainsFunc(e.Status.Components, func(c steading.ComponentStatus) bool {
+		switch c.State {
+		case steading.ComponentPending, steading.ComponentRolledBack:
+			return false
+		case steading.ComponentFailed:
+			return o.State == steading.StateRunning
+		default:
+			return string(c.State) != string(o.State)
+		}
+	})
+	return c.Phase == string(o.State) && c.State != chain.Waiting && !behind
+}
