@@ -39,7 +39,7 @@ func Command(version string) *cobra.Command {
 		SilenceUsage:  true,
 	}
 	c := caller.New(root.PersistentFlags())
-	add(root, groupLook, statusCommand(c), whyCommand(c), ui.Command(c))
+	add(root, groupLook, statusCommand(c), whyCommand(c), ui.Command(c), versionCommand(c))
 	add(root, groupUse, enter.Commands(c)...)
 	add(root, groupAct, createCommand(c), planCommand(c), stopCommand(c), startCommand(c), restartCommand(c), deleteCommand(c))
 	root.AddCommand(completionCommand(), optionsCommand())

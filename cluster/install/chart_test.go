@@ -120,9 +120,14 @@ func TestNotesNameThePackages(t *testing.T) {
 	}
 }
 
-// Helm and kustomize install the same.
+const about = "v1 ConfigMap steading-system steading-about"
+
+// Helm and kustomize install the same, except that only the chart knows its version.
 func TestHelmAndKustomizeMakeTheSameObjects(t *testing.T) {
 	platform := build(t, ".")
+	if object, ok := platform[about].(map[string]any); ok {
+		object["data"] = map[string]any{"version": loadChart(t).Metadata.AppVersion, "releaseFeed": ""}
+	}
 	if len(platform) < 70 {
 		t.Errorf("kustomize builds %d objects, want all of base and runtimes", len(platform))
 	}
@@ -160,6 +165,9 @@ func TestValuesChangeWhatTheySay(t *testing.T) {
 			images + "provider-engine":   "prefix: 10.0.0.7:5000/mirrors/steading/provider-engine",
 			images + "provider-forgejo":  "prefix: 10.0.0.7:5000/mirrors/steading/provider-forgejo",
 			images + "provider-runtime":  "prefix: 10.0.0.7:5000/mirrors/steading/provider-runtime",
+		}},
+		"Feed": {"Users learn of new releases.", "releaseFeed: https://example.com/releases?a=1&b=2", map[string]string{
+			about: "releaseFeed: https://example.com/releases?a=1&b=2",
 		}},
 		"Replicas": {"A cluster of one node needs no second one.", "runtimes: {provider-runtime: {replicas: 1}}", map[string]string{provider: "replicas: 1"}},
 		"Amounts": {"A number is an amount, too, and so is half of one.", "runtimes: {provider-runtime: {resources: {requests: {cpu: 2, memory: 1.5Gi}}}}", map[string]string{

@@ -34,6 +34,10 @@ relay:
   # Set it to false on EKS with an overlay network, where it cannot.
   enabled: true
 
+# An https address that lists Steading's releases as the API of GitHub or Forgejo does. kubectl steading version asks it from the
+# user's computer, and every user can read the address.
+releaseFeed: ""
+
 monitoring:
   # Installs PodMonitors, alert rules and a dashboard ConfigMap for Grafana's sidecar. It needs the Prometheus operator's
   # CRDs.

@@ -27,6 +27,7 @@ resources:
 - 34-rbac-provider-backup.yaml
 - 34-rbac-provider-engine.yaml
 - 35-networkpolicies.yaml
+- 40-about.yaml
 - 40-reserved-names.yaml
 - 50-refuse-account-tokens.yaml
 - 50-refuse-changing-composites.yaml

@@ -1,8 +1,13 @@
 {{- /* Renders the same files that kustomize builds, changed only by the values. */ -}}
 {{- $ours := "ghcr.io/steading-dev/" -}}
+{{- $about := dict "version" .Chart.AppVersion "releaseFeed" (.Values.releaseFeed | default "") -}}
 {{- range $file, $_ := .Files.Glob "base/*.yaml" }}
+{{- $text := $.Files.Get $file }}
+{{- if eq $file "base/40-about.yaml" }}
+{{- $text = replace "data: {}" (printf "data: %s" (toJson $about)) $text }}
+{{- end }}
 ---
-{{ include "steading.operators" (dict "text" ($.Files.Get $file) "operators" ($.Values.operators | default dict)) }}
+{{ include "steading.operators" (dict "text" $text "operators" ($.Values.operators | default dict)) }}
 {{- end }}
 {{- range $file, $_ := .Files.Glob "runtimes/*.yaml" }}
 {{- $text := $.Files.Get $file | replace $ours (printf "%s/" $.Values.registry) }}

@@ -1,0 +1,36 @@
+# What kubectl steading version tells every user: the keys "version" and "releaseFeed". The chart fills them in. With kustomize,
+# patch them in yourself.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: steading-about
+  namespace: steading-system
+  labels: {app.kubernetes.io/part-of: steading}
+data: {}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: steading-about
+  namespace: steading-system
+  labels: {app.kubernetes.io/part-of: steading}
+rules:
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [steading-about]
+  verbs: [get]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: steading-about
+  namespace: steading-system
+  labels: {app.kubernetes.io/part-of: steading}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: steading-about
+subjects:
+- apiGroup: rbac.authorization.k8s.io
+  kind: Group
+  name: system:authenticated

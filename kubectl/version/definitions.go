@@ -1,0 +1,122 @@
+package version
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	extv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/steading-dev/steading/apis/definitions"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/chain"
+)
+
+// used are the kinds that the plugin's commands work with, by group.
+var used = []struct {
+	group string
+	kinds []string
+}{
+	{steading.Group, []string{steading.EnvironmentKind, steading.TenantKind, steading.ContextKind, steading.RunnerPoolKind}},
+	{"runtime." + steading.Group, []string{"AccessRequest"}},
+	{"backup." + steading.Group, []string{"TenantExport", "TenantRestore"}},
+}
+
+// fewGaps are named; the others are counted.
+const fewGaps = 3
+
+// checkPlugin compares the kinds that the plugin was built with to the served ones. It reads OpenAPI, since owners may not read CRDs.
+func checkPlugin(ctx context.Context, c *caller.Caller) Check {
+	const name = "Plugin"
+	var gaps []string
+	for _, u := range used {
+		gv := schema.GroupVersion{Group: u.group, Version: steading.GroupVersion.Version}
+		var served openAPI
+		if err := get(ctx, c, "/openapi/v3/apis/"+gv.String(), &served); err != nil && !kerrors.IsNotFound(err) {
+			return check(name, chain.Off, "cannot read the cluster's definitions: %v", err)
+		}
+		for _, kind := range definitions.Of(gv, u.kinds...) {
+			gaps = append(gaps, served.gaps(kind)...)
+		}
+	}
+	if len(gaps) == 0 {
+		return check(name, chain.Good, "the platform has every field that the plugin knows")
+	}
+	list := strings.Join(gaps[:min(len(gaps), fewGaps)], ", ")
+	if len(gaps) > fewGaps {
+		list += fmt.Sprintf(" and %d more", len(gaps)-fewGaps)
+	}
+	return check(name, chain.Broken, "the platform lacks %s, so some commands fail: upgrade it, or use the plugin of its version", list)
+}
+
+type openAPI struct {
+	Components struct {
+		Schemas map[string]struct {
+			extv1.JSONSchemaProps
+			Kinds []metav1.GroupVersionKind `json:"x-kubernetes-group-version-kind"`
+		} `json:"schemas"`
+	} `json:"components"`
+}
+
+func (o openAPI) gaps(built definitions.Kind) []string {
+	for _, served := range o.Components.Schemas {
+		if slices.Contains(served.Kinds, metav1.GroupVersionKind(built.GroupVersionKind)) {
+			missing := built.Missing(served.JSONSchemaProps)
+			for i, field := range missing {
+				missing[i] = built.Kind + "." + field
+			}
+			return missing
+		}
+	}
+	return []string{built.Kind}
+}
+
+func get(ctx context.Context, c *caller.Caller, path string, answer any) error {
+	client, err := c.REST()
+	if err != nil {
+		return err
+	}
+	raw, err := client.Get().AbsPath(path).DoRaw(ctx)
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal(raw, answer)
+}
+
+// checkDefinitions asks the claims. The function and the providers compare the definitions themselves, and report a mismatch there.
+func checkDefinitions(ctx context.Context, c *caller.Caller) Check {
+	const name = "Definitions"
+	scope, err := c.Scope(ctx)
+	if err != nil {
+		return check(name, chain.Off, "cannot read your claims: %v", err)
+	}
+	seen := 0
+	for _, resource := range []schema.GroupVersionResource{caller.Tenants, caller.Contexts, caller.RunnerPools, caller.Environments} {
+		for _, ref := range scope.Refs(resource) {
+			claims, err := caller.List[struct {
+				Status xpv2.ConditionedStatus `json:"status"`
+			}](ctx, c, ref)
+			if err != nil && !kerrors.IsForbidden(err) { // A custom role may allow environments only.
+				return check(name, chain.Off, "cannot read your claims: %v", err)
+			}
+			for _, claim := range claims {
+				if current := claim.Status.GetCondition(steading.ConditionDefinitionsCurrent); current.Status == corev1.ConditionFalse {
+					return check(name, chain.Broken, "%s", current.Message)
+				}
+			}
+			seen += len(claims)
+		}
+	}
+	if seen == 0 {
+		return check(name, chain.Off, "there is no claim yet that could report a mismatch")
+	}
+	return check(name, chain.Good, "no claim reports a mismatch with the function or a provider")
+}

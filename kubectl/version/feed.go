@@ -1,0 +1,103 @@
+package version
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"time"
+
+	utilversion "k8s.io/apimachinery/pkg/util/version"
+)
+
+const (
+	feedTimeout = 10 * time.Second
+	longestFeed = 8 << 20
+)
+
+// A Release is an entry of a feed.
+type Release struct {
+	Version string `json:"version"`
+	URL     string `json:"url,omitempty"`
+}
+
+func (r *Release) String() string {
+	if r.URL == "" {
+		return r.Version
+	}
+	return r.Version + " (" + r.URL + ")"
+}
+
+// readFeed asks from the user's computer, and sends no credential. So a platform that reaches nothing can have a feed too.
+func readFeed(ctx context.Context, client *http.Client, address string) (*Release, error) {
+	ctx, cancel := context.WithTimeout(ctx, feedTimeout)
+	defer cancel()
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
+	if err != nil || request.URL.Scheme != "https" {
+		return nil, fmt.Errorf("%q is no https address", address)
+	}
+	request.Header.Set("Accept", "application/json")
+	answer, err := client.Do(request)
+	if err != nil {
+		return nil, err
+	}
+	defer answer.Body.Close() //nolint:errcheck // It was only read.
+	if answer.Request.URL.Scheme != "https" {
+		return nil, fmt.Errorf("%s redirects to an address without https", address)
+	}
+	if answer.StatusCode != http.StatusOK {
+		return nil, fmt.Errorf("%s answers %s", address, answer.Status)
+	}
+	feed, err := io.ReadAll(io.LimitReader(answer.Body, longestFeed+1))
+	if err != nil {
+		return nil, err
+	}
+	if len(feed) > longestFeed {
+		return nil, fmt.Errorf("%s is larger than %d MiB", address, longestFeed>>20)
+	}
+	return newest(feed)
+}
+
+// newest reads a list of releases, or a single one, as the APIs of GitHub, Forgejo and Gitea give them.
+func newest(feed []byte) (*Release, error) {
+	var entries []struct {
+		Tag        string `json:"tag_name"`
+		URL        string `json:"html_url"`
+		Draft      bool   `json:"draft"`
+		Prerelease bool   `json:"prerelease"`
+	}
+	if bytes.HasPrefix(bytes.TrimSpace(feed), []byte("{")) {
+		feed = fmt.Appendf(nil, "[%s]", feed)
+	}
+	if json.Unmarshal(feed, &entries) != nil {
+		return nil, errors.New(`it is no JSON such as [{"tag_name": "v1.2.3"}]`)
+	}
+	var found *Release
+	for _, e := range entries {
+		if v, err := utilversion.ParseSemantic(e.Tag); err != nil || v.PreRelease() != "" || e.Draft || e.Prerelease {
+			continue
+		}
+		if found == nil {
+			found = &Release{Version: e.Tag, URL: e.URL}
+		} else if order, _ := compare(e.Tag, found.Version); order > 0 {
+			found = &Release{Version: e.Tag, URL: e.URL}
+		}
+	}
+	if found == nil {
+		return nil, errors.New("it has no final release with a tag such as v1.2.3")
+	}
+	return found, nil
+}
+
+// compare orders two versions. A build from a clone has no place among releases: Go calls it (devel) or v0.0.0-TIME-COMMIT.
+func compare(a, b string) (order int, known bool) {
+	first, err := utilversion.ParseSemantic(a)
+	if err != nil || first.Major()+first.Minor()+first.Patch() == 0 {
+		return 0, false
+	}
+	order, err = first.Compare(b)
+	return order, err == nil
+}

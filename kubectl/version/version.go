@@ -1,0 +1,104 @@
+// Package version finds out which version of Steading a cluster runs, whether the plugin fits it, and which release is the newest.
+package version
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"sync"
+
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/chain"
+)
+
+// A Report is the output of version -o json. Its text comes from the cluster and the feed: escape it.
+type Report struct {
+	Plugin string `json:"plugin"`
+	// Platform is the version of the Configuration, or of the chart for a caller who may not read packages. It is empty if unknown.
+	Platform   string `json:"platform,omitempty"`
+	Chart      string `json:"chart,omitempty"`
+	Kubernetes string `json:"kubernetes,omitempty"`
+	// Packages are Crossplane's, as far as the caller may read them.
+	Packages []Package `json:"packages,omitempty"`
+	Newest   *Release  `json:"newest,omitempty"`
+	Checks   []Check   `json:"checks,omitempty"`
+}
+
+// A Check is one question about the installation, and its answer. Its state is Off if there is no answer.
+type Check struct {
+	Name    string      `json:"name"`
+	State   chain.State `json:"state"`
+	Message string      `json:"message"`
+}
+
+func check(name string, state chain.State, format string, args ...any) Check {
+	return Check{Name: name, State: state, Message: fmt.Sprintf(format, args...)}
+}
+
+// Read fills the report. It fails only if the cluster does not answer: what else cannot be read becomes the answer of a check.
+func (r *Report) Read(ctx context.Context, c *caller.Caller, feeds *http.Client) error {
+	var server struct {
+		GitVersion string `json:"gitVersion"`
+	}
+	if err := get(ctx, c, "/version", &server); err != nil {
+		return err
+	}
+	about, err := caller.Get[corev1.ConfigMap](ctx, c, caller.Ref{
+		Resource: corev1.SchemeGroupVersion.WithResource("configmaps"), Namespace: names.SystemNamespace, Name: names.About,
+	})
+	if kerrors.IsNotFound(err) || kerrors.IsForbidden(err) { // An older platform has neither the ConfigMap nor its role.
+		about, err = &corev1.ConfigMap{}, nil
+	}
+	if err != nil {
+		return err
+	}
+	r.Kubernetes, r.Chart = server.GitVersion, about.Data["version"]
+
+	var (
+		reading                       sync.WaitGroup
+		packages, definitions, plugin Check
+		feedErr                       error
+	)
+	feed := about.Data["releaseFeed"]
+	reading.Go(func() { r.Packages, packages = readPackages(ctx, c, r.Chart) })
+	reading.Go(func() { definitions = checkDefinitions(ctx, c) })
+	reading.Go(func() { plugin = checkPlugin(ctx, c) })
+	if feed != "" {
+		reading.Go(func() { r.Newest, feedErr = readFeed(ctx, feeds, feed) })
+	}
+	reading.Wait()
+	r.Platform = cmp.Or(versionOf(r.Packages), r.Chart)
+	r.Checks = []Check{packages, definitions, r.withPluginAge(plugin), r.checkNewest(feedErr)}
+	return ctx.Err()
+}
+
+// withPluginAge adds what the definitions cannot show: a plugin may fit and still lack the platform's newer features.
+func (r *Report) withPluginAge(fit Check) Check {
+	if order, known := compare(r.Plugin, r.Platform); fit.State == chain.Good && known && order < 0 {
+		return check(fit.Name, chain.Waiting, "it works, but is older than the platform: install the plugin %s", r.Platform)
+	}
+	return fit
+}
+
+func (r *Report) checkNewest(feedErr error) Check {
+	const name = "Newest"
+	switch {
+	case feedErr != nil:
+		return check(name, chain.Off, "cannot read the feed of releases: %v", feedErr)
+	case r.Newest == nil:
+		return check(name, chain.Off, "the operator has named no feed of releases")
+	}
+	switch order, known := compare(r.Platform, r.Newest.Version); {
+	case !known:
+		return check(name, chain.Off, "%s, and the platform's version is unknown", r.Newest.Version)
+	case order < 0:
+		return check(name, chain.Waiting, "%s is available", r.Newest)
+	default:
+		return check(name, chain.Good, "no release is newer; the feed's last is %s", r.Newest.Version)
+	}
+}
