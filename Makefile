@@ -122,7 +122,7 @@ test-recipes: ## Back real databases up and restore them. Needs root on Debian 1
 	@$(RUN_TESTS) recipes -v $(TESTFLAGS)
 
 .PHONY: test-git
-test-git: ## Clone repositories from a real sshd. Needs root on Debian 12.
+test-git: ## Clone from a real sshd, and reach the agent with OpenSSH's clients. Needs root on Debian 12.
 	@$(RUN_TESTS) git -v $(TESTFLAGS)
 
 .PHONY: test-page

@@ -95,6 +95,7 @@ func TestThePlatformsOwnWorkIsNoUse(t *testing.T) {
 	}{
 		"an agent that only reaps": {changes: files{"5/stat": named(session.ReaperName, 0, 0, 0), "6/stat": process(5, 0, 0)}},
 		"a session":                {changes: files{"5/stat": named("agent", 0, 0, 0), "5/cmdline": strings.Join(session.AgentCommand(), "\x00")}, want: Use{Sessions: true}},
+		"an SSH connection":        {changes: files{"5/stat": named("agent", 0, 0, 0), "5/cmdline": strings.Join(session.SSHCommand(), "\x00")}, want: Use{Sessions: true}},
 		"shared processes":         {changes: files{"1/stat": named("pause", 0, 0, 0), "2/stat": process(0, 7, 100)}},
 		"checks of a port":         {changes: files{"net/tcp6": checks, "9/net/snmp": opens(0, 7)}, check: port},
 		"a request beside them":    {changes: files{"net/tcp6": checks + traces("0900000A", 1), "9/net/snmp": opens(0, 7)}, check: port, want: Use{Connections: true}},

@@ -5,6 +5,7 @@ package session
 import (
 	"context"
 	"errors"
+	"maps"
 	"os"
 	"runtime/debug"
 	"slices"
@@ -19,16 +20,17 @@ import (
 // reapers are the names of first processes that are known to reap orphans.
 var reapers = []string{"agent", "pause", "tini", "tini-static", "docker-init", "dumb-init", "catatonit", "s6-svscan", "systemd"}
 
-// children are the session's command, and the orphans that it leaves.
+// children are the caller's commands, and the orphans that they leave.
 type children struct {
-	// mu is held while the command starts, so that a stop never overlooks one that runs already.
+	// mu is held while a command starts, so that neither a stop nor the reaper overlooks one that runs already.
 	mu      sync.Mutex
-	command *child
-	// none is closed when the command and all orphans have ended.
-	none chan struct{}
+	running map[int]*child
+	// none is closed when all commands and orphans have ended. It is nil before the first command.
+	none    chan struct{}
+	reaping bool
 }
 
-// A child is the session's command.
+// A child is a command of the caller.
 type child struct {
 	pid int
 	// ended is closed once code is set. The code is 128 and the signal's number for a command that was killed.
@@ -39,10 +41,10 @@ type child struct {
 // adoptOrphans makes this process the parent of its descendants' orphans, since the container's first process may not reap them.
 func adoptOrphans() *children {
 	_ = unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) // A sandbox may refuse. The session works all the same.
-	return &children{none: make(chan struct{})}
+	return &children{running: map[int]*child{}}
 }
 
-// start runs the command. It can succeed only once.
+// start runs a command.
 func (c *children) start(program string, args []string, attributes *syscall.ProcAttr) (*child, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -50,44 +52,68 @@ func (c *children) start(program string, args []string, attributes *syscall.Proc
 	if err != nil {
 		return nil, err
 	}
-	command := &child{pid: pid, ended: make(chan struct{})}
-	c.command = command
-	go c.reap(command)
-	return command, nil
+	c.running[pid] = &child{pid: pid, ended: make(chan struct{})}
+	if !c.reaping {
+		c.reaping, c.none = true, make(chan struct{})
+		go c.reap()
+	}
+	return c.running[pid], nil
 }
 
-// started returns the command, or nil.
-func (c *children) started() *child {
+// now returns the commands that run, and none.
+func (c *children) now() (running []*child, none <-chan struct{}) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.command
+	return slices.Collect(maps.Values(c.running)), c.none
 }
 
-func (c *children) reap(command *child) {
-	defer close(c.none)
-	for awaited := command.pid; ; {
+func (c *children) reap() {
+	for {
 		var status syscall.WaitStatus
 		switch pid, err := syscall.Wait4(-1, &status, 0, nil); {
-		case errors.Is(err, syscall.EINTR):
-		case err != nil:
+		case err == nil:
+			c.end(pid, status)
+		case !errors.Is(err, syscall.EINTR) && c.rest():
 			return
-		case pid == awaited:
-			code := status.ExitStatus()
-			if status.Signaled() {
-				code = 128 + int(status.Signal())
-			}
-			command.code, awaited = uint32(code), 0 //nolint:gosec // It is below 256. An orphan may get the same pid later.
-			close(command.ended)
 		}
 	}
 }
 
-// overdue is closed when the container stops and the command has been over for a time, or has not begun.
+func (c *children) end(pid int, status syscall.WaitStatus) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	command := c.running[pid]
+	if command == nil {
+		return // An orphan.
+	}
+	code := status.ExitStatus()
+	if status.Signaled() {
+		code = 128 + int(status.Signal())
+	}
+	command.code = uint32(code) //nolint:gosec // It is below 256.
+	delete(c.running, pid)
+	close(command.ended)
+}
+
+// rest ends the reaping, unless a command has started since no child was left.
+func (c *children) rest() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.reaping = len(c.running) > 0; !c.reaping {
+		close(c.none)
+	}
+	return !c.reaping
+}
+
+// overdue is closed when the container stops and the commands have been over for a time, or none has begun.
 func (c *children) overdue(stopping context.Context, after time.Duration) <-chan struct{} {
 	due := make(chan struct{})
 	context.AfterFunc(stopping, func() {
-		if command := c.started(); command != nil {
+		running, none := c.now()
+		for _, command := range running {
 			<-command.ended
+		}
+		if none != nil {
 			time.Sleep(after)
 		}
 		close(due)
@@ -98,13 +124,17 @@ func (c *children) overdue(stopping context.Context, after time.Duration) <-chan
 // linger waits until no child is left, or the container stops. It leaves the children to a first process that reaps.
 func (c *children) linger(stopping context.Context) {
 	first, _ := os.ReadFile("/proc/1/comm") // An unknown one is not trusted.
-	if c.started() == nil || slices.Contains(reapers, strings.TrimSpace(string(first))) {
+	_, none := c.now()
+	if none == nil || slices.Contains(reapers, strings.TrimSpace(string(first))) {
 		return
 	}
-	_ = os.WriteFile("/proc/self/comm", []byte(ReaperName), 0) // Otherwise it counts as use, which is the safe side.
+	rename(ReaperName)
 	debug.FreeOSMemory()
 	select {
-	case <-c.none:
+	case <-none:
 	case <-stopping.Done():
 	}
 }
+
+// rename sets the process's name. An agent that keeps its name counts as use, which is the safe side.
+func rename(name string) { _ = os.WriteFile("/proc/self/comm", []byte(name), 0) }

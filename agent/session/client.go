@@ -33,27 +33,43 @@ type Size struct{ Columns, Rows uint16 }
 // A Client is connected to an agent.
 type Client struct{ conn ssh.Conn }
 
-// Dial greets the agent whose output is from and whose input is to. If it fails, no command has run.
-func Dial(from io.Reader, to io.WriteCloser) (*Client, error) {
+// Connect greets the agent whose output is from and whose input is to. If it fails, no command has run.
+func Connect(from io.Reader, to io.WriteCloser) (*ssh.Client, error) {
 	conn, channels, requests, err := ssh.NewClientConn(connection{from, to}, "", &ssh.ClientConfig{
 		HostKeyCallback: ssh.InsecureIgnoreHostKey(), //nolint:gosec // The stream comes from a verified API server.
 	})
 	if err != nil {
 		return nil, fmt.Errorf("cannot greet the agent: %w", err)
 	}
-	return &Client{conn: ssh.NewClient(conn, channels, requests)}, nil
+	return ssh.NewClient(conn, channels, requests), nil
 }
 
-// Run runs one command and closes the connection. It returns the exit code once all output is written. After an error, or when ctx
-// ends, the command gets a hang-up.
+// Dial is [Connect] for an agent that serves one command.
+func Dial(from io.Reader, to io.WriteCloser) (*Client, error) {
+	conn, err := Connect(from, to)
+	if err != nil {
+		return nil, err
+	}
+	return &Client{conn: conn}, nil
+}
+
+// Run is the function [Run], after which it closes the connection.
 func (c *Client) Run(ctx context.Context, command Command) (int, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer c.conn.Close() //nolint:errcheck // The result is known by then.
+	go beat(ctx, c.conn, heartbeat, false)
+	return Run(ctx, c.conn, command)
+}
+
+// Run runs a command in the container's working directory, without a shell. It returns the exit code once all output is written. After
+// an error, or when ctx ends, the command gets a hang-up.
+func Run(ctx context.Context, conn ssh.Conn, command Command) (int, error) {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
-	defer c.conn.Close() //nolint:errcheck // The result is known by then.
-	go c.beat(ctx)
 	result := make(chan int, 1)
 	go func() {
-		if code, err := c.run(command, fail); err != nil {
+		if code, err := run(ctx, conn, command, fail); err != nil {
 			fail(err)
 		} else {
 			result <- code
@@ -67,23 +83,33 @@ func (c *Client) Run(ctx context.Context, command Command) (int, error) {
 	}
 }
 
-// beat tells the agent that the caller is still there, also while nothing is typed or read.
-func (c *Client) beat(ctx context.Context) {
+// Project returns the folder that people work in: the clone, or else the container's working directory, or else the home.
+func Project(conn ssh.Conn) (string, error) {
+	ok, folder, err := conn.SendRequest(projectFolder, true, nil)
+	if err != nil || !ok {
+		return "", errors.Join(errors.New("the agent does not name the project's folder"), err)
+	}
+	return string(folder), nil
+}
+
+// beat tells the other side that this one is still there, also while nothing is typed or read.
+func beat(ctx context.Context, conn ssh.Conn, every time.Duration, wantReply bool) {
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(heartbeat):
-			_, _, _ = c.conn.SendRequest(keepAlive, false, nil) // The command's channel reports a lost connection.
+		case <-time.After(every):
+			_, _, _ = conn.SendRequest(keepAlive, wantReply, nil) // The channels report a lost connection.
 		}
 	}
 }
 
-func (c *Client) run(command Command, fail func(error)) (int, error) {
-	channel, requests, err := c.open(command)
+func run(ctx context.Context, conn ssh.Conn, command Command, fail func(error)) (int, error) {
+	channel, requests, err := open(conn, command)
 	if err != nil {
 		return 0, err
 	}
+	context.AfterFunc(ctx, func() { _ = channel.Close() })
 	if command.Stdin != nil {
 		go send(channel, command.Stdin, fail)
 	}
@@ -106,14 +132,14 @@ func (c *Client) run(command Command, fail func(error)) (int, error) {
 	return code, err
 }
 
-func (c *Client) open(command Command) (ssh.Channel, <-chan *ssh.Request, error) {
+func open(conn ssh.Conn, command Command) (ssh.Channel, <-chan *ssh.Request, error) {
 	o := opening{Args: strings.Join(command.Args, "\x00"), Input: command.Stdin != nil, Terminal: command.Terminal != nil}
 	if o.Terminal {
 		if size := command.Terminal(); size != nil {
 			o.Columns, o.Rows = uint32(size.Columns), uint32(size.Rows)
 		}
 	}
-	channel, requests, err := c.conn.OpenChannel(commandChannel, ssh.Marshal(o))
+	channel, requests, err := conn.OpenChannel(commandChannel, ssh.Marshal(o))
 	if refused, ok := errors.AsType[*ssh.OpenChannelError](err); ok {
 		return nil, nil, errors.New(refused.Message)
 	}

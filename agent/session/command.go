@@ -16,10 +16,14 @@ import (
 	"time"
 
 	"golang.org/x/crypto/ssh"
+	"golang.org/x/sys/unix"
 )
 
 // mostLeft bounds what is read from a terminal or a pipe after its command has ended. Their buffers hold no more.
 const mostLeft = 1 << 20
+
+// endOfWrite says that nobody reads the output any more, as after ssh HOST yes | head.
+const endOfWrite = "eow@openssh.com"
 
 // A command is a process in a session of its own, and the agent's ends of its streams.
 type command struct {
@@ -29,43 +33,76 @@ type command struct {
 	input, output, errors *os.File
 }
 
-func start(asked ssh.NewChannel, children *children) (*command, error) {
+// A launch says how a command starts.
+type launch struct {
+	program   string
+	args, env []string
+	// dir may be empty.
+	dir   string
+	input bool
+	// overSSH is whether the command is to see the variables of an SSH session.
+	overSSH bool
+	// terminal is nil for pipes.
+	terminal *terminalRequest
+}
+
+// startAsked starts the command of a commandChannel in a folder.
+func startAsked(asked ssh.NewChannel, dir string, children *children) (*command, error) {
 	var o opening
 	if asked.ChannelType() != commandChannel || ssh.Unmarshal(asked.ExtraData(), &o) != nil {
 		return nil, errors.New("the environment's agent does not know this request: stop and start the environment to update it")
 	}
-	args := strings.Split(o.Args, "\x00")
-	program, err := exec.LookPath(args[0])
-	if err != nil && !errors.Is(err, exec.ErrDot) {
-		return nil, err
+	l := launch{args: strings.Split(o.Args, "\x00"), env: os.Environ(), dir: dir, input: o.Input}
+	if l.program = l.args[0]; dir == "" || !strings.Contains(l.program, "/") {
+		var err error
+		if l.program, err = exec.LookPath(l.program); err != nil && !errors.Is(err, exec.ErrDot) {
+			return nil, err
+		}
 	}
-	c := &command{terminal: o.Terminal}
-	attributes := &syscall.ProcAttr{Env: os.Environ(), Sys: &syscall.SysProcAttr{Setsid: true, Setctty: o.Terminal}}
-	connect := c.connectPipes
 	if o.Terminal {
-		connect = c.connectTerminal
 		// As container runtimes do. The image may not know the caller's own type of terminal.
-		attributes.Env = append(slices.DeleteFunc(attributes.Env, func(v string) bool { return strings.HasPrefix(v, "TERM=") }), "TERM=xterm")
+		l.terminal = &terminalRequest{Term: "xterm", Columns: o.Columns, Rows: o.Rows}
 	}
-	theirs, err := connect(o)
+	return l.start(children)
+}
+
+func (l launch) start(children *children) (*command, error) {
+	c := &command{terminal: l.terminal != nil}
+	connect := c.connectPipes
+	if c.terminal {
+		connect = c.connectTerminal
+	}
+	theirs, err := connect(l)
 	if err != nil {
 		return nil, fmt.Errorf("cannot open the command's streams: %w", err)
+	}
+	attributes := &syscall.ProcAttr{Dir: l.dir, Env: l.env, Sys: &syscall.SysProcAttr{Setsid: true, Setctty: c.terminal}}
+	if c.terminal {
+		attributes.Env = with(attributes.Env, "TERM", l.terminal.Term)
+	}
+	if c.terminal && l.overSSH {
+		attributes.Env = with(attributes.Env, "SSH_TTY", theirs[0].Name())
 	}
 	for _, f := range theirs {
 		defer f.Close() //nolint:errcheck // The command has its own copy.
 		attributes.Files = append(attributes.Files, f.Fd())
 	}
-	if c.child, err = children.start(program, args, attributes); err != nil {
+	if c.child, err = children.start(l.program, l.args, attributes); err != nil {
 		c.closeStreams()
-		return nil, fmt.Errorf("cannot run %s: %w", args[0], err)
+		return nil, fmt.Errorf("cannot run %s: %w", l.args[0], err)
 	}
 	return c, nil
 }
 
+// with returns a copy of the variables in which one is set.
+func with(env []string, name, value string) []string {
+	return append(slices.DeleteFunc(slices.Clone(env), func(v string) bool { return strings.HasPrefix(v, name+"=") }), name+"="+value)
+}
+
 // connectPipes returns the command's ends of its three streams.
-func (c *command) connectPipes(o opening) ([]*os.File, error) {
+func (c *command) connectPipes(l launch) ([]*os.File, error) {
 	theirs, errs := make([]*os.File, 3), make([]error, 3)
-	if o.Input {
+	if l.input {
 		theirs[0], c.input, errs[0] = os.Pipe()
 	} else {
 		theirs[0], errs[0] = os.Open(os.DevNull)
@@ -75,13 +112,23 @@ func (c *command) connectPipes(o opening) ([]*os.File, error) {
 	return theirs, errors.Join(errs...)
 }
 
-func (c *command) connectTerminal(o opening) ([]*os.File, error) {
+func (c *command) connectTerminal(l launch) ([]*os.File, error) {
 	ours, theirs, err := openTerminal()
 	if err != nil {
 		return nil, err
 	}
 	c.input, c.output = ours, ours
-	return []*os.File{theirs, theirs, theirs}, setSize(ours, o.Columns, o.Rows)
+	return []*os.File{theirs, theirs, theirs}, errors.Join(setSize(ours, l.terminal.Columns, l.terminal.Rows), setModes(ours, l.terminal.Modes))
+}
+
+// serve connects the command to its commandChannel, and hangs it up when the channel ends.
+func (c *command) serve(stopping context.Context, asked ssh.NewChannel) error {
+	defer c.hangUp()
+	channel, requests, err := asked.Accept()
+	if err == nil {
+		c.attend(stopping, channel, requests)
+	}
+	return err
 }
 
 // receive passes the caller's input on.
@@ -101,7 +148,6 @@ func (c *command) receive(channel ssh.Channel) {
 // deliver sends all output, and then the exit code. Like sshd, it waits for whoever else writes to the command's pipes, but not to its
 // terminal. While the container stops, it waits for neither.
 func (c *command) deliver(stopping context.Context, channel ssh.Channel) {
-	defer channel.Close() //nolint:errcheck // Without an exit code the caller knows that something failed.
 	go func() {
 		<-c.ended
 		if !c.terminal {
@@ -120,10 +166,20 @@ func (c *command) deliver(stopping context.Context, channel ssh.Channel) {
 		forwarding.Go(func() { errs[1] = forward(channel.Stderr(), c.errors) })
 	}
 	forwarding.Wait()
-	if errors.Join(errs[:]...) == nil {
-		<-c.ended
-		_, _ = channel.SendRequest(exitStatus, false, ssh.Marshal(exit{c.code})) // As above.
+	if errors.Join(errs[:]...) != nil {
+		_ = channel.Close() // Without an exit code the caller knows that something failed.
+		return
 	}
+	<-c.ended
+	finish(channel, c.code)
+}
+
+// finish sends an exit code and closes the channel. The end of output comes after the code, because OpenSSH may close the channel as
+// soon as it sees that end. A caller that is gone needs none of it.
+func finish(channel ssh.Channel, code uint32) {
+	_, _ = channel.SendRequest(exitStatus, false, ssh.Marshal(exit{code}))
+	_ = channel.CloseWrite()
+	_ = channel.Close()
 }
 
 // forward copies a stream to its end. After the stream's deadline it copies only what is already there.
@@ -132,7 +188,7 @@ func forward(to io.Writer, from *os.File) error {
 	if errors.Is(err, os.ErrDeadlineExceeded) {
 		_, err = io.Copy(to, io.LimitReader(buffered{from}, mostLeft))
 	}
-	if errors.Is(err, syscall.EIO) { // So a terminal ends.
+	if errors.Is(err, syscall.EIO) || errors.Is(err, os.ErrClosed) { // So a terminal ends, and output that the caller no longer wants.
 		return nil
 	}
 	return err
@@ -152,24 +208,45 @@ func (b buffered) Read(p []byte) (n int, err error) {
 	return max(n, 0), err
 }
 
-// attend follows the caller's requests until the caller has closed the channel, which acknowledges the exit code, or is gone.
-func (c *command) attend(requests <-chan *ssh.Request) {
+// attend carries the streams and follows the caller's requests, until the caller has closed the channel, which acknowledges the exit
+// code, or is gone.
+func (c *command) attend(stopping context.Context, channel ssh.Channel, requests <-chan *ssh.Request) {
+	go c.receive(channel)
+	go c.deliver(stopping, channel)
 	for r := range requests {
-		var w window
-		resized := r.Type == windowChange && c.terminal && ssh.Unmarshal(r.Payload, &w) == nil && setSize(c.output, w.Columns, w.Rows) == nil
-		_ = r.Reply(resized, nil) // The loop ends if the caller is gone.
+		_ = r.Reply(c.obey(r), nil) // The loop ends if the caller is gone.
 	}
-	c.hangUp()
+}
+
+func (c *command) obey(r *ssh.Request) bool {
+	switch r.Type {
+	case windowChange:
+		var w window
+		return c.terminal && ssh.Unmarshal(r.Payload, &w) == nil && setSize(c.output, w.Columns, w.Rows) == nil
+	case "signal":
+		var s struct{ Name string }
+		return ssh.Unmarshal(r.Payload, &s) == nil && c.signal(unix.SignalNum("SIG"+s.Name))
+	case endOfWrite:
+		return !c.terminal && c.output.Close() == nil
+	default:
+		return false
+	}
+}
+
+// signal reaches the process group of a command that still runs.
+func (c *command) signal(s syscall.Signal) bool {
+	select {
+	case <-c.ended:
+		return false
+	default:
+		return s != 0 && syscall.Kill(-c.pid, s) == nil
+	}
 }
 
 // hangUp tells a command that still runs that its caller is gone. Closing a terminal has the kernel do so.
 func (c *command) hangUp() {
-	select {
-	case <-c.ended:
-	default:
-		if !c.terminal {
-			_ = syscall.Kill(-c.pid, syscall.SIGHUP) // It may just have ended.
-		}
+	if !c.terminal {
+		c.signal(syscall.SIGHUP)
 	}
 	c.closeStreams()
 }

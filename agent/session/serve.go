@@ -3,6 +3,7 @@
 package session
 
 import (
+	"bufio"
 	"context"
 	"crypto/ed25519"
 	"errors"
@@ -22,15 +23,20 @@ const (
 	missedBeats = 6
 	// lastWords is how long a caller may take to fetch the last output while the container stops.
 	lastWords = 2 * time.Second
+	// chunk is how much input passes from one goroutine to the next at once.
+	chunk = 256 << 10
 )
 
 // Serve runs one command for the client at the other end of standard input and output. It takes the whole process: it handles
 // signals, and waits for every child.
 //
 // SIGTERM means that the container stops, and that the command has been told too. Serve then returns soon after the command.
-func Serve(ctx context.Context) error { return serve(ctx, heartbeat) }
+func Serve(ctx context.Context) error { return serve(ctx, heartbeat, converse) }
 
-func serve(ctx context.Context, beat time.Duration) error {
+// A conversation serves a caller until that leaves.
+type conversation func(stopping context.Context, caller io.Reader, children *children) error
+
+func serve(ctx context.Context, beat time.Duration, talk conversation) error {
 	// Handled and not ignored, which the command would inherit.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP, syscall.SIGINT, syscall.SIGPIPE)
 	stopping, release := signal.NotifyContext(ctx, syscall.SIGTERM)
@@ -38,7 +44,7 @@ func serve(ctx context.Context, beat time.Duration) error {
 	children := adoptOrphans()
 	caller := listen(os.Stdin, beat)
 	over := make(chan error, 1)
-	go func() { over <- converse(stopping, caller, children) }()
+	go func() { over <- talk(stopping, caller, children) }()
 	var err error
 	select {
 	case err = <-over:
@@ -60,7 +66,7 @@ func listen(from io.Reader, beat time.Duration) io.Reader {
 	l := &listener{from: from}
 	heard, hear := io.Pipe()
 	go func() {
-		_, err := io.Copy(hear, l)
+		_, err := io.CopyBuffer(hear, l, make([]byte, chunk))
 		hear.CloseWithError(err)
 	}()
 	go func() {
@@ -69,7 +75,7 @@ func listen(from io.Reader, beat time.Duration) io.Reader {
 		}
 		hear.CloseWithError(errors.New("the caller is silent"))
 	}()
-	return heard
+	return bufio.NewReaderSize(heard, chunk)
 }
 
 func (l *listener) Read(p []byte) (int, error) {
@@ -78,39 +84,41 @@ func (l *listener) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// converse serves the first command that the caller asks for.
-func converse(stopping context.Context, caller io.Reader, children *children) error {
+// greet answers the caller's handshake, with a host key that is never used again.
+func greet(caller io.Reader) (ssh.Conn, <-chan ssh.NewChannel, <-chan *ssh.Request, error) {
 	_, key, err := ed25519.GenerateKey(nil)
 	if err != nil {
-		return err
+		return nil, nil, nil, err
 	}
 	signer, err := ssh.NewSignerFromKey(key)
 	if err != nil {
-		return err
+		return nil, nil, nil, err
 	}
-	config := &ssh.ServerConfig{NoClientAuth: true}
+	// OpenSSH's client sends endOfWrite only to a server whose version begins with its name.
+	config := &ssh.ServerConfig{NoClientAuth: true, ServerVersion: "SSH-2.0-OpenSSH_compatible Steading"}
 	config.AddHostKey(signer)
-	_, channels, requests, err := ssh.NewServerConn(connection{caller, os.Stdout}, config)
+	conn, channels, requests, err := ssh.NewServerConn(connection{caller, os.Stdout}, config)
 	if err != nil {
-		return fmt.Errorf("cannot greet the caller: %w. Only kubectl steading exec can use a session", err)
+		return nil, nil, nil, fmt.Errorf("cannot greet the caller: %w. This command is for kubectl steading", err)
+	}
+	return conn, channels, requests, nil
+}
+
+// converse serves the first command that the caller asks for.
+func converse(stopping context.Context, caller io.Reader, children *children) error {
+	_, channels, requests, err := greet(caller)
+	if err != nil {
+		return err
 	}
 	go ssh.DiscardRequests(requests)
 	for asked := range channels {
-		c, err := start(asked, children)
+		c, err := startAsked(asked, "", children)
 		if err != nil {
 			_ = asked.Reject(ssh.ConnectionFailed, err.Error()) // The caller leaves next, if it has not.
 			continue
 		}
 		go refuse(channels)
-		channel, requests, err := asked.Accept()
-		if err != nil {
-			c.hangUp()
-			return err
-		}
-		go c.receive(channel)
-		go c.deliver(stopping, channel)
-		c.attend(requests)
-		break
+		return c.serve(stopping, asked)
 	}
 	return nil
 }

@@ -5,8 +5,9 @@
 // input and output. [Serve] is the agent's side, [Dial] the plugin's. The exit code travels behind the last byte of output, and the
 // agent stays until the caller has both.
 //
-// SSH is here for its channels and flow control. It authenticates nobody: the API server has checked the caller, and the caller the API
-// server.
+// [ServeSSH] is a whole SSH server on the same streams, for OpenSSH's clients and for editors: shells, SFTP and forwarding.
+//
+// Neither authenticates anybody: the API server has checked the caller, and the caller the API server.
 package session
 
 import (
@@ -18,18 +19,23 @@ import (
 // AgentCommand serves a session, in a container that has the agent.
 func AgentCommand() []string { return []string{"/.steading/bin/agent", "session"} }
 
-// ReaperName is the process name of an agent whose session is over, and that stays only to reap what the session left running.
+// SSHCommand serves an SSH connection, in a container that has the agent.
+func SSHCommand() []string { return []string{"/.steading/bin/agent", "sshd"} }
+
+// ReaperName is the process name of an agent that is no sign of use: it only reaps what a session left running, or its SSH connection
+// has long carried nothing.
 const ReaperName = "agent-reaper"
 
 // The protocol's names. SSH's own channel "session" takes a line for a shell, which an image may not have.
 const (
 	commandChannel = "command@steading.dev"
+	projectFolder  = "project@steading.dev"
 	windowChange   = "window-change"
 	exitStatus     = "exit-status"
 	keepAlive      = "keepalive@openssh.com"
 )
 
-// heartbeat is the time between a client's signs of life.
+// heartbeat is the time between signs of life.
 const heartbeat = 15 * time.Second
 
 // An opening asks for a commandChannel.

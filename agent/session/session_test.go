@@ -21,7 +21,7 @@ import (
 	"time"
 )
 
-// beatVariable makes the test binary an agent with that heartbeat.
+// beatVariable makes the test binary an agent with that heartbeat. With an argument it serves SSH.
 const beatVariable = "SESSION_TEST_BEAT"
 
 func TestMain(m *testing.M) {
@@ -30,7 +30,11 @@ func TestMain(m *testing.M) {
 		os.Exit(m.Run())
 	}
 	reapers = nil // Whatever this machine's first process is.
-	if err := serve(context.Background(), beat); err != nil {
+	talk := converse
+	if len(os.Args) > 1 {
+		talk = sshd(beat)
+	}
+	if err := serve(context.Background(), beat, talk); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 	}
 }

@@ -3,12 +3,32 @@
 package session
 
 import (
+	"encoding/binary"
 	"errors"
 	"math"
 	"os"
 	"strconv"
 
+	"golang.org/x/crypto/ssh"
 	"golang.org/x/sys/unix"
+)
+
+// A terminalRequest is the payload of pty-req.
+type terminalRequest struct {
+	Term                         string
+	Columns, Rows, Width, Height uint32
+	Modes                        string
+}
+
+// The modes of RFC 4254, section 8, that mean something to a pseudo-terminal.
+var (
+	characters = map[byte]int{
+		ssh.VINTR: unix.VINTR, ssh.VQUIT: unix.VQUIT, ssh.VERASE: unix.VERASE, ssh.VKILL: unix.VKILL, ssh.VEOF: unix.VEOF,
+		ssh.VSTART: unix.VSTART, ssh.VSTOP: unix.VSTOP, ssh.VSUSP: unix.VSUSP, ssh.VWERASE: unix.VWERASE, ssh.VLNEXT: unix.VLNEXT,
+	}
+	inputFlags  = map[byte]uint32{ssh.ICRNL: unix.ICRNL, ssh.IXON: unix.IXON, ssh.IXANY: unix.IXANY, ssh.IUTF8: unix.IUTF8}
+	localFlags  = map[byte]uint32{ssh.ISIG: unix.ISIG, ssh.ICANON: unix.ICANON, ssh.ECHO: unix.ECHO, ssh.ECHOCTL: unix.ECHOCTL}
+	outputFlags = map[byte]uint32{ssh.OPOST: unix.OPOST, ssh.ONLCR: unix.ONLCR}
 )
 
 // openTerminal returns both ends of a new pseudo-terminal. Ours does not block, so that a deadline or Close ends a read.
@@ -32,6 +52,35 @@ func openTerminal() (ours, theirs *os.File, err error) {
 func setSize(terminal *os.File, columns, rows uint32) error {
 	size := &unix.Winsize{Col: uint16(min(columns, math.MaxUint16)), Row: uint16(min(rows, math.MaxUint16))}
 	return control(terminal, func(fd int) error { return unix.IoctlSetWinsize(fd, unix.TIOCSWINSZ, size) })
+}
+
+func setModes(terminal *os.File, modes string) error {
+	if modes == "" {
+		return nil
+	}
+	return control(terminal, func(fd int) error {
+		t, err := unix.IoctlGetTermios(fd, unix.TCGETS)
+		if err != nil {
+			return err
+		}
+		applyModes(t, []byte(modes))
+		return unix.IoctlSetTermios(fd, unix.TCSETS, t)
+	})
+}
+
+// applyModes reads pairs of a code and a value. Code 0 ends them, and codes from 160 on have values of unknown length.
+func applyModes(t *unix.Termios, modes []byte) {
+	for ; len(modes) >= 5 && modes[0] != 0 && modes[0] < 160; modes = modes[5:] {
+		code, value := modes[0], binary.BigEndian.Uint32(modes[1:])
+		if i, ok := characters[code]; ok {
+			t.Cc[i] = byte(value % 255) // SSH says 255 for none, and Linux 0.
+		}
+		if value == 0 {
+			t.Iflag, t.Lflag, t.Oflag = t.Iflag&^inputFlags[code], t.Lflag&^localFlags[code], t.Oflag&^outputFlags[code]
+		} else {
+			t.Iflag, t.Lflag, t.Oflag = t.Iflag|inputFlags[code], t.Lflag|localFlags[code], t.Oflag|outputFlags[code]
+		}
+	}
 }
 
 // control calls use with a file's descriptor. The file's method Fd would make it block.

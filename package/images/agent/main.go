@@ -11,6 +11,7 @@
 //	agent check -- COMMAND       runs the command of a ready check
 //	agent prepare BYTES HOME WORKDIR VOLUME...   fills the home and the VOLUMEs from the image
 //	agent session                runs a command for kubectl steading exec
+//	agent sshd                   serves SSH on standard input and output, for kubectl steading ssh
 package main
 
 import (
@@ -72,6 +73,8 @@ func run(ctx context.Context, args []string) error {
 		return prepare(args[1], args[2], args[3], args[4:])
 	case len(args) == 1 && args[0] == "session":
 		return session.Serve(ctx)
+	case len(args) == 1 && args[0] == "sshd":
+		return session.ServeSSH(ctx)
 	}
 	return errors.New("the agent has no such command; it is for Steading's own use")
 }

@@ -26,7 +26,7 @@ func API(c client.Reader, engines *node.Engines) relay.API {
 	s := &server{client: c, engines: engines}
 	return relay.API{Group: names.MachineRelay, Resource: "environments", Subresources: map[string]relay.Subresource{
 		"log":         s.subresource("get", serveLog),
-		"exec":        s.subresource("create", serveExec),
+		"exec":        s.subresource("create", s.serveExec),
 		"portforward": s.subresource("create", s.servePort),
 	}}
 }

@@ -2,16 +2,19 @@ package enter
 
 import (
 	"context"
+	"fmt"
 	"net/http"
+	"slices"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/steading-dev/steading/agent/session"
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/internal/relay"
 )
 
-// serveExec reads command, stdin and tty, which mean the same as for pods.
-func serveExec(w http.ResponseWriter, r *http.Request, c container) error {
+// serveExec reads command, stdin and tty, which mean the same as for pods. A container gets the agent when SSH is asked for.
+func (s *server) serveExec(w http.ResponseWriter, r *http.Request, c container) error {
 	query := r.URL.Query()
 	command := engine.Command{Args: query["command"], TTY: query.Get("tty") == "true"}
 	if len(command.Args) == 0 {
@@ -20,10 +23,15 @@ func serveExec(w http.ResponseWriter, r *http.Request, c container) error {
 	if err := c.running(); err != nil {
 		return err
 	}
-	relay.Stream(w, r, func(ctx context.Context, s relay.Streams) error {
-		streams := engine.Streams{Stdout: s.Stdout, Stderr: s.Stderr, Resize: sizes(ctx, s.Resize)}
+	if slices.Equal(command.Args, session.SSHCommand()) {
+		if err := s.install(r.Context(), c); err != nil {
+			return fmt.Errorf("cannot put Steading's agent into the container: %w", err)
+		}
+	}
+	relay.Stream(w, r, func(ctx context.Context, to relay.Streams) error {
+		streams := engine.Streams{Stdout: to.Stdout, Stderr: to.Stderr, Resize: sizes(ctx, to.Resize)}
 		if query.Get("stdin") == "true" {
-			streams.Stdin = s.Stdin
+			streams.Stdin = to.Stdin
 		}
 		code, err := c.engine.Exec(ctx, c.ID, command, streams)
 		if err != nil {

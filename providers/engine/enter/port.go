@@ -37,8 +37,7 @@ func (s *server) servePort(w http.ResponseWriter, r *http.Request, c container) 
 		if err := c.connect(ctx, port, streams); !errors.Is(err, errNoForwarder) || ctx.Err() != nil {
 			return err
 		}
-		// A browser opens several connections at once, and may drop the first.
-		if _, err, _ := s.installs.Do(c.ref.UID, func() (any, error) { return nil, c.install(context.WithoutCancel(ctx)) }); err != nil {
+		if err := s.install(ctx, c); err != nil {
 			return err
 		}
 		return c.connect(ctx, port, streams)
@@ -74,8 +73,12 @@ func (c container) connect(ctx context.Context, port string, s relay.Streams) er
 	return err
 }
 
-func (c container) install(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, installTimeout)
-	defer cancel()
-	return agent.Container{Engine: c.engine, ID: c.ID}.Install(ctx)
+// install gives a container the agent. Browsers and editors open several connections at once, and may drop the first.
+func (s *server) install(ctx context.Context, c container) error {
+	_, err, _ := s.installs.Do(c.ref.UID, func() (any, error) {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), installTimeout)
+		defer cancel()
+		return nil, agent.Container{Engine: c.engine, ID: c.ID}.Install(ctx)
+	})
+	return err
 }

@@ -51,7 +51,10 @@ func group(ctx context.Context, goCommand, name string) ([]suites.Suite, error) 
 		programs := []string{"/usr/lib/postgresql/15/bin/postgres", "/usr/sbin/mariadbd", "/usr/bin/doveadm", "/usr/bin/age"}
 		return []suites.Suite{{Dir: "providers/backup/recipe/servers", Tags: "node", Timeout: timeout, SystemPrograms: programs}}, nil
 	case "git":
-		return []suites.Suite{{Dir: "agent/clone", Tags: "node", Timeout: timeout, SystemPrograms: []string{"/usr/sbin/sshd"}}}, nil
+		return []suites.Suite{
+			{Dir: "agent/clone", Tags: "node", Timeout: timeout, SystemPrograms: []string{"/usr/sbin/sshd"}},
+			{Dir: "agent/session", Tags: "node", Timeout: timeout, SystemPrograms: []string{"/usr/bin/ssh", "/usr/bin/rsync"}},
+		}, nil
 	case "page":
 		return []suites.Suite{{Dir: "test/page", Tags: "node", Timeout: timeout, OwnTestsOnly: true, SystemPrograms: []string{"/usr/lib/chromium/chromium"}}}, nil
 	default:

@@ -6,6 +6,7 @@
 //	agent inspect QUESTION        answers a [Question] with [Findings], both in JSON
 //	agent kill VARIABLE=VALUE     kills the processes that have the variable, and their descendants
 //	agent forward PORT            connects standard input and output to a port
+//	agent sshd                    serves SSH on standard input and output
 package inside
 
 import (
@@ -19,6 +20,7 @@ import (
 
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/process"
+	"github.com/steading-dev/steading/agent/session"
 	"github.com/steading-dev/steading/providers/engine/enter/forward"
 )
 
@@ -26,7 +28,7 @@ const (
 	// Path of the agent in a container.
 	Path = agent.Program
 	// Version has to rise when a command is added or changed. Containers keep their copy through upgrades of the provider.
-	Version = "1"
+	Version = "2"
 	// Deaf is what stop prints if the first process is left, and no signal but SIGKILL can end it.
 	Deaf = "deaf"
 )
@@ -63,6 +65,8 @@ func run(ctx context.Context, args []string) (int, error) {
 		return 0, kill(args[1])
 	case len(args) == 2 && args[0] == forward.Command:
 		return 0, forward.Run(ctx, args[1], os.Stdin, os.Stdout)
+	case len(args) == 1 && args[0] == "sshd":
+		return 0, session.ServeSSH(ctx)
 	}
 	return 0, errors.New("the agent has no such command; it is for Steading's own use")
 }

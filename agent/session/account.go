@@ -1,0 +1,101 @@
+//go:build linux
+
+package session
+
+import (
+	"cmp"
+	"errors"
+	"os"
+	"os/exec"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// keepPath starts a prompt after the profile has run. The profiles of Debian and Alpine replace PATH, where images add their tools.
+const keepPath = `case ":$PATH:" in *":$1:"*) ;; *) PATH=$1:$PATH ;; esac; exec "$0"`
+
+var errNoShell = errors.New("the image has no shell: name one of its programs, with arguments that need no quotes. " +
+	"scp, sftp and forwarding work without a shell")
+
+// An account is the container's user. The name that the caller logs in with means nothing.
+type account struct {
+	// name and shell may be empty.
+	name, shell string
+	// home is the working directory if the user has none.
+	home, workingDir string
+}
+
+func ownAccount() account {
+	passwd, _ := os.ReadFile("/etc/passwd") // Images need none.
+	a := findAccount(string(passwd), os.Getuid())
+	a.workingDir, _ = os.Getwd() // It may have been deleted.
+	a.home = firstFolder(os.Getenv("HOME"), a.home, a.workingDir)
+	a.shell = firstShell(a.shell, os.Getenv("SHELL"), "bash", "sh", "/bin/sh")
+	return a
+}
+
+// findAccount reads /etc/passwd. Package os/user leaves the shell out.
+func findAccount(passwd string, uid int) account {
+	for line := range strings.Lines(passwd) {
+		if f := strings.Split(strings.TrimSpace(line), ":"); len(f) == 7 && f[2] == strconv.Itoa(uid) {
+			return account{name: f[0], home: f[5], shell: f[6]}
+		}
+	}
+	return account{}
+}
+
+func firstFolder(paths ...string) string {
+	for _, p := range paths {
+		if info, err := os.Stat(p); err == nil && info.IsDir() && path.IsAbs(p) {
+			return p
+		}
+	}
+	return "/"
+}
+
+// firstShell skips what service accounts have in place of a shell: whoever gets here may exec anyway.
+func firstShell(names ...string) string {
+	for _, name := range names {
+		if found, err := exec.LookPath(name); err == nil && !slices.Contains([]string{"nologin", "false", "true"}, path.Base(name)) {
+			return found
+		}
+	}
+	return ""
+}
+
+func (a account) project() string {
+	return firstFolder(os.Getenv("STEADING_REPOSITORY"), strings.TrimSuffix(a.workingDir, "/"), a.home)
+}
+
+// variables are the container's, and those that sshd adds.
+func (a account) variables() []string {
+	env := with(with(os.Environ(), "HOME", a.home), "PWD", a.home)
+	env = with(with(env, "SSH_CLIENT", "127.0.0.1 0 22"), "SSH_CONNECTION", "127.0.0.1 0 127.0.0.1 22")
+	for name, value := range map[string]string{"SHELL": a.shell, "USER": cmp.Or(os.Getenv("USER"), a.name), "LOGNAME": a.name} {
+		if value != "" {
+			env = with(env, name, value)
+		}
+	}
+	return env
+}
+
+// commandLine returns how to run a line of shell, or a login shell if the line is empty.
+func (a account) commandLine(line string) (program string, args []string, err error) {
+	name := path.Base(a.shell)
+	switch {
+	case a.shell == "":
+		if args = strings.Fields(line); len(args) == 0 || strings.ContainsAny(line, "\n\"'`\\$&|;<>()*?~#") {
+			return "", nil, errNoShell
+		}
+		program, err = exec.LookPath(args[0])
+		return program, args, err
+	case line != "":
+		return a.shell, []string{name, "-c", line}, nil
+	case slices.Contains([]string{"sh", "bash", "dash", "ash"}, name) && os.Getenv("PATH") != "":
+		return a.shell, []string{name, "-l", "-c", keepPath, a.shell, os.Getenv("PATH")}, nil
+	default:
+		return a.shell, []string{"-" + name}, nil
+	}
+}

@@ -1,0 +1,102 @@
+//go:build linux
+
+package session
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/pkg/sftp"
+	"golang.org/x/crypto/ssh"
+)
+
+// session serves SSH's own channel for commands. Its requests set things up, until one starts a shell, a command or SFTP.
+func (s *server) session(stopping context.Context, channel ssh.Channel, requests <-chan *ssh.Request) {
+	l := launch{env: s.account.variables(), dir: s.account.home, input: true, overSSH: true}
+	for r := range requests {
+		var text struct{ Text string }
+		switch hasText := ssh.Unmarshal(r.Payload, &text) == nil; {
+		case r.Type == "shell", r.Type == "exec" && hasText:
+			_ = r.Reply(true, nil) // A failure is told as a shell tells it.
+			s.runLine(stopping, l, text.Text, channel, requests)
+			return
+		case r.Type == "subsystem" && text.Text == "sftp":
+			_ = r.Reply(true, nil) // The first read fails if the caller is gone.
+			go ssh.DiscardRequests(requests)
+			serveFiles(channel)
+			return
+		default:
+			_ = r.Reply(s.setUp(&l, r), nil) // The loop ends if the caller is gone.
+		}
+	}
+}
+
+func (s *server) setUp(l *launch, r *ssh.Request) bool {
+	switch r.Type {
+	case "pty-req":
+		t := &terminalRequest{}
+		if ssh.Unmarshal(r.Payload, t) != nil {
+			return false
+		}
+		l.terminal = t
+	case windowChange:
+		var w window
+		if l.terminal == nil || ssh.Unmarshal(r.Payload, &w) != nil {
+			return false
+		}
+		l.terminal.Columns, l.terminal.Rows = w.Columns, w.Rows
+	case "env":
+		// Most clients send their locale unasked. Few images have it, and programs then complain.
+		var v struct{ Name, Value string }
+		if ssh.Unmarshal(r.Payload, &v) != nil || v.Name == "LANG" || strings.HasPrefix(v.Name, "LC_") {
+			return false
+		}
+		l.env = with(l.env, v.Name, v.Value)
+	case "auth-agent-req@openssh.com":
+		socket, err := s.authSocket()
+		if err != nil {
+			return false
+		}
+		l.env = with(l.env, "SSH_AUTH_SOCK", socket)
+	default:
+		return false
+	}
+	return true
+}
+
+// runLine gives a command without a terminal no hang-up, as sshd does not. The servers of editors rely on that.
+func (s *server) runLine(stopping context.Context, l launch, line string, channel ssh.Channel, requests <-chan *ssh.Request) {
+	var (
+		c   *command
+		err error
+	)
+	if l.program, l.args, err = s.account.commandLine(line); err == nil {
+		c, err = l.start(s.children)
+	}
+	if err != nil {
+		go ssh.DiscardRequests(requests)
+		report(channel, 127, err)
+		return
+	}
+	defer c.closeStreams()
+	c.attend(stopping, channel, requests)
+}
+
+// serveFiles resolves relative paths by the process's own folder. The library's option for that would rewrite the targets of links too.
+func serveFiles(channel ssh.Channel) {
+	files, err := sftp.NewServer(channel, sftp.WithMaxTxPacket(chunk-1<<10))
+	if err == nil {
+		err = files.Serve()
+	}
+	if err != nil {
+		report(channel, 1, err)
+		return
+	}
+	finish(channel, 0)
+}
+
+func report(channel ssh.Channel, code uint32, err error) {
+	_, _ = fmt.Fprintf(channel.Stderr(), "steading: %v\r\n", err) // The caller may be gone.
+	finish(channel, code)
+}

@@ -1,0 +1,105 @@
+//go:build linux
+
+package session
+
+import (
+	"context"
+	"io"
+	"os"
+	"runtime/debug"
+	"sync"
+	"time"
+
+	"golang.org/x/crypto/ssh"
+	"golang.org/x/sys/unix"
+)
+
+// ServeSSH serves one SSH connection on standard input and output. It takes the whole process, as [Serve] does.
+func ServeSSH(ctx context.Context) error {
+	// A transfer makes much garbage and keeps little, and small pipes make the container runtime work in small steps.
+	debug.SetGCPercent(300)
+	for _, stream := range []uintptr{0, 1} {
+		_, _ = unix.FcntlInt(stream, unix.F_SETPIPE_SZ, 1<<20) // It may be no pipe.
+	}
+	return serve(ctx, heartbeat, sshd(heartbeat))
+}
+
+// A server answers one connection.
+type server struct {
+	conn      ssh.Conn
+	children  *children
+	account   account
+	use       *use
+	listeners listeners
+	// authSocket returns the path that leads to the caller's ssh-agent.
+	authSocket func() (string, error)
+}
+
+// sshd returns the conversation of an SSH server. Its beats make clients answer that send none of their own.
+func sshd(every time.Duration) conversation {
+	return func(stopping context.Context, caller io.Reader, children *children) error {
+		conn, channels, requests, err := greet(caller)
+		if err != nil {
+			return err
+		}
+		// The connection outlasts the beginning of a stop, so that the last output arrives.
+		connected, leave := context.WithCancel(context.WithoutCancel(stopping))
+		defer leave()
+		s := &server{conn: conn, children: children, account: ownAccount(), use: newUse(afterglowBeats * every)}
+		s.authSocket = sync.OnceValues(func() (string, error) { return s.forwardAuth(connected) })
+		defer s.use.end()
+		defer s.listeners.closeAll()
+		_ = os.Chdir(s.account.home) // For SFTP's relative paths. The folder was just seen.
+		go beat(connected, conn, every, true)
+		go s.answer(connected, requests)
+		for asked := range channels {
+			go s.use.during(func() { s.open(stopping, asked) })
+		}
+		return nil
+	}
+}
+
+// open serves a channel to its end. It ignores errors that mean that the caller is gone.
+func (s *server) open(stopping context.Context, asked ssh.NewChannel) {
+	if stopping.Err() != nil {
+		_ = asked.Reject(ssh.ConnectionFailed, "the environment is stopping")
+		return
+	}
+	switch asked.ChannelType() {
+	case "session":
+		if channel, requests, err := asked.Accept(); err == nil {
+			s.session(stopping, channel, requests)
+		}
+	case commandChannel:
+		if c, err := startAsked(asked, s.account.workingDir, s.children); err != nil {
+			_ = asked.Reject(ssh.ConnectionFailed, err.Error())
+		} else {
+			_ = c.serve(stopping, asked)
+		}
+	case directTCP, directUnix:
+		connectOut(stopping, asked)
+	default:
+		_ = asked.Reject(ssh.UnknownChannelType, "Steading's agent has no such channel")
+	}
+}
+
+// answer serves the requests that belong to no channel.
+func (s *server) answer(ctx context.Context, requests <-chan *ssh.Request) {
+	for r := range requests {
+		var (
+			reply []byte
+			ok    bool
+		)
+		switch r.Type {
+		case projectFolder:
+			reply, ok = []byte(s.account.project()), true
+		case listenTCP:
+			reply, ok = s.listenTCP(ctx, r.Payload)
+		case listenUnix:
+			ok = s.listenUnix(ctx, r.Payload)
+		case "cancel-" + listenTCP, "cancel-" + listenUnix:
+			ok = s.listeners.close(string(r.Payload))
+		}
+		_ = r.Reply(ok, reply) // The loop ends if the caller is gone.
+	}
+}
