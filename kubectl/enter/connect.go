@@ -106,15 +106,20 @@ func runWith(ctx context.Context, cmd *cobra.Command, config []byte, command []s
 	if err := os.WriteFile(file, config, 0o600); err != nil {
 		return err
 	}
+	return runInFront(ctx, cmd, command, clientcmd.RecommendedConfigPathEnvVar+"="+file)
+}
+
+// runInFront runs a program on this one's streams, and exits as it does.
+func runInFront(ctx context.Context, cmd *cobra.Command, command []string, variables ...string) error {
 	// The terminal sends Ctrl-C to the command itself. A request to terminate is passed on.
 	signal.Notify(make(chan os.Signal, 1), os.Interrupt)
 	ctx, stop := signal.NotifyContext(ctx, syscall.SIGTERM)
 	defer stop()
 	child := exec.CommandContext(ctx, command[0], command[1:]...) //nolint:gosec // The user's own.
 	child.Cancel = func() error { return child.Process.Signal(syscall.SIGTERM) }
-	child.Env = append(os.Environ(), clientcmd.RecommendedConfigPathEnvVar+"="+file)
+	child.Env = append(os.Environ(), variables...)
 	child.Stdin, child.Stdout, child.Stderr = cmd.InOrStdin(), cmd.OutOrStdout(), cmd.ErrOrStderr()
-	err = child.Run()
+	err := child.Run()
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 		if status, ok := exit.Sys().(syscall.WaitStatus); ok && status.Signaled() {
 			return caller.Exit(128 + int(status.Signal()))

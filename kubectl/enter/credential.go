@@ -44,25 +44,40 @@ func credentialCommand(c *caller.Caller) *cobra.Command {
 	}
 }
 
-// execConfig runs this program with the caller's login of now, whatever KUBECONFIG and the current context are later.
-func (v *visit) execConfig(cmd *cobra.Command) (*api.ExecConfig, error) {
+// A pinnedLogin lets this program run with the caller's login of now, whatever KUBECONFIG and the current context are later.
+type pinnedLogin struct {
+	program string
+	// files are the kubeconfig's.
+	files, flags []string
+}
+
+func pinLogin(cmd *cobra.Command, c *caller.Caller) (pinnedLogin, error) {
 	self, err := program()
 	if err != nil {
-		return nil, err
+		return pinnedLogin{}, err
 	}
-	raw, err := v.platform.Kubeconfig().RawConfig()
+	raw, err := c.Kubeconfig().RawConfig()
 	if err != nil {
-		return nil, err
+		return pinnedLogin{}, err
 	}
-	var files []string
-	for _, file := range v.platform.Kubeconfig().ConfigAccess().GetLoadingPrecedence() {
-		files = append(files, absolute(file))
+	login := pinnedLogin{program: self}
+	for _, file := range c.Kubeconfig().ConfigAccess().GetLoadingPrecedence() {
+		login.files = append(login.files, absolute(file))
+	}
+	if !cmd.Flags().Changed(clientcmd.FlagContext) {
+		login.flags = []string{"--context=" + raw.CurrentContext}
 	}
 	flags, err := loginFlags(cmd.InheritedFlags())
+	login.flags = append(login.flags, flags...)
+	return login, err
+}
+
+func (v *visit) execConfig(cmd *cobra.Command) (*api.ExecConfig, error) {
+	login, err := pinLogin(cmd, v.platform)
 	return &api.ExecConfig{
-		APIVersion: clientauthv1.SchemeGroupVersion.String(), InteractiveMode: api.IfAvailableExecInteractiveMode, Command: self,
-		Args: append([]string{"credential", v.name(), string(v.env.UID), "--context=" + raw.CurrentContext}, flags...),
-		Env:  []api.ExecEnvVar{{Name: clientcmd.RecommendedConfigPathEnvVar, Value: strings.Join(files, string(filepath.ListSeparator))}},
+		APIVersion: clientauthv1.SchemeGroupVersion.String(), InteractiveMode: api.IfAvailableExecInteractiveMode, Command: login.program,
+		Args: append([]string{"credential", v.name(), string(v.env.UID)}, login.flags...),
+		Env:  []api.ExecEnvVar{{Name: clientcmd.RecommendedConfigPathEnvVar, Value: strings.Join(login.files, string(filepath.ListSeparator))}},
 	}, err
 }
 
@@ -93,7 +108,7 @@ func loginFlags(flags *pflag.FlagSet) (args []string, err error) {
 		}
 		switch f.Name {
 		case clientcmd.FlagBearerToken, clientcmd.FlagPassword:
-			err = errors.Join(err, fmt.Errorf("--%s would end up in the new kubeconfig: put it into your own instead", f.Name))
+			err = errors.Join(err, fmt.Errorf("--%s would end up in a file or on a command line: put it into your kubeconfig instead", f.Name))
 		case clientcmd.RecommendedConfigPathFlag, clientcmd.FlagCertFile, clientcmd.FlagKeyFile, clientcmd.FlagCAFile:
 			values[0] = absolute(values[0])
 		}

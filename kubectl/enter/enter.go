@@ -1,4 +1,4 @@
-// Package enter has the commands that reach into an environment: logs, exec, open and connect.
+// Package enter has the commands that reach into an environment: logs, exec, open and connect, and ssh, config-ssh, code and cp.
 //
 // On the platform's cluster they use the caller's own login. On a Context they use a token from an AccessRequest, through
 // provider-runtime's relay if the cluster is out of reach. On a machine they use provider-engine's relay.
@@ -20,7 +20,10 @@ import (
 
 // Commands returns the commands.
 func Commands(c *caller.Caller) []*cobra.Command {
-	return []*cobra.Command{logsCommand(c), execCommand(c), openCommand(c), tokenCommand(c), connectCommand(c), credentialCommand(c)}
+	return []*cobra.Command{
+		logsCommand(c), execCommand(c), openCommand(c), tokenCommand(c), connectCommand(c), credentialCommand(c),
+		sshCommand(c), configSSHCommand(c), codeCommand(c), cpCommand(c),
+	}
 }
 
 // A place is where an environment runs: a namespace or a machine. Queries are those of a pod's subresources.
@@ -29,12 +32,13 @@ type place interface {
 	exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error
 	// port returns how to reach a service's port, or without a service a port of the chosen container.
 	port(ctx context.Context, service, port string) (carrier, error)
+	door(ctx context.Context) (door, error)
 }
 
 // A choice has the flags that say what to enter, and how.
 type choice struct {
-	component, container string
-	relay, rolledBack    bool
+	component, container       string
+	relay, rolledBack, byAgent bool
 }
 
 func (ch *choice) addRelayFlag(cmd *cobra.Command) {
@@ -61,11 +65,15 @@ type visit struct {
 }
 
 func (ch *choice) visit(cmd *cobra.Command, c *caller.Caller, name string) (*visit, error) {
-	env, err := c.Environment(cmd.Context(), name)
+	return ch.find(cmd.Context(), c, name, cmd.ErrOrStderr())
+}
+
+func (ch *choice) find(ctx context.Context, c *caller.Caller, name string, stderr io.Writer) (*visit, error) {
+	env, err := c.Environment(ctx, name)
 	if err != nil {
 		return nil, err
 	}
-	v := &visit{choice: *ch, platform: c, env: env, stderr: cmd.ErrOrStderr()}
+	v := &visit{choice: *ch, platform: c, env: env, stderr: stderr}
 	v.tenant, _ = names.TenantOf(env.Namespace)
 	if env.Status.Context == nil {
 		return nil, v.lacks("place to run")
@@ -109,12 +117,15 @@ func (v *visit) name() string { return v.tenant + "/" + v.env.Name }
 
 func (v *visit) namespace() string { return names.EnvironmentNamespace(v.tenant, v.env.Name) }
 
+// A lackError says that an environment does not have something now.
+type lackError struct{ error }
+
 // lacks explains why the environment does not have something.
 func (v *visit) lacks(what string) error {
 	if v.env.Status.Power == steading.PowerStopped {
-		return fmt.Errorf("environment %s is stopped: run kubectl steading start %s", v.env.Name, v.name())
+		return lackError{fmt.Errorf("environment %s is stopped: run kubectl steading start %s", v.env.Name, v.name())}
 	}
-	return fmt.Errorf("environment %s has no %s: run kubectl steading why %s", v.env.Name, what, v.name())
+	return lackError{fmt.Errorf("environment %s has no %s: run kubectl steading why %s", v.env.Name, what, v.name())}
 }
 
 // say writes a line for people.

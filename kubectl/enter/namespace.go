@@ -93,10 +93,16 @@ func needsSPDY(err error) bool {
 
 func (n *namespace) port(ctx context.Context, service, port string) (carrier, error) {
 	_, _, err := n.backend(ctx, service, port)
+	tunnel := newTunnel(ctx, n)
 	return func(ctx context.Context, conn io.ReadWriter) error {
 		p, number, err := n.backend(ctx, service, port)
 		if err != nil {
 			return err
+		}
+		if n.byAgent || p.Spec.RuntimeClassName != nil {
+			if err := tunnel.carry(ctx, p, number, conn); n.byAgent || !errors.As(err, new(noTunnelError)) {
+				return err
+			}
 		}
 		remote, err := p.dial()
 		if err != nil {

@@ -38,7 +38,7 @@ func (p pod) runs(container string) bool {
 // chosenPod returns a pod of the runtime, or of the component that the flags name.
 func (n *namespace) chosenPod(ctx context.Context) (pod, error) {
 	if n.component == "" {
-		return n.pod(ctx, labels.Set{"app.kubernetes.io/instance": names.Release(n.tenant)})
+		return n.runtimePod(ctx)
 	}
 	var known []string
 	for _, c := range n.env.Spec.Components {
@@ -48,6 +48,10 @@ func (n *namespace) chosenPod(ctx context.Context) (pod, error) {
 		return pod{}, fmt.Errorf("environment %s has no component %s; it has %s", n.env.Name, n.component, listOf(known))
 	}
 	return n.pod(ctx, labels.Set{names.LabelComponent: n.component})
+}
+
+func (n *namespace) runtimePod(ctx context.Context) (pod, error) {
+	return n.pod(ctx, labels.Set{"app.kubernetes.io/instance": names.Release(n.tenant)})
 }
 
 func listOf(items []string) string { return cmp.Or(strings.Join(items, ", "), "none") }

@@ -1,0 +1,96 @@
+package enter
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"os/exec"
+	"path"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	agent "github.com/steading-dev/steading/agent/session"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/sshconfig"
+)
+
+func codeCommand(c *caller.Caller) *cobra.Command {
+	var (
+		ch     choice
+		f      sshFiles
+		editor string
+	)
+	cmd := &cobra.Command{
+		Use:   "code ENVIRONMENT [FOLDER]",
+		Short: "Open an environment's clone in VS Code",
+		Example: `  # Open the clone
+  kubectl steading code dev
+
+  # Open another folder, in an editor that is built on VS Code
+  kubectl steading code dev /srv --editor cursor`,
+		Args:              cobra.RangeArgs(1, 2),
+		ValidArgsFunction: c.CompleteEnvironment,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			program, err := exec.LookPath(editor)
+			if err != nil {
+				return fmt.Errorf("%s is not on your PATH: let the editor install its shell command, or name another with --editor", editor)
+			}
+			v, err := ch.visit(cmd, c, args[0])
+			if err != nil {
+				return err
+			}
+			folder, err := v.folder(cmd.Context(), strings.Join(args[1:], ""))
+			if err != nil {
+				return err
+			}
+			if err := v.knownToSSH(cmd, f); err != nil {
+				return err
+			}
+			v.say("Opening %s on %s. The editor needs its extension Remote - SSH.", folder, v.host(f.suffix))
+			return runInFront(context.WithoutCancel(cmd.Context()), cmd, []string{program, "--folder-uri", folderURI(v.host(f.suffix), folder)})
+		},
+	}
+	ch.addRelayFlag(cmd)
+	f.addFlags(cmd)
+	cmd.Flags().StringVar(&editor, "editor", "code", "Run this program, such as code-insiders, codium or cursor")
+	return cmd
+}
+
+// folder resolves a path against the project's folder. It also starts the environment, for which an editor would not wait.
+func (v *visit) folder(ctx context.Context, wanted string) (string, error) {
+	client, err := v.ssh(ctx, true)
+	if err != nil {
+		return "", err
+	}
+	defer client.Close() //nolint:errcheck // It only asked.
+	if path.IsAbs(wanted) {
+		return path.Clean(wanted), nil
+	}
+	project, err := agent.Project(client)
+	return path.Join("/", project, wanted), err
+}
+
+// knownToSSH does what config-ssh does, if that has not run. It leaves hosts alone that may lead to another platform.
+func (v *visit) knownToSSH(cmd *cobra.Command, f sshFiles) error {
+	config, noConfig := sshconfig.At(f.config)
+	hosts, noHosts := v.hosts(cmd, v.platform, f.suffix)
+	if err := errors.Join(noConfig, noHosts); err != nil {
+		return err
+	}
+	switch state, err := config.StateOf(hosts); {
+	case err != nil || state == sshconfig.Same:
+		return err
+	case state == sshconfig.Other:
+		return fmt.Errorf("the hosts *.%s in %s use another context or login: run kubectl steading config-ssh to replace them, or pass --suffix",
+			f.suffix, config.Own)
+	}
+	v.say("Adding the hosts *.%s to %s. To undo that: kubectl steading config-ssh --remove", f.suffix, config.User)
+	return config.Add(hosts)
+}
+
+// folderURI escapes all punctuation: the container names the folder, and on Windows the editor's command is a script.
+func folderURI(host, folder string) string {
+	return "vscode-remote://ssh-remote+" + host + strings.NewReplacer("%2F", "/", "+", "%20").Replace(url.QueryEscape(folder))
+}

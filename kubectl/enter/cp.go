@@ -1,0 +1,121 @@
+package enter
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"strings"
+
+	"github.com/pkg/sftp"
+	"github.com/spf13/cobra"
+	"golang.org/x/term"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/files"
+)
+
+func cpCommand(c *caller.Caller) *cobra.Command {
+	var (
+		ch    choice
+		quiet bool
+	)
+	cmd := &cobra.Command{
+		Use:   "cp SOURCE... DESTINATION",
+		Short: "Copy files and folders to or from an environment",
+		Example: `  # Copy a folder into the home
+  kubectl steading cp ./data dev:
+
+  # Copy what a folder holds
+  kubectl steading cp ./public/. dev:/srv/www
+
+  # Fetch a file
+  kubectl steading cp globex/dev:/var/log/app.log .`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			o, err := parseCopy(args)
+			if err != nil {
+				return err
+			}
+			v, err := ch.visit(cmd, c, o.environment)
+			if err != nil {
+				return err
+			}
+			return v.copyFiles(cmd, o, quiet)
+		},
+	}
+	ch.addRelayFlag(cmd)
+	cmd.Flags().BoolVarP(&quiet, "quiet", "q", false, "Print no progress")
+	return cmd
+}
+
+// A copyOrder is the arguments of cp.
+type copyOrder struct {
+	environment string
+	upload      bool
+	sources     []string
+	destination string
+}
+
+func parseCopy(args []string) (copyOrder, error) {
+	if len(args) < 2 {
+		return copyOrder{}, errors.New("name a source and a destination, as in kubectl steading cp ./data dev:/srv")
+	}
+	var o copyOrder
+	o.environment, o.destination = splitPlace(args[len(args)-1])
+	o.upload = o.environment != ""
+	for i, arg := range args[:len(args)-1] {
+		environment, source := splitPlace(arg)
+		if i == 0 && !o.upload {
+			o.environment = environment
+		}
+		switch {
+		case arg == "-" || args[len(args)-1] == "-":
+			return o, errors.New("cp does not read or write archives: for a pipe, use kubectl steading exec")
+		case o.upload == (environment != ""):
+			return o, errors.New("write either the sources or the destination as ENVIRONMENT:PATH; put ./ before a local name with a colon")
+		case !o.upload && environment != o.environment:
+			return o, errors.New("the sources are in several environments: copy from one at a time")
+		}
+		o.sources = append(o.sources, source)
+	}
+	return o, nil
+}
+
+// splitPlace reads [ENVIRONMENT:]PATH as docker cp does. In an environment, a relative path begins at the home.
+func splitPlace(arg string) (environment, path string) {
+	environment, path, found := strings.Cut(arg, ":")
+	if !found || environment == "" || filepath.IsAbs(arg) || filepath.VolumeName(arg) != "" || strings.HasPrefix(arg, ".") {
+		return "", arg
+	}
+	if path == "" || path == "~" || strings.HasPrefix(path, "~/") {
+		path = "." + strings.TrimPrefix(path, "~")
+	}
+	return environment, path
+}
+
+func (v *visit) copyFiles(cmd *cobra.Command, o copyOrder, quiet bool) error {
+	// Once the copy runs, Ctrl-C leaves it the connection to remove its partial files.
+	connected, cancel := context.WithCancel(context.WithoutCancel(cmd.Context()))
+	defer cancel()
+	ignoreInterrupt := context.AfterFunc(cmd.Context(), cancel)
+	client, err := v.ssh(connected, true)
+	ignoreInterrupt()
+	if err != nil {
+		return err
+	}
+	defer client.Close() //nolint:errcheck // Every file was closed.
+	remote, err := sftp.NewClient(client)
+	if err != nil {
+		return fmt.Errorf("cannot reach the files of environment %s: %w", v.env.Name, err)
+	}
+	job := files.Job{From: files.Remote{Client: remote}, To: files.Local{}, Sources: o.sources, Destination: o.destination}
+	if o.upload {
+		job.From, job.To = job.To, job.From
+	}
+	job.Progress, job.Live = v.stderr, term.IsTerminal(descriptor(v.stderr))
+	if quiet {
+		job.Progress = io.Discard
+	}
+	return job.Run(cmd.Context())
+}

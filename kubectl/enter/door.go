@@ -1,0 +1,151 @@
+package enter
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/url"
+	"strings"
+
+	"golang.org/x/crypto/ssh"
+	"k8s.io/client-go/tools/remotecommand"
+	"k8s.io/client-go/util/exec"
+
+	agent "github.com/steading-dev/steading/agent/session"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// SSHOptions say how [SSH] connects.
+type SSHOptions struct {
+	// Wake starts an environment that is idle or outside its hours, and waits for one that is starting.
+	Wake bool
+	// Progress gets lines for people. It may be nil.
+	Progress io.Writer
+}
+
+// SSH connects to the agent in an environment's runtime, by NAME or TENANT/NAME. The connection lasts until it is closed or ctx ends.
+func SSH(ctx context.Context, c *caller.Caller, name string, o SSHOptions) (*ssh.Client, error) {
+	if o.Progress == nil {
+		o.Progress = io.Discard
+	}
+	v, err := (&choice{}).find(ctx, c, name, o.Progress)
+	if err != nil {
+		return nil, err
+	}
+	return v.ssh(ctx, o.Wake)
+}
+
+func (v *visit) ssh(ctx context.Context, wake bool) (*ssh.Client, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	d, err := v.arrive(ctx, wake)
+	if err != nil {
+		cancel()
+		return nil, err
+	}
+	client, err := d.connect(ctx)
+	if err != nil {
+		cancel()
+		return nil, err
+	}
+	go func() {
+		defer cancel() // It ends a relay too.
+		_ = client.Wait()
+	}()
+	return client, nil
+}
+
+// A door runs the agent's SSH server in a container. It is an exec, so it admits exactly those who may exec.
+type door struct {
+	visit *visit
+	exec  func(context.Context, url.Values, remotecommand.StreamOptions) error
+}
+
+func (m machine) door(context.Context) (door, error) {
+	if m.visit.env.Status.Power == steading.PowerStopped {
+		return door{}, m.visit.lacks("running container")
+	}
+	return door{m.visit, m.exec}, nil
+}
+
+func (n *namespace) door(ctx context.Context) (door, error) {
+	p, err := n.chosenPod(ctx)
+	if err != nil {
+		return door{}, err
+	}
+	return n.doorOf(p)
+}
+
+func (n *namespace) doorOf(p pod) (door, error) {
+	container := n.containerOf(p)
+	switch {
+	case !p.runs(container) || p.DeletionTimestamp != nil:
+		return door{}, n.lacks("running container " + container)
+	case !p.hasAgent(container):
+		return door{}, fmt.Errorf("environment %s runs without Steading's agent, which serves ssh and files: "+
+			"set its spec.stopAfterIdle, spec.runtime or spec.repository, which restarts it once", n.env.Name)
+	}
+	return door{n.visit, func(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
+		query.Set("container", container)
+		return p.exec(ctx, query, s)
+	}}, nil
+}
+
+// carry connects an SSH client's streams to the server, until either leaves.
+func (d door) carry(ctx context.Context, in io.Reader, out io.Writer) error {
+	query := url.Values{"command": agent.SSHCommand(), "stdin": {"true"}, "stdout": {"true"}, "stderr": {"true"}}
+	said := &beginning{}
+	err := d.exec(ctx, query, remotecommand.StreamOptions{Stdin: in, Stdout: out, Stderr: said})
+	exit, exited := errors.AsType[exec.CodeExitError](err)
+	switch {
+	case !exited:
+		return err
+	case strings.Contains(said.text, "no such command"):
+		return fmt.Errorf("environment %s has the agent of an earlier release, which serves no ssh: "+
+			"run kubectl steading stop %s, and then start", d.visit.env.Name, d.visit.name())
+	default:
+		return fmt.Errorf("the agent of environment %s ended with code %d. %s", d.visit.env.Name, exit.Code, said.text)
+	}
+}
+
+// A beginning keeps the first words of a stream.
+type beginning struct{ text string }
+
+func (b *beginning) Write(p []byte) (int, error) {
+	b.text += string(p[:min(len(p), 500-len(b.text))])
+	return len(p), nil
+}
+
+// connect returns a client that lasts until it is closed or ctx ends.
+func (d door) connect(ctx context.Context) (*ssh.Client, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	input, toAgent := io.Pipe()
+	fromAgent, output := io.Pipe()
+	ended := make(chan error, 1)
+	go func() {
+		err := d.carry(ctx, input, output)
+		ended <- err
+		_ = input.CloseWithError(err) // It cannot fail.
+		output.CloseWithError(err)
+	}()
+	client, err := agent.Connect(fromAgent, hangingUp{toAgent, cancel})
+	if err != nil {
+		cancel()
+		if cause := <-ended; cause != nil && !errors.Is(cause, context.Canceled) {
+			return nil, cause
+		}
+	}
+	return client, err
+}
+
+// hangingUp ends an exec when its input is closed. The agent may stay to reap what was left running.
+type hangingUp struct {
+	io.WriteCloser
+	cancel context.CancelFunc
+}
+
+func (h hangingUp) Close() error {
+	defer h.cancel()
+	return h.WriteCloser.Close()
+}

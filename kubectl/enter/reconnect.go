@@ -1,0 +1,58 @@
+package enter
+
+import (
+	"io"
+	"os"
+	"path/filepath"
+	"time"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+const (
+	// quietAfterStop is the pause after which a connection is a new one, and no reconnection.
+	quietAfterStop = 15 * time.Minute
+	// heardWithin is two of the agent's heartbeats: a connection that was heard this shortly before a stop was cut by it.
+	heardWithin = 30 * time.Second
+)
+
+// A contact is a file whose time says when this computer last had or wanted a connection to an environment. It tells an editor that
+// only reconnects, which would otherwise undo every stop, from a person who comes back. Without the file, all are such persons.
+type contact string
+
+func contactWith(e *steading.Environment) contact {
+	cache, err := os.UserCacheDir()
+	if err != nil {
+		return ""
+	}
+	return contact(filepath.Join(cache, "steading", "ssh", filepath.Base(string(e.UID))))
+}
+
+func (c contact) note(now time.Time) {
+	if c != "" && os.Chtimes(string(c), now, now) != nil {
+		_ = os.MkdirAll(filepath.Dir(string(c)), 0o700)
+		_ = os.WriteFile(string(c), nil, 0o600)
+		_ = os.Chtimes(string(c), now, now)
+	}
+}
+
+// reconnects reports whether a connection lasted until the stop, and attempts have followed without a pause since.
+func (c contact) reconnects(stopped, now time.Time) bool {
+	info, err := os.Stat(string(c))
+	return err == nil && info.ModTime().After(stopped.Add(-heardWithin)) && now.Sub(info.ModTime()) < quietAfterStop
+}
+
+// A hearing notes the contact while output arrives.
+type hearing struct {
+	to      io.Writer
+	contact contact
+	noted   time.Time
+}
+
+func (h *hearing) Write(p []byte) (int, error) {
+	if now := time.Now(); now.Sub(h.noted) > heardWithin/6 {
+		h.noted = now
+		h.contact.note(now)
+	}
+	return h.to.Write(p)
+}

@@ -1,0 +1,131 @@
+package enter
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"golang.org/x/term"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/sshconfig"
+)
+
+func sshCommand(c *caller.Caller) *cobra.Command {
+	var (
+		ch    choice
+		stdio bool
+	)
+	cmd := &cobra.Command{
+		Use:   "ssh ENVIRONMENT [-- SSH_OPTIONS... COMMAND...]",
+		Short: "Log in to an environment with OpenSSH; it starts if it is idle",
+		Example: `  # Start a login shell
+  kubectl steading ssh dev
+
+  # Lend it your ssh-agent for one command
+  kubectl steading ssh dev -- -A git -C shop push
+
+  # Let it reach port 5432 of this computer
+  kubectl steading ssh dev -- -N -R 5432:localhost:5432`,
+		Args:              environmentAndCommand,
+		ValidArgsFunction: c.CompleteEnvironment,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			v, err := ch.visit(cmd, c, environmentOfHost(args[0]))
+			switch {
+			case err != nil:
+				return err
+			case stdio:
+				return v.proxy(cmd)
+			default:
+				return v.runSSH(cmd, args[1:])
+			}
+		},
+	}
+	ch.addRelayFlag(cmd)
+	cmd.Flags().BoolVar(&stdio, "stdio", false, "Speak SSH on standard input and output, as a ProxyCommand")
+	return cmd
+}
+
+// environmentOfHost turns [TENANT.]NAME.SUFFIX into an environment's name. Names have no dots, so it leaves them as they are.
+func environmentOfHost(host string) string {
+	labels := strings.Split(host, ".")
+	if len(labels) == 1 || len(labels) > 3 || strings.Contains(host, "/") {
+		return host
+	}
+	return "environment/" + strings.Join(labels[:len(labels)-1], "/")
+}
+
+func (v *visit) host(suffix string) string { return v.tenant + "." + v.env.Name + "." + suffix }
+
+// proxy is ssh's ProxyCommand. Its standard error is a terminal when a person has run ssh.
+func (v *visit) proxy(cmd *cobra.Command) error {
+	last := contactWith(v.env)
+	if asleep(v.env) && !term.IsTerminal(descriptor(v.stderr)) && last.reconnects(v.env.Status.Schedule.Since.Time, time.Now()) {
+		last.note(time.Now())
+		return fmt.Errorf("environment %s stopped while this computer was connected, and reconnecting does not start it: "+
+			"run kubectl steading start %s", v.env.Name, v.name())
+	}
+	d, err := v.arrive(cmd.Context(), true)
+	if err != nil {
+		return err
+	}
+	return d.carry(cmd.Context(), cmd.InOrStdin(), &hearing{to: cmd.OutOrStdout(), contact: last})
+}
+
+// runSSH runs OpenSSH's client with the settings that config-ssh would write.
+func (v *visit) runSSH(cmd *cobra.Command, args []string) error {
+	program, err := exec.LookPath("ssh")
+	if err != nil {
+		return fmt.Errorf("this computer has no ssh: install OpenSSH's client, or run kubectl steading exec %s", v.name())
+	}
+	hosts, err := v.hosts(cmd, v.platform, sshconfig.DefaultSuffix)
+	if err != nil {
+		return err
+	}
+	options, err := hosts.Arguments()
+	if err != nil {
+		return err
+	}
+	if asleep(v.env) { // Whoever runs this command means it, also without a terminal.
+		if _, err := v.arrive(cmd.Context(), true); err != nil {
+			return err
+		}
+	}
+	command := slices.Concat([]string{program}, options, []string{v.host(hosts.Suffix)}, args)
+	return runInFront(context.WithoutCancel(cmd.Context()), cmd, command)
+}
+
+// hosts returns the settings that make ssh run this program with the caller's login of now.
+func (ch *choice) hosts(cmd *cobra.Command, c *caller.Caller, suffix string) (sshconfig.Hosts, error) {
+	h := sshconfig.Hosts{Suffix: suffix}
+	if _, err := c.Config(); err != nil {
+		return h, err
+	}
+	login, err := pinLogin(cmd, c)
+	if err != nil {
+		return h, err
+	}
+	flags := slices.DeleteFunc(login.flags, func(f string) bool { // A host's name says its tenant.
+		return strings.HasPrefix(f, "--namespace=") || strings.HasPrefix(f, "--kubeconfig=")
+	})
+	files := slices.DeleteFunc(login.files, func(file string) bool {
+		_, err := os.Stat(file)
+		return errors.Is(err, os.ErrNotExist)
+	})
+	if len(files) == 1 {
+		flags = append(flags, "--kubeconfig="+files[0])
+	} else {
+		h.Proxy = []string{"env", "KUBECONFIG=" + strings.Join(files, string(os.PathListSeparator))}
+	}
+	if ch.relay {
+		flags = append(flags, "--relay")
+	}
+	h.Proxy = slices.Concat(h.Proxy, []string{login.program, "ssh"}, flags, []string{"--stdio"})
+	return h, nil
+}

@@ -1,0 +1,94 @@
+package enter
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/power"
+)
+
+const (
+	// startTimeout is as long as kubectl steading start waits.
+	startTimeout = 10 * time.Minute
+	// idleAwake lets an idle environment start. From then on use keeps it running.
+	idleAwake = 10 * time.Minute
+)
+
+// asleep reports whether only hours or idleness keep an environment from running.
+func asleep(e *steading.Environment) bool {
+	return e.Spec.State == steading.StateRunning && e.DeletionTimestamp == nil && power.Asleep(e)
+}
+
+// starting reports whether waiting may give an environment a running container.
+func starting(e *steading.Environment, woken bool) bool {
+	switch {
+	case e.Spec.State != steading.StateRunning || e.DeletionTimestamp != nil:
+		return false
+	case e.Status.Phase == steading.EnvironmentRunning:
+		return woken || e.Status.Power != steading.PowerRunning
+	default:
+		return e.Status.Phase == steading.EnvironmentProvisioning
+	}
+}
+
+// arrive returns the runtime's door. It does not wait for a ready check, since people also come to see why that fails.
+func (v *visit) arrive(ctx context.Context, wake bool) (door, error) {
+	p, err := v.place(ctx)
+	if err != nil {
+		return door{}, err
+	}
+	if !wake {
+		return p.door(ctx)
+	}
+	woken := asleep(v.env)
+	if woken {
+		if err := v.wake(ctx); err != nil {
+			return door{}, err
+		}
+	}
+	var (
+		d    door
+		said string
+	)
+	err = poll(ctx, startTimeout, func() (bool, error) {
+		if !asleep(v.env) {
+			var err error
+			if d, err = p.door(ctx); !errors.As(err, new(lackError)) || !starting(v.env, woken) {
+				return true, err
+			}
+			if s := chain.Summarize(v.env); s.Phase+s.Message != said {
+				said = s.Phase + s.Message
+				v.say("%s: %s", s.Phase, cmp.Or(s.Message, "waiting for its container"))
+			}
+		}
+		now, err := caller.Get[steading.Environment](ctx, v.platform, caller.RefOf(v.env))
+		if err == nil {
+			v.env = now
+		}
+		return false, err
+	})
+	if errors.Is(err, errTimeout) {
+		err = fmt.Errorf("environment %s did not start within %s: run kubectl steading why %s", v.env.Name, startTimeout, v.name())
+	}
+	return d, err
+}
+
+// wake never writes spec.state, so what a person or git has stopped stays stopped.
+func (v *visit) wake(ctx context.Context) error {
+	change, why := power.Change{State: steading.StateRunning}, "outside its hours"
+	if v.env.Status.Schedule.Is(steading.ScheduleIdle) {
+		change.Awake, why = idleAwake, "idle"
+	}
+	patch := change.Edit(v.env.DeepCopy())
+	if err := v.platform.Patch(ctx, caller.RefOf(v.env), patch); err != nil {
+		return fmt.Errorf("environment %s is %s, and cannot be started: %w", v.env.Name, why, err)
+	}
+	v.say("Starting environment %s, which is %s. Hours and idleness apply again from %s.", v.env.Name, why, patch.Metadata.Annotations.AwakeUntil)
+	return nil
+}

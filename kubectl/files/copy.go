@@ -1,0 +1,221 @@
+// Package files copies files and folders between this computer and an environment, over SFTP.
+//
+// It keeps permissions, times and links. A file arrives whole or not at all. The other side is not trusted: nothing is written outside
+// the destination, or through a link below it.
+package files
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"regexp"
+	"slices"
+	"sync"
+
+	"github.com/pkg/sftp"
+	"golang.org/x/sync/errgroup"
+)
+
+const (
+	// atOnce is how many files travel together, since each waits for several answers.
+	atOnce = 16
+	// mostNamed is how many failures an error names.
+	mostNamed = 10
+)
+
+// A Job is one copy. As for docker cp, a source goes into the destination if that is a folder, and otherwise gets its name. A source
+// that ends in /. stands for what the folder holds.
+type Job struct {
+	From, To    Side
+	Sources     []string
+	Destination string
+	// Progress gets a summary. If it is Live, it also gets a line that is redrawn.
+	Progress io.Writer
+	Live     bool
+}
+
+// Run copies. It goes on past what cannot be read, and names that in its error. It stops at what cannot be written.
+func (j Job) Run(ctx context.Context) error {
+	p, err := j.plan(ctx)
+	if err != nil {
+		return err
+	}
+	c := &copying{Job: j, progress: startProgress(j.Progress, j.Live, p.items), skipped: p.skipped}
+	err = c.all(ctx, p.items)
+	c.progress.end(err == nil)
+	if more := len(c.skipped) - mostNamed; more > 0 {
+		c.skipped = append(c.skipped[:mostNamed], fmt.Errorf("%d more are not copied", more))
+	}
+	return errors.Join(append(c.skipped, err)...)
+}
+
+type copying struct {
+	Job
+	progress *progress
+
+	mu      sync.Mutex
+	skipped []error
+}
+
+// all makes the folders first. Files and links are then renamed into place, which replaces no folder and follows no link.
+func (c *copying) all(ctx context.Context, items []item) error {
+	var made []item
+	for _, it := range items {
+		if !it.info.IsDir() || it.inPlace {
+			continue
+		}
+		if isNew, err := c.folder(it.to); err != nil || ctx.Err() != nil {
+			return errors.Join(err, ctx.Err())
+		} else if isNew {
+			made = append(made, it)
+		}
+	}
+	group, running := errgroup.WithContext(ctx)
+	group.SetLimit(atOnce)
+	for _, it := range items {
+		if !it.info.IsDir() && running.Err() == nil {
+			group.Go(func() error { return c.entry(running, it) })
+		}
+	}
+	if err := group.Wait(); err != nil || ctx.Err() != nil {
+		return cmp.Or(ctx.Err(), err)
+	}
+	for _, it := range slices.Backward(made) {
+		if err := c.setAttributes(it.to, it.info); err != nil {
+			return fmt.Errorf("cannot write %s: %w", it.to, bare(err))
+		}
+	}
+	return nil
+}
+
+func (c *copying) folder(name string) (isNew bool, _ error) {
+	err := c.To.Mkdir(name)
+	if err == nil {
+		return true, nil
+	}
+	switch there, missing := c.To.Lstat(name); {
+	case missing != nil:
+		return false, fmt.Errorf("cannot create the folder %s: %w", name, bare(err))
+	case !there.IsDir():
+		return false, fmt.Errorf("cannot copy a folder to %s, which is a file or a link: remove it, or choose another destination", name)
+	default:
+		return false, nil
+	}
+}
+
+// entry copies a file or a link.
+func (c *copying) entry(ctx context.Context, it item) error {
+	var write func(name string) error
+	if it.info.Mode().IsRegular() {
+		source, err := c.From.open(it.from)
+		if err != nil {
+			return c.skip(it, err)
+		}
+		defer source.Close() //nolint:errcheck // It was only read.
+		write = func(name string) error { return c.file(ctx, source, name, it) }
+	} else {
+		target, err := c.From.ReadLink(it.from)
+		if err != nil {
+			return c.skip(it, err)
+		}
+		write = func(name string) error { return c.To.Symlink(target, name) }
+	}
+	if err := c.place(it, write); err != nil {
+		return fmt.Errorf("cannot copy %s to %s: %w", it.from, it.to, bare(err))
+	}
+	c.progress.files.Add(1)
+	return nil
+}
+
+// skip notes a source that is closed to the user, or gone. Other errors end the copy.
+func (c *copying) skip(it item, cause error) error {
+	err := fmt.Errorf("cannot read %s: %w", it.from, bare(cause))
+	if !errors.Is(cause, fs.ErrPermission) && !errors.Is(cause, fs.ErrNotExist) {
+		return err
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.skipped = append(c.skipped, err)
+	return nil
+}
+
+func (c *copying) place(it item, write func(name string) error) error {
+	if it.inPlace {
+		return write(it.to)
+	}
+	dir, _ := c.To.split(it.to)
+	partial := c.To.Join(dir, ".steading-"+rand.Text())
+	err := write(partial)
+	if err == nil {
+		err = c.To.PosixRename(partial, it.to)
+	}
+	if err != nil {
+		_ = c.To.Remove(partial) // It may not exist, or the connection is lost.
+	}
+	return err
+}
+
+func (c *copying) file(ctx context.Context, source io.Reader, name string, it item) error {
+	flags := os.O_CREATE | os.O_EXCL
+	if it.inPlace {
+		flags = os.O_CREATE | os.O_TRUNC
+	}
+	f, err := c.To.create(name, flags)
+	if err != nil {
+		return err
+	}
+	counted := meter{from: source, to: f, count: func(n int) error {
+		c.progress.bytes.Add(int64(n))
+		return ctx.Err()
+	}}
+	// Only these two ways keep many requests under way.
+	if remote, ok := f.(*sftp.File); ok {
+		_, err = remote.ReadFromWithConcurrency(counted, int(min(1+it.info.Size()>>15, 64)))
+	} else {
+		_, err = io.Copy(counted, source)
+	}
+	if err = cmp.Or(err, f.Close()); err != nil || it.inPlace {
+		return err
+	}
+	return c.setAttributes(name, it.info)
+}
+
+func (c *copying) setAttributes(name string, of fs.FileInfo) error {
+	return cmp.Or(c.To.Chtimes(name, of.ModTime(), of.ModTime()), c.To.Chmod(name, of.Mode().Perm()))
+}
+
+// A meter counts what is read or written through it.
+type meter struct {
+	from  io.Reader
+	to    io.Writer
+	count func(int) error
+}
+
+func (m meter) Read(p []byte) (int, error) {
+	n, err := m.from.Read(p)
+	return n, cmp.Or(m.count(n), err)
+}
+
+func (m meter) Write(p []byte) (int, error) {
+	n, err := m.to.Write(p)
+	return n, cmp.Or(m.count(n), err)
+}
+
+// sftpFailure matches how the library quotes the other side's error.
+var sftpFailure = regexp.MustCompile(`^sftp: ".*: (.*)" \(SSH_FX_\w+\)$`)
+
+// bare drops the path from an error, where it would be repeated or be that of a partial file.
+func bare(err error) error {
+	if m := sftpFailure.FindStringSubmatch(err.Error()); m != nil {
+		return errors.New(m[1])
+	}
+	if inner := errors.Unwrap(err); inner != nil && (errors.As(err, new(*fs.PathError)) || errors.As(err, new(*os.LinkError))) {
+		return inner
+	}
+	return err
+}

@@ -1,0 +1,172 @@
+package sshconfig
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+const (
+	ownName  = "steading.config"
+	preamble = "# Written by kubectl steading config-ssh, which also removes it. Your own settings for these hosts go into ssh's own file.\n"
+)
+
+// A Config is the user's file, and ours beside it.
+type Config struct {
+	User, Own string
+	// include is the line in the user's file.
+	include string
+}
+
+// At returns the Config of a user's file, or without one of ~/.ssh/config.
+func At(file string) (Config, error) {
+	if file == "" {
+		// A line without the home's path also suits a file that several computers share.
+		home, err := os.UserHomeDir()
+		dir := filepath.Join(home, ".ssh")
+		return Config{User: filepath.Join(dir, "config"), Own: filepath.Join(dir, ownName), include: "Include ~/.ssh/" + ownName}, err
+	}
+	file, err := filepath.Abs(file)
+	own := filepath.Join(filepath.Dir(file), ownName)
+	if err == nil && (own == file || strings.ContainsAny(filepath.ToSlash(own), "\"\\*?[%$\n")) {
+		err = fmt.Errorf("ssh cannot include %s from %s: choose another file", own, file)
+	}
+	return Config{User: file, Own: own, include: `Include "` + filepath.ToSlash(own) + `"`}, err
+}
+
+// A State says what a Config has for a suffix.
+type State int
+
+// States.
+const (
+	Missing State = iota
+	Same
+	// Other hosts have the suffix.
+	Other
+)
+
+// StateOf compares hosts with those that ssh knows.
+func (c Config) StateOf(h Hosts) (State, error) {
+	section, err := h.Section()
+	if err != nil {
+		return Missing, err
+	}
+	sections, user, err := c.read()
+	switch have, found := sections[h.Suffix]; {
+	case found && proxyLine.FindString(have) != proxyLine.FindString(section):
+		return Other, err
+	case have == section && c.without(user) != user:
+		return Same, err
+	default:
+		return Missing, err
+	}
+}
+
+// Add adds or replaces hosts.
+func (c Config) Add(h Hosts) error {
+	sections, user, err := c.read()
+	if err != nil {
+		return err
+	}
+	if sections[h.Suffix], err = h.Section(); err != nil {
+		return err
+	}
+	if err := c.writeOwn(sections); err != nil {
+		return err
+	}
+	// Below a Host, the line would hold for that host only. And of two values for a setting, ssh takes the first.
+	if first, _, _ := strings.Cut(user, "\n"); strings.TrimSpace(first) == c.include {
+		return nil
+	}
+	if err := replace(c.User, c.include+"\n"+c.without(user)); err != nil {
+		return fmt.Errorf("cannot change %s: %w. Make this its first line yourself: %s", c.User, err, c.include)
+	}
+	return nil
+}
+
+// Remove removes the hosts with a suffix. With the last of them go our file and the line that includes it.
+func (c Config) Remove(suffix string) (found bool, _ error) {
+	sections, user, err := c.read()
+	if err != nil {
+		return false, err
+	}
+	_, found = sections[suffix]
+	if delete(sections, suffix); len(sections) > 0 {
+		return found, c.writeOwn(sections)
+	}
+	if err := os.Remove(c.Own); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return found, err
+	}
+	if rest := c.without(user); rest != user {
+		if err := replace(c.User, rest); err != nil {
+			return found, fmt.Errorf("cannot change %s: %w. Remove this line yourself: %s", c.User, err, c.include)
+		}
+	}
+	return found, nil
+}
+
+var (
+	sectionPattern = regexp.MustCompile(`(?m)^Host \*\.(\S+).*\n(?:  .*\n)*`)
+	proxyLine      = regexp.MustCompile(`ProxyCommand .*`)
+)
+
+// read returns our sections by their suffix, and the user's file. Both files may be missing.
+func (c Config) read() (sections map[string]string, user string, _ error) {
+	var texts [2]string
+	for i, file := range []string{c.Own, c.User} {
+		content, err := os.ReadFile(file) //nolint:gosec // The user's own.
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return nil, "", err
+		}
+		texts[i] = string(content)
+	}
+	sections = map[string]string{}
+	for _, m := range sectionPattern.FindAllStringSubmatch(texts[0], -1) {
+		sections[m[1]] = m[0]
+	}
+	return sections, texts[1], nil
+}
+
+func (c Config) writeOwn(sections map[string]string) error {
+	parts := []string{preamble}
+	for _, suffix := range slices.Sorted(maps.Keys(sections)) {
+		parts = append(parts, sections[suffix])
+	}
+	return replace(c.Own, strings.Join(parts, "\n"))
+}
+
+// without returns the user's file without our line.
+func (c Config) without(user string) string {
+	return strings.Join(slices.DeleteFunc(slices.Collect(strings.Lines(user)), func(line string) bool {
+		return strings.TrimSpace(line) == c.include
+	}), "")
+}
+
+// replace writes a file whole or not at all. It keeps the file's permissions, and a link that leads to it.
+func replace(file, content string) error {
+	if target, err := filepath.EvalSymlinks(file); err == nil {
+		file = target
+	}
+	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+		return err
+	}
+	f, err := os.CreateTemp(filepath.Dir(file), ".steading-")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(f.Name()) //nolint:errcheck // It is gone after a success.
+	_, err = f.WriteString(content)
+	if before, missing := os.Stat(file); missing == nil {
+		err = errors.Join(err, f.Chmod(before.Mode().Perm()))
+	}
+	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
+		return err
+	}
+	return os.Rename(f.Name(), file)
+}
