@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/steading-dev/steading/kubectl/backups"
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/enter"
 	"github.com/steading-dev/steading/kubectl/ui"
@@ -23,6 +24,7 @@ const (
 	groupLook = "Look:"
 	groupUse  = "Use:"
 	groupAct  = "Act:"
+	groupData = "Keep data:"
 )
 
 // Command returns the root command.
@@ -42,6 +44,7 @@ func Command(version string) *cobra.Command {
 	add(root, groupLook, statusCommand(c), whyCommand(c), ui.Command(c), versionCommand(c))
 	add(root, groupUse, enter.Commands(c)...)
 	add(root, groupAct, createCommand(c), planCommand(c), stopCommand(c), startCommand(c), restartCommand(c), deleteCommand(c))
+	add(root, groupData, append(backups.Commands(c, backups.Output{Flag: outputFlag, Encode: encode}), cloneCommand(c))...)
 	root.AddCommand(completionCommand(), optionsCommand())
 	completeKubectlFlags(root, c)
 	shortenHelp(root)

@@ -1,0 +1,118 @@
+package backups
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/spf13/cobra"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+type backup struct {
+	caller        *caller.Caller
+	name, keepFor string
+	wait          bool
+	lock          lock
+}
+
+func backupCommand(c *caller.Caller) *cobra.Command {
+	o := &backup{caller: c}
+	cmd := &cobra.Command{
+		Use:   "backup [TENANT/]NAME",
+		Short: "Back an environment up now",
+		Example: `  # Back it up, and wait until the backup was read back
+  kubectl steading backup web
+
+  # With a name, for two weeks
+  kubectl steading backup web --name before-upgrade --keep-for 14d
+
+  # So that not even the platform can open it
+  kubectl steading backup web --passphrase`,
+		Args: oneName, ValidArgsFunction: c.CompleteEnvironment, RunE: o.run,
+	}
+	cmd.Flags().StringVar(&o.name, "name", "", "Name of the backup (default: the environment's, with the time in UTC)")
+	cmd.Flags().StringVar(&o.keepFor, "keep-for", "", "Delete the backup after this long, such as 14d (default: it stays)")
+	cmd.Flags().BoolVar(&o.wait, "wait", true, "Print progress until it is done")
+	o.lock.flags(cmd, "passphrase-file")
+	return cmd
+}
+
+func (o *backup) run(cmd *cobra.Command, args []string) error {
+	ctx, stderr := cmd.Context(), cmd.ErrOrStderr()
+	if o.keepFor != "" && steading.Period(o.keepFor).Duration() == 0 {
+		return usageError(cmd, "--keep-for takes one number and one of s, m, h, d, such as 14d")
+	}
+	e, err := o.caller.Environment(ctx, args[0])
+	if err != nil {
+		return err
+	}
+	spec := exportSpec{KeepFor: steading.Period(o.keepFor)}
+	if spec.Encryption, err = o.lock.encryption(cmd); err != nil {
+		return err
+	}
+	ref, err := begin(ctx, o.caller, e, o.name, spec)
+	if err != nil {
+		return err
+	}
+	if !o.wait {
+		say(cmd.OutOrStdout(), "Backup %s has begun", ref.Name)
+		return nil
+	}
+	b, err := finish(ctx, o.caller, ref, stderr)
+	if err != nil {
+		return err
+	}
+	say(cmd.OutOrStdout(), "Backup %s is complete: %s, paused for %ds", b.Export, size(b.Size), b.status.PausedSeconds)
+	return nil
+}
+
+// begin creates a TenantExport of one environment. The name may be empty.
+func begin(ctx context.Context, c *caller.Caller, e *steading.Environment, name string, spec exportSpec) (caller.Ref, error) {
+	spec.Environments = []string{e.Name}
+	ref := caller.Ref{Resource: Exports, Namespace: e.Namespace}
+	x := &Export{TypeMeta: typeMeta("TenantExport"), ObjectMeta: metav1.ObjectMeta{Name: cmp.Or(name, names.RequestedExport(e.Name, time.Now()))}, Spec: spec}
+	err := create(ctx, c, ref, x)
+	if kerrors.IsAlreadyExists(err) && name != "" {
+		return ref, fmt.Errorf("there is a backup %s already: choose another --name", name)
+	}
+	if kerrors.IsAlreadyExists(err) { // Two were asked for in one second.
+		x.Name, x.GenerateName = "", x.Name+"-"
+		err = create(ctx, c, ref, x)
+	}
+	ref.Name = x.Name
+	return ref, err
+}
+
+// finish waits until a TenantExport of one environment is complete.
+func finish(ctx context.Context, c *caller.Caller, ref caller.Ref, out io.Writer) (Backup, error) {
+	x, err := follow(ctx, c, ref, out, func(x *Export) progress {
+		if len(x.Status.Environments) == 0 {
+			return progress{}
+		}
+		return x.Status.Environments[0].progress
+	})
+	if errors.Is(err, errNotBegun) { // It would otherwise pause the environment when nobody expects it.
+		err = errors.Join(err, discard(ctx, c, ref))
+	}
+	if ctx.Err() != nil {
+		say(out, "The backup goes on. To stop it: kubectl delete tenantexport %s -n %s", ref.Name, ref.Namespace)
+	}
+	if err != nil {
+		return Backup{}, fmt.Errorf("backup %s: %w", ref.Name, err)
+	}
+	b := Of([]Export{*x}, "")[0]
+	if !b.complete() {
+		return Backup{}, fmt.Errorf("cannot back up %s: %s", b.Environment, b.Message)
+	}
+	sayOmissions(out, b.NotIncluded)
+	return b, nil
+}

@@ -1,0 +1,129 @@
+package backups
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
+
+	"github.com/steading-dev/steading/apis/backup/answer"
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+var dev = &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev", UID: "1"}}
+
+// export is a complete TenantExport of dev, in the provider's own types.
+func export(name string, hoursAgo int, edit func(*backupv1.EnvironmentExport)) backupv1.TenantExport {
+	e := backupv1.EnvironmentExport{Name: "dev", Size: 2048, Progress: backupv1.Progress{
+		Phase: backupv1.Complete, Bundle: "acme/" + strings.Split(name, ".")[0] + "/dev.1",
+		StartedAt: new(metav1.NewTime(time.Now().Add(-time.Duration(hoursAgo) * time.Hour))),
+	}}
+	if edit != nil {
+		edit(&e)
+	}
+	x := backupv1.TenantExport{ObjectMeta: metav1.ObjectMeta{Namespace: dev.Namespace, Name: name}}
+	if x.Status.Environments = []backupv1.EnvironmentExport{e}; strings.Contains(name, ".") {
+		x.Spec.Trigger = backupv1.TriggerFound
+	}
+	return x
+}
+
+func platformWith(t *testing.T, exports ...backupv1.TenantExport) *caller.Caller {
+	t.Helper()
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		if err := json.NewEncoder(w).Encode(backupv1.TenantExportList{Items: exports}); err != nil {
+			t.Error(err)
+		}
+	}))
+	t.Cleanup(server.Close)
+	return caller.For(&rest.Config{Host: server.URL}, dev.Namespace)
+}
+
+func TestTheNewestGoodBackupIsChosen(t *testing.T) {
+	c := platformWith(t,
+		export("good", 9, nil), export("older", 10, nil),
+		export("broken", 4, func(e *backupv1.EnvironmentExport) {
+			e.NotIncluded = []runtimev1.Omission{{Reason: string(steading.ReasonServerBroken)}}
+		}),
+		export("before-undo-0a1b2.0123abcd", 3, nil), // As an earlier version lists a safety copy.
+		export("safety.89abcdef", 2, func(e *backupv1.EnvironmentExport) { e.SafetyOf = "undo" }),
+		export("failed", 1, func(e *backupv1.EnvironmentExport) { e.Phase, e.Message = backupv1.Failed, "no room" }),
+		export("other", 0, func(e *backupv1.EnvironmentExport) { e.Name = "other" }),
+	)
+	for from, want := range map[string]string{
+		"": "good", "broken": "broken", "safety": "safety.89abcdef", "unlisted": "unlisted", "failed": "backup failed is Failed: no room",
+	} {
+		var said strings.Builder
+		b, err := choose(t.Context(), c, dev, from, &said)
+		if err != nil {
+			b.Export = err.Error()
+		}
+		if b.Export != want || strings.Contains(said.String(), "Passing over backup broken") != (from == "") {
+			t.Errorf("--from %q: have %q and %q, want %q", from, b.Export, &said, want)
+		}
+	}
+	all, err := list(t.Context(), c, caller.Scope{Namespaces: []string{dev.Namespace}}, "dev")
+	if line := Last(all); err != nil || !strings.HasSuffix(line, "broken, 2.0Ki; failed has failed: no room") {
+		t.Errorf("the last backup is %q (%v)", line, err)
+	}
+}
+
+func TestACopyRunsAndBelongsToNobody(t *testing.T) {
+	c := platformWith(t, export("first", 1, func(e *backupv1.EnvironmentExport) {
+		e.Claim = fmt.Sprintf(`{apiVersion: steading.dev/v1alpha1, kind: Environment, spec: {type: runtime, version: "1", state: Stopped},
+metadata: {name: dev, labels: {team: shop, %s: a, app.kubernetes.io/instance: b}, annotations: {%s: c}}}`, names.LabelAgent, names.AnnotationAdoptFrom)
+	}))
+	have, err := Clone(t.Context(), c, dev, "twin", CloneOptions{Export: "first"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := &steading.Environment{
+		ObjectMeta: metav1.ObjectMeta{Namespace: dev.Namespace, Name: "twin", Labels: map[string]string{"team": "shop"}, Annotations: map[string]string{}},
+		Spec:       steading.EnvironmentSpec{Type: steading.TypeRuntime, Version: "1", From: &steading.BackupSource{Export: "first", Environment: "dev"}},
+	}
+	if diff := cmp.Diff(want, have.Environment); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestADownloadOutlastsBrokenConnections(t *testing.T) {
+	content := bytes.Repeat([]byte("0123456789"), 1000)
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		var offset int
+		if _, err := fmt.Sscanf(r.Header.Get("Range"), "bytes=%d-", &offset); err != nil || r.URL.Path != "/file" {
+			w.WriteHeader(http.StatusForbidden)
+			return
+		}
+		w.Header().Set("Content-Length", fmt.Sprint(len(content)-offset))
+		w.WriteHeader(http.StatusPartialContent)
+		_, _ = w.Write(content[offset:min(offset+3000, len(content))])
+	}))
+	defer server.Close()
+	refused := server.URL + "/other?signature=secret"
+	d := answer.Download{URLs: []string{refused, server.URL + "/file"}, Size: int64(len(content)), SHA256: fmt.Sprintf("%x", sha256.Sum256(content))}
+	var file bytes.Buffer
+	if err := fetch(t.Context(), d, &file, nil); err != nil || !bytes.Equal(file.Bytes(), content) {
+		t.Errorf("have %d bytes, %v", file.Len(), err)
+	}
+	d.SHA256 = "other"
+	if err := fetch(t.Context(), d, &file, nil); err == nil {
+		t.Error("a file with another digest was accepted")
+	}
+	d.URLs = d.URLs[:1]
+	if err := fetch(t.Context(), d, &file, nil); err == nil || !strings.Contains(err.Error(), "403") || strings.Contains(err.Error(), "secret") {
+		t.Errorf("have %v", err)
+	}
+}

@@ -1,0 +1,74 @@
+// Package backups is an owner's side of backups: it makes, lists, restores and downloads them, and prepares clones.
+//
+// It writes TenantExports, TenantRestores and BundleRequests in the tenant's namespace, and follows their status. provider-backup
+// does the work, so a backup or a restore goes on when the command is interrupted.
+package backups
+
+import (
+	"fmt"
+	"io"
+
+	"github.com/spf13/cobra"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// Output is the plugin's flag -o, and what it prints.
+type Output struct {
+	Flag   func(cmd *cobra.Command, format *string)
+	Encode func(w io.Writer, format string, value any) error
+}
+
+// Commands returns the commands.
+func Commands(c *caller.Caller, out Output) []*cobra.Command {
+	return []*cobra.Command{backupCommand(c), listCommand(c, out), restoreCommand(c), downloadCommand(c), purgeCommand(c)}
+}
+
+// FromFlag adds --from, which completes the backups of the command's first argument.
+func FromFlag(cmd *cobra.Command, c *caller.Caller, export *string, otherwise string) {
+	cmd.Flags().StringVar(export, "from", "", "The backup to take, as kubectl steading backups names it (default: "+otherwise+")")
+	utilruntime.Must(cmd.RegisterFlagCompletionFunc("from", func(cmd *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
+		var offers []string
+		all, _ := listFor(cmd.Context(), c, args) // A shell cannot show errors.
+		for _, b := range all {
+			if b.complete() {
+				offers = append(offers, b.Export+"\t"+date(b.AsOf))
+			}
+		}
+		return offers, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveKeepOrder
+	}))
+}
+
+func (s *selection) flags(cmd *cobra.Command, component, path string) {
+	cmd.Flags().StringVar(&s.Component, "component", "", component)
+	cmd.Flags().StringVar(&s.Path, "path", "", path)
+	cmd.Flags().StringVar(&s.Volume, "volume", "", "The volume that has the path, if the component has several")
+}
+
+// check refuses an empty value: a script with an unset variable must not restore everything.
+func (*selection) check(cmd *cobra.Command, needPath ...string) error {
+	flags := cmd.Flags()
+	for _, name := range []string{"path", "component", "from"} {
+		if flag := flags.Lookup(name); flag.Changed && flag.Value.String() == "" {
+			return usageError(cmd, "--"+name+" is empty")
+		}
+	}
+	for _, name := range needPath {
+		if flags.Changed(name) && !flags.Changed("path") {
+			return usageError(cmd, "--"+name+" needs --path")
+		}
+	}
+	return nil
+}
+
+func oneName(cmd *cobra.Command, args []string) error {
+	if len(args) != 1 {
+		return usageError(cmd, "name one environment, as NAME or TENANT/NAME")
+	}
+	return nil
+}
+
+func usageError(cmd *cobra.Command, problem string) error {
+	return fmt.Errorf("%s\nSee '%s --help' for examples", problem, cmd.CommandPath())
+}

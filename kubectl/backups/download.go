@@ -1,0 +1,166 @@
+package backups
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/url"
+	"os"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/steading-dev/steading/apis/backup/answer"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+type download struct {
+	caller     *caller.Caller
+	from, file string
+	lock       lock
+	key        Key
+}
+
+func downloadCommand(c *caller.Caller) *cobra.Command {
+	o := &download{caller: c}
+	cmd := &cobra.Command{
+		Use:   "download [TENANT/]NAME",
+		Short: "Save a backup as one file that age and tar open",
+		Long: `Save a backup as one file that age and tar open.
+
+The file is encrypted to your key or passphrase alone. It has the environment's Secrets, also those that charts generated.
+It comes straight from the platform's bucket, which this machine has to reach.`,
+		Example: `  # The newest backup, for a passphrase
+  kubectl steading download web --passphrase
+
+  # Another one, for your age key
+  kubectl steading download web --from before-upgrade --recipient age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p`,
+		Args: oneName, ValidArgsFunction: c.CompleteEnvironment, RunE: o.run,
+	}
+	FromFlag(cmd, c, &o.from, "the newest")
+	cmd.Flags().StringVarP(&o.file, "file", "f", "", "The file to write (default: BACKUP.tar)")
+	o.lock.flags(cmd, "new-passphrase-file")
+	o.key.Flags(cmd)
+	return cmd
+}
+
+func (o *download) run(cmd *cobra.Command, args []string) error {
+	e, err := Source(cmd.Context(), o.caller, args[0])
+	if err != nil {
+		return err
+	}
+	b, err := choose(cmd.Context(), o.caller, e, o.from, cmd.ErrOrStderr())
+	if err != nil {
+		return err
+	}
+	spec := requestSpec{Type: "File"}
+	if spec.Encryption, err = o.lock.encryption(cmd); err != nil {
+		return err
+	}
+	if spec.Encryption = cmp.Or(spec.Encryption, b.status.Encryption); spec.Encryption == nil {
+		return usageError(cmd, "say who can open the file, with --passphrase or --recipient")
+	}
+	name := cmp.Or(o.file, b.Export+".tar")
+	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) //nolint:gosec // The user names it.
+	if err != nil {
+		return fmt.Errorf("%w; choose another with --file", err)
+	}
+	var saved answer.Answer
+	err = ask(cmd, o.caller, e, b, &o.key, spec, func(a answer.Answer) error {
+		if saved = a; a.Download == nil {
+			return errors.New("the platform's answer has no file")
+		}
+		return fetch(cmd.Context(), *a.Download, file, cmd.ErrOrStderr())
+	})
+	if err := cmp.Or(err, file.Close()); err != nil {
+		return errors.Join(err, os.Remove(name))
+	}
+	say(cmd.OutOrStdout(), "%s has %s: %s", name, moment(saved.Export, saved.AsOf), size(saved.Download.Size))
+	identity := "YOUR-KEY"
+	if spec.Encryption.LockedIdentity != "" {
+		identity = "identity.locked"
+	}
+	say(cmd.ErrOrStderr(), "To open it, unpack it with tar, and then for the home: age -d -i %s volumes/devops_home.tar.gz.age | tar -xzG", identity)
+	return nil
+}
+
+// fetch tries each URL, and goes on where a broken connection has left off for as long as more arrives.
+func fetch(ctx context.Context, d answer.Download, file io.Writer, out io.Writer) error {
+	client := &http.Client{Transport: transportFor(d)}
+	defer client.CloseIdleConnections()
+	digest, got := sha256.New(), &meter{of: d.Size, lines: steps{out: out, began: time.Now()}}
+	var err error
+	for _, address := range d.URLs {
+		for before := int64(-1); before < got.n && got.n < d.Size && ctx.Err() == nil; {
+			before = got.n
+			err = get(ctx, client, address, before, io.MultiWriter(file, digest, got))
+			if _, local := errors.AsType[*os.PathError](err); local {
+				return err
+			}
+		}
+	}
+	switch {
+	case ctx.Err() != nil:
+		return ctx.Err()
+	case got.n < d.Size:
+		return fmt.Errorf("cannot fetch the file from the platform's bucket, which this machine has to reach: %w", cmp.Or(err, io.ErrUnexpectedEOF))
+	case hex.EncodeToString(digest.Sum(nil)) != d.SHA256:
+		return errors.New("the file that arrived differs from the one that the platform wrote: try again")
+	default:
+		return nil
+	}
+}
+
+func transportFor(d answer.Download) *http.Transport {
+	t := &http.Transport{
+		Proxy: http.ProxyFromEnvironment, DialContext: (&net.Dialer{Timeout: 10 * time.Second}).DialContext,
+		TLSHandshakeTimeout: 10 * time.Second, ResponseHeaderTimeout: patience, DisableCompression: true,
+	}
+	if d.CABundle != "" {
+		t.TLSClientConfig = &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS12}
+		t.TLSClientConfig.RootCAs.AppendCertsFromPEM([]byte(d.CABundle))
+	}
+	return t
+}
+
+func get(ctx context.Context, client *http.Client, address string, offset int64, to io.Writer) error {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
+	if err != nil {
+		return errors.New("the platform's answer has no valid URL")
+	}
+	request.Header.Set("Range", fmt.Sprintf("bytes=%d-", offset))
+	response, err := client.Do(request)
+	if failed, ok := errors.AsType[*url.Error](err); ok {
+		return fmt.Errorf("%s: %w", request.URL.Host, failed.Err) // The whole URL is a credential.
+	}
+	if err != nil {
+		return err
+	}
+	defer response.Body.Close() //nolint:errcheck // It was only read.
+	if response.StatusCode != http.StatusPartialContent && (response.StatusCode != http.StatusOK || offset > 0) {
+		return fmt.Errorf("%s answers %s", request.URL.Host, response.Status)
+	}
+	_, err = io.Copy(to, response.Body)
+	return err
+}
+
+// A meter counts bytes, and shows how many have arrived.
+type meter struct {
+	n, of int64
+	lines steps
+}
+
+func (m *meter) Write(b []byte) (int, error) {
+	if m.n += int64(len(b)); time.Since(m.lines.said) > repeatAfter {
+		m.lines.show("downloading: " + size(m.n) + " of " + size(m.of))
+	}
+	return len(b), nil
+}

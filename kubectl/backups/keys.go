@@ -1,0 +1,207 @@
+package backups
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"filippo.io/age"
+	"filippo.io/age/armor"
+	"github.com/spf13/cobra"
+	"golang.org/x/term"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// maxKeyFile bounds what is read of a key or a passphrase.
+const maxKeyFile = 64 << 10
+
+// A lock has the flags that say who can open a new bundle.
+//
+// A passphrase never leaves this process. It encrypts a new private key, which is kept with the bundle as age reads it with -i.
+type lock struct {
+	recipients     []string
+	ask            bool
+	passphraseFile string
+}
+
+func (l *lock) flags(cmd *cobra.Command, fileFlag string) {
+	cmd.Flags().StringArrayVarP(&l.recipients, "recipient", "r", nil, "Encrypt to this age public key, and not to the platform's; can be repeated")
+	cmd.Flags().BoolVarP(&l.ask, "passphrase", "p", false, "Ask for a passphrase, and encrypt to that and not to the platform's key")
+	cmd.Flags().StringVar(&l.passphraseFile, fileFlag, "", "Like --passphrase, from the first line of this file; - is standard input")
+}
+
+// encryption returns nil if no flag asks for one.
+func (l *lock) encryption(cmd *cobra.Command) (*encryption, error) {
+	for i, text := range l.recipients {
+		// The error quotes nothing, since people paste private keys by mistake.
+		if parsed, err := age.ParseRecipients(strings.NewReader(text)); err != nil || len(parsed) != 1 {
+			return nil, fmt.Errorf("--recipient %d is no public key of age: age-keygen -y prints one, which begins with age1", i+1)
+		}
+	}
+	if !l.ask && l.passphraseFile == "" {
+		if len(l.recipients) == 0 {
+			return nil, nil //nolint:nilnil // Nil leaves it to the Tenant.
+		}
+		return &encryption{Recipients: l.recipients}, nil
+	}
+	secret, err := passphrase(cmd, l.passphraseFile, "New passphrase: ", "Once more: ")
+	if err != nil {
+		return nil, err
+	}
+	e, err := newLockedKey(secret)
+	if err != nil {
+		return nil, err
+	}
+	e.Recipients = append(e.Recipients, l.recipients...)
+	return e, nil
+}
+
+func newLockedKey(passphrase string) (*encryption, error) {
+	identity, err := age.GenerateX25519Identity()
+	if err != nil {
+		return nil, err
+	}
+	recipient, err := age.NewScryptRecipient(passphrase)
+	if err != nil {
+		return nil, err
+	}
+	var locked strings.Builder
+	armored := armor.NewWriter(&locked)
+	w, err := age.Encrypt(armored, recipient)
+	if err != nil {
+		return nil, err
+	}
+	_, err = fmt.Fprintln(w, identity)
+	err = errors.Join(err, w.Close(), armored.Close())
+	return &encryption{Recipients: []string{identity.Recipient().String()}, LockedIdentity: locked.String()}, err
+}
+
+func unlock(locked, passphrase string) ([]byte, error) {
+	identity, err := age.NewScryptIdentity(passphrase)
+	if err != nil {
+		return nil, err
+	}
+	plain, err := age.Decrypt(armor.NewReader(strings.NewReader(locked)), identity)
+	if _, wrong := errors.AsType[*age.NoIdentityMatchError](err); wrong {
+		return nil, errors.New("the passphrase is wrong")
+	}
+	if err != nil {
+		return nil, fmt.Errorf("cannot read the backup's locked key: %w", err)
+	}
+	return io.ReadAll(plain)
+}
+
+// passphrase reads the first line of a file, or else asks on the terminal once for each prompt.
+func passphrase(cmd *cobra.Command, file string, prompts ...string) (secret string, _ error) {
+	if file != "" {
+		text, err := readKeyFile(cmd, file)
+		line, _, _ := strings.Cut(string(text), "\n")
+		if secret = strings.TrimSuffix(line, "\r"); err == nil && secret == "" {
+			err = fmt.Errorf("the first line of %s has no passphrase", file)
+		}
+		return secret, err
+	}
+	in, ok := cmd.InOrStdin().(*os.File)
+	if !ok || !term.IsTerminal(int(in.Fd())) {
+		return "", usageError(cmd, "there is no terminal to ask for a passphrase on: give it in a file")
+	}
+	for i, prompt := range prompts {
+		_, _ = fmt.Fprint(cmd.ErrOrStderr(), prompt)
+		typed, err := term.ReadPassword(int(in.Fd()))
+		say(cmd.ErrOrStderr(), "")
+		switch {
+		case err != nil:
+			return "", err
+		case len(typed) == 0:
+			return "", errors.New("the passphrase is empty")
+		case i > 0 && string(typed) != secret:
+			return "", errors.New("the passphrases differ")
+		}
+		secret = string(typed)
+	}
+	return secret, nil
+}
+
+func readKeyFile(cmd *cobra.Command, name string) ([]byte, error) {
+	if name == "-" {
+		return io.ReadAll(io.LimitReader(cmd.InOrStdin(), maxKeyFile))
+	}
+	file, err := os.Open(name) //nolint:gosec // The user names it.
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close() //nolint:errcheck // It was only read.
+	return io.ReadAll(io.LimitReader(file, maxKeyFile))
+}
+
+// A Key has the flags that open a backup which the platform cannot open.
+type Key struct{ identityFile, passphraseFile string }
+
+// Flags adds them.
+func (k *Key) Flags(cmd *cobra.Command) {
+	cmd.Flags().StringVarP(&k.identityFile, "identity", "i", "", "File with the age private key of a backup that needs one")
+	cmd.Flags().StringVar(&k.passphraseFile, "passphrase-file", "", "File with the passphrase of a backup that needs one (default: ask)")
+}
+
+// identity returns the private key that a backup needs, or nil.
+func (k *Key) identity(cmd *cobra.Command, b Backup) ([]byte, error) {
+	switch unlisted := b.Export != "" && b.AsOf.IsZero(); {
+	case k.identityFile != "" && (b.NeedsKey || unlisted):
+		text, err := readKeyFile(cmd, k.identityFile)
+		if _, invalid := age.ParseIdentities(bytes.NewReader(text)); err == nil && invalid != nil {
+			err = fmt.Errorf("%s has no age private key, as age-keygen writes it", k.identityFile)
+		}
+		return text, err
+	case !b.NeedsKey:
+		return nil, nil
+	case b.status.Encryption.LockedIdentity == "":
+		return nil, fmt.Errorf("the platform cannot open backup %s: pass --identity with the private key of %s",
+			b.Export, strings.Join(b.status.Encryption.Recipients, " or "))
+	}
+	secret, err := passphrase(cmd, k.passphraseFile, "Passphrase of backup "+b.Export+": ")
+	if err != nil {
+		return nil, err
+	}
+	return unlock(b.status.Encryption.LockedIdentity, secret)
+}
+
+// A Loan is a private key that the platform has for one piece of work.
+type Loan struct {
+	// Secret has the key. It is nil if the backup needs none.
+	Secret *steading.LocalSecretReference
+	caller *caller.Caller
+	ref    caller.Ref
+}
+
+// Lend puts the key of a backup into a Secret of the tenant's namespace, if the backup needs one.
+func (k *Key) Lend(cmd *cobra.Command, c *caller.Caller, namespace string, b Backup) (Loan, error) {
+	identity, err := k.identity(cmd, b)
+	if err != nil || identity == nil {
+		return Loan{}, err
+	}
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{GenerateName: "backup-key-"}, Data: map[string][]byte{names.IdentityKey: identity}}
+	ref := caller.Ref{Resource: corev1.SchemeGroupVersion.WithResource("secrets"), Namespace: namespace}
+	if err := c.Create(cmd.Context(), ref, secret); err != nil {
+		return Loan{}, fmt.Errorf("cannot hand the key to the platform: %w", err)
+	}
+	ref.Name = secret.Name
+	return Loan{Secret: &steading.LocalSecretReference{Name: secret.Name}, caller: c, ref: ref}, nil
+}
+
+// TakeBack deletes the Secret.
+func (l Loan) TakeBack(cmd *cobra.Command) { l.TakeBackIf(cmd, true) }
+
+// TakeBackIf deletes the Secret if the work has ended. Otherwise it says how to delete it later.
+func (l Loan) TakeBackIf(cmd *cobra.Command, ended bool) {
+	if l.Secret != nil && (!ended || discard(cmd.Context(), l.caller, l.ref) != nil) {
+		say(cmd.ErrOrStderr(), "The platform still has your key. When the work has ended: kubectl delete secret %s -n %s", l.ref.Name, l.ref.Namespace)
+	}
+}

@@ -1,0 +1,177 @@
+package backups
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"io/fs"
+	"slices"
+	"strings"
+	"text/tabwriter"
+
+	"github.com/spf13/cobra"
+
+	"github.com/steading-dev/steading/apis/backup/answer"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+type listing struct {
+	selection
+	caller       *caller.Caller
+	output       Output
+	format, from string
+	recursive    bool
+	key          Key
+}
+
+func listCommand(c *caller.Caller, out Output) *cobra.Command {
+	o := &listing{caller: c, output: out}
+	cmd := &cobra.Command{
+		Use:   "backups [[TENANT/]NAME]",
+		Short: "List backups, or the files in one",
+		Example: `  # All your backups, also those of deleted environments
+  kubectl steading backups
+
+  # The home, as the newest backup has it
+  kubectl steading backups web --path .
+
+  # Look for a file in an older one
+  kubectl steading backups web --from before-upgrade --path src --recursive`,
+		Args: cobra.MaximumNArgs(1), ValidArgsFunction: c.CompleteEnvironment, RunE: o.run,
+	}
+	out.Flag(cmd, &o.format)
+	FromFlag(cmd, c, &o.from, "the newest that has the path")
+	o.flags(cmd, "List a volume of this component instead of the home", "List the files at this path: absolute, or from the home")
+	cmd.Flags().BoolVarP(&o.recursive, "recursive", "R", false, "List all that is below the path")
+	o.key.Flags(cmd)
+	return cmd
+}
+
+func (o *listing) run(cmd *cobra.Command, args []string) error {
+	if err := o.check(cmd, "from", "component", "volume", "recursive"); err != nil {
+		return err
+	}
+	if o.Path != "" {
+		return o.files(cmd, args)
+	}
+	all, err := listFor(cmd.Context(), o.caller, args)
+	switch {
+	case err != nil:
+		return err
+	case o.format != "":
+		return o.output.Encode(cmd.OutOrStdout(), o.format, struct {
+			Items []Backup `json:"items"`
+		}{all})
+	case len(all) == 0:
+		say(cmd.ErrOrStderr(), "No backups yet: kubectl steading backup %s", append(args, "NAME")[0])
+		return nil
+	default:
+		return table(cmd.OutOrStdout(), backupRows(all))
+	}
+}
+
+// listFor lists the backups of the environment that args name, or else all that the caller may see.
+func listFor(ctx context.Context, c *caller.Caller, args []string) ([]Backup, error) {
+	if len(args) == 0 {
+		scope, err := c.Scope(ctx)
+		if err != nil {
+			return nil, err
+		}
+		return list(ctx, c, scope, "")
+	}
+	e, err := Source(ctx, c, args[0])
+	if err != nil {
+		return nil, err
+	}
+	return list(ctx, c, caller.Scope{Namespaces: []string{e.Namespace}}, e.Name)
+}
+
+func backupRows(all []Backup) [][]string {
+	rows := [][]string{{"BACKUP", "ENVIRONMENT", "AS OF", "SIZE", "TRIGGER", "PHASE", "NOTES"}}
+	for _, b := range all {
+		amount := "-"
+		if b.complete() {
+			amount = size(b.Size)
+		}
+		rows = append(rows, []string{b.Export, b.Tenant + "/" + b.Environment, date(b.AsOf), amount, b.Trigger, b.Phase, strings.Join(b.notes(), "; ")})
+	}
+	return rows
+}
+
+func (b Backup) notes() (all []string) {
+	if !b.complete() {
+		return []string{b.Message}
+	}
+	if b.NeedsKey {
+		all = append(all, "needs your key")
+	}
+	if !b.ExpiresAt.IsZero() {
+		all = append(all, "expires "+date(b.ExpiresAt))
+	}
+	for _, o := range b.NotIncluded {
+		all = append(all, fmt.Sprintf("without %s (%s)", o.Name, o.Reason))
+	}
+	return all
+}
+
+func (o *listing) files(cmd *cobra.Command, args []string) error {
+	if err := oneName(cmd, args); err != nil {
+		return err
+	}
+	e, err := Source(cmd.Context(), o.caller, args[0])
+	if err != nil {
+		return err
+	}
+	b, err := chooseForPath(cmd.Context(), o.caller, e, o.from)
+	if err != nil {
+		return err
+	}
+	spec := requestSpec{Type: "List", selection: o.selection, Recursive: o.recursive}
+	return ask(cmd, o.caller, e, b, &o.key, spec, func(a answer.Answer) error { return o.show(cmd, a) })
+}
+
+func (o *listing) show(cmd *cobra.Command, a answer.Answer) error {
+	if o.format != "" {
+		return o.output.Encode(cmd.OutOrStdout(), o.format, a)
+	}
+	say(cmd.ErrOrStderr(), "In %s:", moment(a.Export, a.AsOf))
+	err := table(cmd.OutOrStdout(), fileRows(a.Files))
+	if a.More > 0 {
+		say(cmd.ErrOrStderr(), "%d more are not shown: give a longer --path", a.More)
+	}
+	return err
+}
+
+func fileRows(files []answer.File) (rows [][]string) {
+	for _, f := range files {
+		amount, name := size(f.Size), f.Path
+		switch {
+		case f.Mode.IsDir():
+			amount, name = "-", name+"/"
+		case f.Mode&fs.ModeSymlink != 0:
+			amount, name = "-", name+" -> "+f.Target
+		}
+		rows = append(rows, []string{f.Mode.String(), amount, date(f.Modified), name})
+	}
+	return rows
+}
+
+func table(out io.Writer, rows [][]string) error {
+	var text bytes.Buffer
+	w := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
+	for _, row := range rows {
+		row = slices.Clone(row)
+		for i := range row {
+			row[i] = caller.Plain(row[i])
+		}
+		_, _ = fmt.Fprintln(w, strings.Join(row, "\t")) // A buffer does not fail.
+	}
+	_ = w.Flush()
+	for line := range strings.Lines(text.String()) {
+		if _, err := fmt.Fprintln(out, strings.TrimRight(line, " \n")); err != nil {
+			return err
+		}
+	}
+	return nil
+}

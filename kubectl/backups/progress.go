@@ -1,0 +1,128 @@
+package backups
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"regexp"
+	"time"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+const (
+	// patience outlasts a change of the provider's leader, and a restart of the API server.
+	patience = time.Minute
+	// repeatAfter is the time between two lines about the same step.
+	repeatAfter = 5 * time.Second
+)
+
+var (
+	amounts = regexp.MustCompile(`: [0-9.]+[KMGTPE]i\b.*`)
+	// errNotBegun is about an object that waits for something that the owner cannot change.
+	errNotBegun = errors.New("it cannot begin")
+)
+
+// follow reads an object whenever it changes, until it has ended. Each step gets a line.
+func follow[T any](ctx context.Context, c *caller.Caller, ref caller.Ref, out io.Writer, progressOf func(*T) progress) (*T, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	changed, lines, read := make(chan struct{}, 1), steps{out: out, began: time.Now()}, time.Now()
+	go c.Notify(ctx, ref, changed)
+	for {
+		object, err := caller.Get[T](ctx, c, ref)
+		switch {
+		case kerrors.IsNotFound(err):
+			return nil, fmt.Errorf("%s was deleted", ref.Name)
+		case kerrors.IsForbidden(err), err != nil && time.Since(read) > patience:
+			return nil, err
+		case err == nil:
+			p := progressOf(object)
+			if err := stuck(p, time.Since(lines.began)); err != nil || p.final() {
+				return object, err
+			}
+			read = time.Now()
+			lines.show(p.Message)
+		}
+		select {
+		case <-changed:
+		case <-time.After(repeatAfter):
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
+	}
+}
+
+func stuck(p progress, waited time.Duration) error {
+	switch {
+	case p.Phase == "" && waited > patience:
+		return fmt.Errorf("%w: provider-backup did not answer within %s; ask the platform's operator whether it runs", errNotBegun, patience)
+	case p.Phase == phasePending && p.Reason == steading.ReasonNoDestination:
+		return fmt.Errorf("%w: %s", errNotBegun, p.Message)
+	default:
+		return nil
+	}
+}
+
+type steps struct {
+	out         io.Writer
+	began, said time.Time
+	last        string
+}
+
+// show prints a new step at once, and the growing amount of a step now and then.
+func (s *steps) show(message string) {
+	sameStep := amounts.ReplaceAllString(message, "") == amounts.ReplaceAllString(s.last, "")
+	if message == "" || message == s.last || sameStep && time.Since(s.said) < repeatAfter {
+		return
+	}
+	s.last, s.said = message, time.Now()
+	say(s.out, "%5s  %s", duration.HumanDuration(time.Since(s.began)), message)
+}
+
+// say writes one line for people. The writer may be nil.
+func say(w io.Writer, format string, args ...any) {
+	if w != nil {
+		_, _ = fmt.Fprintln(w, caller.Plain(fmt.Sprintf(format, args...)))
+	}
+}
+
+func sayOmissions(w io.Writer, all []Omission) {
+	for _, o := range all {
+		say(w, "Not included: %s: %s", o.Name, o.Message)
+	}
+}
+
+func date(t time.Time) string { return t.Local().Format("2006-01-02 15:04 MST") }
+
+func size(n int64) string {
+	if n < 1024 {
+		return fmt.Sprint(n, "B")
+	}
+	amount, units := float64(n)/1024, "KMGTPE"
+	for amount >= 1024 {
+		amount, units = amount/1024, units[1:]
+	}
+	return fmt.Sprintf("%.1f%ci", amount, units[0])
+}
+
+// create tells a platform without the kind from other failures.
+func create(ctx context.Context, c *caller.Caller, ref caller.Ref, object any) error {
+	err := c.Create(ctx, ref, object)
+	if kerrors.IsNotFound(err) {
+		return fmt.Errorf("this platform has no %s: ask its operator to install or upgrade provider-backup", ref.Resource.Resource)
+	}
+	return err
+}
+
+// discard deletes an object that is of no further use, also after an interrupt.
+func discard(ctx context.Context, c *caller.Caller, ref caller.Ref) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 10*time.Second)
+	defer cancel()
+	return c.Delete(ctx, ref)
+}

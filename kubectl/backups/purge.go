@@ -1,0 +1,91 @@
+package backups
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/util/wait"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+func purgeCommand(c *caller.Caller) *cobra.Command {
+	return &cobra.Command{
+		Use:   "purge [TENANT/]NAME COMPONENT|VOLUME...",
+		Short: "Delete the volumes that a removed component has left",
+		Example: `  # All that the component db has left; status lists it
+  kubectl steading purge web db`,
+		ValidArgsFunction: c.CompleteEnvironment,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) < 2 {
+				return usageError(cmd, "name an environment, and then a removed component or a kept volume")
+			}
+			e, err := c.Environment(cmd.Context(), args[0])
+			if err != nil {
+				return err
+			}
+			doomed, err := keptVolumes(e, args[1:])
+			if err != nil {
+				return err
+			}
+			if err := purge(cmd.Context(), c, e, doomed); err != nil {
+				return err
+			}
+			for _, v := range doomed {
+				say(cmd.OutOrStdout(), "Volume %s of component %s is deleted", v.Name, v.Component)
+			}
+			return nil
+		},
+	}
+}
+
+// keptVolumes returns those that the words name. Each word has to name some.
+func keptVolumes(e *steading.Environment, words []string) (found []steading.KeptVolume, _ error) {
+	var all []string
+	unused := slices.Clone(words)
+	for _, v := range e.Status.KeptVolumes {
+		all = append(all, v.Name+" of "+v.Component)
+		if slices.Contains(words, v.Name) || slices.Contains(words, v.Component) {
+			found, unused = append(found, v), slices.DeleteFunc(unused, func(word string) bool { return word == v.Name || word == v.Component })
+		}
+	}
+	switch {
+	case len(all) == 0:
+		return nil, fmt.Errorf("environment %s keeps no volumes of removed components", e.Name)
+	case len(unused) > 0:
+		return nil, fmt.Errorf("environment %s keeps nothing called %s; it keeps %s", e.Name, unused[0], strings.Join(all, ", "))
+	default:
+		return found, nil
+	}
+}
+
+func purge(ctx context.Context, c *caller.Caller, e *steading.Environment, doomed []steading.KeptVolume) error {
+	var uids []string
+	for _, v := range doomed {
+		uids = append(uids, string(v.UID))
+	}
+	annotate := func(value any) error {
+		return c.Patch(ctx, caller.RefOf(e), map[string]any{"metadata": map[string]any{"annotations": map[string]any{names.AnnotationPurgeVolumes: value}}})
+	}
+	if err := annotate(strings.Join(uids, ",")); err != nil {
+		return err
+	}
+	const limit = 5 * time.Minute
+	err := wait.PollUntilContextTimeout(ctx, 500*time.Millisecond, limit, false, func(ctx context.Context) (bool, error) {
+		now, err := caller.Get[steading.Environment](ctx, c, caller.RefOf(e))
+		return err == nil && !slices.ContainsFunc(now.Status.KeptVolumes, func(v steading.KeptVolume) bool { return slices.Contains(uids, string(v.UID)) }), err
+	})
+	if wait.Interrupted(err) && ctx.Err() == nil {
+		return fmt.Errorf("the volumes are not gone after %s; the platform keeps trying: kubectl steading why %s", limit, nameOf(e))
+	}
+	if err != nil {
+		return err
+	}
+	return annotate(nil)
+}

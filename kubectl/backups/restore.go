@@ -1,0 +1,129 @@
+package backups
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+type restore struct {
+	selection
+	caller    *caller.Caller
+	from      string
+	overwrite bool
+	key       Key
+}
+
+func restoreCommand(c *caller.Caller) *cobra.Command {
+	o := &restore{caller: c}
+	cmd := &cobra.Command{
+		Use:   "restore [TENANT/]NAME",
+		Short: "Get a file, a component's data or all data back from a backup",
+		Long: `Get a file, a component's data or all data back from a backup.
+
+With --path the environment keeps running. What is missing comes back in its place; what exists stays, and the old
+version is put beside it. Without --path the environment is paused, a safety copy is made, and the data is replaced.`,
+		Example: `  # One deleted file, from the newest backup that has it
+  kubectl steading restore web --path src/main.go
+
+  # One database, whether it still starts or not
+  kubectl steading restore web --component db
+
+  # Everything, as it was in one backup
+  kubectl steading restore web --from before-upgrade`,
+		Args: oneName, ValidArgsFunction: c.CompleteEnvironment, RunE: o.run,
+	}
+	FromFlag(cmd, c, &o.from, "the newest")
+	o.flags(cmd, "Restore only this component's data; devops is the home", "Restore only this file or folder: absolute, or from the home")
+	cmd.Flags().BoolVar(&o.overwrite, "overwrite", false, "Replace what is at the path now, without a safety copy")
+	o.key.Flags(cmd)
+	return cmd
+}
+
+func (o *restore) run(cmd *cobra.Command, args []string) error {
+	if err := o.check(cmd, "volume", "overwrite"); err != nil {
+		return err
+	}
+	e, err := Source(cmd.Context(), o.caller, args[0])
+	if err != nil {
+		return err
+	}
+	if e.UID == "" {
+		return fmt.Errorf("environment %s was deleted; to create it again from a backup: kubectl steading clone %s %[1]s", e.Name, nameOf(e))
+	}
+	if e.Status.Phase == steading.EnvironmentExpired {
+		return fmt.Errorf("environment %s has expired; to get its data into a new one: kubectl steading clone %s NEW", e.Name, nameOf(e))
+	}
+	b, err := o.choose(cmd, e)
+	if err != nil {
+		return err
+	}
+	loan, err := o.key.Lend(cmd, o.caller, e.Namespace, b)
+	if err != nil {
+		return err
+	}
+	status, err := o.carryOut(cmd, e, steading.BackupSource{Export: b.Export, KeySecretRef: loan.Secret})
+	loan.TakeBackIf(cmd, status != nil)
+	if err != nil {
+		return err
+	}
+	return o.report(cmd, e, *status)
+}
+
+func (o *restore) choose(cmd *cobra.Command, e *steading.Environment) (Backup, error) {
+	if o.Path != "" {
+		return chooseForPath(cmd.Context(), o.caller, e, o.from)
+	}
+	b, err := choose(cmd.Context(), o.caller, e, o.from, cmd.ErrOrStderr())
+	if !b.AsOf.IsZero() {
+		say(cmd.ErrOrStderr(), "Restoring from %s", b)
+		sayOmissions(cmd.ErrOrStderr(), b.NotIncluded)
+	}
+	return b, err
+}
+
+// carryOut returns no status while the restore may still run.
+func (o *restore) carryOut(cmd *cobra.Command, e *steading.Environment, from steading.BackupSource) (*restoreStatus, error) {
+	ctx, ref := cmd.Context(), caller.Ref{Resource: restores, Namespace: e.Namespace}
+	r := &tenantRestore{
+		TypeMeta: typeMeta("TenantRestore"), ObjectMeta: metav1.ObjectMeta{GenerateName: e.Name + "-"},
+		Spec: restoreSpec{selection: o.selection, Environment: e.Name, EnvironmentUID: e.UID, From: from, Overwrite: o.overwrite},
+	}
+	if err := create(ctx, o.caller, ref, r); err != nil {
+		return &restoreStatus{}, err
+	}
+	ref.Name = r.Name
+	r, err := follow(ctx, o.caller, ref, cmd.ErrOrStderr(), func(r *tenantRestore) progress { return r.Status.progress })
+	switch {
+	case errors.Is(err, errNotBegun): // It would otherwise replace the data when nobody expects it.
+		return &restoreStatus{}, errors.Join(fmt.Errorf("restore of %s: %w", e.Name, err), discard(ctx, o.caller, ref))
+	case err != nil:
+		say(cmd.ErrOrStderr(), "The restore may go on. To follow it: kubectl get tenantrestore %s -n %s --watch", ref.Name, ref.Namespace)
+		return nil, err
+	default:
+		return &r.Status, nil
+	}
+}
+
+func (o *restore) report(cmd *cobra.Command, e *steading.Environment, status restoreStatus) error {
+	if status.Phase != phaseComplete {
+		return fmt.Errorf("cannot restore %s: %s", e.Name, status.Message)
+	}
+	say(cmd.OutOrStdout(), "%s: %s", nameOf(e), status.Message)
+	for _, note := range status.Notes {
+		say(cmd.ErrOrStderr(), "Note: %s", note)
+	}
+	if status.SafetyExport != "" {
+		only := ""
+		if o.Component != "" {
+			only = " --component " + o.Component
+		}
+		say(cmd.ErrOrStderr(), "To undo this: kubectl steading restore %s --from %s%s", nameOf(e), status.SafetyExport, only)
+	}
+	return nil
+}

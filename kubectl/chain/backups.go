@@ -1,0 +1,22 @@
+package chain
+
+import (
+	"context"
+	"fmt"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/backups"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// data adds an environment's last backup and its kept volumes. A platform without backups, or a caller who may not see them, gets no note.
+func (r *reading) data(ctx context.Context, e *steading.Environment) {
+	ref := caller.Ref{Resource: backups.Exports, Namespace: e.Namespace}
+	if exports, err := caller.List[backups.Export](ctx, r.caller, ref); err == nil {
+		r.sources = append(r.sources, ref)
+		r.fact("Last backup", backups.Last(backups.Of(exports, e.Name)))
+	}
+	for _, v := range e.Status.KeptVolumes {
+		r.fact("Kept volume", fmt.Sprintf("%s, %s, of the removed component %s", v.Name, &v.Size, v.Component))
+	}
+}
