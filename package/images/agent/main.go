@@ -10,6 +10,8 @@
 //	agent stop SECONDS           ends the processes that the main process would not end
 //	agent check -- COMMAND       runs the command of a ready check
 //	agent prepare BYTES HOME WORKDIR VOLUME...   fills the home and the VOLUMEs from the image
+//	agent freeze ID TIME ALL     stops the container's processes for a backup, and starts agent thaw-later ID
+//	agent thaw ID                lets them go on
 //	agent session                runs a command for kubectl steading exec
 //	agent sshd                   serves SSH on standard input and output, for kubectl steading ssh
 package main
@@ -27,6 +29,7 @@ import (
 
 	"github.com/steading-dev/steading/agent/activity"
 	"github.com/steading-dev/steading/agent/clone"
+	"github.com/steading-dev/steading/agent/freeze"
 	"github.com/steading-dev/steading/agent/session"
 )
 
@@ -71,6 +74,8 @@ func run(ctx context.Context, args []string) error {
 		return check(ctx, args[2:])
 	case len(args) > 3 && args[0] == "prepare":
 		return prepare(args[1], args[2], args[3], args[4:])
+	case len(args) > 1 && (args[0] == freeze.Freeze || args[0] == freeze.Thaw || args[0] == freeze.Timer):
+		return runFreeze(ctx, self, args)
 	case len(args) == 1 && args[0] == "session":
 		return session.Serve(ctx)
 	case len(args) == 1 && args[0] == "sshd":

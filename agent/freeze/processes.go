@@ -1,0 +1,142 @@
+package freeze
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/prometheus/procfs"
+)
+
+// patience is how long the processes may take to stop. One that waits for a disk stops before it does anything else.
+const patience = 3 * time.Second
+
+// idleInits only wait for their children.
+var idleInits = []string{"pause", "tini", "tini-static", "docker-init", "dumb-init", "catatonit"}
+
+// An identity tells a process from a later one with the same number.
+type identity struct {
+	PID     int    `json:"pid"`
+	Started uint64 `json:"started"`
+}
+
+type process struct {
+	identity
+	parent         int
+	name           string
+	stopped, ended bool
+}
+
+func readProcess(pid int) (process, error) {
+	p, err := procfs.NewProc(pid)
+	if err != nil {
+		return process{}, err
+	}
+	stat, err := p.Stat()
+	return process{
+		identity: identity{pid, stat.Starttime}, parent: stat.PPID, name: stat.Comm, stopped: stat.State == "T" || stat.State == "t",
+		// A zombie with several threads is alive: only its first thread has ended.
+		ended: stat.State == "Z" && stat.NumThreads <= 1,
+	}, err
+}
+
+func (i identity) alive() bool {
+	p, err := readProcess(i.PID)
+	return err == nil && p.identity == i && !p.ended
+}
+
+// runsAgent reports whether a process is the agent with one of these commands.
+func (p process) runsAgent(commands ...string) bool {
+	if p.name != "agent" {
+		return false
+	}
+	line, _ := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", p.PID)) // A process that has just ended has none.
+	args := strings.Split(string(line), "\x00")
+	return len(args) > 1 && slices.Contains(commands, args[1])
+}
+
+// busyFirstProcess names the container's first process, which ignores SIGSTOP from inside, unless that is known to write nothing.
+func busyFirstProcess() string {
+	first, err := readProcess(1)
+	// Only the default image has this variable. Its server only reads, and answers the liveness probe meanwhile.
+	server := first.name == "devops" && os.Getenv("STEADING_METRICS_PORT") != ""
+	if err == nil && (server || slices.Contains(idleInits, first.name) || first.runsAgent("init")) {
+		return ""
+	}
+	return fmt.Sprintf("its first process, %q,", first.name)
+}
+
+// freezable lists the processes that belong into a freeze. Those of runc are about to become a command, such as the thaw.
+func freezable(timer identity) (map[int]process, error) {
+	all, err := procfs.AllProcs()
+	table := map[int]process{}
+	for _, entry := range all {
+		p, err := readProcess(entry.PID)
+		spared := p.PID == 1 || p.PID == os.Getpid() || p.identity == timer || strings.HasPrefix(p.name, "runc:") || p.runsAgent(Freeze, Thaw, Timer)
+		if err == nil && !p.ended && !spared {
+			table[p.PID] = p
+		}
+	}
+	return table, err
+}
+
+// stopAll stops one generation after the other, and saves each in the record first. A shell that saw its job stop would send it to
+// the background, so the children of a process that cannot be stopped go on too. It names such a process.
+func stopAll(ctx context.Context, r *record, save func() error) (running string, _ error) {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	asked := map[identity]bool{}
+	for {
+		table, err := freezable(r.Timer)
+		if err != nil {
+			return "", err
+		}
+		var next []identity
+		for _, p := range table {
+			parent, below := table[p.parent]
+			switch {
+			case p.stopped || asked[p.identity] || below && !parent.stopped && !asked[parent.identity]:
+			case errors.Is(syscall.Kill(p.PID, 0), syscall.EPERM):
+				running = fmt.Sprintf("the process %q of another user", p.name)
+			default:
+				next = append(next, p.identity)
+			}
+		}
+		for _, p := range next {
+			if asked[p] = true; !slices.Contains(r.Stopped, p) {
+				r.Stopped = append(r.Stopped, p)
+			}
+		}
+		if len(next) == 0 {
+			return running, nil
+		}
+		if ctx.Err() != nil {
+			return "", errors.New("the processes do not come to a stop")
+		}
+		if err := save(); err != nil {
+			return "", err
+		}
+		stop(ctx, next)
+	}
+}
+
+func stop(ctx context.Context, generation []identity) {
+	for _, p := range generation {
+		_ = syscall.Kill(p.PID, syscall.SIGSTOP) // It may just have ended.
+	}
+	ctx, cancel := context.WithTimeout(ctx, patience/3)
+	defer cancel()
+	for _, id := range generation {
+		for ctx.Err() == nil {
+			if p, err := readProcess(id.PID); err != nil || p.stopped || p.ended {
+				break
+			}
+			time.Sleep(time.Millisecond)
+		}
+	}
+}
