@@ -365,7 +365,7 @@ GuardRailsNotWritten:
   do: Correct what the message says.
 Held:
   conditions: [Paused]
-  means: An export or a restore holds the workloads at zero. The message says which, and until when at the latest.
+  means: An export or a restore has frozen the workloads, or holds them at zero. The message says which, and until when at the latest.
 Resumed:
   conditions: [Paused]
   means: Nothing holds the environment.

@@ -11,6 +11,7 @@ import (
 	"net/url"
 
 	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/tools/remotecommand"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -77,6 +78,9 @@ func (ch *choice) find(ctx context.Context, c *caller.Caller, name string, stder
 	v.tenant, _ = names.TenantOf(env.Namespace)
 	if env.Status.Context == nil {
 		return nil, v.lacks("place to run")
+	}
+	if paused := env.Status.GetCondition(steading.ConditionPaused); paused.Status == corev1.ConditionTrue {
+		v.say("Environment %s is %s. Its programs may not answer until then.", env.Name, paused.Message)
 	}
 	return v, nil
 }

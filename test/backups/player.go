@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
+	"net/http"
 	"os"
 	"path/filepath"
 	"time"
@@ -79,6 +81,12 @@ func (p Player) Volume(ctx context.Context, namespace, name string) (string, err
 
 func (p Player) play(ctx context.Context, pod *corev1.Pod) error {
 	s, err := p.read(ctx, pod)
+	if err == nil && s.Order.Passes != nil && s.Order.Passes.Signal != "" {
+		// KWOK gives no logs, so the pause does not wait for this unit. It is played afterwards, and keeps no other step waiting.
+		if err = signalled(ctx, s.Order); err == nil {
+			s, err = p.read(ctx, pod)
+		}
+	}
 	if err == nil && p.Before != nil && s.Order.Action != mover.Reach {
 		err = p.Before(s)
 	}
@@ -94,6 +102,23 @@ func (p Player) play(ctx context.Context, pod *corev1.Pod) error {
 		pod.Status.Phase, end.ExitCode = corev1.PodFailed, 1
 	}
 	return cmp.Or(err, p.Cluster.Status().Patch(ctx, pod, patch))
+}
+
+func signalled(ctx context.Context, o mover.Order) error {
+	transport, err := mover.Transport(o.CA, nil)
+	request, invalid := http.NewRequestWithContext(ctx, http.MethodGet, o.Passes.Signal, http.NoBody)
+	if err := cmp.Or(err, invalid); err != nil {
+		return err
+	}
+	defer transport.CloseIdleConnections()
+	response, err := transport.RoundTrip(request)
+	if err != nil {
+		return err
+	}
+	if _ = response.Body.Close(); response.StatusCode != http.StatusOK {
+		return errors.New("the environment is not paused yet")
+	}
+	return nil
 }
 
 func (p Player) read(ctx context.Context, pod *corev1.Pod) (Step, error) {

@@ -32,7 +32,9 @@ func (p *players) playOn(t *testing.T, c client.Client, cfg *rest.Config) {
 		if action, _ := p.stalled.Load(s.Pod.Namespace); action == s.Order.Action {
 			return errors.New("stalled")
 		}
-		wantHeld(t, s.Beside, s.Order.Host, s.VolumeClaim)
+		if s.Order.Passes == nil || !s.Order.Passes.Ahead {
+			wantHeld(t, s.Beside, s.Order.Host, s.VolumeClaim)
+		}
 		watcher, _ := p.watched.Load(s.Pod.Namespace)
 		if sightings, ok := watcher.(chan sighting); ok {
 			seen, err := sight(t.Context(), s)

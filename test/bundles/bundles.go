@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -92,41 +93,84 @@ func ReportOf(err error) mover.Report {
 
 // Dump makes a new bundle of the order's store, with room for a volume of 10 GiB.
 func (d *Destination) Dump(ctx context.Context, run Runner, o mover.Order) (*bundle.Bundle, error) {
+	return d.DumpAfter(ctx, run, o, nil)
+}
+
+// DumpAfter is Dump for an order that may have passes. It gives them an index, and the full copy of the last bundle unless that is nil.
+func (d *Destination) DumpAfter(ctx context.Context, run Runner, o mover.Order, last *bundle.Bundle) (_ *bundle.Bundle, err error) {
 	info := bundle.Info{
 		ID: "acme/nightly/dev." + rand.Text(), Tenant: "acme", TenantUID: TenantUID, Environment: "dev", Export: "nightly",
 		CreatedAt: time.Now(), Recipients: []string{d.Keys.Recipient()},
 	}
 	a := bundle.Artifact{Kind: o.Store.Kind(), Component: "db", Name: o.Store.Name, Path: bundle.Path(o.Store.Kind(), "db", o.Store.Name)}
 	o.Action, o.Key, o.Recipients = mover.Dump, bundle.Key(info.ID, a.Path), info.Recipients
-	upload, err := d.Bucket.Begin(ctx, o.Key)
-	if err != nil {
+	var upload, indexUpload string
+	if upload, o.Upload, err = d.begin(ctx, o.Key, 10<<30); err != nil {
 		return nil, err
 	}
-	if o.Upload, err = d.Bucket.PresignParts(ctx, o.Key, upload, 10<<30, time.Hour); err != nil {
-		return nil, err
+	if o.Passes != nil {
+		o.Passes = new(*o.Passes)
+		o.Passes.IndexKey = bundle.Key(info.ID, bundle.IndexPath(a.Path))
+		if indexUpload, o.Passes.Index, err = d.begin(ctx, o.Passes.IndexKey, 0); err == nil && last != nil {
+			o.Passes.Since, err = d.link(ctx, last, *last.FullCopy(last.Artifacts[0]).Index)
+		}
+		if err != nil {
+			return nil, err
+		}
 	}
 	report := run(ctx, o)
 	if !report.Done {
 		return nil, FailedError{report}
 	}
-	if err := d.Bucket.Complete(ctx, o.Key, upload, report.Size); err != nil {
-		return nil, err
+	err = d.Bucket.Complete(ctx, o.Key, upload, report.Size)
+	v := report.Volume
+	a.Size, a.DataSize, a.SHA256, a.Amended, a.WholeDataSize = report.Size, report.DataSize, report.SHA256, v.Amended, v.WholeDataSize
+	if v.Difference {
+		a.Base = new(last.FullCopy(last.Artifacts[0]))
 	}
-	a.Size, a.DataSize, a.SHA256 = report.Size, report.DataSize, report.SHA256
-	if err := bundle.Seal(ctx, d.Bucket, d.Keys, bundle.Manifest{Info: info, Artifacts: []bundle.Artifact{a}}); err != nil {
+	if v.Index.Size > 0 {
+		a.Index = &bundle.Artifact{Path: bundle.IndexPath(a.Path), Size: v.Index.Size, DataSize: v.Index.DataSize, SHA256: v.Index.SHA256}
+		err = errors.Join(err, d.Bucket.Complete(ctx, o.Passes.IndexKey, indexUpload, v.Index.Size))
+	}
+	if err == nil {
+		err = bundle.Seal(ctx, d.Bucket, d.Keys, bundle.Manifest{Info: info, Artifacts: []bundle.Artifact{a}})
+	}
+	if err != nil {
 		return nil, err
 	}
 	return bundle.Open(ctx, d.Bucket, d.Keys, info.ID)
 }
 
+func (d *Destination) begin(ctx context.Context, key string, room int64) (id string, upload *mover.Upload, err error) {
+	if id, err = d.Bucket.Begin(ctx, key); err == nil {
+		upload, err = d.Bucket.PresignParts(ctx, key, id, room, time.Hour)
+	}
+	return id, upload, err
+}
+
+func (d *Destination) link(ctx context.Context, b *bundle.Bundle, a bundle.Artifact) (link *mover.Download, err error) {
+	link = &mover.Download{Size: a.Size, SHA256: a.SHA256, Amended: a.Amended}
+	if link.FileKey, err = b.FileKey(ctx, a); err == nil {
+		link.URL, err = d.Bucket.PresignGet(ctx, b.KeyOf(a), time.Hour)
+	}
+	return link, err
+}
+
+// Signal returns the URL of a new signal for [mover.Passes], and the function that sets it.
+func (d *Destination) Signal(ctx context.Context) (url string, say func(string) error, _ error) {
+	key := "signals/" + rand.Text()
+	url, err := d.Bucket.PresignGet(ctx, key, time.Hour)
+	return url, func(text string) error { return d.Bucket.Put(ctx, key, strings.NewReader(text), int64(len(text))) }, err
+}
+
 // Restore a bundle's first artifact into the order's store. Unlike the provider, it does not verify the bundle first.
 func (d *Destination) Restore(ctx context.Context, run Runner, b *bundle.Bundle, o mover.Order) (err error) {
 	a := b.Artifacts[0]
-	o.Action, o.Download = mover.Restore, &mover.Download{Size: a.Size, SHA256: a.SHA256}
-	if o.Download.FileKey, err = b.FileKey(ctx, a); err != nil {
-		return err
+	o.Action, o.Passes = mover.Restore, nil
+	if o.Download, err = d.link(ctx, b, a); err == nil && a.Base != nil {
+		o.Base, err = d.link(ctx, b, *a.Base)
 	}
-	if o.Download.URL, err = d.Bucket.PresignGet(ctx, bundle.Key(b.ID, a.Path), time.Hour); err != nil {
+	if err != nil {
 		return err
 	}
 	if report := run(ctx, o); !report.Done {

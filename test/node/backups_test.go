@@ -57,6 +57,7 @@ func backupRoundTrip(t *testing.T) {
 		}
 	}
 	run("devops", "cd && umask 077 && echo mine >notes")
+	run("devops", `cd && perl -e 'print map chr(rand 256), 1..1e6' >.large && echo kept >/dev/shm/installed && echo old >.gone`)
 	sql("CREATE TABLE orders AS SELECT 'Grüße' AS item")
 
 	export := backups.NewExport("first", e)
@@ -66,7 +67,21 @@ func backupRoundTrip(t *testing.T) {
 	if now := e.Status.GetCondition("Ready").LastTransitionTime; !now.Equal(&readySince) {
 		t.Errorf("Ready has changed during the export, at %s", now)
 	}
-	t.Logf("paused for %d s", export.Status.Environments[0].PausedSeconds)
+	first := export.Status.Environments[0]
+	t.Logf("frozen for %d ms", first.FrozenMilliseconds)
+	if first.Restarted != "" || first.FrozenMilliseconds == 0 || run("devops", "read line </dev/shm/installed && echo $line") != "kept\n" {
+		t.Errorf("the runtime was not frozen and thawed: %+v", first)
+	}
+	if states := run("devops", `perl -ne 'print if /^State:\s+T/' /proc/[0-9]*/status`); states != "" {
+		t.Errorf("processes are still frozen: %s", states)
+	}
+	run("devops", `cd && perl -e 'rename ".gone", ".moved"'`)
+	second := backups.NewExport("second", e)
+	d.Run(t, second, backupv1.Complete)
+	if home := second.Status.Environments[0].Stores[0]; home.Base != first.Bundle || home.Size > 100_000 {
+		t.Errorf("the second export has more than the difference: %+v", home)
+	}
+	d.AwaitResumed(t, e)
 	wantStockToolsToOpen(t, d, export.Status.Environments[0].Bundle)
 
 	again := backups.ClaimOf(t, export)
@@ -80,9 +95,10 @@ func backupRoundTrip(t *testing.T) {
 
 	run("devops", "cd && echo changed >notes && : >later")
 	sql("UPDATE orders SET item = 'later'")
-	restore := backups.NewRestore("undo", "first", e)
+	restore := backups.NewRestore("undo", "second", e)
 	d.Run(t, restore, backupv1.Complete)
 	wantData("notes mine\nGrüße\n")
+	run("devops", "cd && test -s .large && test -s .moved && test ! -e .gone")
 	d.Run(t, backups.NewRestore("redo", restore.Status.SafetyExport, e), backupv1.Complete)
 	wantData("later notes changed\nlater\n")
 }

@@ -145,7 +145,7 @@ func TestBadBundlesAreRefused(t *testing.T) {
 		"another signer":       {func(f *fixture) { f.keys.Signer = newKeys().Signer }, UnknownSigner, TrustedKeysEntry},
 		"wrong key":            {func(f *fixture) { f.keys.Identities = newKeys().Identities }, WrongKey, "no identity"},
 		"another tenant's":     {signedWith(func(m *Manifest) { m.TenantUID = "theirs" }), AnotherTenant, "adopt"},
-		"newer":                {signedWith(func(m *Manifest) { m.SchemaVersion++ }), BundleTooNew, "upgrade"},
+		"newer":                {signedWith(func(m *Manifest) { m.SchemaVersion = SchemaVersion + 1 }), BundleTooNew, "upgrade"},
 		"dots in the manifest": {signedWith(func(m *Manifest) { m.Artifacts[0].Path = "../x.age" }), BundleInvalid, "no path"},
 		"an artifact twice":    {signedWith(func(m *Manifest) { m.Artifacts[0] = m.Artifacts[1] }), BundleInvalid, "twice"},
 		"another digest":       {signedWith(func(m *Manifest) { m.Artifacts[0].SHA256 = digestOf(nil) }), BundleDamaged, "digest"},

@@ -8,27 +8,33 @@ import (
 	"encoding/hex"
 	"errors"
 	"io"
-	"slices"
 
 	"filippo.io/age"
 )
 
 // Copy writes the bundle elsewhere, encrypted to the given recipients and signed with the keys that opened it. So a bundle moves
-// between platforms while their private keys stay. The copy gets its manifest only if every artifact was intact.
+// between platforms while their private keys stay. The copy holds its bases itself, and gets its manifest only if every artifact
+// was intact.
 func (b *Bundle) Copy(ctx context.Context, to Sink, recipients []string) error {
-	m := b.Manifest
-	m.Recipients, m.Artifacts = recipients, slices.Clone(m.Artifacts)
+	m := b.detached()
+	m.Recipients, m.Needs = recipients, nil
 	for i := range m.Artifacts {
-		if err := b.copyArtifact(ctx, to, recipients, &m.Artifacts[i]); err != nil {
+		a := &m.Artifacts[i]
+		if a.Base != nil {
+			if err := b.copyArtifact(ctx, to, recipients, a.Base, BasePath(a.Path)); err != nil {
+				return err
+			}
+		}
+		if err := b.copyArtifact(ctx, to, recipients, a, a.Path); err != nil {
 			return err
 		}
 	}
 	return writeManifest(ctx, to, b.keys, m)
 }
 
-// copyArtifact sets the size and the digests of the copy in a.
-func (b *Bundle) copyArtifact(ctx context.Context, to Sink, recipients []string, a *Artifact) error {
-	key := Key(b.ID, a.Path)
+// copyArtifact sets the path, the size and the digests of the copy in a. An index is of no use elsewhere.
+func (b *Bundle) copyArtifact(ctx context.Context, to Sink, recipients []string, a *Artifact, path string) error {
+	key := Key(b.ID, path)
 	bound, err := bind(key, recipients)
 	if err != nil {
 		return err
@@ -57,6 +63,7 @@ func (b *Bundle) copyArtifact(ctx context.Context, to Sink, recipients []string,
 			return err
 		}
 		a.SHA256, a.HeaderSHA256 = hex.EncodeToString(digest.Sum(nil)), digestOf(header)
+		a.Path, a.Bundle, a.Index = path, "", nil
 		return nil
 	})
 }

@@ -75,7 +75,7 @@ func index(file *io.SectionReader) (fileSource, error) {
 			continue
 		case member.Typeflag != tar.TypeReg || members[name] != nil:
 			return nil, refuse(BundleInvalid, "%.100q is no regular file, or is there twice", name)
-		case len(members) > 3*maxArtifacts:
+		case len(members) > 5*maxArtifacts:
 			return nil, refuse(BundleInvalid, "the file has more members than a bundle can have")
 		}
 		offset, err := file.Seek(0, io.SeekCurrent)

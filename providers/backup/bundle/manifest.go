@@ -15,8 +15,11 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// SchemaVersion is the format that this package writes, and the newest that it reads.
-const SchemaVersion = 1
+// SchemaVersion is the newest format. A bundle has it only if a reader of format 1 would restore one of its volumes wrongly.
+const SchemaVersion = 2
+
+// SignalFile tells a unit that the environment is paused. It is deleted once the unit has ended.
+const SignalFile = "pause-signal"
 
 const (
 	manifestFile  = "manifest.json.age"
@@ -44,12 +47,16 @@ type Info struct {
 	Scheduled      bool      `json:"scheduled,omitempty"`
 	CreatedAt      time.Time `json:"createdAt"`
 	Recipients     []string  `json:"recipients"`
+	// Needs are the other bundles that hold bases of this one.
+	Needs []string `json:"needs,omitempty"`
 }
 
 // A Manifest lists what a bundle holds.
 type Manifest struct {
 	Info
 	PlatformVersion string `json:"platformVersion,omitempty"`
+	// DataAt is the moment that the bundle holds, if that is known.
+	DataAt time.Time `json:"dataAt,omitzero"`
 	// Claim is the environment's claim as it was.
 	Claim       json.RawMessage   `json:"claim,omitempty"`
 	Artifacts   []Artifact        `json:"artifacts"`
@@ -74,6 +81,18 @@ type Artifact struct {
 	// SHA256 is the age file's digest in hexadecimal, and HeaderSHA256 that of its header.
 	SHA256       string `json:"sha256"`
 	HeaderSHA256 string `json:"headerSha256"`
+
+	// Base is the full copy of a volume, of which this file has the difference.
+	Base *Artifact `json:"base,omitempty"`
+	// Bundle holds a base that is not in the manifest's own, and CreatedAt is when that bundle was begun.
+	Bundle    string    `json:"bundle,omitempty"`
+	CreatedAt time.Time `json:"createdAt,omitzero"`
+	// Index lets later exports tell what has changed since a full copy. No restore needs it.
+	Index *Artifact `json:"index,omitempty"`
+	// Amended says that the archive ends with what changed while it was written.
+	Amended bool `json:"amended,omitempty"`
+	// WholeDataSize is about the DataSize that a single full copy of the volume would have.
+	WholeDataSize int64 `json:"wholeDataSize,omitempty"`
 }
 
 // An Omission is a part of the environment that the bundle lacks.
@@ -83,10 +102,10 @@ type Omission struct {
 	Message string `json:"message,omitempty"`
 }
 
-// Size of all artifacts in bytes, as they are stored.
+// Size of the bundle's own files in bytes, as they are stored.
 func (m Manifest) Size() int64 {
 	var size int64
-	for _, a := range m.Artifacts {
+	for _, a := range m.ownFiles() {
 		size += a.Size
 	}
 	return size
@@ -130,18 +149,21 @@ func (m Manifest) validate() error {
 		return refuse(BundleInvalid, "the manifest has %d artifacts, the limit is %d", len(m.Artifacts), maxArtifacts)
 	}
 	seen := map[string]bool{}
-	for _, a := range m.Artifacts {
+	if err := m.validateBases(); err != nil {
+		return err
+	}
+	for _, a := range m.files() {
 		switch err := checkPath(a.Path); {
 		case err != nil:
 			return err
 		case strings.Count(a.Path, "/") != 1 || !strings.HasSuffix(a.Path, ".age") || strings.HasSuffix(a.Path, "/"+manifestFile):
 			return refuse(BundleInvalid, "%s is no path of an artifact, which is FOLDER/NAME.age", a.Path)
-		case seen[a.Path]:
+		case seen[m.KeyOf(*a)]:
 			return refuse(BundleInvalid, "the manifest lists %s twice", a.Path)
 		case a.Size <= 0 || a.DataSize < 0 || !hexDigest.MatchString(a.SHA256):
 			return refuse(BundleInvalid, "the manifest lacks the size or digest of %s", a.Path)
 		}
-		seen[a.Path] = true
+		seen[m.KeyOf(*a)] = true
 	}
 	return nil
 }

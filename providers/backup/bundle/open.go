@@ -90,9 +90,9 @@ func (b *Bundle) FileKey(ctx context.Context, a Artifact) ([]byte, error) {
 }
 
 func (b *Bundle) header(ctx context.Context, a Artifact) (header, fileKey []byte, err error) {
-	header, fileKey, err = b.keys.fetchHeader(ctx, b.source, Key(b.ID, a.Path))
+	header, fileKey, err = b.keys.fetchHeader(ctx, b.source, b.KeyOf(a))
 	if ReasonOf(err) == WrongKey || err == nil && digestOf(header) != a.HeaderSHA256 {
-		return nil, nil, refuse(BundleDamaged, "%s is not the file that the manifest pins: it was replaced", a.Path)
+		return nil, nil, refuse(BundleDamaged, "%s is not the file that the manifest pins: it was replaced", a.name())
 	}
 	return header, fileKey, err
 }
@@ -119,14 +119,14 @@ func (b *Bundle) stream(ctx context.Context, a Artifact, use func(io.Reader) err
 	if err != nil {
 		return err
 	}
-	file, err := get(ctx, b.source, Key(b.ID, a.Path))
+	file, err := get(ctx, b.source, b.KeyOf(a))
 	if err != nil {
 		return err
 	}
 	defer func() { _ = file.Close() }()
 	plain, err := Decrypt(file, fileKey, a.Size, a.SHA256)
 	if err != nil {
-		return fmt.Errorf("%s: %w", a.Path, err)
+		return fmt.Errorf("%s: %w", a.name(), err)
 	}
 	err = use(plain)
 	if err == nil || ReasonOf(err) != "" {
@@ -136,7 +136,7 @@ func (b *Bundle) stream(ctx context.Context, a Artifact, use func(io.Reader) err
 		}
 	}
 	if err != nil {
-		return fmt.Errorf("%s: %w", a.Path, err)
+		return fmt.Errorf("%s: %w", a.name(), err)
 	}
 	return nil
 }

@@ -21,6 +21,9 @@ const (
 	AnotherTenant    Reason = "AnotherTenant"
 )
 
+// BundleNeeded refuses to remove a bundle that another refers to.
+const BundleNeeded Reason = "BundleNeeded"
+
 type refusedError struct {
 	reason  Reason
 	message string

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"slices"
 )
 
 // PutArtifact encrypts and stores a small artifact, and returns it with its sizes and digest.
@@ -20,19 +19,20 @@ func PutArtifact(ctx context.Context, s Sink, id string, a Artifact, recipients 
 // Seal completes a bundle whose artifacts are stored. It pins their headers, which the keys have to open. A bundle that is
 // sealed already stays as it is.
 func Seal(ctx context.Context, s Storage, keys *Keys, m Manifest) error {
-	m.SchemaVersion, m.Artifacts = SchemaVersion, slices.Clone(m.Artifacts)
+	m = m.detached()
+	m.SchemaVersion, m.Needs = m.version(), m.needs()
 	if err := m.validate(); err != nil {
 		return err
 	}
 	if _, err := read(ctx, s, Key(m.ID, manifestFile), 0); ReasonOf(err) != BundleIncomplete {
 		return err
 	}
-	for i, a := range m.Artifacts {
+	for _, a := range m.ownFiles() {
 		header, _, err := keys.fetchHeader(ctx, s, Key(m.ID, a.Path))
 		if err != nil {
 			return err
 		}
-		m.Artifacts[i].HeaderSHA256 = digestOf(header)
+		a.HeaderSHA256 = digestOf(header)
 	}
 	return writeManifest(ctx, s, keys, m)
 }
@@ -63,7 +63,7 @@ func writeManifest(ctx context.Context, s Sink, keys *Keys, m Manifest) error {
 		content []byte
 	}
 	files := []file{{infoFile, append(info, '\n')}, {signatureFile, signature}, {manifestFile + digestSuffix, []byte(digestOf(manifest) + "\n")}}
-	for _, a := range m.Artifacts {
+	for _, a := range m.ownFiles() {
 		files = append(files, file{a.Path + digestSuffix, []byte(a.SHA256 + "\n")})
 	}
 	for _, f := range append(files, file{manifestFile, manifest}) {

@@ -90,7 +90,7 @@ func filesOf(ctx context.Context, s Source, id string) ([]string, error) {
 // idOf returns the bundle that a key belongs to, or "".
 func idOf(key string) string {
 	switch name := strings.TrimSuffix(path.Base(key), digestSuffix); {
-	case name == manifestFile || name == signatureFile || name == infoFile:
+	case name == manifestFile || name == signatureFile || name == infoFile || name == SignalFile:
 		return path.Dir(key)
 	case strings.HasSuffix(name, ".age"):
 		return path.Dir(path.Dir(key))

@@ -11,9 +11,10 @@ import (
 	"github.com/klauspost/compress/gzip"
 )
 
-// Verify reads every artifact back. It checks header, size and digest, decrypts and decompresses, and checks the paths in archives.
+// Verify reads every artifact back, with its base. It checks header, size and digest, decrypts and decompresses, and checks the paths
+// in archives.
 func (b *Bundle) Verify(ctx context.Context) error {
-	for _, a := range b.Artifacts {
+	for _, a := range b.layers() {
 		err := b.stream(ctx, a, func(plain io.Reader) error {
 			if err := checkContent(a, plain); err != nil {
 				return refuse(BundleInvalid, "%v", err)

@@ -26,11 +26,15 @@ func Describe(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 	claim, _ := yaml.JSONToYAML(m.Claim) // It was parsed as JSON with its manifest.
 	e.Name, e.UID, e.Scheduled, e.Size, e.Claim = m.Environment, types.UID(m.EnvironmentUID), m.Scheduled, m.Size(), string(claim)
 	e.Phase, e.Reason, e.Message, e.Bundle, e.StartedAt = v1alpha1.Complete, "", "", m.ID, new(metav1.NewTime(m.CreatedAt))
-	e.Stores, e.NotIncluded = nil, nil
+	e.Stores, e.NotIncluded, e.WholeSize = nil, nil, m.WholeSize()
+	if !m.DataAt.IsZero() {
+		e.DataAt = new(metav1.NewTime(m.DataAt))
+	}
 	for _, a := range m.Artifacts {
 		if a.Kind != SecretsKind {
 			e.Stores = append(e.Stores, v1alpha1.StoreProgress{
 				StoreReference: StoreOf(a), State: v1alpha1.StoreCopied, DataSize: a.DataSize, Size: a.Size, SHA256: a.SHA256,
+				Base: a.Layers()[0].Bundle, WholeDataSize: a.WholeDataSize,
 			})
 		}
 	}

@@ -16,8 +16,10 @@ import (
 
 const (
 	reportEvery = 2 * time.Second
-	// memoryLimit leaves room for the program's code within 64 MiB.
-	memoryLimit = 46 << 20
+	// stageEvery is short, since the environment may be frozen until a new stage is seen.
+	stageEvery = 20 * time.Millisecond
+	// memoryLimit leaves room for the program's code within 128 MiB. Most of the heap is buffers, so little garbage is allowed on top.
+	memoryLimit, gcPercent = 108 << 20, 30
 )
 
 // Main runs the mover's command line, without the program's name, and returns the exit code.
@@ -62,6 +64,7 @@ func install(destination string) error {
 
 func runFile(path string) Report {
 	debug.SetMemoryLimit(memoryLimit)
+	debug.SetGCPercent(gcPercent)
 	var order Order
 	file, err := os.ReadFile(path) //nolint:gosec // The caller chooses the path.
 	if err == nil {
@@ -77,12 +80,16 @@ func runFile(path string) Report {
 	u := &Mover{Order: order, Env: os.Environ()}
 	result := make(chan Report)
 	go func() { result <- u.Run(ctx) }()
-	for {
+	var said Stage
+	for saidAt := (time.Time{}); ; {
 		select {
 		case report := <-result:
 			return report
-		case <-time.After(reportEvery):
-			_, _ = os.Stdout.Write(line(u.Progress()))
+		case <-time.After(stageEvery):
+			if now := u.Progress(); now.Stage != said || time.Since(saidAt) >= reportEvery {
+				_, _ = os.Stdout.Write(line(now))
+				said, saidAt = now.Stage, time.Now()
+			}
 		}
 	}
 }

@@ -1,13 +1,16 @@
 package mover
 
 import (
+	"bufio"
 	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -28,12 +31,15 @@ type Mover struct {
 
 	dataSize, size counter
 	changed        atomic.Bool
+	stage          atomic.Pointer[Stage]
 	digest         string
+	volume         VolumeReport
+	ownersLost     bool
 }
 
 // Progress may be called while the unit runs.
 func (u *Mover) Progress() Report {
-	return Report{DataSize: u.dataSize.Load(), Size: u.size.Load(), Changed: u.changed.Load()}
+	return Report{DataSize: u.dataSize.Load(), Size: u.size.Load(), Changed: u.changed.Load(), Stage: *cmp.Or(u.stage.Load(), new(Stage))}
 }
 
 // Run the order to its end.
@@ -44,7 +50,7 @@ func (u *Mover) Run(ctx context.Context) Report {
 		report.Reason, report.Message = reasonOf(err), oneLine(err.Error())
 		return report
 	}
-	report.Done, report.SHA256 = true, u.digest
+	report.Done, report.SHA256, report.Volume, report.OwnersLost = true, u.digest, u.volume, u.ownersLost
 	return report
 }
 
@@ -79,8 +85,14 @@ func (u *Mover) run(ctx context.Context) error {
 	}
 	switch o.Action {
 	case Dump:
-		return u.dump(ctx, r, b)
+		if o.Passes != nil && o.Store.Kind() == stores.Volume {
+			return u.dumpVolume(ctx, b)
+		}
+		return u.dump(ctx, b, r.Dump)
 	case Restore:
+		if o.Store.Kind() == stores.Volume {
+			return u.restoreVolume(ctx, b)
+		}
 		return u.restore(ctx, r, b)
 	default:
 		if err := r.Check(ctx); err != nil {
@@ -90,54 +102,106 @@ func (u *Mover) run(ctx context.Context) error {
 	}
 }
 
-func (u *Mover) dump(ctx context.Context, r recipe.Recipe, b bucket) error {
+// dump uploads the artifact. Compressing and encrypting go on while write works.
+func (u *Mover) dump(ctx context.Context, b bucket, write func(context.Context, io.Writer) error) (err error) {
+	u.digest, err = u.upload(ctx, b, *u.Order.Upload, u.Order.Key, &u.size, func(encrypted io.Writer) error {
+		ctx, cancel := context.WithCancel(ctx)
+		out, in := io.Pipe()
+		var writing sync.WaitGroup
+		writing.Go(func() {
+			buffered := bufio.NewWriterSize(in, aheadBlockSize)
+			err := write(ctx, io.MultiWriter(buffered, &u.dataSize))
+			if err == nil {
+				err = buffered.Flush()
+			} else {
+				err = fmt.Errorf("%w", err) // A plain io.EOF would pass for the dump's end.
+			}
+			in.CloseWithError(err)
+		})
+		defer writing.Wait()
+		ahead := readAhead(out)
+		defer ahead.stop(func() { cancel(); _ = out.Close() })
+		compressed := gzip.NewWriter(encrypted)
+		if _, err := io.Copy(compressed, ahead); err != nil {
+			return err
+		}
+		return compressed.Close()
+	})
+	return err
+}
+
+// upload encrypts what write writes, and returns the digest of the age file.
+func (u *Mover) upload(ctx context.Context, b bucket, to Upload, key string, size *counter, write func(io.Writer) error) (string, error) {
 	ctx, cancel := context.WithCancel(ctx)
-	parts := newUploader(*u.Order.Upload, func(url string, part *io.SectionReader, header http.Header) error {
+	parts := newUploader(to, func(url string, part *io.SectionReader, header http.Header) error {
 		return b.put(ctx, url, part, header)
 	})
 	defer parts.release()
 	defer cancel()
 	digest := sha256.New()
-	encrypted, err := bundle.Encrypt(io.MultiWriter(parts, digest, &u.size), u.Order.Key, u.Order.Recipients)
+	encrypted, err := bundle.Encrypt(io.MultiWriter(parts, digest, size), key, u.Order.Recipients)
 	if err != nil {
-		return cmp.Or(parts.err, error(failedError{InvalidOrder, err}))
+		return "", cmp.Or(parts.err, error(failedError{InvalidOrder, err}))
 	}
-	compressed := gzip.NewWriter(encrypted)
-	if err := r.Dump(ctx, io.MultiWriter(compressed, &u.dataSize)); err != nil {
-		return cmp.Or(parts.err, err) // A failed upload breaks the command's pipe.
+	if err := write(encrypted); err != nil {
+		return "", cmp.Or(parts.err, err)
 	}
-	for _, stage := range []io.Closer{compressed, encrypted, parts} {
+	for _, stage := range []io.Closer{encrypted, parts} {
 		if err := stage.Close(); err != nil {
-			return err
+			return "", err
 		}
 	}
-	u.digest = hex.EncodeToString(digest.Sum(nil))
-	return nil
+	return hex.EncodeToString(digest.Sum(nil)), nil
 }
 
 func (u *Mover) restore(ctx context.Context, r recipe.Recipe, b bucket) error {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	d := u.Order.Download
-	file := &download{open: func(offset int64) (io.ReadCloser, error) { return b.get(ctx, d.URL, offset, d.Size) }}
-	defer file.release()
-	plain, err := bundle.Decrypt(io.TeeReader(file, &u.size), d.FileKey, d.Size, d.SHA256)
+	data, err := u.open(ctx, b, u.Order.Download)
 	if err != nil {
 		return err
 	}
-	// Fetching and decrypting go on while the recipe works.
-	ahead := readAhead(plain)
-	defer ahead.stop(cancel)
-	decompressed, err := gzip.NewReader(ahead)
-	if err != nil {
-		return cmp.Or(ahead.failure(), error(failedError{BundleDamaged, err}))
-	}
-	data := io.TeeReader(decompressed, &u.dataSize)
 	u.changed.Store(true)
 	if err = r.Restore(ctx, data); err == nil {
 		_, err = io.Copy(io.Discard, data) // The digest is checked at the file's end.
 	}
-	return cmp.Or(ahead.failure(), err)
+	return cmp.Or(data.Close(), err)
+}
+
+// An artifact is fetched, decrypted and decompressed while its reader works.
+type artifact struct {
+	io.Reader
+	close func() error
+}
+
+// Close returns the file's own error, if the reader has come to it.
+func (a artifact) Close() error { return a.close() }
+
+func (u *Mover) open(ctx context.Context, b bucket, d *Download) (io.ReadCloser, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	file := &download{open: func(offset int64) (io.ReadCloser, error) { return b.get(ctx, d.URL, offset, d.Size) }}
+	plain, err := bundle.Decrypt(io.TeeReader(file, &u.size), d.FileKey, d.Size, d.SHA256)
+	if err != nil {
+		cancel()
+		file.release()
+		return nil, err
+	}
+	decrypted := readAhead(plain)
+	release := func() error {
+		decrypted.stop(cancel)
+		file.release()
+		return decrypted.failure()
+	}
+	decompressed, err := gzip.NewReader(decrypted)
+	if err != nil {
+		return nil, cmp.Or(release(), error(failedError{BundleDamaged, err}))
+	}
+	ahead := readAhead(decompressed)
+	return artifact{io.TeeReader(ahead, &u.dataSize), func() error {
+		ahead.stop(cancel)
+		if err := release(); ahead.failure() != nil {
+			return cmp.Or(err, ahead.failure())
+		}
+		return nil
+	}}, nil
 }
 
 type counter struct{ atomic.Int64 }

@@ -47,7 +47,32 @@ type Order struct {
 	Recipients []string  `json:"recipients,omitempty"`
 	Upload     *Upload   `json:"upload,omitempty"`
 	Download   *Download `json:"download,omitempty"`
+	// Base is the full copy of a volume, of which Download has the difference.
+	Base *Download `json:"base,omitempty"`
+	// Passes makes the dump of a volume more than one full copy at rest.
+	Passes *Passes `json:"passes,omitempty"`
 }
+
+// Passes say how to copy a volume that may be in use, or of which an earlier copy exists.
+type Passes struct {
+	// Since is the index of a full copy. The artifact is the difference from it, if that is worthwhile or Insist is set.
+	Since  *Download `json:"since,omitempty"`
+	Insist bool      `json:"insist,omitempty"`
+	// Index takes the index, if the artifact is a full copy. IndexKey is its key in the bucket.
+	Index    *Upload `json:"index,omitempty"`
+	IndexKey string  `json:"indexKey,omitempty"`
+	// Ahead only copies the volume while it is in use, as the base of a later dump. Nothing is uploaded if Since will do.
+	Ahead bool `json:"ahead,omitempty"`
+	// Signal is the URL of an object that says [Frozen] or [Stopped] once the environment is paused. The unit copies the volume while it
+	// is in use, and then waits for that. Without Ahead and Signal, the volume is at rest.
+	Signal string `json:"signal,omitempty"`
+}
+
+// What a signal says.
+const (
+	Frozen  = "Frozen"
+	Stopped = "Stopped"
+)
 
 // An Upload takes one artifact in parts of equal size.
 type Upload struct {
@@ -65,6 +90,8 @@ type Download struct {
 	FileKey []byte `json:"fileKey,omitempty"`
 	Size    int64  `json:"size,omitempty"`
 	SHA256  string `json:"sha256,omitempty"`
+	// Amended marks an archive of several passes. A unit that cannot restore one refuses the unknown field, before it changes anything.
+	Amended bool `json:"amended,omitempty"`
 }
 
 // Marshal returns the order as compressed JSON, which fits into a Secret with any number of parts.
@@ -96,7 +123,7 @@ func ParseOrder(file []byte) (Order, error) {
 func (o Order) validate() error {
 	switch o.Action {
 	case Dump:
-		if o.Upload == nil || o.Upload.PartSize <= 0 {
+		if o.Upload == nil || o.Upload.PartSize <= 0 || o.Passes != nil && o.Passes.Index != nil && o.Passes.Index.PartSize <= 0 {
 			return errors.New("the order has no upload")
 		}
 	case Restore, Reach:

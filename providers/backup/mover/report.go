@@ -40,6 +40,48 @@ type Report struct {
 	Message string `json:"message,omitempty"`
 	// Changed says that a restore has begun, so the old data may be gone.
 	Changed bool `json:"changed,omitempty"`
+	// Stage is how far a dump is with its pause.
+	Stage Stage `json:"stage,omitempty"`
+	// Volume describes the finished dump of a volume with [Passes].
+	Volume VolumeReport `json:"volume,omitzero"`
+	// OwnersLost says that a restore could not give files their owners.
+	OwnersLost bool `json:"ownersLost,omitempty"`
+}
+
+// A Stage says what a dump needs of the environment.
+type Stage string
+
+const (
+	// Waiting needs the pause now.
+	Waiting Stage = "Waiting"
+	// Restless needs the runtime to stop, since files change although it is frozen.
+	Restless Stage = "Restless"
+	// Untracked needs the runtime to stop, since the file system does not show every change.
+	Untracked Stage = "Untracked"
+	// Fixed needs the pause no longer.
+	Fixed Stage = "Fixed"
+)
+
+// A VolumeReport says what kind of archive a volume has become.
+type VolumeReport struct {
+	// Difference is true if the archive needs the full copy that the order named, and Amended if it has several passes.
+	Difference bool `json:"difference,omitempty"`
+	Amended    bool `json:"amended,omitempty"`
+	// WholeDataSize is about the size of a full copy in one pass, before compression.
+	WholeDataSize int64 `json:"wholeDataSize,omitempty"`
+	// Index is zero if none was uploaded.
+	Index File `json:"index,omitzero"`
+}
+
+// A File is an age file that a unit has uploaded.
+type File struct {
+	DataSize int64  `json:"dataSize"`
+	Size     int64  `json:"size"`
+	SHA256   string `json:"sha256"`
+}
+
+func (v VolumeReport) valid() bool {
+	return min(v.WholeDataSize, v.Index.DataSize, v.Index.Size) >= 0 && len(v.Index.SHA256) <= 64
 }
 
 // ParseReport reads the last line of a unit's output. The environment's owners can forge it, so its values are bounded.
@@ -47,7 +89,7 @@ func ParseReport(output []byte) (Report, error) {
 	output = bytes.TrimSpace(output)
 	var r Report
 	err := json.Unmarshal(output[bytes.LastIndexByte(output, '\n')+1:], &r)
-	if err != nil || r.Size < 0 || r.DataSize < 0 || len(r.SHA256) > 64 || !slices.Contains(reasons, r.Reason) || r.Done && r.Reason != "" {
+	if err != nil || !r.Volume.valid() || r.Size < 0 || r.DataSize < 0 || len(r.SHA256) > 64 || !slices.Contains(reasons, r.Reason) || r.Done && r.Reason != "" {
 		return Report{}, errors.New("the unit has left no report")
 	}
 	r.Message = oneLine(r.Message)

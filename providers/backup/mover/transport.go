@@ -29,6 +29,7 @@ func Transport(ca []byte, dial func(ctx context.Context, network, address string
 	}
 	return &http.Transport{
 		Proxy: http.ProxyFromEnvironment, TLSClientConfig: config, DisableCompression: true, IdleConnTimeout: 30 * time.Second,
+		MaxIdleConnsPerHost: turns,
 		DialContext: func(ctx context.Context, network, address string) (net.Conn, error) {
 			conn, err := dial(ctx, network, address)
 			if err != nil {

@@ -10,17 +10,21 @@ import (
 	"os"
 )
 
-// Larger parts wait in temporary files. They are encrypted by then.
-const maxPartInMemory = 16 << 20
+const (
+	// Larger parts wait in temporary files. They are encrypted by then.
+	maxPartInMemory = 8 << 20
+	// turns is the number of buffers, and so of parts that are under way at a time.
+	turns = 4
+)
 
-// An uploader cuts a stream into parts. It fills one buffer while the other is sent.
+// An uploader cuts a stream into parts. It fills one buffer while the others are sent.
 type uploader struct {
 	Upload
 	put     func(url string, part *io.SectionReader, header http.Header) error
-	buffers [2]buffer
+	buffers [turns]buffer
 	part    int // The index of the part that is being filled.
 	filled  int64
-	sending chan error
+	sending [turns]chan error
 	err     error
 }
 
@@ -35,19 +39,19 @@ func (u *uploader) Write(b []byte) (int, error) {
 		n, u.err = u.fill(b[written:])
 		written += n
 		if u.filled == u.PartSize {
-			u.err = u.send()
+			u.send()
 		}
 	}
 	return written, u.err
 }
 
-// Close sends the last part and waits for it.
+// Close sends the last part and waits for all.
 func (u *uploader) Close() error {
 	if u.err == nil && u.filled > 0 {
-		u.err = u.send()
+		u.send()
 	}
-	if u.err == nil {
-		u.err = u.wait()
+	for turn := 0; turn < turns && u.err == nil; turn++ {
+		u.err = u.wait(turn)
 	}
 	return u.err
 }
@@ -58,7 +62,10 @@ func (u *uploader) fill(b []byte) (n int, err error) {
 		return 0, failedError{TooLarge, fmt.Errorf(
 			"the dump exceeds its limit of %d MiB, which depends on the size of the store's volumes: enlarge the volumes", room)}
 	}
-	turn := u.part % 2
+	turn := u.part % turns
+	if err := u.wait(turn); err != nil {
+		return 0, err
+	}
 	if u.buffers[turn] == nil {
 		if u.buffers[turn], err = newBuffer(u.PartSize); err != nil {
 			return 0, err
@@ -69,13 +76,10 @@ func (u *uploader) fill(b []byte) (n int, err error) {
 	return n, err
 }
 
-func (u *uploader) send() error {
-	if err := u.wait(); err != nil {
-		return err
-	}
-	url, part := u.URL+"&"+u.Parts[u.part], io.NewSectionReader(u.buffers[u.part%2], 0, u.filled)
-	result := make(chan error, 1)
-	u.part, u.filled, u.sending = u.part+1, 0, result
+func (u *uploader) send() {
+	turn, result := u.part%turns, make(chan error, 1)
+	url, part := u.URL+"&"+u.Parts[u.part], io.NewSectionReader(u.buffers[turn], 0, u.filled)
+	u.part, u.filled, u.sending[turn] = u.part+1, 0, result
 	go func() {
 		header := http.Header{}
 		if u.MD5 {
@@ -88,20 +92,20 @@ func (u *uploader) send() error {
 		}
 		result <- u.put(url, part, header)
 	}()
-	return nil
 }
 
-func (u *uploader) wait() error {
-	if u.sending == nil {
+// wait until a buffer is free.
+func (u *uploader) wait(turn int) error {
+	if u.sending[turn] == nil {
 		return nil
 	}
-	defer func() { u.sending = nil }()
-	return <-u.sending
+	defer func() { u.sending[turn] = nil }()
+	return <-u.sending[turn]
 }
 
 func (u *uploader) release() {
-	_ = u.wait()
-	for _, b := range u.buffers {
+	for turn, b := range u.buffers {
+		_ = u.wait(turn)
 		if file, ok := b.(io.Closer); ok {
 			_ = file.Close()
 		}

@@ -54,7 +54,7 @@ func For(t Target) (Recipe, error) {
 	case stores.Command:
 		return commands{t}, nil
 	case stores.Volume:
-		return volume{t.Dir, t.Store.List("exclude")}, nil
+		return files{t.Dir, t.Store.List("exclude")}, nil
 	case stores.Postgres:
 		return newPostgres(t), nil
 	case stores.MariaDB:

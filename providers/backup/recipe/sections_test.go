@@ -48,3 +48,10 @@ func FuzzBeforeViews(f *testing.F) {
 		}
 	})
 }
+
+func check(t testing.TB, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

@@ -19,7 +19,7 @@ type beforeViews struct {
 }
 
 func newBeforeViews(script io.Reader) *beforeViews {
-	return &beforeViews{script: bufio.NewReaderSize(script, copySize)}
+	return &beforeViews{script: bufio.NewReaderSize(script, 256<<10)}
 }
 
 func (v *beforeViews) Read(b []byte) (int, error) {

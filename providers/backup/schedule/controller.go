@@ -169,7 +169,10 @@ func (e *external) remove(ctx context.Context, r record) error {
 	if r.Phase == v1alpha1.Complete {
 		_, err := e.catalog.Bundle(ctx, r.Bundle)
 		if err == nil {
-			err = bundle.Delete(ctx, e.catalog.Bucket, r.Bundle)
+			err = bundle.Remove(ctx, e.catalog.Bucket, r.Bundle)
+		}
+		if bundle.ReasonOf(err) == bundle.BundleNeeded { // The bundle that needs it has no TenantExport yet.
+			return nil
 		}
 		if err != nil && bundle.ReasonOf(err) == "" {
 			return err

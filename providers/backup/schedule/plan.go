@@ -155,7 +155,7 @@ func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []reco
 	}
 	if good := newest(func(r record) bool { return r.VerifiedAt != nil }); good != nil {
 		p.newest = append(p.newest, *good)
-		p.size, p.longest = p.size+good.Size, max(p.longest, good.VerifiedAt.Sub(good.begun()))
+		p.size, p.longest = p.size+cmp.Or(good.WholeSize, good.Size), max(p.longest, good.VerifiedAt.Sub(good.begun()))
 		if p.stalest == nil || good.begun().Before(p.stalest.begun()) {
 			p.stalest = good
 		}
@@ -185,7 +185,7 @@ func expired(settings steading.TenantBackup, records []record) (gone []record, s
 		case !twice:
 			of := series{r.Name, r.UID, slices.ContainsFunc(r.Stores, func(s v1alpha1.StoreProgress) bool { return s.Kind != stores.Volume })}
 			byBundle[r.Bundle], all[of] = r, append(all[of], policy.Backup{
-				ID: r.Bundle, Time: r.begun(), Size: r.Size, Scheduled: true, Verified: r.VerifiedAt != nil,
+				ID: r.Bundle, Time: r.begun(), Size: cmp.Or(r.WholeSize, r.Size), Scheduled: true, Verified: r.VerifiedAt != nil,
 				SizeAccepted: r.export.Annotations[names.AnnotationSizeAccepted] == "true",
 			})
 		}
@@ -202,5 +202,24 @@ func expired(settings steading.TenantBackup, records []record) (gone []record, s
 		}
 	}
 	slices.Sort(shrunk)
-	return gone, slices.Compact(shrunk)
+	return unneeded(gone, records), slices.Compact(shrunk)
+}
+
+// unneeded leaves out the bundles that one which stays refers to, or will once it is complete. Differences come before their bases.
+func unneeded(gone, all []record) []record {
+	going, needed := map[string]bool{}, map[string]bool{}
+	for _, r := range gone {
+		going[r.Bundle] = true
+	}
+	for _, r := range all {
+		for _, s := range r.Stores {
+			needed[s.Base] = needed[s.Base] || s.Base != "" && r.Phase != v1alpha1.Failed && !going[r.Bundle]
+		}
+	}
+	slices.SortStableFunc(gone, func(a, b record) int { return b.begun().Compare(a.begun()) })
+	// A bundle that stays as the base of one volume may refer to another bundle for a second.
+	if kept := slices.DeleteFunc(slices.Clone(gone), func(r record) bool { return needed[r.Bundle] }); len(kept) < len(gone) {
+		return unneeded(kept, all)
+	}
+	return gone
 }

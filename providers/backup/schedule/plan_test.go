@@ -48,6 +48,14 @@ func dumped(e *v1alpha1.EnvironmentExport) {
 	e.Stores = []v1alpha1.StoreProgress{{StoreReference: runtimev1.StoreReference{Kind: stores.Postgres}}}
 }
 
+// since makes a bundle the small difference from another.
+func since(base string) func(*v1alpha1.EnvironmentExport) {
+	return func(e *v1alpha1.EnvironmentExport) {
+		e.Size, e.WholeSize = 1, 100
+		e.Stores = []v1alpha1.StoreProgress{{StoreReference: runtimev1.StoreReference{Kind: stores.Volume}, Base: base}}
+	}
+}
+
 func TestWhatIsDue(t *testing.T) {
 	for name, tc := range map[string]struct {
 		own, namespace string
@@ -100,6 +108,11 @@ func TestWhatExpires(t *testing.T) {
 		"old failures, and never the last good": {exports: exports{nightly(1), nightly(2, failed), nightly(3, failed), nightly(4, failed), nightly(5, failed)}, gone: "2"},
 		"nothing after the size has halved":     {exports: exports{nightly(1), nightly(2, small)}, shrunk: true},
 		"until somebody accepts that":           {exports: exports{nightly(1), accepted}, gone: "1"},
+		"not a base while it is needed":         {exports: exports{nightly(1), nightly(2, since("1")), nightly(3, since("1"))}, gone: "2"},
+		"nor one that is needed by hand":        {exports: exports{nightly(1), nightly(2, since("1"), byHand), nightly(3)}},
+		"nor one that is about to be needed":    {exports: exports{nightly(1), nightly(2), nightly(3, since("1"), running)}},
+		"nor the base of a base":                {exports: exports{nightly(1), nightly(2, since("1")), nightly(3, since("2"))}},
+		"but a base after its differences":      {exports: exports{nightly(1), nightly(2, since("1")), nightly(3)}, gone: "2 1"},
 		"a dump may be smaller than a volume":   {exports: exports{nightly(1), nightly(2, small, dumped), nightly(3, small, dumped)}, gone: "2"},
 	} {
 		t.Run(name, func(t *testing.T) {

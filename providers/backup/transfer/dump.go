@@ -68,8 +68,39 @@ func (r *run) dump(ctx context.Context, e *v1alpha1.EnvironmentExport) error {
 }
 
 func (r *run) dumpStore(ctx context.Context, id string, s *v1alpha1.StoreProgress) error {
-	found, bucket, key := r.found(s.StoreReference), r.catalog.Bucket, bundle.Key(id, bundle.Path(s.Kind, s.Component, s.Name))
-	report, err := r.take(ctx, step{action: mover.Dump, store: found, doing: "exporting " + s.Describe(), prepare: func(o *mover.Order, secret map[string][]byte) error {
+	report, err := r.upload(ctx, id, *s, false)
+	s.State, s.DataSize, s.Size = v1alpha1.StoreCopying, report.DataSize, report.Size
+	if err != nil || !report.Done {
+		return err
+	}
+	if r.live(*s) && r.isHome(*s) {
+		_ = r.catalog.Bucket.Delete(ctx, bundle.Key(id, bundle.SignalFile)) // One that stays goes with the bundle.
+	}
+	s.State, s.SHA256, s.Amended, s.WholeDataSize = v1alpha1.StoreCopied, report.SHA256, report.Volume.Amended, report.Volume.WholeDataSize
+	if !report.Volume.Difference {
+		s.Base, s.Index = "", stored(report.Volume.Index)
+		if s.Ahead != nil {
+			s.Ahead = &v1alpha1.StoredFile{}
+		}
+	}
+	return nil
+}
+
+func exporting(s v1alpha1.StoreProgress) string { return "exporting " + s.Describe() }
+
+// upload runs the unit that dumps a store, or copies a volume ahead, and completes its files once it is done.
+func (r *run) upload(ctx context.Context, id string, s v1alpha1.StoreProgress, ahead bool) (mover.Report, error) {
+	found, bucket, key, doing := r.found(s.StoreReference), r.catalog.Bucket, bundle.Key(id, pathOf(s)), exporting(s)
+	if ahead {
+		key, doing = bundle.Key(id, bundle.BasePath(pathOf(s))), "copying "+s.Describe()+" ahead of the pause"
+	}
+	inPasses := r.thrifty() && s.Kind == stores.Volume
+	report, err := r.take(ctx, step{action: mover.Dump, store: found, doing: doing, prepare: func(o *mover.Order, secret map[string][]byte) (err error) {
+		if inPasses {
+			if o.Passes, err = r.passes(ctx, id, s, ahead, secret); err != nil {
+				return err
+			}
+		}
 		upload, err := bucket.Begin(ctx, key)
 		if err != nil {
 			return err
@@ -77,23 +108,39 @@ func (r *run) dumpStore(ctx context.Context, id string, s *v1alpha1.StoreProgres
 		if r.kind == v1alpha1.TenantRestoreKind && s.Kind == stores.Volume {
 			o.Store.Options = nil // The restore removes excluded files too, so its safety export takes them.
 		}
+		room := found.Capacity
+		if r.live(s) {
+			room *= 2 // A file that changes meanwhile is in the archive twice.
+		}
 		secret[uploadKey], o.Key, o.Recipients = []byte(upload), key, r.catalog.Recipients()
-		o.Upload, err = bucket.PresignParts(ctx, key, upload, found.Capacity, r.urlLife())
+		o.Upload, err = bucket.PresignParts(ctx, key, upload, room, r.urlLife())
 		return err
 	}})
-	s.State, s.DataSize, s.Size = v1alpha1.StoreCopying, report.DataSize, report.Size
+	if err != nil && inPasses {
+		return report, r.plainly(err)
+	}
 	if err != nil || !report.Done {
-		return err
+		return report, err
 	}
 	order := &corev1.Secret{}
 	if err := r.uncached.Get(ctx, client.ObjectKey{Namespace: r.task.Namespace, Name: names.Order(r.task.Name, r.task.Spec.ForProvider.Step.ID)}, order); err != nil {
-		return errors.Wrap(err, "cannot read the unit's order")
+		return report, errors.Wrap(err, "cannot read the unit's order")
 	}
-	if err := bucket.Complete(ctx, key, string(order.Data[uploadKey]), report.Size); err != nil {
-		return err
+	// An index is uploaded only for a full copy, and a copy ahead only if no earlier one will do.
+	finish := func(key string, upload []byte, size int64, optional bool) error {
+		switch {
+		case len(upload) == 0 && size == 0:
+			return nil
+		case optional && size == 0:
+			return bucket.Abort(ctx, key, string(upload))
+		default:
+			return bucket.Complete(ctx, key, string(upload), size)
+		}
 	}
-	s.State, s.SHA256 = v1alpha1.StoreCopied, report.SHA256
-	return nil
+	if err := finish(key, order.Data[uploadKey], report.Size, ahead); err != nil {
+		return report, err
+	}
+	return report, finish(bundle.Key(id, bundle.IndexPath(pathOf(s))), order.Data[indexUploadKey], report.Volume.Index.Size, true)
 }
 
 func (r *run) seal(ctx context.Context, e *v1alpha1.EnvironmentExport) (err error) {
@@ -105,12 +152,18 @@ func (r *run) seal(ctx context.Context, e *v1alpha1.EnvironmentExport) (err erro
 	if r.kind == v1alpha1.TenantRestoreKind {
 		m.Annotations = map[string]string{catalog.SafetyAnnotation: r.owner.GetName()}
 	}
+	if e.DataAt != nil {
+		m.DataAt = e.DataAt.UTC()
+	}
 	for _, s := range e.Stores {
 		f := r.found(s.StoreReference)
 		m.Artifacts = append(m.Artifacts, bundle.Artifact{
 			Kind: s.Kind, Component: s.Component, Name: s.Name, Path: bundle.Path(s.Kind, s.Component, s.Name),
 			Chart: f.Chart, ChartVersion: f.ChartVersion, Image: f.Image, Size: s.Size, DataSize: s.DataSize, SHA256: s.SHA256,
 		})
+		if err := r.layer(ctx, s, &m.Artifacts[len(m.Artifacts)-1]); err != nil {
+			return r.plainly(err)
+		}
 	}
 	for _, o := range e.NotIncluded {
 		m.NotIncluded = append(m.NotIncluded, bundle.Omission(o))
@@ -138,7 +191,11 @@ func restoringClaim(claim *steading.Environment, export string) ([]byte, error) 
 // verifyDump completes an export once its bundle was read back. A damaged one is deleted, or it would be taken for the newest.
 func (r *run) verifyDump(ctx context.Context, e *v1alpha1.EnvironmentExport) error {
 	b, err := r.readBack(ctx, e.Bundle)
-	if reason := bundle.ReasonOf(err); reason == bundle.BundleDamaged || reason == bundle.BundleInvalid {
+	based := slices.ContainsFunc(e.Stores, func(s v1alpha1.StoreProgress) bool { return s.Base != "" })
+	if reason := bundle.ReasonOf(err); reason == bundle.BundleDamaged || reason == bundle.BundleInvalid || based && reason == bundle.BundleIncomplete {
+		if based { // The fault may be in the base, and the next attempt needs none.
+			e.Phase, err = v1alpha1.Running, r.plainly(err)
+		}
 		return errors.Join(err, bundle.Delete(ctx, r.catalog.Bucket, e.Bundle))
 	}
 	if err != nil || b == nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -94,10 +95,14 @@ func (r *run) export(ctx context.Context, e *v1alpha1.EnvironmentExport) error {
 		return err
 	}
 	if listed, err := r.readTask(ctx); !listed {
+		if r.task != nil && r.task.Spec.ForProvider.Hold == nil && ptr.Deref(r.task.Spec.ForProvider.Step, runtimev1.Step{}).Limit != nil {
+			return r.plainly(err) // The node of a volume that is in use may have no room for another pod.
+		}
 		return err
 	}
 	if e.Bundle == "" {
 		r.planDump(e, r.owner.GetName(), r.stopped())
+		r.chooseBases(ctx, e)
 		return nil
 	}
 	if len(e.Stores) == 0 {
@@ -106,8 +111,7 @@ func (r *run) export(ctx context.Context, e *v1alpha1.EnvironmentExport) error {
 	if reached, err := r.preflight(ctx); !reached {
 		return err
 	}
-	r.pause(r.catalog.Config.MaxPause, r.servedForDump(e.Stores))
-	return r.dump(ctx, e)
+	return r.copyAll(ctx, e)
 }
 
 func (r *run) beginExport(ctx context.Context, e *v1alpha1.EnvironmentExport) error {
@@ -115,6 +119,7 @@ func (r *run) beginExport(ctx context.Context, e *v1alpha1.EnvironmentExport) er
 		return err
 	}
 	e.UID, e.Bundle, e.Stores = r.claim.UID, "", nil
+	e.DataAt, e.FrozenMilliseconds, e.Restarted = nil, 0, ""
 	if why := r.withoutData(); why != nil {
 		r.finish(v1alpha1.Skipped, reasonOf(why), why.Error())
 		return nil

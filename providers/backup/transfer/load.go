@@ -58,9 +58,10 @@ func fits(m bundle.Manifest, spec steading.EnvironmentSpec) error {
 			cmp.Or(old.Image, "the default image"), cmp.Or(now.Image, "the default image"))
 	}
 	for _, a := range m.Artifacts {
+		whole := cmp.Or(a.WholeDataSize, a.DataSize)
 		// Some storage classes let a volume hold more than its size, so a home that is as large as it was always passes.
-		if size := homeVolumeSize(now); a.Component == names.RuntimeContainer && size < homeVolumeSize(old) && size < a.DataSize {
-			return fail(reasonClaimDiffers, "the bundle's home has %s, and this one takes %s: raise spec.runtime.home.size", catalog.Size(a.DataSize), catalog.Size(size))
+		if size := homeVolumeSize(now); a.Component == names.RuntimeContainer && size < homeVolumeSize(old) && size < whole {
+			return fail(reasonClaimDiffers, "the bundle's home has %s, and this one takes %s: raise spec.runtime.home.size", catalog.Size(whole), catalog.Size(size))
 		}
 		for _, c := range spec.Components {
 			if c.Name == a.Component && a.Chart != "" && path.Base(c.Chart) != a.Chart {
@@ -150,10 +151,7 @@ func (r *run) loadStore(ctx context.Context, s *v1alpha1.StoreProgress) error {
 		}
 		for _, a := range b.Artifacts {
 			if catalog.StoreOf(a) == s.StoreReference {
-				o.Key, o.Download = bundle.Key(b.ID, a.Path), &mover.Download{Size: a.Size, SHA256: a.SHA256}
-				if o.Download.FileKey, err = b.FileKey(ctx, a); err == nil {
-					o.Download.URL, err = r.catalog.Bucket.PresignGet(ctx, o.Key, r.urlLife())
-				}
+				err = r.download(ctx, b, a, o)
 			}
 		}
 		return err
@@ -162,6 +160,9 @@ func (r *run) loadStore(ctx context.Context, s *v1alpha1.StoreProgress) error {
 	switch {
 	case report.Done:
 		s.State = v1alpha1.StoreCopied
+		if report.OwnersLost {
+			r.Notes = append(r.Notes, s.Describe()+" refuses to change owners, as EFS and NFS with root squash do: its files have the owner that it gave them")
+		}
 	case err != nil && report.Reason != "" && !report.Changed && r.Attempts == 1:
 		s.State = v1alpha1.StoreWaiting
 	}

@@ -82,6 +82,8 @@ type run struct {
 	runtime *runtimev1.Release
 	// task is the desired Task, and taskBefore the Task as it was read.
 	task, taskBefore *runtimev1.Task
+	// stepLimit is how long a step may take that begins before the hold.
+	stepLimit time.Duration
 	// again is the time until the next step.
 	again time.Duration
 }

@@ -22,8 +22,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// uploadKey is the entry of an order's Secret with the ID of its upload.
-const uploadKey = "upload"
+// These entries of an order's Secret have the IDs of its uploads.
+const uploadKey, indexUploadKey = "upload", "index-upload"
 
 // A step is one run of the unit.
 type step struct {
@@ -73,6 +73,9 @@ func (r *run) take(ctx context.Context, s step) (mover.Report, error) {
 // order writes the step's order, which is deleted with the Task. It keeps an order that was written before a crash.
 func (r *run) order(ctx context.Context, id string, s step) (err error) {
 	order, next := mover.Order{Action: s.action, CA: []byte(r.catalog.Config.Destination.CABundle)}, &runtimev1.Step{ID: id}
+	if r.stepLimit > 0 {
+		next.Limit = &metav1.Duration{Duration: r.stepLimit}
+	}
 	if s.store != nil {
 		order.Store, order.Host, next.Store = stores.Store(s.store.Declaration), s.store.Host, &s.store.StoreReference
 		if s.store.VolumeClaim != "" {
@@ -97,7 +100,7 @@ func (r *run) order(ctx context.Context, id string, s step) (err error) {
 
 // urlLife is how long the URLs of a step work: as long as its Task can, with room for clocks that differ. S3 allows a week.
 func (r *run) urlLife() time.Duration {
-	return min(ptr.Deref(r.task.Spec.ForProvider.Hold, runtimev1.Hold{}).Limit.Duration+time.Hour, 7*24*time.Hour)
+	return min(ptr.Deref(r.task.Spec.ForProvider.Hold, runtimev1.Hold{}).Limit.Duration+r.stepLimit+time.Hour, 7*24*time.Hour)
 }
 
 // preflight reports whether a pod of the environment has reached the bucket. Nothing is paused before that.

@@ -114,6 +114,10 @@ func (r *run) readTask(ctx context.Context) (bool, error) {
 	if want.Hold != nil {
 		limit = want.Hold.Limit.Duration
 	}
+	allowed := limit + startLimit
+	if want.Step != nil && want.Step.Limit != nil {
+		allowed += want.Step.Limit.Duration
+	}
 	switch {
 	case task.UID != r.Task || meta.WasDeleted(task):
 		return false, fail(runtimev1.ReasonInterrupted, "the Task was deleted")
@@ -121,13 +125,13 @@ func (r *run) readTask(ctx context.Context) (bool, error) {
 		return false, fail(seen.Ended.Reason, "the pause reached its limit of %s (%s); an operator can raise maxPause, or maxRestore for restores", limit, r.Message)
 	case seen.Ended != nil:
 		return false, fail(seen.Ended.Reason, "%s", seen.Ended.Message)
-	case r.now.Sub(task.CreationTimestamp.Time) > limit+startLimit:
-		return false, fail(runtimev1.ReasonCannotRun, "gave up after %s: %s", limit+startLimit, r.Message)
+	case r.now.Sub(task.CreationTimestamp.Time) > allowed:
+		return false, fail(runtimev1.ReasonCannotRun, "gave up after %s: %s", allowed, r.Message)
 	}
 	if want.RenewedUntil.Sub(r.now) < lease*3/4 {
 		want.RenewedUntil = metav1.NewTime(r.now.Add(lease))
 	}
-	if seen.PausedAt != nil {
+	if seen.PausedAt != nil && want.Hold != nil {
 		r.PausedSeconds = int64(r.now.Sub(seen.PausedAt.Time).Seconds())
 	}
 	if seen.Inventory == nil {

@@ -24,8 +24,12 @@ func (e *external) paused(ctx context.Context, mg *v1alpha1.Release) (bool, erro
 	}
 	p, since, last := t.Spec.ForProvider, t.Status.AtProvider.PausedAt, e.operations.of(keyOf(mg))
 	mg.Status.AtProvider.Paused = ""
-	if since == nil || p.Hold == nil || p.Identity != id || last != nil && last.running {
+	if since == nil || p.Identity != id || last != nil && last.running {
 		return false, nil
+	}
+	if p.Hold == nil {
+		mg.Status.AtProvider.Paused = "resuming after " + p.Purpose
+		return true, nil
 	}
 	mg.Status.AtProvider.Paused = fmt.Sprintf("paused for %s, until %s at the latest; only databases may run",
 		p.Purpose, since.Add(p.Hold.Limit.Duration).UTC().Format(time.RFC3339))

@@ -160,7 +160,7 @@ func (in contents) volume(c corev1.PersistentVolumeClaim, others []v1alpha1.Foun
 	}
 	return v1alpha1.FoundStore{
 		StoreReference: ref, Declaration: steading.Store{Name: stores.Volume, Recipe: stores.Volume},
-		VolumeClaim: c.Name, Capacity: max(c.Spec.Resources.Requests.Storage().Value(), c.Status.Capacity.Storage().Value()),
+		VolumeClaim: c.Name, Shared: in.shared(c), Capacity: max(c.Spec.Resources.Requests.Storage().Value(), c.Status.Capacity.Storage().Value()),
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -57,9 +58,10 @@ func (e *external) job(all workloads, unitImage string) (*batchv1.Job, error) {
 			return nil, err
 		}
 	}
+	limit := e.left() + ptr.Deref(e.want.Step.Limit, metav1.Duration{}).Duration
 	return &batchv1.Job{ObjectMeta: e.stepMeta(), Spec: batchv1.JobSpec{
 		BackoffLimit:          new(int32(0)),
-		ActiveDeadlineSeconds: new(int64((e.left() + 2*patience).Seconds())),
+		ActiveDeadlineSeconds: new(int64((limit + 2*patience).Seconds())),
 		Template:              corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: e.stepMeta().Labels}, Spec: pod},
 	}}, nil
 }

@@ -21,10 +21,10 @@ import (
 	"github.com/steading-dev/steading/providers/internal/pods"
 )
 
-// pause scales the workloads to zero, or up where the Task needs them, and waits until they have scaled.
+// pause freezes the runtime, scales the other workloads to zero, or up where the Task needs them, and waits until they have scaled.
 func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 	if e.want.Hold == nil {
-		return "", nil
+		return "", e.resume(ctx)
 	}
 	const pausing = "pausing the environment"
 	if lose := all.where(func(w workload) bool { return w.losesVolumes() && (!e.up(w) || w.replicas == 0) }); len(lose) > 0 {
@@ -43,10 +43,17 @@ func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 	if err := e.suspendCronJobs(ctx, true); err != nil {
 		return "", err
 	}
+	if decided, err := e.freeze(ctx, all); !decided || err != nil {
+		return pausing, err
+	}
+	still := v1alpha1.RuntimeStopped
+	if e.frozen() {
+		still, all = v1alpha1.RuntimeFrozen, all.where(func(w workload) bool { return !e.isRuntime(w) })
+	}
 	if changed, err := e.scale(ctx, all); changed || err != nil {
 		return pausing, err
 	}
-	if e.want.Step != nil && e.seen.Step != nil && e.want.Step.ID == e.seen.Step.ID {
+	if e.want.Step != nil && e.seen.Step != nil && e.want.Step.ID == e.seen.Step.ID && (e.seen.Still == still || e.want.Step.Limit == nil) {
 		return "", nil // A database need not be ready while it is restored.
 	}
 	running, err := e.runningPods(ctx)
@@ -58,6 +65,9 @@ func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 		default:
 			return "waiting for " + w.ref() + " to stop", err
 		}
+	}
+	if err == nil {
+		e.seen.Still = still
 	}
 	return "", err
 }
@@ -115,7 +125,8 @@ func (e *external) lift(ctx context.Context) (back bool, _ error) {
 	if err != nil {
 		return false, err
 	}
-	back = true
+	_, err = e.thaw(ctx)
+	back, e.seen.Still = true, ""
 	for _, w := range all {
 		before, paused := w.beforePause()
 		if paused {

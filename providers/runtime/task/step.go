@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -27,6 +28,9 @@ import (
 
 // maxReport is the size of a termination message.
 const maxReport = 4096
+
+// logsWithin is how long a container may run before its node has to give its logs.
+const logsWithin = 2 * time.Second
 
 // runStep replaces the last step's Job with the one that is asked for, and follows it.
 func (e *external) runStep(ctx context.Context, all workloads) (string, error) {
@@ -134,9 +138,13 @@ func (e *external) follow(ctx context.Context, pod corev1.Pod) (waiting string) 
 	if !ended(pod) {
 		options := &corev1.PodLogOptions{TailLines: new(int64(1)), LimitBytes: new(int64(maxReport))}
 		// Without logs there is no progress to show, but the result still arrives.
-		if line, err := e.logs.CoreV1().Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx); err == nil {
+		line, err := e.logs.CoreV1().Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx)
+		if err == nil && len(line) > 0 {
 			note(string(line))
 		}
+		e.seen.Step.Silent = err != nil && e.seen.Step.Report == "" && slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
+			return c.State.Running != nil && e.now.Sub(c.State.Running.StartedAt.Time) > logsWithin
+		})
 		return "running"
 	}
 	why := cmp.Or(pod.Status.Message, string(pod.Status.Phase))

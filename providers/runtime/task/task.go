@@ -45,6 +45,7 @@ type external struct {
 	provider client.Client
 	deployer client.Client
 	logs     kubernetes.Interface
+	exec     func(ctx context.Context, namespace, pod, container string, command []string) ([]byte, error)
 }
 
 // Observe ends a Task that has expired or lost its environment, and reports whether there is anything to do or to undo.
@@ -55,13 +56,16 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Task) (kit.State, e
 	}
 	e.boundary = b.Spec.ForProvider
 	running := e.seen.Step != nil && !e.seen.Step.Exited
+	if e.seen.PausedAt != nil && e.want.Step != nil && e.want.Step.Limit != nil {
+		running = false // Such a step may be waiting for provider-backup.
+	}
 	switch {
 	case e.boundary.Identity != e.want.Identity || e.boundary.Context != e.want.Context || meta.WasDeleted(b):
 		e.end(v1alpha1.ReasonCannotRun, "the environment was deleted")
 		e.seen.PausedAt, e.seen.Step = nil, nil
 	case meta.WasDeleted(mg):
 		e.end(v1alpha1.ReasonInterrupted, "the Task was deleted")
-	case e.seen.PausedAt != nil && e.left() <= 0:
+	case e.seen.PausedAt != nil && e.want.Hold != nil && e.left() <= 0:
 		e.end(v1alpha1.ReasonPauseTooLong, "the pause has reached its limit")
 	case e.now.After(e.want.RenewedUntil.Time) && !running:
 		e.end(v1alpha1.ReasonInterrupted, "provider-backup has stopped renewing the Task")
@@ -72,8 +76,9 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Task) (kit.State, e
 		}
 		return kit.Current, nil
 	}
-	e.RequeueAfter(poll)
-	return kit.CurrentIf(kit.IsReady(mg) && mg.GetCondition(xpv2.TypeReady).ObservedGeneration == mg.Generation), nil
+	e.RequeueAfter(e.pollEvery())
+	resuming := e.want.Hold == nil && e.seen.PausedAt != nil
+	return kit.CurrentIf(!e.frozen() && !resuming && kit.IsReady(mg) && mg.GetCondition(xpv2.TypeReady).ObservedGeneration == mg.Generation), nil
 }
 
 // left is how long the hold may still last.
@@ -124,6 +129,8 @@ func (e *external) Delete(ctx context.Context, _ *v1alpha1.Task) error {
 	if err := e.connect(ctx); err != nil {
 		return err
 	}
+	// No copy counts any more, so the runtime need not wait for the step's pod. If this fails, lift says so.
+	_, _ = e.thaw(ctx)
 	// A pod on a dead node never stops, and a broken workload never gets ready.
 	overdue := e.now.Sub(e.seen.Ended.At.Time) > patience
 	if stopped, err := e.removeStep(ctx); err != nil || !stopped && !overdue {
@@ -160,6 +167,7 @@ func (e *external) connect(ctx context.Context) error {
 		return errors.Wrap(err, "cannot make the deployer's client")
 	}
 	e.provider, e.deployer = t.Client, client.NewNamespacedClient(c, ns.Name)
+	e.exec = t.Exec
 	e.logs, err = kubernetes.NewForConfig(cfg)
 	return errors.Wrap(err, "cannot make the deployer's client")
 }

@@ -95,7 +95,7 @@ func (x deleteCommand) Run(ctx context.Context, c *cli) error {
 	if !slices.ContainsFunc(entries, func(e bundle.Entry) bool { return e.ID == x.Bundle }) {
 		return fmt.Errorf("there is no bundle %q: name one as list prints it", x.Bundle)
 	}
-	if err := bundle.Delete(ctx, d.Bucket, x.Bundle); err != nil {
+	if err := bundle.Remove(ctx, d.Bucket, x.Bundle); err != nil {
 		return err
 	}
 	c.sayf("deleted %s", x.Bundle)

@@ -1,9 +1,10 @@
-package recipe
+package volume
 
 import (
 	"archive/tar"
 	"bytes"
 	"errors"
+	"io"
 	"os"
 	"os/exec"
 	"strings"
@@ -31,11 +32,33 @@ func sh(t *testing.T, dir, script string, stdin ...byte) string {
 	return string(out)
 }
 
-// folder can be removed even with read-only folders in it.
-func folder(t *testing.T) string {
+// tempDir can be removed even with read-only folders in it.
+func tempDir(t *testing.T) string {
 	dir := t.TempDir()
 	t.Cleanup(func() { sh(t, dir, "chmod -R u+w .") })
 	return dir
+}
+
+func atRest(t *testing.T, p *Packer) *bytes.Buffer {
+	t.Helper()
+	var archive bytes.Buffer
+	_, err := p.Pass(t.Context(), &archive, AtRest)
+	check(t, errors.Join(err, p.Close(&archive)))
+	return &archive
+}
+
+func layersOf(archives ...*bytes.Buffer) (all []Layer) {
+	for _, a := range archives {
+		all = append(all, func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(a.Bytes())), nil })
+	}
+	return all
+}
+
+func restore(t *testing.T, dir string, archives ...*bytes.Buffer) {
+	t.Helper()
+	check(t, MayRestore(dir))
+	_, err := Restore(t.Context(), dir, layersOf(archives...)...)
+	check(t, err)
 }
 
 const oddFiles = `
@@ -54,15 +77,17 @@ touch -h -d '2001-02-03 04:05:06.123456789' dangling empty nothing`
 const listing = `find . -mindepth 1 -printf '%p %y %m %U:%G %n %T@ %l\n' | sort; find . -type f -exec cksum {} + | sort`
 
 func TestAVolumeComesBackAsItWas(t *testing.T) {
-	from, to, byTar := folder(t), folder(t), folder(t)
+	from, to, byTar := tempDir(t), tempDir(t), tempDir(t)
 	sh(t, from, oddFiles)
 	noXattrs := unix.Setxattr(from+"/nothing", "user.note", []byte("a\x00b"), 0)
 	sh(t, to, "mkdir -p later/deep nothing; chmod -R a-w later; ln -s "+from+" link")
 	want := sh(t, from, listing)
 
-	var dump bytes.Buffer
-	check(t, volume{dir: from}.Dump(t.Context(), &dump))
-	check(t, volume{dir: to}.Restore(t.Context(), bytes.NewReader(dump.Bytes())))
+	dump := atRest(t, NewPacker(from, nil))
+	restore(t, to, dump)
+	if dump.Len() > 2<<20 {
+		t.Errorf("the archive has %d bytes, so it has the holes too", dump.Len())
+	}
 	sh(t, byTar, "tar -xp", dump.Bytes()...)
 	for name, dir := range map[string]string{"the original": from, "restored": to, "unpacked by tar": byTar} {
 		if diff := cmp.Diff(want, sh(t, dir, listing)); diff != "" {
@@ -83,8 +108,7 @@ func TestAVolumeComesBackAsItWas(t *testing.T) {
 func TestExclusions(t *testing.T) {
 	dir := t.TempDir()
 	sh(t, dir, "mkdir -p lost+found cache a/cache a/node_modules/x a/lost+found; touch a/x.log")
-	var dump bytes.Buffer
-	check(t, volume{dir, []string{"/cache", "node_modules/", "*.log", ".*"}}.Dump(t.Context(), &dump))
+	dump := atRest(t, NewPacker(dir, []string{"/cache", "node_modules/", "*.log", ".*"}))
 	if got := sh(t, dir, "tar -t | sort | xargs", dump.Bytes()...); got != "./ ./a/ ./a/cache/ ./a/lost+found/\n" {
 		t.Errorf("got %s", got)
 	}
@@ -92,7 +116,8 @@ func TestExclusions(t *testing.T) {
 
 // FuzzUnpack restores archives with a member for each word "TYPE:NAME:TARGET". Nothing beside the volume may change.
 func FuzzUnpack(f *testing.F) {
-	for _, seed := range []string{"0:../x:", "2:up:.. 0:up/x:", "2:x:../beside 0:x:", "1:x:../beside", "2:up:.. 1:x:up/beside", "2:up:.. 5:up/: 0:up/x:", "5:a/: 6:a/b:"} {
+	for _, seed := range []string{"0:../x:", "2:up:.. 0:up/x:", "2:x:../beside 0:x:", "1:x:../beside", "2:up:.. 1:x:up/beside", "2:up:.. 5:up/: 0:up/x:", "5:a/: 6:a/b:",
+		"5:a/: 5:./: 2:a:.. 0:a/x:", "2:a:.. 5:./: D:a/: 0:a/beside:", "0:x: 1:x:x"} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, members string) {
@@ -106,7 +131,8 @@ func FuzzUnpack(f *testing.F) {
 		}
 		var before, after unix.Stat_t
 		check(t, errors.Join(os.Mkdir(dir+"/volume", 0o700), os.WriteFile(dir+"/beside", []byte("x"), 0o600), unix.Stat(dir+"/beside", &before)))
-		_ = volume{dir: dir + "/volume"}.Restore(t.Context(), &dump)
+		_, _ = List(t.Context(), layersOf(&dump)...)
+		_, _ = Restore(t.Context(), dir+"/volume", Stream(&dump))
 		entries, err := os.ReadDir(dir)
 		check(t, errors.Join(err, unix.Stat(dir+"/beside", &after)))
 		if before.Blocks = after.Blocks; len(entries) != 2 || before != after {

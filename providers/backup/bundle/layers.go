@@ -1,0 +1,194 @@
+package bundle
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/klauspost/compress/gzip"
+)
+
+// BasePath is where a bundle holds the base of its own artifact.
+func BasePath(artifact string) string {
+	return strings.TrimSuffix(artifact, archiveSuffix) + "_base" + archiveSuffix
+}
+
+// IndexPath is where a bundle holds the index of a volume's full copy.
+func IndexPath(artifact string) string {
+	return strings.TrimSuffix(artifact, archiveSuffix) + ".index.age"
+}
+
+// Layers are the files of an artifact in the order in which they are restored: its base, if it has one, and itself.
+func (a Artifact) Layers() []Artifact {
+	if a.Base == nil {
+		return []Artifact{a}
+	}
+	return []Artifact{*a.Base, a}
+}
+
+// name is for messages.
+func (a Artifact) name() string { return path.Join(a.Bundle, a.Path) }
+
+// KeyOf returns the key of an artifact, a base or an index in the bucket.
+func (m Manifest) KeyOf(a Artifact) string { return Key(cmp.Or(a.Bundle, m.ID), a.Path) }
+
+// FullCopy returns the full copy that an artifact is or refers to, in the form in which another bundle refers to it.
+func (m Manifest) FullCopy(a Artifact) Artifact {
+	full := a.Layers()[0]
+	if full.Bundle == "" {
+		full.Bundle, full.CreatedAt = m.ID, m.CreatedAt
+	}
+	if full.Index != nil {
+		full.Index = new(*full.Index)
+		full.Index.Bundle = full.Bundle
+	}
+	return full
+}
+
+// WholeSize estimates the bytes that the bundle would take with one full copy of each volume, and nothing else.
+func (m Manifest) WholeSize() (size int64) {
+	for _, a := range m.Artifacts {
+		var stored, data int64
+		for _, layer := range a.Layers() {
+			stored, data = stored+layer.Size, data+layer.DataSize
+		}
+		if a.WholeDataSize > 0 && a.WholeDataSize < data && (a.Base != nil || a.Amended) {
+			stored = int64(float64(stored) * float64(a.WholeDataSize) / float64(data))
+		}
+		size += stored
+	}
+	return size
+}
+
+func (m Manifest) layers() (all []Artifact) {
+	for _, a := range m.Artifacts {
+		all = append(all, a.Layers()...)
+	}
+	return all
+}
+
+// files are the artifacts, their bases, and the indexes of both.
+func (m Manifest) files() (all []*Artifact) {
+	for i := range m.Artifacts {
+		for a := &m.Artifacts[i]; a != nil; a = a.Base {
+			if all = append(all, a); a.Index != nil {
+				all = append(all, a.Index)
+			}
+		}
+	}
+	return all
+}
+
+func (m Manifest) ownFiles() []*Artifact {
+	return slices.DeleteFunc(m.files(), func(a *Artifact) bool { return a.Bundle != "" })
+}
+
+// detached returns a copy whose artifacts can be changed.
+func (m Manifest) detached() Manifest {
+	m.Artifacts = slices.Clone(m.Artifacts)
+	for i := range m.Artifacts {
+		for a := &m.Artifacts[i]; a != nil; a = a.Base {
+			if a.Base != nil {
+				a.Base = new(*a.Base)
+			}
+			if a.Index != nil {
+				a.Index = new(*a.Index)
+			}
+		}
+	}
+	return m
+}
+
+func (m Manifest) version() int {
+	if slices.ContainsFunc(m.Artifacts, func(a Artifact) bool { return a.Base != nil || a.Amended }) {
+		return SchemaVersion
+	}
+	return 1
+}
+
+func (m Manifest) needs() (ids []string) {
+	for _, a := range m.files() {
+		if a.Bundle != "" && !slices.Contains(ids, a.Bundle) {
+			ids = append(ids, a.Bundle)
+		}
+	}
+	return ids
+}
+
+func (m Manifest) validateBases() error {
+	for _, a := range m.Artifacts {
+		if a.Bundle != "" || a.Base != nil && (a.Base.Base != nil || !strings.HasSuffix(a.Path, archiveSuffix)) {
+			return refuse(BundleInvalid, "%.100q is in another bundle, or its base is no full copy", a.Path)
+		}
+	}
+	for _, id := range m.needs() {
+		if checkPath(id) != nil || tenantOf(id) != tenantOf(m.ID) {
+			return refuse(BundleInvalid, "the manifest refers to %.100q, which is no bundle of its tenant", id)
+		}
+	}
+	return nil
+}
+
+func tenantOf(id string) string {
+	tenant, _, _ := strings.Cut(id, "/")
+	return tenant
+}
+
+// Content returns one layer of an artifact, decrypted and decompressed. It gives io.EOF only if the whole file was intact.
+func (b *Bundle) Content(ctx context.Context, layer Artifact) (io.ReadCloser, error) {
+	fileKey, err := b.FileKey(ctx, layer)
+	if err != nil {
+		return nil, err
+	}
+	file, err := get(ctx, b.source, b.KeyOf(layer))
+	if err != nil {
+		return nil, err
+	}
+	plain, err := Decrypt(file, fileKey, layer.Size, layer.SHA256)
+	if err == nil && strings.HasSuffix(layer.Path, ".gz.age") {
+		plain, err = gzip.NewReader(plain)
+	}
+	if err != nil {
+		_ = file.Close()
+		return nil, fmt.Errorf("%s: %w", layer.name(), err)
+	}
+	return struct {
+		io.Reader
+		io.Closer
+	}{plain, file}, nil
+}
+
+// UnsealedFileKey returns the key of a file whose bundle has no manifest yet.
+func (k *Keys) UnsealedFileKey(ctx context.Context, s Source, key string) ([]byte, error) {
+	_, fileKey, err := k.fetchHeader(ctx, s, key)
+	return fileKey, err
+}
+
+// Remove is [Delete] for a bundle that others may refer to. It refuses while a complete one does. It needs no keys, so it also
+// protects bundles that this platform cannot open.
+func Remove(ctx context.Context, s Storage, id string) error {
+	entries, err := List(ctx, s, tenantOf(id))
+	if err != nil {
+		return err
+	}
+	environment, _, _ := strings.Cut(path.Base(id), ".")
+	for _, e := range entries {
+		if !e.Complete || e.ID == id || !strings.HasPrefix(path.Base(e.ID), environment+".") {
+			continue
+		}
+		text, err := read(ctx, s, Key(e.ID, infoFile), maxDocument)
+		if err != nil && ReasonOf(err) == "" {
+			return err
+		}
+		var info Info
+		if json.Unmarshal(text, &info) == nil && slices.Contains(info.Needs, id) {
+			return refuse(BundleNeeded, "bundle %s holds only what has changed since %s: delete that one first", e.ID, id)
+		}
+	}
+	return Delete(ctx, s, id)
+}

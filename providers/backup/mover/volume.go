@@ -1,0 +1,164 @@
+package mover
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/volume"
+)
+
+const (
+	// signalEvery is the time between two looks at the signal. The environment may stand still for that long in vain.
+	signalEvery = 50 * time.Millisecond
+	// A live pass that takes longer than catchUp is followed by another, so that less is left for the pause.
+	catchUp = 3 * time.Second
+	// A frozen volume that keeps changing gets mostRounds, as long as each copies less than cheapRound.
+	mostRounds, cheapRound = 4, 64 << 20
+)
+
+// layers opens the order's volume: its base, if it has one, and its artifact.
+func (u *Mover) layers(ctx context.Context, b bucket) (all []volume.Layer) {
+	for _, d := range []*Download{u.Order.Base, u.Order.Download} {
+		if d != nil {
+			all = append(all, func() (io.ReadCloser, error) { return u.open(ctx, b, d) })
+		}
+	}
+	return all
+}
+
+func (u *Mover) restoreVolume(ctx context.Context, b bucket) error {
+	layers := u.layers(ctx, b)
+	first := layers[0]
+	layers[0] = func() (io.ReadCloser, error) {
+		r, err := first()
+		u.changed.Store(err == nil)
+		return r, err
+	}
+	result, err := volume.Restore(ctx, u.Order.Dir, layers...)
+	u.ownersLost = result.OwnersLost > 0
+	return err
+}
+
+// dumpVolume carries out the order's [Passes].
+func (u *Mover) dumpVolume(ctx context.Context, b bucket) error {
+	o, tracks := u.Order.Passes, volume.Tracks(u.Order.Dir)
+	p := volume.NewPacker(u.Order.Dir, u.Order.Store.List("exclude"))
+	if o.Since != nil && tracks {
+		if err := u.chooseBase(ctx, b, p); err != nil {
+			return err
+		}
+	}
+	if o.Ahead && (u.volume.Difference || !tracks) {
+		return nil
+	}
+	err := u.dump(ctx, b, func(ctx context.Context, w io.Writer) error {
+		if err := u.passes(ctx, b, p, w, tracks); err != nil {
+			return err
+		}
+		u.stage.Store(new(Fixed))
+		return p.Close(w)
+	})
+	if err != nil {
+		return err
+	}
+	u.volume.Amended, u.volume.WholeDataSize = p.Amended(), p.Weight()
+	if u.volume.Difference || !tracks || o.Index == nil {
+		return nil
+	}
+	var size, dataSize counter
+	digest, err := u.upload(ctx, b, *o.Index, o.IndexKey, &size, func(w io.Writer) error { return p.Index().Write(io.MultiWriter(w, &dataSize)) })
+	u.volume.Index = File{DataSize: dataSize.Load(), Size: size.Load(), SHA256: digest}
+	return err
+}
+
+// chooseBase makes the archive a difference, if it can and should be one.
+func (u *Mover) chooseBase(ctx context.Context, b bucket, p *volume.Packer) error {
+	d := u.Order.Passes.Since
+	file := &download{open: func(offset int64) (io.ReadCloser, error) { return b.get(ctx, d.URL, offset, d.Size) }}
+	defer file.release()
+	var index *volume.Index
+	plain, err := bundle.Decrypt(file, d.FileKey, d.Size, d.SHA256)
+	if err == nil {
+		index, err = volume.ReadIndex(plain, d.Size)
+	}
+	if err != nil {
+		return context.Cause(ctx) // Without its index, a full copy is made.
+	}
+	if u.volume.Difference = u.Order.Passes.Insist; !u.volume.Difference {
+		u.volume.Difference, err = p.Worthwhile(ctx, index)
+	}
+	if u.volume.Difference {
+		p.Since(index)
+	}
+	return err
+}
+
+// passes copies what it can while the volume is in use, and the rest in the pause.
+func (u *Mover) passes(ctx context.Context, b bucket, p *volume.Packer, w io.Writer, tracks bool) error {
+	o, needs := u.Order.Passes, Untracked
+	if tracks && (o.Ahead || o.Signal != "") {
+		began := time.Now()
+		_, err := p.Pass(ctx, w, volume.Live)
+		if err == nil && time.Since(began) > catchUp {
+			_, err = p.Pass(ctx, w, volume.Live)
+		}
+		if err != nil || o.Ahead {
+			return err
+		}
+		said, err := u.await(ctx, b, Waiting, Frozen, Stopped)
+		if err != nil {
+			return err
+		}
+		if said == Frozen {
+			if done, err := whileFrozen(ctx, p, w); done || err != nil {
+				return err
+			}
+		}
+		needs = Restless
+	}
+	if o.Signal != "" {
+		if _, err := u.await(ctx, b, needs, Stopped); err != nil {
+			return err
+		}
+	}
+	_, err := p.Pass(ctx, w, volume.AtRest)
+	return err
+}
+
+// whileFrozen reports whether the archive has the volume as it was at one moment. Some processes cannot be frozen.
+func whileFrozen(ctx context.Context, p *volume.Packer, w io.Writer) (bool, error) {
+	for range mostRounds {
+		changed, err := p.Pass(ctx, w, volume.Frozen)
+		if changed == 0 || err != nil {
+			return true, err
+		}
+		if same, err := p.Unchanged(ctx); same || err != nil || changed > cheapRound {
+			return same, err
+		}
+	}
+	return false, nil
+}
+
+// await returns the signal once it is one of those wanted. Until then the unit reports the stage. The step's deadline ends the wait.
+func (u *Mover) await(ctx context.Context, b bucket, stage Stage, wanted ...string) (string, error) {
+	b.patience = 0
+	for {
+		// A store answers 403 or 404 while the object is missing.
+		if response, err := b.do(ctx, http.MethodGet, u.Order.Passes.Signal, http.Header{}, nil); err == nil {
+			said, _ := io.ReadAll(io.LimitReader(response.Body, 64))
+			if _ = response.Body.Close(); slices.Contains(wanted, string(said)) {
+				return string(said), nil
+			}
+		}
+		u.stage.Store(&stage)
+		select {
+		case <-ctx.Done():
+			return "", context.Cause(ctx)
+		case <-time.After(signalEvery):
+		}
+	}
+}

@@ -1,0 +1,172 @@
+package mover_test
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/mover"
+	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/test/bundles"
+)
+
+func sh(t *testing.T, dir, text string) string {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), "bash", "-euo", "pipefail", "-c", text)
+	cmd.Dir, cmd.Env = dir, append(os.Environ(), "LC_ALL=C")
+	out, err := cmd.CombinedOutput()
+	if err != nil {
+		t.Fatalf("%s: %v: %s", text, err, out)
+	}
+	return string(out)
+}
+
+const listing = `find . -mindepth 1 -printf '%p %y %m %n %T@ %l\n' | sort; find . -type f -exec cksum {} + | sort`
+
+func volumeOrder(dir string) mover.Order {
+	return mover.Order{Dir: dir, Store: stores.Store{Name: "home", Recipe: stores.Volume}}
+}
+
+// dumpLive makes a bundle of a volume in use. It calls at for each stage, and gives the unit the signal that at returns.
+func dumpLive(t *testing.T, d *bundles.Destination, dir string, last *bundle.Bundle, at func(mover.Stage) string) *bundle.Bundle {
+	t.Helper()
+	url, say, err := d.Signal(t.Context())
+	check(err)
+	o := volumeOrder(dir)
+	o.Passes = &mover.Passes{Signal: url}
+	b := must(d.DumpAfter(t.Context(), func(ctx context.Context, o mover.Order) mover.Report {
+		u, result := &mover.Mover{Order: o}, make(chan mover.Report, 1)
+		go func() { result <- u.Run(ctx) }()
+		for seen := mover.Stage(""); ; {
+			select {
+			case report := <-result:
+				return report
+			case <-time.After(time.Millisecond):
+			}
+			if stage := u.Progress().Stage; stage != seen && stage != mover.Fixed {
+				seen = stage
+				check(say(at(stage)))
+			}
+		}
+	}, o, last))
+	check(b.Verify(t.Context()))
+	return b
+}
+
+func restored(t *testing.T, d *bundles.Destination, b *bundle.Bundle) string {
+	t.Helper()
+	dir := t.TempDir()
+	check(d.Restore(t.Context(), bundles.InProcess(), b, volumeOrder(dir)))
+	return dir
+}
+
+func TestABundleHoldsWhatChangedUntilThePause(t *testing.T) {
+	d, dir := bundles.New(t), t.TempDir()
+	sh(t, dir, "mkdir deep; for i in {1..20}; do head -c 100000 /dev/urandom >deep/$i; done")
+	var want string
+	changing := func(text string) func(mover.Stage) string {
+		return func(mover.Stage) string {
+			want = sh(t, dir, text+"; "+listing)
+			return mover.Frozen
+		}
+	}
+	wantState := func(what, dir string) {
+		t.Helper()
+		if got := sh(t, dir, listing); got != want {
+			t.Errorf("%s has\n%s\nwant\n%s", what, got, want)
+		}
+	}
+	first := dumpLive(t, d, dir, nil, changing("rm deep/1; echo new >deep/2"))
+	wantState("the first bundle", restored(t, d, first))
+	second := dumpLive(t, d, dir, first, changing("mv deep/3 three"))
+	third := dumpLive(t, d, dir, second, changing("rm deep/4"))
+	wantState("the third bundle", restored(t, d, third))
+	if third.SchemaVersion != 2 || third.Size() > 250_000 || fmt.Sprint(third.Needs) != "["+first.ID+"]" || third.WholeSize() < 1_000_000 {
+		t.Errorf("the third bundle has %d of %d bytes: %+v", third.Size(), third.WholeSize(), third.Info)
+	}
+
+	// A file is whole, and opens as docs/reference/bundles.md says.
+	var file bytes.Buffer
+	check(third.WriteFile(t.Context(), &file, third.Recipients))
+	whole, byHand := must(bundle.OpenFile(t.Context(), bytes.NewReader(file.Bytes()), int64(file.Len()), d.Keys)), t.TempDir()
+	check(whole.Verify(t.Context()))
+	check(os.WriteFile(byHand+"/file", file.Bytes(), 0o600))
+	sh(t, byHand, "tar -xf file; mkdir home")
+	for _, layer := range whole.Artifacts[0].Layers() {
+		check(os.WriteFile(byHand+"/layer", must(io.ReadAll(must(whole.Content(t.Context(), layer)))), 0o600))
+		sh(t, byHand, "test -e "+layer.Path+"; tar -xpG -C home <layer")
+	}
+	wantState("what tar has unpacked", byHand+"/home")
+
+	if err := bundle.Remove(t.Context(), d.Bucket, first.ID); bundle.ReasonOf(err) != bundle.BundleNeeded {
+		t.Errorf("removing a base: %v", err)
+	}
+	check(os.Truncate(d.File(first.ID, first.Artifacts[0].Path), 5000))
+	if err := third.Verify(t.Context()); bundle.ReasonOf(err) != bundle.BundleDamaged || !strings.Contains(err.Error(), first.ID) {
+		t.Errorf("with a damaged base: %v", err)
+	}
+	for _, b := range []*bundle.Bundle{third, second, first} {
+		check(bundle.Remove(t.Context(), d.Bucket, b.ID))
+	}
+}
+
+// A process that cannot be frozen counts up in a, and then in z. No moment has z ahead of a, or two behind.
+func TestAWriterThatGoesOnNeverTearsABundle(t *testing.T) {
+	d, dir, spare := bundles.New(t), t.TempDir(), filepath.Join(t.TempDir(), "next")
+	sh(t, dir, "echo 0 | tee a z; touch m{1..300}")
+	ctx, stop := context.WithCancel(t.Context())
+	var writer sync.WaitGroup
+	defer writer.Wait()
+	defer stop()
+	writer.Go(func() {
+		for n := 2; ctx.Err() == nil; n++ {
+			check(os.WriteFile(spare, fmt.Appendln(nil, n/2), 0o600))
+			check(os.Rename(spare, filepath.Join(dir, "az"[n%2:][:1])))
+		}
+	})
+	b := dumpLive(t, d, dir, nil, func(stage mover.Stage) string {
+		if stage == mover.Waiting {
+			return mover.Frozen
+		}
+		stop()
+		writer.Wait()
+		return mover.Stopped
+	})
+	if behind := sh(t, restored(t, d, b), "echo $(($(<a) - $(<z)))"); behind != "0\n" && behind != "1\n" {
+		t.Errorf("z is behind by %s", behind)
+	}
+}
+
+// The release c53b7c0 has written testdata/released, with keys that protect nothing else.
+func TestABundleOfTheLastReleaseIsRestored(t *testing.T) {
+	d, files, entries := bundles.New(t), os.DirFS("testdata/released"), map[string][]byte{}
+	for _, entry := range must(fs.ReadDir(files, "keys")) {
+		entries[entry.Name()] = must(fs.ReadFile(files, "keys/"+entry.Name()))
+	}
+	check(fs.WalkDir(files, "acme", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		content := must(fs.ReadFile(files, name))
+		return d.Bucket.Put(t.Context(), name, bytes.NewReader(content), int64(len(content)))
+	}))
+	b := must(bundle.Open(t.Context(), d.Bucket, must(bundle.ParseKeys(entries)), must(bundle.List(t.Context(), d.Bucket, "acme"))[0].ID))
+	check(b.Verify(t.Context()))
+	if got, want := sh(t, restored(t, d, b), listing), string(must(fs.ReadFile(files, "listing"))); got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+	// The release reads what needs nothing new.
+	if plain := must(d.Dump(t.Context(), bundles.InProcess(), volumeOrder(t.TempDir()))); plain.SchemaVersion != 1 {
+		t.Errorf("a full copy at rest has format %d", plain.SchemaVersion)
+	}
+}

@@ -1,0 +1,385 @@
+package volume
+
+import (
+	"archive/tar"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+// largeFile is not worth copying while it is being written.
+const largeFile = 1 << 20
+
+// errReplaced says that an entry is no longer what its folder listed.
+var errReplaced = errors.New("it was replaced")
+
+// An inode is one state of a file with several names.
+type inode struct {
+	device, number uint64
+	changed        unix.Timespec
+}
+
+// A link is the first name of an inode in a pass.
+type link struct {
+	name string
+	// written is false if an earlier pass has it, and sure is true if its next change will be noticed.
+	written, sure bool
+}
+
+// A folder is one that a walk is in.
+type folder struct {
+	member
+	fd      int
+	written bool
+}
+
+// A walk visits a folder and then what is in it, depth first. Without out it only compares.
+type walk struct {
+	*Packer
+	cancelled func() error
+	known     *Index
+	salt      string
+	out       io.Writer
+	mode      Mode
+	// listed writes changed folders with their names, insist writes the top folder in any case, and hasty ends at the first change.
+	listed, insist, hasty bool
+
+	open           []*folder
+	links          map[inode]link
+	buffer, header []byte
+	protecting     time.Duration
+
+	marks           []mark
+	weight, changed int64
+	wrote           bool
+}
+
+func (w *walk) run() error {
+	top, err := os.Open(w.dir)
+	if err != nil {
+		return err
+	}
+	return errors.Join(w.folder(descriptor(top), "."), top.Close())
+}
+
+// weightOf is about what an entry takes in an archive.
+func weightOf(stat *unix.Stat_t) int64 {
+	if kindOf(stat) != unix.S_IFREG {
+		return 3 * tarBlock
+	}
+	return 3*tarBlock + min(stat.Size, max(stat.Blocks*512, tarBlock))
+}
+
+// count an entry that has this weight, and is as the archive has it or not.
+func (w *walk) count(weight int64, same bool) error {
+	if w.weight += weight; same {
+		return nil
+	}
+	if w.changed += weight; w.hasty {
+		return errChanged
+	}
+	return nil
+}
+
+// remember an entry that the archive now restores as it is.
+func (w *walk) remember(m mark) {
+	if w.out != nil && w.tracks {
+		w.marks = append(w.marks, m)
+	}
+}
+
+func (w *walk) settled(stat *unix.Stat_t) bool {
+	if w.mode == Live {
+		return settled(stat, liveGrain)
+	}
+	return settled(stat, grain)
+}
+
+func (w *walk) folder(fd int, name string) error {
+	var before, after unix.Stat_t
+	err := unix.Fstat(fd, &before)
+	sure := w.settled(&before)
+	list, listing := w.list(fd, name)
+	if err := errors.Join(err, listing, unix.Fstat(fd, &after)); err != nil {
+		return w.failed(name, err)
+	}
+	m, steady := markOf(w.salt, name, &before), before.Ctim == after.Ctim
+	same := steady && w.known.has(m)
+	if err := w.count(weightOf(&before), same); err != nil {
+		return err
+	}
+	f := &folder{fd: fd, member: member{kind: tar.TypeDir, name: strings.TrimSuffix("./"+name, "/.") + "/", stat: &before}}
+	var names []byte
+	if !same && w.listed {
+		for _, entry := range list {
+			names = append(append(names, entry...), 0)
+		}
+		names = append(names, 0)
+		f.kind, f.size = typeListedDir, int64(len(names))
+	}
+	w.open = append(w.open, f)
+	defer func() { w.open = w.open[:len(w.open)-1] }()
+	if w.out != nil && (!same || w.insist && name == ".") {
+		if err = w.writeFolders(); err == nil {
+			err = w.write(names, padding(f.size))
+		}
+		if err != nil {
+			return w.failed(name, err)
+		}
+	}
+	if same || steady && sure {
+		w.remember(m)
+	}
+	for _, entry := range list {
+		if err := w.entry(fd, entry[0] == 'D', entry[1:], path.Join(name, entry[1:])); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// list returns a folder's names as a listed folder has them: in order, or GNU tar would not find them and delete their files.
+// Sockets and devices hold no data.
+func (w *walk) list(fd int, name string) (list []string, _ error) {
+	err := eachEntry(fd, func(entry fs.DirEntry) error {
+		switch {
+		case entry.Type()&(fs.ModeSocket|fs.ModeDevice) != 0 || w.excluded(name, entry.Name()):
+		case entry.IsDir():
+			list = append(list, "D"+entry.Name())
+		default:
+			list = append(list, "Y"+entry.Name())
+		}
+		return nil
+	})
+	slices.SortFunc(list, func(a, b string) int { return strings.Compare(a[1:], b[1:]) })
+	return list, err
+}
+
+func (w *walk) excluded(dir, base string) bool {
+	return dir == "." && base == lostAndFound || slices.ContainsFunc(w.exclude, func(pattern string) bool {
+		subject := base
+		if pattern = strings.TrimSuffix(pattern, "/"); strings.Contains(pattern, "/") {
+			subject = path.Join(dir, base)
+		}
+		matches, _ := path.Match(strings.TrimPrefix(pattern, "/"), subject)
+		return matches
+	})
+}
+
+// failed passes over an entry that was deleted or replaced meanwhile. Its folder has changed too, so the next pass lists that again.
+func (w *walk) failed(name string, err error) error {
+	switch {
+	case err == nil, errors.Is(err, errChanged):
+		return err
+	case name != "." && (errors.Is(err, errReplaced) || errors.Is(err, unix.ENOENT)) && !errors.As(err, new(writeError)):
+		return w.count(1, false)
+	default:
+		return fmt.Errorf("cannot copy %q: %w", name, err)
+	}
+}
+
+// replaced translates the errors of a call that has met an entry of another type.
+func replaced(err error) error {
+	if errors.Is(err, unix.ELOOP) || errors.Is(err, unix.ENOTDIR) || errors.Is(err, unix.ENXIO) || errors.Is(err, unix.EINVAL) {
+		return errReplaced
+	}
+	return err
+}
+
+func (w *walk) entry(parent int, isFolder bool, base, name string) error {
+	if err := w.cancelled(); err != nil {
+		return err
+	}
+	if !isFolder {
+		return w.failed(name, w.leaf(parent, base, name))
+	}
+	fd, err := openDir(parent, base)
+	if err != nil {
+		return w.failed(name, replaced(err))
+	}
+	return errors.Join(w.folder(fd, name), unix.Close(fd))
+}
+
+func inodeOf(stat *unix.Stat_t) inode { return inode{stat.Dev, stat.Ino, stat.Ctim} }
+
+// leaf visits anything but a folder.
+func (w *walk) leaf(parent int, base, name string) error {
+	stat := &unix.Stat_t{}
+	if err := unix.Fstatat(parent, base, stat, unix.AT_SYMLINK_NOFOLLOW); err != nil {
+		return err
+	}
+	m, weight := markOf(w.salt, name, stat), weightOf(stat)
+	first, linked := w.links[inodeOf(stat)]
+	if linked {
+		weight = 3 * tarBlock
+	}
+	// A file that is written again is a new file in a restore, so its other names have to follow.
+	same := w.known.has(m) && !first.written
+	if err := w.count(weight, same); err != nil {
+		return err
+	}
+	if same || w.out == nil {
+		w.copied(name, stat, link{name, false, same})
+		return nil
+	}
+	entry, sure := member{name: "./" + name, stat: stat}, w.settled(stat)
+	switch kind := kindOf(stat); {
+	case linked:
+		entry.kind, entry.link, sure = tar.TypeLink, "./"+first.name, first.sure
+	case kind == unix.S_IFREG:
+		return w.file(parent, base, name)
+	case kind == unix.S_IFIFO:
+		entry.kind = tar.TypeFifo
+	case kind == unix.S_IFLNK:
+		n, err := unix.Readlinkat(parent, base, w.buffer)
+		if err != nil {
+			return replaced(err)
+		}
+		entry.kind, entry.link = tar.TypeSymlink, string(w.buffer[:n])
+	default:
+		return errReplaced
+	}
+	w.copied(name, stat, link{name, true, sure})
+	return w.writeHeader(entry)
+}
+
+// copied notes that the archive has an entry.
+func (w *walk) copied(name string, stat *unix.Stat_t, as link) {
+	if as.sure {
+		w.remember(markOf(w.salt, name, stat))
+	}
+	if _, linked := w.links[inodeOf(stat)]; !linked && stat.Nlink > 1 && kindOf(stat) == unix.S_IFREG {
+		w.links[inodeOf(stat)] = as
+	}
+}
+
+func (w *walk) file(parent int, base, name string) error {
+	const flags = unix.O_RDONLY | unix.O_NONBLOCK | unix.O_NOFOLLOW | unix.O_NOCTTY | unix.O_CLOEXEC
+	fd, err := unix.Openat(parent, base, flags|unix.O_NOATIME, 0)
+	if errors.Is(err, unix.EPERM) {
+		fd, err = unix.Openat(parent, base, flags, 0)
+	}
+	if err != nil {
+		return replaced(err)
+	}
+	defer func() { _ = unix.Close(fd) }()
+	stat := &unix.Stat_t{}
+	if err := unix.Fstat(fd, stat); err != nil {
+		return err
+	}
+	sure := w.settled(stat)
+	switch {
+	case kindOf(stat) != unix.S_IFREG:
+		return errReplaced
+	case !sure && w.mode == Live && stat.Size > largeFile:
+		return nil
+	}
+	sure = sure && w.protect(fd)
+	entry := member{kind: tar.TypeReg, name: "./" + name, stat: stat, size: stat.Size}
+	if err := entry.recordXattrs(fd, w.buffer); err != nil {
+		return err
+	}
+	whole, err := w.writeFile(fd, entry)
+	if err == nil && !whole && w.mode == AtRest {
+		err = errors.New("it shrank while it was read: something still writes to the volume")
+	}
+	w.copied(name, stat, link{name, true, sure && whole})
+	return err
+}
+
+// protect reports whether a later write to the file will move its ctime.
+func (w *walk) protect(fd int) bool {
+	if !w.tracks {
+		return false
+	}
+	began := time.Now()
+	err := protect(fd)
+	// Many new files are written out faster together.
+	if took := time.Since(began); took > 100*time.Microsecond {
+		if w.protecting += took; w.protecting > 2*time.Second && w.mode != Frozen {
+			w.protecting, _ = 0, unix.Syncfs(fd)
+		}
+	}
+	return err == nil
+}
+
+// writeFile reads no holes. It fills a file that has shrunk with zeros, since its header is written.
+func (w *walk) writeFile(fd int, entry member) (whole bool, _ error) {
+	extents := extentsOf(fd, entry.size)
+	var sparseMap []byte
+	if extents[0] != (extent{0, entry.size}) {
+		sparseMap = entry.makeSparse(extents)
+	}
+	if err := w.writeHeader(entry, sparseMap); err != nil {
+		return false, err
+	}
+	whole = true
+	for _, e := range extents {
+		for at := e.start; at < e.end; {
+			chunk := w.buffer[:min(copySize, e.end-at)]
+			n, err := unix.Pread(fd, chunk, at)
+			if err = errors.Join(err, w.cancelled()); err != nil {
+				return false, writeError{err}
+			}
+			if n == 0 {
+				clear(chunk)
+				n, whole = len(chunk), false
+			}
+			if err := w.write(chunk[:n]); err != nil {
+				return false, err
+			}
+			at += int64(n)
+		}
+	}
+	return whole, w.write(padding(entry.size))
+}
+
+// writeFolders writes the folders that lead to the present entry, as far as this pass has not done so.
+func (w *walk) writeFolders() error {
+	for _, f := range w.open {
+		if f.written {
+			continue
+		}
+		if err := f.recordXattrs(f.fd, w.buffer); err != nil {
+			return writeError{err}
+		}
+		f.written, w.wrote, w.header = true, true, f.appendHeader(w.header[:0])
+		if err := w.write(w.header); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (w *walk) writeHeader(entry member, content ...[]byte) error {
+	if err := w.writeFolders(); err != nil {
+		return err
+	}
+	w.header = entry.appendHeader(w.header[:0])
+	if err := w.write(w.header); err != nil {
+		return err
+	}
+	return w.write(content...)
+}
+
+// A writeError has broken the archive off, whatever its cause.
+type writeError struct{ error }
+
+func (e writeError) Unwrap() error { return e.error }
+
+func (w *walk) write(parts ...[]byte) error {
+	for _, part := range parts {
+		if _, err := w.out.Write(part); err != nil {
+			return writeError{err}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,142 @@
+package volume
+
+import (
+	"archive/tar"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"golang.org/x/sys/unix"
+)
+
+// A Result says what a restore could not bring back.
+type Result struct {
+	// OwnersLost counts the changes of owner that the file system has refused.
+	OwnersLost int
+}
+
+// Restore replaces all that is in a folder.
+func Restore(ctx context.Context, dir string, layers ...Layer) (Result, error) {
+	u, err := newUnpacker(dir, func(string) bool { return true })
+	if err != nil {
+		return Result{}, err
+	}
+	defer u.close()
+	emptied := false
+	err = eachMember(ctx, layers, func(name string, member *tar.Header, content io.Reader) error {
+		if !emptied {
+			if err := Empty(dir); err != nil {
+				return fmt.Errorf("cannot remove the old files: %w", err)
+			}
+			emptied = true
+		}
+		return u.apply(name, member, content)
+	})
+	if err == nil && emptied {
+		err = errors.Join(u.leaveFor("."), u.setTop(), unix.Syncfs(u.open[0].fd))
+	}
+	if err != nil && emptied {
+		err = fmt.Errorf("the old files are removed, and the new ones are incomplete: %w", err)
+	}
+	return u.Result, err
+}
+
+// setTop gives the top folder its owner and mode. The kubelet takes one without the pod's fsGroup and the setgid bit for a new volume,
+// and opens every file to that group. So a top folder that has the bit keeps it, and one that cannot be changed stays as it is.
+func (u *unpacker) setTop() error {
+	top, now := u.open[0], unix.Stat_t{}
+	if err := unix.Fstat(top.fd, &now); err != nil || now.Mode&unix.S_ISGID != 0 && top.member.Mode&unix.S_ISGID == 0 {
+		return err
+	}
+	err := unix.Fchown(top.fd, top.member.Uid, top.member.Gid)
+	if err == nil {
+		err = unix.Fchmod(top.fd, uint32(top.member.Mode&0o7777))
+	}
+	if refused(err) {
+		return nil
+	}
+	return err
+}
+
+// MayRestore returns an error if a restore could not remove the old files or make new ones. It leaves all files as they are.
+func MayRestore(dir string) error {
+	const advice = "; an NFS server has to export it with no_root_squash"
+	probe, err := os.CreateTemp(dir, ".steading-probe")
+	if errors.Is(err, unix.ENOSPC) || errors.Is(err, unix.EDQUOT) { // The restore makes room.
+		return nil
+	}
+	if err != nil {
+		return fmt.Errorf("cannot write to the volume: %w%s", err, advice)
+	}
+	var own unix.Stat_t
+	err = unix.Fstat(descriptor(probe), &own)
+	chown := probe.Chown(int(own.Uid)+1, -1)
+	if err := errors.Join(err, probe.Close(), os.Remove(probe.Name())); err != nil || !refused(chown) {
+		return err
+	}
+	return filepath.WalkDir(dir, func(name string, entry fs.DirEntry, err error) error {
+		var stat unix.Stat_t
+		switch {
+		case name == filepath.Join(dir, lostAndFound) && entry.IsDir():
+			return filepath.SkipDir
+		case err == nil && !entry.IsDir(), unix.Lstat(name, &stat) == nil && stat.Uid == own.Uid:
+			return nil
+		case err != nil || unix.Access(name, unix.W_OK|unix.X_OK) != nil:
+			return fmt.Errorf("the volume does not let the old files in %q be removed%s", strings.TrimPrefix(name, dir), advice)
+		}
+		return nil
+	})
+}
+
+// Extract unpacks one file or folder below an empty folder, at the path that it has in the volume. Files that it has hard links to
+// are unpacked too, which takes a second reading. The error is [fs.ErrNotExist] if the volume has no such path.
+func Extract(ctx context.Context, dir, name string, layers ...Layer) (Result, error) {
+	name = path.Join(".", path.Clean("/"+name))
+	others := map[string]bool{}
+	wanted := func(n string) bool {
+		return name == "." || others[n] || n == name || strings.HasPrefix(n, name+"/") || strings.HasPrefix(name, n+"/")
+	}
+	const mostReadings = 8
+	for range mostReadings {
+		result, missing, err := extract(ctx, dir, name, wanted, layers)
+		if err != nil || len(missing) == 0 {
+			return result, err
+		}
+		for _, target := range missing {
+			for ; target != "."; target = path.Dir(target) {
+				others[target] = true
+			}
+		}
+		if err := Empty(dir); err != nil {
+			return Result{}, err
+		}
+	}
+	return Result{}, errors.New("the archive's hard links lead nowhere")
+}
+
+func extract(ctx context.Context, dir, name string, wanted func(string) bool, layers []Layer) (_ Result, missing []string, _ error) {
+	u, err := newUnpacker(dir, wanted)
+	if err != nil {
+		return Result{}, nil, err
+	}
+	defer u.close()
+	if err = eachMember(ctx, layers, u.apply); err == nil {
+		err = u.leaveFor(".")
+	}
+	if err != nil || len(u.missing) > 0 {
+		return u.Result, slices.Compact(u.missing), err
+	}
+	for at := name; at != "."; at = path.Dir(at) {
+		if info, err := u.root.Lstat(at); err != nil || at != name && !info.IsDir() {
+			return u.Result, nil, &fs.PathError{Op: "find", Path: name, Err: fs.ErrNotExist}
+		}
+	}
+	return u.Result, nil, unix.Syncfs(u.open[0].fd)
+}
