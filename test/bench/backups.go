@@ -14,21 +14,22 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/test/bench/figures"
 	"github.com/steading-dev/steading/test/bundles"
 )
 
 type backupsOptions struct {
-	MiB   int `name:"backup-mib" default:"1024" help:"Size of the volume that is backed up and restored."`
-	Pairs int `name:"backup-pairs" default:"3" help:"How often that is done, by the unit and by hand."`
+	MiB   int  `name:"backup-mib" default:"1024" help:"Size of the volume that is backed up and restored."`
+	Pairs int  `name:"backup-pairs" default:"3" help:"How often that is done, by the unit and by hand."`
+	Files int  `name:"backup-files" default:"100000" help:"Number of files in the volume that is compared with restic."`
+	Pause bool `name:"backup-pause" default:"true" negatable:"" help:"Also measure the pause of an app on the real node."`
 }
 
 func (o backupsOptions) valid() error {
-	if o.MiB < 1 || o.MiB > 4096 || o.Pairs < 1 {
-		return errors.New("cannot measure backups: give 1 to 4096 MiB, and at least one pair")
+	if o.MiB < 1 || o.MiB > 4096 || o.Pairs < 1 || o.Files < 10*filesInFolder || o.Files > o.MiB<<16 {
+		return errors.New("cannot measure backups: give 1 to 4096 MiB, at least one pair, and at least 1000 files of 16 bytes")
 	}
-	for _, program := range []string{"age", "curl"} {
+	for _, program := range []string{"age", "curl", "restic"} {
 		if _, err := exec.LookPath(program); err != nil {
 			return fmt.Errorf("cannot measure backups until %s is installed: %w", program, err)
 		}
@@ -73,6 +74,12 @@ func (o backupsOptions) measure(ctx context.Context) (_ *figures.Backups, err er
 			return nil, err
 		}
 	}
+	if b.Restic, err = c.besideRestic(ctx, o); err == nil && o.Pause {
+		b.Pause, err = o.measurePause(ctx)
+	}
+	if err != nil {
+		return nil, err
+	}
 	b.Out, b.Back, b.PeakMiB, b.Machine.LoadAtEnd = medianPair(out), medianPair(back), float64(c.program.Peak)/(1<<20), loadAverage()
 	return b, nil
 }
@@ -98,8 +105,7 @@ func (c *copier) fill(mib int) error {
 const compareAndClear = "diff -rq volume copy; rm copy/*; sync -f copy"
 
 func (c *copier) byUnit(ctx context.Context, out, back *float64) error {
-	order := mover.Order{Dir: c.dir + "/volume"}
-	order.Store.Name, order.Store.Recipe = "home", "volume"
+	order := c.volumeOrder("volume")
 	began := time.Now()
 	b, err := c.Dump(ctx, c.program.Run, order)
 	*out = time.Since(began).Seconds()

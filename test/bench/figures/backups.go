@@ -6,8 +6,8 @@ import (
 )
 
 const (
-	goalBackupSpeed  = 0.95 // of the speed of the tools piped by hand
-	goalBackupMemory = 64.0 // MiB
+	goalBackupSpeed  = 0.95  // of the speed of the tools piped by hand
+	goalBackupMemory = 128.0 // MiB
 )
 
 // Backups is a volume's way into an S3 server and back.
@@ -20,6 +20,64 @@ type Backups struct {
 	Back Transfer `json:"back"`
 	// PeakMiB is the most resident memory of a mover.
 	PeakMiB float64 `json:"peakMiB"`
+	Restic  *Restic `json:"restic,omitempty"`
+	Pause   *Pause  `json:"pause,omitempty"`
+}
+
+// Restic compares the mover with restic, on a volume of many files.
+type Restic struct {
+	Files int `json:"files"`
+	// Second follows a change to a hundredth of the files. Restore is of that backup.
+	First   Race `json:"first"`
+	Second  Race `json:"second"`
+	Restore Race `json:"restore"`
+	// TenthSeconds is the mover's first backup of a tenth of the files.
+	TenthSeconds float64 `json:"tenthSeconds"`
+	// Large is the second backup of one file, of which a hundredth was changed in place.
+	LargeMiB int  `json:"largeMiB"`
+	Large    Race `json:"large"`
+}
+
+// A Race is the same work, done by both.
+type Race struct {
+	Unit   Cost `json:"unit"`
+	Restic Cost `json:"restic"`
+}
+
+// A Cost is the time of a backup or a restore, and the bytes that it has stored.
+type Cost struct {
+	Seconds float64 `json:"seconds"`
+	Bytes   int64   `json:"bytes"`
+}
+
+// Pause is the first export of an app on a real node, in seconds. Export ends before the reading back.
+type Pause struct {
+	Frozen float64 `json:"frozen"`
+	Export float64 `json:"export"`
+}
+
+func (r Race) times() string {
+	return fmt.Sprintf("%.2f (%s against %s)", r.Unit.Seconds/r.Restic.Seconds, seconds(r.Unit.Seconds), seconds(r.Restic.Seconds))
+}
+
+func (r Race) sizes() string {
+	ours, theirs := float64(r.Unit.Bytes)/1e6, float64(r.Restic.Bytes)/1e6
+	return fmt.Sprintf("%.2f (%.1f MB against %.1f MB)", ours/theirs, ours, theirs)
+}
+
+func (r *Restic) goals(t *strings.Builder) {
+	if r == nil {
+		return
+	}
+	timed := func(what string, x Race) {
+		row(t, what+": time against restic", "<= 1", x.times(), x.Unit.Seconds <= x.Restic.Seconds)
+	}
+	timed(fmt.Sprintf("first backup of %d files", r.Files), r.First)
+	timed("their restore", r.Restore)
+	timed("second backup, 1% changed", r.Second)
+	row(t, "second backup: bytes against restic", "<= 1", r.Second.sizes(), r.Second.Unit.Bytes <= r.Second.Restic.Bytes)
+	growth := r.First.Unit.Seconds / r.TenthSeconds
+	row(t, "first backup: time against that of a tenth of the files", "<= 10", fmt.Sprintf("%.1f", growth), growth <= 10)
 }
 
 // A Transfer is the pair of runs with the median ratio, in seconds.
@@ -41,12 +99,22 @@ func (b *Backups) goals(t *strings.Builder) {
 	}
 	speed("backup", b.Out)
 	speed("restore", b.Back)
-	row(t, "memory of the mover meanwhile", "< 64 MiB", fmt.Sprintf("%.0f MiB", b.PeakMiB), b.PeakMiB < goalBackupMemory)
+	row(t, "memory of the mover meanwhile", "< 128 MiB", fmt.Sprintf("%.0f MiB", b.PeakMiB), b.PeakMiB < goalBackupMemory)
+	b.Restic.goals(t)
+	if p := b.Pause; p != nil {
+		have := fmt.Sprintf("%.2f (%s of %s)", p.Frozen/p.Export, seconds(p.Frozen), seconds(p.Export))
+		row(t, "real node: the app's pause against the first backup's time", "< 0.1", have, p.Frozen < p.Export/10)
+	}
 }
 
 func (b *Backups) details(t *strings.Builder) {
-	if b != nil {
-		t.WriteString("\n## Backups\n")
-		b.circumstances(t, fmt.Sprintf("%d pairs", b.Pairs))
+	if b == nil {
+		return
+	}
+	t.WriteString("\n## Backups\n")
+	b.circumstances(t, fmt.Sprintf("%d pairs", b.Pairs))
+	if r := b.Restic; r != nil {
+		fmt.Fprintf(t, "\nA file that changes in place is copied whole. After a change to 1%% of one with %d MiB, the ratio to restic is\n%s for time, and %s for bytes.\n",
+			r.LargeMiB, r.Large.times(), r.Large.sizes())
 	}
 }

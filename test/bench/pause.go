@@ -1,0 +1,75 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/platform"
+	"github.com/steading-dev/steading/test/backups"
+	"github.com/steading-dev/steading/test/bench/figures"
+	"github.com/steading-dev/steading/test/harness"
+)
+
+// busyApp fills its home with $1 folders of $2 files of $3 bytes, and then keeps writing a log.
+const busyApp = `cd; for folder in $(seq $1); do
+  mkdir $folder; head -c $(($2 * $3)) /dev/urandom | split -b $3 - $folder/
+done; sync; touch /dev/shm/filled; while sleep 0.1; do date >>log; done`
+
+// measurePause exports an app on the real node for the first time. It returns nil where no node can run.
+func (o backupsOptions) measurePause(ctx context.Context) (*figures.Pause, error) {
+	progress := func(line string) { say("%s", line) }
+	if err := local.CanRunNode(ctx, progress); err != nil {
+		say("the pause is not measured: %v", err)
+		return nil, nil //nolint:nilnil // The other figures stand.
+	}
+	p, err := platform.Start(ctx, platform.Options{Name: "pause", Node: local.NodeContainerd, Progress: progress})
+	if err != nil {
+		return nil, err
+	}
+	defer p.Stop() //nolint:errcheck // What is left ends with the process.
+	n := &realNode{}
+	if n.admin, err = harness.Client(p.Plane.Config()); err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(n.push(ctx, p.Registry), p.StartBackups(ctx), makeTenant(ctx, n.admin, imagesTenant)); err != nil {
+		return nil, err
+	}
+	e := harness.Environment(imagesTenant, "busy")
+	e.Spec.Version, e.Spec.Size, e.Spec.Runtime = "", steading.MustResources("1", "256Mi", "3Gi"), &steading.Runtime{
+		Image: n.shell, Ready: &steading.ReadyCheck{Command: []string{"test", "-e", "/dev/shm/filled"}},
+		Command: []string{"sh", "-ec", busyApp, "app", fmt.Sprint(o.Files / filesInFolder), fmt.Sprint(filesInFolder), fmt.Sprint(o.MiB << 20 / o.Files)},
+	}
+	run := func(obj client.Object, done func() bool) error {
+		if err := n.admin.Create(ctx, obj); err != nil {
+			return err
+		}
+		return wait.PollUntilContextTimeout(ctx, 200*time.Millisecond, 15*time.Minute, true, func(ctx context.Context) (bool, error) {
+			err := n.admin.Get(ctx, client.ObjectKeyFromObject(obj), obj)
+			return done(), err
+		})
+	}
+	if err := run(e, func() bool { return harness.Ready(e) }); err != nil {
+		return nil, fmt.Errorf("the app does not start: %w: %s", err, e.Status.Message)
+	}
+	export, began := backups.NewExport("first", e), time.Now()
+	var copied time.Duration
+	err = run(export, func() bool {
+		if all := export.Status.Environments; copied == 0 && len(all) > 0 && (all[0].Phase == backupv1.Verifying || all[0].Phase.Final()) {
+			copied = time.Since(began)
+		}
+		return export.Status.Phase.Final()
+	})
+	if err != nil || export.Status.Phase != backupv1.Complete || export.Status.Environments[0].Restarted != "" {
+		return nil, errors.Join(err, fmt.Errorf("the export has not frozen the app: %+v", export.Status))
+	}
+	return &figures.Pause{Frozen: float64(export.Status.Environments[0].FrozenMilliseconds) / 1000, Export: copied.Seconds()}, nil
+}
