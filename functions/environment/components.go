@@ -79,6 +79,7 @@ func (s *stages) emitComponent(out *compose.Output, c steading.Component) error 
 	}
 	p := s.releaseOf(*g, names.ComponentRelease(s.id.Tenant, c.Name), granted.Chart)
 	p.Component, p.Values = &runtimev1.ReleaseComponent{Name: c.Name, ValuesFrom: c.ValuesFrom, DefaultMemory: granted.DefaultMemory}, c.Values
+	p.Component.KeepVolumes = c.KeepVolumes
 	desired := &runtimev1.Release{
 		TypeMeta:   typeMeta(runtimev1.ReleaseKind),
 		ObjectMeta: compose.ObjectMeta(names.Component(s.id.Tenant, s.id.Environment, c.Name), s.id),

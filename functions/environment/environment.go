@@ -47,10 +47,13 @@ func (s *stages) compose() (compose.Output, error) {
 	if s.awaitsBundle() {
 		return s.withoutBundle(out)
 	}
+	if err := s.emitFinalExport(&out); err != nil {
+		return compose.Output{}, err
+	}
 	if err := s.emitPlacement(&out); err != nil {
 		return compose.Output{}, err
 	}
-	if s.schedule().Is(steading.ScheduleExpired) {
+	if s.schedule().Is(steading.ScheduleExpired) && s.saving == nil {
 		return s.expired(out), nil
 	}
 	if s.onMachine() {
@@ -91,6 +94,11 @@ type stages struct {
 	workload  *enginev1.Workload
 	// components by name.
 	components map[string]*runtimev1.Release
+
+	final *backupv1.FinalExport
+	// saving is what waits for that export, or nil. Saved is true in the run that lets it be deleted.
+	saving *backupv1.FinalExportParameters
+	saved  bool
 }
 
 func observe(in compose.Input) (*stages, error) {

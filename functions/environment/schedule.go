@@ -121,8 +121,8 @@ func (s *stages) expired(out compose.Output) compose.Output {
 	s.release = nil
 	out.Ready = true
 	out.Conditions = slices.Concat([]xpv2.Condition{compose.False(steading.ConditionAdmitted, steading.ReasonExpired, "")},
-		s.withdrawn(steading.ReasonExpired), s.scheduled(), s.workspaceConditions())
+		s.withdrawn(steading.ReasonExpired), s.scheduled(), s.workspaceConditions(), s.deletionSaved())
 	out.Status = &steading.EnvironmentStatus{Phase: steading.EnvironmentExpired, Message: s.schedule().Message, Schedule: s.schedule()}
-	out.Events = s.scheduleEvents()
+	out.Events = append(s.scheduleEvents(), s.savedEvents()...)
 	return out
 }

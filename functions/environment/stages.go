@@ -66,6 +66,7 @@ func (s *stages) emitBoundary(out *compose.Output) error {
 		Caps:      *g.Caps,
 		Docker:    g.Docker,
 		Network:   s.network(),
+		Purge:     s.purge(),
 	}
 	if t := s.placement.Status.AtProvider.Tenant; t != nil {
 		p.Owners = t.Owners

@@ -23,6 +23,7 @@ func (s *stages) conditions(out compose.Output) []xpv2.Condition {
 	cs = append(cs, s.componentsDeployed(out)...)
 	cs = append(cs, s.restored()...)
 	cs = append(cs, s.paused()...)
+	cs = append(cs, s.deletionSaved()...)
 	cs = append(cs, s.scheduled()...)
 	cs = append(cs, s.workspaceConditions()...)
 	cs = append(cs, s.exposed(), s.certified())
@@ -192,6 +193,8 @@ func (s *stages) status(out compose.Output) steading.EnvironmentStatus {
 		st.Message = m
 	}
 	st.Components = s.componentStatuses(out)
+	st.KeptVolumes = s.keptVolumes()
+	s.showSaving(&st)
 	if s.placement != nil {
 		st.Plan = s.placement.Status.AtProvider.Plan
 		st.Stages = s.times()
@@ -283,7 +286,7 @@ func firstProblem(cs []xpv2.Condition) string {
 
 // events returns the claim's events for the changes since its previous status.
 func (s *stages) events(now steading.EnvironmentStatus, cs []xpv2.Condition) []compose.Event {
-	es := s.scheduleEvents()
+	es := append(s.scheduleEvents(), s.savedEvents()...)
 	before := s.env.Status
 	if now.Context != nil && (before.Context == nil || before.Context.Name != now.Context.Name) {
 		es = append(es, compose.Event{Reason: string(now.Context.Reason), Message: fmt.Sprintf("placed on context %s with %s CPU, %s memory, %s storage", now.Context.Name, &now.Caps.CPU, &now.Caps.Memory, &now.Caps.Storage)})

@@ -14,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/catalog"
+	"github.com/steading-dev/steading/providers/backup/final"
 	"github.com/steading-dev/steading/providers/backup/schedule"
 	"github.com/steading-dev/steading/providers/backup/transfer"
 	"github.com/steading-dev/steading/providers/internal/kit"
@@ -24,10 +25,13 @@ var provider = program.Provider{
 	Name:         names.ProviderBackup,
 	GroupVersion: v1alpha1.GroupVersion,
 	Kinds:        []func(*runtime.Scheme) error{v1alpha1.AddToScheme, runtimev1.AddToScheme},
-	Written:      map[string][]string{v1alpha1.BackupScheduleKind: {v1alpha1.TenantExportKind}},
+	Written: map[string][]string{
+		v1alpha1.BackupScheduleKind: {v1alpha1.TenantExportKind}, v1alpha1.FinalExportKind: {v1alpha1.TenantExportKind},
+	},
 	Setup: func(mgr manager.Manager, o kit.Options) error {
 		catalogs := &catalog.Catalogs{Client: mgr.GetClient()}
-		return errors.Join(catalogs.Setup(mgr, o), transfer.Setup(mgr, o, catalogs), schedule.Setup(mgr, o, catalogs), schedule.SetupWarnings(mgr, o))
+		return errors.Join(catalogs.Setup(mgr, o), transfer.Setup(mgr, o, catalogs), final.Setup(mgr, o),
+			schedule.Setup(mgr, o, catalogs), schedule.SetupWarnings(mgr, o))
 	},
 }
 

@@ -146,7 +146,7 @@ func (r *run) readEnvironment(ctx context.Context, uid types.UID) error {
 	case cmp.Or(uid, r.claim.UID) != r.claim.UID:
 		return fail(reasonNoEnvironment, "this was meant for the Environment with UID %.40s, and %s has UID %s", uid, key.Name, r.claim.UID)
 	}
-	return client.IgnoreNotFound(r.client.Get(ctx, r.taskKey(), r.runtime))
+	return cmp.Or(r.addRemoved(ctx), client.IgnoreNotFound(r.client.Get(ctx, r.taskKey(), r.runtime)))
 }
 
 // withoutData says why the environment has no data to copy or to replace.

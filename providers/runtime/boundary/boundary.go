@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/metadata"
+	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -41,17 +42,20 @@ type external struct {
 	cache    client.Reader
 	metadata metadata.Interface
 	mapper   blockers.ResourceMapper
+	deployer func(ctx context.Context, namespace string) (*rest.Config, error)
 
 	// Observe sets these for Apply and Delete.
 	namespace *corev1.Namespace
 	pull      *corev1.Secret
 	todo      []keep.Change
 	waiting   bool
+	purging   bool
 }
 
 // Observe compares the namespace and its contents with the desired state. A missing namespace counts as Differs, because Missing would
 // cost every environment two more writes.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.Boundary) (kit.State, error) {
+	e.observeKept(ctx, mg)
 	if e.justMade(ctx, mg) {
 		return kit.Current, nil
 	}
@@ -149,7 +153,7 @@ func (e *external) observeContents(ctx context.Context, mg *v1alpha1.Boundary) (
 	if e.todo, err = e.diff(ctx, p); err != nil {
 		return kit.Unknown, err
 	}
-	if len(e.todo) > 0 {
+	if len(e.todo) > 0 || e.purging {
 		if !kit.IsReady(mg) {
 			mg.SetConditions(xpv2.Creating().WithObservedGeneration(mg.GetGeneration()))
 		}
@@ -269,7 +273,7 @@ func (e *external) surplus(ctx context.Context, p v1alpha1.BoundaryParameters) (
 // Apply makes the namespace and what is in it, or repairs what Observe found to differ.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.Boundary) error {
 	if e.namespace != nil {
-		return keep.Force(ctx, e.client, fieldManager, e.todo...)
+		return errors.Join(keep.Force(ctx, e.client, fieldManager, e.todo...), e.purge(ctx, mg))
 	}
 	if err := e.make(ctx, mg.Spec.ForProvider); err != nil {
 		return err

@@ -36,6 +36,7 @@ func Setup(mgr ctrl.Manager, o kit.Options, clusterSet *clusterclient.Set) error
 	} {
 		watches = append(watches, clusterSet.Subscribe(made, boundaryOf))
 	}
+	watches = append(watches, clusterSet.Subscribe(&corev1.PersistentVolumeClaim{}, keptBy))
 	return kit.Managed[*v1alpha1.Boundary]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf)}.Setup(mgr, o)
 }
 
@@ -68,7 +69,7 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Boundary) (kit.Ext
 		}
 		return nil, err
 	}
-	e.client, e.cache, e.metadata, e.mapper = t.Client, t.Cache, t.Metadata, t.Mapper
+	e.client, e.cache, e.metadata, e.mapper, e.deployer = t.Client, t.Cache, t.Metadata, t.Mapper, t.Deployer
 	e.hasTask, err = hasTask(ctx, c.cache, mg)
 	return e, err
 }

@@ -86,6 +86,9 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 	if p.home != nil {
 		s := p.home.Spec.ForProvider.Settings
 		o.Tenant = &v1alpha1.TenantSettings{Owners: s.Owners, Registry: s.Registry, Operations: s.Operations, WhileStopped: p.state.Policy.WhileStopped}
+		if s.Backup != nil {
+			o.Tenant.KeepDeleted = s.Backup.KeepDeleted
+		}
 	}
 	pl.Status.ObservedGeneration = pl.Generation
 	pl.SetConditions(xpv2.ReconcileSuccess().WithObservedGeneration(pl.Generation))

@@ -172,6 +172,9 @@ func (e *external) Delete(_ context.Context, mg *v1alpha1.Release) error {
 		if err != nil {
 			return nil, err
 		}
+		if err := h.MarkVolumes(ctx); err != nil {
+			return nil, err
+		}
 		return nil, h.Uninstall()
 	})
 	return nil

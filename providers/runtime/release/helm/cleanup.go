@@ -36,7 +36,7 @@ func (c *Client) deleteHooks(revisions []*helmrelease.Release) error {
 	var errs []error
 	for _, r := range revisions {
 		for _, h := range r.Hooks {
-			errs = append(errs, c.deleteAll(manifest(h.Manifest), kindClaim))
+			errs = append(errs, c.deleteAll(manifest(h.Manifest), append(c.keptKinds(), kindClaim)...))
 		}
 	}
 	return errors.Wrapf(errors.Join(errs...), "cannot delete the hooks of Helm release %s", c.name)

@@ -28,6 +28,8 @@ type stamp struct {
 	mapper    meta.RESTMapper
 	// stopped scales the rendered workloads to zero.
 	stopped bool
+	// keepVolumes spares a component's volumes when it is uninstalled.
+	keepVolumes bool
 	// privileged is true if the namespace allows privileged pods.
 	privileged bool
 	// home is the current size of a workspace's home, or nil.
@@ -41,6 +43,7 @@ func stampOf(p v1alpha1.ReleaseParameters, m meta.RESTMapper) stamp {
 	s := stamp{identity: p.Identity, namespace: p.Namespace, mapper: m, privileged: p.Docker}
 	if p.Component != nil {
 		s.component, s.stopped, s.memory = p.Component.Name, p.Power == steading.PowerStopped, p.Component.DefaultMemory
+		s.keepVolumes = p.Component.KeepVolumes
 	}
 	return s
 }

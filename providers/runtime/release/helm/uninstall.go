@@ -26,7 +26,10 @@ func (c *Client) Uninstall() error {
 	if err := c.gather(tried); err != nil {
 		return err
 	}
-	c.keepSecrets = false
+	if err := c.spare(tried[len(tried)-1]); err != nil {
+		return err
+	}
+	c.keepSecrets = c.keepVolumes
 	un := action.NewUninstall(c.cfg)
 	un.IgnoreNotFound, un.Timeout = true, OperationTimeout
 	un.DisableHooks = !c.runsDeleteHooks(last)

@@ -1,0 +1,153 @@
+// Package kept follows the volumes that removed components leave behind: it marks them before a component is uninstalled, lists them,
+// and deletes them on request.
+package kept
+
+import (
+	"context"
+	"encoding/json"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/kubernetes"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// A Component is one that is about to be uninstalled.
+type Component struct {
+	// Deployer acts in the environment's namespace.
+	Deployer        kubernetes.Interface
+	Identity        v1alpha1.Identity
+	Namespace, Name string
+	// Keep is whether it has asked to keep its volumes.
+	Keep bool
+}
+
+// Mark labels the component's volume claims, so that those which outlive it are found. With Keep, it also frees them from the
+// StatefulSets that would take them along.
+func (c Component) Mark(ctx context.Context) error {
+	sets, err := c.Deployer.AppsV1().StatefulSets(c.Namespace).List(ctx, selecting(c.Name))
+	if err != nil {
+		return errors.Wrapf(err, "cannot list the StatefulSets of component %s", c.Name)
+	}
+	for _, set := range sets.Items {
+		if err := c.retain(ctx, &set); err != nil {
+			return errors.Wrapf(err, "cannot have StatefulSet %s keep its volumes", set.Name)
+		}
+	}
+	api := c.Deployer.CoreV1().PersistentVolumeClaims(c.Namespace)
+	claims, err := api.List(ctx, metav1.ListOptions{})
+	if err != nil {
+		return errors.Wrapf(err, "cannot list the volumes of component %s", c.Name)
+	}
+	for _, claim := range claims.Items {
+		ofSet := slices.ContainsFunc(sets.Items, func(set appsv1.StatefulSet) bool { return claimedBy(set, claim.Name) })
+		if !ofSet && claim.Labels[names.LabelComponent] != c.Name {
+			continue
+		}
+		patch, err := c.marks(ofSet)
+		if err == nil {
+			_, err = api.Patch(ctx, claim.Name, types.MergePatchType, patch, metav1.PatchOptions{})
+		}
+		if client.IgnoreNotFound(err) != nil {
+			return errors.Wrapf(err, "cannot mark volume %s", claim.Name)
+		}
+	}
+	return nil
+}
+
+func selecting(component string) metav1.ListOptions {
+	return metav1.ListOptions{LabelSelector: labels.Set{names.LabelComponent: component}.String()}
+}
+
+// retain waits until the StatefulSet's controller has seen the new policy, or it could make the StatefulSet the volumes' owner again.
+func (c Component) retain(ctx context.Context, set *appsv1.StatefulSet) error {
+	policy := set.Spec.PersistentVolumeClaimRetentionPolicy
+	if !c.Keep || policy == nil || policy.WhenDeleted != appsv1.DeletePersistentVolumeClaimRetentionPolicyType {
+		return nil
+	}
+	api := c.Deployer.AppsV1().StatefulSets(c.Namespace)
+	const patch = `{"spec": {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Retain"}}}`
+	if _, err := api.Patch(ctx, set.Name, types.MergePatchType, []byte(patch), metav1.PatchOptions{}); err != nil {
+		return err
+	}
+	return wait.PollUntilContextTimeout(ctx, 200*time.Millisecond, time.Minute, true, func(ctx context.Context) (bool, error) {
+		now, err := api.Get(ctx, set.Name, metav1.GetOptions{})
+		return err == nil && now.Status.ObservedGeneration >= now.Generation, err
+	})
+}
+
+var ordinal = regexp.MustCompile(`^[0-9]+$`)
+
+func claimedBy(set appsv1.StatefulSet, claim string) bool {
+	return slices.ContainsFunc(set.Spec.VolumeClaimTemplates, func(template corev1.PersistentVolumeClaim) bool {
+		rest, ok := strings.CutPrefix(claim, template.Name+"-"+set.Name+"-")
+		return ok && ordinal.MatchString(rest)
+	})
+}
+
+// marks include the environment's identity, which a StatefulSet does not pass on to its volume claims.
+func (c Component) marks(ofSet bool) ([]byte, error) {
+	metadata := map[string]any{"labels": map[string]string{
+		names.LabelKept: "true", names.LabelComponent: c.Name,
+		names.LabelTenant: c.Identity.Tenant, names.LabelEnvironment: c.Identity.Environment, names.LabelComposite: string(c.Identity.UID),
+	}}
+	if c.Keep && ofSet {
+		metadata["ownerReferences"] = nil
+	}
+	return json.Marshal(map[string]any{"metadata": metadata})
+}
+
+// List returns the marked volumes of an environment whose component is not installed, by name. It reads releases only if there are some.
+func List(ctx context.Context, cluster, system client.Reader, id v1alpha1.Identity, namespace string) (all []steading.KeptVolume, _ error) {
+	claims, releases := &corev1.PersistentVolumeClaimList{}, &v1alpha1.ReleaseList{}
+	ours := client.MatchingLabels{names.LabelComposite: string(id.UID)}
+	err := cluster.List(ctx, claims, client.InNamespace(namespace), client.MatchingLabels{names.LabelComposite: string(id.UID), names.LabelKept: "true"})
+	if err == nil && len(claims.Items) > 0 {
+		err = system.List(ctx, releases, client.InNamespace(names.SystemNamespace), ours)
+	}
+	if err != nil {
+		return nil, errors.Wrap(err, "cannot list the kept volumes")
+	}
+	for _, claim := range claims.Items {
+		component := claim.Labels[names.LabelComponent]
+		installed := slices.ContainsFunc(releases.Items, func(r v1alpha1.Release) bool {
+			return r.Spec.ForProvider.Component != nil && r.Spec.ForProvider.Component.Name == component
+		})
+		if !installed && component != "" && claim.DeletionTimestamp == nil {
+			all = append(all, steading.KeptVolume{Name: claim.Name, Component: component, Size: *claim.Spec.Resources.Requests.Storage(), UID: claim.UID})
+		}
+	}
+	slices.SortFunc(all, func(a, b steading.KeptVolume) int { return strings.Compare(a.Name, b.Name) })
+	return all, nil
+}
+
+// Purge deletes those of the kept volumes that have one of the UIDs. A component's Secrets go with its last volume, and before it, so
+// that a failure leaves something to ask for again.
+func Purge(ctx context.Context, deployer kubernetes.Interface, namespace string, all []steading.KeptVolume, uids []string) error {
+	stays := func(v steading.KeptVolume) bool { return !slices.Contains(uids, string(v.UID)) }
+	for _, v := range slices.DeleteFunc(slices.Clone(all), stays) {
+		if !slices.ContainsFunc(all, func(other steading.KeptVolume) bool { return other.Component == v.Component && stays(other) }) {
+			if err := deployer.CoreV1().Secrets(namespace).DeleteCollection(ctx, metav1.DeleteOptions{}, selecting(v.Component)); err != nil {
+				return errors.Wrapf(err, "cannot delete the Secrets of component %s", v.Component)
+			}
+		}
+		err := deployer.CoreV1().PersistentVolumeClaims(namespace).Delete(ctx, v.Name, *metav1.NewPreconditionDeleteOptions(string(v.UID)))
+		if client.IgnoreNotFound(err) != nil {
+			return errors.Wrapf(err, "cannot delete volume %s", v.Name)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,46 @@
+package helm
+
+import (
+	"context"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	helmrelease "helm.sh/helm/v3/pkg/release"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/steading-dev/steading/providers/runtime/kept"
+	"github.com/steading-dev/steading/providers/runtime/render"
+)
+
+// MarkVolumes prepares the uninstall of a component: see [kept.Component.Mark].
+func (c *Client) MarkVolumes(ctx context.Context) error {
+	if c.component == "" || c.cluster == nil {
+		return nil
+	}
+	return kept.Component{Deployer: c.cluster, Identity: c.identity, Namespace: c.namespace, Name: c.component, Keep: c.keepVolumes}.Mark(ctx)
+}
+
+// keptKinds are those that outlive the release. Secrets stay with volumes: they may have the password that a volume was set up with.
+func (c *Client) keptKinds() []string {
+	if c.keepVolumes {
+		return []string{kindClaim, kindSecret}
+	}
+	return nil
+}
+
+// spare takes the kept kinds out of the record that Helm uninstalls. A later release of the same name adopts their objects.
+func (c *Client) spare(last *helmrelease.Release) error {
+	if !c.keepVolumes {
+		return nil
+	}
+	objs, err := render.Objects([]byte(last.Manifest))
+	if err != nil {
+		return errors.Wrapf(err, "cannot read the manifest of Helm release %s", c.name)
+	}
+	m, err := manifestOf(slices.DeleteFunc(objs, func(obj *unstructured.Unstructured) bool { return slices.Contains(c.keptKinds(), obj.GetKind()) }))
+	if err != nil {
+		return err
+	}
+	last.Manifest = string(m)
+	return errors.Wrapf(c.cfg.Releases.Update(last), "cannot take the kept volumes out of the record of Helm release %s", c.name)
+}
