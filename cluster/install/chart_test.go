@@ -176,6 +176,9 @@ func TestValuesChangeWhatTheySay(t *testing.T) {
 		"CABundle": {"A registry may have a CA of its own.", "runtimes: {provider-runtime: {caBundle: private-ca}}", map[string]string{
 			provider: "- name: SSL_CERT_DIR value: /etc/steading/ca",
 		}},
+		"Identity": {"A cloud gives pods a role by their account.", "runtimes: {provider-backup: {serviceAccountAnnotations: {role: backup}}}", map[string]string{
+			strings.Replace(provider, "provider-runtime", "provider-backup", 1): "serviceAccountTemplate: metadata: annotations: role: backup",
+		}},
 		"Resources": {"A big platform needs more.", "runtimes: {function-steading: {resources: {limits: {memory: 3Gi}}}}", map[string]string{
 			function: "limits: memory: 3Gi requests: cpu: 100m",
 		}},

@@ -18,6 +18,9 @@ runtimes:
   #   # An existing ConfigMap in crossplane-system. Each key holds PEM certificates of CAs to trust for registries, in addition
   #   # to the public ones.
   #   caBundle: private-ca
+  # provider-backup:
+  #   # The role that its pods take for the bucket.
+  #   serviceAccountAnnotations: {eks.amazonaws.com/role-arn: "arn:aws:iam::111122223333:role/steading-backup"}
 
 # More operators, in addition to the groups steading:operators, system:masters and kubeadm:cluster-admins. On a managed cluster,
 # name your administrators as `kubectl auth whoami` prints them.

@@ -9,6 +9,7 @@
 {{- $deployment := $object.spec.deploymentTemplate.spec -}}
 {{- with $wanted.replicas }}{{ $_ := set $deployment "replicas" (int .) }}{{ end -}}
 {{- with $wanted.resources }}{{ $_ := mustMergeOverwrite (first $deployment.template.spec.containers).resources . }}{{ end -}}
+{{- with $wanted.serviceAccountAnnotations }}{{ $_ := set $object.spec.serviceAccountTemplate.metadata "annotations" . }}{{ end -}}
 {{- with $wanted.caBundle }}{{ include "steading.caBundle" (dict "pod" $deployment.template.spec "configMap" .) }}{{ end -}}
 {{ toYaml $object }}
 {{- else -}}

@@ -34,6 +34,11 @@ type Config struct {
 	// Prefix is the folder in the bucket that all keys are relative to.
 	Bucket, Prefix                             string
 	AccessKeyID, SecretAccessKey, SessionToken string
+	// PodIdentity takes the credential from the process's identity, in place of the three above.
+	PodIdentity bool
+	// MaxParts of one upload. The default depends on the endpoint.
+	MaxParts int64
+	Lock     Lock
 	// CA has certificates in PEM that are trusted in place of the system's.
 	CA []byte
 	// VirtualHosted puts the bucket's name into the host, not into the path.
@@ -44,15 +49,20 @@ type Config struct {
 
 // A Bucket may be used by several goroutines. Its errors hold no credential and no request ID.
 type Bucket struct {
-	core         minio.Core
-	presigner    *minio.Client
-	clock        *clockTransport
-	name, prefix string
+	core          minio.Core
+	presigner     *minio.Client
+	clock         *clockTransport
+	credentials   *credentials.Credentials
+	name, prefix  string
+	virtualHosted bool
+	maxParts      int64
+	lock          Lock
+	trial         trial
 }
 
 // New checks the config. It does not talk to the store.
 func New(c Config) (*Bucket, error) {
-	if c.AccessKeyID == "" || c.SecretAccessKey == "" {
+	if !c.PodIdentity && (c.AccessKeyID == "" || c.SecretAccessKey == "") {
 		return nil, errors.New("the store needs an access key ID and a secret access key")
 	}
 	if err := s3utils.CheckValidBucketName(c.Bucket); err != nil {
@@ -69,29 +79,39 @@ func New(c Config) (*Bucket, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := &Bucket{name: c.Bucket, prefix: prefix, clock: &clockTransport{next: transport}}
-	if b.core.Client, err = c.client(c.Endpoint, b.clock); err != nil {
+	b := &Bucket{
+		name: c.Bucket, prefix: prefix, clock: &clockTransport{next: transport}, virtualHosted: c.VirtualHosted,
+		maxParts: cmp.Or(c.MaxParts, partsAt(c.Endpoint)), lock: c.Lock,
+		credentials: credentials.NewStaticV4(c.AccessKeyID, c.SecretAccessKey, c.SessionToken),
+	}
+	if c.PodIdentity {
+		public, err := mover.Transport(nil, c.Dial)
+		if err != nil {
+			return nil, err
+		}
+		b.credentials = credentials.New(&identity{region: cmp.Or(c.Region, "us-east-1"), store: transport, public: public})
+	}
+	if b.core.Client, err = b.client(c.Endpoint, c.Region); err != nil {
 		return nil, err
 	}
-	if b.presigner, err = c.client(cmp.Or(c.UnitEndpoint, c.Endpoint), b.clock); err != nil {
+	if b.presigner, err = b.client(cmp.Or(c.UnitEndpoint, c.Endpoint), c.Region); err != nil {
 		return nil, err
 	}
 	return b, nil
 }
 
-func (c Config) client(endpoint string, transport http.RoundTripper) (*minio.Client, error) {
+func (b *Bucket) client(endpoint, region string) (*minio.Client, error) {
 	u, err := url.Parse(endpoint)
 	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.User != nil || strings.Trim(u.Path, "/")+u.RawQuery != "" {
 		return nil, errors.New("the store's endpoint must be a URL without user or path, such as https://s3.example.org")
 	}
 	lookup := minio.BucketLookupPath
-	if c.VirtualHosted {
+	if b.virtualHosted {
 		lookup = minio.BucketLookupDNS
 	}
 	client, err := minio.New(u.Host, &minio.Options{
-		Creds:  credentials.NewStaticV4(c.AccessKeyID, c.SecretAccessKey, c.SessionToken),
-		Secure: u.Scheme == "https", Transport: transport, BucketLookup: lookup, MaxRetries: 3,
-		Region: cmp.Or(c.Region, s3utils.GetRegionFromURL(*u), "us-east-1"),
+		Creds: b.credentials, Secure: u.Scheme == "https", Transport: b.clock, BucketLookup: lookup, MaxRetries: 3,
+		Region: cmp.Or(region, s3utils.GetRegionFromURL(*u), "us-east-1"),
 	})
 	if err != nil {
 		return nil, fmt.Errorf("cannot use the store's endpoint: %w", err)
@@ -100,7 +120,7 @@ func (c Config) client(endpoint string, transport http.RoundTripper) (*minio.Cli
 	return client, nil
 }
 
-// Check that the bucket is there, the credential lists it, and the clocks agree.
+// Check that the bucket is there, the clocks agree, and the credential may list it, read from it and upload to it.
 func (b *Bucket) Check(ctx context.Context) error {
 	var err error
 	for object := range b.core.ListObjectsIter(ctx, b.name, minio.ListObjectsOptions{Prefix: b.prefix, MaxKeys: 1}) {
@@ -110,7 +130,11 @@ func (b *Bucket) Check(ctx context.Context) error {
 	if time.Duration(b.clock.skew.Load()).Abs() > maxSkew {
 		return fmt.Errorf("the store's clock and ours differ by more than %s, which makes signed URLs fail: set the clocks", maxSkew)
 	}
-	return b.explain(cmp.Or(err, ctx.Err()), "list", "objects")
+	if err := b.explain(cmp.Or(err, ctx.Err()), "list", "objects"); err != nil {
+		return err
+	}
+	_, err = b.needsMD5(ctx)
+	return cmp.Or(err, b.tryMissing(ctx), b.checkLock(ctx))
 }
 
 // Get returns fs.ErrNotExist for a key that is not there, but not for a missing bucket.
@@ -121,7 +145,9 @@ func (b *Bucket) Get(ctx context.Context, key string) (io.ReadCloser, error) {
 
 // Put stores an object. It sends MD5 as the only checksum: all stores take it, and those with object lock demand one.
 func (b *Bucket) Put(ctx context.Context, key string, r io.Reader, size int64) error {
-	_, err := b.core.Client.PutObject(ctx, b.name, b.prefix+key, r, size, minio.PutObjectOptions{SendContentMd5: true, DisableContentSha256: true})
+	_, err := b.core.Client.PutObject(ctx, b.name, b.prefix+key, r, size, minio.PutObjectOptions{
+		SendContentMd5: true, DisableContentSha256: true, Mode: minio.RetentionMode(b.lock.Mode), RetainUntilDate: b.lock.until(),
+	})
 	return b.explain(err, "write", key)
 }
 
@@ -157,7 +183,8 @@ var advice = map[string]string{
 	"NoSuchBucket":          "create the bucket",
 	"InvalidAccessKeyId":    "check the access key ID",
 	"SignatureDoesNotMatch": "check the secret access key",
-	"AccessDenied":          "check the credential's rights and the bucket's object lock",
+	"AccessDenied":          "check the credential's rights against the documented policy, and the bucket's object lock",
+	"ExpiredToken":          "renew the credential",
 	"RequestTimeTooSkewed":  "set the clocks",
 }
 

@@ -35,13 +35,16 @@ func (b *Bucket) Complete(ctx context.Context, key, uploadID string, size int64)
 	case stored != size || stored == 0:
 		return fmt.Errorf("%w: %s has %d of %d bytes", ErrUploadLost, key, stored, size)
 	case parts == nil:
-		return nil
+		return b.lockObject(ctx, key)
 	}
 	_, err = b.core.CompleteMultipartUpload(ctx, b.name, b.prefix+key, uploadID, parts, minio.PutObjectOptions{})
 	if minio.ToErrorResponse(err).Code == "EntityTooSmall" {
 		return fmt.Errorf("%w: a part of %s is too small", ErrUploadLost, key)
 	}
-	return b.explain(err, "complete", key)
+	if err != nil {
+		return b.explain(err, "complete", key)
+	}
+	return b.lockObject(ctx, key)
 }
 
 func (b *Bucket) parts(ctx context.Context, key, uploadID string) (parts []minio.CompletePart, size int64, err error) {

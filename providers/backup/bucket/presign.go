@@ -10,42 +10,74 @@ import (
 	"strings"
 	"time"
 
-	"github.com/minio/minio-go/v7"
-
 	"github.com/steading-dev/steading/providers/backup/mover"
 )
 
 const (
 	// S3's limits.
 	maxParts  = 10_000
+	maxPart   = 5 << 30
 	maxObject = 5 << 40
 
 	minPartSize = 8 << 20
 )
 
+// partsAt returns how many parts a server allows in one upload.
+func partsAt(endpoint string) int64 {
+	if u, err := url.Parse(endpoint); err == nil && strings.HasSuffix(u.Hostname(), ".scw.cloud") {
+		return 1000
+	}
+	return maxParts
+}
+
 // plan divides the room for the dump of a volume into equal parts, which some stores demand. A dump can be larger than its volume.
-func plan(volume int64) (partSize, parts int64) {
+func plan(volume, allowed int64) (partSize, parts int64) {
 	volume = min(max(volume, 0), maxObject)
 	room := min(volume+volume/4+2<<30, maxObject)
-	partSize = max(minPartSize, (room/maxParts>>20+1)<<20)
-	return partSize, (room + partSize - 1) / partSize
+	partSize = min(max(minPartSize, (room/allowed>>20+1)<<20), maxPart)
+	return partSize, min((room+partSize-1)/partSize, allowed)
 }
 
 // PresignParts returns URLs for the parts of one upload. They have room for a quarter more than maxBytes, and 2 GiB.
 func (b *Bucket) PresignParts(ctx context.Context, key, uploadID string, maxBytes int64, ttl time.Duration) (*mover.Upload, error) {
-	partSize, parts := plan(maxBytes)
-	upload := &mover.Upload{PartSize: partSize, MD5: b.mayLock(ctx)}
-	for i := range parts {
-		query := url.Values{"uploadId": {uploadID}, "partNumber": {strconv.FormatInt(i+1, 10)}}
+	partSize, parts := plan(maxBytes, b.maxParts)
+	return b.presignParts(ctx, key, uploadID, partSize, parts, ttl)
+}
+
+// BeginTrial begins an upload with one small part, by which a unit tries the bucket. [Bucket.AbortUploads] ends it.
+func (b *Bucket) BeginTrial(ctx context.Context, dir string, ttl time.Duration) (*mover.Upload, error) {
+	key := dir + "/" + trialKey
+	id, err := b.Begin(ctx, key)
+	if err != nil {
+		return nil, err
+	}
+	return b.presignParts(ctx, key, id, 1<<10, 1, ttl)
+}
+
+func (b *Bucket) presignParts(ctx context.Context, key, uploadID string, partSize, parts int64, ttl time.Duration) (*mover.Upload, error) {
+	withMD5, err := b.needsMD5(ctx)
+	if err != nil {
+		return nil, err
+	}
+	upload := &mover.Upload{PartSize: partSize, Parts: make([]string, parts), MD5: withMD5}
+	return upload, b.sign(ctx, upload, key, uploadID, ttl)
+}
+
+// sign gives each part of an upload its URL.
+func (b *Bucket) sign(ctx context.Context, upload *mover.Upload, key, uploadID string, ttl time.Duration) error {
+	for i := 0; i < len(upload.Parts); i++ {
+		query := url.Values{"uploadId": {uploadID}, "partNumber": {strconv.Itoa(i + 1)}}
 		u, err := b.presigner.Presign(ctx, http.MethodPut, b.name, b.prefix+key, ttl, query)
 		if err != nil {
-			return nil, fmt.Errorf("cannot sign a URL for %s: %w", key, err)
+			return fmt.Errorf("cannot sign a URL for %s: %w", key, err)
 		}
-		var own string
-		u.RawQuery, own = splitQuery(u.RawQuery)
-		upload.URL, upload.Parts = u.String(), append(upload.Parts, own)
+		u.RawQuery, upload.Parts[i] = splitQuery(u.RawQuery)
+		if i > 0 && upload.URL != u.String() { // The credential was renewed meanwhile, and the parts share its token.
+			i = -1
+		}
+		upload.URL = u.String()
 	}
-	return upload, nil
+	return nil
 }
 
 // splitQuery separates what all parts share from what can differ between them.
@@ -60,15 +92,6 @@ func splitQuery(query string) (shared, own string) {
 		}
 	}
 	return strings.Join(same, "&"), strings.Join(differing, "&")
-}
-
-// mayLock is false only if the store says that the bucket has no object lock.
-func (b *Bucket) mayLock(ctx context.Context) bool {
-	enabled, _, _, _, err := b.core.GetObjectLockConfig(ctx, b.name)
-	if err != nil {
-		return minio.ToErrorResponse(err).StatusCode != http.StatusNotFound
-	}
-	return enabled != ""
 }
 
 // PresignGet returns a URL that reads one object.

@@ -60,8 +60,10 @@ func (cs *Catalogs) Open(ctx context.Context, tenant string) (*Catalog, error) {
 	get := func(name string, obj client.Object) error {
 		return cs.Client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: name}, obj)
 	}
-	err := cmp.Or(get(tenant, claim), get(names.Home(tenant), home),
-		get(config.Spec.KeysSecretRef.Name, keys), get(config.Spec.Destination.CredentialsSecretRef.Name, credential))
+	err := cmp.Or(get(tenant, claim), get(names.Home(tenant), home), get(config.Spec.KeysSecretRef.Name, keys))
+	if d := config.Spec.Destination; err == nil && !d.PodIdentity {
+		err = get(d.CredentialsSecretRef.Name, credential)
+	}
 	if err != nil {
 		return nil, errors.Wrapf(err, "backups need an operator in namespace %s", names.SystemNamespace)
 	}
@@ -79,9 +81,13 @@ func (cs *Catalogs) Open(ctx context.Context, tenant string) (*Catalog, error) {
 // BucketConfig joins a destination and its credential.
 func BucketConfig(d v1alpha1.Destination, credential *corev1.Secret) bucket.Config {
 	entry := func(key string) string { return strings.TrimSpace(string(credential.Data[key])) }
+	var lock bucket.Lock
+	if d.Lock != nil {
+		lock = bucket.Lock{Mode: strings.ToUpper(d.Lock.Mode), Period: d.Lock.Period.Duration()}
+	}
 	return bucket.Config{
 		Endpoint: d.Endpoint, UnitEndpoint: d.UnitEndpoint, Region: d.Region, Bucket: d.Bucket, Prefix: d.Prefix,
-		CA: []byte(d.CABundle), VirtualHosted: d.VirtualHosted,
+		CA: []byte(d.CABundle), VirtualHosted: d.VirtualHosted, PodIdentity: d.PodIdentity, MaxParts: int64(d.MaxParts), Lock: lock,
 		AccessKeyID: entry("accessKeyID"), SecretAccessKey: entry("secretAccessKey"), SessionToken: entry("sessionToken"),
 	}
 }

@@ -34,7 +34,7 @@ func (e answerError) Error() string {
 // passing reports whether another try may succeed.
 func (e answerError) passing() bool {
 	return e.status >= http.StatusInternalServerError || e.status == http.StatusTooManyRequests ||
-		e.status == http.StatusRequestTimeout || e.Code == "RequestTimeout"
+		e.status == http.StatusRequestTimeout || e.Code == "RequestTimeout" || e.Code == "ExpiredToken" // New URLs may be on their way.
 }
 
 func (b bucket) put(ctx context.Context, url string, part *io.SectionReader, header http.Header) error {

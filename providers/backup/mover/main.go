@@ -65,11 +65,14 @@ func install(destination string) error {
 func runFile(path string) Report {
 	debug.SetMemoryLimit(memoryLimit)
 	debug.SetGCPercent(gcPercent)
-	var order Order
-	file, err := os.ReadFile(path) //nolint:gosec // The caller chooses the path.
-	if err == nil {
-		order, err = ParseOrder(file)
+	read := func() (Order, error) {
+		file, err := os.ReadFile(path) //nolint:gosec // The caller chooses the path.
+		if err != nil {
+			return Order{}, err
+		}
+		return ParseOrder(file)
 	}
+	order, err := read()
 	if err != nil {
 		return Report{Reason: InvalidOrder, Message: oneLine(err.Error())}
 	}
@@ -77,7 +80,7 @@ func runFile(path string) Report {
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	u := &Mover{Order: order, Env: os.Environ()}
+	u := &Mover{Order: order, Env: os.Environ(), Reread: read}
 	result := make(chan Report)
 	go func() { result <- u.Run(ctx) }()
 	var said Stage

@@ -28,11 +28,13 @@ type Mover struct {
 	Env []string
 	// Patience is how long a server or the bucket may be away. The default is two minutes, and 30 seconds for [Reach].
 	Patience time.Duration
+	// Reread returns the order's latest revision, whose URLs replace those that have ended. Optional.
+	Reread func() (Order, error)
 
 	dataSize, size counter
 	changed        atomic.Bool
 	stage          atomic.Pointer[Stage]
-	digest         string
+	digest, note   string
 	volume         VolumeReport
 	ownersLost     bool
 }
@@ -47,10 +49,11 @@ func (u *Mover) Run(ctx context.Context) Report {
 	err := u.run(ctx)
 	report := u.Progress()
 	if err != nil {
-		report.Reason, report.Message = reasonOf(err), oneLine(err.Error())
+		report.Reason, report.Message, report.Damaged = reasonOf(err), oneLine(err.Error()), errors.Is(err, recipe.ErrDamaged)
 		return report
 	}
 	report.Done, report.SHA256, report.Volume, report.OwnersLost = true, u.digest, u.volume, u.ownersLost
+	report.Message = oneLine(u.note)
 	return report
 }
 
@@ -62,10 +65,10 @@ func (u *Mover) run(ctx context.Context) error {
 	}
 	defer transport.CloseIdleConnections()
 	if o.Action == Reach {
-		return bucket{transport, cmp.Or(u.Patience, 30*time.Second)}.reach(ctx, o.Download.URL)
+		return u.reach(ctx, transport)
 	}
-	b := bucket{transport, cmp.Or(u.Patience, 2*time.Minute)}
-	target := recipe.Target{Store: o.Store, Host: o.Host, Dir: o.Dir, Env: u.Env}
+	b := bucket{&renewing{next: transport, reread: u.Reread}, cmp.Or(u.Patience, 2*time.Minute)}
+	target := recipe.Target{Store: o.Store, Host: o.Host, Replicas: o.Replicas, Dir: o.Dir, Env: u.Env}
 	if o.Action == Check && o.Store.Recipe == stores.Volume && len(o.Store.Check) > 0 {
 		return target.Check(ctx) // It runs in the component's image, with the volumes at their usual paths.
 	}
@@ -73,17 +76,17 @@ func (u *Mover) run(ctx context.Context) error {
 	if err != nil {
 		return failedError{InvalidOrder, err}
 	}
-	err = retry(ctx, b.patience, func() (bool, error) {
-		err := r.Login(ctx)
-		if guarded, ok := r.(recipe.Guarded); ok && err == nil && o.Action == Restore {
-			err = guarded.MayRestore(ctx)
-		}
-		return errors.Is(err, recipe.ErrAway), err
-	})
-	if err != nil {
-		return failedError{LoginFailed, err}
+	if o.Action == Fit {
+		return u.fit(ctx, r, b)
+	}
+	if err := u.login(ctx, r, b.patience); err != nil {
+		return err
 	}
 	switch o.Action {
+	case Ask:
+		return nil
+	case Empty:
+		return u.empty(ctx, r)
 	case Dump:
 		if o.Passes != nil && o.Store.Kind() == stores.Volume {
 			return u.dumpVolume(ctx, b)
@@ -93,7 +96,11 @@ func (u *Mover) run(ctx context.Context) error {
 		if o.Store.Kind() == stores.Volume {
 			return u.restoreVolume(ctx, b)
 		}
-		return u.restore(ctx, r, b)
+		err := u.restore(ctx, r, b)
+		if noting, ok := r.(recipe.Noting); ok {
+			u.note = noting.Note()
+		}
+		return err
 	default:
 		if err := r.Check(ctx); err != nil {
 			return err

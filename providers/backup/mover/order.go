@@ -26,8 +26,14 @@ const (
 	Restore Action = "Restore"
 	// Check asks the component whether it works.
 	Check Action = "Check"
-	// Reach tries whether the bucket answers for Download.URL. The object need not exist.
+	// Reach tries the bucket: it sends one part of the Upload, or else asks for Download.URL, whose object need not exist.
 	Reach Action = "Reach"
+	// Ask finds out whether the store's server can be dumped.
+	Ask Action = "Ask"
+	// Fit finds out whether the component's image can restore the Download.
+	Fit Action = "Fit"
+	// Empty removes all files of a volume.
+	Empty Action = "Empty"
 )
 
 const maxOrder = 8 << 20
@@ -38,6 +44,8 @@ type Order struct {
 	Store  stores.Store `json:"store"`
 	// Host is the component's server, with or without a port.
 	Host string `json:"host,omitempty"`
+	// Replicas are the server's pods, if one of them has to be chosen.
+	Replicas []string `json:"replicas,omitempty"`
 	// Dir is where the store's volume is mounted.
 	Dir string `json:"dir,omitempty"`
 	// CA has the bucket's certificate authorities in PEM, if it has its own.
@@ -126,16 +134,18 @@ func (o Order) validate() error {
 		if o.Upload == nil || o.Upload.PartSize <= 0 || o.Passes != nil && o.Passes.Index != nil && o.Passes.Index.PartSize <= 0 {
 			return errors.New("the order has no upload")
 		}
-	case Restore, Reach:
+	case Restore, Fit:
 		if o.Download == nil {
 			return errors.New("the order has no download")
 		}
-	case Check:
+	case Reach:
+		if o.Download == nil && (o.Upload == nil || o.Upload.PartSize <= 0) {
+			return errors.New("the order has neither an upload nor a download")
+		}
+		return nil
+	case Check, Ask, Empty:
 	default:
 		return fmt.Errorf("the order has the unknown action %.40q", o.Action)
-	}
-	if o.Action == Reach {
-		return nil
 	}
 	return o.Store.Validate()
 }

@@ -20,9 +20,10 @@ const (
 	CommandFailed    = "CommandFailed"
 	BundleDamaged    = string(bundle.BundleDamaged)
 	InvalidOrder     = "InvalidOrder"
+	DoesNotFit       = "DoesNotFit"
 )
 
-var reasons = []string{"", StoreUnreachable, StoreRefused, TooLarge, LoginFailed, CommandFailed, BundleDamaged, InvalidOrder}
+var reasons = []string{"", StoreUnreachable, StoreRefused, TooLarge, LoginFailed, CommandFailed, BundleDamaged, InvalidOrder, DoesNotFit}
 
 // maxMessage keeps a report within the 4096 bytes of a termination message, however JSON escapes it.
 const maxMessage = 600
@@ -40,6 +41,8 @@ type Report struct {
 	Message string `json:"message,omitempty"`
 	// Changed says that a restore has begun, so the old data may be gone.
 	Changed bool `json:"changed,omitempty"`
+	// Damaged says that the server's own data is why it failed, so it may work with empty volumes.
+	Damaged bool `json:"damaged,omitempty"`
 	// Stage is how far a dump is with its pause.
 	Stage Stage `json:"stage,omitempty"`
 	// Volume describes the finished dump of a volume with [Passes].

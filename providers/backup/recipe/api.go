@@ -28,19 +28,27 @@ type api struct {
 	token string
 }
 
-func newAPI(t Target, usualPort string) (*api, error) {
-	address := net.JoinHostPort(t.address(usualPort))
+func newAPI(t Target) (*api, error) {
+	address := net.JoinHostPort(t.address(""))
 	a := &api{base: "http://" + address, transport: &http.Transport{
 		DialContext: (&net.Dialer{Timeout: 10 * time.Second}).DialContext, DisableCompression: true, IdleConnTimeout: 10 * time.Second,
 	}}
+	var err error
+	if a.transport.TLSClientConfig, err = t.tlsConfig(); a.transport.TLSClientConfig != nil {
+		a.base = "https://" + address
+	}
+	return a, err
+}
+
+// tlsConfig is nil unless the store has the option ca.
+func (t Target) tlsConfig() (config *tls.Config, _ error) {
 	if file := t.Store.Options["ca"]; file != "" {
-		roots := x509.NewCertPool()
-		if pem, err := os.ReadFile(file); err != nil || !roots.AppendCertsFromPEM(pem) { //nolint:gosec // The file is in the component's own container.
+		config = &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS12}
+		if pem, err := os.ReadFile(file); err != nil || !config.RootCAs.AppendCertsFromPEM(pem) { //nolint:gosec // The file is in the component's own container.
 			return nil, fmt.Errorf("option ca: %s is no file with certificates in the component's container", file)
 		}
-		a.base, a.transport.TLSClientConfig = "https://"+address, &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12}
 	}
-	return a, nil
+	return config, nil
 }
 
 // statusError leaves out the answer's body, which may quote data.

@@ -21,18 +21,23 @@ var (
 // keeps and dumps such grants after a DROP, but refuses to make them. Each column gets its own statement, so the others stay.
 func tolerateStaleGrants(script string) string {
 	return tableGrant.ReplaceAllStringFunc(script, func(line string) string {
-		parts := tableGrant.FindStringSubmatch(line)
-		target := parts[len(parts)-1]
-		var grants strings.Builder
-		for _, p := range privilegePattern.FindAllStringSubmatch(parts[1], -1) {
-			if p[2] == "" {
-				fmt.Fprintf(&grants, "GRANT %s%s;\n", p[1], target)
-			}
-			for _, column := range namePattern.FindAllString(p[2], -1) {
-				fmt.Fprintf(&grants, "GRANT %s (%s)%s;\n", p[1], column, target)
-			}
-		}
 		// 1054 is an unknown column, and 1146 an unknown table.
-		return "DELIMITER ;;\nBEGIN NOT ATOMIC DECLARE CONTINUE HANDLER FOR 1054, 1146 BEGIN END;\n" + grants.String() + "END;;\nDELIMITER ;"
+		return "DELIMITER ;;\nBEGIN NOT ATOMIC DECLARE CONTINUE HANDLER FOR 1054, 1146 BEGIN END;\n" + splitGrant(line) + "END;;\nDELIMITER ;"
 	})
+}
+
+// splitGrant turns a line that matches tableGrant into one statement for each privilege and column.
+func splitGrant(line string) string {
+	parts := tableGrant.FindStringSubmatch(line)
+	target := parts[len(parts)-1]
+	var grants strings.Builder
+	for _, p := range privilegePattern.FindAllStringSubmatch(parts[1], -1) {
+		if p[2] == "" {
+			fmt.Fprintf(&grants, "GRANT %s%s;\n", p[1], target)
+		}
+		for _, column := range namePattern.FindAllString(p[2], -1) {
+			fmt.Fprintf(&grants, "GRANT %s (%s)%s;\n", p[1], column, target)
+		}
+	}
+	return grants.String()
 }

@@ -31,17 +31,30 @@ type keycloak struct {
 }
 
 func newKeycloak(t Target) (Recipe, error) {
-	a, err := newAPI(t, "8080")
+	a, err := newAPI(t)
 	if err != nil {
 		return nil, err
 	}
 	a.base += strings.TrimSuffix(path.Join("/", t.getenv("KC_HTTP_RELATIVE_PATH")), "/")
 	name := t.Store.Options["realm"]
-	return keycloak{server: a, name: name, realm: "/admin/realms/" + url.PathEscape(name), login: url.Values{
-		"grant_type": {"password"}, "client_id": {"admin-cli"},
-		"username": {t.setting("KC_BOOTSTRAP_ADMIN_USERNAME", "KEYCLOAK_ADMIN")},
-		"password": {t.setting("KC_BOOTSTRAP_ADMIN_PASSWORD", "KEYCLOAK_ADMIN_PASSWORD")},
-	}}, nil
+	login, err := keycloakLogin(t)
+	return keycloak{server: a, name: name, realm: "/admin/realms/" + url.PathEscape(name), login: login}, err
+}
+
+// keycloakLogin returns the form of the service account or the user that the options name, or else of the bootstrap user.
+func keycloakLogin(t Target) (url.Values, error) {
+	o := t.Store.Options
+	password := t.setting("KC_BOOTSTRAP_ADMIN_PASSWORD", "KEYCLOAK_ADMIN_PASSWORD")
+	if variable := o["passwordFrom"]; variable != "" {
+		if password = t.setting(variable); password == "" {
+			return nil, fmt.Errorf("option passwordFrom: the component's container has no variable %s", variable)
+		}
+	}
+	if o["client"] != "" {
+		return url.Values{"grant_type": {"client_credentials"}, "client_id": {o["client"]}, "client_secret": {password}}, nil
+	}
+	user := cmp.Or(o["user"], t.setting("KC_BOOTSTRAP_ADMIN_USERNAME", "KEYCLOAK_ADMIN"))
+	return url.Values{"grant_type": {"password"}, "client_id": {"admin-cli"}, "username": {user}, "password": {password}}, nil
 }
 
 func (k keycloak) Login(ctx context.Context) error {
@@ -51,11 +64,17 @@ func (k keycloak) Login(ctx context.Context) error {
 	k.server.token = ""
 	err := k.server.stream(ctx, "POST /realms/master/protocol/openid-connect/token", "application/x-www-form-urlencoded",
 		strings.NewReader(k.login.Encode()), into(&answer))
-	if err != nil {
-		return fmt.Errorf("cannot log in as the chart's administrator: %w", err)
+	switch status := statusOf(err); {
+	case err == nil:
+		k.server.token = answer.Token
+		return nil
+	case status == http.StatusBadRequest || status == http.StatusUnauthorized:
+		return fmt.Errorf("cannot log in: if the bootstrap user was deleted or changed, set the options user or client, and passwordFrom: %w", err)
+	case status == http.StatusForbidden:
+		return fmt.Errorf("cannot log in: the master realm may demand TLS from the pods' network; set the options ca and port: %w", err)
+	default:
+		return fmt.Errorf("cannot log in: %w", err)
 	}
-	k.server.token = answer.Token
-	return nil
 }
 
 // call logs in again when the token has expired. Tokens last a minute.

@@ -16,15 +16,18 @@ import (
 type mariaDB struct {
 	target     Target
 	connection []string
+	// program is the client, and accounts the table of users.
+	program, accounts string
 	// kept are the users that the image and the chart log in with. They keep their passwords.
 	kept []string
 }
 
 func newMariaDB(t Target) mariaDB {
-	host, port := t.address("3306")
+	host, port := t.address("")
 	user := cmp.Or(t.setting("MARIADB_ROOT_USER"), "root")
 	return mariaDB{
-		target: t.with("MYSQL_PWD=" + t.setting("MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD", "MYSQL_PWD")),
+		target:  t.with("MYSQL_PWD=" + t.setting("MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD", "MYSQL_PWD")),
+		program: "mariadb", accounts: "mysql.global_priv",
 		connection: []string{
 			"--no-defaults", "--protocol=tcp", "--host=" + host, "--port=" + port, "--user=" + user,
 			"--default-character-set=utf8mb4", "--max-allowed-packet=1G",
@@ -38,7 +41,7 @@ func (m mariaDB) command(program string, args ...string) []string {
 }
 
 func (m mariaDB) client() []string {
-	return m.command("mariadb", "--connect-timeout=20", "--batch", "--skip-column-names", "--binary-mode", "--comments")
+	return m.command(m.program, "--connect-timeout=20", "--batch", "--skip-column-names", "--binary-mode", "--comments")
 }
 
 func (m mariaDB) sql(ctx context.Context, script string) ([]string, error) {
@@ -59,13 +62,15 @@ func (m mariaDB) texts(ctx context.Context, expression, from string) ([]string, 
 var mariaDBAway = regexp.MustCompile(`ERROR (200[2356]|2013|1040|1053)\b`)
 
 func (m mariaDB) Login(ctx context.Context) error {
-	switch _, err := m.sql(ctx, "SELECT 1 FROM mysql.global_priv LIMIT 1"); {
+	switch _, err := m.sql(ctx, "SELECT 1 FROM "+m.accounts+" LIMIT 1"); {
 	case err == nil:
 		return nil
 	case mariaDBAway.MatchString(err.Error()):
 		return fmt.Errorf("%w: %w", ErrAway, err)
 	case strings.Contains(err.Error(), "ERROR 1045"):
-		return fmt.Errorf("the chart's root password is not the database's: set one to the other: %w", err)
+		return damagedError{fmt.Errorf("the chart's root password is not the database's: set one to the other: %w", err)}
+	case m.program == "mariadb" && (m.target.lookPath(m.program) == "" || strings.Contains(err.Error(), "ERROR 1146")):
+		return fmt.Errorf("%w; if the server is MySQL, use the recipe mysql", err)
 	default:
 		return err
 	}
@@ -73,7 +78,7 @@ func (m mariaDB) Login(ctx context.Context) error {
 
 func (m mariaDB) databases(ctx context.Context) ([]string, error) {
 	return m.texts(ctx, "schema_name", `information_schema.schemata WHERE schema_name NOT LIKE '#mysql50#%'
-		AND BINARY schema_name NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')`)
+		AND CAST(schema_name AS BINARY) NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')`)
 }
 
 func (m mariaDB) Dump(ctx context.Context, w io.Writer) error {
@@ -118,8 +123,8 @@ func (m mariaDB) Restore(ctx context.Context, r io.Reader) error {
 	if err := dump.open("databases.sql"); err != nil {
 		return err
 	}
-	if err := m.empty(ctx); err != nil {
-		return fmt.Errorf("cannot drop the old databases and users: %w", err)
+	if err := m.empty(ctx, dropAccount); err != nil {
+		return damagedError{fmt.Errorf("cannot drop the old databases and users: %w", err)}
 	}
 	// Grants need their tables, and views need the grants of their definers.
 	tables := newBeforeViews(dump)
@@ -136,7 +141,11 @@ func (m mariaDB) Restore(ctx context.Context, r io.Reader) error {
 	return nil
 }
 
-func (m mariaDB) empty(ctx context.Context) error {
+const dropAccount = `IF(JSON_VALUE(priv, '$.is_role') IN ('1', 'true'),
+	CONCAT('DROP ROLE ', QUOTE(user)), CONCAT('DROP USER ', QUOTE(user), '@', QUOTE(host)))`
+
+// empty drops all databases, and the accounts that are not kept. The expression drop gives an account's statement.
+func (m mariaDB) empty(ctx context.Context, drop string) error {
 	names, err := m.databases(ctx)
 	if err != nil {
 		return err
@@ -145,14 +154,12 @@ func (m mariaDB) empty(ctx context.Context) error {
 	for _, user := range m.kept {
 		kept = append(kept, fmt.Sprintf("'%X'", user))
 	}
-	drops, err := m.texts(ctx, `IF(JSON_VALUE(priv, '$.is_role') IN ('1', 'true'),
-		CONCAT('DROP ROLE ', QUOTE(user)), CONCAT('DROP USER ', QUOTE(user), '@', QUOTE(host)))`,
-		"mysql.global_priv WHERE HEX(user) NOT IN ("+strings.Join(kept, ", ")+")")
+	drops, err := m.texts(ctx, drop, m.accounts+" WHERE HEX(user) NOT IN ("+strings.Join(kept, ", ")+")")
 	if err != nil {
 		return err
 	}
-	for _, name := range names {
-		drops = append(drops, "DROP DATABASE `"+strings.ReplaceAll(name, "`", "``")+"`")
+	for _, name := range names { // Databases go first, since MySQL keeps an account that defines a view or a routine.
+		drops = slices.Insert(drops, 0, "DROP DATABASE `"+strings.ReplaceAll(name, "`", "``")+"`")
 	}
 	_, err = m.sql(ctx, "SET sql_mode = '', foreign_key_checks = 0, lock_wait_timeout = 120;\n"+strings.Join(drops, ";\n"))
 	return err

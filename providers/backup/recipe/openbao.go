@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 	"slices"
 	"time"
 
@@ -26,7 +27,7 @@ type openBao struct {
 }
 
 func newOpenBao(t Target) (Recipe, error) {
-	a, err := newAPI(t, "8200")
+	a, err := newAPI(t)
 	if err != nil {
 		return nil, err
 	}
@@ -40,6 +41,36 @@ func (o *openBao) Login(ctx context.Context) error {
 	}
 	if o.seal.Storage != "raft" {
 		return fmt.Errorf("the server's storage is %q, and only raft has snapshots: use the recipe volume", o.seal.Storage)
+	}
+	o.turnToLeader(ctx)
+	return nil
+}
+
+// turnToLeader sends all further requests to the active node. A Service also leads to standbys, which redirect snapshots there.
+func (o *openBao) turnToLeader(ctx context.Context) {
+	var leader struct {
+		Address string `json:"leader_address"`
+		Self    bool   `json:"is_self"`
+	}
+	if o.call(ctx, "GET /v1/sys/leader", nil, &leader) != nil {
+		return // A sealed server has no leader.
+	}
+	own, _ := url.Parse(o.base)
+	active, err := url.Parse(leader.Address)
+	if err != nil || active.Scheme != own.Scheme || active.Host == "" {
+		return
+	}
+	// A single server may advertise an address that only it reaches, or that its certificate lacks.
+	there := &api{base: active.Scheme + "://" + active.Host, transport: o.transport}
+	if there.call(ctx, "GET /v1/sys/leader", nil, &leader) == nil && leader.Self {
+		o.base = there.base
+	}
+}
+
+// MayDump tries the token, and expects an unsealed server.
+func (o *openBao) MayDump(ctx context.Context) error {
+	if err := o.call(ctx, "GET /v1/cubbyhole/steading-restore", nil, nil); statusOf(err) != http.StatusNotFound {
+		return explainBao(err)
 	}
 	return nil
 }

@@ -36,7 +36,7 @@ type fgaPage struct {
 }
 
 func newOpenFGA(t Target) (Recipe, error) {
-	a, err := newAPI(t, "8080")
+	a, err := newAPI(t)
 	if err != nil {
 		return nil, err
 	}

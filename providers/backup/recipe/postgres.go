@@ -10,6 +10,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
+	"time"
 )
 
 // scratchDatabase is where a restore is connected while it replaces all others. It is left over if the restore breaks off.
@@ -22,7 +24,13 @@ type postgres struct {
 	database string
 	// chartUser keeps its password, like the login.
 	chartUser string
+	// skipped has the first error of each database whose restore went on after errors.
+	skipped []string
 }
+
+// restoreOptions let a dump load that fitted while it grew. A parallel build of an index needs a large /dev/shm, and a synchronous
+// replica is stopped meanwhile.
+const restoreOptions = " -c max_parallel_maintenance_workers=0 -c synchronous_commit=local"
 
 func newPostgres(t Target) *postgres {
 	chartUser := cmp.Or(t.setting("POSTGRES_USER", "POSTGRESQL_USERNAME", "PGUSER"), "postgres")
@@ -30,10 +38,15 @@ func newPostgres(t Target) *postgres {
 	if admin := t.setting("POSTGRES_POSTGRES_PASSWORD", "POSTGRESQL_POSTGRES_PASSWORD"); admin != "" {
 		user, password = "postgres", admin
 	}
-	host, port := t.address(cmp.Or(t.getenv("PGPORT"), "5432"))
+	host, port := t.address(t.getenv("PGPORT"))
+	if len(t.Replicas) > 0 { // Each command would else reach another server. The client picks the one that takes writes.
+		t.Host = strings.Join(t.Replicas, ",")
+		host, port = t.address(t.getenv("PGPORT"))
+		t = t.with("PGTARGETSESSIONATTRS=read-write")
+	}
 	return &postgres{chartUser: chartUser, target: t.without("PGCLIENTENCODING", "PGHOSTADDR", "PGSERVICE").with(
 		"PGHOST="+host, "PGPORT="+port, "PGUSER="+user, "PGPASSWORD="+password, "PGCONNECT_TIMEOUT=20", "LC_ALL=C",
-		"PGOPTIONS=-c default_transaction_read_only=off -c statement_timeout=0 -c client_min_messages=error",
+		"PGOPTIONS=-c default_transaction_read_only=off -c statement_timeout=0 -c client_min_messages=error"+restoreOptions,
 	)}
 }
 
@@ -45,7 +58,7 @@ func (p *postgres) sql(ctx context.Context, database, script string) ([]string, 
 		"--set=ON_ERROR_STOP=1", "--set=chart_user="+p.chartUser, "--set=scratch="+scratchDatabase)
 }
 
-var postgresAway = regexp.MustCompile(`Connection refused|timeout expired|timed out|No route|unreachable|translate host|database system is|closed the connection|too many clients`)
+var postgresAway = regexp.MustCompile(`Connection refused|timeout expired|timed out|No route|unreachable|translate host|closed the connection|too many clients`)
 
 func (p *postgres) Login(ctx context.Context) error {
 	var first error
@@ -55,13 +68,18 @@ func (p *postgres) Login(ctx context.Context) error {
 			return nil
 		case err == nil:
 			return fmt.Errorf("role %q is no superuser, and cannot read all databases and roles", p.target.getenv("PGUSER"))
+		case strings.Contains(err.Error(), "database system is"): // A recovery may never end.
+			return damagedError{fmt.Errorf("%w: %w", ErrAway, err)}
 		case postgresAway.MatchString(err.Error()):
 			return fmt.Errorf("%w: %w", ErrAway, err)
 		case strings.Contains(err.Error(), "authentication failed"):
-			return fmt.Errorf("the chart's password is not the database's: set one to the other: %w", err)
+			return damagedError{fmt.Errorf("the chart's password is not the database's: set one to the other: %w", err)}
 		default:
 			first = cmp.Or(first, err)
 		}
+	}
+	if strings.Contains(first.Error(), "FATAL:") && !strings.Contains(first.Error(), "pg_hba.conf") {
+		return damagedError{first}
 	}
 	return first
 }
@@ -136,31 +154,88 @@ func (p *postgres) Restore(ctx context.Context, r io.Reader) error {
 	if len(names) == 0 {
 		return errors.New("the artifact holds no database")
 	}
-	if _, err := p.sql(ctx, p.database, createScratch); err != nil {
+	if roles, err = p.withoutOldGrantors(ctx, roles); err != nil {
 		return err
 	}
-	if err := p.unsubscribe(ctx); err != nil {
-		return fmt.Errorf("cannot drop the old subscriptions: %w", err)
-	}
-	kept, err := p.sql(ctx, scratchDatabase, emptyServer)
+	kept, err := p.empty(ctx)
 	if err != nil {
-		return fmt.Errorf("cannot drop the old databases and roles: %w", err)
+		return damagedError{err}
 	}
 	if _, err := p.sql(ctx, scratchDatabase, keepingLogins(roles, kept)); err != nil {
 		return fmt.Errorf("the old databases are dropped, and the roles cannot be restored: %w", err)
 	}
+	stop := p.keepLogShort(ctx)
+	defer stop()
 	for i, name := range names {
 		err := dump.open(fmt.Sprintf("%d.pgc", i))
 		if err == nil {
-			err = p.target.run(ctx, dump, nil, "pg_restore", "--no-password", "--exit-on-error", "--create", "--no-tablespaces", "--dbname="+scratchDatabase)
+			err = p.load(ctx, name, dump)
 		}
 		if err != nil {
 			return fmt.Errorf("the old databases are dropped, %d of %d are restored, and %q failed: %w", i, len(names), name, err)
 		}
 	}
+	stop()
 	_, err = p.sql(ctx, names[0], `DROP DATABASE :"scratch" WITH (FORCE)`)
 	return err
 }
+
+// empty drops all databases but the scratch one, and returns the roles that stay.
+func (p *postgres) empty(ctx context.Context) ([]string, error) {
+	if _, err := p.sql(ctx, p.database, createScratch); err != nil {
+		return nil, err
+	}
+	if err := p.unsubscribe(ctx); err != nil {
+		return nil, fmt.Errorf("cannot drop the old subscriptions: %w", err)
+	}
+	kept, err := p.sql(ctx, scratchDatabase, emptyServer)
+	if err != nil {
+		return nil, fmt.Errorf("cannot drop the old databases and roles: %w", err)
+	}
+	return kept, nil
+}
+
+// load restores one database. With the option errors: skip it goes on after a statement that fails, and notes that.
+func (p *postgres) load(ctx context.Context, name string, dump io.Reader) error {
+	command := []string{"pg_restore", "--no-password", "--create", "--no-tablespaces", "--dbname=" + scratchDatabase}
+	if p.target.Store.Options["errors"] != "skip" {
+		err := p.target.run(ctx, dump, nil, append(command, "--exit-on-error")...)
+		if _, exited := errors.AsType[exitError](err); exited {
+			return fmt.Errorf("%w; to restore all else, give the store the option errors: skip", err)
+		}
+		return err
+	}
+	err := p.target.run(ctx, dump, nil, command...)
+	if exit, ok := errors.AsType[exitError](err); ok {
+		if _, count, finished := strings.Cut(exit.last, "errors ignored on restore: "); finished {
+			p.skipped = append(p.skipped, fmt.Sprintf("in database %q %.10s statements failed and were skipped, first %v", name, count, err))
+			return nil
+		}
+	}
+	return err
+}
+
+// keepLogShort asks for a checkpoint after each 128 MiB of write-ahead log, until stop is called. By default the log of a load grows
+// to 1 GiB, and fills a volume on which the data had room.
+func (p *postgres) keepLogShort(ctx context.Context) (stop func()) {
+	const checkpoint = `SELECT 'CHECKPOINT' FROM pg_control_checkpoint() WHERE pg_wal_lsn_diff(pg_current_wal_lsn(), redo_lsn) > (1 << 27) \gexec`
+	ctx, cancel := context.WithCancel(ctx)
+	var watching sync.WaitGroup
+	watching.Go(func() {
+		for {
+			select {
+			case <-ctx.Done():
+				return
+			case <-time.After(time.Second):
+				_, _ = p.sql(ctx, scratchDatabase, checkpoint) // The load itself reports a server that fails.
+			}
+		}
+	})
+	return func() { cancel(); watching.Wait() }
+}
+
+// Note names the statements that were skipped.
+func (p *postgres) Note() string { return strings.Join(p.skipped, "; ") }
 
 // dropSubscriptions leaves their slots to the publishers, which may be out of reach.
 const dropSubscriptions = `

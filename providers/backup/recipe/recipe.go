@@ -19,6 +19,17 @@ import (
 // ErrAway says that a server does not answer yet. The login may be tried again.
 var ErrAway = errors.New("the server is not ready")
 
+// ErrDamaged says that a server runs, and that its own data keeps it from taking a restore.
+var ErrDamaged = errors.New("the server's data is damaged")
+
+// ErrUnfit says that the component's version cannot restore a dump.
+var ErrUnfit = errors.New("the dump does not fit")
+
+// A damagedError is [ErrDamaged] with the words of its cause.
+type damagedError struct{ error }
+
+func (e damagedError) Unwrap() []error { return []error{e.error, ErrDamaged} }
+
 // A Recipe handles one kind of store. It writes no data to temporary files, and no password into an argument or an error.
 type Recipe interface {
 	// Login comes before any other call, and changes nothing.
@@ -36,11 +47,30 @@ type Guarded interface {
 	MayRestore(ctx context.Context) error
 }
 
+// A Picky recipe knows servers whose dump would fail, or could not be restored.
+type Picky interface {
+	// MayDump follows Login, and changes nothing.
+	MayDump(ctx context.Context) error
+}
+
+// An Inspector can tell from the beginning of a dump, and without a server, that it could not be restored.
+type Inspector interface {
+	// Fits returns [ErrUnfit] for such a dump.
+	Fits(ctx context.Context, r io.Reader) error
+}
+
+// A Noting recipe may have something to say about a restore that has succeeded.
+type Noting interface {
+	Note() string
+}
+
 // A Target is a store and how to reach it.
 type Target struct {
 	Store stores.Store
 	// Host is the server, with or without a port. Dir is where the volume is mounted.
 	Host, Dir string
+	// Replicas are the hosts of the server's pods, if Host spreads connections over several.
+	Replicas []string
 	// Env has the variables of the component's container.
 	Env []string
 }
@@ -59,6 +89,10 @@ func For(t Target) (Recipe, error) {
 		return newPostgres(t), nil
 	case stores.MariaDB:
 		return newMariaDB(t), nil
+	case stores.MySQL:
+		return newMySQL(t), nil
+	case stores.Redis, stores.Valkey:
+		return newRedis(t)
 	case stores.Keycloak:
 		return newKeycloak(t)
 	case stores.OpenBao:
@@ -92,12 +126,13 @@ func (t Target) setting(names ...string) string {
 	return ""
 }
 
-func (t Target) address(usualPort string) (host, port string) {
+// address returns the server. Its port is the option's, the Service's, the one that the container sets, or else the usual one.
+func (t Target) address(containerPort string) (host, port string) {
 	host, port, err := net.SplitHostPort(t.Host)
 	if err != nil {
 		host = t.Host
 	}
-	return host, cmp.Or(t.Store.Options["port"], port, usualPort)
+	return host, cmp.Or(t.Store.Options["port"], port, containerPort, fmt.Sprint(stores.TraitsOf(t.Store.Recipe).Port))
 }
 
 // with returns the target with further variables, which override its own.

@@ -31,8 +31,18 @@ func (t Target) run(ctx context.Context, in io.Reader, out io.Writer, command ..
 	if err == nil {
 		return nil
 	}
-	return cmp.Or(input.err, context.Cause(ctx), fmt.Errorf("%s: %s (%w)", filepath.Base(program), t.redact(said.String()), err))
+	err = fmt.Errorf("%s: %s (%w)", filepath.Base(program), t.redact(said.String()), err)
+	return cmp.Or(input.err, context.Cause(ctx), error(exitError{err, said.last}))
 }
+
+// An exitError is a program's own failure.
+type exitError struct {
+	error
+	// last is the last line of its stderr, which may quote data.
+	last string
+}
+
+func (e exitError) Unwrap() error { return e.error }
 
 // output runs a program and returns the lines that it prints.
 func (t Target) output(ctx context.Context, input string, command ...string) ([]string, error) {

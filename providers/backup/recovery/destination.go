@@ -49,8 +49,10 @@ func OpenDestination(ctx context.Context, from Getter, endpoint string) (*Destin
 	}
 	spec := config.Spec
 	if err == nil {
-		err = cmp.Or(from.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: spec.KeysSecretRef.Name}, keys),
-			from.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: spec.Destination.CredentialsSecretRef.Name}, credential))
+		err = from.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: spec.KeysSecretRef.Name}, keys)
+	}
+	if err == nil && !spec.Destination.PodIdentity {
+		err = from.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: spec.Destination.CredentialsSecretRef.Name}, credential)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("cannot read the config of backups and its Secrets: %w", err)

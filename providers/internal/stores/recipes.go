@@ -9,6 +9,9 @@ import (
 const (
 	Postgres = "postgres"
 	MariaDB  = "mariadb"
+	MySQL    = "mysql"
+	Redis    = "redis"
+	Valkey   = "valkey"
 	Volume   = "volume"
 	Keycloak = "keycloak"
 	OpenBao  = "openbao"
@@ -25,18 +28,28 @@ type Traits struct {
 	Partial bool
 	// StaysUp is true if the server must run through a restore, because it would come back sealed.
 	StaysUp bool
+	// Port on which its server listens, unless the chart has moved it.
+	Port int32
+	// Inspected is true if the recipe looks at a dump before a restore changes anything.
+	Inspected bool
 }
 
 // traits has a row for each recipe, and one for [Command].
 var traits = map[string]Traits{
-	Postgres: {Options: []string{"port"}},
-	MariaDB:  {Options: []string{"port"}},
+	Postgres: {Port: 5432, Options: []string{"port", "errors"}, Inspected: true},
+	MariaDB:  {Port: 3306, Options: []string{"port"}},
+	MySQL:    {Port: 3306, Options: []string{"port"}},
+	Redis:    {Port: 6379, Options: []string{"port", "ca"}, Suffix: ".resp.gz.age"},
+	Valkey:   {Port: 6379, Options: []string{"port", "ca"}, Suffix: ".resp.gz.age"},
 	Volume:   {Options: []string{"exclude"}, Folder: "volumes"},
 	// The dump has one realm and no passwords.
-	Keycloak: {Options: []string{"port", "ca", "realm"}, Required: []string{"realm"}, Folder: "identity", Partial: true},
-	OpenBao:  {Options: []string{"port", "ca"}, Suffix: ".snap.gz.age", StaysUp: true},
-	OpenFGA:  {Options: []string{"port", "ca"}, Folder: "rights"},
-	Command:  {Folder: "commands", Suffix: ".gz.age"},
+	Keycloak: {
+		Port: 8080, Options: []string{"port", "ca", "realm", "user", "client", "passwordFrom"}, Required: []string{"realm"},
+		Folder: "identity", Partial: true,
+	},
+	OpenBao: {Port: 8200, Options: []string{"port", "ca"}, Suffix: ".snap.gz.age", StaysUp: true},
+	OpenFGA: {Port: 8080, Options: []string{"port", "ca"}, Folder: "rights"},
+	Command: {Folder: "commands", Suffix: ".gz.age"},
 }
 
 // TraitsOf returns the traits of a kind of store. They are zero for an unknown kind.

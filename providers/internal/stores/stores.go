@@ -95,6 +95,9 @@ func (s Store) validate() error {
 			return fmt.Errorf("there is no option %q: %s takes %q", name, s.Kind(), t.Options)
 		}
 	}
+	if mode := s.Options["errors"]; mode != "" && mode != "stop" && mode != "skip" {
+		return fmt.Errorf("the option errors is stop or skip, not %q", mode)
+	}
 	for _, pattern := range s.List("exclude") {
 		if _, err := path.Match(pattern, ""); err != nil {
 			return fmt.Errorf("cannot exclude %q: %w", pattern, err)

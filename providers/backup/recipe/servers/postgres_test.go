@@ -3,7 +3,9 @@
 package servers
 
 import (
+	"context"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -64,8 +66,48 @@ func TestPostgres(t *testing.T) {
 			t.Errorf("got %+v", r)
 		}
 	})
+	t.Run("errors can be skipped, and are named", func(t *testing.T) {
+		skipping, note := to.order, ""
+		skipping.Store.Options = map[string]string{"errors": "skip"}
+		check(t, d.Restore(t.Context(), func(ctx context.Context, o mover.Order) mover.Report {
+			r := bundles.InProcess(to.env...)(ctx, o)
+			note = r.Message
+			return r
+		}, from.dump(t), skipping))
+		if !strings.Contains(note, `"app" 1 statements failed`) || !strings.Contains(note, "cards") || strings.Contains(note, "private-number") {
+			t.Errorf("the note is %q", note)
+		}
+		wantSame(t, "the other rows", "2", fresh.SQL(t, "app", `SELECT count(*) FROM "Bestellungen 注文"`))
+	})
+	t.Run("an older image is refused without a server", func(t *testing.T) {
+		older := t.TempDir()
+		script := "#!/bin/sh\ntest \"$1\" != --version || exec echo 'pg_restore (PostgreSQL) 14.9'\nexec " + databases.PostgresBin + "pg_restore \"$@\"\n"
+		check(t, os.WriteFile(older+"/pg_restore", []byte(script), 0o700))
+		for path, want := range map[string]string{databases.PostgresBin: "<nil>", older: "DoesNotFit: the dump does not fit: it is from PostgreSQL 15, and the component has 14"} {
+			err := d.Restore(t.Context(), func(ctx context.Context, o mover.Order) mover.Report {
+				o.Action, o.Host = mover.Fit, "127.0.0.1:"+databases.Port(t)
+				return bundles.InProcess("PATH="+path)(ctx, o)
+			}, b, to.order)
+			if !strings.HasPrefix(fmt.Sprint(err), want) {
+				t.Errorf("got %v, want %s", err, want)
+			}
+		}
+	})
+	t.Run("a server that runs on ruins asks for empty volumes", func(t *testing.T) {
+		shell(t, nil, "rm -r "+fresh.SQL(t, "app", "SHOW data_directory")+"/base")
+		if r := bundles.ReportOf(to.try(t, b)); !r.Damaged || r.Changed {
+			t.Errorf("got %+v", r)
+		}
+	})
 	t.Run("a closed database fails the dump", func(t *testing.T) {
+		asking := from
+		if asking.order.Action = mover.Ask; !asking.ask(t).Done {
+			t.Errorf("a sound server: %+v", asking.ask(t))
+		}
 		old.SQL(t, "postgres", "ALTER DATABASE app ALLOW_CONNECTIONS false")
+		if r := asking.ask(t); !strings.Contains(r.Message, `cannot open database "app"`) {
+			t.Errorf("asking ahead: %+v", r)
+		}
 		_, err := d.Dump(t.Context(), bundles.InProcess(from.env...), from.order)
 		if r := bundles.ReportOf(err); !strings.Contains(r.Message, `cannot dump database "app"`) {
 			t.Errorf("got %+v", r)

@@ -1,0 +1,146 @@
+package bucket
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/minio/minio-go/v7/pkg/credentials"
+
+	"github.com/steading-dev/steading/providers/backup/mover"
+)
+
+const (
+	identityTimeout = 20 * time.Second
+	// askAgain is the least time between two requests for a credential.
+	askAgain = 30 * time.Second
+)
+
+var errNoIdentity = errors.New("podIdentity is set, and there is no identity: give provider-backup's ServiceAccount a role and restart its pods; " +
+	"outside a pod, set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")
+
+// An identity gets credentials from where the variables of AWS's tools point. Unlike their default chain it never asks the node's
+// metadata service, whose role is not the provider's. The Credentials that wrap it serialize its calls.
+type identity struct {
+	region string
+	// store is the transport that trusts the store's CA, and public the one that trusts the system's.
+	store, public http.RoundTripper
+
+	current credentials.Value
+	renewAt time.Time
+}
+
+// IsExpired is true from half of a credential's life on. URLs end with their credential, and running steps need time to get new ones.
+func (i *identity) IsExpired() bool { return !time.Now().Before(i.renewAt) }
+
+// Retrieve keeps a credential that still works while no new one can be had.
+func (i *identity) Retrieve() (credentials.Value, error) {
+	next, err := i.fetch()
+	switch {
+	case err == nil:
+		next.SignerType = credentials.SignatureV4
+		i.current, i.renewAt = next, time.Now().Add(time.Until(next.Expiration)/2)
+	case time.Now().Before(i.current.Expiration):
+		i.renewAt = time.Now().Add(min(askAgain, time.Until(i.current.Expiration)))
+	default:
+		return credentials.Value{}, fmt.Errorf("cannot get a credential for the bucket: %w", mover.WithoutURL(err))
+	}
+	return i.current, nil
+}
+
+// RetrieveWithCredContext is Retrieve.
+func (i *identity) RetrieveWithCredContext(*credentials.CredContext) (credentials.Value, error) {
+	return i.Retrieve()
+}
+
+func (i *identity) fetch() (credentials.Value, error) {
+	switch {
+	case os.Getenv("AWS_ACCESS_KEY_ID") != "":
+		return credentials.Value{
+			AccessKeyID: os.Getenv("AWS_ACCESS_KEY_ID"), SecretAccessKey: os.Getenv("AWS_SECRET_ACCESS_KEY"),
+			SessionToken: os.Getenv("AWS_SESSION_TOKEN"), Expiration: time.Now().Add(time.Hour),
+		}, nil
+	case os.Getenv("AWS_WEB_IDENTITY_TOKEN_FILE") != "":
+		return i.assumeRole()
+	case os.Getenv("AWS_CONTAINER_CREDENTIALS_FULL_URI") != "":
+		return askAgent()
+	default:
+		return credentials.Value{}, errNoIdentity
+	}
+}
+
+// assumeRole trades the ServiceAccount's token for a role's credential, as IRSA does.
+func (i *identity) assumeRole() (credentials.Value, error) {
+	token, err := tokenIn("AWS_WEB_IDENTITY_TOKEN_FILE")
+	if err != nil {
+		return credentials.Value{}, err
+	}
+	endpoint, transport := os.Getenv("AWS_ENDPOINT_URL_STS"), i.store
+	if endpoint == "" {
+		endpoint, transport = stsIn(cmp.Or(os.Getenv("AWS_REGION"), i.region)), i.public
+	}
+	sts := &credentials.STSWebIdentity{
+		Client: &http.Client{Transport: transport, Timeout: identityTimeout}, STSEndpoint: endpoint, RoleARN: os.Getenv("AWS_ROLE_ARN"),
+		GetWebIDTokenExpiry: func() (*credentials.WebIdentityToken, error) { return &credentials.WebIdentityToken{Token: token}, nil },
+	}
+	value, err := sts.Retrieve()
+	if refused, ok := errors.AsType[credentials.ErrorResponse](err); ok {
+		return value, fmt.Errorf("STS answers %.60s: check that the role trusts provider-backup's ServiceAccount", refused.STSError.Code)
+	}
+	return value, err
+}
+
+func stsIn(region string) string {
+	if strings.HasPrefix(region, "cn-") {
+		return "https://sts." + region + ".amazonaws.com.cn"
+	}
+	return "https://sts." + region + ".amazonaws.com"
+}
+
+// askAgent asks the agent of EKS Pod Identity, which runs on the node and so is reached without a proxy.
+func askAgent() (value credentials.Value, _ error) {
+	token, err := tokenIn("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE")
+	if err != nil {
+		return value, err
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), identityTimeout)
+	defer cancel()
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, os.Getenv("AWS_CONTAINER_CREDENTIALS_FULL_URI"), http.NoBody) //nolint:gosec // The operator's variable.
+	if err != nil {
+		return value, err
+	}
+	request.Header.Set("Authorization", token)
+	response, err := (&http.Transport{DisableKeepAlives: true}).RoundTrip(request)
+	if err != nil {
+		return value, errors.New("the identity agent does not answer: check that it runs, and that a network policy lets provider-backup reach it")
+	}
+	defer func() { _ = response.Body.Close() }()
+	var answer struct {
+		AccessKeyID     string    `json:"AccessKeyId"`
+		SecretAccessKey string    `json:"SecretAccessKey"`
+		Token           string    `json:"Token"`
+		Expiration      time.Time `json:"Expiration"`
+	}
+	if json.NewDecoder(io.LimitReader(response.Body, 64<<10)).Decode(&answer) != nil || answer.AccessKeyID == "" {
+		return value, fmt.Errorf("the identity agent answers %d and no credential: check the ServiceAccount's association", response.StatusCode)
+	}
+	return credentials.Value{
+		AccessKeyID: answer.AccessKeyID, SecretAccessKey: answer.SecretAccessKey, SessionToken: answer.Token, Expiration: answer.Expiration,
+	}, nil
+}
+
+// tokenIn reads the file that a variable names. The kubelet replaces it before the token ends.
+func tokenIn(variable string) (string, error) {
+	token, err := os.ReadFile(os.Getenv(variable)) //nolint:gosec // The operator's variable.
+	if err != nil {
+		return "", fmt.Errorf("cannot read the token that %s names: %w", variable, err)
+	}
+	return strings.TrimSpace(string(token)), nil
+}

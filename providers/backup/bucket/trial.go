@@ -1,0 +1,112 @@
+package bucket
+
+import (
+	"cmp"
+	"context"
+	"crypto/md5" //nolint:gosec // S3's checksum against errors in transit.
+	"encoding/base64"
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/http"
+	"net/url"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/minio/minio-go/v7"
+)
+
+const (
+	// trialKey is never completed, so no object has it.
+	trialKey = "preflight.age"
+	// trialLife is how long a passed trial counts.
+	trialLife = 10 * time.Minute
+)
+
+// A trial is what the last upload of a single part has shown.
+type trial struct {
+	mu     sync.Mutex
+	passed time.Time
+	// md5 is true if the store takes parts only with their checksum.
+	md5 bool
+}
+
+// needsMD5 uploads a part as a unit does, and reports whether the store demands a checksum for it. Trying needs no right to read the
+// bucket's settings, and also finds a right that is missing.
+func (b *Bucket) needsMD5(ctx context.Context) (bool, error) {
+	b.trial.mu.Lock()
+	defer b.trial.mu.Unlock()
+	if time.Since(b.trial.passed) < trialLife {
+		return b.trial.md5, nil
+	}
+	id, err := b.Begin(ctx, trialKey)
+	if err != nil {
+		return false, err
+	}
+	b.trial.md5, err = b.tryParts(ctx, id)
+	if err := cmp.Or(err, b.Abort(ctx, trialKey, id)); err != nil {
+		return false, err
+	}
+	b.trial.passed = time.Now()
+	return b.trial.md5, nil
+}
+
+func (b *Bucket) tryParts(ctx context.Context, id string) (withMD5 bool, _ error) {
+	err := b.putPart(ctx, id, false)
+	if minio.ToErrorResponse(err).StatusCode == http.StatusBadRequest {
+		withMD5, err = true, b.putPart(ctx, id, true)
+		// A unit has no credential to sign the checksum with.
+		if minio.ToErrorResponse(err).StatusCode == http.StatusForbidden {
+			return false, fmt.Errorf("bucket %s takes parts only with a signed checksum, as AWS does under a default retention: "+
+				"remove the bucket's default retention, and set destination.lock, which locks each file as well", b.name)
+		}
+	}
+	if err != nil {
+		return false, b.explain(err, "write", "a part")
+	}
+	_, _, err = b.parts(ctx, trialKey, id)
+	return withMD5, b.explain(err, "list", "parts")
+}
+
+func (b *Bucket) putPart(ctx context.Context, id string, withMD5 bool) error {
+	const part = "steading"
+	u, err := b.core.Presign(ctx, http.MethodPut, b.name, b.prefix+trialKey, trialLife, url.Values{"uploadId": {id}, "partNumber": {"1"}})
+	if err != nil {
+		return err
+	}
+	request, err := http.NewRequestWithContext(ctx, http.MethodPut, u.String(), strings.NewReader(part))
+	if err != nil {
+		return err
+	}
+	if withMD5 {
+		sum := md5.Sum([]byte(part)) //nolint:gosec // See the import.
+		request.Header.Set("Content-MD5", base64.StdEncoding.EncodeToString(sum[:]))
+	}
+	response, err := b.clock.RoundTrip(request)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = response.Body.Close() }()
+	if response.StatusCode == http.StatusOK {
+		return nil
+	}
+	answer := minio.ErrorResponse{StatusCode: response.StatusCode, Code: response.Status}
+	_ = xml.NewDecoder(io.LimitReader(response.Body, 64<<10)).Decode(&answer) // A proxy's answer has no code.
+	return answer
+}
+
+// tryMissing expects that a missing object can be told from a refused one. AWS tells only those who may list the whole bucket.
+func (b *Bucket) tryMissing(ctx context.Context) error {
+	body, err := b.Get(ctx, trialKey)
+	switch {
+	case err == nil:
+		return body.Close()
+	case errors.Is(err, fs.ErrNotExist):
+		return nil
+	default:
+		return fmt.Errorf("%w; it needs s3:GetObject, and s3:ListBucket without a condition on the prefix", err)
+	}
+}

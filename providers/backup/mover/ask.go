@@ -1,0 +1,87 @@
+package mover
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/klauspost/compress/gzip"
+
+	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/recipe"
+)
+
+// askPatience is short, since a server that is asked was ready a moment ago.
+const askPatience = 30 * time.Second
+
+// reach tries the bucket as the steps after it will use it.
+func (u *Mover) reach(ctx context.Context, transport http.RoundTripper) error {
+	b, upload := bucket{transport, cmp.Or(u.Patience, askPatience)}, u.Order.Upload
+	if upload == nil {
+		return b.reach(ctx, u.Order.Download.URL)
+	}
+	parts := newUploader(*upload, func(url string, part *io.SectionReader, header http.Header) error {
+		return b.put(ctx, url, part, header)
+	})
+	defer parts.release()
+	_, err := io.Copy(parts, strings.NewReader("steading"))
+	return cmp.Or(err, parts.Close())
+}
+
+// login waits for the store's server, and checks what the action needs of it.
+func (u *Mover) login(ctx context.Context, r recipe.Recipe, patience time.Duration) error {
+	if u.Order.Action == Ask {
+		patience = min(patience, askPatience)
+	}
+	err := retry(ctx, patience, func() (bool, error) {
+		err := r.Login(ctx)
+		if guarded, ok := r.(recipe.Guarded); ok && err == nil && u.Order.Action == Restore {
+			err = guarded.MayRestore(ctx)
+		}
+		if picky, ok := r.(recipe.Picky); ok && err == nil && u.Order.Action == Ask {
+			err = picky.MayDump(ctx)
+		}
+		return errors.Is(err, recipe.ErrAway), err
+	})
+	if err != nil {
+		return failedError{LoginFailed, err}
+	}
+	return nil
+}
+
+// fit shows the recipe the beginning of the artifact. It needs no server.
+func (u *Mover) fit(ctx context.Context, r recipe.Recipe, b bucket) error {
+	inspector, ok := r.(recipe.Inspector)
+	if !ok {
+		return nil
+	}
+	d := u.Order.Download
+	file := &download{open: func(offset int64) (io.ReadCloser, error) { return b.get(ctx, d.URL, offset, d.Size) }}
+	defer file.release()
+	plain, err := bundle.Decrypt(file, d.FileKey, d.Size, d.SHA256)
+	if err != nil {
+		return err
+	}
+	dump, err := gzip.NewReader(plain)
+	if err != nil {
+		return err
+	}
+	if err = inspector.Fits(ctx, dump); errors.Is(err, recipe.ErrUnfit) {
+		return failedError{DoesNotFit, err}
+	}
+	return err
+}
+
+// empty removes all files of a volume, so that its server starts afresh.
+func (u *Mover) empty(ctx context.Context, r recipe.Recipe) error {
+	volume, ok := r.(interface{ Empty(context.Context) error })
+	if !ok {
+		return failedError{InvalidOrder, errors.New("only a volume can be emptied")}
+	}
+	u.changed.Store(true)
+	return volume.Empty(ctx)
+}

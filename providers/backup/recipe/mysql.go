@@ -1,0 +1,151 @@
+package recipe
+
+import (
+	"archive/tar"
+	"context"
+	"fmt"
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// mySQL dumps a whole server: users.sql with accounts and roles, databases.sql from one transaction, and grants.sql. It shares the
+// client's handling with MariaDB, and differs in how accounts are kept.
+type mySQL struct{ mariaDB }
+
+func newMySQL(t Target) mySQL {
+	m := newMariaDB(t)
+	m.program, m.accounts = "mysql", "mysql.user"
+	m.kept = append(m.kept, "mysql.sys", "mysql.session", "mysql.infoschema", "healthchecker")
+	return mySQL{m}
+}
+
+const (
+	// account is an expression for a row's account, as statements name it.
+	account = "CONCAT(QUOTE(user), '@', QUOTE(host))"
+	// plainQuotes keeps the backslashes of QUOTE working under any server's mode.
+	plainQuotes = "SET sql_mode = '';\n"
+)
+
+// defaultRoles matches a clause of CREATE USER that names roles, which may not exist yet.
+var defaultRoles = regexp.MustCompile(" DEFAULT ROLE " + quotedName + "@" + quotedName + "(," + quotedName + "@" + quotedName + ")*")
+
+func (m mySQL) Dump(ctx context.Context, w io.Writer) error {
+	names, err := m.databases(ctx)
+	if err != nil {
+		return err
+	}
+	users, grants, err := m.accountScripts(ctx)
+	if err != nil {
+		return fmt.Errorf("cannot read the users: %w", err)
+	}
+	archive := tar.NewWriter(w)
+	for _, text := range [][2]string{{"users.sql", users}, {"grants.sql", grants}} {
+		if err := writeText(archive, text[0], text[1]); err != nil {
+			return err
+		}
+	}
+	err = writeSection(archive, "databases.sql", func(w io.Writer) error {
+		if len(names) == 0 {
+			return nil
+		}
+		dump := m.command("mysqldump", "--single-transaction", "--routines", "--events", "--triggers", "--hex-blob", "--no-tablespaces",
+			"--set-gtid-purged=OFF", "--databases", "--")
+		return m.target.run(ctx, nil, w, append(dump, names...)...)
+	})
+	if err != nil {
+		return err
+	}
+	return archive.Close()
+}
+
+// accountScripts returns the statements that create the accounts, and those that give them their rights. The server's own accounts
+// and root are left to the image, since their rights differ between versions.
+func (m mySQL) accountScripts(ctx context.Context) (users, grants string, _ error) {
+	const theirs = ` WHERE user NOT LIKE 'mysql.%' AND user <> 'root'`
+	accounts, err := m.texts(ctx, account, "mysql.user"+theirs)
+	if err != nil {
+		return "", "", err
+	}
+	show := func(what string) ([]string, error) {
+		statements := []string{"SET sql_mode = '', print_identified_with_as_hex = ON"}
+		for _, a := range accounts {
+			statements = append(statements, "SHOW "+what+" "+a)
+		}
+		return m.target.output(ctx, script(statements), append(m.client(), "--raw")...)
+	}
+	created, err := show("CREATE USER")
+	if err != nil {
+		return "", "", err
+	}
+	granted, err := show("GRANTS FOR")
+	if err != nil {
+		return "", "", err
+	}
+	for i, statement := range created {
+		created[i] = strings.Replace(defaultRoles.ReplaceAllString(statement, ""), "CREATE USER ", "CREATE USER IF NOT EXISTS ", 1)
+	}
+	defaults, err := m.texts(ctx, "CONCAT('ALTER USER ', "+account+", ' DEFAULT ROLE ', GROUP_CONCAT(QUOTE(default_role_user), '@', QUOTE(default_role_host)))",
+		"mysql.default_roles"+theirs+" GROUP BY user, host")
+	return script(created), script(slices.Concat(granted, defaults)), err
+}
+
+// script has one statement on each line.
+func script(statements []string) string {
+	if len(statements) == 0 {
+		return ""
+	}
+	return strings.Join(statements, ";\n") + ";\n"
+}
+
+func (m mySQL) Restore(ctx context.Context, r io.Reader) error {
+	dump := readSections(r)
+	users, err := dump.text("users.sql")
+	if err != nil {
+		return err
+	}
+	grants, err := dump.text("grants.sql")
+	if err != nil {
+		return err
+	}
+	if err := dump.open("databases.sql"); err != nil {
+		return err
+	}
+	if err := m.empty(ctx, "CONCAT('DROP USER ', "+account+")"); err != nil {
+		return damagedError{fmt.Errorf("cannot drop the old databases and users: %w", err)}
+	}
+	// Routines need their definers, grants need their tables, and views need the grants of their definers.
+	if _, err := m.sql(ctx, plainQuotes+users); err != nil {
+		return fmt.Errorf("the old databases are dropped, and the users cannot be restored: %w", err)
+	}
+	tables := newBeforeViews(dump)
+	if err := m.load(ctx, tables); err != nil {
+		return fmt.Errorf("the old databases are dropped, and the new ones are incomplete: %w", err)
+	}
+	if err := m.grant(ctx, grants); err != nil {
+		return fmt.Errorf("the tables are restored, and grants and views are incomplete: %w", err)
+	}
+	if err := m.target.run(ctx, tables.views(), nil, m.client()...); err != nil {
+		return fmt.Errorf("tables and users are restored, and the views are incomplete: %w", err)
+	}
+	return nil
+}
+
+// staleGrant matches the errors for an unknown column, table or routine.
+var staleGrant = regexp.MustCompile(`ERROR (1054|1146|1305)\b`)
+
+// grant skips grants on what no longer exists, which the server keeps after a DROP and refuses to make. MySQL has no handlers outside
+// routines, so after such an error the statements are sent one by one.
+func (m mySQL) grant(ctx context.Context, grants string) error {
+	_, err := m.sql(ctx, plainQuotes+grants)
+	if err == nil || !staleGrant.MatchString(err.Error()) {
+		return err
+	}
+	for _, statement := range lines(tableGrant.ReplaceAllStringFunc(grants, splitGrant)) {
+		if _, err := m.sql(ctx, plainQuotes+statement); err != nil && !staleGrant.MatchString(err.Error()) {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,87 @@
+package recipe
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+// MayDump opens each database. It refuses TimescaleDB, whose dumps load only between two calls of its own.
+func (p *postgres) MayDump(ctx context.Context) error {
+	names, err := p.databases(ctx)
+	if err != nil {
+		return err
+	}
+	for _, name := range names {
+		switch found, err := p.sql(ctx, name, "SELECT 1 FROM pg_catalog.pg_extension WHERE extname = 'timescaledb'"); {
+		case err != nil:
+			return fmt.Errorf("cannot open database %q: %w", name, err)
+		case len(found) > 0:
+			return fmt.Errorf("database %q has TimescaleDB, whose dump could not be restored: give the store the recipe volume", name)
+		}
+	}
+	return nil
+}
+
+// MayRestore refuses a standby, on which the restore would break off.
+func (p *postgres) MayRestore(ctx context.Context) error {
+	answer, err := p.sql(ctx, p.database, "SELECT pg_is_in_recovery()")
+	if err == nil && strings.Join(answer, "") == "t" {
+		return errors.New("the server is a standby: name the primary's Service in the store's field service")
+	}
+	return err
+}
+
+var (
+	dumpedFrom  = regexp.MustCompile(`Dumped from database version: (\d+)`)
+	toolVersion = regexp.MustCompile(`\(PostgreSQL\) (\d+)`)
+)
+
+// Fits refuses the dump of a later major version than the image has.
+func (p *postgres) Fits(ctx context.Context, r io.Reader) error {
+	dump := readSections(r)
+	for _, name := range []string{"INDEX", "roles.sql", "0.pgc"} {
+		if err := dump.open(name); err != nil {
+			return err
+		}
+	}
+	var own, contents strings.Builder
+	if err := p.target.run(ctx, nil, &own, "pg_restore", "--version"); err != nil {
+		return err
+	}
+	// No schema has an empty name, so only the header is printed.
+	err := p.target.run(ctx, dump, &contents, "pg_restore", "--list", "--schema=")
+	have, need := major(toolVersion, own.String()), major(dumpedFrom, contents.String())
+	switch {
+	case err != nil && strings.Contains(err.Error(), "unsupported version"):
+		return fmt.Errorf("%w: it is from a later PostgreSQL than the component's %d; give the component the image that it had", ErrUnfit, have)
+	case err == nil && need > have && have > 0:
+		return fmt.Errorf("%w: it is from PostgreSQL %d, and the component has %d; give the component an image of %[2]d or later", ErrUnfit, need, have)
+	default:
+		return err
+	}
+}
+
+func major(pattern *regexp.Regexp, text string) (version int) {
+	if match := pattern.FindStringSubmatch(text); match != nil {
+		version, _ = strconv.Atoi(match[1])
+	}
+	return version
+}
+
+// oldGrantor matches a membership as versions up to 15 dump it. Later ones write WITH INHERIT.
+var oldGrantor = regexp.MustCompile(`(?m)^(GRANT (?:\w+|"[^\n]*") TO (?:\w+|"[^\n]*")(?: WITH ADMIN OPTION)?) GRANTED BY [^\n]*;$`)
+
+// withoutOldGrantors makes the login the grantor of memberships from before version 16. Since then a grantor needs ADMIN on the role,
+// which the old one may lack.
+func (p *postgres) withoutOldGrantors(ctx context.Context, roles string) (string, error) {
+	answer, err := p.sql(ctx, p.database, "SELECT current_setting('server_version_num')::int >= 160000")
+	if strings.Join(answer, "") == "t" {
+		roles = oldGrantor.ReplaceAllString(roles, "$1;")
+	}
+	return roles, err
+}

@@ -1,0 +1,309 @@
+package recipe
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"crypto/rand"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+)
+
+const (
+	scanBatch = "500"
+	// trialKey takes the first value of a restore, to see whether the server reads its format.
+	trialKey = "steading:restore"
+)
+
+// redis dumps a Redis or Valkey server as the commands that fill another: SELECT, RESTORE and FUNCTION RESTORE. A snapshot would not
+// do, since a server loads one only when it starts. It speaks the protocol itself, so that values of any size are streamed.
+type redis struct {
+	target Target
+	tls    *tls.Config
+}
+
+func newRedis(t Target) (Recipe, error) {
+	config, err := t.tlsConfig()
+	return redis{t, config}, err
+}
+
+// A redisConn is a connection that has logged in.
+type redisConn struct {
+	respReader
+	out   *bufio.Writer
+	close func()
+}
+
+func (r redis) connect(ctx context.Context) (*redisConn, error) {
+	dialer := &net.Dialer{Timeout: 10 * time.Second}
+	dial := dialer.DialContext
+	if r.tls != nil {
+		dial = (&tls.Dialer{NetDialer: dialer, Config: r.tls}).DialContext
+	}
+	conn, err := dial(ctx, "tcp", net.JoinHostPort(r.target.address("")))
+	if failed, ok := errors.AsType[*net.OpError](err); ok && failed.Op == "dial" {
+		return nil, fmt.Errorf("%w: %w", ErrAway, err)
+	}
+	if err != nil {
+		return nil, err
+	}
+	stop := context.AfterFunc(ctx, func() { _ = conn.Close() })
+	c := &redisConn{respReader{bufio.NewReaderSize(conn, 64<<10)}, bufio.NewWriterSize(conn, 64<<10), func() { stop(); _ = conn.Close() }}
+	if password := r.target.setting("REDIS_PASSWORD", "VALKEY_PASSWORD", "REDISCLI_AUTH"); password != "" {
+		// The official image ignores these variables, so its server may have no password.
+		if _, err := c.call("AUTH", password); err != nil && !refusedWith(err, "ERR AUTH") {
+			c.close()
+			return nil, fmt.Errorf("the chart's password is not the database's: set one to the other: %w", err)
+		}
+	}
+	return c, nil
+}
+
+// with runs use on a connection of its own.
+func (r redis) with(ctx context.Context, use func(*redisConn) error) error {
+	c, err := r.connect(ctx)
+	if err != nil {
+		return err
+	}
+	defer c.close()
+	return use(c)
+}
+
+func (c *redisConn) call(args ...string) (string, error) {
+	writeCommand(c.out, args...)
+	if err := c.out.Flush(); err != nil {
+		return "", err
+	}
+	text, err := c.text()
+	return text, unexpected(err)
+}
+
+func (r redis) Login(ctx context.Context) error {
+	return r.with(ctx, func(c *redisConn) error {
+		switch info, err := c.call("INFO"); {
+		case refusedWith(err, "NOAUTH"):
+			return errors.New("the server wants a password: give its container the variable REDIS_PASSWORD")
+		case err != nil:
+			return err
+		case strings.Contains(info, "\nloading:1"):
+			return fmt.Errorf("%w: it loads its data", ErrAway)
+		case strings.Contains(info, "\ncluster_enabled:1"):
+			return errors.New("the server is one shard of a cluster: use the recipe volume")
+		default:
+			return nil
+		}
+	})
+}
+
+// MayRestore refuses a replica.
+func (r redis) MayRestore(ctx context.Context) error {
+	return r.with(ctx, func(c *redisConn) error {
+		info, err := c.call("INFO", "replication")
+		if err == nil && !strings.Contains(info, "\nrole:master") {
+			return errors.New("the server is a replica: name the primary's Service in the store's field service")
+		}
+		return err
+	})
+}
+
+func (r redis) Check(ctx context.Context) error {
+	return r.with(ctx, func(c *redisConn) error {
+		_, err := c.call("DBSIZE")
+		return err
+	})
+}
+
+var keyspace = regexp.MustCompile(`(?m)^db(\d+):`)
+
+// eachBatch visits all keys. The database that they are in is selected meanwhile.
+func (c *redisConn) eachBatch(visit func(database string, keys []string) error) error {
+	info, err := c.call("INFO", "keyspace")
+	if err != nil {
+		return err
+	}
+	for _, match := range keyspace.FindAllStringSubmatch(info, -1) {
+		if _, err := c.call("SELECT", match[1]); err != nil {
+			return err
+		}
+		for cursor := ""; cursor != "0"; {
+			var keys []string
+			if cursor, keys, err = c.scan(cmp.Or(cursor, "0")); err == nil && len(keys) > 0 {
+				err = visit(match[1], keys)
+			}
+			if err != nil {
+				return unexpected(err)
+			}
+		}
+	}
+	return nil
+}
+
+func (c *redisConn) scan(cursor string) (next string, keys []string, err error) {
+	writeCommand(c.out, "SCAN", cursor, "COUNT", scanBatch)
+	if err := c.out.Flush(); err != nil {
+		return "", nil, err
+	}
+	if _, err := c.length('*'); err != nil {
+		return "", nil, err
+	}
+	if next, err = c.text(); err != nil {
+		return "", nil, err
+	}
+	n, err := c.length('*')
+	for ; err == nil && n > 0; n-- {
+		var key string
+		key, err = c.text()
+		keys = append(keys, key)
+	}
+	return next, keys, err
+}
+
+func (r redis) Dump(ctx context.Context, w io.Writer) error {
+	return r.with(ctx, func(c *redisConn) error {
+		out := bufio.NewWriterSize(w, 64<<10)
+		err := c.eachBatch(func(database string, keys []string) error {
+			writeCommand(out, "SELECT", database)
+			return c.dumpKeys(out, keys)
+		})
+		if err != nil {
+			return err
+		}
+		// Servers before version 7 have no functions. A dump of none is its version and its checksum.
+		const noFunctions = 10
+		functions, err := c.call("FUNCTION", "DUMP")
+		if err != nil && !refusedWith(err, "ERR unknown command") {
+			return err
+		}
+		if len(functions) > noFunctions {
+			writeCommand(out, "FUNCTION", "RESTORE", functions, "FLUSH")
+		}
+		return out.Flush()
+	})
+}
+
+// dumpKeys writes a RESTORE for each key that still exists. A key expires when it would have.
+func (c *redisConn) dumpKeys(out *bufio.Writer, keys []string) error {
+	for _, key := range keys {
+		writeCommand(c.out, "PTTL", key)
+		writeCommand(c.out, "DUMP", key)
+	}
+	asked := time.Now().UnixMilli()
+	if err := c.out.Flush(); err != nil {
+		return err
+	}
+	for _, key := range keys {
+		left, err := c.length(':')
+		if err != nil {
+			return err
+		}
+		size, err := c.length('$')
+		if err != nil {
+			return err
+		}
+		if size < 0 {
+			continue
+		}
+		expiry := "0"
+		if left >= 0 {
+			expiry = strconv.FormatInt(asked+left, 10)
+		}
+		_, _ = out.WriteString("*6\r\n")
+		writeStrings(out, "RESTORE", key, expiry)
+		if err := c.copyBulk(out, size); err != nil {
+			return err
+		}
+		writeStrings(out, "REPLACE", "ABSTTL")
+	}
+	return nil
+}
+
+func (r redis) Restore(ctx context.Context, in io.Reader) error {
+	return r.with(ctx, func(c *redisConn) error {
+		dump := respReader{bufio.NewReaderSize(in, 1<<20)}
+		if err := c.tryFirst(dump); err != nil {
+			return err
+		}
+		if err := c.empty(); err != nil {
+			return fmt.Errorf("cannot delete the old keys: %w", err)
+		}
+		if err := c.load(dump); err != nil {
+			return fmt.Errorf("the old keys are deleted, and the new ones are incomplete: %w", err)
+		}
+		return nil
+	})
+}
+
+// tryFirst offers the server the dump's first value before anything is deleted, unless that value is too large to look ahead at.
+func (c *redisConn) tryFirst(dump respReader) error {
+	beginning, err := dump.Peek(dump.Size())
+	if err != nil && err != io.EOF { //nolint:errorlint // A wrapped io.EOF is a broken connection.
+		return err
+	}
+	if len(beginning) > 0 && beginning[0] != '*' {
+		return errors.New("the artifact has no Redis commands: another recipe may have written it")
+	}
+	ahead := respReader{bufio.NewReader(strings.NewReader(string(beginning)))}
+	var args []string
+	if ahead.copyCommand(bufio.NewWriter(io.Discard)) == nil {
+		for n, err := ahead.length('*'); err == nil && n > 0; n-- {
+			var arg string
+			if arg, err = ahead.text(); err == nil {
+				args = append(args, arg)
+			}
+		}
+	}
+	if len(args) < 4 || args[0] != "RESTORE" {
+		return nil
+	}
+	// The key has expired long ago, so the server reads the value and keeps nothing.
+	if _, err := c.call("RESTORE", trialKey, "1", args[3], "REPLACE", "ABSTTL"); err != nil {
+		return fmt.Errorf("%w, so no key was deleted; give the component the image that it had, or a later one: %w", ErrUnfit, err)
+	}
+	return nil
+}
+
+// empty deletes key by key, since charts often turn FLUSHALL off.
+func (c *redisConn) empty() error {
+	if _, err := c.call("FUNCTION", "FLUSH"); err != nil && !refusedWith(err, "ERR unknown command") {
+		return err
+	}
+	return c.eachBatch(func(_ string, keys []string) error {
+		_, err := c.call(append([]string{"UNLINK"}, keys...)...)
+		return err
+	})
+}
+
+// load sends the dump's commands while it reads their replies, up to an echo that marks the end.
+func (c *redisConn) load(dump respReader) error {
+	end, answered := rand.Text(), make(chan error, 1)
+	go func() {
+		reply, err := c.text()
+		for err == nil && reply != end {
+			reply, err = c.text()
+		}
+		answered <- unexpected(err)
+		c.close() // After a refusal this ends the sending too.
+	}()
+	var err error
+	for err == nil {
+		err = dump.copyCommand(c.out)
+	}
+	if err == io.EOF { //nolint:errorlint // A wrapped io.EOF is a broken connection.
+		writeCommand(c.out, "ECHO", end)
+		err = c.out.Flush()
+	}
+	if err != nil {
+		c.close()
+	}
+	if refused := <-answered; err == nil || refusedWith(refused, "") {
+		return refused
+	}
+	return err
+}

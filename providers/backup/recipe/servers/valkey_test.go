@@ -1,0 +1,65 @@
+//go:build node
+
+package servers
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/test/bundles"
+	"github.com/steading-dev/steading/test/databases"
+)
+
+func TestValkey(t *testing.T) {
+	d, old, fresh := bundles.New(t), databases.Valkey(t), databases.Valkey(t)
+	from, to := newComponent(d, stores.Valkey, old.Host, old.Env...), newComponent(d, stores.Redis, fresh.Host, fresh.Env...)
+	empty := from.dump(t)
+	old.SQL(t, "0", `DEBUG POPULATE 30000
+		SET "line\r\nbreak\x00" "\xff\x00" EX 100000
+		HSET hash a 1 b 2
+		RPUSH list c b a
+		ZADD scores 1.5 one
+		XADD stream 1-1 item one
+		XGROUP CREATE stream readers 0
+		SETRANGE large 20000000 end
+		FUNCTION LOAD "#!lua name=shop\nredis.register_function('answer', function() return 42 end)"`)
+	old.SQL(t, "7", "SADD seven a b")
+	fresh.SQL(t, "3", "SET later 1")
+	b := from.dump(t)
+	// The digest covers all databases, and whether a key expires.
+	const state = "DEBUG DIGEST\nDBSIZE\nFCALL answer 0\nXINFO GROUPS stream"
+
+	t.Run("a server that starts is waited for", to.waitsForItsServer)
+	t.Run("an outdated password changes nothing", func(t *testing.T) {
+		to.wantLoginRefused(t, b, "VALKEY_PASSWORD", "password is not the database's")
+		wantSame(t, "the later key", "1", fresh.SQL(t, "3", "GET later"))
+	})
+	t.Run("a retry gives the same keys", func(t *testing.T) {
+		to.breakOff(t, b)
+		to.restore(t, b)
+		if want := old.SQL(t, "0", state); !strings.Contains(want, "30006\n42\n") {
+			t.Errorf("the state to compare with is %s", want)
+		}
+		wantSame(t, "the server's state", old.SQL(t, "0", state), fresh.SQL(t, "0", state))
+		if left := fresh.SQL(t, "0", `TTL "line\r\nbreak\x00"`); len(left) < len("99999") {
+			t.Errorf("the key has %s seconds left", left)
+		}
+	})
+	t.Run("a server without keys", func(t *testing.T) {
+		to.restore(t, empty)
+		wantSame(t, "the digest", strings.Repeat("0", 40), fresh.SQL(t, "0", "DEBUG DIGEST"))
+	})
+	t.Run("age and valkey-cli load it", func(t *testing.T) {
+		byHand := from
+		byHand.env = fresh.ClientEnv
+		byHand.byHand(t, b, "gzip -d | valkey-cli -h 127.0.0.1 -p $PORT --pipe")
+		wantSame(t, "the server's state", old.SQL(t, "0", state), fresh.SQL(t, "0", state))
+	})
+	t.Run("a refusal quotes no value", func(t *testing.T) {
+		fresh.SQL(t, "0", "CONFIG SET maxmemory 8mb")
+		if r := bundles.ReportOf(to.try(t, b)); !r.Changed || !strings.Contains(r.Message, "OOM") || strings.Contains(r.Message, "value:") {
+			t.Errorf("got %+v", r)
+		}
+	})
+}

@@ -1,0 +1,29 @@
+package databases
+
+import (
+	"context"
+	"crypto/rand"
+	"os/exec"
+	"testing"
+)
+
+// Valkey starts a server that keeps nothing on disk, and lacks FLUSHALL as Bitnami's does. Its scripts have a command on each line,
+// and its databases are numbers.
+func Valkey(t testing.TB) *Server {
+	t.Helper()
+	bin, port, password := Conda(t, "valkey-server=9.1.0"), Port(t), rand.Text()
+	s := &Server{
+		Host: "127.0.0.1:" + port, Password: password, Env: []string{"VALKEY_PASSWORD=" + password},
+		ClientEnv: []string{"PATH=" + bin + ":/usr/bin:/bin", "REDISCLI_AUTH=" + password, "PORT=" + port},
+	}
+	s.client = func(ctx context.Context, database string) *exec.Cmd {
+		return command(ctx, s.ClientEnv, bin+"valkey-cli", "-h", "127.0.0.1", "-p", port, "-n", database)
+	}
+	ready := func(ctx context.Context) error {
+		_, err := output(command(ctx, s.ClientEnv, bin+"valkey-cli", "-h", "127.0.0.1", "-p", port, "PING"))
+		return err
+	}
+	Serve(t, ready, nil, bin+"valkey-server", "--bind", "127.0.0.1", "--port", port, "--requirepass", password, "--dir", t.TempDir(), "--save", "",
+		"--enable-debug-command", "yes", "--rename-command", "FLUSHALL", "", "--rename-command", "FLUSHDB", "")
+	return s
+}
