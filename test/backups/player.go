@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -135,7 +136,7 @@ func (p Player) read(ctx context.Context, pod *corev1.Pod) (Step, error) {
 	}
 	s.VolumeClaim = "data-" + s.Order.Host + "-0"
 	if s.Order.Host == "" {
-		s.VolumeClaim = pod.Spec.Volumes[len(pod.Spec.Volumes)-1].PersistentVolumeClaim.ClaimName
+		s.VolumeClaim = pod.Spec.Volumes[slices.IndexFunc(pod.Spec.Volumes, isClaim)].PersistentVolumeClaim.ClaimName
 	}
 	s.Order.Dir, err = p.Volume(ctx, pod.Namespace, s.VolumeClaim)
 	if s.Order.Host != "" {
@@ -143,3 +144,5 @@ func (p Player) read(ctx context.Context, pod *corev1.Pod) (Step, error) {
 	}
 	return s, err
 }
+
+func isClaim(v corev1.Volume) bool { return v.PersistentVolumeClaim != nil }

@@ -104,6 +104,7 @@ func offerDatabase(t *testing.T) {
 	prefix := suite.Registry.Host() + "/others"
 	harness.PushChart(t, prefix+"/database", "database", "1.0.0", database)
 	harness.PushChart(t, prefix+"/cache", "cache", "1.0.0", cache)
+	harness.PushChart(t, prefix+"/locker", "locker", "1.0.0", locker)
 	suite.Configure(t, func(c *runtimev1.ProviderConfigSpec) {
 		c.Components = []runtimev1.ComponentRepository{{Prefix: prefix}}
 	})

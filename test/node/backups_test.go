@@ -101,6 +101,10 @@ func backupRoundTrip(t *testing.T) {
 	run("devops", "cd && test -s .large && test -s .moved && test ! -e .gone")
 	d.Run(t, backups.NewRestore("redo", restore.Status.SafetyExport, e), backupv1.Complete)
 	wantData("later notes changed\nlater\n")
+
+	destroyDatabase(t, d, e)
+	d.Run(t, backups.NewRestore("mend", "first", e), backupv1.Complete, "restored into empty volumes")
+	wantData("notes mine\nGrüße\n")
 }
 
 func wantStockToolsToOpen(t *testing.T, d backups.Destination, id string) {

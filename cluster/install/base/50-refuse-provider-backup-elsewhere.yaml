@@ -43,7 +43,8 @@ spec:
     reason: Forbidden
     message: provider-backup writes no lease but steading-system/provider-backup
   - expression: >-
-      !(variables.what in ['configmaps', 'secrets']) || (request.namespace == 'steading-system' && variables.secretType == 'steading.dev/task-order')
+      !(variables.what in ['configmaps', 'secrets'])
+      || (request.namespace == 'steading-system' && variables.secretType in ['steading.dev/task-order', 'steading.dev/chart-secrets'])
       || (variables.claims && request.operation == 'CREATE' && variables.secretType != 'kubernetes.io/service-account-token')
     reason: Forbidden
     message: provider-backup writes the orders of tasks in steading-system, and creates Secrets and ConfigMaps beside tenants' claims; no tokens

@@ -1,7 +1,7 @@
 # Limits provider-runtime's writes, including token requests, to Steading's namespaces. Its RBAC rules are cluster-wide, and
 # Crossplane's RBAC manager lets every package write Secrets, ConfigMaps and leases everywhere.
 #   - In those namespaces the only Secret that it writes is the image pull secret.
-#   - In steading-system it writes its lease, the Secrets with Contexts' credentials, and the roles and bindings
+#   - In steading-system it writes its lease, the Secrets with Contexts' credentials and those for a backup, and the roles and bindings
 #     steading-owners-<tenant>, which let owners read their Tenant. It creates the key for tickets there, and never changes it.
 #   - In steading-edge it deletes the certificates of deleted environments.
 #   - It grants itself access to Secrets only in tenants' own namespaces.
@@ -53,7 +53,8 @@ spec:
     expression: "request.resource.resource == 'secrets' ? dyn(object != null ? object : oldObject) : dyn(null)"
   - name: credential
     expression: >-
-      request.namespace == 'steading-system' && request.resource.resource == 'secrets' && variables.secret.type == 'steading.dev/context-credential'
+      request.namespace == 'steading-system' && request.resource.resource == 'secrets'
+      && variables.secret.type in ['steading.dev/context-credential', 'steading.dev/chart-secrets']
   - name: certificate
     expression: >-
       request.namespace == 'steading-edge' && request.resource.resource == 'secrets' && request.operation == 'DELETE'

@@ -75,6 +75,8 @@ type Artifact struct {
 	Chart        string `json:"chart,omitempty"`
 	ChartVersion string `json:"chartVersion,omitempty"`
 	Image        string `json:"image,omitempty"`
+	// Capacity is the size that the store's volumes had, in bytes.
+	Capacity int64 `json:"capacity,omitempty"`
 	// Size is that of the age file in bytes, and DataSize that of the data before compression.
 	Size     int64 `json:"size"`
 	DataSize int64 `json:"dataSize"`

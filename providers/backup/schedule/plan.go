@@ -14,6 +14,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/policy"
 	"github.com/steading-dev/steading/providers/backup/transfer"
@@ -92,10 +93,18 @@ func (p *plan) decide(claims []steading.Environment, records []record) {
 		byName[r.Name] = append(byName[r.Name], r)
 	}
 	slices.SortFunc(claims, func(a, b steading.Environment) int { return strings.Compare(a.Name, b.Name) })
+	scheduled := common != nil
 	for _, c := range claims {
-		if s := cmp.Or(p.ownSchedule(c), common); s != nil && c.Status.Power != "" && !meta.WasDeleted(&c) && !isScratch(c) {
+		s := cmp.Or(p.ownSchedule(c), common)
+		if meta.WasDeleted(&c) || isScratch(c) {
+			continue
+		}
+		if scheduled = scheduled || s != nil; s != nil && c.Status.Power != "" {
 			p.follow(c, s, slices.DeleteFunc(byName[c.Name], func(r record) bool { return cmp.Or(r.UID, c.UID) != c.UID }))
 		}
+	}
+	if !scheduled && len(p.problems) == 0 {
+		p.problem(steading.ReasonNoSchedule, "nothing is backed up: set spec.backup.schedule on the Tenant, or on its Environments")
 	}
 }
 
@@ -152,6 +161,9 @@ func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []reco
 	case !busy && due.At.IsZero() && dueAfter(last).Missed > 0:
 		p.failing++
 		p.problem(steading.ReasonWindowMissed, "environment %s has no export since it was last due; create a TenantExport, or wait for the next", c.Name)
+	case last != nil && brokenServer(*last) != nil:
+		p.failing++
+		p.problem(steading.ReasonServerBroken, "TenantExport %s has no %s: %s", last.export.Name, brokenServer(*last).Name, brokenServer(*last).Message)
 	}
 	if good := newest(func(r record) bool { return r.VerifiedAt != nil }); good != nil {
 		p.newest = append(p.newest, *good)
@@ -160,6 +172,14 @@ func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []reco
 			p.stalest = good
 		}
 	}
+}
+
+// brokenServer returns the first dump that an export had to leave out, or nil.
+func brokenServer(r record) *runtimev1.Omission {
+	if i := slices.IndexFunc(r.NotIncluded, func(o runtimev1.Omission) bool { return o.Reason == string(steading.ReasonServerBroken) }); i >= 0 {
+		return &r.NotIncluded[i]
+	}
+	return nil
 }
 
 // expired returns the records that retention drops, and the environments whose bundles have shrunk. Cold copies and dumps differ

@@ -92,6 +92,29 @@ func TestWhatIsDue(t *testing.T) {
 	}
 }
 
+func TestNothingIsGreenWithoutCover(t *testing.T) {
+	dev := steading.Environment{ObjectMeta: metav1.ObjectMeta{Name: "dev", UID: "uid"}, Status: steading.EnvironmentStatus{Power: steading.PowerRunning}}
+	own := dev
+	own.Spec.Backup = &steading.EnvironmentBackup{Schedule: "0 2 * * *"}
+	cold := func(e *v1alpha1.EnvironmentExport) {
+		e.NotIncluded = []runtimev1.Omission{{Reason: string(steading.ReasonServerBroken)}}
+	}
+	for name, tc := range map[string]struct {
+		claim   steading.Environment
+		last    v1alpha1.TenantExport
+		problem xpv2.ConditionReason
+	}{
+		"no schedule":       {dev, nightly(2, byHand), steading.ReasonNoSchedule},
+		"the environment's": {own, nightly(2), ""},
+		"a broken database": {own, nightly(2, cold), steading.ReasonServerBroken},
+	} {
+		p := plan{since: at(1, 3), now: at(2, 3), settings: steading.TenantBackup{Window: "4h", MinInterval: "12h"}}
+		if p.decide([]steading.Environment{tc.claim}, recordsOf(exports{tc.last})); cmp.Or(p.problems...).reason != tc.problem {
+			t.Errorf("%s: %v, want %q", name, p.problems, tc.problem)
+		}
+	}
+}
+
 func TestWhatExpires(t *testing.T) {
 	accepted := nightly(2, small)
 	accepted.Annotations = map[string]string{names.AnnotationSizeAccepted: "true"}

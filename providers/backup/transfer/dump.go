@@ -27,7 +27,10 @@ func (r *run) planDump(e *v1alpha1.EnvironmentExport, export string, cold bool, 
 	inventory := r.task.Status.AtProvider.Inventory
 	e.Bundle = names.Bundle(r.catalog.Tenant.Tenant, export, e.Name, r.now, string(r.task.UID))
 	e.Phase, e.StartedAt = v1alpha1.Running, cmp.Or(e.StartedAt, new(metav1.NewTime(r.now)))
-	e.NotIncluded = slices.DeleteFunc(slices.Clone(inventory.NotIncluded), func(o runtimev1.Omission) bool {
+	// Servers that have failed stay failed for all attempts.
+	failed := slices.DeleteFunc(e.NotIncluded, func(o runtimev1.Omission) bool { return o.Reason != string(steading.ReasonServerBroken) })
+	broken := r.copiedCold(failed)
+	e.NotIncluded = slices.DeleteFunc(slices.Concat(failed, inventory.NotIncluded), func(o runtimev1.Omission) bool {
 		return cold && o.Reason == stores.FurtherReplica && !slices.ContainsFunc(inventory.Stores, func(s runtimev1.FoundStore) bool {
 			return o.Name == "volume "+s.VolumeClaim && slices.Contains(running, s.Component)
 		})
@@ -36,8 +39,8 @@ func (r *run) planDump(e *v1alpha1.EnvironmentExport, export string, cold bool, 
 	var first, rest []v1alpha1.StoreProgress
 	for _, s := range inventory.Stores {
 		p := v1alpha1.StoreProgress{StoreReference: s.StoreReference, State: v1alpha1.StoreWaiting}
-		switch dumped := !cold || slices.Contains(running, s.Component); {
-		case s.Kind == stores.Check:
+		switch dumped := (!cold || slices.Contains(running, s.Component)) && !slices.Contains(broken, s.Component); {
+		case s.Kind == stores.Check, notDumped(failed, s):
 		case dumped && (stores.TraitsOf(s.Kind).Partial || withoutVolume(s)):
 			first = append(first, p)
 		case dumped && !s.Covered, !dumped && s.Kind == stores.Volume:
@@ -159,7 +162,7 @@ func (r *run) seal(ctx context.Context, e *v1alpha1.EnvironmentExport) (err erro
 		f := r.found(s.StoreReference)
 		m.Artifacts = append(m.Artifacts, bundle.Artifact{
 			Kind: s.Kind, Component: s.Component, Name: s.Name, Path: bundle.Path(s.Kind, s.Component, s.Name),
-			Chart: f.Chart, ChartVersion: f.ChartVersion, Image: f.Image, Size: s.Size, DataSize: s.DataSize, SHA256: s.SHA256,
+			Chart: f.Chart, ChartVersion: f.ChartVersion, Image: f.Image, Capacity: f.Capacity, Size: s.Size, DataSize: s.DataSize, SHA256: s.SHA256,
 		})
 		if err := r.layer(ctx, s, &m.Artifacts[len(m.Artifacts)-1]); err != nil {
 			return r.plainly(err)
@@ -184,7 +187,7 @@ func restoringClaim(claim *steading.Environment, export string) ([]byte, error) 
 	spec.From, spec.ExpireAt = &steading.BackupSource{Export: export, Environment: claim.Name}, nil
 	return json.Marshal(map[string]any{
 		"apiVersion": steading.GroupVersion.String(), "kind": steading.EnvironmentKind,
-		"metadata": map[string]string{"namespace": claim.Namespace, "name": claim.Name}, "spec": spec,
+		"metadata": ownMetadata(claim.ObjectMeta), "spec": spec,
 	})
 }
 

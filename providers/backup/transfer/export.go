@@ -56,7 +56,7 @@ func (t *transfers) advanceExport(ctx context.Context, req reconcile.Request, ex
 		transfers: t, Progress: &all[i].Progress, owner: export, kind: v1alpha1.TenantExportKind,
 		environment: runtimev1.ClaimReference{Namespace: export.Namespace, Name: all[i].Name},
 	}
-	return r.advance(ctx, func(ctx context.Context) error { return r.export(ctx, &all[i]) }), nil
+	return r.advance(ctx, func(ctx context.Context) error { return r.withoutFailedDump(r.export(ctx, &all[i])) }), nil
 }
 
 func (t *transfers) chooseEnvironments(ctx context.Context, export *v1alpha1.TenantExport) error {
@@ -100,6 +100,9 @@ func (r *run) export(ctx context.Context, e *v1alpha1.EnvironmentExport) error {
 		}
 		return err
 	}
+	if prepared, err := r.prepare(ctx); !prepared {
+		return err
+	}
 	if e.Bundle == "" {
 		r.planDump(e, r.owner.GetName(), r.stopped())
 		r.chooseBases(ctx, e)
@@ -107,9 +110,6 @@ func (r *run) export(ctx context.Context, e *v1alpha1.EnvironmentExport) error {
 	}
 	if len(e.Stores) == 0 {
 		return fail(reasonNoData, "it has no volume yet")
-	}
-	if reached, err := r.preflight(ctx); !reached {
-		return err
 	}
 	return r.copyAll(ctx, e)
 }

@@ -37,6 +37,7 @@ func (r *run) accept(ctx context.Context, from steading.BackupSource) error {
 	if err := r.restoreSecrets(ctx, b); err != nil {
 		return err
 	}
+	r.noteLimits(b.Manifest)
 	r.Phase, r.Bundle, r.Message = v1alpha1.Running, b.ID, "the bundle is intact"
 	for _, a := range b.Artifacts {
 		if a.Kind != catalog.SecretsKind {
@@ -87,6 +88,7 @@ func (r *run) beginLoad(ctx context.Context) error {
 		if s.State != v1alpha1.StoreWaiting {
 			r.Stores[i].State = v1alpha1.StoreCopying
 		}
+		r.Stores[i].Damage, r.Stores[i].Emptied = "", false
 	}
 	return r.beginAttempt(ctx, expected)
 }
@@ -125,8 +127,8 @@ func (r *run) load(ctx context.Context, saved []v1alpha1.StoreProgress) error {
 			s.State = v1alpha1.StoreCopying // The status records this state before any data changes.
 			return nil
 		case v1alpha1.StoreCopying:
-			r.pause(r.catalog.Config.MaxRestore, r.servedForLoad(r.found(s.StoreReference), saved))
-			return r.loadStore(ctx, s)
+			r.task.Spec.ForProvider.RestoreSecrets = r.kind == v1alpha1.TenantRestoreKind
+			return r.loadStore(ctx, s, saved)
 		default:
 		}
 	}
@@ -142,31 +144,50 @@ func (r *run) load(ctx context.Context, saved []v1alpha1.StoreProgress) error {
 	return nil
 }
 
-func (r *run) loadStore(ctx context.Context, s *v1alpha1.StoreProgress) error {
-	found := r.found(s.StoreReference)
-	report, err := r.take(ctx, step{action: mover.Restore, store: found, doing: "restoring " + s.Describe(), prepare: func(o *mover.Order, _ map[string][]byte) error {
+// loadStore takes the next step for one store. It never waits for a damaged server: that one starts afresh on empty volumes.
+func (r *run) loadStore(ctx context.Context, s *v1alpha1.StoreProgress, saved []v1alpha1.StoreProgress) error {
+	found, doing := r.found(s.StoreReference), "restoring "+s.Describe()
+	switch {
+	case r.condemn(s, saved, found.Broken):
+		return nil
+	case s.Emptied:
+		doing += " afresh"
+	case s.Damage != "":
+		return r.emptyVolumes(ctx, found, saved)
+	}
+	r.pause(r.catalog.Config.MaxRestore, r.servedForLoad(found, saved))
+	report, err := r.take(ctx, step{action: mover.Restore, store: found, doing: doing, prepare: r.fetching(ctx, s.StoreReference)})
+	s.DataSize = report.DataSize
+	switch {
+	case report.Done:
+		if s.State = v1alpha1.StoreCopied; report.Message != "" {
+			r.note("%s: %s", s.Describe(), report.Message)
+		}
+		if report.OwnersLost {
+			r.note("%s refuses to change owners, as EFS and NFS with root squash do: its files have the owner that it gave them", s.Describe())
+		}
+	case err != nil && report.Damaged && r.condemn(s, saved, strings.TrimPrefix(err.Error(), doing+": ")):
+		return nil
+	case err != nil && (report.Reason != "" || reasonOf(err) == steading.ReasonServerBroken) && !report.Changed && !s.Emptied && r.Attempts == 1:
+		s.State = v1alpha1.StoreWaiting
+	}
+	return err
+}
+
+// fetching completes an order with the URL and the key of a store's artifact.
+func (r *run) fetching(ctx context.Context, store runtimev1.StoreReference) func(*mover.Order, map[string][]byte) error {
+	return func(o *mover.Order, _ map[string][]byte) error {
 		b, err := r.catalog.Bundle(ctx, r.Bundle)
 		if err != nil {
 			return err
 		}
 		for _, a := range b.Artifacts {
-			if catalog.StoreOf(a) == s.StoreReference {
+			if catalog.StoreOf(a) == store {
 				err = r.download(ctx, b, a, o)
 			}
 		}
 		return err
-	}})
-	s.DataSize = report.DataSize
-	switch {
-	case report.Done:
-		s.State = v1alpha1.StoreCopied
-		if report.OwnersLost {
-			r.Notes = append(r.Notes, s.Describe()+" refuses to change owners, as EFS and NFS with root squash do: its files have the owner that it gave them")
-		}
-	case err != nil && report.Reason != "" && !report.Changed && r.Attempts == 1:
-		s.State = v1alpha1.StoreWaiting
 	}
-	return err
 }
 
 func (r *run) restored() {
@@ -182,6 +203,12 @@ func (r *run) restored() {
 			r.Reason, r.Message = steading.ReasonPartiallyRestored, r.Message+"; "+s.Describe()+" "+why
 		}
 	}
+	for _, s := range r.Stores {
+		if s.Emptied {
+			r.note("%s was restored into empty volumes (%s); the safety export has the old files", s.Describe(), s.Damage)
+		}
+	}
+	r.Message = strings.Join(append([]string{r.Message}, r.Notes...), "; ")
 	if unchecked := r.unchecked(); r.rehearses() && len(unchecked) > 0 {
 		r.Message += "; not checked, since they declare no check: " + strings.Join(unchecked, ", ")
 	}

@@ -126,7 +126,7 @@ func (r *run) restoreNew(ctx context.Context, mg *v1alpha1.Origin) error {
 	if err := r.planLoad(); err != nil {
 		return err
 	}
-	if reached, err := r.preflight(ctx); !reached {
+	if prepared, err := r.prepareLoad(ctx); !prepared {
 		return err
 	}
 	return r.load(ctx, nil)

@@ -23,7 +23,7 @@ func (r *run) stopped() bool { return r.runtime.Spec.ForProvider.Power == steadi
 
 // pause asks the Task to scale everything to zero, except the servers of these stores.
 func (r *run) pause(limit steading.Period, served []v1alpha1.StoreProgress) {
-	hold := &runtimev1.Hold{Limit: metav1.Duration{Duration: limit.Duration()}}
+	hold := &runtimev1.Hold{Limit: metav1.Duration{Duration: limit.Duration()}, Up: r.sparedServers()}
 	for _, s := range served {
 		if f := r.found(s.StoreReference); f.Host != "" {
 			hold.Up = append(hold.Up, f.Workload)
@@ -73,7 +73,7 @@ func (r *run) servedForLoad(next *runtimev1.FoundStore, saved []v1alpha1.StorePr
 // keptRunning returns the components that a safety export must not stop: they would come back empty, or sealed.
 func (r *run) keptRunning() (components []string) {
 	for _, s := range r.task.Status.AtProvider.Inventory.Stores {
-		if !r.stopped() && (withoutVolume(s) || stores.TraitsOf(s.Kind).StaysUp && r.restores(s.StoreReference)) {
+		if !r.stopped() && s.Broken == "" && (withoutVolume(s) || stores.TraitsOf(s.Kind).StaysUp && r.restores(s.StoreReference)) {
 			components = append(components, s.Component)
 		}
 	}

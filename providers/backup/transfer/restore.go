@@ -85,7 +85,7 @@ func (r *run) restoreInPlace(ctx context.Context, restore *v1alpha1.TenantRestor
 	if err := r.planLoad(); err != nil {
 		return err
 	}
-	if reached, err := r.preflight(ctx); !reached {
+	if prepared, err := r.prepareLoad(ctx); !prepared {
 		return err
 	}
 	if status.Safety == nil || status.Safety.Phase != v1alpha1.Complete {

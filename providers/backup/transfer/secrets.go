@@ -77,8 +77,15 @@ func (r *run) forNamed(ctx context.Context, use func(*saved) error) error {
 	return cmp.Or(err, rights.Take(ctx, right))
 }
 
-// saveSecrets adds what the claim names to a bundle.
+// saveSecrets adds what the claim names to a bundle, and then what charts have rendered. Earlier versions read only the first.
 func (r *run) saveSecrets(ctx context.Context, m *bundle.Manifest) error {
+	if err := r.saveNamed(ctx, m); err != nil {
+		return err
+	}
+	return r.saveChartSecrets(ctx, m)
+}
+
+func (r *run) saveNamed(ctx context.Context, m *bundle.Manifest) error {
 	list := &unstructured.UnstructuredList{Object: map[string]any{"apiVersion": "v1", "kind": "List"}}
 	err := r.forNamed(ctx, func(obj *saved) error {
 		live := obj.DeepCopy()
@@ -98,25 +105,37 @@ func (r *run) saveSecrets(ctx context.Context, m *bundle.Manifest) error {
 	if err != nil {
 		return err
 	}
-	a := bundle.Artifact{Kind: catalog.SecretsKind, Name: "claim", Path: bundle.Path(catalog.SecretsKind, "", "claim")}
-	a, err = bundle.PutArtifact(ctx, r.catalog.Bucket, m.ID, a, m.Recipients, plain)
+	return r.putSecrets(ctx, m, ofClaim, plain)
+}
+
+func (r *run) putSecrets(ctx context.Context, m *bundle.Manifest, name string, plain []byte) error {
+	a := bundle.Artifact{Kind: catalog.SecretsKind, Name: name, Path: bundle.Path(catalog.SecretsKind, "", name)}
+	a, err := bundle.PutArtifact(ctx, r.catalog.Bucket, m.ID, a, m.Recipients, plain)
 	m.Artifacts = append(m.Artifacts, a)
 	return err
 }
 
+// readSecrets returns nil if the bundle has no such artifact.
+func readSecrets(ctx context.Context, b *bundle.Bundle, name string) ([]byte, error) {
+	i := slices.IndexFunc(b.Artifacts, func(a bundle.Artifact) bool { return a.Kind == catalog.SecretsKind && a.Name == name })
+	if i < 0 {
+		return nil, nil
+	}
+	return b.ReadArtifact(ctx, b.Artifacts[i])
+}
+
 // restoreSecrets creates what the claim names and the bundle has. What exists stays as it is.
 func (r *run) restoreSecrets(ctx context.Context, b *bundle.Bundle) error {
-	i := slices.IndexFunc(b.Artifacts, func(a bundle.Artifact) bool { return a.Kind == catalog.SecretsKind })
-	if i < 0 {
-		return nil
+	if err := r.seedChartSecrets(ctx, b); err != nil {
+		return err
 	}
-	plain, err := b.ReadArtifact(ctx, b.Artifacts[i])
-	if err != nil {
+	plain, err := readSecrets(ctx, b, ofClaim)
+	if err != nil || plain == nil {
 		return err
 	}
 	list := &unstructured.UnstructuredList{}
 	if list.UnmarshalJSON(plain) != nil { // Its error would quote the Secrets.
-		return fail(xpv2.ConditionReason(bundle.BundleInvalid), "%s is no list of Secrets", b.Artifacts[i].Path)
+		return fail(xpv2.ConditionReason(bundle.BundleInvalid), "%s is no list of Secrets", bundle.Path(catalog.SecretsKind, "", ofClaim))
 	}
 	return r.forNamed(ctx, func(obj *saved) error {
 		for _, item := range list.Items {

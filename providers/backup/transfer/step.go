@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
-	"path"
 	"strings"
 	"time"
 
@@ -17,6 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/internal/stores"
@@ -52,6 +52,14 @@ func (r *run) take(ctx context.Context, s step) (mover.Report, error) {
 		r.wait(s.doing)
 		return mover.Report{}, r.order(ctx, id, s)
 	}
+	if u := r.task.Status.AtProvider.Unserved; u != nil && u.Step == id && seen.ID != id {
+		return mover.Report{Damaged: u.Damaged}, fail(steading.ReasonServerBroken, "%s: %s", s.doing, u.Message)
+	}
+	if seen.ID == id && !seen.Exited && s.prepare != nil {
+		if err := r.renewOrder(ctx); err != nil { // The old URLs may work long enough.
+			r.o.Log.Debug("Cannot renew an order", "task", r.task.Name, "error", err)
+		}
+	}
 	if seen.ID != id {
 		seen = runtimev1.StepObservation{}
 	}
@@ -78,6 +86,7 @@ func (r *run) order(ctx context.Context, id string, s step) (err error) {
 	}
 	if s.store != nil {
 		order.Store, order.Host, next.Store = stores.Store(s.store.Declaration), s.store.Host, &s.store.StoreReference
+		order.Replicas = s.store.Replicas
 		if s.store.VolumeClaim != "" {
 			order.Dir = names.StepVolume
 		}
@@ -87,6 +96,11 @@ func (r *run) order(ctx context.Context, id string, s step) (err error) {
 		OwnerReferences: []metav1.OwnerReference{{APIVersion: runtimev1.GroupVersion.String(), Kind: runtimev1.TaskKind, Name: r.task.Name, UID: r.task.UID}},
 	}}
 	if s.prepare != nil {
+		signer, err := r.catalog.Bucket.Signer()
+		if err != nil {
+			return err
+		}
+		secret.Data[signerKey] = []byte(signer)
 		if err := s.prepare(&order, secret.Data); err != nil {
 			return err
 		}
@@ -101,20 +115,4 @@ func (r *run) order(ctx context.Context, id string, s step) (err error) {
 // urlLife is how long the URLs of a step work: as long as its Task can, with room for clocks that differ. S3 allows a week.
 func (r *run) urlLife() time.Duration {
 	return min(ptr.Deref(r.task.Spec.ForProvider.Hold, runtimev1.Hold{}).Limit.Duration+r.stepLimit+time.Hour, 7*24*time.Hour)
-}
-
-// preflight reports whether a pod of the environment has reached the bucket. Nothing is paused before that.
-func (r *run) preflight(ctx context.Context) (bool, error) {
-	if r.task.Spec.ForProvider.Hold != nil {
-		return true, nil
-	}
-	report, err := r.take(ctx, step{
-		action: mover.Reach, doing: "trying the bucket from context " + r.task.Spec.ForProvider.Context,
-		prepare: func(o *mover.Order, _ map[string][]byte) (err error) {
-			o.Download = &mover.Download{}
-			o.Download.URL, err = r.catalog.Bucket.PresignGet(ctx, path.Join(r.catalog.Tenant.Tenant, "preflight"), r.urlLife())
-			return err
-		},
-	})
-	return report.Done, err
 }

@@ -32,6 +32,9 @@ func runWith(recipes ...string) *run {
 		}
 		if recipe != stores.OpenFGA {
 			s.Capacity, all = 1, append(all, volume(recipe, recipe != stores.Keycloak))
+			if v := &all[len(all)-1]; v.Covered {
+				v.CoveredBy = recipe
+			}
 		}
 		all = append(all, s)
 	}
@@ -99,20 +102,75 @@ func TestADatabaseThatCameBackAsFilesRunsForItsClient(t *testing.T) {
 	}
 }
 
-func TestOnlyARehearsalAsksTheServersOfAColdCopy(t *testing.T) {
-	r := runWith(stores.Postgres, stores.MariaDB, stores.Command)
+// answer ends the Task's step with a report.
+func (r *run) answer(report string) {
+	r.task.Status.AtProvider.Step = &runtimev1.StepObservation{ID: r.task.Spec.ForProvider.Step.ID, Exited: true, Report: report}
+}
+
+func TestAColdCopyWhosePasswordNoLongerFitsIsRestoredAndSaysSo(t *testing.T) {
+	r := runWith(stores.MariaDB)
 	r.Stores = r.planned(true)
-	if passed, err := r.check(t.Context()); !passed {
-		t.Fatalf("a restore waits for %s: %v", r.Message, err)
+	for _, want := range []bool{false, false, true} {
+		if passed, err := r.check(t.Context()); passed != want || err != nil {
+			t.Fatalf("passed: %t, %v", passed, err)
+		}
+		r.answer(`{"reason":"LoginFailed","message":"wrong password"}`)
 	}
-	r.claim.Labels = map[string]string{names.LabelRehearsal: "dev"}
+	if r.restored(); r.Phase != v1alpha1.Complete || !strings.HasSuffix(r.Message, "checking mariadb mariadb/dump: wrong password") {
+		t.Errorf("%s: %s", r.Phase, r.Message)
+	}
+}
+
+func TestWhatIsSavedOfAServerThatFails(t *testing.T) {
+	for recipe, want := range map[string]string{
+		stores.Postgres: "devops/files postgres/files []",
+		stores.OpenBao:  "devops/files [openbao]",
+		stores.OpenFGA:  "devops/files [openfga]",
+	} {
+		r, e := runWith(recipe), &v1alpha1.EnvironmentExport{}
+		r.Progress = &e.Progress
+		r.leaveOut(*r.found(runtimev1.StoreReference{Component: recipe, Name: "dump", Kind: recipe}), "it fails")
+		r.planDump(e, "first", false)
+		r.pause("1h", r.servedForDump(e.Stores))
+		var have string
+		for _, s := range e.Stores {
+			have += s.Component + "/" + s.Name + " "
+		}
+		if have += fmt.Sprint(r.task.Spec.ForProvider.Hold.Up); have != want || len(e.NotIncluded) != 1 {
+			t.Errorf("%s: %s without %v; want %s", recipe, have, e.NotIncluded, want)
+		}
+	}
+}
+
+func TestVolumesAreEmptiedOnceAndOnlyAfterTheirSafetyCopy(t *testing.T) {
+	r := runWith(stores.Postgres)
+	r.Stores = r.planned(false)
+	db, saved := &r.Stores[1], r.planned(true)
+	if r.condemn(db, nil, "it crashes") || r.condemn(db, saved[:1], "it crashes") || r.condemn(&r.Stores[0], saved, "it crashes") {
+		t.Fatalf("a volume would be lost: %+v", r.Stores)
+	}
+	if !r.condemn(db, saved, "it crashes") || r.condemn(db, saved, "it crashes again") {
+		t.Fatalf("want one fresh start: %+v", db)
+	}
+	for _, emptied := range []bool{false, true} {
+		err, want := r.loadStore(t.Context(), db, saved), r.task.Spec.ForProvider
+		if err != nil || db.Emptied != emptied || *want.Step.Store != saved[1].StoreReference || len(want.Hold.Up) > 0 {
+			t.Fatalf("%+v by %+v beside %v: %v", db, want.Step.Store, want.Hold.Up, err)
+		}
+		r.answer(`{"done":true}`)
+	}
+}
+
+func TestARehearsalAsksTheServersOfAColdCopy(t *testing.T) {
+	r := runWith(stores.Postgres, stores.MariaDB, stores.Command)
+	r.Stores, r.claim.Labels = r.planned(true), map[string]string{names.LabelRehearsal: "dev"}
 	for _, server := range []string{stores.Postgres, stores.MariaDB} {
 		passed, err := r.check(t.Context())
 		want := r.task.Spec.ForProvider
 		if passed || err != nil || want.Step.Store.Kind != server || !slices.Contains(want.Hold.Up, server) {
 			t.Fatalf("%s is not asked: %s, %v", server, r.Message, err)
 		}
-		r.task.Status.AtProvider.Step = &runtimev1.StepObservation{ID: want.Step.ID, Exited: true, Report: `{"done":true}`}
+		r.answer(`{"done":true}`)
 	}
 	passed, err := r.check(t.Context())
 	if r.restored(); !passed || !strings.HasSuffix(r.Message, "no check: command") {

@@ -21,7 +21,6 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
@@ -95,7 +94,7 @@ func (r *run) beginAttempt(ctx context.Context, expected []runtimev1.StoreRefere
 		return errors.Wrap(err, "cannot create the Task")
 	}
 	if task.Spec.ForProvider.Step != nil || task.Status.AtProvider.Ended != nil {
-		return keep.Delete(ctx, r.client, task)
+		return r.deleteTask(ctx, task)
 	}
 	r.Phase, r.Task, r.Attempts, r.PausedSeconds = v1alpha1.Running, task.UID, r.Attempts+1, 0
 	r.StartedAt, r.Message = cmp.Or(r.StartedAt, new(metav1.NewTime(r.now))), "listing volumes and databases"
@@ -172,7 +171,7 @@ func (t *transfers) deleteTasks(ctx context.Context, kind string, key client.Obj
 		p := task.Spec.ForProvider
 		needed := p.Holder == holder && p.Claim.Name == environment
 		if p.Purpose == kind+" "+key.Name && p.Claim.Namespace == key.Namespace && !needed && !meta.WasDeleted(&task) {
-			err = errors.Join(err, keep.Delete(ctx, t.client, &task))
+			err = errors.Join(err, t.deleteTask(ctx, &task))
 		}
 	}
 	return err

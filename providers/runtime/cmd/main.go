@@ -97,7 +97,7 @@ func setup(mgr manager.Manager, o kit.Options, r flags) error {
 	if err := access.Setup(mgr, o, clusterSet, r.Relay); err != nil {
 		return err
 	}
-	if err := task.Setup(mgr, o, clusterSet, release.Puller(mgr.GetAPIReader(), pulled)); err != nil {
+	if err := task.Setup(mgr, o, clusterSet, release.Puller(mgr.GetAPIReader(), pulled), release.SecretRenderer(renderer)); err != nil {
 		return err
 	}
 	if err := edge.Setup(mgr, o, clusterSet); err != nil {

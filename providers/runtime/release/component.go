@@ -7,10 +7,14 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/chartsecrets"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/render"
+	"github.com/steading-dev/steading/providers/runtime/task"
 )
 
 // versionOf returns the runtime's version, or a component's chart version.
@@ -66,5 +70,20 @@ func (e *external) deployComponent(ctx context.Context, p v1alpha1.ReleaseParame
 	return secret.redact(h.Deploy(ctx, helm.Deployment{
 		Chart: e.source.chart(ctx, p), Values: merged, Labels: l, Circumstances: e.circumstances,
 		Description: fmt.Sprintf("chart version %s, %s", p.Chart.Version, p.Power),
+		Saved: func() (chartsecrets.List, error) {
+			saved, err := chartsecrets.Read(ctx, e.system, names.OriginSecrets(string(p.Identity.UID)))
+			return saved.Of(p.Component.Name), err
+		},
 	}))
+}
+
+// SecretRenderer lets Tasks tell the entries that a chart has generated from those that come from its values.
+func SecretRenderer(r *render.Renderer) task.SecretRenderer {
+	return func(ctx context.Context, c *clusterclient.Cluster, p v1alpha1.ReleaseParameters, chart []byte) (map[string]map[string][]byte, error) {
+		h, err := helm.Connect(ctx, c, r, p)
+		if err != nil {
+			return nil, err
+		}
+		return h.Derived(ctx, chart)
+	}
 }

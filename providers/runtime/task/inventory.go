@@ -63,6 +63,12 @@ func (e *external) takeInventory(ctx context.Context, _ workloads) (string, erro
 		e.end(v1alpha1.ReasonCannotRun, fmt.Sprintf("the environment has %d volumes and stores; the limit is %d", n, maxStores))
 		return "", nil
 	}
+	if waiting, err := e.markBroken(ctx, in.workloads, found.Stores); waiting != "" || err != nil {
+		return waiting, err
+	}
+	if err := e.saveSecrets(ctx, &found); err != nil {
+		return "", err
+	}
 	for _, c := range in.claims {
 		if c.Name == names.HomeClaim(in.tenant) {
 			found.HomeCreated, e.seen.RestoredFrom = &c.CreationTimestamp, fmt.Sprintf("%.500s", c.Annotations[names.AnnotationRestoredFrom])
@@ -196,8 +202,11 @@ func (in contents) declare(found *v1alpha1.Inventory, component string, s stores
 	}
 	declared := v1alpha1.FoundStore{StoreReference: ref, Declaration: steading.Store(s), Workload: w.ref(), Image: container.Image}
 	if !s.Mounts() {
-		if declared.Host = cmp.Or(s.Service, in.serviceOf(w)); declared.Host == "" {
+		if declared.Host = in.hostOf(w, container, s); declared.Host == "" {
 			return errors.Errorf("no Service leads to %s", w.ref())
+		}
+		if s.Service == "" {
+			declared.Replicas = in.replicaHosts(w)
 		}
 	}
 	for i := range found.Stores {
@@ -220,23 +229,13 @@ func (in contents) declare(found *v1alpha1.Inventory, component string, s stores
 					Message: "store " + s.Name + " is dumped from one server; if the replicas hold different data, use the recipe volume",
 				})
 			}
-			v.Covered, declared.Capacity = true, declared.Capacity+v.Capacity
+			v.Covered, v.CoveredBy, declared.Capacity = true, w.ref(), declared.Capacity+v.Capacity
 		}
 	}
 	if s.Recipe != stores.Volume || len(s.Check) > 0 {
 		found.Stores = append(found.Stores, declared)
 	}
 	return nil
-}
-
-// serviceOf returns the first Service by name that selects the workload's pods. Those for metrics and peers have suffixes.
-func (in contents) serviceOf(w workload) string {
-	for _, s := range in.services {
-		if len(s.Spec.Selector) > 0 && labels.SelectorFromSet(s.Spec.Selector).Matches(labels.Set(w.template.Labels)) {
-			return s.Name
-		}
-	}
-	return ""
 }
 
 func find(all []v1alpha1.FoundStore, ref v1alpha1.StoreReference) *v1alpha1.FoundStore {

@@ -49,6 +49,8 @@ func (e *external) job(all workloads, unitImage string) (*batchv1.Job, error) {
 			pod.Affinity = &corev1.Affinity{PodAffinity: &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{{
 				LabelSelector: &metav1.LabelSelector{MatchLabels: like.template.Labels}, TopologyKey: corev1.LabelHostname,
 			}}}}
+		} else if len(e.want.Expected) > 0 && like.Object != nil {
+			placeLike(&pod, like, s.VolumeClaim, e.seen.Inventory.Stores)
 		}
 	case s.Workload == "":
 	case like.Object == nil:

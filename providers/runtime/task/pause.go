@@ -61,6 +61,7 @@ func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 		switch {
 		case w.settled(running), e.up(w) && !e.needs(w, running):
 		case e.up(w):
+			e.seen.Unserved = e.unserved(w, running)
 			return "waiting for " + w.ref() + " to be ready", err
 		default:
 			return "waiting for " + w.ref() + " to stop", err
@@ -104,7 +105,11 @@ func (e *external) scale(ctx context.Context, all workloads) (changed bool, _ er
 			e.end(v1alpha1.ReasonInterrupted, "something scaled "+w.ref()+" up during the pause")
 			return true, nil
 		}
-		if err := e.set(ctx, w.Object, "replicas", want, new(strconv.Itoa(int(before)))); err != nil {
+		undo := new(strconv.Itoa(int(before)))
+		if want == before && want > 0 { // Nothing is left to undo, and the Task may stop it a second time.
+			undo = nil
+		}
+		if err := e.set(ctx, w.Object, "replicas", want, undo); err != nil {
 			return false, err
 		}
 		changed = true

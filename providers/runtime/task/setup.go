@@ -24,7 +24,7 @@ import (
 type ChartPuller func(context.Context, v1alpha1.ProviderConfigSpec, v1alpha1.ReleaseParameters) ([]byte, error)
 
 // Setup adds the controller of Tasks.
-func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, pull ChartPuller) error {
+func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, pull ChartPuller, render SecretRenderer) error {
 	watches := []source.Source{
 		kit.Watch(mgr, &v1alpha1.Boundary{}, kit.ToEnvironment, kit.Gone()),
 		kit.Watch(mgr, &v1alpha1.Release{}, kit.ToEnvironment, kit.Changed(func(before, now *v1alpha1.Release) bool {
@@ -36,7 +36,7 @@ func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, pu
 	}
 	connect := func(_ context.Context, mg *v1alpha1.Task) (kit.External[*v1alpha1.Task], error) {
 		return &external{
-			system: mgr.GetClient(), clusterSet: clusterSet, pull: pull, now: o.Clock.Now(),
+			system: mgr.GetClient(), clusterSet: clusterSet, pull: pull, render: render, now: o.Clock.Now(),
 			task: mg, want: mg.Spec.ForProvider, seen: &mg.Status.AtProvider,
 		}, nil
 	}

@@ -56,6 +56,9 @@ func (e *external) runStep(ctx context.Context, all workloads) (string, error) {
 	if !found {
 		return starting, e.startStep(ctx, all)
 	}
+	if err := e.reviseOrder(ctx); err != nil {
+		return "", err
+	}
 	l := &corev1.PodList{}
 	if err := e.deployer.List(ctx, l, client.MatchingLabels{batchv1.ControllerUidLabel: string(job.UID)}); err != nil {
 		return "", errors.Wrap(err, "cannot list the step's pods")
@@ -107,6 +110,25 @@ func (e *external) startStep(ctx context.Context, all workloads) error {
 		err = e.deployer.Create(ctx, job)
 	}
 	return errors.Wrap(err, "cannot start the step")
+}
+
+// reviseOrder replaces the copy of the order with its latest revision. The kubelet passes that on to the running pod.
+func (e *external) reviseOrder(ctx context.Context) error {
+	step, order := e.want.Step, &corev1.Secret{}
+	if step.Revision == e.seen.Step.Revision {
+		return nil
+	}
+	err := e.system.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.RevisedOrder(e.task.Name, step.ID, step.Revision)}, order)
+	if err == nil {
+		copied := &corev1.Secret{ObjectMeta: e.stepMeta()}
+		patch := client.MergeFrom(copied.DeepCopy())
+		copied.Data = map[string][]byte{names.OrderKey: order.Data[names.OrderKey]}
+		err = e.deployer.Patch(ctx, copied, patch)
+	}
+	if err == nil {
+		e.seen.Step.Revision = step.Revision
+	}
+	return errors.Wrap(err, "cannot give the step its new URLs")
 }
 
 // openEgress lets a step's pod reach the store. The policy is garbage collected with the order.

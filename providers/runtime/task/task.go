@@ -34,6 +34,7 @@ type external struct {
 	system     client.Client
 	clusterSet *clusterclient.Set
 	pull       ChartPuller
+	render     SecretRenderer
 	now        time.Time
 
 	task     *v1alpha1.Task
@@ -110,7 +111,9 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Task) error {
 	if err != nil {
 		return err
 	}
-	for _, stage := range []func(context.Context, workloads) (waiting string, _ error){e.takeInventory, e.pause, e.runStep, e.markRestored} {
+	for _, stage := range []func(context.Context, workloads) (waiting string, _ error){
+		e.takeInventory, e.restoreSecrets, e.pause, e.runStep, e.markRestored,
+	} {
 		waiting, err := stage(ctx, all)
 		if err != nil || e.seen.Ended != nil {
 			return err

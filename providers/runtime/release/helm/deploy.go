@@ -5,6 +5,8 @@ import (
 	"context"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+
+	"github.com/steading-dev/steading/providers/internal/chartsecrets"
 )
 
 // A Deployment is the input of an install or upgrade.
@@ -15,6 +17,8 @@ type Deployment struct {
 	Labels map[string]string
 	// Description goes into Helm's record.
 	Description string
+	// Saved returns the Secrets that a bundle has for a first install. Optional.
+	Saved func() (chartsecrets.List, error)
 	Circumstances
 }
 
@@ -38,11 +42,15 @@ func (c *Client) Deploy(ctx context.Context, d Deployment) error {
 			return err
 		}
 	}
+	seeded, err := c.seed(ctx, d, from)
+	if err != nil {
+		return err
+	}
 	p, err := c.prepare(ctx, d, from)
 	if err != nil {
 		return err
 	}
-	c.wait, c.failedHook, c.keepSecrets = d.Wait, nil, from.repeats(d.Content)
+	c.wait, c.failedHook, c.keepSecrets = d.Wait, nil, seeded || from.repeats(d.Content)
 	if from.last == nil {
 		err = c.install(p)
 	} else {

@@ -1,0 +1,64 @@
+package task
+
+import (
+	"fmt"
+	"net"
+	"slices"
+	"strconv"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/steading-dev/steading/providers/internal/stores"
+)
+
+// hostOf returns where a store's server is reached, with a port if its Service has another than the usual one. Without a named
+// Service it takes the first by name that selects the pods and leads to the recipe's port, or else the first that selects them.
+func (in contents) hostOf(w workload, c corev1.Container, s stores.Store) string {
+	usual, host := stores.TraitsOf(s.Recipe).Port, s.Service
+	for _, service := range in.services {
+		selects := len(service.Spec.Selector) > 0 && labels.SelectorFromSet(service.Spec.Selector).Matches(labels.Set(w.template.Labels))
+		if service.Name != s.Service && (s.Service != "" || !selects) {
+			continue
+		}
+		switch port := portTo(service, c, usual); {
+		case port == 0 && host == "":
+			host = service.Name
+		case port == 0:
+		case port == usual || service.Spec.ClusterIP == corev1.ClusterIPNone: // A headless Service translates no ports.
+			return service.Name
+		default:
+			return net.JoinHostPort(service.Name, strconv.Itoa(int(port)))
+		}
+	}
+	return host
+}
+
+// portTo returns the port of a Service that leads to a port of the container, or 0.
+func portTo(service corev1.Service, c corev1.Container, target int32) int32 {
+	for _, p := range service.Spec.Ports {
+		named := slices.ContainsFunc(c.Ports, func(own corev1.ContainerPort) bool {
+			return own.Name != "" && own.Name == p.TargetPort.StrVal && own.ContainerPort == target
+		})
+		if target != 0 && (named || p.TargetPort.IntVal == target || p.Port == target) {
+			return p.Port
+		}
+	}
+	return 0
+}
+
+// replicaHosts returns the names of a StatefulSet's pods in DNS, if it has several.
+func (in contents) replicaHosts(w workload) (hosts []string) {
+	const most = 16
+	set, ok := w.Object.(*appsv1.StatefulSet)
+	if !ok || w.replicas < 2 || w.replicas > most || !slices.ContainsFunc(in.services, func(s corev1.Service) bool {
+		return s.Name == set.Spec.ServiceName && s.Spec.ClusterIP == corev1.ClusterIPNone
+	}) {
+		return nil
+	}
+	for i := range w.replicas {
+		hosts = append(hosts, fmt.Sprintf("%s-%d.%s", set.Name, i, set.Spec.ServiceName))
+	}
+	return hosts
+}

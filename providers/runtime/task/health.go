@@ -1,0 +1,94 @@
+package task
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/pods"
+)
+
+// startPatience is how long an inventory waits for a server that is only starting. Nothing is paused meanwhile.
+const startPatience = time.Minute
+
+// markBroken notes the servers that should run and do not. It returns what it waits for, if one may still get ready.
+func (e *external) markBroken(ctx context.Context, all workloads, found []v1alpha1.FoundStore) (waiting string, _ error) {
+	down := all.where(func(w workload) bool { return w.replicas > 0 && w.ready == 0 })
+	if len(down) == 0 {
+		return "", nil
+	}
+	running, err := e.runningPods(ctx)
+	for i, s := range found {
+		for _, w := range down.where(func(w workload) bool { return s.Host != "" && w.ref() == s.Workload }) {
+			switch why, _ := w.trouble(running, 1); {
+			case why != "":
+				found[i].Broken = kit.CleanMessage(w.ref() + " does not run: " + why)
+			case e.now.Sub(e.task.CreationTimestamp.Time) < startPatience:
+				waiting = "waiting for " + w.ref() + " to be ready"
+			default:
+				found[i].Broken = w.ref() + " is not ready"
+			}
+		}
+	}
+	return waiting, err
+}
+
+// trouble says why a workload's pods fail, and whether they crash: at least this often.
+func (w workload) trouble(running []corev1.Pod, restarts int32) (why string, crashes bool) {
+	for _, pod := range running {
+		if !w.owns(pod) || pod.DeletionTimestamp != nil {
+			continue
+		}
+		for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+			switch last := c.LastTerminationState.Terminated; {
+			case pods.NotPulled(c):
+				return pods.PullFailure(c), false
+			case !c.Ready && c.RestartCount >= restarts && last != nil && c.State.Running == nil:
+				// Its own message is left out, since it may quote data.
+				return fmt.Sprintf("container %s keeps crashing: exit code %d (%s)", c.Name, last.ExitCode, last.Reason), true
+			}
+		}
+	}
+	return "", false
+}
+
+// unserved says why the step cannot have the server that it waits for, or is nil while that server may still get ready.
+func (e *external) unserved(server workload, running []corev1.Pod) *v1alpha1.Unserved {
+	if e.want.Step == nil || e.want.Step.Store == nil {
+		return nil
+	}
+	s := find(e.seen.Inventory.Stores, *e.want.Step.Store)
+	if s == nil || s.Workload != server.ref() {
+		return nil
+	}
+	// A server without a volume may crash until its database is up.
+	if why, crashes := server.trouble(running, 2); why != "" && (s.Capacity > 0 || !crashes) {
+		return &v1alpha1.Unserved{Step: e.want.Step.ID, Message: kit.CleanMessage(server.ref() + " does not start: " + why), Damaged: crashes}
+	}
+	for _, pod := range running {
+		if server.owns(pod) && pod.DeletionTimestamp == nil && e.now.Sub(unreadySince(pod, e.now)) > patience {
+			why := server.ref() + " is not ready after five minutes"
+			return &v1alpha1.Unserved{Step: e.want.Step.ID, Message: why, Damaged: pod.Status.Phase == corev1.PodRunning}
+		}
+	}
+	return nil
+}
+
+// unreadySince is now for a pod that is ready.
+func unreadySince(pod corev1.Pod, now time.Time) time.Time {
+	for _, c := range pod.Status.Conditions {
+		switch {
+		case c.Type != corev1.PodReady:
+		case c.Status == corev1.ConditionTrue:
+			return now
+		default:
+			return c.LastTransitionTime.Time
+		}
+	}
+	return pod.CreationTimestamp.Time
+}

@@ -1,0 +1,165 @@
+package task
+
+import (
+	"bytes"
+	"context"
+	"maps"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/fields"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/chartsecrets"
+	"github.com/steading-dev/steading/providers/internal/keep"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
+)
+
+// A SecretRenderer returns the entries of the Secrets that a deployed chart renders when its lookups find nothing, by name.
+type SecretRenderer func(_ context.Context, _ *clusterclient.Cluster, _ v1alpha1.ReleaseParameters, chart []byte) (map[string]map[string][]byte, error)
+
+// saveSecrets copies the components' Secrets to where provider-backup reads them, and names those that it leaves out.
+func (e *external) saveSecrets(ctx context.Context, found *v1alpha1.Inventory) error {
+	l := &corev1.SecretList{}
+	if err := e.deployer.List(ctx, l, client.MatchingFieldsSelector{Selector: fields.OneTermNotEqualSelector("type", "helm.sh/release.v1")}); err != nil {
+		return errors.Wrap(err, "cannot list the environment's Secrets")
+	}
+	ofCharts, others := sortSecrets(e.want.Identity.Tenant, l.Items)
+	if len(others) > 0 {
+		found.NotIncluded = append(found.NotIncluded, v1alpha1.Omission{
+			Name: kit.CleanMessage("Secret " + strings.Join(others, ", ")), Reason: "NotOfAChart",
+			Message: "no chart has rendered it; if it holds a key to the data, keep a copy, or pass the key in valuesFrom",
+		})
+	}
+	if len(ofCharts) == 0 {
+		return nil
+	}
+	owner := metav1.OwnerReference{APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.TaskKind, Name: e.task.Name, UID: e.task.UID}
+	switch err := ofCharts.Write(ctx, e.system, names.FoundSecrets(e.task.Name, string(e.task.UID)), owner); {
+	case errors.Is(err, chartsecrets.ErrTooLarge):
+		found.NotIncluded = append(found.NotIncluded, v1alpha1.Omission{Name: "Secrets of charts", Reason: "TooLarge", Message: err.Error()})
+	case err != nil:
+		return errors.Wrap(err, "cannot copy the components' Secrets")
+	default:
+		found.Secrets = int32(len(ofCharts)) //nolint:gosec // They fit into one Secret.
+	}
+	return nil
+}
+
+// sortSecrets returns the Secrets that components' charts have rendered, and the names of those that a pod or a person has made.
+// The platform's own, and those that a controller would make again, are in neither list.
+func sortSecrets(tenant string, all []corev1.Secret) (ofCharts chartsecrets.List, others []string) {
+	for _, s := range all {
+		switch {
+		case names.OfSteading(s.Name), names.OfRuntime(tenant, s.Name), s.Labels[names.LabelManagedBy] == names.ManagedBy:
+		case s.Type == corev1.SecretTypeServiceAccountToken, s.Annotations["cert-manager.io/certificate-name"] != "", len(s.OwnerReferences) > 0:
+		case s.Labels[names.LabelComponent] != "":
+			ofCharts.Add(s)
+		default:
+			others = append(others, s.Name)
+		}
+	}
+	return ofCharts, others
+}
+
+// restoreSecrets gives the components whose data is replaced the keys that they had with that data.
+func (e *external) restoreSecrets(ctx context.Context, _ workloads) (string, error) {
+	if !e.want.RestoreSecrets || e.seen.SecretsRestored {
+		return "", nil
+	}
+	saved, err := chartsecrets.Read(ctx, e.system, names.SavedSecrets(e.task.Name, string(e.task.UID)))
+	if err != nil {
+		return "", err
+	}
+	releases, err := e.releases(ctx)
+	if err != nil {
+		return "", err
+	}
+	for _, r := range releases {
+		if p := r.Spec.ForProvider; p.Component != nil {
+			if err := e.putBack(ctx, p, saved.Of(p.Component.Name)); err != nil {
+				return "", errors.Wrapf(err, "cannot restore the Secrets of component %s", p.Component.Name)
+			}
+		}
+	}
+	e.seen.SecretsRestored = true
+	return "", nil
+}
+
+// putBack replaces the entries that were generated. Those that come from today's values stay, since the next upgrade would bring
+// them back anyway. The chart is rendered only if something differs.
+func (e *external) putBack(ctx context.Context, p v1alpha1.ReleaseParameters, saved chartsecrets.List) error {
+	var derived map[string]map[string][]byte
+	for _, s := range saved {
+		wanted := chartsecrets.ForRelease(s, p.Namespace, p.ReleaseName)
+		live, exists, err := keep.Find(ctx, e.deployer, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: s.Name}})
+		switch {
+		case err != nil:
+			return err
+		case exists && (live.Labels[names.LabelComponent] != p.Component.Name || maps.EqualFunc(live.Data, s.Data, bytes.Equal)):
+			continue
+		case derived == nil:
+			if derived, err = e.derived(ctx, p); err != nil {
+				return err
+			}
+		}
+		if exists {
+			err = e.replace(ctx, live, withGenerated(live.Data, s.Data, derived[s.Name]))
+		} else if _, rendered := derived[s.Name]; rendered {
+			err = e.deployer.Create(ctx, wanted)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (e *external) derived(ctx context.Context, p v1alpha1.ReleaseParameters) (map[string]map[string][]byte, error) {
+	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.system, e.task)
+	if err != nil {
+		return nil, err
+	}
+	chart, err := e.pull(ctx, config, p)
+	if err != nil {
+		return nil, err
+	}
+	cluster, err := e.clusterSet.Get(ctx, clusterOf(e.task))
+	if err != nil {
+		return nil, err
+	}
+	return e.render(ctx, cluster, p, chart)
+}
+
+// withGenerated returns the live entries, with the saved value in place of each that the chart does not derive.
+func withGenerated(live, saved, derived map[string][]byte) map[string][]byte {
+	data := maps.Clone(live)
+	for key, now := range live {
+		fromValues, rendered := derived[key]
+		if old, ok := saved[key]; ok && (!rendered || !bytes.Equal(fromValues, now)) {
+			data[key] = old
+		}
+	}
+	return data
+}
+
+// replace changes a Secret's entries. One that is immutable is made anew.
+func (e *external) replace(ctx context.Context, s *corev1.Secret, data map[string][]byte) error {
+	if maps.EqualFunc(s.Data, data, bytes.Equal) {
+		return nil
+	}
+	if s.Data = data; !ptr.Deref(s.Immutable, false) {
+		return e.deployer.Update(ctx, s)
+	}
+	if err := e.deployer.Delete(ctx, s); err != nil {
+		return err
+	}
+	s.ResourceVersion, s.UID = "", ""
+	return e.deployer.Create(ctx, s)
+}
