@@ -1,7 +1,9 @@
 package enter
 
 import (
+	"context"
 	"errors"
+	"io"
 	"math"
 	"net/url"
 	"strconv"
@@ -60,4 +62,30 @@ func logsCommand(c *caller.Caller) *cobra.Command {
 		cmd.MarkFlagsMutuallyExclusive("rolled-back", other)
 	}
 	return cmd
+}
+
+// LogOptions choose the end of a log.
+type LogOptions struct {
+	// Component is empty for the runtime.
+	Component string
+	Lines     int
+	// Previous is the container's run before the present one.
+	Previous bool
+}
+
+// Logs writes the end of the log of an environment, by NAME or TENANT/NAME. A relay that it needs lasts until ctx ends.
+func Logs(ctx context.Context, c *caller.Caller, name string, o LogOptions, out io.Writer) error {
+	v, err := (&choice{component: o.Component}).find(ctx, c, name, out)
+	if err != nil {
+		return err
+	}
+	p, err := v.place(ctx)
+	if err != nil {
+		return err
+	}
+	query := url.Values{"follow": {"false"}, "tailLines": {strconv.Itoa(o.Lines)}}
+	if o.Previous {
+		query.Set("previous", "true")
+	}
+	return p.logs(ctx, query, out)
 }

@@ -105,6 +105,7 @@ func backupRoundTrip(t *testing.T) {
 	destroyDatabase(t, d, e)
 	d.Run(t, backups.NewRestore("mend", "first", e), backupv1.Complete, "restored into empty volumes")
 	wantData("notes mine\nGrüße\n")
+	anAgentWorksInACopy(t, "saved/dev")
 }
 
 func wantStockToolsToOpen(t *testing.T, d backups.Destination, id string) {

@@ -20,6 +20,7 @@ func TestEnvironments(t *testing.T) { //nolint:tparallel // Later tests judge wh
 		"backup round trip":                     backupRoundTrip,
 		"owners get in":                         ownersGetIn,
 		"sessions and logs":                     sessionsAndLogs,
+		"a coding agent works":                  aCodingAgentWorks,
 		"ordinary images":                       ordinaryImages,
 		"images as under docker":                imagesAsUnderDocker,
 		"failures are told in their own words":  failuresInTheirOwnWords,

@@ -1,0 +1,129 @@
+package mcp
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net"
+	"strconv"
+	"sync"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+const mostForwards = 64
+
+type portQuery struct {
+	target
+	Port uint16 `json:"port,omitempty" jsonschema:"The TCP port in the environment; its program may listen on localhost. Default: its first."`
+}
+
+type address struct {
+	URL        string `json:"url" jsonschema:"It works on your user's computer, for as long as this server runs."`
+	Listening  bool   `json:"listening" jsonschema:"Whether a program accepts connections on the port now."`
+	OutsideURL string `json:"outside_url,omitempty" jsonschema:"The environment's address for other people, if it has one."`
+}
+
+func (s *server) address(ctx context.Context, in portQuery) (address, error) {
+	e, conn, err := s.enter(ctx, in.Environment)
+	if err != nil {
+		return address{}, err
+	}
+	to := destination{environment: e.UID, port: int(in.Port)}
+	if r := e.Spec.Runtime; to.port == 0 && r != nil && len(r.Ports) > 0 {
+		to.port = int(r.Ports[0].Port)
+	}
+	if to.port == 0 {
+		return address{}, fmt.Errorf("environment %s declares no port: set port", nameOf(e))
+	}
+	lasting := context.WithoutCancel(ctx)
+	local, err := s.forwards.listen(ctx, to, func(client net.Conn) { s.carry(lasting, e, to, client) })
+	if err != nil {
+		return address{}, err
+	}
+	probe, refused := conn.DialContext(ctx, "tcp", to.address())
+	if refused == nil {
+		_ = probe.Close() // Nothing was sent.
+	}
+	return address{URL: "http://" + local.String(), Listening: refused == nil, OutsideURL: e.Status.URL}, nil
+}
+
+// carry connects a local client to the port. Like any other use it wakes the environment, and it ends with the agent's reach.
+func (s *server) carry(ctx context.Context, e *steading.Environment, to destination, client net.Conn) {
+	defer client.Close() //nolint:errcheck // The client sees what it got.
+	now, conn, err := s.enter(ctx, nameOf(e))
+	if err != nil || now.UID != to.environment {
+		return
+	}
+	remote, err := conn.DialContext(ctx, "tcp", to.address())
+	if err != nil {
+		return
+	}
+	defer remote.Close() //nolint:errcheck // As above.
+	go func() {
+		_, err := io.Copy(remote, client)
+		if half, ok := remote.(interface{ CloseWrite() error }); ok && err == nil {
+			_ = half.CloseWrite() // The answer may still come.
+		} else {
+			_ = remote.Close()
+		}
+	}()
+	_, _ = io.Copy(client, remote)
+}
+
+type destination struct {
+	environment types.UID
+	port        int
+}
+
+func (d destination) address() string { return net.JoinHostPort("localhost", strconv.Itoa(d.port)) }
+
+// forwards are ports of this computer's loopback address, one for each destination.
+type forwards struct {
+	mu   sync.Mutex
+	open map[destination]net.Listener
+}
+
+func (f *forwards) listen(ctx context.Context, to destination, serve func(net.Conn)) (net.Addr, error) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if l := f.open[to]; l != nil {
+		return l.Addr(), nil
+	}
+	if len(f.open) >= mostForwards {
+		return nil, fmt.Errorf("%d ports are forwarded, which is the most: use one of them, or delete an environment", mostForwards)
+	}
+	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0")
+	if err != nil {
+		return nil, fmt.Errorf("cannot open a local port: %w", err)
+	}
+	if f.open == nil {
+		f.open = map[destination]net.Listener{}
+	}
+	f.open[to] = l
+	go func() {
+		for client, err := l.Accept(); err == nil; client, err = l.Accept() {
+			go serve(client)
+		}
+	}()
+	return l.Addr(), nil
+}
+
+func (f *forwards) close(environment types.UID) {
+	f.closeIf(func(d destination) bool { return d.environment == environment })
+}
+
+func (f *forwards) closeAll() { f.closeIf(func(destination) bool { return true }) }
+
+func (f *forwards) closeIf(matches func(destination) bool) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for to, l := range f.open {
+		if matches(to) {
+			_ = l.Close() // A listener has nothing to flush.
+			delete(f.open, to)
+		}
+	}
+}

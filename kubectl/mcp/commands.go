@@ -1,0 +1,235 @@
+package mcp
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/rand"
+
+	"github.com/steading-dev/steading/agent/session"
+)
+
+const (
+	// mostRunning commands are allowed, and as many ended ones are remembered.
+	mostRunning = 32
+	defaultWait = 30 * time.Second
+	longestWait = 10 * time.Minute
+	// grace is how long a command may take to end after each signal.
+	grace = 5 * time.Second
+)
+
+// launcher runs the line $2 in the folder $1. Its standard error carries only the ID of its process group, so that the command's two
+// streams arrive as one, in their true order.
+const launcher = `echo $$ >&2; exec 2>&1; cd "$1" || exit; if command -v bash >/dev/null; then exec bash -c "$2"; fi; exec sh -c "$2"`
+
+// A command runs in an environment, whether or not a call waits for it.
+type command struct {
+	runningCommand
+	environment types.UID
+	connection  *connection
+	output      output
+	group       processGroup
+	// ended is closed once code or err is set.
+	ended chan struct{}
+	code  int
+	err   error
+}
+
+type runningCommand struct {
+	Handle  string `json:"handle"`
+	Command string `json:"command"`
+}
+
+// A processGroup reads the launcher's first line.
+type processGroup struct{ id atomic.Int64 }
+
+func (g *processGroup) Write(p []byte) (int, error) {
+	if id, err := strconv.ParseInt(strings.TrimSpace(string(p)), 10, 32); err == nil && id > 1 {
+		g.id.CompareAndSwap(0, id)
+	}
+	return len(p), nil
+}
+
+func (c *command) running() bool {
+	select {
+	case <-c.ended:
+		return false
+	default:
+		return true
+	}
+}
+
+// wait reports whether the command has ended in time.
+func (c *command) wait(ctx context.Context, limit time.Duration) bool {
+	select {
+	case <-c.ended:
+	case <-ctx.Done():
+	case <-time.After(limit):
+	}
+	return !c.running()
+}
+
+// kill asks the command's processes to end, and then forces them.
+func (c *command) kill(ctx context.Context) error {
+	for _, signal := range []string{"TERM", "KILL"} {
+		if id := c.group.id.Load(); id != 0 && c.running() {
+			line := fmt.Sprintf("kill -s %s -- -%d || kill -%[1]s -%[2]d", signal, id) // BusyBox takes only the second form.
+			if _, err := session.Run(ctx, c.connection, session.Command{Args: []string{"sh", "-c", line}, Stdout: io.Discard, Stderr: io.Discard}); err != nil {
+				return fmt.Errorf("cannot end the command: %w", err)
+			}
+		}
+		if c.wait(ctx, grace) {
+			return nil
+		}
+	}
+	return errors.New("a process that has left the command's process group still holds its output: find it with ps, and kill it")
+}
+
+// commands are in the order of their start.
+type commands struct {
+	mu  sync.Mutex
+	all []*command
+}
+
+func (cs *commands) add(c *command) error {
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	ended := slices.DeleteFunc(slices.Clone(cs.all), (*command).running)
+	if len(cs.all)-len(ended) >= mostRunning {
+		return fmt.Errorf("%d commands are running, which is the most: list_environments has their handles for stop_command", mostRunning)
+	}
+	forgotten := ended[:max(0, len(ended)-mostRunning)]
+	cs.all = append(slices.DeleteFunc(cs.all, func(c *command) bool { return slices.Contains(forgotten, c) }), c)
+	return nil
+}
+
+func (cs *commands) find(handle string) (*command, error) {
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	if i := slices.IndexFunc(cs.all, func(c *command) bool { return c.Handle == handle }); i >= 0 {
+		return cs.all[i], nil
+	}
+	return nil, fmt.Errorf("no command has the handle %.40q: it ended long ago, or with an earlier server", handle)
+}
+
+func (cs *commands) runningIn(environment types.UID) []runningCommand {
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	var list []runningCommand
+	for _, c := range cs.all {
+		if c.environment == environment && c.running() {
+			list = append(list, c.runningCommand)
+		}
+	}
+	return list
+}
+
+type waiting struct {
+	WaitSeconds *uint16 `json:"wait_seconds,omitempty" jsonschema:"How long to wait for the command's end, from 0 to 600. Default: 30."`
+}
+
+func (w waiting) limit() time.Duration {
+	if w.WaitSeconds == nil {
+		return defaultWait
+	}
+	return min(time.Duration(*w.WaitSeconds)*time.Second, longestWait)
+}
+
+type running struct {
+	target
+	Command string `json:"command" jsonschema:"A line or a script for bash, or for sh if the image lacks bash. It has no terminal."`
+	Folder  string `json:"folder,omitempty" jsonschema:"Where it starts. Default: the clone, or else the image's working folder or the home."`
+	Input   string `json:"input,omitempty" jsonschema:"Its standard input."`
+	waiting
+}
+
+type result struct {
+	Output   string `json:"output" jsonschema:"Standard output and standard error. A long one is cut in the middle."`
+	ExitCode *int   `json:"exit_code,omitempty" jsonschema:"Absent while the command runs."`
+	Handle   string `json:"handle,omitempty" jsonschema:"Present while the command runs, for read_output and stop_command."`
+}
+
+func (s *server) run(ctx context.Context, in running) (result, error) {
+	if strings.ContainsRune(in.Command+in.Folder, 0) {
+		return result{}, errors.New("a command and its folder cannot contain NUL: pass such data as input")
+	}
+	e, conn, err := s.enter(ctx, in.Environment)
+	if err != nil {
+		return result{}, err
+	}
+	c := &command{
+		runningCommand: runningCommand{Handle: rand.String(8), Command: fmt.Sprintf("%.200s", in.Command)},
+		environment:    e.UID, connection: conn, ended: make(chan struct{}),
+	}
+	if err := s.commands.add(c); err != nil {
+		return result{}, err
+	}
+	lasting := context.WithoutCancel(ctx)
+	go func() {
+		defer close(c.ended)
+		c.code, c.err = session.Run(lasting, conn, session.Command{
+			Args:  []string{"sh", "-c", launcher, "sh", conn.resolve(cmp.Or(in.Folder, ".")), in.Command},
+			Stdin: strings.NewReader(in.Input), Stdout: &c.output, Stderr: &c.group,
+		})
+	}()
+	if c.wait(ctx, in.limit()); ctx.Err() != nil {
+		go c.kill(lasting) //nolint:errcheck // The call was given up, so nobody has the handle or reads an error.
+		return result{}, ctx.Err()
+	}
+	return c.result()
+}
+
+// result is an error only if the exit code is unknown. A command that fails has done its job.
+func (c *command) result() (result, error) {
+	switch {
+	case c.running():
+		return result{Output: c.output.take(true), Handle: c.Handle}, nil
+	case c.err == nil:
+		return result{Output: c.output.take(false), ExitCode: &c.code}, nil
+	case strings.Contains(c.err.Error(), "executable file not found"):
+		return result{}, errors.New("the image has no shell: choose one that has sh. read_file and write_file work without one")
+	default:
+		return result{}, fmt.Errorf("%w. Its last output was:\n%s", c.err, c.output.take(false))
+	}
+}
+
+type handle struct {
+	Handle string `json:"handle" jsonschema:"The handle that run_command returned."`
+}
+
+type following struct {
+	handle
+	waiting
+}
+
+func (s *server) readOutput(ctx context.Context, in following) (result, error) {
+	c, err := s.commands.find(in.Handle)
+	if err != nil {
+		return result{}, err
+	}
+	if c.wait(ctx, in.limit()); ctx.Err() != nil { // The output stays for the next call.
+		return result{}, ctx.Err()
+	}
+	return c.result()
+}
+
+func (s *server) stopCommand(ctx context.Context, in handle) (result, error) {
+	c, err := s.commands.find(in.Handle)
+	if err != nil {
+		return result{}, err
+	}
+	if err := c.kill(ctx); err != nil {
+		return result{}, err
+	}
+	return c.result()
+}

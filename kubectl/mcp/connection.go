@@ -1,0 +1,146 @@
+package mcp
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"path"
+	"strings"
+	"sync"
+
+	"golang.org/x/crypto/ssh"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/steading-dev/steading/agent/session"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/enter"
+)
+
+// A connection leads into an environment's container. It does not count as use while it carries nothing.
+type connection struct {
+	*ssh.Client
+	// project is the folder of relative paths.
+	project string
+	end     context.CancelFunc
+}
+
+func (c *connection) resolve(name string) string {
+	if path.IsAbs(name) {
+		return name
+	}
+	return path.Join(c.project, name)
+}
+
+// connections are kept between calls, which saves each call a login and an exec.
+type connections struct {
+	mu   sync.Mutex
+	open map[types.UID]*connection
+}
+
+func (all *connections) get(uid types.UID) *connection {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	return all.open[uid]
+}
+
+// keep returns the connection that holds from now on. Calls at the same time may each have made one.
+func (all *connections) keep(uid types.UID, c *connection) *connection {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if first := all.open[uid]; first != nil {
+		c.end()
+		return first
+	}
+	if all.open == nil {
+		all.open = map[types.UID]*connection{}
+	}
+	all.open[uid] = c
+	go func() {
+		_ = c.Wait() // Its commands report why it ended.
+		c.end()
+		all.mu.Lock()
+		defer all.mu.Unlock()
+		delete(all.open, uid)
+	}()
+	return c
+}
+
+func (all *connections) closeAll() {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	for _, c := range all.open {
+		_ = c.Close() // It may have ended.
+	}
+}
+
+// enter finds an environment and connects to it.
+func (s *server) enter(ctx context.Context, name string) (*steading.Environment, *connection, error) {
+	e, err := s.find(ctx, name)
+	if err != nil {
+		return nil, nil, err
+	}
+	if e, err = s.awaken(ctx, e); err != nil {
+		return nil, nil, err
+	}
+	if c := s.connections.get(e.UID); c != nil {
+		return e, c, nil
+	}
+	c, err := s.connect(ctx, e)
+	if err != nil {
+		return nil, nil, fmt.Errorf("cannot get into environment %s, which is %s: %w", nameOf(e), state(e), err)
+	}
+	return e, s.connections.keep(e.UID, c), nil
+}
+
+// awaken starts an environment that sleeps, and waits for one that starts. One that has failed may still have a container to look into.
+func (s *server) awaken(ctx context.Context, e *steading.Environment) (*steading.Environment, error) {
+	if e.Spec.State == steading.StateStopped {
+		return nil, fmt.Errorf("environment %s was stopped: call start_environment", nameOf(e))
+	}
+	if hasContainer(e) {
+		return e, nil
+	}
+	e, err := s.change(ctx, e, steading.StateRunning)
+	if err == nil && !hasContainer(e) {
+		err = fmt.Errorf("environment %s is still %s. Call again", nameOf(e), state(e))
+	}
+	return e, err
+}
+
+func hasContainer(e *steading.Environment) bool {
+	phase := steading.EnvironmentPhase(chain.Summarize(e).Phase)
+	return phase == steading.EnvironmentRunning || phase == steading.EnvironmentFailed && !e.Status.Schedule.Stops()
+}
+
+func state(e *steading.Environment) string {
+	s := chain.Summarize(e)
+	return strings.TrimSuffix(s.Phase+" ("+s.Message+")", " ()")
+}
+
+// connect makes a connection that outlives the call.
+func (s *server) connect(ctx context.Context, e *steading.Environment) (_ *connection, err error) {
+	lasting, end := context.WithCancel(context.WithoutCancel(ctx))
+	defer func() {
+		if err != nil {
+			end()
+		}
+	}()
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	defer context.AfterFunc(ctx, end)()
+	client, err := enter.SSH(lasting, s.caller, argumentFor(e), enter.SSHOptions{Progress: io.Discard})
+	if err != nil {
+		return nil, err
+	}
+	// The connection was made by name, which may have passed to another environment meanwhile.
+	now, err := s.find(ctx, nameOf(e))
+	if err != nil {
+		return nil, err
+	}
+	if now.UID != e.UID {
+		return nil, fmt.Errorf("environment %s was deleted and created again", nameOf(e))
+	}
+	project, err := session.Project(client)
+	return &connection{Client: client, project: project, end: end}, err
+}

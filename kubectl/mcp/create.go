@@ -1,0 +1,178 @@
+package mcp
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/rand"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/backups"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/chain"
+)
+
+// A creation is all that the agent may choose. Size, network, exposure and Secrets are its user's.
+type creation struct {
+	Name       string            `json:"name,omitempty" jsonschema:"NAME or TENANT/NAME, in lower-case letters, digits and hyphens. Default: a new one."`
+	Image      string            `json:"image,omitempty" jsonschema:"The container image, such as node:22."`
+	Command    []string          `json:"command,omitempty" jsonschema:"Replaces the image's program and its arguments. It has to keep running."`
+	Repository string            `json:"repository,omitempty" jsonschema:"The https URL of a git repository to clone. Commands start in the clone."`
+	Ref        string            `json:"ref,omitempty" jsonschema:"The repository's branch, tag or commit."`
+	Variables  map[string]string `json:"variables,omitempty" jsonschema:"Environment variables. They are not secret."`
+	Port       uint16            `json:"port,omitempty" jsonschema:"The port that gets an address outside, where your user allows that."`
+}
+
+func (s *server) createDescription() string {
+	t := s.Template
+	text := fmt.Sprintf("Make an environment, and wait up to %s for it to run; other tools wait for the rest. You may have %d.", patience, s.Most)
+	if t.Size != nil {
+		text += " Each has " + size(t.Size) + "."
+	}
+	if t.Network != nil && t.Network.Isolated {
+		text += " It reaches the internet, but neither other environments nor private networks."
+	}
+	if t.Runtime.Image != "" {
+		text += " The default image is " + t.Runtime.Image + "."
+	}
+	if t.Repository != nil {
+		text += " The default repository is " + t.Repository.URL + "."
+	}
+	return text
+}
+
+func (s *server) create(ctx context.Context, in creation) (environment, error) {
+	name, err := newName(in.Name)
+	if err != nil {
+		return environment{}, err
+	}
+	namespace, err := s.reach.namespaceFor(name.Tenant)
+	if err != nil {
+		return environment{}, err
+	}
+	spec, err := in.applyTo(*s.Template.DeepCopy())
+	if err != nil {
+		return environment{}, err
+	}
+	return s.launch(ctx, &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name.Name}, Spec: spec})
+}
+
+func newName(text string) (caller.Name, error) {
+	return caller.ParseEnvironment("environment/" + cmp.Or(text, "agent-"+rand.String(5)))
+}
+
+func (in creation) applyTo(spec steading.EnvironmentSpec) (steading.EnvironmentSpec, error) {
+	r := spec.Runtime
+	if in.Image != "" && in.Image != r.Image { // The template's command and check are those of its own image.
+		spec.Version, r.Image, r.Command, r.Ready = "", in.Image, nil, nil
+	}
+	if len(in.Command) > 0 {
+		r.Command = in.Command
+	}
+	for _, name := range slices.Sorted(maps.Keys(in.Variables)) {
+		r.Env = slices.DeleteFunc(r.Env, func(v steading.Variable) bool { return v.Name == name })
+		r.Env = append(r.Env, steading.Variable{Name: name, Value: in.Variables[name]})
+	}
+	if in.Port != 0 {
+		r.Ports = []steading.Port{{Name: "web", Port: int32(in.Port)}}
+	}
+	// The template's Secret must not be sent to a server that the agent chose.
+	if in.Repository != "" && (spec.Repository == nil || spec.Repository.URL != in.Repository) {
+		spec.Repository = &steading.Repository{URL: in.Repository}
+	}
+	switch {
+	case r.Image+spec.Version == "":
+		return spec, errors.New("say what to run: set image, as in node:22")
+	case spec.Repository != nil:
+		spec.Repository.Ref = cmp.Or(in.Ref, spec.Repository.Ref)
+	case in.Ref != "":
+		return spec, errors.New("ref needs a repository")
+	}
+	return spec, nil
+}
+
+type cloning struct {
+	Environment string `json:"environment" jsonschema:"The name of the environment to copy."`
+	Name        string `json:"name,omitempty" jsonschema:"The copy's name, in lower-case letters, digits and hyphens. Default: a new one."`
+}
+
+func (s *server) clone(ctx context.Context, in cloning) (environment, error) {
+	source, err := s.find(ctx, in.Environment)
+	if err != nil {
+		return environment{}, err
+	}
+	name, err := newName(in.Name)
+	if err != nil {
+		return environment{}, err
+	}
+	if tenant := caller.TenantOf(source); cmp.Or(name.Tenant, tenant) != tenant {
+		return environment{}, fmt.Errorf("a copy stays in the tenant %s: leave the tenant out of its name", tenant)
+	}
+	if err := s.checkRoom(ctx); err != nil { // Before the backup, which takes long.
+		return environment{}, err
+	}
+	made, err := backups.Clone(ctx, s.caller, source, name.Name, backups.CloneOptions{Progress: io.Discard})
+	if err != nil {
+		return environment{}, err
+	}
+	confine(&made.Environment.Spec, s.Template.DeepCopy())
+	return s.launch(ctx, made.Environment)
+}
+
+// confine holds a copy to what its user allows the agent's environments. It keeps its size, which its data and components need.
+func confine(spec, template *steading.EnvironmentSpec) {
+	spec.State, spec.Schedule, spec.ExpireAt = steading.StateRunning, template.Schedule, nil
+	spec.Network, spec.Docker, spec.Class = template.Network, template.Docker, cmp.Or(template.Class, spec.Class)
+	services := spec.Expose.Services
+	spec.Expose = template.Expose
+	spec.Expose.Services = services
+}
+
+// launch creates an environment as the agent's own. A claim that admission refuses holds nothing, and is deleted again, so that the
+// agent can correct its call.
+func (s *server) launch(ctx context.Context, e *steading.Environment) (environment, error) {
+	if err := s.submit(ctx, e); err != nil {
+		return environment{}, err
+	}
+	e, err := s.await(ctx, e, func(c *chain.Chain) bool { return c.State.Urgency() == 0 }, (*chain.Chain).Failed)
+	if failure, ok := errors.AsType[failureError](err); ok && failure.Refused() && e.Status.Context == nil {
+		_, undone := s.remove(ctx, e)
+		err = errors.Join(err, undone)
+	}
+	return s.describe(e), err
+}
+
+func (s *server) submit(ctx context.Context, e *steading.Environment) error {
+	s.creating.Lock()
+	defer s.creating.Unlock()
+	if err := s.checkRoom(ctx); err != nil {
+		return err
+	}
+	e.TypeMeta = metav1.TypeMeta{APIVersion: steading.GroupVersion.String(), Kind: steading.EnvironmentKind}
+	metav1.SetMetaDataLabel(&e.ObjectMeta, names.LabelAgent, s.reach.mark)
+	err := s.caller.Create(ctx, caller.RefOf(e), e)
+	if kerrors.IsAlreadyExists(err) {
+		return fmt.Errorf("the name %s is taken: choose another, or leave it out", nameOf(e))
+	}
+	return err
+}
+
+func (s *server) checkRoom(ctx context.Context) error {
+	own, err := s.own(ctx)
+	if err != nil {
+		return err
+	}
+	own = slices.DeleteFunc(own, func(e *steading.Environment) bool { return e.DeletionTimestamp != nil })
+	if len(own) >= s.Most {
+		return fmt.Errorf("you may have %d environments, and have %d: delete one, or ask your user to raise --max-environments", s.Most, len(own))
+	}
+	return nil
+}

@@ -1,0 +1,186 @@
+package mcp
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/power"
+)
+
+// patience is how long a call waits for the platform. Many clients give up after a minute.
+const patience = 45 * time.Second
+
+// A target names the environment of a call.
+type target struct {
+	Environment string `json:"environment" jsonschema:"The environment's name."`
+}
+
+// An environment is what the agent is told of one.
+type environment struct {
+	Name       string           `json:"name"`
+	Phase      string           `json:"phase" jsonschema:"Running, Stopped, Failed or Deleted, or a step on the way there."`
+	Message    string           `json:"message,omitempty" jsonschema:"What it waits for, why it failed, or what is worth knowing."`
+	Yours      bool             `json:"yours" jsonschema:"Whether you made it. Otherwise your user lent it to you."`
+	Image      string           `json:"image,omitempty"`
+	Size       string           `json:"size,omitempty"`
+	Repository string           `json:"repository,omitempty"`
+	Components []string         `json:"components,omitempty"`
+	URL        string           `json:"url,omitempty" jsonschema:"Its address outside, if it has one."`
+	ExpiresAt  string           `json:"expires_at,omitempty" jsonschema:"When its data is deleted."`
+	Commands   []runningCommand `json:"running_commands,omitempty"`
+}
+
+func (s *server) describe(e *steading.Environment) environment {
+	summary, status := chain.Summarize(e), e.Status
+	d := environment{
+		Name: nameOf(e), Phase: summary.Phase, Message: summary.Message, Yours: s.reach.made(e), URL: status.URL,
+		Commands: s.commands.runningIn(e.UID),
+	}
+	if e.Spec.State == steading.StateRunning && power.Asleep(e) {
+		d.Message = "it sleeps, and your next command starts it"
+	}
+	if status.Image != nil {
+		d.Image = status.Image.Ref
+	}
+	if c := status.Caps; c != nil {
+		d.Size = size(c)
+	}
+	if r := e.Spec.Repository; r != nil {
+		d.Repository = r.URL
+	}
+	for _, c := range status.Components {
+		d.Components = append(d.Components, c.Name)
+	}
+	if status.Schedule != nil && status.Schedule.ExpiresAt != nil {
+		d.ExpiresAt = status.Schedule.ExpiresAt.UTC().Format(time.RFC3339)
+	}
+	return d
+}
+
+func size(r *steading.Resources) string {
+	return fmt.Sprintf("%s CPU, %s memory, %s storage", &r.CPU, &r.Memory, &r.Storage)
+}
+
+type environments struct {
+	Environments []environment `json:"environments"`
+}
+
+func (s *server) list(ctx context.Context, _ struct{}) (environments, error) {
+	all, err := s.reachable(ctx)
+	list := environments{Environments: []environment{}}
+	for _, e := range all {
+		list.Environments = append(list.Environments, s.describe(e))
+	}
+	return list, err
+}
+
+func (s *server) start(ctx context.Context, in target) (environment, error) {
+	return s.setState(ctx, in, steading.StateRunning)
+}
+
+func (s *server) stop(ctx context.Context, in target) (environment, error) {
+	return s.setState(ctx, in, steading.StateStopped)
+}
+
+func (s *server) setState(ctx context.Context, in target, state steading.EnvironmentState) (environment, error) {
+	e, err := s.find(ctx, in.Environment)
+	if err != nil {
+		return environment{}, err
+	}
+	if e, err = s.change(ctx, e, state); err != nil {
+		return environment{}, err
+	}
+	return s.describe(e), nil
+}
+
+// change stops or starts an environment, and returns it as it is when that is done or the patience is over.
+func (s *server) change(ctx context.Context, e *steading.Environment, state steading.EnvironmentState) (*steading.Environment, error) {
+	to := power.Change{State: state}
+	if power.Asleep(e) { // An agent's environment should go back to sleep as soon as it would have otherwise.
+		to.Awake = e.Status.Schedule.StopAfterIdle.Duration()
+	}
+	if err := to.Check(e); err != nil {
+		return nil, fmt.Errorf("environment %s cannot be made %s: %w", nameOf(e), state, err)
+	}
+	patch := to.Edit(e)
+	if patch != (power.Patch{}) {
+		if err := s.caller.Patch(ctx, caller.RefOf(e), patch); err != nil {
+			return nil, err
+		}
+	}
+	return s.await(ctx, e, to.Reached, to.Failed(e, patch))
+}
+
+// A failureError is the claim's own account of why it was refused or has failed.
+type failureError struct{ *chain.Chain }
+
+func (f failureError) Error() string {
+	why := f.Message
+	if f.Cause != nil {
+		why = f.Cause.Reason + ": " + f.Cause.Message
+	}
+	if f.Refused() {
+		return fmt.Sprintf("environment %s/%s was refused: %s", f.Tenant, f.Name, why)
+	}
+	return fmt.Sprintf("environment %s/%s has failed: %s. It stays, so that read_logs can tell you more", f.Tenant, f.Name, why)
+}
+
+// await follows an environment until it has succeeded or failed. The end of the patience is no error: the phase tells the agent.
+func (s *server) await(ctx context.Context, e *steading.Environment, succeeded, failed func(*chain.Chain) bool) (*steading.Environment, error) {
+	waiting, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	var outcome error
+	err := chain.Follow(waiting, s.caller, caller.RefOf(e), func(c *chain.Chain) bool {
+		now, ok := c.Claim.(*steading.Environment)
+		if !ok || now.UID != e.UID {
+			outcome = kerrors.NewNotFound(caller.Environments.GroupResource(), e.Name)
+			return true
+		}
+		switch e = now; {
+		case c.Behind:
+			return false
+		case succeeded(c):
+			return true
+		case failed(c):
+			outcome = failureError{c}
+		}
+		return outcome != nil
+	})
+	if err == nil || ctx.Err() == nil && errors.Is(waiting.Err(), context.DeadlineExceeded) {
+		return e, outcome
+	}
+	return e, err
+}
+
+func (s *server) delete(ctx context.Context, in target) (environment, error) {
+	e, err := s.find(ctx, in.Environment)
+	if err != nil {
+		return environment{}, err
+	}
+	if !s.reach.made(e) {
+		return environment{}, fmt.Errorf("you did not make environment %s, so only your user can delete it", nameOf(e))
+	}
+	return s.remove(ctx, e)
+}
+
+func (s *server) remove(ctx context.Context, e *steading.Environment) (environment, error) {
+	ref := caller.RefOf(e)
+	ref.UID = e.UID
+	if err := s.caller.Delete(ctx, ref); err != nil {
+		return environment{}, err
+	}
+	s.forwards.close(e.UID)
+	never := func(*chain.Chain) bool { return false }
+	e, err := s.await(ctx, e, never, never)
+	if kerrors.IsNotFound(err) {
+		return environment{Name: nameOf(e), Phase: "Deleted", Yours: true}, nil
+	}
+	return s.describe(e), err
+}

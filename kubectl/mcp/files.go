@@ -1,0 +1,189 @@
+package mcp
+
+import (
+	"context"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/pkg/sftp"
+)
+
+// mostRead bytes of a file or a listing go into one result.
+const mostRead = 48 << 10
+
+type location struct {
+	target
+	Path string `json:"path" jsonschema:"An absolute path, or one in the folder in which commands start."`
+}
+
+// withFiles calls use with an SFTP session, and the absolute path. The session is not kept, because an open one counts as use.
+func (s *server) withFiles(ctx context.Context, at location, use func(files *sftp.Client, name string) error) error {
+	if at.Path == "~" || strings.HasPrefix(at.Path, "~/") {
+		return errors.New("~ is not expanded: write the home's path, which $HOME has")
+	}
+	_, conn, err := s.enter(ctx, at.Environment)
+	if err != nil {
+		return err
+	}
+	files, err := sftp.NewClient(conn.Client)
+	if err != nil {
+		return fmt.Errorf("cannot reach the environment's files: %w", err)
+	}
+	defer files.Close() //nolint:errcheck // Each file reports its own errors.
+	defer context.AfterFunc(ctx, func() { _ = files.Close() })()
+	name := conn.resolve(at.Path)
+	if err := use(files, name); err != nil {
+		return fmt.Errorf("%s: %w", name, err)
+	}
+	return nil
+}
+
+var errSpecial = errors.New("it is a device, a pipe or a socket; use run_command")
+
+type reading struct {
+	location
+	Offset int64 `json:"offset,omitempty" jsonschema:"The byte to start at. Default: 0."`
+}
+
+type content struct {
+	Path       string `json:"path"`
+	Content    string `json:"content" jsonschema:"Of a folder, one name a line; those of folders end in a slash."`
+	Base64     bool   `json:"base64,omitempty" jsonschema:"Whether the content is in base64, because it is no text."`
+	Size       int64  `json:"size" jsonschema:"The bytes of the whole file or listing."`
+	NextOffset int64  `json:"next_offset,omitempty" jsonschema:"Present if there is more: the offset for the next call."`
+}
+
+func (s *server) readFile(ctx context.Context, in reading) (c content, err error) {
+	if in.Offset < 0 {
+		return c, errors.New("offset cannot be negative")
+	}
+	err = s.withFiles(ctx, in.location, func(files *sftp.Client, name string) error {
+		switch info, err := files.Stat(name); {
+		case err != nil:
+			return err
+		case info.IsDir():
+			names, err := listing(ctx, files, name)
+			if err != nil {
+				return err
+			}
+			c = content{Path: name, Size: int64(len(names))}
+			return c.fill(strings.NewReader(names), in.Offset)
+		case !info.Mode().IsRegular():
+			return errSpecial
+		default:
+			f, err := files.Open(name)
+			if err != nil {
+				return err
+			}
+			c = content{Path: name, Size: info.Size()}
+			return errors.Join(c.fill(f, in.Offset), f.Close())
+		}
+	})
+	return c, err
+}
+
+func listing(ctx context.Context, files *sftp.Client, folder string) (string, error) {
+	entries, err := files.ReadDirContext(ctx, folder)
+	var lines []string
+	for _, entry := range entries {
+		if entry.IsDir() {
+			lines = append(lines, entry.Name()+"/\n")
+		} else {
+			lines = append(lines, entry.Name()+"\n")
+		}
+	}
+	slices.Sort(lines)
+	return strings.Join(lines, ""), err
+}
+
+// fill reads one part. It does not trust the size, which is zero for the files of /proc.
+func (c *content) fill(from io.ReaderAt, offset int64) error {
+	part := make([]byte, mostRead+1)
+	n, err := from.ReadAt(part, offset)
+	if err != nil && !errors.Is(err, io.EOF) {
+		return err
+	}
+	if part = part[:n]; n > mostRead {
+		part = part[:wholeCharacters(part[:mostRead])]
+		c.NextOffset = offset + int64(len(part))
+	}
+	if c.Content, c.Base64 = string(part), !utf8.Valid(part) || slices.Contains(part, 0); c.Base64 {
+		c.Content = base64.StdEncoding.EncodeToString(part)
+	}
+	return nil
+}
+
+type writing struct {
+	location
+	Content    string `json:"content"`
+	Base64     bool   `json:"base64,omitempty" jsonschema:"Whether the content is in base64."`
+	Append     bool   `json:"append,omitempty" jsonschema:"Add to the end of the file instead of replacing it."`
+	Executable bool   `json:"executable,omitempty" jsonschema:"Make the file executable. Otherwise it keeps its permissions."`
+}
+
+type written struct {
+	Path string `json:"path"`
+	Size int64  `json:"size" jsonschema:"The bytes that the file has now."`
+}
+
+func (s *server) writeFile(ctx context.Context, in writing) (w written, err error) {
+	data := []byte(in.Content)
+	if in.Base64 {
+		if data, err = base64.StdEncoding.DecodeString(in.Content); err != nil {
+			return w, fmt.Errorf("the content is not in base64: %w", err)
+		}
+	}
+	err = s.withFiles(ctx, in.location, func(files *sftp.Client, name string) error {
+		f, err := in.open(files, name)
+		if err != nil {
+			return err
+		}
+		w.Path = name
+		w.Size, err = in.write(f, data)
+		return errors.Join(err, f.Close())
+	})
+	return w, err
+}
+
+// open changes a file in place, as a shell does, so that it keeps its owner, its permissions and its links.
+func (in writing) open(files *sftp.Client, name string) (*sftp.File, error) {
+	switch info, err := files.Stat(name); {
+	case errors.Is(err, fs.ErrNotExist):
+		if err := files.MkdirAll(path.Dir(name)); err != nil {
+			return nil, fmt.Errorf("cannot create its folder: %w", err)
+		}
+	case err != nil:
+		return nil, err
+	case info.IsDir():
+		return nil, errors.New("it is a folder")
+	case !info.Mode().IsRegular():
+		return nil, errSpecial
+	}
+	if in.Append {
+		return files.OpenFile(name, os.O_WRONLY|os.O_CREATE)
+	}
+	return files.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC)
+}
+
+// write adds data to the end of a file, and returns its new size.
+func (in writing) write(f *sftp.File, data []byte) (int64, error) {
+	info, err := f.Stat()
+	if err != nil {
+		return 0, err
+	}
+	if _, err := f.WriteAt(data, info.Size()); err != nil {
+		return 0, fmt.Errorf("it is incomplete now: %w", err)
+	}
+	if mode := info.Mode().Perm(); in.Executable {
+		err = f.Chmod(mode | mode&0o444>>2) // Whoever may read it.
+	}
+	return info.Size() + int64(len(data)), err
+}

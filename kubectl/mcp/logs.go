@@ -1,0 +1,29 @@
+package mcp
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/steading-dev/steading/kubectl/enter"
+)
+
+type logQuery struct {
+	target
+	Component string `json:"component,omitempty" jsonschema:"The component whose log to read. Default: the main program's."`
+	Lines     uint16 `json:"lines,omitempty" jsonschema:"How many last lines. Default: 200."`
+	Previous  bool   `json:"previous,omitempty" jsonschema:"Read the log of the run before the last crash."`
+}
+
+type log struct {
+	Log string `json:"log" jsonschema:"A long one is cut in the middle."`
+}
+
+func (s *server) readLogs(ctx context.Context, in logQuery) (log, error) {
+	e, err := s.find(ctx, in.Environment)
+	if err != nil {
+		return log{}, err
+	}
+	out, o := &output{}, enter.LogOptions{Component: in.Component, Lines: int(cmp.Or(in.Lines, 200)), Previous: in.Previous}
+	err = enter.Logs(ctx, s.caller, argumentFor(e), o, out)
+	return log{Log: out.take(false)}, err
+}

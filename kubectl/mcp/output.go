@@ -1,0 +1,60 @@
+package mcp
+
+import (
+	"fmt"
+	"strings"
+	"sync"
+	"unicode/utf8"
+)
+
+// How much of an output the agent gets at once. The end usually says more than the beginning.
+const (
+	headSize = 8 << 10
+	tailSize = 24 << 10
+)
+
+// An output keeps the beginning and the end of what was written since it was last taken. It never holds its writer up.
+type output struct {
+	mu         sync.Mutex
+	head, tail []byte
+	// cut counts the bytes between head and tail.
+	cut int64
+}
+
+func (o *output) Write(p []byte) (int, error) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	room := min(headSize-len(o.head), len(p))
+	o.head, o.tail = append(o.head, p[:room]...), append(o.tail, p[room:]...)
+	if excess := len(o.tail) - tailSize; excess > 0 {
+		o.tail, o.cut = o.tail[:copy(o.tail, o.tail[excess:])], o.cut+int64(excess)
+	}
+	return len(p), nil
+}
+
+// take returns the output as text, with a mark where some was cut, and empties it. If more is to come, it keeps half a character back.
+func (o *output) take(more bool) string {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	text := o.head
+	if o.cut > 0 {
+		text = fmt.Appendf(text, "\n[... %d bytes cut; to see all, write the output to a file ...]\n", o.cut)
+	}
+	text = append(text, o.tail...)
+	whole := len(text)
+	if more {
+		whole = wholeCharacters(text)
+	}
+	o.head, o.tail, o.cut = append([]byte(nil), text[whole:]...), nil, 0
+	return strings.ToValidUTF8(string(text[:whole]), string(utf8.RuneError))
+}
+
+// wholeCharacters returns the length of text without a last character that lacks some of its bytes.
+func wholeCharacters(text []byte) int {
+	for i := len(text) - 1; i >= max(0, len(text)-utf8.UTFMax+1); i-- {
+		if utf8.RuneStart(text[i]) && !utf8.FullRune(text[i:]) {
+			return i
+		}
+	}
+	return len(text)
+}

@@ -1,0 +1,133 @@
+package mcp
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strings"
+
+	authenticationv1 "k8s.io/api/authentication/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// A reach is what the agent may touch. It is fixed when the server starts.
+type reach struct {
+	// mark is the value of names.LabelAgent on the agent's own environments.
+	mark string
+	// scope has the tenants in which the agent makes environments.
+	scope caller.Scope
+	named []caller.Ref
+}
+
+func newReach(ctx context.Context, c *caller.Caller, o Options) (reach, error) {
+	user := &authenticationv1.SelfSubjectReview{}
+	if err := c.Create(ctx, caller.Ref{Resource: authenticationv1.SchemeGroupVersion.WithResource("selfsubjectreviews")}, user); err != nil {
+		return reach{}, err
+	}
+	scope, err := c.Scope(ctx)
+	if err != nil {
+		return reach{}, err
+	}
+	r := reach{mark: fmt.Sprintf("%.16x", sha256.Sum256([]byte(user.Status.UserInfo.Username+"\x00"+o.Agent))), scope: scope}
+	for _, name := range o.Named {
+		e, err := c.Environment(ctx, name)
+		if err != nil {
+			return reach{}, err
+		}
+		r.named = append(r.named, caller.RefOf(e))
+		if !r.scope.All && !slices.Contains(r.scope.Namespaces, e.Namespace) { // A clone is made beside its source.
+			r.scope.Namespaces = append(r.scope.Namespaces, e.Namespace)
+		}
+	}
+	return r, nil
+}
+
+func (r reach) made(e *steading.Environment) bool { return e.Labels[names.LabelAgent] == r.mark }
+
+// own lists the environments that the agent made.
+func (s *server) own(ctx context.Context) ([]*steading.Environment, error) {
+	var all []*steading.Environment
+	for _, ref := range s.reach.scope.Refs(caller.Environments) {
+		ref.Labels = names.LabelAgent + "=" + s.reach.mark
+		found, err := caller.List[*steading.Environment](ctx, s.caller, ref)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, found...)
+	}
+	return all, nil
+}
+
+// reachable lists the agent's own environments, and the named ones that still exist.
+func (s *server) reachable(ctx context.Context) ([]*steading.Environment, error) {
+	all, err := s.own(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, ref := range s.reach.named {
+		switch e, err := caller.Get[steading.Environment](ctx, s.caller, ref); {
+		case kerrors.IsNotFound(err):
+		case err != nil:
+			return nil, err
+		case !slices.ContainsFunc(all, func(other *steading.Environment) bool { return other.UID == e.UID }):
+			all = append(all, e)
+		}
+	}
+	return all, nil
+}
+
+// find returns an environment that the agent may use. The agent's text is only compared, so it learns nothing of other environments.
+func (s *server) find(ctx context.Context, name string) (*steading.Environment, error) {
+	all, err := s.reachable(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var (
+		found []*steading.Environment
+		known []string
+	)
+	for _, e := range all {
+		if known = append(known, nameOf(e)); name == nameOf(e) || name == e.Name {
+			found = append(found, e)
+		}
+	}
+	switch {
+	case len(found) == 1:
+		return found[0], nil
+	case len(found) > 1:
+		return nil, fmt.Errorf("several environments are called %s: write %s or %s", name, nameOf(found[0]), nameOf(found[1]))
+	case len(known) == 0:
+		known = []string{"none"}
+	}
+	return nil, fmt.Errorf("you have no environment %.100q; you have %s. For one that you did not make, your user has to name it when "+
+		"starting kubectl steading mcp", name, strings.Join(known, ", "))
+}
+
+// namespaceFor returns where a new environment of a tenant goes. The tenant may be empty if there is only one.
+func (r reach) namespaceFor(tenant string) (string, error) {
+	switch namespace := names.TenantNamespace(tenant); {
+	case tenant == "" && len(r.scope.Namespaces) == 1:
+		return r.scope.Namespaces[0], nil
+	case tenant != "" && (r.scope.All || slices.Contains(r.scope.Namespaces, namespace)):
+		return namespace, nil
+	}
+	tenants := []string{"the one that your user chooses"}
+	if !r.scope.All {
+		tenants = nil
+	}
+	for _, namespace := range r.scope.Namespaces {
+		name, _ := names.TenantOf(namespace)
+		tenants = append(tenants, name)
+	}
+	return "", fmt.Errorf("write the name as TENANT/NAME, where TENANT is %s", strings.Join(tenants, " or "))
+}
+
+func nameOf(e *steading.Environment) string { return caller.TenantOf(e) + "/" + e.Name }
+
+// argumentFor is the name by which the plugin finds an environment, even in a tenant that is called like a kind.
+func argumentFor(e *steading.Environment) string { return "environment/" + nameOf(e) }

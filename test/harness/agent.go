@@ -1,0 +1,81 @@
+package harness
+
+import (
+	"context"
+	"encoding/json"
+	"strings"
+	"testing"
+
+	"github.com/modelcontextprotocol/go-sdk/mcp"
+)
+
+// An Agent is a client of kubectl steading mcp, as a coding agent has one.
+type Agent struct{ *mcp.ClientSession }
+
+// Arguments of a tool.
+type Arguments = map[string]any
+
+// Agent starts kubectl steading mcp, until the test ends or the agent is closed.
+func (u PluginUser) Agent(t *testing.T, args ...string) Agent {
+	t.Helper()
+	cmd := u.Command(context.WithoutCancel(t.Context()), append([]string{"mcp"}, args...)...)
+	cmd.Stderr = t.Output()
+	client := mcp.NewClient(&mcp.Implementation{Name: "test", Version: "1"}, nil)
+	session, err := client.Connect(t.Context(), &mcp.CommandTransport{Command: cmd, TerminateDuration: Within}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = session.Close() })
+	return Agent{session}
+}
+
+// Call returns a tool's text, which is JSON unless the tool has failed. Like an agent, it calls again when it is told to.
+func (a Agent) Call(t *testing.T, tool string, arguments Arguments) (text string, failed bool) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), Within)
+	defer cancel()
+	for {
+		result, err := a.CallTool(ctx, &mcp.CallToolParams{Name: tool, Arguments: arguments})
+		if err != nil {
+			t.Fatalf("%s: %v", tool, err)
+		}
+		content, ok := result.Content[0].(*mcp.TextContent)
+		if !ok {
+			t.Fatalf("%s: got %T", tool, result.Content[0])
+		}
+		t.Logf("%s %.100v\n%.600s", tool, arguments, content.Text)
+		if !result.IsError || !strings.HasSuffix(content.Text, "Call again") {
+			return content.Text, result.IsError
+		}
+	}
+}
+
+// Want expects a tool to succeed with phrases in its JSON, and returns that.
+func (a Agent) Want(t *testing.T, tool string, arguments Arguments, phrases ...string) map[string]any {
+	t.Helper()
+	var result map[string]any
+	if err := json.Unmarshal([]byte(a.want(t, tool, arguments, false, phrases)), &result); err != nil {
+		t.Fatal(err)
+	}
+	return result
+}
+
+// WantRefusal expects a tool to fail with phrases in its message.
+func (a Agent) WantRefusal(t *testing.T, tool string, arguments Arguments, phrases ...string) {
+	t.Helper()
+	a.want(t, tool, arguments, true, phrases)
+}
+
+func (a Agent) want(t *testing.T, tool string, arguments Arguments, failure bool, phrases []string) string {
+	t.Helper()
+	text, failed := a.Call(t, tool, arguments)
+	if failed != failure {
+		t.Fatalf("%s: failed is %t, want %t: %.600s", tool, failed, failure, text)
+	}
+	for _, phrase := range phrases {
+		if !strings.Contains(text, phrase) {
+			t.Errorf("%s: the result lacks %q", tool, phrase)
+		}
+	}
+	return text
+}
