@@ -33,7 +33,12 @@ func sshCommand(c *caller.Caller) *cobra.Command {
 
   # Let it reach port 5432 of this computer
   kubectl steading ssh dev -- -N -R 5432:localhost:5432`,
-		Args:              environmentAndCommand,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if stdio { // The host's name follows --, so that it is never read as a flag.
+				return cobra.ExactArgs(1)(cmd, args)
+			}
+			return environmentAndCommand(cmd, args)
+		},
 		ValidArgsFunction: c.CompleteEnvironment,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			v, err := ch.visit(cmd, c, environmentOfHost(args[0]))
