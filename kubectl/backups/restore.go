@@ -3,6 +3,7 @@ package backups
 import (
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -114,7 +115,7 @@ func (o *restore) report(cmd *cobra.Command, e *steading.Environment, status res
 	if status.Phase != phaseComplete {
 		return fmt.Errorf("cannot restore %s: %s", e.Name, status.Message)
 	}
-	say(cmd.OutOrStdout(), "%s: %s", nameOf(e), status.Message)
+	say(cmd.OutOrStdout(), "%s: %s", nameOf(e), strings.TrimSuffix(status.Message, "; "+strings.Join(status.Notes, "; ")))
 	for _, note := range status.Notes {
 		say(cmd.ErrOrStderr(), "Note: %s", note)
 	}

@@ -77,11 +77,12 @@ func TestPostgres(t *testing.T) {
 		if !strings.Contains(note, `"app" 1 statements failed`) || !strings.Contains(note, "cards") || strings.Contains(note, "private-number") {
 			t.Errorf("the note is %q", note)
 		}
-		wantSame(t, "the other rows", "2", fresh.SQL(t, "app", `SELECT count(*) FROM "Bestellungen 注文"`))
+		wantSame(t, "the other rows", "2\n",
+			shell(t, fresh.ClientEnv, `PGPASSWORD=his-password psql -XAt -U Jürgen app -c 'SELECT count(*) FROM "Bestellungen 注文"'`))
 	})
 	t.Run("an older image is refused without a server", func(t *testing.T) {
 		older := t.TempDir()
-		script := "#!/bin/sh\ntest \"$1\" != --version || exec echo 'pg_restore (PostgreSQL) 14.9'\nexec " + databases.PostgresBin + "pg_restore \"$@\"\n"
+		script := "#!/bin/sh\ntest \"$1\" != --version || { echo 'pg_restore (PostgreSQL) 14.9'; exit; }\nexec " + databases.PostgresBin + "pg_restore \"$@\"\n"
 		check(t, os.WriteFile(older+"/pg_restore", []byte(script), 0o700))
 		for path, want := range map[string]string{databases.PostgresBin: "<nil>", older: "DoesNotFit: the dump does not fit: it is from PostgreSQL 15, and the component has 14"} {
 			err := d.Restore(t.Context(), func(ctx context.Context, o mover.Order) mover.Report {

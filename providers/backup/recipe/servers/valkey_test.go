@@ -15,7 +15,7 @@ func TestValkey(t *testing.T) {
 	d, old, fresh := bundles.New(t), databases.Valkey(t), databases.Valkey(t)
 	from, to := newComponent(d, stores.Valkey, old.Host, old.Env...), newComponent(d, stores.Redis, fresh.Host, fresh.Env...)
 	empty := from.dump(t)
-	old.SQL(t, "0", `DEBUG POPULATE 30000
+	old.SQL(t, "0", `EVAL "for i = 1, 30000 do for j = 1, 5 do redis.call('APPEND', i, redis.sha1hex(i .. '/' .. j)) end end" 0
 		SET "line\r\nbreak\x00" "\xff\x00" EX 100000
 		HSET hash a 1 b 2
 		RPUSH list c b a
