@@ -1,6 +1,7 @@
 package backups
 
 import (
+	"bytes"
 	"os"
 	"strings"
 	"testing"
@@ -10,6 +11,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/harness"
 )
@@ -80,5 +83,23 @@ func (w world) failedDumpIsCopiedCold(t *testing.T) {
 	saved := export.Status.Environments[0]
 	if len(saved.Stores) != 2 || saved.Stores[0].Kind != "volume" || saved.Stores[1].Kind != "volume" || !strings.Contains(saved.NotIncluded[0].Message, "No such file") {
 		t.Errorf("want two volumes and the dump's error, have %+v and %+v", saved.Stores, saved.NotIncluded)
+	}
+}
+
+// runningStepGetsNewURLs once the credential that signed its order is no longer the provider's.
+func (w world) runningStepGetsNewURLs(t *testing.T) {
+	harness.Keep(t)
+	e := w.newEnvironment(t, "renew")
+	export, task := w.stall(t, "long", e), &runtimev1.Task{ObjectMeta: inSystem("renew-dev")}
+	step := harness.Get(t, &suite, task).Spec.ForProvider.Step.ID
+	copied := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: e.Status.Namespace, Name: names.Step("renew", step)}}
+	first := harness.Get(t, &suite, copied).Data[names.OrderKey]
+	harness.Change(t, &suite, &corev1.Secret{ObjectMeta: inSystem(names.Order(task.Name, step))}, func(s *corev1.Secret) {
+		s.Data["signer"] = []byte("an earlier credential")
+	})
+	until(t, copied, func() bool { return !bytes.Equal(copied.Data[names.OrderKey], first) })
+	w.stalled.Delete(e.Status.Namespace)
+	if w.Await(t, export, backupv1.Complete); export.Status.Environments[0].Attempts != 1 {
+		t.Errorf("the new URLs did not work: %+v", export.Status)
 	}
 }

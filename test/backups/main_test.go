@@ -52,7 +52,7 @@ func TestBackups(t *testing.T) {
 			"round trip": w.roundTrip, "stopped": w.stoppedIsCopiedCold, "refusals": w.badBundlesAreRefused, "failure": w.failureSaysWhatIsOld,
 			"adoption": w.operatorAdoptsBundles, "schedule": w.scheduleAndRetention, "mistakes": w.mistakesAreExplained, "context": w.dataMovesBetweenClusters,
 			"interrupted": w.interruptedRestoreSavesAgain, "warning": ignoredScheduleIsReported, "stores": w.otherStoresLoseNothing,
-			"generated": w.generatedKeysComeBack, "sick": w.failedDumpIsCopiedCold,
+			"generated": w.generatedKeysComeBack, "sick": w.failedDumpIsCopiedCold, "renewal": w.runningStepGetsNewURLs,
 		} {
 			all.Go(func() { t.Run(name, test) })
 		}

@@ -102,6 +102,11 @@ func backupRoundTrip(t *testing.T) {
 	d.Run(t, backups.NewRestore("redo", restore.Status.SafetyExport, e), backupv1.Complete)
 	wantData("later notes changed\nlater\n")
 
+	// The server looks healthy until it is used or started again.
+	run("db", `rm -r "$PGDATA/base"`)
+	d.Run(t, backups.NewRestore("ruins", "first", e), backupv1.Complete, "restored into empty volumes")
+	wantData("notes mine\nGrüße\n")
+
 	destroyDatabase(t, d, e)
 	d.Run(t, backups.NewRestore("mend", "first", e), backupv1.Complete, "restored into empty volumes")
 	wantData("notes mine\nGrüße\n")

@@ -18,13 +18,10 @@ import (
 // signerKey is the entry of an order's Secret that names the credential of its URLs.
 const signerKey = "signer"
 
-func (t *transfers) readOrder(ctx context.Context, task *runtimev1.Task, id string, revision int32) (*corev1.Secret, mover.Order, error) {
+func (t *transfers) readOrder(ctx context.Context, task *runtimev1.Task, id string, revision int32) (*corev1.Secret, error) {
 	secret := &corev1.Secret{}
-	if err := t.uncached.Get(ctx, client.ObjectKey{Namespace: task.Namespace, Name: names.RevisedOrder(task.Name, id, revision)}, secret); err != nil {
-		return nil, mover.Order{}, errors.Wrap(err, "cannot read the unit's order")
-	}
-	order, err := mover.ParseOrder(secret.Data[names.OrderKey])
-	return secret, order, err
+	err := t.uncached.Get(ctx, client.ObjectKey{Namespace: task.Namespace, Name: names.RevisedOrder(task.Name, id, revision)}, secret)
+	return secret, errors.Wrap(err, "cannot read the unit's order")
 }
 
 // renewOrder gives the running step new URLs once the bucket's credential has changed, since the old ones end with theirs.
@@ -34,8 +31,12 @@ func (r *run) renewOrder(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	old, order, err := r.readOrder(ctx, r.task, current.ID, current.Revision)
+	old, err := r.readOrder(ctx, r.task, current.ID, current.Revision)
 	if err != nil || string(old.Data[signerKey]) == signer {
+		return err
+	}
+	order, err := mover.ParseOrder(old.Data[names.OrderKey])
+	if err != nil {
 		return err
 	}
 	if err := r.catalog.Bucket.Renew(ctx, &order, r.urlLife()); err != nil {
@@ -55,7 +56,11 @@ func (r *run) renewOrder(ctx context.Context) error {
 func (t *transfers) abortUploads(ctx context.Context, task *runtimev1.Task, id string) {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
-	_, order, err := t.readOrder(ctx, task, id, 0)
+	secret, err := t.readOrder(ctx, task, id, 0)
+	if err != nil {
+		return
+	}
+	order, err := mover.ParseOrder(secret.Data[names.OrderKey])
 	if uploads, _ := order.Links(); err != nil || len(uploads) == 0 {
 		return
 	}

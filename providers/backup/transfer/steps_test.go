@@ -153,8 +153,8 @@ func TestVolumesAreEmptiedOnceAndOnlyAfterTheirSafetyCopy(t *testing.T) {
 		t.Fatalf("want one fresh start: %+v", db)
 	}
 	for _, emptied := range []bool{false, true} {
-		err, want := r.loadStore(t.Context(), db, saved), r.task.Spec.ForProvider
-		if err != nil || db.Emptied != emptied || *want.Step.Store != saved[1].StoreReference || len(want.Hold.Up) > 0 {
+		err := r.loadStore(t.Context(), db, saved)
+		if want := r.task.Spec.ForProvider; err != nil || db.Emptied != emptied || *want.Step.Store != saved[1].StoreReference || len(want.Hold.Up) > 0 {
 			t.Fatalf("%+v by %+v beside %v: %v", db, want.Step.Store, want.Hold.Up, err)
 		}
 		r.answer(`{"done":true}`)

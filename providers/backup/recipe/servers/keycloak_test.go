@@ -42,7 +42,9 @@ func TestKeycloakStandIn(t *testing.T) {
 	c := newComponent(bundles.New(t), stores.Keycloak, server.Listener.Addr().String(), "KEYCLOAK_ADMIN=admin", "KEYCLOAK_ADMIN_PASSWORD="+fake.Password)
 	c.order.Store.Options = map[string]string{"realm": "the shop", "ca": ca}
 	b := c.dump(t)
-	c.wantLoginRefused(t, b, "KEYCLOAK_ADMIN_PASSWORD", "cannot log in")
+	c.wantLoginRefused(t, b, "KEYCLOAK_ADMIN_PASSWORD", "if the bootstrap user was deleted")
+	c.env = []string{"KEYCLOAK_ADMIN=deleted", "OWN_PASSWORD=" + fake.Password}
+	c.order.Store.Options["user"], c.order.Store.Options["passwordFrom"] = "admin", "OWN_PASSWORD"
 
 	fake.Realm = keycloak.Realm{}
 	c.restore(t, b)
