@@ -22,7 +22,10 @@ import (
 // runWith has a home, and a component named after each recipe. All but openfga have a volume.
 func runWith(recipes ...string) *run {
 	volume := func(component string, covered bool) runtimev1.FoundStore {
-		return runtimev1.FoundStore{StoreReference: runtimev1.StoreReference{Component: component, Name: "files", Kind: stores.Volume}, Covered: covered, Capacity: 1}
+		return runtimev1.FoundStore{
+			StoreReference: runtimev1.StoreReference{Component: component, Name: "files", Kind: stores.Volume}, Covered: covered, Capacity: 1,
+			Declaration: steading.Store{Name: stores.Volume, Recipe: stores.Volume},
+		}
 	}
 	all := []runtimev1.FoundStore{volume(names.RuntimeContainer, false)}
 	for _, recipe := range recipes {
