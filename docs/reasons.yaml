@@ -134,11 +134,11 @@ Planned:
   means: Nothing is created. `status.plan` says what would be.
 NotExposed:
   conditions: [Exposed, CertificateReady]
-  means: Exposure is off, or the cluster has no `ingress` and `zone`.
+  means: Exposure is off, or the cluster has no `ingress` and `zone`. Hosts in `localhost` get no certificate.
   do: To expose it, set both.
 Exposing:
-  conditions: [Exposed]
-  means: Routes are not accepted yet.
+  conditions: [Exposed, GateReady]
+  means: Routes are not accepted yet, or the gate is starting.
   do: If this lasts, check the ingress controller or Gateway.
 HostTaken:
   conditions: [Exposed, CertificateReady]
@@ -159,7 +159,7 @@ NotOurs:
 OperatorMissing:
   conditions: [Exposed, CertificateReady]
   means: external-dns, cert-manager or the Gateway API is missing.
-  do: Install what the message names.
+  do: Install what the message names. With a wildcard record in DNS, set `ingress.wildcardRecord` instead of installing external-dns.
 RouteRefused:
   conditions: [Exposed]
   means: The Gateway refused the route.

@@ -13,7 +13,7 @@ func allAttempts() map[string]map[string]attempt {
 		maps.Copy(all, some)
 	}
 	// Runners and backups have policies of their own, and add to others'.
-	for _, some := range []map[string]map[string]attempt{attemptsOnRunners(), attemptsOnBackups(), attemptsOnMachines()} {
+	for _, some := range []map[string]map[string]attempt{attemptsOnRunners(), attemptsOnBackups(), attemptsOnMachines(), attemptsOnDoors()} {
 		for policy, attempts := range some {
 			if all[policy] == nil {
 				all[policy] = map[string]attempt{}

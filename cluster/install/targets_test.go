@@ -25,6 +25,7 @@ func TestTargetsNeedNothingElse(t *testing.T) {
 		"ValidatingAdmissionPolicy refuse-external-services", "ValidatingAdmissionPolicyBinding refuse-external-services",
 		"ValidatingAdmissionPolicy refuse-foreign-hosts", "ValidatingAdmissionPolicyBinding refuse-foreign-hosts",
 		"ValidatingAdmissionPolicy refuse-host-annotations", "ValidatingAdmissionPolicyBinding refuse-host-annotations",
+		"ValidatingAdmissionPolicy refuse-side-doors", "ValidatingAdmissionPolicyBinding refuse-side-doors",
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("targets: -want, +got:\n%s", diff)

@@ -53,7 +53,7 @@ func requestOf(c steading.Component) runtimev1.ComponentRequest {
 func (s *stages) emitComponents(out *compose.Output) error {
 	if s.env.Spec.State == steading.StatePlanned {
 		for _, name := range slices.Sorted(maps.Keys(s.components)) {
-			if err := s.keep(out, childOf(name), s.components[name]); err != nil {
+			if err := s.keepRelease(out, childOf(name), s.components[name]); err != nil {
 				return err
 			}
 		}
@@ -72,7 +72,7 @@ func (s *stages) emitComponent(out *compose.Output, c steading.Component) error 
 	granted := g.Component(c.Name)
 	if granted == nil || !requestOf(c).GrantedBy(*granted) || g.Context == "" || g.Caps == nil {
 		// A change that was not admitted must not affect the running component.
-		return s.keep(out, childOf(c.Name), observed)
+		return s.keepRelease(out, childOf(c.Name), observed)
 	}
 	if observed == nil && out.Children[boundary].Object == nil {
 		return nil

@@ -39,7 +39,7 @@ func (s *stages) clusterOnly() []string {
 	if spec.StopAfterIdle != "" {
 		fields = append(fields, "spec.stopAfterIdle")
 	}
-	return fields
+	return append(fields, needsGate(spec.Expose)...)
 }
 
 // composeOnMachine completes an output that has the Placement.
@@ -143,6 +143,9 @@ var claimReasons = map[xpv2.ConditionReason]xpv2.ConditionReason{
 func (s *stages) portsExposed() xpv2.Condition {
 	ports, unknown := s.published()
 	switch {
+	case s.exposes() && s.behindLogin():
+		return compose.False(steading.ConditionExposed, steading.ReasonGateMissing,
+			"a machine has no login, so its ports stay closed: set spec.expose.access to Public, if the Tenant allows that")
 	case len(unknown) > 0:
 		return compose.False(steading.ConditionExposed, steading.ReasonRouteRefused,
 			"a machine exposes only ports of the runtime: add "+strings.Join(unknown, ", ")+" to spec.runtime.ports, or change spec.expose.services")

@@ -68,6 +68,7 @@ func (s *stages) emitBoundary(out *compose.Output) error {
 		Network:   s.network(),
 		Purge:     s.purge(),
 	}
+	p.BehindLogin = s.behindLogin()
 	if t := s.placement.Status.AtProvider.Tenant; t != nil {
 		p.Owners = t.Owners
 		if t.Registry != nil {
@@ -83,7 +84,7 @@ func (s *stages) emitBoundary(out *compose.Output) error {
 func (s *stages) emitRelease(out *compose.Output) error {
 	g := s.grant()
 	if g == nil || g.Context == "" || g.Caps == nil || g.Version == "" || g.Chart == nil {
-		return s.keep(out, release, s.release)
+		return s.keepRelease(out, release, s.release)
 	}
 	if s.release == nil && out.Children[boundary].Object == nil {
 		return nil
@@ -110,6 +111,7 @@ func (s *stages) releaseOf(g runtimev1.Grant, name string, chart runtimev1.Chart
 		ReleaseName: name,
 		Chart:       chart,
 		Power:       s.power(),
+		BehindLogin: s.behindLogin(),
 		Caps:        *g.Caps,
 		Docker:      g.Docker,
 	}
@@ -123,7 +125,7 @@ func (s *stages) emitEdge(out *compose.Output) error {
 	}
 	g := s.grant()
 	if s.env.Spec.State == steading.StatePlanned || g == nil || g.Context == "" || s.placement.Status.AtProvider.Exposure == nil {
-		return s.keep(out, edge, s.edge) // The context's exposure may be missing for a moment only.
+		return s.keepEdge(out) // The context's exposure may be missing for a moment only.
 	}
 	if s.edge == nil && out.Children[release].Object == nil {
 		return nil
@@ -136,6 +138,7 @@ func (s *stages) emitEdge(out *compose.Output) error {
 		Namespace:         names.EnvironmentNamespace(s.id.Tenant, s.id.Environment),
 		Exposure:          x,
 		CertificateSecret: names.TLSSecret(s.id.Tenant, s.id.Environment),
+		Gate:              s.gate(),
 	}
 	for _, entry := range s.services() {
 		service, port, _ := strings.Cut(entry, ":")

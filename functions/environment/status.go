@@ -26,7 +26,9 @@ func (s *stages) conditions(out compose.Output) []xpv2.Condition {
 	cs = append(cs, s.deletionSaved()...)
 	cs = append(cs, s.scheduled()...)
 	cs = append(cs, s.workspaceConditions()...)
-	cs = append(cs, s.exposed(), s.certified())
+	cs = append(cs, s.exposed())
+	cs = append(cs, s.gated()...)
+	cs = append(cs, s.certified())
 	return append(cs, s.findings()...)
 }
 
@@ -189,6 +191,9 @@ func (s *stages) status(out compose.Output) steading.EnvironmentStatus {
 	if signs := s.seen().KeptAwakeBy; signs != nil {
 		st.KeptAwakeBy = *signs
 	}
+	if st.Schedule != nil && st.Schedule.Visited {
+		st.KeptAwakeBy = append(slices.Clone(st.KeptAwakeBy), steading.SignRequests)
+	}
 	if m := s.scheduleMessage(); m != "" && (out.Ready || st.Message == "") {
 		st.Message = m
 	}
@@ -210,7 +215,10 @@ func (s *stages) status(out compose.Output) steading.EnvironmentStatus {
 		st.Namespace = names.EnvironmentNamespace(s.id.Tenant, s.id.Environment)
 	}
 	if s.edge != nil && s.edge.Status.AtProvider.Exposed.OK && len(s.edge.Spec.ForProvider.Services) > 0 {
-		st.Hostname = s.edge.Spec.ForProvider.Services[0].Host
+		st.Hostname, st.URL = s.edge.Spec.ForProvider.Services[0].Host, s.edge.Status.AtProvider.URL
+	}
+	if s.edge != nil && s.edge.Spec.ForProvider.Gate.NeedsLogin() {
+		st.Access = s.edge.Spec.ForProvider.Gate.Access
 	}
 	if s.release != nil {
 		st.Image = s.release.Status.AtProvider.Image

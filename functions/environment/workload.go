@@ -40,7 +40,7 @@ func (s *stages) emitWorkload(out *compose.Output) error {
 		return nil
 	default:
 		p = *s.workload.Spec.ForProvider.DeepCopy()
-		if enabled := s.env.Spec.Expose.Enabled; !planned && enabled != nil && !*enabled {
+		if enabled := s.env.Spec.Expose.Enabled; !planned && enabled != nil && !*enabled || s.behindLogin() {
 			p.Publish = nil
 		}
 	}
@@ -126,7 +126,7 @@ func (s *stages) variables(r steading.Runtime, version string) []enginev1.EnvVar
 
 // published returns the ports that expose.services names, in its order, and the entries that match no port.
 func (s *stages) published() (ports []steading.Port, unknown []string) {
-	if !s.exposes() {
+	if !s.exposes() || s.behindLogin() {
 		return nil, nil
 	}
 	r := s.runtime()

@@ -108,7 +108,7 @@ func (s *stages) shape(p *runtimev1.ReleaseParameters) bool {
 		return false
 	default:
 		*p = *s.release.Spec.ForProvider.DeepCopy()
-		p.Power, p.StopAfterIdle = s.power(), ""
+		p.Power, p.StopAfterIdle, p.BehindLogin = s.power(), "", s.behindLogin()
 	}
 	if p.Workspace == nil {
 		return true

@@ -24,7 +24,7 @@ var good = []string{
 	// A pool that was asked to be suspended is, which is tested with pools.
 	"Polled", "Making", "Suspended",
 	"Held", "Resumed", "Restored", "PartiallyRestored", "DataKept", "OnSchedule",
-	"Reachable", "Guarded", "Exposed", "Issued", "Granted", "Placed", "Stands", "Deployed", "Stopped", "NoComponents", "Current",
+	"Reachable", "Guarded", "Exposed", "Gated", "Issued", "Granted", "Placed", "Stands", "Deployed", "Stopped", "NoComponents", "Current",
 }
 
 // TestEveryReasonIsSeriousUnlessItPasses: a person has to know of a reason that nobody has told the script about.

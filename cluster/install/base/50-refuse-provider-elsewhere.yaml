@@ -5,7 +5,7 @@
 #     steading-owners-<tenant>, which let owners read their Tenant. It creates the key for tickets there, and never changes it.
 #   - In steading-edge it deletes the certificates of deleted environments.
 #   - It grants itself access to Secrets only in tenants' own namespaces.
-#   - It writes no ConfigMaps.
+#   - In steading-gate it keeps the gate, and its only ConfigMaps.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -37,6 +37,8 @@ spec:
   # Its own leader election.
   - name: elsewhere
     expression: "!(request.resource.resource == 'leases' && request.namespace == 'steading-system')"
+  - name: outsideTheGate
+    expression: request.namespace != 'steading-gate'
   variables:
   - name: labels
     expression: "has(namespaceObject.metadata.labels) ? namespaceObject.metadata.labels : {}"

@@ -31,7 +31,7 @@ spec:
       'namespace ' + object.metadata.name + ': label steading.dev/runners-for can be set, changed or removed by the platform\'s operators only; ask them'
   - expression: >-
       !variables.now.hasValue() || variables.now == variables.before
-      || !(object.metadata.name in ['default', 'steading-system', 'steading-edge', 'crossplane-system']
+      || !(object.metadata.name in ['default', 'steading-system', 'steading-edge', 'steading-gate', 'crossplane-system']
       || object.metadata.name.startsWith('kube-') || object.metadata.name.startsWith('tenant-'))
     reason: Invalid
     messageExpression: >-

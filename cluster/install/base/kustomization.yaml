@@ -3,6 +3,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
 - 00-namespace-steading-edge.yaml
+- 00-namespace-steading-gate.yaml
 - 00-namespace-steading-system.yaml
 - 10-serviceaccount-function-steading.yaml
 - 10-serviceaccount-provider-backup.yaml
@@ -23,6 +24,7 @@ resources:
 - 30-rbac-provider-runtime.yaml
 - 31-rbac-blockers.yaml
 - 32-rbac-edges.yaml
+- 32-rbac-gate.yaml
 - 33-rbac-provider-forgejo.yaml
 - 34-rbac-provider-backup.yaml
 - 34-rbac-provider-engine.yaml
@@ -55,6 +57,7 @@ resources:
 - 50-refuse-provider-forgejo-elsewhere.yaml
 - 50-refuse-reserved-tenant-names.yaml
 - 50-refuse-runners-for.yaml
+- 50-refuse-side-doors.yaml
 - 50-refuse-tenant-names.yaml
 - 50-refuse-tenants-elsewhere.yaml
 - 50-refuse-writing-ledgers.yaml

@@ -13,6 +13,19 @@ metadata:
   labels: {app.kubernetes.io/managed-by: steading, steading.dev/tenant: acme, steading.dev/environment: dev}
   annotations: {steading.dev/host-suffix: .acme-dev.services.example.com}
 ---
+# Behind a login.
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: acme-private
+  labels: {app.kubernetes.io/managed-by: steading, steading.dev/tenant: acme, steading.dev/environment: private, steading.dev/behind-login: "true"}
+  annotations: {steading.dev/host-suffix: .acme-private.services.example.com}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: steading-gate-0123, namespace: acme-private}
+spec: {ports: [{port: 80}]}
+---
 # Not exposed.
 apiVersion: v1
 kind: Namespace

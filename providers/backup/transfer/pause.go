@@ -24,6 +24,7 @@ func (r *run) stopped() bool { return r.runtime.Spec.ForProvider.Power == steadi
 // pause asks the Task to scale everything to zero, except the servers of these stores.
 func (r *run) pause(limit steading.Period, served []v1alpha1.StoreProgress) {
 	hold := &runtimev1.Hold{Limit: metav1.Duration{Duration: limit.Duration()}, Up: r.sparedServers()}
+	hold.Closed = r.kind != v1alpha1.TenantExportKind
 	for _, s := range served {
 		if f := r.found(s.StoreReference); f.Host != "" {
 			hold.Up = append(hold.Up, f.Workload)

@@ -28,9 +28,15 @@ type Timetable struct {
 	// Changed is whether the request has changed since.
 	Changed bool
 	// Idle is whether the runtime reports that nobody has used it for long enough.
-	Idle         bool
+	Idle bool
+	// Gate is what the environment asks of the gate, and Visited when a request last passed it.
+	Gate         v1alpha1.EdgeGate
+	Visited      time.Time
 	Created, Now time.Time
 }
+
+// afterHours is how long a request keeps an environment without stopAfterIdle running outside its hours.
+const afterHours = time.Hour
 
 // Decide returns the schedule's status and the time of its next change. The status is nil without a schedule, and the time is zero if
 // no change is due.
@@ -94,22 +100,47 @@ func (t *Timetable) power() (*steading.ScheduleStatus, time.Time) {
 		until, _ := w.Open(t.Now)
 		opens, closes = Earliest(opens, w.Next(t.Now)), Earliest(closes, until)
 	}
-	next := Earliest(opens, closes)
+	next, outside := Earliest(opens, closes), len(hours) > 0 && closes.IsZero()
+	visitEnds := t.visitEnds(s.StopAfterIdle, outside)
 	switch {
 	case err != nil:
 		s.Problem = err.Error() + "; until that is corrected, hours and idleness stop nothing"
 	case awake.After(t.Now):
 		next = awake
-	case len(hours) > 0 && closes.IsZero():
-		s.State, s.Message = steading.ScheduleOutsideHours, "stopped outside its hours, until "+opens.Format(time.RFC3339)+"; "+howToWake
+	case visitEnds.After(t.Now):
+		s.Visited, next = true, Earliest(next, visitEnds)
+	case outside:
+		s.State, s.Message = steading.ScheduleOutsideHours, "stopped outside its hours, until "+opens.Format(time.RFC3339)+"; "+wakesBy(t.Gate.WakeOutsideHours)
 	case s.StopAfterIdle != "" && t.sleeps(hours):
-		s.State, s.Message = steading.ScheduleIdle, fmt.Sprintf("stopped after %s without use; %s", s.StopAfterIdle, howToWake)
+		s.State, s.Message = steading.ScheduleIdle, fmt.Sprintf("stopped after %s without use; %s", s.StopAfterIdle, wakesBy(t.Gate.Wake))
 	}
 	if t.Request.Stopped {
 		s.Message = "" // Neither its hours nor the annotation would start it.
 	}
 	s.Since = since(t.Before, s.State, t.Now)
 	return s, next
+}
+
+// visitEnds returns until when the last request through the gate keeps the environment running, or zero. A request is use, and
+// starts what is stopped only if that was asked for.
+func (t *Timetable) visitEnds(idle steading.Period, outsideHours bool) time.Time {
+	switch {
+	case t.Visited.IsZero(), t.Request.Stopped:
+		return time.Time{}
+	case outsideHours && t.Gate.WakeOutsideHours:
+		return t.Visited.Add(cmp.Or(idle.Duration(), afterHours))
+	case outsideHours, t.Before.Is(steading.ScheduleIdle) && !t.Gate.Wake:
+		return time.Time{}
+	default:
+		return t.Visited.Add(idle.Duration())
+	}
+}
+
+func wakesBy(request bool) string {
+	if request {
+		return "a request to its address starts it"
+	}
+	return howToWake
 }
 
 // sleeps reports whether idleness stops the environment. It stays stopped until the request changes or its hours next begin.

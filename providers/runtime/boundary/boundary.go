@@ -3,6 +3,7 @@ package boundary
 import (
 	"context"
 	"fmt"
+	"strconv"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -224,7 +225,12 @@ func (e *external) sourceOfPullSecret(ctx context.Context, p v1alpha1.BoundaryPa
 
 func (e *external) diff(ctx context.Context, p v1alpha1.BoundaryParameters) ([]keep.Change, error) {
 	var todo []keep.Change
-	if ns := namespace(p); keep.Differs(ns, e.namespace) {
+	ns := namespace(p)
+	if e.namespace.Labels[names.LabelBehindLogin] != "" {
+		// Server-side apply cannot remove a label that came with the namespace's creation.
+		ns.Labels[names.LabelBehindLogin] = strconv.FormatBool(p.BehindLogin)
+	}
+	if keep.Differs(ns, e.namespace) {
 		ns.UID = e.namespace.UID // Do not modify a namespace that has replaced the observed one.
 		todo = append(todo, keep.Change{Want: ns, Have: e.namespace})
 	}

@@ -48,6 +48,9 @@ func namespace(p v1alpha1.BoundaryParameters) *corev1.Namespace {
 		enforce, warn = "privileged", "baseline"
 	}
 	ns.Labels[podSecurityEnforce], ns.Labels[podSecurityAudit], ns.Labels[podSecurityWarn] = enforce, warn, warn
+	if p.BehindLogin {
+		ns.Labels[names.LabelBehindLogin] = "true"
+	}
 	kit.Stamp(ns, p.Identity)
 	return ns
 }

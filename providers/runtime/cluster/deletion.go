@@ -16,6 +16,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
+	"github.com/steading-dev/steading/providers/runtime/gating"
 )
 
 // observeLeaving is Observe during deletion. The stored credential stays in use, because the environments need it for their own
@@ -133,6 +134,10 @@ func (e *external) removeGuard(ctx context.Context, mg *v1alpha1.Cluster) error 
 	}
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
+	// A credential that may not look at the gate has not installed it.
+	if err := gating.Uninstall(ctx, g.client); err != nil && !kerrors.IsForbidden(err) {
+		return err
+	}
 	return g.remove(ctx)
 }
 

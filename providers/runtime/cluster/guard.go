@@ -43,9 +43,11 @@ func newGuardClient(cfg *rest.Config) (client.Client, error) {
 		{Group: "rbac.authorization.k8s.io", Version: "v1", Kind: "ClusterRole"},
 		{Group: "admissionregistration.k8s.io", Version: "v1", Kind: "ValidatingAdmissionPolicy"},
 		{Group: "admissionregistration.k8s.io", Version: "v1", Kind: "ValidatingAdmissionPolicyBinding"},
+		{Version: "v1", Kind: "Namespace"},
 	} {
 		m.Add(k, meta.RESTScopeRoot)
 	}
+	m.Add(schema.GroupVersionKind{Version: "v1", Kind: "ConfigMap"}, meta.RESTScopeNamespace)
 	cfg = rest.CopyConfig(cfg)
 	cfg.Wrap(clusterclient.Bounded)
 	cfg.QPS, cfg.Burst, cfg.Timeout = 50, 50, requestTimeout

@@ -739,3 +739,108 @@ spec:
   policyName: refuse-host-annotations.steading.dev
   validationActions:
   - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/part-of: steading
+    steading.dev/target: "true"
+  name: refuse-side-doors.steading.dev
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    namespaceSelector:
+      matchExpressions:
+      - key: steading.dev/environment
+        operator: Exists
+      matchLabels:
+        app.kubernetes.io/managed-by: steading
+    resourceRules:
+    - apiGroups:
+      - networking.k8s.io
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - ingresses
+      - networkpolicies
+    - apiGroups:
+      - gateway.networking.k8s.io
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - grpcroutes
+      - httproutes
+      - tlsroutes
+    - apiGroups:
+      - ""
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      - DELETE
+      resources:
+      - services
+  validations:
+  - expression: '!variables.checked || variables.policy'
+    messageExpression: 'request.kind.kind + '' '' + variables.name + '' would lead
+      past the login of namespace '' + request.namespace + '': leave it out, and name
+      the service in spec.expose.services of the Environment'''
+    reason: Forbidden
+  - expression: '!variables.checked || !variables.policy || variables.rules.all(r,
+      has(r.from) && size(r.from) > 0 && ( (variables.runtime && has(r.ports) && size(r.ports)
+      == 1 && has(r.ports[0].port) && string(r.ports[0].port) == ''metrics'') || r.from.all(p,
+      !has(p.ipBlock) && (!has(p.namespaceSelector) || (has(p.namespaceSelector.matchLabels)
+      && p.namespaceSelector.matchLabels == {''kubernetes.io/metadata.name'': ''steading-gate''})))))'
+    messageExpression: '''NetworkPolicy '' + variables.name + '' would open a port
+      past the login of namespace '' + request.namespace + '': let in only pods of
+      this namespace, and name the service in spec.expose.services of the Environment'''
+    reason: Forbidden
+  - expression: '!variables.service || !variables.name.startsWith(''steading-gate-'')
+      || variables.unchanged || variables.operator || variables.controller || request.userInfo.username
+      == ''system:serviceaccount:'' + request.namespace + '':steading-deployer'''
+    messageExpression: '''Service '' + variables.name + '' in namespace '' + request.namespace
+      + '': names that begin with steading-gate- are kept for the gate; use another'''
+    reason: Forbidden
+  variables:
+  - expression: has(request.userInfo.groups) && request.userInfo.groups.exists(g,
+      g in ['steading:operators', 'system:masters', 'kubeadm:cluster-admins'])
+    name: operator
+  - expression: request.userInfo.username in ['system:serviceaccount:kube-system:generic-garbage-collector',
+      'system:serviceaccount:kube-system:namespace-controller', 'system:kube-controller-manager']
+    name: controller
+  - expression: 'object != null ? object.metadata.name : oldObject.metadata.name'
+    name: name
+  - expression: request.resource.resource == 'services'
+    name: service
+  - expression: request.resource.resource == 'networkpolicies'
+    name: policy
+  - expression: object != null && oldObject != null && dyn(object).spec == dyn(oldObject).spec
+    name: unchanged
+  - expression: '!variables.service && !variables.unchanged && namespaceObject.metadata.labels[?''steading.dev/behind-login''].orValue('''')
+      == ''true'''
+    name: checked
+  - expression: variables.name == namespaceObject.metadata.labels[?'steading.dev/tenant'].orValue('')
+      + '-devops'
+    name: runtime
+  - expression: 'has(dyn(object).spec.ingress) ? dyn(object).spec.ingress : []'
+    name: rules
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/part-of: steading
+    steading.dev/target: "true"
+  name: refuse-side-doors.steading.dev
+spec:
+  policyName: refuse-side-doors.steading.dev
+  validationActions:
+  - Deny

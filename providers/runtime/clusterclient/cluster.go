@@ -72,6 +72,11 @@ type Cluster struct {
 	// watched is when the watches started, or nil.
 	watched atomic.Pointer[time.Time]
 
+	// gate caches the gate's namespace once wantGate has closed gateWanted.
+	gate       cache.Cache
+	gateWanted chan struct{}
+	wantGate   func()
+
 	mu           sync.Mutex
 	capabilities *chartutil.Capabilities
 	checked      time.Time
@@ -117,6 +122,11 @@ func newCluster(name string, kind Kind, cfg *rest.Config, h *holdings, dispatch 
 	if c.informers, err = newCache(watching, mapper, c.memory); err != nil {
 		return nil, err
 	}
+	if c.gate, err = newGateCache(watching, mapper, c.memory); err != nil {
+		return nil, err
+	}
+	c.gateWanted = make(chan struct{})
+	c.wantGate = sync.OnceFunc(func() { close(c.gateWanted) })
 	c.Cache = c.informers
 	c.tokens = tokens{client: c.Client, byNamespace: map[string]*token{}}
 	return c, nil

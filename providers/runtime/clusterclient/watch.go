@@ -90,16 +90,17 @@ func (c *Cluster) watch(ctx context.Context) {
 	defer closeIdle(c.anonymous.Transport)
 	defer c.memory.giveBack()
 	for _, obj := range watched() {
-		c.inform(ctx, obj)
+		c.inform(ctx, c.informers, obj)
 	}
-	go c.inform(ctx, HTTPRoute())
+	go c.inform(ctx, c.informers, HTTPRoute())
+	go c.watchGate(ctx)
 	_ = c.informers.Start(ctx) // It returns when ctx is done.
 }
 
 // inform adds the event handler for a kind, retrying until the kind is discovered.
-func (c *Cluster) inform(ctx context.Context, obj client.Object) {
+func (c *Cluster) inform(ctx context.Context, informers cache.Cache, obj client.Object) {
 	for ctx.Err() == nil {
-		i, err := c.informers.GetInformer(ctx, obj, cache.BlockUntilSynced(false))
+		i, err := informers.GetInformer(ctx, obj, cache.BlockUntilSynced(false))
 		if err == nil {
 			if _, err = i.AddEventHandler(c.handler()); err == nil {
 				return

@@ -18,6 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/keep"
+	"github.com/steading-dev/steading/providers/runtime/gating"
 )
 
 // defaultPort is the backend port unless the claim or the Service selects another.
@@ -29,6 +30,17 @@ var policyKind = networkingv1.SchemeGroupVersion.WithKind("NetworkPolicy")
 type backend struct {
 	v1alpha1.ExposedService
 	number int32
+	// found is the Service, and port its exposed port. Found is nil if either is missing.
+	found *corev1.Service
+	port  corev1.ServicePort
+}
+
+// servedBy reports whether a Release has made the backend's Service, or may be about to.
+func (b backend) servedBy(r v1alpha1.ReleaseParameters) bool {
+	if b.found == nil {
+		return true
+	}
+	return b.found.Labels[names.LabelComponent] == cmp.Or(r.Component, &v1alpha1.ReleaseComponent{}).Name
 }
 
 // observeBackends finds each service's port and plans the network policies that open it. A host without a Service keeps its route, so
@@ -38,6 +50,7 @@ func (e *external) observeBackends(ctx context.Context, p v1alpha1.EdgeParameter
 	if err := pl.deployer.List(ctx, all, client.InNamespace(p.Namespace)); err != nil {
 		return nil, errors.Wrapf(err, "cannot list the Services in namespace %s", p.Namespace)
 	}
+	all.Items = slices.DeleteFunc(all.Items, func(s corev1.Service) bool { return gating.IsBackend(s.Name) })
 	var (
 		backends []backend
 		policies []*networkingv1.NetworkPolicy
@@ -45,12 +58,12 @@ func (e *external) observeBackends(ctx context.Context, p v1alpha1.EdgeParameter
 	)
 	for _, s := range services {
 		service, port, err := find(s, all.Items)
-		backends = append(backends, backend{s, cmp.Or(port.Port, defaultPort)})
+		backends = append(backends, backend{s, cmp.Or(port.Port, defaultPort), service, port})
 		switch {
 		case err != nil:
 			missing = append(missing, err.Error())
-		case service.Labels[names.LabelComponent] != "" && len(service.Spec.Selector) > 0:
-			// The runtime's chart opens its own ports.
+		case (service.Labels[names.LabelComponent] != "" || p.Gate.NeedsLogin()) && len(service.Spec.Selector) > 0:
+			// Without a login, the runtime's chart opens its own ports.
 			policies = append(policies, opening(p, s.Name, service.Spec.Selector, port))
 		}
 	}
@@ -106,15 +119,22 @@ func noService(s v1alpha1.ExposedService, all []corev1.Service) error {
 
 // installing reports whether a Release of the environment may be about to make Services.
 func (e *external) installing(ctx context.Context, id v1alpha1.Identity) bool {
-	l := &v1alpha1.ReleaseList{}
-	err := e.cache.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelComposite: string(id.UID)})
-	return err == nil && slices.ContainsFunc(l.Items, func(r v1alpha1.Release) bool {
+	releases, _ := e.releases(ctx, id) // The cache fails only when the manager stops.
+	return slices.ContainsFunc(releases, func(r v1alpha1.Release) bool {
 		return r.Status.AtProvider.State == "" || r.Status.AtProvider.State == v1alpha1.ReleaseDeploying
 	})
 }
 
-// opening returns a network policy that opens one port of a Service's pods to all sources, since the ingress controller may run
-// anywhere.
+// releases lists an environment's Releases by name.
+func (e *external) releases(ctx context.Context, id v1alpha1.Identity) ([]v1alpha1.Release, error) {
+	l := &v1alpha1.ReleaseList{}
+	err := e.cache.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelComposite: string(id.UID)})
+	slices.SortFunc(l.Items, func(a, b v1alpha1.Release) int { return strings.Compare(a.Name, b.Name) })
+	return l.Items, errors.Wrap(err, "cannot list the environment's Releases")
+}
+
+// opening returns a network policy that opens one port of a Service's pods. Behind a login it lets in the gate alone. Otherwise it
+// lets in all sources, since the ingress controller may run anywhere.
 func opening(p v1alpha1.EdgeParameters, service string, pods map[string]string, port corev1.ServicePort) *networkingv1.NetworkPolicy {
 	policy := &networkingv1.NetworkPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: names.RouteOf(p.Identity.Tenant, service)},
@@ -123,6 +143,9 @@ func opening(p v1alpha1.EdgeParameters, service string, pods map[string]string, 
 			PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeIngress},
 			Ingress:     []networkingv1.NetworkPolicyIngressRule{{Ports: []networkingv1.NetworkPolicyPort{{Protocol: &port.Protocol, Port: &port.TargetPort}}}},
 		},
+	}
+	if p.Gate.NeedsLogin() {
+		policy.Spec.Ingress[0].From = []networkingv1.NetworkPolicyPeer{gating.Peer()}
 	}
 	stampInside(policy, p.Identity)
 	return policy

@@ -80,6 +80,9 @@ func (c *cleaner) findInside(ctx context.Context, r v1alpha1.EdgeRemainderSpec, 
 	if err != nil {
 		return err
 	}
+	if err := findAtGate(ctx, r, pl, l); err != nil {
+		return err
+	}
 	if pl.namespace == nil || pl.namespace.DeletionTimestamp != nil {
 		return nil
 	}
@@ -169,7 +172,7 @@ func (c *cleaner) remove(ctx context.Context, l *leftovers) error {
 
 // sweep deletes as much as it can without waiting, and returns the rest.
 func (c *cleaner) sweep(ctx context.Context, r v1alpha1.EdgeRemainderSpec) (*leftovers, error) {
-	// Twice, since the certificate's Secret follows the certificate.
+	// Twice, since the certificate's Secret follows the certificate, and the gate's table follows its routes.
 	for range 2 {
 		l := c.find(ctx, r)
 		if len(l.deletable) == 0 {

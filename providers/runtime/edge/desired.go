@@ -155,6 +155,9 @@ func ingress(p v1alpha1.EdgeParameters, services []backend, encrypted bool) *net
 		ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: names.Route(p.Identity.Tenant)},
 		Spec:       networkingv1.IngressSpec{IngressClassName: ptr.To(p.Exposure.Ingress.ClassName)},
 	}
+	if p.Namespace == names.GateNamespace {
+		i.Name = name(p)
+	}
 	stampInside(i, p.Identity)
 	var hosts []string
 	for _, s := range services {
@@ -179,6 +182,9 @@ func ingress(p v1alpha1.EdgeParameters, services []backend, encrypted bool) *net
 func httpRoute(p v1alpha1.EdgeParameters, s backend) *unstructured.Unstructured {
 	gateway := p.Exposure.Ingress.GatewayRef
 	u := newObject(httpRouteKind, p.Namespace, names.RouteOf(p.Identity.Tenant, s.Name))
+	if p.Namespace == names.GateNamespace {
+		u.SetName(names.GateRouteOf(p.Identity.Tenant, p.Identity.Environment, s.Name))
+	}
 	u.Object["spec"] = map[string]any{
 		"parentRefs": []any{map[string]any{"namespace": gateway.Namespace, "name": gateway.Name}},
 		"hostnames":  []any{s.Host},

@@ -7,6 +7,9 @@
 // It writes to the environment's namespace as steading-deployer, so it has only the environment's permissions there. The provider's
 // own account annotates the namespace with its allowed hosts and checks for conflicting routes.
 //
+// For a login, for waking and during a restore, the routes move to the namespace steading-gate and lead to the cluster's gate. The
+// provider writes there as itself: the gate's own objects, the routes, and a table that says whom to let in and what to do.
+//
 // An Edge reports two verdicts, exposed and certificate; neither blocks the environment. On deletion it has a minute to clean up,
 // after which an [v1alpha1.EdgeRemainder] takes over.
 package edge

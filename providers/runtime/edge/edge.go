@@ -71,7 +71,8 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Edge) (kit.State, e
 	if err != nil {
 		return kit.Unknown, err
 	}
-	in := &inside{problem: unreached, hosts: held(mg, services)}
+	in := unchanged(mg, services)
+	in.problem = unreached
 	if pl != nil {
 		if in, err = e.observeInside(ctx, mg, pl, services, is.source); err != nil {
 			return kit.Unknown, err
@@ -90,6 +91,10 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Edge) (kit.State, e
 		Hosts:       in.hosts,
 		Exposed:     first(refused, in.missing, in.problem, unnamed, in.awaited).verdict(steading.ReasonExposed),
 		Certificate: certified.verdict(steading.ReasonIssued),
+		URL:         link(p, in.hosts, certified == nil || in.copied && p.Exposure.Ingress.GatewayRef == nil),
+		Gate:        in.gate,
+		Closed:      in.closed,
+		LastVisit:   in.visit,
 	}, is.asked)
 	e.todo = append(append(records, is.todo...), in.todo...)
 	return kit.CurrentIf(len(e.todo) == 0), nil

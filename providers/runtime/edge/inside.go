@@ -33,13 +33,30 @@ type inside struct {
 	copied bool
 	// uncopied explains why that Secret cannot be written.
 	uncopied *problem
+	// certificate is the Secret to copy, or nil.
+	certificate *corev1.Secret
+
+	// gate, closed and visit go into the status as they are.
+	gate   *v1alpha1.Verdict
+	closed bool
+	visit  *v1alpha1.Visit
+}
+
+// unchanged returns what the status keeps while the namespace cannot be observed.
+func unchanged(mg *v1alpha1.Edge, services []v1alpha1.ExposedService) *inside {
+	in := &inside{hosts: held(mg, services), gate: mg.Status.AtProvider.Gate}
+	if mg.Spec.ForProvider.Gate != nil {
+		in.visit = mg.Status.AtProvider.LastVisit
+	}
+	return in
 }
 
 // observeInside plans the changes in the environment's namespace. Source is the certificate's Secret; if it is nil, an existing copy is
 // kept.
 func (e *external) observeInside(ctx context.Context, mg *v1alpha1.Edge, pl *place, services []v1alpha1.ExposedService, source *corev1.Secret) (*inside, error) {
 	p := mg.Spec.ForProvider
-	in := &inside{hosts: held(mg, services)}
+	in := unchanged(mg, services)
+	in.certificate = source
 	var err error
 	if in.problem, err = e.refusePlace(ctx, p, pl); in.problem != nil || err != nil {
 		return in, err
@@ -50,6 +67,10 @@ func (e *external) observeInside(ctx context.Context, mg *v1alpha1.Edge, pl *pla
 		in.problem = exposing
 		return in, nil
 	}
+	if pl.namespace.Labels[names.LabelBehindLogin] == "true" && !p.Gate.NeedsLogin() {
+		in.problem = exposing // The admission policy rejects direct routes until the Boundary changes the label.
+		return in, nil
+	}
 	if err := e.observeCopy(ctx, p, pl, source, in); err != nil {
 		return nil, err
 	}
@@ -57,7 +78,7 @@ func (e *external) observeInside(ctx context.Context, mg *v1alpha1.Edge, pl *pla
 	if err != nil {
 		return nil, err
 	}
-	return in, e.observeRoutes(ctx, p, pl, backends, in)
+	return in, e.observeWays(ctx, mg, pl, backends, in)
 }
 
 // held returns the services' hosts that the status lists as routed. The Edge keeps them while its routes are unreadable or being

@@ -21,9 +21,19 @@ type change struct {
 	have client.Object
 	// patch is applied to have if the Edge owns only a part of it.
 	patch client.Patch
+	// shared is true for the gate's own objects, which another Edge may write first.
+	shared bool
 }
 
 func (c change) make(ctx context.Context) error {
+	err := c.write(ctx)
+	if c.shared && (kerrors.IsAlreadyExists(err) || kerrors.IsConflict(err)) {
+		return nil
+	}
+	return err
+}
+
+func (c change) write(ctx context.Context) error {
 	switch {
 	case c.patch != nil:
 		return errors.Wrapf(c.as.Patch(ctx, c.have, c.patch), "cannot change %s", keep.Describe(c.have))

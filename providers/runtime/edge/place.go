@@ -24,6 +24,8 @@ type place struct {
 	deployer client.Client
 	// refresh invalidates the discovery cache.
 	refresh func()
+	// watchGate starts to watch the gate's namespace, unless that is done already.
+	watchGate func()
 }
 
 // A reach looks up a namespace on the cluster named by [clusterclient.NameOf]. It returns a [clusterclient.UnreachableError] if the cluster is down.
@@ -35,7 +37,7 @@ func reachBy(clusterSet *clusterclient.Set) reach {
 		if err != nil {
 			return nil, err
 		}
-		p := &place{provider: t.Client, refresh: t.Refresh}
+		p := &place{provider: t.Client, refresh: t.Refresh, watchGate: t.WatchGate}
 		ns, exists, err := keep.Find(ctx, t.Client, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
 		if err != nil || !exists {
 			return p, err

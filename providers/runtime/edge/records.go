@@ -26,9 +26,13 @@ func (e *external) observeRecords(ctx context.Context, mg *v1alpha1.Edge, servic
 	if err != nil {
 		return nil, nil, err
 	}
+	if p.Exposure.Ingress.WildcardRecord {
+		todo, err := e.dropRecords(ctx, p, installed)
+		return todo, nil, err
+	}
 	if !installed {
 		return nil, problemf(steading.ReasonOperatorMissing,
-			"external-dns is not installed on the control plane (kind DNSEndpoint of externaldns.k8s.io is not served), so the hosts have no names: the operator installs it, with its source crd"), nil
+			"external-dns is not installed on the control plane (kind DNSEndpoint of externaldns.k8s.io is not served), so the hosts have no names: the operator installs it, with its source crd, or sets ingress.wildcardRecord"), nil
 	}
 	want := dnsEndpoint(p, services)
 	have, exists, err := keep.Find(ctx, e.system, want)
@@ -68,6 +72,18 @@ func (e *external) observeRecords(ctx context.Context, mg *v1alpha1.Edge, servic
 		return nil, problemf(steading.ReasonExposing, "external-dns has not taken up %s yet: if this stays, it does not run, or does not watch namespace %s with its source crd", keep.Describe(have), names.EdgeNamespace), nil
 	}
 	return nil, nil, nil
+}
+
+// dropRecords plans to delete the records from before the zone had a wildcard.
+func (e *external) dropRecords(ctx context.Context, p v1alpha1.EdgeParameters, installed bool) (todo []change, err error) {
+	if installed {
+		err = list(ctx, e.system, dnsEndpointKind, names.EdgeNamespace, kit.Labels(p.Identity), func(o client.Object) {
+			if o.GetDeletionTimestamp() == nil {
+				todo = append(todo, change{as: e.control, have: o})
+			}
+		})
+	}
+	return todo, err
 }
 
 // takenUp reports whether external-dns has observed the DNSEndpoint's current generation.

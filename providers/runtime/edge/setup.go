@@ -45,6 +45,11 @@ func setupEdges(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Se
 	watches := []source.Source{
 		kit.Watch(mgr, &v1alpha1.Edge{}, w.rivals, hostsChanged()),
 		kit.Watch(mgr, &v1alpha1.Release{}, kit.ToEnvironment, servicesMayChange()),
+		kit.Watch(mgr, &v1alpha1.Placement{}, w.gated, powerChanged()),
+		kit.Watch(mgr, &v1alpha1.Release{}, w.gated, progressChanged()),
+		kit.Watch(mgr, &v1alpha1.Task{}, kit.ToEnvironment, predicate.Or(kit.Gone(), holdChanged())),
+		clusterSet.Subscribe(clusterclient.GateTable(), w.table),
+		clusterSet.Subscribe(clusterclient.GateDeployment(), w.gate),
 		addonWatch.Subscribe(w.addons),
 		clusterSet.Subscribe(&networkingv1.NetworkPolicy{}, w.route),
 		clusterSet.Subscribe(&corev1.Namespace{}, w.namespace),
@@ -139,7 +144,10 @@ func (w enqueuer) addons(ctx context.Context, obj client.Object) []reconcile.Req
 	return w.all(ctx, obj)
 }
 
-func (w enqueuer) namespace(_ string, obj client.Object) []reconcile.Request {
+func (w enqueuer) namespace(cluster string, obj client.Object) []reconcile.Request {
+	if obj.GetName() == names.GateNamespace {
+		return w.gate(cluster, obj)
+	}
 	return kit.Requests(obj.GetName())
 }
 
@@ -151,12 +159,15 @@ func (w enqueuer) account(_ string, obj client.Object) []reconcile.Request {
 }
 
 func (w enqueuer) route(_ string, obj client.Object) []reconcile.Request {
+	if obj.GetNamespace() == names.GateNamespace {
+		return kit.ToEnvironment(context.Background(), obj)
+	}
 	return kit.Requests(obj.GetNamespace())
 }
 
 // ingress enqueues the Edge of an Ingress's namespace, and the Edges that request its hosts.
-func (w enqueuer) ingress(_ string, obj client.Object) []reconcile.Request {
-	out := kit.Requests(obj.GetNamespace())
+func (w enqueuer) ingress(cluster string, obj client.Object) []reconcile.Request {
+	out := w.route(cluster, obj)
 	i, ok := obj.(*networkingv1.Ingress)
 	if !ok {
 		return out

@@ -181,11 +181,12 @@ func (r foreignRoute) takes(host string) bool {
 func foreignRoutes(ctx context.Context, pl *place, p v1alpha1.EdgeParameters) ([]foreignRoute, error) {
 	var out []foreignRoute
 	add := func(obj client.Object, hosts []string) {
-		if obj.GetNamespace() == p.Namespace || len(hosts) == 0 {
+		id, stamped := kit.IdentityOf(obj)
+		if obj.GetNamespace() == p.Namespace || obj.GetNamespace() == names.GateNamespace && id == p.Identity || len(hosts) == 0 {
 			return
 		}
 		r := foreignRoute{hosts: hosts, by: keep.Describe(obj) + ", which was not made by Steading"}
-		if id, ok := kit.IdentityOf(obj); ok {
+		if stamped {
 			r.by, r.environments = "environment "+id.Tenant+"/"+id.Environment, true
 		}
 		out = append(out, r)

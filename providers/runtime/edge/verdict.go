@@ -126,4 +126,5 @@ func (e *external) report(ctx context.Context, mg *v1alpha1.Edge, now v1alpha1.E
 // transient lists the reasons that get no warning event.
 var transient = map[string]bool{
 	string(steading.ReasonExposing): true, string(steading.ReasonIssuing): true, string(steading.ReasonNoCertificate): true,
+	string(steading.ReasonNotExposed): true,
 }

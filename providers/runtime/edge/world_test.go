@@ -135,7 +135,7 @@ func (w *world) reach(ctx context.Context, name, namespace string) (*place, erro
 	if w.unreachable {
 		return nil, &clusterclient.UnreachableError{Context: name, Err: cmp.Or(w.because, errors.New("its API server does not answer"))}
 	}
-	p := &place{provider: w, refresh: func() {}}
+	p := &place{provider: w, refresh: func() {}, watchGate: func() {}}
 	ns, exists, err := keep.Find(ctx, w, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
 	if err != nil || !exists {
 		return p, err

@@ -28,11 +28,17 @@ func (p *reconciliation) releases(ctx context.Context) (map[types.UID][]*v1alpha
 	return all, errors.Wrapf(err, "cannot list the releases of tenant %s", p.tenant)
 }
 
-// observe copies the Releases' status into the applicant and evaluates its schedule.
-func (p *reconciliation) observe(a *admission.Applicant, pl *v1alpha1.Placement, releases []*v1alpha1.Release) {
+// observe copies the Releases' status into the applicant and evaluates its schedule. Gated may be nil.
+func (p *reconciliation) observe(a *admission.Applicant, pl *v1alpha1.Placement, releases []*v1alpha1.Release, gated *v1alpha1.Edge) {
 	t := admission.Timetable{
 		Request: a.Request, Policy: p.state.Policy, Before: pl.Status.AtProvider.Schedule,
 		Changed: pl.Generation != pl.Status.AtProvider.DecidedGeneration, Created: pl.CreationTimestamp.Time, Now: p.clock.Now(),
+	}
+	if gated != nil {
+		t.Gate = *gated.Spec.ForProvider.Gate
+		if v := gated.Status.AtProvider.LastVisit; v != nil {
+			t.Visited = v.SeenAt.Time
+		}
 	}
 	a.Down = len(releases) > 0 || halted(p.workloads[pl.Spec.ForProvider.Identity.UID])
 	for _, r := range releases {

@@ -58,7 +58,7 @@ func Setup(mgr manager.Manager, o kit.Options, findChart LookupFunc[charts.Sourc
 		r.engines.watch(mgr, o.Log),
 		kit.Watch(mgr, &v1alpha1.Home{}, kit.ToTenant, predicate.Or(resource.DesiredStateChanged(), namespaceChanged())),
 		kit.Watch(mgr, &v1alpha1.Cluster{}, kit.ToTenant, contextChanged()),
-		kit.Watch(mgr, &v1alpha1.Edge{}, kit.ToTenant, kit.Gone()),
+		kit.Watch(mgr, &v1alpha1.Edge{}, kit.ToTenant, predicate.Or(kit.Gone(), visited())),
 		kit.Watch(mgr, &v1alpha1.Boundary{}, kit.ToTenant, predicate.Or(kit.Gone(), quotaCounted())),
 		kit.Watch(mgr, &v1alpha1.Release{}, kit.ToTenant, predicate.Or(kit.Gone(), cameToRest())),
 		kit.Watch(mgr, &v1alpha1.UsageEvent{}, kit.ToTenant, created()),

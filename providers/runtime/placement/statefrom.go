@@ -130,6 +130,10 @@ func (p *reconciliation) applicants(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	edges, err := p.gatedEdges(ctx)
+	if err != nil {
+		return err
+	}
 	for i := range p.placements {
 		pl := &p.placements[i]
 		if p.gone[i] || expired(pl) && len(p.standing[i]) == 0 {
@@ -149,7 +153,7 @@ func (p *reconciliation) applicants(ctx context.Context) error {
 			Paused:      meta.IsPaused(pl),
 			Granted:     granted[pl.UID],
 		}
-		p.observe(&a, pl, releases[fp.Identity.UID])
+		p.observe(&a, pl, releases[fp.Identity.UID], edges[fp.Identity.UID])
 		p.state.Applicants = append(p.state.Applicants, a)
 	}
 	p.resolveRequests()

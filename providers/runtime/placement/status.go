@@ -86,6 +86,7 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 	if p.home != nil {
 		s := p.home.Spec.ForProvider.Settings
 		o.Tenant = &v1alpha1.TenantSettings{Owners: s.Owners, Registry: s.Registry, Operations: s.Operations, WhileStopped: p.state.Policy.WhileStopped}
+		o.Tenant.Expose = p.state.Policy.Expose
 		if s.Backup != nil {
 			o.Tenant.KeepDeleted = s.Backup.KeepDeleted
 		}

@@ -35,10 +35,12 @@ type componentRequest struct {
 	Values    json.RawMessage `json:"values,omitempty"`
 	From      []string        `json:"from,omitempty"`
 	Memory    int64           `json:"memory,omitempty"`
+	Login     bool            `json:"login,omitempty"`
 }
 
 func componentRequestOf(p v1alpha1.ReleaseParameters, from []string) componentRequest {
 	r := componentRequest{UID: string(p.Identity.UID), Component: p.Component.Name, Chart: p.Chart.Digest, Power: p.Power, From: from}
+	r.Login = p.BehindLogin
 	if p.Values != nil {
 		r.Values = p.Values.Raw
 	}

@@ -141,7 +141,12 @@ func (e *external) usable(ctx context.Context, mg *v1alpha1.Release) (bool, erro
 		}
 	}
 	ns, err := e.namespace(ctx, mg.Spec.ForProvider.Namespace)
-	return err == nil && ns != nil && ns.DeletionTimestamp == nil && kit.Stamped(ns, id), err
+	if err != nil || ns == nil {
+		return false, err
+	}
+	// When a login is lifted, admission refuses open ports until the Boundary has changed the label.
+	closed := ns.Labels[names.LabelBehindLogin] == "true" && !mg.Spec.ForProvider.BehindLogin
+	return ns.DeletionTimestamp == nil && kit.Stamped(ns, id) && !closed, nil
 }
 
 // ours returns a [kit.NotOursError] for a Helm release that has our name and not our identity.

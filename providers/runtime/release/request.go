@@ -34,6 +34,7 @@ func digest(p v1alpha1.ReleaseParameters, from ...string) string {
 		Values     json.RawMessage     `json:"values,omitempty"`
 		Workspace  *v1alpha1.Workspace `json:"workspace,omitempty"`
 		From       []string            `json:"from,omitempty"`
+		Login      bool                `json:"login,omitempty"`
 	}
 	r := request{
 		UID:       string(p.Identity.UID),
@@ -46,6 +47,7 @@ func digest(p v1alpha1.ReleaseParameters, from ...string) string {
 		Docker:    p.Docker,
 		Workspace: p.Workspace,
 		From:      from,
+		Login:     p.BehindLogin,
 	}
 	if p.Registry != nil {
 		r.Registry, r.PullSecret = p.Registry.Prefix, p.Registry.PullSecretRef != nil
@@ -96,11 +98,11 @@ func values(p v1alpha1.ReleaseParameters, image string) (map[string]any, error) 
 	return chartutil.CoalesceTables(given, derived), nil
 }
 
-// contentOf returns a request's digest without the power state and default memory, which Steading changes by itself. Hooks run once
-// per content.
+// contentOf returns a request's digest without the power state, the login and the default memory, which are not the chart's business.
+// Hooks run once per content.
 func contentOf(p v1alpha1.ReleaseParameters, from []string) string {
 	p = *p.DeepCopy()
-	p.Power = ""
+	p.Power, p.BehindLogin = "", false
 	if p.Component != nil {
 		p.Component.DefaultMemory = nil
 	}

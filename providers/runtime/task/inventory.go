@@ -19,6 +19,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/providers/runtime/gating"
 )
 
 // maxStores bounds an inventory, and with it the status of Tasks and exports.
@@ -87,7 +88,7 @@ func (e *external) read(ctx context.Context, in *contents) (err error) {
 	if err := e.list(ctx, services, claims); err != nil {
 		return err
 	}
-	in.services, in.claims = services.Items, claims.Items
+	in.services, in.claims = slices.DeleteFunc(services.Items, func(s corev1.Service) bool { return gating.IsBackend(s.Name) }), claims.Items
 	for _, claim := range in.unclaimed(e.want.Expected) {
 		if err := e.deployer.Create(ctx, &claim); err != nil {
 			return errors.Wrapf(err, "cannot claim volume %s", claim.Name)

@@ -35,6 +35,9 @@ func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 		e.seen.PausedAt = new(metav1.NewTime(e.now))
 		return pausing, nil
 	}
+	if waits, err := e.awaitsGate(ctx); waits || err != nil {
+		return "closing the environment's addresses", err
+	}
 	// Each Release confirms first that Helm leaves its workloads alone.
 	releases, err := e.releases(ctx)
 	if err != nil || slices.ContainsFunc(releases, func(r v1alpha1.Release) bool { return r.Status.AtProvider.Paused == "" }) {

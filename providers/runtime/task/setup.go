@@ -27,6 +27,7 @@ type ChartPuller func(context.Context, v1alpha1.ProviderConfigSpec, v1alpha1.Rel
 func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, pull ChartPuller, render SecretRenderer) error {
 	watches := []source.Source{
 		kit.Watch(mgr, &v1alpha1.Boundary{}, kit.ToEnvironment, kit.Gone()),
+		kit.Watch(mgr, &v1alpha1.Edge{}, kit.ToEnvironment, closed()),
 		kit.Watch(mgr, &v1alpha1.Release{}, kit.ToEnvironment, kit.Changed(func(before, now *v1alpha1.Release) bool {
 			return before.Status.AtProvider.Paused != now.Status.AtProvider.Paused
 		})),

@@ -2334,6 +2334,129 @@
   - watch
 - account: provider-runtime
   group: ""
+  in: namespace steading-gate
+  rare:
+  - reason: only an environment with a login or waking needs the gate
+    test: TestAddresses
+    verbs:
+    - create
+    - delete
+    - get
+    - list
+    - patch
+    - watch
+  resource: configmaps
+  role: Role steading-gate/provider-runtime-gate
+- account: provider-runtime
+  group: ""
+  in: namespace steading-gate
+  rare:
+  - reason: only an environment with a login or waking needs the gate
+    test: TestAddresses
+    verbs:
+    - create
+    - delete
+    - get
+    - list
+    - update
+  resource: secrets
+  role: Role steading-gate/provider-runtime-gate
+- account: provider-runtime
+  group: ""
+  in: namespace steading-gate
+  rare:
+  - reason: only an environment with a login or waking needs the gate
+    test: TestAddresses
+    verbs:
+    - create
+    - get
+    - update
+  resource: serviceaccounts
+  role: Role steading-gate/provider-runtime-gate
+- account: provider-runtime
+  group: ""
+  in: namespace steading-gate
+  rare:
+  - reason: only an environment with a login or waking needs the gate
+    test: TestAddresses
+    verbs:
+    - create
+    - get
+    - update
+  resource: services
+  role: Role steading-gate/provider-runtime-gate
+- account: provider-runtime
+  group: apps
+  in: namespace steading-gate
+  rare:
+  - reason: only an environment with a login or waking needs the gate
+    test: TestAddresses
+    verbs:
+    - create
+    - get
+    - update
+  resource: deployments
+  role: Role steading-gate/provider-runtime-gate
+- account: provider-runtime
+  group: gateway.networking.k8s.io
+  in: namespace steading-gate
+  rare:
+  - reason: only an environment with a login or waking needs the gate
+    test: TestAddresses
+    verbs:
+    - create
+    - delete
+    - get
+    - update
+  resource: httproutes
+  role: Role steading-gate/provider-runtime-gate
+- account: provider-runtime
+  group: networking.k8s.io
+  in: namespace steading-gate
+  rare:
+  - reason: only an environment with a login or waking needs the gate
+    test: TestAddresses
+    verbs:
+    - create
+    - delete
+    - get
+    - update
+  resource: ingresses
+  role: Role steading-gate/provider-runtime-gate
+- account: provider-runtime
+  group: networking.k8s.io
+  in: namespace steading-gate
+  rare:
+  - reason: only an environment with a login or waking needs the gate
+    test: TestAddresses
+    verbs:
+    - update
+  resource: networkpolicies
+  role: Role steading-gate/provider-runtime-gate
+- account: provider-runtime
+  group: rbac.authorization.k8s.io
+  in: namespace steading-gate
+  rare:
+  - reason: only an environment with a login or waking needs the gate
+    test: TestAddresses
+    verbs:
+    - create
+    - update
+  resource: rolebindings
+  role: Role steading-gate/provider-runtime-gate
+- account: provider-runtime
+  group: rbac.authorization.k8s.io
+  in: namespace steading-gate
+  rare:
+  - reason: only an environment with a login or waking needs the gate
+    test: TestAddresses
+    verbs:
+    - create
+    - update
+  resource: roles
+  role: Role steading-gate/provider-runtime-gate
+- account: provider-runtime
+  group: ""
   in: namespace steading-system
   rare:
   - reason: A credential that is kept goes with its Cluster, unless the garbage collector

@@ -59,7 +59,7 @@ func (c *Client) review(ctx context.Context, rendered *render.Rendered) (*review
 		objs, hooks, r.leftOut = slices.DeleteFunc(objs, isIdle), slices.DeleteFunc(hooks, isIdle), []string{kindRoleBinding}
 	}
 	permitted := func(obj *unstructured.Unstructured) error { return c.permitted(ctx, allowed, obj) }
-	if r.objects, err = r.sift(objs, c.object, permitted); err != nil {
+	if r.objects, err = r.sift(c.closeDoors(objs), c.object, permitted); err != nil {
 		return nil, err
 	}
 	if r.hooks, err = r.sift(hooks, c.hook, permitted); err != nil || len(r.refusals) == 0 {

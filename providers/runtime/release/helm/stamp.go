@@ -16,6 +16,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/amounts"
 	"github.com/steading-dev/steading/providers/internal/pods"
+	"github.com/steading-dev/steading/providers/runtime/gating"
 )
 
 // A stamp puts the environment's identity on each object and pod template that a chart renders, and refuses what an
@@ -32,6 +33,8 @@ type stamp struct {
 	keepVolumes bool
 	// privileged is true if the namespace allows privileged pods.
 	privileged bool
+	// behindLogin is true if only the gate may reach the pods.
+	behindLogin bool
 	// home is the current size of a workspace's home, or nil.
 	home *resource.Quantity
 	// memory is the default limit in Deployments and StatefulSets. Nil leaves it to the namespace.
@@ -40,7 +43,7 @@ type stamp struct {
 
 // stampOf returns a release's stamp. It sets stopped only for components; the runtime chart has a value for that.
 func stampOf(p v1alpha1.ReleaseParameters, m meta.RESTMapper) stamp {
-	s := stamp{identity: p.Identity, namespace: p.Namespace, mapper: m, privileged: p.Docker}
+	s := stamp{identity: p.Identity, namespace: p.Namespace, mapper: m, privileged: p.Docker, behindLogin: p.BehindLogin}
 	if p.Component != nil {
 		s.component, s.stopped, s.memory = p.Component.Name, p.Power == steading.PowerStopped, p.Component.DefaultMemory
 		s.keepVolumes = p.Component.KeepVolumes
@@ -50,6 +53,7 @@ func stampOf(p v1alpha1.ReleaseParameters, m meta.RESTMapper) stamp {
 
 // all checks and stamps the objects, and returns their manifest.
 func (s stamp) all(objs []*unstructured.Unstructured) (manifest, error) {
+	objs = s.closeDoors(objs)
 	for _, obj := range objs {
 		if err := s.object(obj); err != nil {
 			return nil, err
@@ -88,6 +92,9 @@ func (s stamp) object(obj *unstructured.Unstructured) error {
 	}
 	if s.component != "" && names.OfRuntime(s.identity.Tenant, obj.GetName()) {
 		return refuse("the chart wants %s, a name that is kept for the environment's runtime; give the component, or what its chart makes, another", describe(obj))
+	}
+	if gvk.Kind == "Service" && gating.IsBackend(obj.GetName()) {
+		return refuse("the chart wants %s, a name that is kept for the gate; give it another", describe(obj))
 	}
 	// Helm decodes the object into its Go type, which parses these quantities.
 	if err := amounts.Check(obj.Object); err != nil {

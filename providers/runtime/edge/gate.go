@@ -1,0 +1,194 @@
+package edge
+
+import (
+	"cmp"
+	"context"
+	stderrors "errors"
+	"time"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/keep"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/gating"
+)
+
+// gateStart is how long a new gate may take to get ready, including the pull of its image.
+const gateStart = 2 * time.Minute
+
+var gateStarting = &problem{steading.ReasonExposing, "the gate is starting"}
+
+// A passage says how an Edge uses its cluster's gate.
+type passage struct {
+	// wanted is true if the claim or a restore needs the gate.
+	wanted bool
+	// installed is true if the gate runs on the cluster, or is about to.
+	installed bool
+	// problem says why the gate cannot take requests.
+	problem  *problem
+	loginURL string
+	task     v1alpha1.Task
+}
+
+// takes reports whether the routes lead to the gate. Those without a login avoid a gate that is down.
+func (g *passage) takes(p v1alpha1.EdgeParameters) bool {
+	return g.installed && (g.problem == nil || p.Gate.NeedsLogin())
+}
+
+// observeGate finds out whether the Edge needs a gate, and plans its installation.
+func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *place, in *inside) (*passage, error) {
+	p, g := mg.Spec.ForProvider, &passage{}
+	if err := e.cache.Get(ctx, client.ObjectKeyFromObject(mg), &g.task); client.IgnoreNotFound(err) != nil {
+		return nil, err
+	}
+	if g.task.Spec.ForProvider.Identity != p.Identity {
+		g.task = v1alpha1.Task{}
+	}
+	if p.Gate == nil && gating.Restore(&g.task) == "" {
+		return g, nil
+	}
+	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.control, mg)
+	if client.IgnoreNotFound(err) != nil {
+		return nil, err
+	}
+	if g.wanted = p.Gate != nil || config.Gate != nil; config.Gate == nil {
+		kind, key := kit.ConfigRef(mg)
+		g.problem = problemf(steading.ReasonGateMissing,
+			"a login and waking need the gate, which is turned off: the operator sets spec.gate of %s %s", kind, key.Name)
+		return g, nil
+	}
+	image := cmp.Or(config.Gate.Image, names.GateImage(config.RuntimeChart.Repository, config.RuntimeChart.Version))
+	gate, err := gating.Inspect(ctx, pl.provider, image, e.o.APIServerPorts)
+	if err == nil && !gate.Ready && len(gate.Changes) > 0 {
+		// A dry run turns a missing right into a verdict.
+		if tried := installing(client.NewDryRunClient(pl.provider), gate.Changes[0]).make(ctx); kerrors.IsForbidden(tried) {
+			err = tried
+		}
+	}
+	if kerrors.IsForbidden(err) || stderrors.As(err, new(*kit.NotOursError)) {
+		g.problem = problemf(steading.ReasonGateMissing, "cannot install the gate on the cluster of context %s: %s", p.Context, err)
+		return g, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range gate.Changes {
+		in.todo = append(in.todo, installing(pl.provider, c))
+	}
+	g.installed, g.loginURL = gate.Created != nil, config.Gate.LoginURL
+	if g.installed {
+		pl.watchGate()
+	}
+	switch {
+	case gate.Ready:
+	case !g.installed || e.before(gate.Created.Add(gateStart)):
+		g.problem = gateStarting
+	default:
+		g.problem = problemf(steading.ReasonGateDown, "no pod of the gate is ready: look at Deployment %s in namespace %s on the cluster of context %s",
+			names.Gate, names.GateNamespace, p.Context)
+	}
+	return g, nil
+}
+
+func installing(as client.Client, c keep.Change) change {
+	return change{as: as, want: c.Want, have: c.Have, shared: true}
+}
+
+// atGate returns the Edge as it is in the gate's namespace, where the provider writes by itself. An Ingress cannot name a Service of
+// another namespace, and no chart can change a route there.
+func atGate(p v1alpha1.EdgeParameters, pl *place) (v1alpha1.EdgeParameters, *place) {
+	there := *pl
+	p.Namespace, there.deployer = names.GateNamespace, pl.provider
+	return p, &there
+}
+
+// toGate returns the services with the gate as their backend.
+func toGate(services []backend) []backend {
+	out := make([]backend, len(services))
+	for i, s := range services {
+		out[i] = backend{ExposedService: s.ExposedService, number: gating.PortHTTP}
+		out[i].Service = names.Gate
+		if a := s.port.AppProtocol; a != nil && *a == gating.H2C {
+			out[i].number = gating.PortH2C
+		}
+	}
+	return out
+}
+
+// observeWays plans the routes: to the gate, to the services, or none at all for a login without a gate. Routes that move are
+// deleted first, because ingress-nginx refuses a second one for a host.
+func (e *external) observeWays(ctx context.Context, mg *v1alpha1.Edge, pl *place, services []backend, in *inside) error {
+	p := mg.Spec.ForProvider
+	g, err := e.observeGate(ctx, mg, pl, in)
+	if err != nil {
+		return err
+	}
+	switch {
+	case g.takes(p):
+		err = e.throughGate(ctx, mg, pl, g, services, in)
+	case p.Gate.NeedsLogin():
+		err = stderrors.Join(dropRoutes(ctx, p, pl, in), leaveGate(ctx, mg, pl, in))
+	default:
+		err = stderrors.Join(leaveGate(ctx, mg, pl, in), e.observeRoutes(ctx, p, pl, services, in))
+	}
+	if err != nil || !g.wanted {
+		return err
+	}
+	if p.Gate.NeedsLogin() {
+		open, err := e.sideDoor(ctx, p, pl)
+		if err != nil {
+			return err
+		}
+		g.problem = first(open, g.problem)
+		in.problem = first(g.problem, in.problem)
+	}
+	in.gate = new(g.problem.verdict(steading.ReasonGated))
+	return nil
+}
+
+func (e *external) throughGate(ctx context.Context, mg *v1alpha1.Edge, pl *place, g *passage, services []backend, in *inside) error {
+	p := mg.Spec.ForProvider
+	if err := e.observeTable(ctx, mg, pl, g, services, in); err != nil {
+		return err
+	}
+	if err := dropRoutes(ctx, p, pl, in); err != nil {
+		return err
+	}
+	there, gate := atGate(p, pl)
+	if p.Exposure.Ingress.GatewayRef == nil {
+		second := &inside{}
+		if err := e.observeCopy(ctx, there, gate, in.certificate, second); err != nil {
+			return err
+		}
+		in.todo, in.problem = append(in.todo, second.todo...), first(in.problem, second.uncopied)
+	}
+	err := e.observeRoutes(ctx, there, gate, toGate(services), in)
+	in.closed = in.closed && len(in.todo) == 0
+	return err
+}
+
+// dropRoutes plans to delete the Edge's routes in its namespace.
+func dropRoutes(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, in *inside) error {
+	standing, err := routesOf(ctx, pl, p)
+	for i := range standing.items {
+		in.todo = append(in.todo, change{as: pl.deployer, have: &standing.items[i]})
+	}
+	return err
+}
+
+// leaveGate plans to delete what the Edge has at the gate. The status says that there is something until all of it is gone.
+func leaveGate(ctx context.Context, mg *v1alpha1.Edge, pl *place, in *inside) error {
+	if mg.Status.AtProvider.Gate == nil {
+		return nil
+	}
+	l := &leftovers{}
+	err := findAtGate(ctx, remainderOf(mg), pl, l)
+	if in.todo = append(in.todo, l.deletable...); len(l.words) == 0 {
+		in.gate = nil
+	}
+	return err
+}

@@ -1,0 +1,168 @@
+package edge
+
+import (
+	"context"
+	"encoding/json"
+	"net"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/gate/route"
+	"github.com/steading-dev/steading/providers/internal/keep"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/gating"
+	"github.com/steading-dev/steading/providers/runtime/ticketkey"
+)
+
+// longestMark bounds what a tenant's gate can put into the status, in bytes.
+const longestMark = 100
+
+var serviceKind = corev1.SchemeGroupVersion.WithKind("Service")
+
+// table returns the ConfigMap by which the provider and the gate talk about an environment, without content.
+func table(namespace string) *corev1.ConfigMap {
+	return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: names.GateNamespace, Name: namespace}}
+}
+
+// observeTable plans what the gate is told about the environment, and reads the gate's answers.
+func (e *external) observeTable(ctx context.Context, mg *v1alpha1.Edge, pl *place, g *passage, services []backend, in *inside) error {
+	p, want := mg.Spec.ForProvider, table(mg.Spec.ForProvider.Namespace)
+	r, err := e.describe(ctx, mg, g, services)
+	if err != nil {
+		return err
+	}
+	var backends []change
+	if r.Hosts, backends, err = observeHosts(ctx, p, pl, services); err != nil {
+		return err
+	}
+	raw, err := json.Marshal(r)
+	if err != nil {
+		return errors.Wrap(err, "cannot encode the gate's route")
+	}
+	have, exists, err := keep.Find(ctx, pl.provider, want)
+	if err != nil {
+		return err
+	}
+	want.Labels, want.Data = map[string]string{names.LabelGateRoute: "true"}, map[string]string{route.Field: string(raw)}
+	stampInside(want, p.Identity)
+	switch {
+	case !exists:
+		in.todo = append(in.todo, change{as: pl.provider, want: want})
+	case keep.Differs(want, have):
+		// A patch cannot conflict with the gate's annotations.
+		patched := keep.Merge(want, have)
+		in.todo = append(in.todo, change{as: pl.provider, have: patched, patch: client.MergeFrom(have)})
+	}
+	if in.todo = append(in.todo, backends...); len(backends) > 0 {
+		in.awaited = exposing
+	}
+	in.closed = r.Restore != "" && have.Annotations[route.AnnotationHeld] == r.Restore
+	mark := strings.TrimSpace(have.Annotations[route.AnnotationWake] + " " + have.Annotations[route.AnnotationUsed])
+	if mark = strings.ToValidUTF8(mark[:min(len(mark), longestMark)], ""); mark != "" && (in.visit == nil || in.visit.Mark != mark) {
+		in.visit = &v1alpha1.Visit{Mark: mark, SeenAt: *kit.Now(e.o.Clock)}
+	}
+	return nil
+}
+
+// describe gathers the route, except for its hosts.
+func (e *external) describe(ctx context.Context, mg *v1alpha1.Edge, g *passage, services []backend) (route.Route, error) {
+	p := mg.Spec.ForProvider
+	env := gating.Environment{Gate: p.Gate, Task: g.task}
+	if err := e.cache.Get(ctx, client.ObjectKeyFromObject(mg), &env.Placement); client.IgnoreNotFound(err) != nil {
+		return route.Route{}, errors.Wrap(err, "cannot read the environment's Placement")
+	}
+	releases, err := e.releases(ctx, p.Identity)
+	if err != nil {
+		return route.Route{}, err
+	}
+	env.Releases = slices.DeleteFunc(releases, func(r v1alpha1.Release) bool {
+		return !slices.ContainsFunc(services, func(s backend) bool { return s.servedBy(r.Spec.ForProvider) })
+	})
+	r := env.Route()
+	r.Tenant, r.Environment, r.UID = p.Identity.Tenant, p.Identity.Environment, string(p.Identity.UID)
+	if p.Gate.NeedsLogin() {
+		r.Login = g.loginURL
+		r.PublicKey, err = ticketkey.Public(ctx, e.system, e.control)
+	}
+	return r, err
+}
+
+// observeHosts returns the address of each host's backend, and plans the Services that have these addresses.
+func observeHosts(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, services []backend) ([]route.Host, []change, error) {
+	own := &unstructured.UnstructuredList{}
+	own.SetGroupVersionKind(serviceKind)
+	if err := pl.deployer.List(ctx, own, client.InNamespace(p.Namespace), madeInside(p.Identity)); err != nil {
+		return nil, nil, errors.Wrapf(err, "cannot list the Services in namespace %s", p.Namespace)
+	}
+	left := map[string]*unstructured.Unstructured{}
+	for i := range own.Items {
+		left[own.Items[i].GetName()] = &own.Items[i]
+	}
+	hosts, todo := make([]route.Host, len(services)), []change{}
+	for i, s := range services {
+		if hosts[i].Name = strings.ToLower(s.Host); s.found == nil {
+			continue
+		}
+		want, err := gating.Backend(s.Name, s.found, s.port)
+		if err != nil {
+			return nil, nil, err
+		}
+		stampInside(want, p.Identity)
+		have := left[want.GetName()]
+		delete(left, want.GetName())
+		if have == nil {
+			todo = append(todo, change{as: pl.deployer, want: want})
+			continue
+		}
+		// Differs allows further labels in a selector, which would keep out the Service's present pods.
+		if selector, _, _ := unstructured.NestedMap(have.Object, "spec", "selector"); keep.Differs(want, have) || len(selector) != len(s.found.Spec.Selector) {
+			todo = append(todo, change{as: pl.deployer, want: want, have: have})
+		}
+		if ip, _, _ := unstructured.NestedString(have.Object, "spec", "clusterIP"); net.ParseIP(ip) != nil {
+			hosts[i].Backends = []string{net.JoinHostPort(ip, strconv.Itoa(gating.PortHTTP))}
+		}
+	}
+	for _, have := range left {
+		todo = append(todo, change{as: pl.deployer, have: have})
+	}
+	return hosts, todo, nil
+}
+
+// findAtGate lists what an Edge has for the gate. The table goes last: without it there is nothing else to look for.
+func findAtGate(ctx context.Context, r v1alpha1.EdgeRemainderSpec, pl *place, l *leftovers) error {
+	have, exists, err := keep.Find(ctx, pl.provider, table(r.Namespace))
+	if kerrors.IsForbidden(err) {
+		return nil // A credential without these rights has made nothing there.
+	}
+	if id, _ := kit.IdentityOf(have); err != nil || !exists || id != r.Identity {
+		return err
+	}
+	before, mine := len(l.words), madeInside(r.Identity)
+	for _, kind := range []schema.GroupVersionKind{ingressKind, httpRouteKind, secretKind} {
+		if err := list(ctx, pl.provider, kind, names.GateNamespace, mine, func(o client.Object) { l.add(pl.provider, o) }); err != nil {
+			return err
+		}
+	}
+	if pl.deployer != nil && pl.namespace.DeletionTimestamp == nil {
+		if err := list(ctx, pl.deployer, serviceKind, r.Namespace, mine, func(o client.Object) { l.add(pl.deployer, o) }); err != nil {
+			return err
+		}
+	}
+	if len(l.words) > before {
+		l.say(have)
+	} else {
+		l.add(pl.provider, have)
+	}
+	return nil
+}
