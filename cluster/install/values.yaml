@@ -41,6 +41,25 @@ relay:
 # user's computer, and every user can read the address.
 releaseFeed: ""
 
+# The login, at which people sign in to environments by OIDC. It is installed if url is set. Give the same URL to the
+# ClusterProviderConfig as spec.gate.loginURL. Claims and prefixes have the meaning of kube-apiserver's --oidc-* flags.
+login: {}
+  # url: https://login.services.example.com
+  # issuer: https://id.example.com
+  # clientID: steading
+  # clientSecretName: steading-login   # a Secret in steading-system, with the key clientSecret
+  # caBundle: private-ca               # a ConfigMap in steading-system, with the key ca.crt
+  # scopes: [email, groups]
+  # usernameClaim: email
+  # usernamePrefix: ""
+  # groupsClaim: groups
+  # groupsPrefix: ""
+  # requiredClaims: {hd: example.com}
+  # session: 1h
+  # image: ""                          # default: the image gate of the registry above
+  # ingressClassName: traefik          # or gatewayRef: {namespace: gateways, name: public}
+  # tlsSecretName: login-tls           # the Ingress's certificate, in steading-system
+
 monitoring:
   # Installs PodMonitors, alert rules and a dashboard ConfigMap for Grafana's sidecar. It needs the Prometheus operator's
   # CRDs.

@@ -1,0 +1,117 @@
+{{- /* The login, at which people sign in to environments by OIDC. It exists only with login.url. */ -}}
+{{- $login := .Values.login | default dict }}
+{{- if $login.url }}
+{{- $host := (urlParse $login.url).hostname }}
+{{- $metadata := "{name: steading-login, namespace: steading-system, labels: {app.kubernetes.io/part-of: steading}}" }}
+apiVersion: v1
+kind: ServiceAccount
+metadata: {{ $metadata }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {{ $metadata }}
+rules:
+- {apiGroups: [runtime.steading.dev], resources: [edges], verbs: [list, watch]}
+- {apiGroups: [steading.dev], resources: [tenants], verbs: [list, watch]}
+- {apiGroups: [""], resources: [secrets], resourceNames: [steading-ticket-key], verbs: [get]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {{ $metadata }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: steading-login}
+subjects: [{kind: ServiceAccount, name: steading-login, namespace: steading-system}]
+---
+# It takes requests from any ingress controller, and reaches the API server and the OIDC provider wherever they are.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {{ $metadata }}
+spec:
+  podSelector: {matchLabels: {app.kubernetes.io/name: steading-login}}
+  policyTypes: [Ingress, Egress]
+  ingress: [{ports: [{port: 8080}]}]
+  egress: [{}]
+---
+apiVersion: v1
+kind: Service
+metadata: {{ $metadata }}
+spec:
+  selector: {app.kubernetes.io/name: steading-login}
+  ports: [{name: http, port: 80, targetPort: 8080}]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {{ $metadata }}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app.kubernetes.io/name: steading-login}}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: steading-login, app.kubernetes.io/part-of: steading}
+    spec:
+      serviceAccountName: steading-login
+      securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      containers:
+      - name: login
+        {{- /* The gate's image has the version of the runtime chart. */}}
+        image: {{ $login.image | default (printf "%s/gate:0.3.0" .Values.registry) | quote }}
+        args:
+        - login
+        - {{ printf "--url=%s" $login.url | quote }}
+        - {{ printf "--issuer=%s" (required "login.url needs login.issuer" $login.issuer) | quote }}
+        - {{ printf "--client-id=%s" (required "login.url needs login.clientID" $login.clientID) | quote }}
+        - --client-secret-file=/etc/steading/client/clientSecret
+        {{- if $login.caBundle }}
+        - --ca-file=/etc/steading/ca/ca.crt
+        {{- end }}
+        {{- range $value, $flag := dict "usernameClaim" "username-claim" "usernamePrefix" "username-prefix" "groupsClaim" "groups-claim" "groupsPrefix" "groups-prefix" "session" "session" }}
+        {{- with get $login $value }}
+        - {{ printf "--%s=%s" $flag . | quote }}
+        {{- end }}
+        {{- end }}
+        {{- range $login.scopes }}
+        - {{ printf "--scope=%s" . | quote }}
+        {{- end }}
+        {{- range $claim, $value := $login.requiredClaims }}
+        - {{ printf "--required-claim=%s=%s" $claim $value | quote }}
+        {{- end }}
+        readinessProbe: {httpGet: {path: /readyz, port: 8081}}
+        livenessProbe: {httpGet: {path: /healthz, port: 8081}, timeoutSeconds: 5}
+        resources:
+          requests: {cpu: 10m, memory: 32Mi}
+          limits: {memory: 256Mi}
+        securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+        volumeMounts:
+        - {name: client, mountPath: /etc/steading/client, readOnly: true}
+        {{- if $login.caBundle }}
+        - {name: ca, mountPath: /etc/steading/ca, readOnly: true}
+        {{- end }}
+      volumes:
+      - {name: client, secret: {secretName: {{ required "login.url needs login.clientSecretName" $login.clientSecretName | quote }}}}
+      {{- with $login.caBundle }}
+      - {name: ca, configMap: {name: {{ quote . }}}}
+      {{- end }}
+{{- with $login.ingressClassName }}
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {{ $metadata }}
+spec:
+  ingressClassName: {{ quote . }}
+  rules:
+  - host: {{ quote $host }}
+    http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: steading-login, port: {number: 80}}}}]}
+  {{- with $login.tlsSecretName }}
+  tls: [{hosts: [{{ quote $host }}], secretName: {{ quote . }}}]
+  {{- end }}
+{{- end }}
+{{- with $login.gatewayRef }}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: {{ $metadata }}
+spec:
+  parentRefs: [{{ toJson . }}]
+  hostnames: [{{ quote $host }}]
+  rules: [{backendRefs: [{name: steading-login, port: 80}]}]
+{{- end }}
+{{- end }}
