@@ -15,4 +15,5 @@ spec:
   ingress:
     addresses: [127.0.0.1]
     className: traefik
+    wildcardRecord: true # *.services.example.com is in DNS, so external-dns is not needed.
   zone: services.example.com

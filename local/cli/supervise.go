@@ -191,7 +191,7 @@ func (s *supervisor) startOrUpdate(ctx context.Context, wanted local.Node) error
 	s.node, s.pods = node, describeNode(node, why)
 	s.tell(s.pods)
 	p, err := platform.Start(ctx, platform.Options{
-		Name: s.state.name, Dir: s.state.platform(), Node: node, Edge: s.edge, Backups: true, Uplink: true, Progress: s.tell,
+		Name: s.state.name, Dir: s.state.platform(), Node: node, Edge: s.edge, Backups: true, Uplink: true, Addresses: true, Progress: s.tell,
 		Providers:  []string{platform.Provider, platform.RunnersProvider, platform.EngineProvider},
 		FixedPorts: s.state.isDefault() && toolchain.FixedPortsFree(ctx),
 	})

@@ -43,6 +43,11 @@ func printComponents(w io.Writer, components []component) {
 }
 
 func printAccess(w io.Writer, r *report) {
+	for _, c := range r.Claims {
+		if c.URL != "" {
+			line(w, "address of "+c.Name+": "+c.URL)
+		}
+	}
 	line(w, r.Pods)
 	if r.Edge != "" {
 		line(w, "edge cluster: "+r.Edge)

@@ -24,9 +24,10 @@ import (
 )
 
 const (
-	claimGroup   = "steading.dev"
-	pollClaims   = 200 * time.Millisecond
-	offerTimeout = 3 * time.Minute
+	claimGroup     = "steading.dev"
+	pollClaims     = 200 * time.Millisecond
+	offerTimeout   = 3 * time.Minute
+	addressTimeout = time.Minute
 
 	reasonNotApplied = "NotApplied"
 )
@@ -43,6 +44,11 @@ type Claim struct {
 	Reason  string    `json:"reason,omitempty"`
 	Message string    `json:"message,omitempty"`
 	Created time.Time `json:"created"`
+	// URL is an Environment's address, if this machine can open it.
+	URL string `json:"url,omitempty"`
+
+	// exposing is true while its routes are being made, which Ready does not wait for.
+	exposing bool
 }
 
 func (c Claim) String() string {
@@ -73,7 +79,7 @@ func (p *Platform) ApplyClaims(ctx context.Context, path string, within time.Dur
 		claims = p.states(ctx, claims, obstacle)
 		p.sayChanges(claims, obstacle, said)
 		if len(todo) == 0 && !slices.ContainsFunc(claims, func(c Claim) bool { return !c.Ready }) {
-			return claims, nil
+			return p.withAddresses(ctx, claims), nil
 		}
 		select {
 		case <-ctx.Done():
@@ -81,6 +87,21 @@ func (p *Platform) ApplyClaims(ctx context.Context, path string, within time.Dur
 		case <-time.After(pollClaims):
 		}
 	}
+}
+
+// withAddresses waits a little for the addresses of ready claims, and returns their states.
+func (p *Platform) withAddresses(ctx context.Context, claims []Claim) []Claim {
+	ctx, cancel := context.WithTimeout(ctx, addressTimeout)
+	defer cancel()
+	for p.ingress != nil && slices.ContainsFunc(claims, func(c Claim) bool { return c.exposing }) {
+		select {
+		case <-ctx.Done():
+			return claims
+		case <-time.After(pollClaims):
+			claims = p.states(ctx, claims, nil)
+		}
+	}
+	return claims
 }
 
 // refused reports whether an error is permanent. A missing tenant namespace and a quota that is not yet computed are transient.
@@ -266,7 +287,11 @@ func notReady(claims []Claim, within time.Duration) error {
 func stateOf(u *unstructured.Unstructured) Claim {
 	c := Claim{GVK: u.GroupVersionKind(), Namespace: u.GetNamespace(), Name: u.GetName(), Created: u.GetCreationTimestamp().Time}
 	c.Phase, _, _ = unstructured.NestedString(u.Object, "status", "phase")
+	if link, _, _ := unstructured.NestedString(u.Object, "status", "url"); strings.Contains(link, ".localhost:") {
+		c.URL = link
+	}
 	conditions := conditionsOf(u)
+	c.exposing = slices.ContainsFunc(conditions, func(c metav1.Condition) bool { return c.Type == "Exposed" && c.Reason == "Exposing" })
 	i := slices.IndexFunc(conditions, func(c metav1.Condition) bool { return c.Type == "Ready" })
 	if i < 0 {
 		c.Reason = "NotSeen"

@@ -65,6 +65,8 @@ type Options struct {
 	Backups bool
 	// Uplink lets a real node and its pods reach what this machine reaches.
 	Uplink bool
+	// Addresses exposes environments at http://SERVICE.TENANT-NAME.localhost:PORT, and turns the gate on. On a real node only.
+	Addresses bool
 	// Edge starts a second control plane, a cluster for tenants to register.
 	Edge bool
 	// FunctionArgs and ProviderArgs are appended to the arguments of the function and of every provider, and override them.
@@ -111,6 +113,7 @@ type Platform struct {
 	say     func(string)
 
 	pagePort int
+	ingress  *ingress // nil without Options.Addresses
 
 	tools    *local.Toolchain
 	mu       sync.Mutex // protects the fields below
@@ -309,6 +312,9 @@ func (p *Platform) Kubectl() string { return p.tools.Path(local.Kubectl) }
 
 // Stop ends all processes of the platform. A temporary folder is removed.
 func (p *Platform) Stop() error {
+	if p.ingress != nil {
+		p.ingress.stop()
+	}
 	var stops []func() error
 	for _, plane := range []*local.Plane{p.Plane, p.Edge} {
 		if plane != nil {

@@ -200,6 +200,11 @@ func (p *Platform) runtimeConfig(pushed pushed) *unstructured.Unstructured {
 	if !pushed.plain {
 		_ = unstructured.SetNestedStringSlice(config.Object, []string{"docker.io/library", p.Registry.Host()}, "spec", "allowedImages")
 	}
+	if p.ingress != nil {
+		for field, value := range p.ingress.settings() {
+			_ = unstructured.SetNestedField(config.Object, value, "spec", field)
+		}
+	}
 	return config
 }
 

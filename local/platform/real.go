@@ -26,6 +26,11 @@ func (p *Platform) startReal(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if p.options.Addresses {
+		if err := p.startIngress(ctx); err != nil {
+			return err
+		}
+	}
 	if err := p.InstallRelease(ctx, p.published); err != nil {
 		return err
 	}

@@ -112,17 +112,18 @@ func sourceTree(t *testing.T) string {
 // addInstaller puts a micromamba on PATH that copies programs into its prefix, and pins them. It returns their folder.
 func (m *machine) addInstaller(t *testing.T) string {
 	t.Helper()
-	kubernetes, gitea := condaVersion, giteaVersion
+	kubernetes, gitea, traefik := condaVersion, giteaVersion, traefikVersion
 	condaVersion = map[string]string{runtime.GOARCH: "1.2.3=build"}
 	giteaVersion = map[string]string{runtime.GOARCH: "4.5.6=build"}
-	t.Cleanup(func() { condaVersion, giteaVersion = kubernetes, gitea })
+	traefikVersion = giteaVersion
+	t.Cleanup(func() { condaVersion, giteaVersion, traefikVersion = kubernetes, gitea, traefik })
 	dir := t.TempDir()
-	for _, tool := range append([]Tool{Gitea}, projectOf(Kubectl).tools...) {
+	for _, tool := range append([]Tool{Gitea, Traefik}, projectOf(Kubectl).tools...) {
 		write(t, dir+"/package/bin/"+string(tool), string(script(Conda, tool)))
 		m.pins[condaFile(tool, runtime.GOARCH)] = fmt.Sprintf("%x", sha256.Sum256(script(Conda, tool)))
 	}
 	write(t, dir+"/micromamba", `#!/bin/sh
-case "$*" in *"--override-channels --channel conda-forge --prefix "*" kubernetes-server=1.2.3=build"* | *" gitea=4.5.6=build") ;; *) exit 2 ;; esac
+case "$*" in *"--override-channels --channel conda-forge --prefix "*" kubernetes-server=1.2.3=build"* | *"=4.5.6=build") ;; *) exit 2 ;; esac
 while [ "$1" != --prefix ]; do shift; done
 cp -r "${0%/*}/package" "$2"
 `)

@@ -27,6 +27,9 @@ var condaVersion = map[string]string{"amd64": "1.34.3=h6950dcc_0"}
 // giteaVersion is the version and the build of conda-forge's Gitea, by architecture.
 var giteaVersion = map[string]string{"amd64": "1.25.5=h6950dcc_0"}
 
+// traefikVersion is the same for Traefik. It has to read the version of the Gateway API that the tests install.
+var traefikVersion = map[string]string{"amd64": "3.6.12=h1266ff2_0"}
+
 // projects lists the projects with prebuilt tools. conda-forge's etcd is 3.4, too old for the API server's consistent reads from
 // its cache.
 var projects = []project{
@@ -53,6 +56,7 @@ var projects = []project{
 		// The installer writes its prefix into this program. With a fixed one, the checksum is the same everywhere.
 		condaArgs: []string{"--relocate-prefix=/opt/gitea"},
 	},
+	{name: "traefik", tools: []Tool{Traefik}, conda: []string{"traefik"}},
 }
 
 // projectOf returns a tool's project. A tool that is always built is a project of its own.
@@ -84,6 +88,9 @@ func (p project) releaseFile(arch string) string { return strings.ReplaceAll(p.r
 func (p project) condaVersion(arch string) string {
 	if slices.Contains(p.tools, Gitea) {
 		return giteaVersion[arch]
+	}
+	if slices.Contains(p.tools, Traefik) {
+		return traefikVersion[arch]
 	}
 	return condaVersion[arch]
 }

@@ -25,6 +25,8 @@ const (
 	Kustomize    Tool = "kustomize"
 	// Gitea is a git server with pull requests.
 	Gitea Tool = "gitea"
+	// Traefik is an ingress controller, for Ingresses and for the Gateway API. Only tests run it.
+	Traefik Tool = "traefik"
 	// S3 is the Versity gateway, an S3 server that keeps its objects in a folder.
 	S3 Tool = "s3"
 	// OpenFGA is an authorization server, for the test of its backup recipe.

@@ -45,6 +45,14 @@ func TestFirstHour(t *testing.T) {
 			t.Errorf("got %s, want the tenant globex in:\n%s", resp.Status, body)
 		}
 	})
+	t.Run("an address", func(t *testing.T) {
+		address := regexp.MustCompile(`http://web\.globex-hello\.localhost:\d+`).FindString(up)
+		if address == "" {
+			t.Fatal("make up prints no address of hello")
+		}
+		sh.want(t, "curl -fsS --noproxy '*' --retry 60 --retry-delay 1 --retry-all-errors "+address, "Hello from Steading")
+		sh.want(t, "! kubectl get environments -A | grep external-dns")
+	})
 	t.Run("logs and a shell", func(t *testing.T) {
 		sh.want(t, "kubectl steading logs hello", "on port 8080")
 		sh.want(t, "echo 'wget -qO- 127.0.0.1:8080' | kubectl steading exec -i hello -- sh", "Hello from Steading")

@@ -9,7 +9,7 @@ spec:
   size: {cpu: 250m, memory: 128Mi, storage: 2Gi}
   runtime:
     image: ${STEADING_REGISTRY}/local/busybox:1
-    ports: [{name: http, port: 8080}]
+    ports: [{name: web, port: 8080}]
     command:
     - sh
     - -c

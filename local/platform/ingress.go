@@ -1,0 +1,119 @@
+package platform
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"net/http"
+	"net/http/httputil"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// ingressClass is the class of the Ingresses that the platform serves by itself.
+const ingressClass = "steading-local"
+
+// An ingress serves the plane's Ingresses on a port of this machine. It stands in for a real controller, which make up would have to
+// download. Browsers and curl resolve *.localhost by themselves, so there is no DNS either.
+type ingress struct {
+	objects client.Reader
+	port    int
+	stop    func()
+}
+
+func (p *Platform) startIngress(ctx context.Context) error {
+	port, err := p.Plane.ReservePort()
+	if err != nil {
+		return err
+	}
+	objects, err := cache.New(p.Plane.Config(), cache.Options{})
+	if err != nil {
+		return fmt.Errorf("cannot watch Ingresses: %w", err)
+	}
+	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:"+strconv.Itoa(port))
+	if err != nil {
+		return fmt.Errorf("cannot serve the addresses of environments: %w", err)
+	}
+	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	p.ingress = &ingress{objects: objects, port: port}
+	server := &http.Server{Handler: p.ingress, ReadHeaderTimeout: time.Minute}
+	p.ingress.stop = func() { cancel(); _ = server.Close() }
+	go func() { _ = objects.Start(ctx) }()
+	go func() { _ = server.Serve(l) }()
+	return nil
+}
+
+// settings are the parts of the ClusterProviderConfig's spec that expose environments through the ingress.
+func (i *ingress) settings() map[string]any {
+	return map[string]any{
+		"gate": map[string]any{},
+		"platformCluster": map[string]any{"exposure": map[string]any{"zone": "localhost", "ingress": map[string]any{
+			"addresses": []any{"127.0.0.1"}, "className": ingressClass, "wildcardRecord": true, "port": int64(i.port),
+		}}},
+	}
+}
+
+func (i *ingress) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	target, err := i.find(r.Context(), strings.ToLower((&url.URL{Host: r.Host}).Hostname()), r.URL.Path)
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusNotFound)
+		return
+	}
+	(&httputil.ReverseProxy{
+		Transport: direct, FlushInterval: -1,
+		Rewrite: func(r *httputil.ProxyRequest) {
+			r.Out.URL.Scheme, r.Out.URL.Host = "http", target
+			r.SetXForwarded()
+		},
+		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, _ error) {
+			http.Error(w, "the environment does not answer: see kubectl steading why", http.StatusBadGateway)
+		},
+	}).ServeHTTP(w, r)
+}
+
+// direct ignores HTTP_PROXY, and keeps no connection: an open one would count as use of the environment.
+var direct = &http.Transport{DisableKeepAlives: true, DisableCompression: true, DialContext: (&net.Dialer{Timeout: 10 * time.Second}).DialContext}
+
+// find returns the address of the Service whose rule has the host and the longest prefix of the path.
+func (i *ingress) find(ctx context.Context, host, path string) (string, error) {
+	all := &networkingv1.IngressList{}
+	if err := i.objects.List(ctx, all); err != nil {
+		return "", err
+	}
+	var best networkingv1.HTTPIngressPath
+	key := client.ObjectKey{}
+	for _, in := range all.Items {
+		for _, rule := range in.Spec.Rules {
+			if rule.Host != host || rule.HTTP == nil {
+				continue
+			}
+			for _, p := range rule.HTTP.Paths {
+				if p.Backend.Service != nil && strings.HasPrefix(path, p.Path) && len(p.Path) >= len(best.Path) {
+					best, key = p, client.ObjectKey{Namespace: in.Namespace, Name: p.Backend.Service.Name}
+				}
+			}
+		}
+	}
+	if key.Name == "" {
+		return "", fmt.Errorf("no environment has the address %s", host)
+	}
+	service, wanted := &corev1.Service{}, best.Backend.Service.Port
+	if err := i.objects.Get(ctx, key, service); err != nil {
+		return "", err
+	}
+	j := slices.IndexFunc(service.Spec.Ports, func(p corev1.ServicePort) bool {
+		return p.Port == wanted.Number || wanted.Name != "" && p.Name == wanted.Name
+	})
+	if j < 0 || net.ParseIP(service.Spec.ClusterIP) == nil {
+		return "", fmt.Errorf("the Service %s has no cluster IP with the port of the Ingress", key)
+	}
+	return net.JoinHostPort(service.Spec.ClusterIP, strconv.Itoa(int(service.Spec.Ports[j].Port))), nil
+}
