@@ -46,6 +46,8 @@ func (p *previews) staysHealthy(t *testing.T) {
 
 	p.setPolicy(t, steading.EnvironmentPolicy{MaxIdle: "10s"})
 	becomes(steading.ScheduleIdle, steading.PowerStopped)
+	p.wantAnswer(t, firstPreview, "/page", "a larger basket") // The request wakes it.
+	becomes(steading.ScheduleIdle, steading.PowerStopped)
 
 	p.keepAwake(t, time.Hour)
 	becomes(steading.ScheduleAwake, steading.PowerRunning)

@@ -5,21 +5,17 @@ package argocd
 import (
 	"context"
 	"fmt"
-	"io"
 	"net"
 	"net/http"
-	"strconv"
+	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
-	networkingv1 "k8s.io/api/networking/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/harness"
 )
@@ -101,7 +97,6 @@ func (p *previews) isolated(t *testing.T) {
 	var dials sync.WaitGroup
 	defer dials.Wait()
 	for _, to := range []string{
-		service(firstPreview),
 		service(p.production.Name),
 		net.JoinHostPort(pods.Items[0].Status.PodIP, "3000"),
 		"kubernetes.default.svc.cluster.local:443",
@@ -136,6 +131,8 @@ func (p *previews) wantPreview(t *testing.T, environment, commit, page string) *
 	e := p.suite.WaitFor(t, claim(environment), "ready with an address at "+commit, func(e *steading.Environment) bool {
 		return harness.Ready(e) && e.Spec.Repository.Ref == commit && e.Status.Hostname == hostOf(environment)
 	})
+	p.traefik.Want(t, e.Status.URL, nil, http.StatusUnauthorized)
+	p.tokens[environment] = strings.TrimSpace(p.suite.PluginUser(t, "reviewer").Run(t, "token", "acme/"+environment))
 	p.wantAnswer(t, environment, "/.git/HEAD", commit+"\n")
 	p.wantAnswer(t, environment, "/page", page)
 	p.wait(t, "acme-"+environment, "is settled", func(a application) bool { return a.settled("") })
@@ -163,28 +160,12 @@ func (p *previews) wantAnswer(t *testing.T, environment, path, want string) {
 
 func hostOf(environment string) string { return "web.acme-" + environment + "." + zone }
 
-// get a path at an environment's address. No ingress controller runs here, so it follows the Ingress to its Service itself.
+// get a path at an environment's address, as an owner.
 func (p *previews) get(ctx context.Context, environment, path string) (string, error) {
-	route, service := &networkingv1.Ingress{}, &corev1.Service{}
-	if err := p.admin.Get(ctx, client.ObjectKey{Namespace: "acme-" + environment, Name: names.Route("acme")}, route); err != nil {
-		return "", err
+	header := http.Header{}
+	if token := p.tokens[environment]; token != "" {
+		header.Set("Steading-Token", token)
 	}
-	rule := route.Spec.Rules[0]
-	if rule.Host != hostOf(environment) {
-		return "", fmt.Errorf("the Ingress is for %s", rule.Host)
-	}
-	backend := rule.HTTP.Paths[0].Backend.Service
-	if err := p.admin.Get(ctx, client.ObjectKey{Namespace: route.Namespace, Name: backend.Name}, service); err != nil {
-		return "", err
-	}
-	// An open connection would count as use.
-	transport := &http.Transport{DisableKeepAlives: true, DialContext: (&net.Dialer{Timeout: 5 * time.Second}).DialContext}
-	address := net.JoinHostPort(service.Spec.ClusterIP, strconv.Itoa(int(backend.Port.Number)))
-	res, err := (&http.Client{Transport: transport, Timeout: time.Minute}).Get("http://" + address + path)
-	if err != nil {
-		return "", err
-	}
-	defer res.Body.Close() //nolint:errcheck // Only read.
-	b, err := io.ReadAll(res.Body)
-	return string(b), err
+	answer, err := p.traefik.Get(ctx, "http://"+hostOf(environment)+path, header)
+	return answer.Body, err
 }

@@ -27,14 +27,18 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-const zone = "previews.example.com"
+// zone needs no certificate for a login.
+const zone = "localhost"
 
 // previews is a platform on a real node with Argo CD, Gitea and the example's ApplicationSet.
 type previews struct {
 	*world
-	suite  *harness.Suite
-	gitea  *gitea
-	tenant *steading.Tenant
+	suite   *harness.Suite
+	gitea   *gitea
+	tenant  *steading.Tenant
+	traefik *harness.Traefik
+	// tokens are an owner's, by environment.
+	tokens map[string]string
 	// production is an environment that no pull request may touch.
 	production *steading.Environment
 }
@@ -92,13 +96,12 @@ func (p *previews) pushShop(t *testing.T) string {
 // addTenant adds acme with its production, on a platform that gives environments addresses.
 func (p *previews) addTenant(t *testing.T, image string) {
 	t.Helper()
-	p.suite.StartOperators(t)
+	p.traefik, p.tokens = p.suite.StartTraefik(t), map[string]string{}
 	p.suite.Configure(t, func(c *runtimev1.ProviderConfigSpec) {
-		c.PlatformCluster = &runtimev1.PlatformCluster{
-			Exposure: &runtimev1.Exposure{Zone: zone, Ingress: steading.ContextIngress{Addresses: []string{p.plane.Address()}, ClassName: "any"}},
-		}
+		c.Gate = &runtimev1.GateSettings{}
+		c.PlatformCluster = &runtimev1.PlatformCluster{Exposure: &runtimev1.Exposure{Zone: zone, Ingress: p.traefik.ByIngress}}
 	})
-	p.tenant = p.suite.NewTenant(t, "acme", steading.TenantSpec{})
+	p.tenant = p.suite.NewTenant(t, "acme", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "reviewer"}}})
 	p.production = claim("shop-prod")
 	p.production.Spec = steading.EnvironmentSpec{
 		Type: steading.TypeRuntime, Size: steading.MustResources("250m", "256Mi", "2Gi"),

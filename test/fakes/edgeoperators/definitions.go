@@ -31,6 +31,11 @@ var (
 	SecretsModule = Module{gomodule.Module{Path: "github.com/external-secrets/external-secrets@v0.16.2", Sum: "h1:iNY+gIgSyL5higXTfnz+hdPCaiB/43UiHLqE7HBpj68="}, []string{
 		"config/crds/bases/external-secrets.io_secretstores.yaml", "config/crds/bases/external-secrets.io_externalsecrets.yaml",
 	}}
+	// WholeGatewayModule defines all that a real controller of Gateways watches.
+	WholeGatewayModule = Module{GatewayModule.Module, append([]string{
+		"config/crd/standard/gateway.networking.k8s.io_backendtlspolicies.yaml", "config/crd/standard/gateway.networking.k8s.io_gatewayclasses.yaml",
+		"config/crd/standard/gateway.networking.k8s.io_grpcroutes.yaml", "config/crd/standard/gateway.networking.k8s.io_referencegrants.yaml",
+	}, GatewayModule.files...)}
 	// GatewayModule defines HTTPRoute and Gateway.
 	GatewayModule = Module{gomodule.Module{Path: "sigs.k8s.io/gateway-api@v1.4.0", Sum: "h1:ZwlNM6zOHq0h3WUX2gfByPs2yAEsy/EenYJB78jpQfQ="}, []string{"config/crd/standard/gateway.networking.k8s.io_httproutes.yaml", "config/crd/standard/gateway.networking.k8s.io_gateways.yaml"}}
 )

@@ -10,6 +10,8 @@ spec:
     version: 0.3.0
   canonicalImage: ghcr.io/steading-dev/devops
   allowedImages: [docker.io/library]
+  # For a login and waking in front of addresses.
+  gate: {}
   components:
   - prefix: ghcr.io/steading-dev/components
 ---

@@ -20,3 +20,5 @@ spec:
     # The git server, if it has a private address.
     allow: [{cidr: 192.0.2.10/32, port: 443}]
   stopAfterIdle: 8h
+  # Only the tenant's owners see it, and their visit starts it again.
+  expose: {access: Owners, wake: true}

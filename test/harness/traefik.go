@@ -1,0 +1,113 @@
+package harness
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"strconv"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/test/fakes/edgeoperators"
+)
+
+// Traefik is a real ingress controller of a plane with a real node. It runs on this machine, and serves plain HTTP.
+type Traefik struct {
+	// ByIngress and ByGateway are the two ways to expose environments through it.
+	ByIngress, ByGateway steading.ContextIngress
+
+	client *http.Client
+}
+
+var traefikObjects = []string{
+	`{apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: traefik}, spec: {controller: traefik.io/ingress-controller}}`,
+	`{apiVersion: gateway.networking.k8s.io/v1, kind: GatewayClass, metadata: {name: traefik}, spec: {controllerName: traefik.io/gateway-controller}}`,
+}
+
+const traefikGateway = `{apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: traefik, namespace: default},
+  spec: {gatewayClassName: traefik, listeners: [{name: web, protocol: HTTP, port: %d, allowedRoutes: {namespaces: {from: All}}}]}}`
+
+// StartTraefik runs Traefik until the test ends. The Gateway API stays installed.
+func (s *Suite) StartTraefik(t *testing.T) *Traefik {
+	t.Helper()
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	tools, err := local.BuildTools(t.Context(), func(line string) { t.Log(line) }, local.Traefik)
+	must(err)
+	port, err := s.Plane.ReservePort()
+	must(err)
+	s.Define(t, edgeoperators.WholeGatewayModule)
+	for _, text := range append([]string{fmt.Sprintf(traefikGateway, port)}, traefikObjects...) {
+		u := &unstructured.Unstructured{}
+		must(yaml.Unmarshal([]byte(text), &u.Object))
+		must(s.Plane.Apply(t.Context(), u))
+	}
+	supervisor, err := local.NewSupervisor(t.TempDir())
+	must(err)
+	t.Cleanup(supervisor.Close)
+	address := "127.0.0.1:" + strconv.Itoa(port)
+	must(supervisor.Start(t.Context(), local.Component{
+		Name: "traefik", Path: tools.Path(local.Traefik), Env: []string{"KUBECONFIG=" + s.Plane.Kubeconfig()},
+		Args: []string{
+			"--entrypoints.web.address=" + address, "--providers.kubernetesingress", "--providers.kubernetesgateway",
+			"--providers.providersthrottleduration=100ms", "--global.checknewversion=false", "--global.sendanonymoususage=false",
+		},
+	}))
+	to := steading.ContextIngress{Addresses: []string{"127.0.0.1"}, WildcardRecord: true, Port: int32(port)} //nolint:gosec // A port.
+	k := &Traefik{ByIngress: to, ByGateway: to, client: &http.Client{Transport: &http.Transport{
+		DisableKeepAlives: true,
+		DialContext: func(ctx context.Context, network, _ string) (net.Conn, error) {
+			return (&net.Dialer{}).DialContext(ctx, network, address)
+		},
+	}}}
+	k.ByIngress.ClassName, k.ByGateway.GatewayRef = "traefik", &steading.GatewayReference{Namespace: "default", Name: "traefik"}
+	return k
+}
+
+// An Answer is a response that has been read.
+type Answer struct {
+	Status int
+	Header http.Header
+	Body   string
+}
+
+// Get sends one request through Traefik, whatever the URL's host is.
+func (k *Traefik) Get(ctx context.Context, url string, header http.Header) (Answer, error) {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
+	if err != nil {
+		return Answer{}, err
+	}
+	req.Header = header.Clone()
+	if header == nil {
+		req.Header = http.Header{}
+	}
+	resp, err := k.client.Do(req)
+	if err != nil {
+		return Answer{}, err
+	}
+	defer resp.Body.Close() //nolint:errcheck // It was only read.
+	body, err := io.ReadAll(resp.Body)
+	return Answer{Status: resp.StatusCode, Header: resp.Header, Body: string(body)}, err
+}
+
+// Want repeats a request until it gets a status, and returns that answer.
+func (k *Traefik) Want(t *testing.T, url string, header http.Header, status int) (a Answer) {
+	t.Helper()
+	Eventually(t, fmt.Sprintf("%s answers %d", url, status), func(ctx context.Context) (err error) {
+		if a, err = k.Get(ctx, url, header); err == nil && a.Status != status {
+			return fmt.Errorf("it answers %d: %s", a.Status, a.Body)
+		}
+		return err
+	})
+	return a
+}
