@@ -179,7 +179,7 @@ func (b *Bucket) folder(dir string) string {
 	return b.prefix + strings.TrimSuffix(dir, "/") + "/"
 }
 
-var advice = map[string]string{
+var advice = map[string]string{ //nolint:gosec // Advice about credentials, and none of them.
 	"NoSuchBucket":          "create the bucket",
 	"InvalidAccessKeyId":    "check the access key ID",
 	"SignatureDoesNotMatch": "check the secret access key",

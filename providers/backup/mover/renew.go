@@ -10,7 +10,7 @@ import (
 )
 
 // Links returns the order's uploads, and the URLs that it reads.
-func (o *Order) Links() (uploads []*Upload, downloads []*string) {
+func (o Order) Links() (uploads []*Upload, downloads []*string) {
 	passes := cmp.Or(o.Passes, &Passes{})
 	for _, u := range []*Upload{o.Upload, passes.Index} {
 		if u != nil {
@@ -29,7 +29,7 @@ func (o *Order) Links() (uploads []*Upload, downloads []*string) {
 }
 
 // linkFor returns the order's URL for the object and the part that another URL names, or nil.
-func (o *Order) linkFor(old *url.URL) *url.URL {
+func (o Order) linkFor(old *url.URL) *url.URL {
 	uploads, downloads := o.Links()
 	if number, err := strconv.Atoi(old.Query().Get("partNumber")); err == nil {
 		downloads = nil

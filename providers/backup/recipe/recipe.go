@@ -11,6 +11,7 @@ import (
 	"net"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/steading-dev/steading/providers/internal/stores"
@@ -132,7 +133,7 @@ func (t Target) address(containerPort string) (host, port string) {
 	if err != nil {
 		host = t.Host
 	}
-	return host, cmp.Or(t.Store.Options["port"], port, containerPort, fmt.Sprint(stores.TraitsOf(t.Store.Recipe).Port))
+	return host, cmp.Or(t.Store.Options["port"], port, containerPort, strconv.Itoa(int(stores.TraitsOf(t.Store.Recipe).Port)))
 }
 
 // with returns the target with further variables, which override its own.

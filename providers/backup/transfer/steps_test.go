@@ -135,11 +135,11 @@ func TestWhatIsSavedOfAServerThatFails(t *testing.T) {
 		r.leaveOut(*r.found(runtimev1.StoreReference{Component: recipe, Name: "dump", Kind: recipe}), "it fails")
 		r.planDump(e, "first", false)
 		r.pause("1h", r.servedForDump(e.Stores))
-		var have string
+		var saved []string
 		for _, s := range e.Stores {
-			have += s.Component + "/" + s.Name + " "
+			saved = append(saved, s.Component+"/"+s.Name)
 		}
-		if have += fmt.Sprint(r.task.Spec.ForProvider.Hold.Up); have != want || len(e.NotIncluded) != 1 {
+		if have := fmt.Sprint(strings.Join(saved, " "), " ", r.task.Spec.ForProvider.Hold.Up); have != want || len(e.NotIncluded) != 1 {
 			t.Errorf("%s: %s without %v; want %s", recipe, have, e.NotIncluded, want)
 		}
 	}

@@ -34,9 +34,9 @@ var ErrTooLarge = errors.New("the components' Secrets have more than 1 MiB when 
 // A List has Secrets with their name, their component's label and their content.
 type List []corev1.Secret
 
-// Add a Secret without the metadata that belongs to its cluster.
-func (l *List) Add(s corev1.Secret) {
-	*l = append(*l, corev1.Secret{
+// With returns the list with a further Secret, without the metadata that belongs to its cluster.
+func (l List) With(s corev1.Secret) List {
+	return append(l, corev1.Secret{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"},
 		ObjectMeta: metav1.ObjectMeta{Name: s.Name, Labels: map[string]string{names.LabelComponent: s.Labels[names.LabelComponent]}},
 		Type:       s.Type, Data: s.Data,

@@ -60,7 +60,7 @@ func sortSecrets(tenant string, all []corev1.Secret) (ofCharts chartsecrets.List
 		case names.OfSteading(s.Name), names.OfRuntime(tenant, s.Name), s.Labels[names.LabelManagedBy] == names.ManagedBy:
 		case s.Type == corev1.SecretTypeServiceAccountToken, s.Annotations["cert-manager.io/certificate-name"] != "", len(s.OwnerReferences) > 0:
 		case s.Labels[names.LabelComponent] != "":
-			ofCharts.Add(s)
+			ofCharts = ofCharts.With(s)
 		default:
 			others = append(others, s.Name)
 		}

@@ -60,7 +60,7 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	_, _ = io.Copy(io.Discard, r.Body)
 	w.WriteHeader(status)
-	_, _ = io.WriteString(w, errorBody(code)) //nolint:gosec // The code is one of ours.
+	_, _ = io.WriteString(w, errorBody(code))
 }
 
 func errorBody(code string) string {

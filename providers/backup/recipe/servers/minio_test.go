@@ -7,13 +7,13 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"encoding/xml"
-	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
 	"os"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -259,7 +259,7 @@ func (s minioServer) identityIsRenewed(t *testing.T, kind string, o mover.Order)
 		check(t, err)
 		signers[signer] = true
 	}
-	wantSame(t, "credentials, of which only the one that ends is replaced", "2", fmt.Sprint(len(signers)))
+	wantSame(t, "credentials, of which only the one that ends is replaced", "2", strconv.Itoa(len(signers)))
 }
 
 func signerOf(t *testing.T, o mover.Order) string {
