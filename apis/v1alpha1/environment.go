@@ -389,7 +389,7 @@ type EnvironmentStatus struct {
 	// +optional
 	ExtendedResources map[string]int64 `json:"extendedResources,omitempty"`
 
-	// UnlistedImages are the repositories of its components' images that the operator's allowedImages does not cover. Their pods are
+	// UnlistedImages are the repositories of its own and its components' images that the operator's allowedImages does not cover. Their pods are
 	// refused once the operator sets allowedImagesFor to AllPods.
 	// +optional
 	// +listType=atomic
