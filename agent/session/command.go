@@ -118,7 +118,8 @@ func (c *command) connectTerminal(l launch) ([]*os.File, error) {
 		return nil, err
 	}
 	c.input, c.output = ours, ours
-	return []*os.File{theirs, theirs, theirs}, errors.Join(setSize(ours, l.terminal.Columns, l.terminal.Rows), setModes(ours, l.terminal.Modes))
+	err = errors.Join(setSize(ours, l.terminal.Columns, l.terminal.Rows), setModes(ours, l.terminal.Modes))
+	return []*os.File{theirs, theirs, theirs}, err
 }
 
 // serve connects the command to its commandChannel, and hangs it up when the channel ends.
@@ -188,7 +189,8 @@ func forward(to io.Writer, from *os.File) error {
 	if errors.Is(err, os.ErrDeadlineExceeded) {
 		_, err = io.Copy(to, io.LimitReader(buffered{from}, mostLeft))
 	}
-	if errors.Is(err, syscall.EIO) || errors.Is(err, os.ErrClosed) { // So a terminal ends, and output that the caller no longer wants.
+	// A terminal ends with EIO. Output that the caller no longer wants is closed.
+	if errors.Is(err, syscall.EIO) || errors.Is(err, os.ErrClosed) {
 		return nil
 	}
 	return err

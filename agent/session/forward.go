@@ -166,7 +166,8 @@ func (s *server) listenUnix(ctx context.Context, payload []byte) bool {
 	}
 	_ = os.Chmod(at.Path, 0o600) // An abstract socket has no file.
 	s.listeners.add(string(payload), l.Close)
-	go s.accept(l, "forwarded-streamlocal@openssh.com", func(net.Conn) []byte { return ssh.Marshal(struct{ Path, Reserved string }{Path: at.Path}) })
+	described := ssh.Marshal(struct{ Path, Reserved string }{Path: at.Path})
+	go s.accept(l, "forwarded-streamlocal@openssh.com", func(net.Conn) []byte { return described })
 	return true
 }
 

@@ -88,7 +88,8 @@ func (d desk) background(args string) (line string, cut func()) {
 }
 
 func (d desk) commands() {
-	d.want(`LC_ALL=C LC_NAME=xx ssh -F config -o SendEnv=LC_NAME -o SetEnv=A=b anybody@box 'echo $OF_CONTAINER $A $LC_NAME "$PWD"'`, "yes b "+d.remote.dir)
+	d.want(`LC_NAME=xx ssh -F config -o SendEnv=LC_NAME -o SetEnv=A=b anybody@box 'echo $OF_CONTAINER $A $LC_NAME "$PWD"'`,
+		"yes b "+d.remote.dir)
 	d.want(`ssh -F config box 'echo out; echo err >&2; exit 7' >out 2>err || echo $? $(cat out err)`, "7 out err")
 	d.want(`ssh -F config -tt box 'test -t 0 && exit 9' || echo $?`, "9")
 	d.want(`head -c 9000000 /dev/urandom >data; ssh -F config box cat <data | cmp - data`, "")
@@ -175,7 +176,8 @@ func (d desk) forwarding() {
 
 func (d desk) sshAgent() {
 	d.want(`ssh-keygen -q -t ed25519 -N '' -C lent -f key
-		ssh-agent sh -ec 'ssh-add -q key; ssh -F config -A box ssh-add -l; ssh -F config box echo "[\$SSH_AUTH_SOCK]"' | grep -o 'lent\|\[.*'`, "lent\n[]")
+		ssh-agent sh -ec 'ssh-add -q key; ssh -F config -A box ssh-add -l; ssh -F config box echo "[\$SSH_AUTH_SOCK]"' |
+		grep -o 'lent\|\[.*'`, "lent\n[]")
 }
 
 // editorServer counts its connections.

@@ -101,7 +101,7 @@ func (d door) carry(ctx context.Context, in io.Reader, out io.Writer) error {
 	switch {
 	case !exited:
 		return err
-	case strings.Contains(said.text, "no such command"):
+	case strings.HasPrefix(said.text, "usage: agent"), strings.Contains(said.text, "no such command"):
 		return fmt.Errorf("environment %s has the agent of an earlier release, which serves no ssh: "+
 			"run kubectl steading stop %s, and then start", d.visit.env.Name, d.visit.name())
 	default:

@@ -49,7 +49,7 @@ func openCommand(c *caller.Caller) *cobra.Command {
 	}
 	ch.addPodFlags(cmd)
 	cmd.Flags().BoolVar(&forward, "forward", false, "Forward a port even to a service that has an address behind a login")
-	cmd.Flags().BoolVar(&ch.byAgent, "by-agent", false, "Go through the runtime's agent, as for pods with a runtime class, where port-forward fails")
+	cmd.Flags().BoolVar(&ch.byAgent, "by-agent", false, "Go through the runtime's agent, for sandboxes in which port-forward fails")
 	cmd.Flags().Uint16Var(&localPort, "port", 0, "Listen on this port of 127.0.0.1 instead of a free one")
 	return cmd
 }

@@ -89,6 +89,7 @@ func (v *visit) wake(ctx context.Context) error {
 	if err := v.platform.Patch(ctx, caller.RefOf(v.env), patch); err != nil {
 		return fmt.Errorf("environment %s is %s, and cannot be started: %w", v.env.Name, why, err)
 	}
-	v.say("Starting environment %s, which is %s. Hours and idleness apply again from %s.", v.env.Name, why, patch.Metadata.Annotations.AwakeUntil)
+	until := patch.Metadata.Annotations.AwakeUntil
+	v.say("Starting environment %s, which is %s. Hours and idleness apply again from %s.", v.env.Name, why, until)
 	return nil
 }

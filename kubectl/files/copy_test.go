@@ -63,7 +63,8 @@ func TestCopiesInBothDirections(t *testing.T) {
 		"a folder onto a file":        {args: "src there/big", err: "is a file or a link", check: "cat there/big", want: "old"},
 		"a pipe is named":             {before: "mkfifo src/pipe", args: "src new", err: "src/pipe is not copied", check: "cmp src/big new/big"},
 		"a link below is replaced": {
-			before: "echo mine >outside; ln -sf ../outside there/big", args: "src/. there", check: "cmp src/big there/big; cat outside", want: "mine",
+			before: "echo mine >outside; ln -sf ../outside there/big", args: "src/. there",
+			check: "cmp src/big there/big; cat outside", want: "mine",
 		},
 		"a link below is no folder": {
 			before: "mkdir outside; ln -s ../outside there/sub", args: "src/. there", err: "is a file or a link", check: "ls -A outside",
@@ -74,7 +75,8 @@ func TestCopiesInBothDirections(t *testing.T) {
 				t.Chdir(t.TempDir())
 				sh(t, tree+tc.before)
 				args, said := strings.Fields(tc.args), &strings.Builder{}
-				err := Job{From: sides[0], To: sides[1], Sources: args[:len(args)-1], Destination: args[len(args)-1], Progress: said, Live: true}.Run(t.Context())
+				last := len(args) - 1
+				err := Job{From: sides[0], To: sides[1], Sources: args[:last], Destination: args[last], Progress: said, Live: true}.Run(t.Context())
 				if (err == nil) != (tc.err == "") || err != nil && !strings.Contains(err.Error(), tc.err) {
 					t.Fatalf("got %v, want %q", err, tc.err)
 				}
