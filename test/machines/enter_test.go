@@ -17,12 +17,15 @@ func testEnter(t *testing.T) {
 	owner := suite.PluginUser(t, "erin")
 	powered(t, e, steading.PowerRunning)
 	visit.Visit{User: owner, Target: []string{"dev"}}.Run(t)
+	visit.KeepsReadersOut(t, &suite, e)
+	visit.Visit{User: owner, Target: []string{"dev"}}.Wakes(t, &suite, e)
 	owner.Want(t, "connect dev", 1, "no Kubernetes API")
 	owner.Want(t, "logs dev --component db", 1, "one container on a machine")
 
 	change(t, e, func(s *settings) { s.State = steading.StateStopped })
 	powered(t, e, steading.PowerStopped)
 	owner.Want(t, "exec dev", 1, "kubectl steading start enter/dev")
+	owner.Want(t, "ssh --stdio enter.dev.steading", 1, "kubectl steading start enter/dev")
 	if owner.Run(t, "logs", "dev") == "" {
 		t.Error("a stopped environment has no log")
 	}

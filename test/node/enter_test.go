@@ -41,9 +41,12 @@ func ownersGetIn(t *testing.T) {
 
 	suite.WaitFor(t, near, "ready", harness.Ready)
 	t.Run("platform", visit.Visit{User: owner, Target: []string{"near"}}.Run)
+	t.Run("by the agent", visit.Visit{User: owner, Target: []string{"near"}}.OpenByAgent)
 	suite.PluginUser(t, "otto", "steading:operators").Want(t, "exec enter/near -- /usr/local/bin/guest echo hello", 0, "hello")
 	suite.WaitFor(t, far, "ready", harness.Ready)
 	t.Run("context", visit.Visit{User: owner, Target: []string{"far"}}.Run)
+
+	visit.KeepsReadersOut(t, &suite, near, far)
 
 	owner.Run(t, "logs", "far", "--relay")
 	apiService := harness.Get(t, &suite, try.Object("APIService.apiregistration.k8s.io/v1 "+names.RelayAPIService(names.ClusterRelay)))
@@ -52,6 +55,7 @@ func ownersGetIn(t *testing.T) {
 		t.Errorf("the APIService would outlive the package: its owners are %v", owners)
 	}
 	t.Run("relayed", visit.Visit{User: owner, Target: []string{"far", "--relay"}}.Run)
+	visit.Visit{User: owner, Target: []string{"near"}}.Wakes(t, &suite, near)
 
 	suite.Delete(t, tenant)
 	suite.WantGone(t, tenant)

@@ -1,4 +1,4 @@
-// Package visit tests logs, exec and open of kubectl steading. Suites run it wherever an environment can be, to show that the
+// Package visit tests logs, exec, open, ssh, code and cp of kubectl steading. Suites run it wherever an environment can be, to show that the
 // commands behave the same there.
 package visit
 
@@ -37,6 +37,7 @@ func (v Visit) Run(t *testing.T) {
 	t.Run("terminal", v.terminal)
 	t.Run("open and logs", v.openAndLogs)
 	t.Run("closed port", v.closedPort)
+	t.Run("ssh", v.ssh)
 }
 
 func (v Visit) command(t *testing.T, verb string, args ...string) *exec.Cmd {
