@@ -38,6 +38,8 @@ type Run struct {
 	Runners *Runners `json:"runners,omitempty"`
 	// Images is what was measured on a real node.
 	Images *Images `json:"images,omitempty"`
+	// SSH is what was measured of ssh and scp.
+	SSH *SSH `json:"ssh,omitempty"`
 	// Night is what was measured of scheduled backups.
 	Night *Night `json:"night,omitempty"`
 	// Backups is what was measured of the mover.

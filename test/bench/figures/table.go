@@ -39,6 +39,7 @@ func (r *Run) Markdown(w io.Writer) error {
 	}
 	r.Runners.details(t)
 	r.Images.details(t)
+	r.SSH.details(t)
 	r.Backups.details(t)
 	r.Night.details(t)
 	r.Engines.details(t)
@@ -106,6 +107,7 @@ func (r *Run) goals(t *strings.Builder) {
 	}
 	r.Runners.goals(t)
 	r.Images.goals(t)
+	r.SSH.goals(t)
 	r.Backups.goals(t)
 	r.Engines.goals(t)
 }
