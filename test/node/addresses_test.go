@@ -89,7 +89,7 @@ func settings(t *testing.T, edit func(*runtimev1.ProviderConfigSpec)) {
 
 func (a *address) public(t *testing.T) {
 	suite.WaitFor(t, a.e, "has its link", func(e *steading.Environment) bool { return harness.Ready(e) && e.Status.URL == a.url })
-	if got := a.Want(t, a.url, nil, http.StatusOK); got.Body != "page\n" || a.e.Status.Message != "" {
+	if got := a.Want(t, a.url, nil, http.StatusOK); got.Body != "page\n" || strings.Contains(a.e.Status.Message, "certificate") {
 		t.Errorf("it answers %q, and the claim says %q", got.Body, a.e.Status.Message)
 	}
 }

@@ -35,8 +35,8 @@ type Timetable struct {
 	Created, Now time.Time
 }
 
-// afterHours is how long a request keeps an environment without stopAfterIdle running outside its hours.
-const afterHours = time.Hour
+// lateVisit is how long a request keeps an environment without stopAfterIdle running outside its hours.
+const lateVisit = time.Hour
 
 // Decide returns the schedule's status and the time of its next change. The status is nil without a schedule, and the time is zero if
 // no change is due.
@@ -128,7 +128,7 @@ func (t *Timetable) visitEnds(idle steading.Period, outsideHours bool) time.Time
 	case t.Visited.IsZero(), t.Request.Stopped:
 		return time.Time{}
 	case outsideHours && t.Gate.WakeOutsideHours:
-		return t.Visited.Add(cmp.Or(idle.Duration(), afterHours))
+		return t.Visited.Add(cmp.Or(idle.Duration(), lateVisit))
 	case outsideHours, t.Before.Is(steading.ScheduleIdle) && !t.Gate.Wake:
 		return time.Time{}
 	default:

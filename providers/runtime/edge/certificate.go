@@ -49,11 +49,12 @@ func (e *external) observeCertificate(ctx context.Context, mg *v1alpha1.Edge, ta
 	if err != nil {
 		return nil, err
 	}
-	if !is.asked && onLocalhost(p) {
+	switch {
+	case !is.asked && onLocalhost(p):
 		is.problem = problemf(steading.ReasonNotExposed, "hosts in localhost need no certificate")
-	} else if !is.asked {
+	case !is.asked:
 		is.problem = problemf(steading.ReasonNoCertificate, "nobody issues certificates, so services are reached by http: the operator sets spec.certificates.issuerRef of %s %s to an issuer of cert-manager", kind, key.Name)
-	} else if !installed {
+	case !installed:
 		is.problem = problemf(steading.ReasonOperatorMissing, "cert-manager is not installed on the control plane (kind Certificate of cert-manager.io is not served): the operator installs it, or takes spec.certificates out of %s %s", kind, key.Name)
 	}
 	if why := refuseName("*."+domainOf(p), "certificate"); why != "" {

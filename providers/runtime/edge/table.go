@@ -102,12 +102,15 @@ func (e *external) describe(ctx context.Context, mg *v1alpha1.Edge, g *passage, 
 func observeHosts(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, services []backend) ([]route.Host, []change, error) {
 	own := &unstructured.UnstructuredList{}
 	own.SetGroupVersionKind(serviceKind)
-	if err := pl.deployer.List(ctx, own, client.InNamespace(p.Namespace), madeInside(p.Identity)); err != nil {
+	if err := pl.deployer.List(ctx, own, client.InNamespace(p.Namespace)); err != nil {
 		return nil, nil, errors.Wrapf(err, "cannot list the Services in namespace %s", p.Namespace)
 	}
 	left := map[string]*unstructured.Unstructured{}
 	for i := range own.Items {
-		left[own.Items[i].GetName()] = &own.Items[i]
+		// They go by name, so that an adopted environment takes them over.
+		if name := own.Items[i].GetName(); gating.IsBackend(name) {
+			left[name] = &own.Items[i]
+		}
 	}
 	hosts, todo := make([]route.Host, len(services)), []change{}
 	for i, s := range services {
