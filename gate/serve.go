@@ -24,7 +24,9 @@ import (
 const (
 	// idleTimeout is above that of ingress controllers, so that they close a connection first and lose no request.
 	idleTimeout = 15 * time.Minute
-	keySize     = 32
+	// linger is how long a server that ends still accepts connections, since an ingress controller learns of the end late.
+	linger  = 2 * time.Second
+	keySize = 32
 )
 
 var secrets = schema.GroupVersionResource{Version: "v1", Resource: "secrets"}
@@ -48,6 +50,7 @@ func serve(ctx context.Context, l net.Listener, h http.Handler, drain time.Durat
 	}
 	draining, cancel := context.WithTimeout(base, drain)
 	defer cancel()
+	time.Sleep(min(drain, linger))
 	_ = s.Shutdown(draining) // Close ends what is left.
 	return s.Close()
 }

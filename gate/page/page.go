@@ -91,7 +91,7 @@ func (p Page) Write(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(p.Status)
 		for _, line := range []string{p.Title + ".", p.Text, p.Detail, strings.TrimSpace(p.Advice + " " + p.Command)} {
 			if line != "" {
-				_, _ = fmt.Fprintln(w, line) //nolint:gosec // It is plain text.
+				_, _ = fmt.Fprintln(w, line)
 			}
 		}
 		return

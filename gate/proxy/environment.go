@@ -52,7 +52,7 @@ func (e *environment) replace(r route.Route) {
 	defer e.mu.Unlock()
 	before := e.route.Swap(next)
 	close(before.replaced)
-	e.reports.follow(r.State)
+	e.follow(r.State)
 	for v, end := range e.open {
 		_, routed := next.host(v.host)
 		if !routed || r.Restore != "" || !next.admits(v.visitor) || v.visitor != nil && !bytes.Equal(r.PublicKey, before.PublicKey) {

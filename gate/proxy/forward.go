@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"net/http/httputil"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -21,6 +22,9 @@ var quiet = log.New(io.Discard, "", 0)
 
 // fromIngress are the headers that the ingress controller sets. The app gets them as it would without a gate.
 var fromIngress = []string{"Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto"}
+
+// tunnelsHTTP matches the upgrades after which a client would send requests that the gate does not see, with any user in their headers.
+var tunnelsHTTP = regexp.MustCompile(`(?i)h2|http|tls`)
 
 var hungUp = page.Page{
 	Status: http.StatusBadGateway, Tone: page.Broken, Title: "The app gave no answer",
@@ -67,6 +71,10 @@ func (v *visit) rewrite(p *httputil.ProxyRequest, backend string) {
 	out := p.Out
 	out.URL.Scheme, out.URL.Host, out.URL.RawQuery = "http", backend, p.In.URL.RawQuery
 	out.Trailer = nil // Some servers merge trailers into the headers.
+	if tunnelsHTTP.MatchString(out.Header.Get("Upgrade")) {
+		out.Header.Del("Upgrade")
+		out.Header.Del("Connection")
+	}
 	for _, name := range fromIngress {
 		if values, ok := p.In.Header[name]; ok {
 			out.Header[name] = values

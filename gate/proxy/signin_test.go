@@ -63,7 +63,8 @@ func TestTheAppLearnsTheUserAndNoSecret(t *testing.T) {
 	w := newWorld(t, nil, 0)
 	forged := []string{
 		site.HeaderUser, "forged", "x_forwarded_user", "forged", "X-Forwarded.Email", "forged", "X-Forwarded-Groups", "forged",
-		"Connection", site.HeaderUser, "Authorization", "Bearer app's", "X-Forwarded-For", "192.0.2.7", "Cookie", `a=1; b="x y"`,
+		"Connection", "Upgrade, " + site.HeaderUser, "Upgrade", "h2c, forged",
+		"Authorization", "Bearer app's", "X-Forwarded-For", "192.0.2.7", "Cookie", `a=1; b="x y"`,
 	}
 	for _, login := range [][]string{w.cookie(), w.token()} {
 		a := w.get(web, "/a%2Fb//c?d=1;e", forged, login)

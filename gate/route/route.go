@@ -91,7 +91,7 @@ const (
 )
 
 // Owners of a tenant, by the names that the API server gives them.
-type Owners struct {
+type Owners struct { //nolint:recvcheck // Only Add changes it.
 	Users  []string `json:"users,omitempty"`
 	Groups []string `json:"groups,omitempty"`
 }

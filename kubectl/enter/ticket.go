@@ -72,7 +72,11 @@ func (v *visit) behindLogin(target string) (service string, ok bool) {
 	}
 	service, _, _ = strings.Cut(target, ":")
 	named := func(entry string) bool { return entry == target || strings.HasPrefix(entry, target+":") }
-	return service, target == firstService(v.env) || target != mcp.Name && slices.ContainsFunc(v.env.Spec.Expose.Services, named)
+	exposed := v.env.Spec.Expose.Services
+	if slices.Equal(exposed, []string{mcp.Name}) {
+		exposed = []string{firstService(v.env)}
+	}
+	return service, slices.ContainsFunc(exposed, named)
 }
 
 // signIn prints a link that signs a browser in at a service's address.
