@@ -90,7 +90,7 @@ func (n *realNode) push(ctx context.Context, registry *local.Registry) error {
 	if err != nil {
 		return err
 	}
-	serve := fmt.Sprintf("trap exit TERM; httpd -f -p %d & wait", webPort)
+	serve := fmt.Sprintf("trap exit TERM; httpd -f -h / -p %d & wait", webPort)
 	if image, err = mutate.Config(image, v1.Config{Cmd: []string{"sh", "-c", serve}, Env: []string{"PATH=/bin"}}); err != nil {
 		return err
 	}

@@ -40,6 +40,8 @@ type Run struct {
 	Images *Images `json:"images,omitempty"`
 	// SSH is what was measured of ssh and scp.
 	SSH *SSH `json:"ssh,omitempty"`
+	// Gate is what was measured of the proxy in front of addresses.
+	Gate *Gate `json:"gate,omitempty"`
 	// Night is what was measured of scheduled backups.
 	Night *Night `json:"night,omitempty"`
 	// Backups is what was measured of the mover.

@@ -40,6 +40,7 @@ func (r *Run) Markdown(w io.Writer) error {
 	r.Runners.details(t)
 	r.Images.details(t)
 	r.SSH.details(t)
+	r.Gate.details(t)
 	r.Backups.details(t)
 	r.Night.details(t)
 	r.Engines.details(t)
@@ -108,6 +109,7 @@ func (r *Run) goals(t *strings.Builder) {
 	r.Runners.goals(t)
 	r.Images.goals(t)
 	r.SSH.goals(t)
+	r.Gate.goals(t)
 	r.Backups.goals(t)
 	r.Engines.goals(t)
 }

@@ -1,0 +1,55 @@
+package figures
+
+import (
+	"fmt"
+	"strings"
+)
+
+const (
+	goalGateAdded      = 0.001 // seconds
+	goalGateThroughput = 0.7
+	goalGateMiB        = 64
+	goalWakeAdded      = 1.0 // seconds
+)
+
+// Gate compares a route through Traefik and the gate, behind a login, with the same route through Traefik alone.
+type Gate struct {
+	Circumstances
+	// Request is one request at a time. Outside is the route without the gate.
+	Request  Latency `json:"request"`
+	Requests int     `json:"requests"`
+	// Gated and Direct are requests a second on Connections connections.
+	Gated       float64 `json:"gated"`
+	Direct      float64 `json:"direct"`
+	Connections int     `json:"connections"`
+	// MiB is the most memory that the gate had with Hosts hosts, each in an environment of its own, under that load.
+	MiB   float64 `json:"mib"`
+	Hosts int     `json:"hosts"`
+	// Wake is from a request to an idle environment to its answer, on a real node. Outside is a start until the claim is ready.
+	Wake  *Latency `json:"wake,omitempty"`
+	Wakes int      `json:"wakes,omitempty"`
+}
+
+func (g *Gate) goals(t *strings.Builder) {
+	if g == nil {
+		return
+	}
+	r := g.Request
+	row(t, "gate, p50: added to a request through Traefik", "< 1 ms",
+		fmt.Sprintf("%.2f ms (%.2f ms against %.2f ms)", 1000*r.Added.P50, 1000*r.Platform.P50, 1000*r.Outside.P50), r.Added.P50 < goalGateAdded)
+	row(t, "gate: throughput against Traefik alone", ">= 0.7",
+		fmt.Sprintf("%.2f (%.0f against %.0f requests a second)", g.Gated/g.Direct, g.Gated, g.Direct), g.Gated/g.Direct >= goalGateThroughput)
+	row(t, fmt.Sprintf("gate: memory with %d hosts", g.Hosts), "< 64 MiB", fmt.Sprintf("%.0f MiB", g.MiB), g.MiB < goalGateMiB)
+	if w := g.Wake; w != nil {
+		row(t, "real node, p50: added to a start by a wake", "< 1 s",
+			fmt.Sprintf("%s (%s against %s)", seconds(w.Added.P50), seconds(w.Platform.P50), seconds(w.Outside.P50)), w.Added.P50 < goalWakeAdded)
+	}
+}
+
+func (g *Gate) details(t *strings.Builder) {
+	if g != nil {
+		t.WriteString("\n## The gate\n")
+		g.circumstances(t, fmt.Sprintf("%d single requests, load on %d connections, and %d wakes", g.Requests, g.Connections, g.Wakes))
+		t.WriteString("The client, Traefik, the gate and the app share the cores. The app answers at once with 1 KiB, without TLS.\n")
+	}
+}

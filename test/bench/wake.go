@@ -1,0 +1,135 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"net/url"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/platform"
+	"github.com/steading-dev/steading/test/bench/figures"
+	"github.com/steading-dev/steading/test/harness"
+)
+
+// measureWakes says so and goes on where no node can run.
+func (o gateOptions) measureWakes(ctx context.Context, g *figures.Gate) error {
+	progress := func(line string) { say("%s", line) }
+	if err := local.CanRunNode(ctx, progress); err != nil {
+		say("wakes are not measured: %v", err)
+		return nil
+	}
+	p, err := platform.Start(ctx, platform.Options{Name: "wake", Node: local.NodeContainerd, Addresses: true, Progress: progress})
+	if err != nil {
+		return err
+	}
+	defer p.Stop() //nolint:errcheck // What is left ends with the process.
+	s := &sleeper{env: harness.Environment(imagesTenant, "sleeper")}
+	if s.admin, err = harness.Client(p.Plane.Config()); err != nil {
+		return err
+	}
+	if err := s.create(ctx, p.Registry); err != nil {
+		return err
+	}
+	var took [2][]time.Duration
+	for round := range o.Wakes {
+		say("wake %d of %d", round+1, o.Wakes)
+		for i, rouse := range []func(context.Context) error{s.wake, s.start} {
+			if err := s.sleep(ctx); err != nil {
+				return err
+			}
+			began := time.Now()
+			if err := rouse(ctx); err != nil {
+				return err
+			}
+			took[i] = append(took[i], time.Since(began))
+			if err := s.await(ctx, steading.PowerRunning); err != nil {
+				return err
+			}
+		}
+	}
+	g.Wake, g.Wakes = new(figures.LatencyOf(0, took[0], took[1])), o.Wakes
+	return nil
+}
+
+// A sleeper is a web server that is soon idle, and that a request wakes.
+type sleeper struct {
+	realNode
+	env *steading.Environment
+}
+
+func (s *sleeper) create(ctx context.Context, registry *local.Registry) error {
+	if err := s.push(ctx, registry); err != nil {
+		return err
+	}
+	if err := makeTenant(ctx, s.admin, imagesTenant); err != nil {
+		return err
+	}
+	spec := &s.env.Spec
+	spec.Version, spec.Size, spec.StopAfterIdle, spec.Expose.Wake = "", steading.MustResources("500m", "128Mi", "2Gi"), "15s", new(true)
+	spec.Runtime = &steading.Runtime{Image: s.server, Ports: []steading.Port{{Name: "web", Port: webPort}}, Ready: &steading.ReadyCheck{Port: webPort}}
+	if err := s.admin.Create(ctx, s.env); err != nil {
+		return err
+	}
+	return s.await(ctx, steading.PowerRunning)
+}
+
+func (s *sleeper) await(ctx context.Context, power steading.Power) error {
+	err := wait.PollUntilContextTimeout(ctx, 50*time.Millisecond, 5*time.Minute, true, func(ctx context.Context) (bool, error) {
+		err := s.admin.Get(ctx, client.ObjectKeyFromObject(s.env), s.env)
+		exposed, _, _ := harness.Condition(s.env, string(steading.ConditionGateReady))
+		return harness.Ready(s.env) && s.env.Status.Power == power && s.env.Status.URL != "" && exposed == "True", err
+	})
+	if err != nil {
+		return fmt.Errorf("the environment is not %s: %s: %w", power, harness.Describe(s.env), err)
+	}
+	return nil
+}
+
+func (s *sleeper) keepAwake(ctx context.Context, until string) error {
+	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%s}}}`, names.AnnotationAwakeUntil, until)
+	return s.admin.Patch(ctx, s.env, client.RawPatch(types.MergePatchType, patch))
+}
+
+func (s *sleeper) sleep(ctx context.Context) error {
+	if err := s.keepAwake(ctx, "null"); err != nil {
+		return err
+	}
+	return s.await(ctx, steading.PowerStopped)
+}
+
+// start does what kubectl steading start does.
+func (s *sleeper) start(ctx context.Context) error {
+	if err := s.keepAwake(ctx, time.Now().Add(time.Hour).Format(`"`+time.RFC3339+`"`)); err != nil {
+		return err
+	}
+	return s.await(ctx, steading.PowerRunning)
+}
+
+// wake asks the server for a file of its image.
+func (s *sleeper) wake(ctx context.Context) error {
+	address, err := url.Parse(s.env.Status.URL)
+	if err != nil {
+		return err
+	}
+	r, err := http.NewRequestWithContext(ctx, http.MethodHead, "http://127.0.0.1:"+address.Port()+"/bin/busybox", nil)
+	if err != nil {
+		return err
+	}
+	r.Host = address.Host
+	res, err := (&http.Transport{DisableKeepAlives: true}).RoundTrip(r)
+	if err != nil {
+		return err
+	}
+	if err = res.Body.Close(); res.StatusCode != http.StatusOK {
+		err = fmt.Errorf("%s answers %s", address, res.Status)
+	}
+	return err
+}
