@@ -13,7 +13,7 @@ import (
 
 var (
 	suite  harness.Suite
-	update = flag.Bool("update", false, "rewrite the screenshots in docs/use/page")
+	update = flag.Bool("update", false, "rewrite the screenshots in docs/use/page and docs/use/login")
 )
 
 func TestMain(m *testing.M) {
