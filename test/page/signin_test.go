@@ -17,6 +17,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 
@@ -47,6 +48,8 @@ type gated struct {
 	jane          harness.PluginUser
 	// replicas are the addresses of two gates. Browsers use the first.
 	replicas [2]string
+	// listening is whether the app accepts connections.
+	listening atomic.Bool
 	// served counts the app's requests by their URI.
 	mu     sync.Mutex
 	served map[string]int
@@ -80,7 +83,7 @@ func newGated(t *testing.T) *gated {
 	t.Cleanup(app.Close)
 	var ready atomic.Int32
 	for i := range g.replicas {
-		g.replicas[i] = startProxy(t, app.Listener.Addr().String(), func() { ready.Add(1) })
+		g.replicas[i] = g.startProxy(t, app.Listener.Addr().String(), func() { ready.Add(1) })
 	}
 	login := g.startLogin(t)
 	suite.Configure(t, func(c *runtimev1.ProviderConfigSpec) {
@@ -122,7 +125,7 @@ func sleeping(name string) *steading.Environment {
 }
 
 // startProxy runs a gate with the rights of its ServiceAccount. Simulated pods have no network, so all backends lead to the app.
-func startProxy(t *testing.T, app string, ready func()) string {
+func (g *gated) startProxy(t *testing.T, app string, ready func()) string {
 	t.Helper()
 	config, err := suite.Plane.ConfigFor("system:serviceaccount:" + names.GateNamespace + ":" + names.Gate)
 	check(t, err)
@@ -131,6 +134,9 @@ func startProxy(t *testing.T, app string, ready func()) string {
 	p := gate.Proxy{
 		Config: config, Listener: l, Ready: ready, Hold: time.Hour, Log: slog.New(slog.DiscardHandler),
 		Dial: func(ctx context.Context, network, _ string) (net.Conn, error) {
+			if !g.listening.Load() {
+				return nil, syscall.ECONNREFUSED
+			}
 			return (&net.Dialer{}).DialContext(ctx, network, app)
 		},
 	}
@@ -260,6 +266,8 @@ func (g *gated) link(t *testing.T) {
 	g.See(t, "h1", "pr-42 is starting")
 	g.shoot(t, "waiting")
 	pause("false")
+	g.See(t, "[aria-current]", "Connecting")
+	g.listening.Store(true)
 	g.See(t, "h1", deepLink+" for jane@example.com with cookies []")
 	if at, n := g.Eval(t, "location.href"), g.timesServed(deepLink); at != g.preview.Status.URL+deepLink || n != 1 {
 		t.Errorf("the browser is at %s, and the app got the request %d times", at, n)
@@ -272,6 +280,7 @@ func (g *gated) crowd(t *testing.T) {
 	pods := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: "umbrella-rush", Name: names.Release("umbrella")}}
 	check(t, suite.Reload(t.Context(), pods))
 	before := pods.Generation
+	g.listening.Store(false)
 	var clients sync.WaitGroup
 	for i := range 200 {
 		clients.Go(func() {
@@ -281,8 +290,9 @@ func (g *gated) crowd(t *testing.T) {
 			}
 		})
 	}
-	clients.Wait()
 	suite.WaitFor(t, g.rush, "running", func(e *steading.Environment) bool { return harness.Ready(e) && e.Status.Power == steading.PowerRunning })
+	g.listening.Store(true)
+	clients.Wait()
 	if check(t, suite.Reload(t.Context(), pods)); pods.Generation != before+1 {
 		t.Errorf("its Deployment was changed %d times", pods.Generation-before)
 	}
