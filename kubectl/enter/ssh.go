@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/sshconfig"
 )
@@ -97,7 +98,8 @@ func (v *visit) runSSH(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	if asleep(v.env) { // Whoever runs this command means it, also without a terminal.
+	// Whoever runs this command is no editor that reconnects, also without a terminal.
+	if asleep(v.env) || v.env.Status.Power != steading.PowerRunning {
 		if _, err := v.arrive(cmd.Context(), true); err != nil {
 			return err
 		}
@@ -117,7 +119,7 @@ func (ch *choice) hosts(cmd *cobra.Command, c *caller.Caller, suffix string) (ss
 		return h, err
 	}
 	flags := slices.DeleteFunc(login.flags, func(f string) bool { // A host's name says its tenant.
-		return strings.HasPrefix(f, "--namespace=") || strings.HasPrefix(f, "--kubeconfig=")
+		return strings.HasPrefix(f, "--namespace=") || strings.HasPrefix(f, "--all-namespaces=") || strings.HasPrefix(f, "--kubeconfig=")
 	})
 	files := slices.DeleteFunc(login.files, func(file string) bool {
 		_, err := os.Stat(file)

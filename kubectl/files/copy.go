@@ -116,8 +116,10 @@ func (c *copying) entry(ctx context.Context, it item) error {
 		if err != nil {
 			return c.skip(it, err)
 		}
-		defer source.Close() //nolint:errcheck // It was only read.
-		write = func(name string) error { return c.file(ctx, source, name, it) }
+		// A lost connection can read as the end of the file. It then fails the closing.
+		closeSource := sync.OnceValue(source.Close)
+		defer closeSource() //nolint:errcheck // After another error.
+		write = func(name string) error { return cmp.Or(c.file(ctx, source, name, it), closeSource()) }
 	} else {
 		target, err := c.From.ReadLink(it.from)
 		if err != nil {

@@ -91,6 +91,41 @@ func TestCopiesInBothDirections(t *testing.T) {
 	}
 }
 
+type cutting struct {
+	io.Writer
+	cut func()
+}
+
+// cutOnWrite is a destination whose first bytes end the connection to the source.
+type cutOnWrite struct {
+	Local
+	cut func()
+}
+
+func (c cutting) Write(p []byte) (int, error) {
+	c.cut()
+	return c.Writer.Write(p)
+}
+
+func (c cutOnWrite) create(name string, flags int) (io.WriteCloser, error) {
+	f, err := c.Local.create(name, flags)
+	return struct {
+		io.Writer
+		io.Closer
+	}{cutting{f, c.cut}, f}, err
+}
+
+func TestACutDownloadLeavesNoFile(t *testing.T) {
+	t.Chdir(t.TempDir())
+	sh(t, "truncate -s 100M big")
+	from := serve(t)
+	to := cutOnWrite{cut: func() { _ = from.Close() }}
+	err := Job{From: from, To: to, Sources: []string{"big"}, Destination: "part", Progress: io.Discard}.Run(t.Context())
+	if left := sh(t, "ls -A"); err == nil || left != "big" {
+		t.Errorf("got %v, and the files %q", err, left)
+	}
+}
+
 // A faulty side lists a name that leads elsewhere, and has files that never end.
 type faulty struct {
 	Local
