@@ -8,7 +8,7 @@ import (
 )
 
 // TestTargetsNeedNothingElse: what is installed on the clusters of contexts is the roles that are bound there, and the
-// policies that keep namespaces, hosts and Services, each with its binding.
+// policies that keep namespaces, hosts, Services and pods, each with its binding.
 func TestTargetsNeedNothingElse(t *testing.T) {
 	targets, err := Targets()
 	if err != nil {
@@ -25,7 +25,9 @@ func TestTargetsNeedNothingElse(t *testing.T) {
 		"ValidatingAdmissionPolicy refuse-external-services", "ValidatingAdmissionPolicyBinding refuse-external-services",
 		"ValidatingAdmissionPolicy refuse-foreign-hosts", "ValidatingAdmissionPolicyBinding refuse-foreign-hosts",
 		"ValidatingAdmissionPolicy refuse-host-annotations", "ValidatingAdmissionPolicyBinding refuse-host-annotations",
+		"ValidatingAdmissionPolicy refuse-leaving-classes", "ValidatingAdmissionPolicyBinding refuse-leaving-classes",
 		"ValidatingAdmissionPolicy refuse-side-doors", "ValidatingAdmissionPolicyBinding refuse-side-doors",
+		"ValidatingAdmissionPolicy refuse-unlisted-images", "ValidatingAdmissionPolicyBinding refuse-unlisted-images",
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("targets: -want, +got:\n%s", diff)

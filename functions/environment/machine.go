@@ -27,6 +27,9 @@ func (s *stages) clusterOnly() []string {
 	if spec.Backup != nil {
 		fields = append(fields, "spec.backup")
 	}
+	if spec.Class != "" {
+		fields = append(fields, "spec.class")
+	}
 	if spec.From != nil {
 		fields = append(fields, "spec.from")
 	}

@@ -28,6 +28,7 @@ func (s *stages) emitPlacement(out *compose.Output) error {
 		Version:    s.version(),
 		Stopped:    s.claimedPower() == steading.PowerStopped,
 		Size:       spec.Size,
+		Class:      spec.Class,
 		Docker:     spec.Docker.Enabled,
 		Components: requestComponents(spec.Components),
 		Workspace:  s.requestWorkspace(),
@@ -65,12 +66,13 @@ func (s *stages) emitBoundary(out *compose.Output) error {
 		Namespace: names.EnvironmentNamespace(s.id.Tenant, s.id.Environment),
 		Caps:      *g.Caps,
 		Docker:    g.Docker,
+		Class:     g.Class,
 		Network:   s.network(),
 		Purge:     s.purge(),
 	}
 	p.BehindLogin = s.behindLogin()
 	if t := s.placement.Status.AtProvider.Tenant; t != nil {
-		p.Owners = t.Owners
+		p.Owners, p.AllowedImages = t.Owners, enforcedImages(t)
 		if t.Registry != nil {
 			p.PullSecretRef = t.Registry.PullSecretRef
 		}
@@ -114,6 +116,7 @@ func (s *stages) releaseOf(g runtimev1.Grant, name string, chart runtimev1.Chart
 		BehindLogin: s.behindLogin(),
 		Caps:        *g.Caps,
 		Docker:      g.Docker,
+		Class:       g.Class,
 	}
 }
 

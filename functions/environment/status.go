@@ -203,10 +203,11 @@ func (s *stages) status(out compose.Output) steading.EnvironmentStatus {
 	if s.placement != nil {
 		st.Plan = s.placement.Status.AtProvider.Plan
 		st.Stages = s.times()
+		st.UnlistedImages = s.unlistedImages()
 	}
 	if g := s.grant(); g != nil && g.Context != "" {
 		st.Context = &steading.PlacedContext{Name: g.Context, Reason: g.Reason}
-		st.Caps = g.Caps
+		st.Caps, st.Class, st.ExtendedResources = g.Caps, g.Class.GetName(), g.Class.GetExtendedResources()
 		if g.Workspace != nil && s.env.Spec.Runtime != nil {
 			st.Share = &g.Workspace.Share
 		}

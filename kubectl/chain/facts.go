@@ -2,6 +2,8 @@ package chain
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -35,6 +37,7 @@ func (c *Chain) environmentFacts(e *steading.Environment) {
 	if s.Caps != nil {
 		c.fact("Size", s.Caps.CPU.String()+" CPU", s.Caps.Memory.String()+" memory", s.Caps.Storage.String()+" storage")
 	}
+	c.fact("Class", describeClass(s.Class, s.ExtendedResources))
 	if r := e.Spec.Repository; r != nil {
 		c.fact("Repository", strings.TrimSpace(r.URL+" "+r.Ref))
 	}
@@ -61,6 +64,15 @@ func (c *Chain) environmentFacts(e *steading.Environment) {
 	for _, step := range s.Plan {
 		c.fact("Plan", step)
 	}
+}
+
+// describeClass names a class with its extended resources: gpu, 1 nvidia.com/gpu.
+func describeClass(name string, extended map[string]int64) string {
+	parts := []string{name}
+	for _, resource := range slices.Sorted(maps.Keys(extended)) {
+		parts = append(parts, fmt.Sprintf("%d %s", extended[resource], resource))
+	}
+	return strings.Join(parts, ", ")
 }
 
 func (c *Chain) poolFacts(p *steading.RunnerPool) {
@@ -105,6 +117,9 @@ func (c *Chain) tenantFacts(t *steading.Tenant) {
 		owners = append(owners, o.Kind+" "+o.Name)
 	}
 	c.fact("Owners", owners...)
+	for _, class := range t.Status.Classes {
+		c.fact("Class", strings.TrimSuffix(describeClass(class.Name, class.ExtendedResources)+": "+class.Description, ": "))
+	}
 	if b := t.Status.Backup; b != nil {
 		c.fact("Last backup", date(b.LastSuccess))
 		c.fact("Next backup", date(b.Next))

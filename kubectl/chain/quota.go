@@ -59,12 +59,18 @@ func TenantQuota(t *steading.Tenant) []Use {
 	if count == nil || u == nil {
 		return nil
 	}
-	return []Use{
+	all := []Use{
 		countUse("environments", count.Total, *t.Spec.Quota.WithDefaults().MaxEnvironments),
 		{"cpu", u.CPU.Projected, u.CPU.Limit},
 		{"memory", u.Memory.Projected, u.Memory.Limit},
 		{"storage", u.Storage.Projected, u.Storage.Limit},
 	}
+	if u.ExtendedResources != nil {
+		for _, x := range *u.ExtendedResources {
+			all = append(all, Use{x.Name, x.Projected, x.Limit})
+		}
+	}
+	return all
 }
 
 func namespaceQuota(q corev1.ResourceQuotaStatus) []Use {

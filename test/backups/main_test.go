@@ -57,6 +57,7 @@ func TestBackups(t *testing.T) {
 			all.Go(func() { t.Run(name, test) })
 		}
 	})
+	t.Run("class", w.stepsKeepToTheClass)
 	t.Run("keys", w.keysRotate)
 	t.Run("pauses", w.pausesEnd)
 	t.Run("secrecy", w.ownerLearnsNothing)

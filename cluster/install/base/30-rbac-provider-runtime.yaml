@@ -129,6 +129,16 @@ rules:
 - apiGroups: [apps]
   resources: [deployments, replicasets, statefulsets]
   verbs: [list, watch]
+# To see whether the cluster has what a class names.
+- apiGroups: [node.k8s.io]
+  resources: [runtimeclasses]
+  verbs: [get]
+- apiGroups: [storage.k8s.io]
+  resources: [storageclasses]
+  verbs: [get]
+- apiGroups: [""]
+  resources: [nodes]
+  verbs: [list]
 # Owners ask for tokens of their environments.
 - apiGroups: [runtime.steading.dev]
   resources: [accessrequests]

@@ -47,6 +47,7 @@ resources:
 - 50-refuse-foreign-hosts.yaml
 - 50-refuse-forging-backups.yaml
 - 50-refuse-host-annotations.yaml
+- 50-refuse-leaving-classes.yaml
 - 50-refuse-losing-composites.yaml
 - 50-refuse-machinery-fields.yaml
 - 50-refuse-moving-environments.yaml
@@ -60,4 +61,5 @@ resources:
 - 50-refuse-side-doors.yaml
 - 50-refuse-tenant-names.yaml
 - 50-refuse-tenants-elsewhere.yaml
+- 50-refuse-unlisted-images.yaml
 - 50-refuse-writing-ledgers.yaml

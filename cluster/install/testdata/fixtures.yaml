@@ -384,3 +384,51 @@ apiVersion: engine.steading.dev/v1alpha1
 kind: Workload
 metadata: {name: cache, namespace: steading-system}
 spec: {forProvider: {node: forge, image: redis, resources: {cpu: 1, memory: 1Gi}}}
+---
+# An environment of a class, with a workload from before it.
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: acme-gpu
+  labels: {app.kubernetes.io/managed-by: steading, steading.dev/tenant: acme, steading.dev/environment: gpu, steading.dev/class: gpu}
+  annotations:
+    steading.dev/runtime-class: gvisor
+    steading.dev/user-namespace: "true"
+    steading.dev/node-selector: example.com/pool=gpu,zone=a
+    steading.dev/tolerations: pool=gpu:NoSchedule,spot=*:*,node.kubernetes.io/not-ready=*:NoExecute,node.kubernetes.io/unreachable=*:NoExecute
+    steading.dev/storage-class: fast
+    steading.dev/extended-resources: nvidia.com/gpu
+---
+apiVersion: node.k8s.io/v1
+kind: RuntimeClass
+metadata: {name: gvisor}
+handler: runsc
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: old, namespace: acme-gpu}
+spec:
+  replicas: 0
+  selector: {matchLabels: {a: b}}
+  template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: node}]}}
+---
+# An environment whose pods are held to allowedImages, with a pod from before that.
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: acme-listed
+  labels: {app.kubernetes.io/managed-by: steading, steading.dev/tenant: acme, steading.dev/environment: listed}
+  annotations: {steading.dev/allowed-images: "docker.io/library,ghcr.io/acme/tools,localhost:5000"}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: old, namespace: acme-listed}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: old, namespace: acme-listed}
+spec:
+  serviceAccountName: old
+  automountServiceAccountToken: false
+  schedulingGates: [{name: example.com/never}]
+  containers: [{name: c, image: "quay.io/x/y:1"}]

@@ -94,10 +94,14 @@ func (d *decider) needing(a Applicant, want steading.Resources, resource string)
 			parts = append(parts, fmt.Sprintf("component %s (%s)", c.Request.Name, show(q)))
 		}
 	}
-	if len(parts) == 1 {
-		return runtime + " needs"
+	overhead := ""
+	if q := amountOf(a.overhead, resource); !q.IsZero() {
+		overhead = fmt.Sprintf(" with the class's overhead of %s a pod", show(q))
 	}
-	return strings.Join(parts[:len(parts)-1], ", ") + " and " + parts[len(parts)-1] + " need"
+	if len(parts) == 1 {
+		return runtime + " needs" + overhead
+	}
+	return strings.Join(parts[:len(parts)-1], ", ") + " and " + parts[len(parts)-1] + " need" + overhead
 }
 
 // remedy returns advice for a size below the floor. A larger size does not help if components push the floor above the tenant's cap.

@@ -9,6 +9,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/class"
 )
 
 // features says, for a message, which settings need each feature, and which version of the runtime chart brought it.
@@ -73,7 +74,7 @@ func (s *State) takesNewerChart(a Applicant) bool {
 		return false
 	}
 	// The share stays as it was granted, so the new chart's docker sidecar has to fit beside it.
-	needed := g.Workspace.Share.Add(less(s.Floor(g.Docker), s.Floor(false)))
+	needed := g.Workspace.Share.Add(less(s.Floor(g.Docker), s.Floor(false))).Add(class.Overhead(g.Class))
 	return newer(s.Chart.Version, g.Chart.Version) && g.Caps.Max(needed).Equal(*g.Caps)
 }
 

@@ -20,7 +20,7 @@ func Decide(s State) []Decision {
 	}
 	for _, i := range d.order() {
 		a := s.Applicants[i]
-		if a.Paused || !a.pending() && !a.Request.DryRun {
+		if a.Paused || !d.needsDecision(a) {
 			continue
 		}
 		if d.Unknown {
@@ -36,6 +36,8 @@ func Decide(s State) []Decision {
 			decisions[i].Undecided = true
 		case a.Request.DryRun:
 			decisions[i].Plan = v.plan()
+		case v.stopping:
+			// It keeps its grant, and is decided again once it has stopped.
 		case v.refusal != nil:
 			decisions[i].Refusal = v.refusal
 		default:
@@ -58,11 +60,13 @@ type decider struct {
 	// sized counts the environments that have a size. Their usage is total, of which excess is reserved beyond their grants.
 	sized         int
 	total, excess steading.Resources
+	// extended counts the extended resources that are held.
+	extended map[string]int64
 }
 
 func newDecider(s State) *decider {
 	none := *steading.MustResources("0", "0", "0")
-	d := &decider{State: s, places: map[string]int{}, total: none, excess: none}
+	d := &decider{State: s, places: map[string]int{}, total: none, excess: none, extended: map[string]int64{}}
 	for _, a := range s.Applicants {
 		if a.Leaving {
 			d.leaving++
@@ -86,6 +90,9 @@ func (d *decider) take(h *Allocation) {
 		d.total, d.excess = d.total.Add(*counts), d.excess.Add(h.excess())
 		d.sized++
 	}
+	for name, amount := range h.Extended() {
+		d.extended[name] += amount
+	}
 }
 
 func (d *decider) giveBack(h *Allocation) {
@@ -95,6 +102,9 @@ func (d *decider) giveBack(h *Allocation) {
 	if counts := h.Counts(); counts != nil {
 		d.total, d.excess = less(d.total, *counts), less(d.excess, h.excess())
 		d.sized--
+	}
+	for name, amount := range h.Extended() {
+		d.extended[name] -= amount
 	}
 }
 
@@ -129,6 +139,7 @@ func (a Applicant) undecided(g v1alpha1.Grant) *Allocation {
 		g.Context = at
 	}
 	g.Caps = larger(a.Granted.Grant.Caps, g.Caps)
+	g.Class = cmp.Or(a.Granted.Grant.Class, g.Class)
 	return a.allocate(g)
 }
 
@@ -175,7 +186,9 @@ type verdict struct {
 	grant     v1alpha1.Grant
 	refusal   *v1alpha1.Refusal
 	undecided bool
-	steps     []string
+	// stopping is true if the refusal ends with a stop that is under way.
+	stopping bool
+	steps    []string
 }
 
 // plan formats the verdict for status.plan.
@@ -199,17 +212,25 @@ func (d *decider) judge(a Applicant) verdict {
 	if IsRecord(a.Request) {
 		return d.judgeRecord(a, v)
 	}
-	type check func(Applicant, *verdict) *v1alpha1.Refusal
-	rules := []check{d.place, d.limit, d.docker, d.chartFeatures, d.workspace, d.components, d.resources, d.defaultMemory, d.share, d.chart}
 	if d.OnMachine(a) {
-		rules = []check{d.place, d.limit, needsCluster, d.allowImage, d.resources, container}
+		v.follow(a, d.place, d.limit, needsCluster, d.allowImage, d.resources, container)
+		return v
 	}
-	for _, rule := range rules {
-		if v.refusal = rule(a, &v); v.refusal != nil {
-			return v
-		}
-	}
+	v.follow(a, d.allowClass, d.place, d.class)
+	v.follow(a.in(v.grant.Class),
+		d.limit, d.docker, d.chartFeatures, d.workspace, d.components, d.resources, d.extendedResources, d.defaultMemory, d.share, d.chart,
+		d.classNeedsStop)
 	return v
+}
+
+// follow applies rules in order, unless one has refused.
+func (v *verdict) follow(a Applicant, rules ...func(Applicant, *verdict) *v1alpha1.Refusal) {
+	for _, rule := range rules {
+		if v.refusal != nil {
+			return
+		}
+		v.refusal = rule(a, v)
+	}
 }
 
 // judgeRecord counts an environment that is not deployed.

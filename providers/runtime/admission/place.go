@@ -20,7 +20,7 @@ func (d *decider) place(a Applicant, v *verdict) *v1alpha1.Refusal {
 	if a.Request.Context != "" {
 		return d.placeAt(a.Request.Context, v)
 	}
-	return d.choose(v)
+	return d.choose(a, v)
 }
 
 func (d *decider) stay(a Applicant, v *verdict) *v1alpha1.Refusal {
@@ -64,22 +64,31 @@ func (d *decider) placeAt(name string, v *verdict) *v1alpha1.Refusal {
 	return nil
 }
 
-// choose places on the first context with room, by name, and on the platform's own cluster only while there is no context.
-func (d *decider) choose(v *verdict) *v1alpha1.Refusal {
+// choose places on the first context, by name, that has room and what the class names. It places on the platform's own cluster only while
+// there is no context.
+func (d *decider) choose(a Applicant, v *verdict) *v1alpha1.Refusal {
 	own, platform := d.contexts()
 	if len(own) == 0 {
 		return d.placeOnPlatform(platform, 0, steading.PlacementPlatformFallback, v)
 	}
 	running := 0
+	var lacking []Context
 	for _, c := range own {
 		if !c.open() {
 			continue
 		}
 		running++
-		if d.room(c) {
+		switch {
+		case !d.room(c):
+		case a.Offers[c.Name].Lacks != "":
+			lacking = append(lacking, c)
+		default:
 			d.put(c, steading.PlacementFirstWithRoom, v)
 			return nil
 		}
+	}
+	if len(lacking) > 0 {
+		return d.noneOffers(a, lacking)
 	}
 	if running == 0 {
 		return placing(steading.ReasonNoContextRunning, "none of the tenant's %d contexts takes environments: %s; see their conditions, or apply another Context",

@@ -12,6 +12,7 @@ func (s *State) subject(a Applicant, granted func(int) *Allocation) Applicant {
 	for i, other := range s.Applicants {
 		if other.Environment == a.Environment && !other.Leaving {
 			a.Granted, a.Seen, a.Down, a.Schedule = granted(i), other.Seen, other.Down, other.Schedule
+			a.Resting = other.Resting
 		}
 	}
 	return a
@@ -22,7 +23,7 @@ func (s *State) ToDecide() iter.Seq2[int, Applicant] {
 	return func(yield func(int, Applicant) bool) {
 		for i, applicant := range s.Applicants {
 			a := s.subject(applicant, func(j int) *Allocation { return s.Applicants[j].Granted })
-			if (a.pending() || a.Request.DryRun) && !yield(i, a) {
+			if s.needsDecision(a) && !yield(i, a) {
 				return
 			}
 		}

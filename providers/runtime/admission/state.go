@@ -30,6 +30,9 @@ type State struct {
 	Policy steading.EnvironmentPolicy
 	// AllowedImages are the registries, paths and repositories that a claim's image may come from.
 	AllowedImages []string
+	// Classes are all that the operator has, and TenantClasses says which of them the tenant may use.
+	Classes       []v1alpha1.Class
+	TenantClasses steading.TenantClasses
 	// Contexts of the tenant, and the platform's own cluster under its reserved name, in any order.
 	Contexts []Context
 	// Machines are the tenant's other contexts, sorted by name. They take only environments that name them.
@@ -86,6 +89,8 @@ type Applicant struct {
 	Granted *Allocation
 	// Components are resolved only for a pending request or a plan.
 	Components []Candidate
+	// Offers are the answers, so far, of the contexts that were asked for its next class.
+	Offers map[string]Offer
 	// Image is what it would run on a machine. It is nil during the lookup, or if ImageProblem is set.
 	Image        *steading.ChosenImage
 	ImageProblem string
@@ -95,8 +100,13 @@ type Applicant struct {
 	Queued metav1.Time
 	// Down is whether all its Releases are scaled to zero, or its Workload is stopped.
 	Down bool
+	// Resting is like Down, but also holds for a Release that was never deployed, or that failed to change while it was stopped.
+	Resting bool
 	// Seen is what its runtime's Release reports.
 	Seen v1alpha1.WorkspaceObservation
+
+	// overhead is what its class adds to each pod.
+	overhead steading.Resources
 }
 
 // A Candidate is a requested component with the result of its chart lookup.
@@ -183,6 +193,7 @@ func (a Applicant) pending() bool {
 		return a.Request.Version != a.Granted.Request.Version ||
 			a.Request.Context != "" && a.Request.Context != a.Granted.Grant.Context ||
 			a.Request.Docker != a.Granted.Request.Docker ||
+			a.Request.Class != a.Granted.Request.Class ||
 			a.workspacePending() ||
 			a.Granted.Grant.OnMachine() && len(a.Request.ClusterOnly) > 0 ||
 			!sameComponents(a.Request.Components, a.Granted.Grant.Components) ||

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
@@ -12,7 +11,7 @@ import (
 // Stopped reports whether the claim or its schedule asks for zero replicas.
 func (a Applicant) Stopped() bool { return a.Request.Stopped || a.Schedule.Stops() }
 
-// givenBack reports whether the applicant's CPU and memory are free for others.
+// givenBack reports whether the applicant's CPU, memory and extended resources are free for others.
 func (a Applicant) givenBack() bool { return a.Granted != nil && a.Granted.Grant.GivenBack }
 
 // StopAndStart changes the allocations of environments that have stopped or want to start. It comes before [Decide], so that starts
@@ -44,12 +43,14 @@ func (s *State) StopAndStart() {
 }
 
 // start regrants CPU and memory in queue order. An applicant that does not fit blocks those behind it, unless it exceeds the tenant's
-// whole total.
+// whole total, or waits for an extended resource, which most of the others do not need.
 func (s *State) start(queue []*Applicant) {
 	d, ahead := newDecider(*s), ""
 	for _, a := range queue {
-		why := d.noRoom(*a)
+		why, extended, quota := d.noRoom(*a), d.noExtendedRoom(*a), "total"
 		switch caps, budget := a.Granted.full(), s.Quota.Total; {
+		case extended != "":
+			why, quota = extended, "extendedResources"
 		case why == "" && ahead == "":
 			d.giveBack(a.Granted)
 			a.Granted.Grant.GivenBack = false
@@ -62,7 +63,7 @@ func (s *State) start(queue []*Applicant) {
 		}
 		a.Schedule = cmp.Or(a.Schedule, &steading.ScheduleStatus{})
 		a.Schedule.State, a.Schedule.Since = steading.ScheduleWaitingForRoom, a.Queued
-		a.Schedule.Message = "waiting to start: " + why + "; stop another environment, or ask the operator to raise the Tenant's spec.quota.total"
+		a.Schedule.Message = "waiting to start: " + why + "; stop another environment, or ask the operator to raise the Tenant's spec.quota." + quota
 	}
 }
 
@@ -79,16 +80,5 @@ func (d *decider) noRoom(a Applicant) string {
 
 // holders names the first few environments that hold CPU and memory.
 func (d *decider) holders() string {
-	const most = 5
-	var all []string
-	for _, a := range d.Applicants {
-		if a.Placed() && !a.givenBack() {
-			all = append(all, a.Environment)
-		}
-	}
-	slices.Sort(all)
-	if len(all) > most {
-		return strings.Join(all[:most], ", ") + " and " + count(len(all)-most, "other")
-	}
-	return cmp.Or(strings.Join(all, ", "), "others")
+	return d.some(func(a Applicant) bool { return a.Placed() && !a.givenBack() })
 }

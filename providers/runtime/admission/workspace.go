@@ -8,6 +8,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/class"
 )
 
 // These are the minimum resources of any image.
@@ -75,9 +76,9 @@ func (d *decider) leastShare(a Applicant) steading.Resources {
 	return least
 }
 
-// sidecar is what the applicant's docker sidecar needs.
+// sidecar is what the runtime's pod needs beside its own container: the docker sidecar, and the overhead of its class.
 func (d *decider) sidecar(a Applicant) steading.Resources {
-	return less(d.Floor(a.Request.Docker), d.Floor(false))
+	return less(d.Floor(a.Request.Docker), d.Floor(false)).Add(a.overhead)
 }
 
 // runtimeFloor is the least that the runtime needs with its sidecar.
@@ -114,7 +115,8 @@ func (d *decider) share(a Applicant, v *verdict) *v1alpha1.Refusal {
 // sameRuntime reports whether a new grant differs from the current one in components at most.
 func (a Applicant) sameRuntime(g v1alpha1.Grant) bool {
 	was := a.Granted.Grant
-	return !a.workspacePending() && was.Version == a.Request.Version && was.Docker == g.Docker && sameSize(was.Caps, g.Caps)
+	return !a.workspacePending() && was.Version == a.Request.Version && was.Docker == g.Docker && sameSize(was.Caps, g.Caps) &&
+		class.Digest(was.Class) == class.Digest(g.Class)
 }
 
 // withoutReserve subtracts headroom for components from CPU and memory: a tenth, or a quarter if any component's needs are uncertain.

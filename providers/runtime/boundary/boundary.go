@@ -37,6 +37,8 @@ type external struct {
 	system     client.Reader
 	dependents kit.Dependents
 	hasTask    bool
+	// unitImage is the Task's own, or empty.
+	unitImage string
 
 	// Clients of the environment's cluster.
 	client   client.Client
@@ -93,7 +95,7 @@ func (e *external) justMade(ctx context.Context, mg *v1alpha1.Boundary) bool {
 		return false
 	}
 	ns, found, _ := keep.Find(ctx, e.cache, namespace(p))
-	if !found || ns.DeletionTimestamp != nil || keep.Differs(namespace(p), ns) {
+	if !found || ns.DeletionTimestamp != nil || keep.Differs(e.wantedNamespace(p, ns), ns) {
 		return false
 	}
 	changes, err := keep.Diff(ctx, e.cache, append(contents(p, nil, e.o.APIServerPorts), forOpenShift(p, ns)...)...)
@@ -225,7 +227,7 @@ func (e *external) sourceOfPullSecret(ctx context.Context, p v1alpha1.BoundaryPa
 
 func (e *external) diff(ctx context.Context, p v1alpha1.BoundaryParameters) ([]keep.Change, error) {
 	var todo []keep.Change
-	ns := namespace(p)
+	ns := e.wantedNamespace(p, e.namespace)
 	if e.namespace.Labels[names.LabelBehindLogin] != "" {
 		// Server-side apply cannot remove a label that came with the namespace's creation.
 		ns.Labels[names.LabelBehindLogin] = strconv.FormatBool(p.BehindLogin)
@@ -235,7 +237,7 @@ func (e *external) diff(ctx context.Context, p v1alpha1.BoundaryParameters) ([]k
 		todo = append(todo, keep.Change{Want: ns, Have: e.namespace})
 	}
 	for _, want := range append(contents(p, e.pull, e.o.APIServerPorts), forOpenShift(p, e.namespace)...) {
-		e.makeRoom(want)
+		e.makeRoom(want, p.Class)
 		changes, err := keep.Diff(ctx, e.readerOf(want), want)
 		if err != nil {
 			return nil, err
@@ -290,7 +292,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Boundary) error {
 
 // make creates the namespace and its contents.
 func (e *external) make(ctx context.Context, p v1alpha1.BoundaryParameters) error {
-	ns := namespace(p)
+	ns := e.wantedNamespace(p, nil)
 	// Server-side apply would adopt a namespace that somebody else created since Observe.
 	if err := e.client.Create(ctx, ns, client.FieldOwner(fieldManager)); err != nil {
 		return errors.Wrapf(err, "cannot create namespace %s", p.Namespace)

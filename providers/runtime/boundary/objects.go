@@ -79,14 +79,14 @@ func quota(p v1alpha1.BoundaryParameters) *corev1.ResourceQuota {
 	return &corev1.ResourceQuota{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ResourceQuota"},
 		ObjectMeta: meta(p, names.Quota),
-		Spec: corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{
+		Spec: corev1.ResourceQuotaSpec{Hard: withExtended(p.Class, corev1.ResourceList{
 			corev1.ResourcePods:                  *resource.NewQuantity(v1alpha1.MostPods(p.Caps), resource.DecimalSI),
 			corev1.ResourceLimitsCPU:             p.Caps.CPU,
 			corev1.ResourceLimitsMemory:          p.Caps.Memory,
 			corev1.ResourceRequestsStorage:       p.Caps.Storage,
 			corev1.ResourceServicesNodePorts:     resource.MustParse("0"),
 			corev1.ResourceServicesLoadBalancers: resource.MustParse("0"),
-		}},
+		})},
 	}
 }
 

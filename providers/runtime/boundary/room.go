@@ -13,15 +13,20 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/class"
 	"github.com/steading-dev/steading/providers/runtime/task"
 )
 
-// hasTask reports whether a Task may run a pod in the environment.
-func hasTask(ctx context.Context, cache client.Reader, mg *v1alpha1.Boundary) (bool, error) {
+// readTask notes whether a Task may run a pod in the environment.
+func (e *external) readTask(ctx context.Context, cache client.Reader, mg *v1alpha1.Boundary) error {
 	t := &v1alpha1.Task{}
 	err := cache.Get(ctx, client.ObjectKeyFromObject(mg), t)
-	return err == nil && t.Status.AtProvider.Ended == nil, errors.Wrap(client.IgnoreNotFound(err), "cannot read the environment's Task")
+	if e.hasTask = err == nil && t.Status.AtProvider.Ended == nil; e.hasTask {
+		e.unitImage = t.Spec.ForProvider.UnitImage
+	}
+	return errors.Wrap(client.IgnoreNotFound(err), "cannot read the environment's Task")
 }
 
 // tasks enqueues a Boundary when its Task comes or ends.
@@ -33,14 +38,15 @@ func tasks(mgr manager.Manager) source.Source {
 }
 
 // makeRoom raises the quota by one Task pod while a Task runs. Charts would use up permanent headroom.
-func (e *external) makeRoom(obj client.Object) {
+func (e *external) makeRoom(obj client.Object, c *v1alpha1.GrantedClass) {
 	q, ok := obj.(*corev1.ResourceQuota)
 	if !ok || !e.hasTask || q.Name != names.Quota {
 		return
 	}
-	step := task.Limits()
+	limits := task.Limits()
+	step := class.Overhead(c).Add(steading.Resources{CPU: *limits.Cpu(), Memory: *limits.Memory()})
 	for name, more := range (corev1.ResourceList{
-		corev1.ResourcePods: resource.MustParse("1"), corev1.ResourceLimitsCPU: *step.Cpu(), corev1.ResourceLimitsMemory: *step.Memory(),
+		corev1.ResourcePods: resource.MustParse("1"), corev1.ResourceLimitsCPU: step.CPU, corev1.ResourceLimitsMemory: step.Memory,
 	}) {
 		more.Add(q.Spec.Hard[name])
 		q.Spec.Hard[name] = more

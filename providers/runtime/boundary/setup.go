@@ -70,8 +70,7 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Boundary) (kit.Ext
 		return nil, err
 	}
 	e.client, e.cache, e.metadata, e.mapper, e.deployer = t.Client, t.Cache, t.Metadata, t.Mapper, t.Deployer
-	e.hasTask, err = hasTask(ctx, c.cache, mg)
-	return e, err
+	return e, e.readTask(ctx, c.cache, mg)
 }
 
 // unreached handles a Boundary whose cluster is not registered yet, or is unreachable during deletion.

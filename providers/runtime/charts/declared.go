@@ -52,6 +52,28 @@ func undeclaredFeatures(archive []byte) ([]v1alpha1.ChartFeature, error) {
 	return []v1alpha1.ChartFeature{v1alpha1.FeatureWorkspace}, nil
 }
 
+// images returns the images of the agent and of docker, as a runtime chart's values name them.
+func images(archive []byte) ([]string, error) {
+	var values struct {
+		Workspace struct {
+			Agent string `json:"agent"`
+		} `json:"workspace"`
+		Docker struct {
+			Image string `json:"image"`
+		} `json:"docker"`
+	}
+	if err := decode(archive, "values.yaml", &values); err != nil && !errors.Is(err, errNoFile) {
+		return nil, err
+	}
+	var all []string
+	for _, image := range []string{values.Workspace.Agent, values.Docker.Image} {
+		if image != "" {
+			all = append(all, image)
+		}
+	}
+	return all, nil
+}
+
 // Annotations returns the annotations of an archive's Chart.yaml. Helm's loader would also parse values and subcharts, which for a
 // tenant's chart is safe only in the render child.
 func Annotations(archive []byte) (map[string]string, error) {

@@ -65,7 +65,9 @@ func (f *Finder) runtimeOf(ctx context.Context, tenant string, registry oci.Clie
 			return Resolved{}, errors.Wrapf(err, "cannot tell what chart %s version %s needs", s.Repository, s.Version)
 		}
 	}
-	r.Features, err = Features(archive)
+	if r.Images, err = images(archive); err == nil {
+		r.Features, err = Features(archive)
+	}
 	return r, errors.Wrapf(err, "cannot tell what chart %s version %s supports", s.Repository, s.Version)
 }
 

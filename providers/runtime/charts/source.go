@@ -30,6 +30,8 @@ type Resolved struct {
 	Floor, DockerFloor steading.Resources
 	// Features that the runtime chart supports.
 	Features []v1alpha1.ChartFeature
+	// Images that the runtime chart runs beside the runtime's own.
+	Images []string
 	// Needs of a component's chart. NeedsProblem is set if they cannot be computed.
 	Needs        needs.Component
 	NeedsProblem string

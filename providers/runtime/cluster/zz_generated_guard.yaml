@@ -746,6 +746,142 @@ metadata:
   labels:
     app.kubernetes.io/part-of: steading
     steading.dev/target: "true"
+  name: refuse-leaving-classes.steading.dev
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    namespaceSelector:
+      matchExpressions:
+      - key: steading.dev/class
+        operator: Exists
+      - key: steading.dev/class
+        operator: NotIn
+        values:
+        - ""
+      matchLabels:
+        app.kubernetes.io/managed-by: steading
+    resourceRules:
+    - apiGroups:
+      - ""
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      resources:
+      - persistentvolumeclaims
+      - pods
+    - apiGroups:
+      - apps
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - deployments
+      - statefulsets
+    - apiGroups:
+      - batch
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - cronjobs
+      - jobs
+  validations:
+  - expression: variables.skip || variables.pod.?runtimeClassName.orValue('') == variables.runtime
+    messageExpression: '''a pod'' + variables.where + (variables.runtime == '''' ?
+      '' has no runtimeClassName: leave it out'' : '' has to set runtimeClassName:
+      '' + variables.runtime)'
+    reason: Forbidden
+  - expression: variables.skip || variables.class[?'steading.dev/user-namespace'].orValue('')
+      == '' || variables.pod.?hostUsers.orValue(true) == false
+    messageExpression: '''a pod'' + variables.where + '' has to set hostUsers: false,
+      which a cluster keeps from Kubernetes 1.33 on'''
+    reason: Forbidden
+  - expression: variables.skip || size(variables.unselected) == 0
+    messageExpression: '''a pod'' + variables.where + '' has to have '' + variables.unselected[0]
+      + '' in its nodeSelector'''
+    reason: Forbidden
+  - expression: variables.skip || variables.pod.?nodeName.orValue('') == ''
+    messageExpression: '''a pod'' + variables.where + '' may not set nodeName: leave
+      it out'''
+    reason: Forbidden
+  - expression: variables.skip || size(variables.untolerated) == 0
+    messageExpression: '''a pod'' + variables.where + '' may not tolerate '' + variables.untolerated[0][0]
+      + ''='' + variables.untolerated[0][1] + '':'' + variables.untolerated[0][2]
+      + '': leave it out, or ask the operator to add it to the class'''
+    reason: Forbidden
+  - expression: variables.skip || size(variables.unowned) == 0
+    messageExpression: '''a pod'' + variables.where + '' may not ask for '' + string(variables.unowned[0][0])
+      + '': choose a class that has it'''
+    reason: Forbidden
+  - expression: variables.kind != 'PersistentVolumeClaim' || variables.storage ==
+      '' || variables.storage == dyn(object).metadata.?annotations[?'volume.beta.kubernetes.io/storage-class'].orValue(dyn(object).spec.?storageClassName.orValue(''))
+    messageExpression: '''a volume claim'' + variables.where + '' has to set storageClassName:
+      '' + variables.storage'
+    reason: Forbidden
+  variables:
+  - expression: namespaceObject.metadata.?annotations.orValue({})
+    name: class
+  - expression: ''' in an environment of class '' + namespaceObject.metadata.labels[''steading.dev/class'']'
+    name: where
+  - expression: request.kind.kind
+    name: kind
+  - expression: 'variables.kind == ''PersistentVolumeClaim'' ? [] : [dyn(object),
+      dyn(oldObject)].filter(o, o != null).map(o, variables.kind == ''Pod'' ? o.spec
+      : variables.kind == ''CronJob'' ? o.spec.jobTemplate.spec.template.spec : o.spec.template.spec)'
+    name: specs
+  - expression: size(variables.specs) == 0 || size(variables.specs) == 2 && variables.specs[0]
+      == variables.specs[1]
+    name: skip
+  - expression: variables.specs[0]
+    name: pod
+  - expression: variables.class[?'steading.dev/runtime-class'].orValue('')
+    name: runtime
+  - expression: variables.class[?'steading.dev/node-selector'].orValue('').split(',').filter(l,
+      l != '' && variables.pod.?nodeSelector[?l.split('=')[0]].orValue('?') != l.split('=')[1])
+    name: unselected
+  - expression: variables.class[?'steading.dev/tolerations'].orValue('').split(',')
+    name: tolerated
+  - expression: 'variables.pod.?tolerations.orValue([]).map(t, [ t.?key.orValue('''')
+      == '''' ? ''*'' : string(t.key), t.?operator.orValue('''') in ['''', ''Equal'']
+      ? string(t.?value.orValue('''')) : ''*'', t.?effect.orValue('''') == '''' ?
+      ''*'' : string(t.effect)])'
+    name: tolerations
+  - expression: variables.tolerations.filter(t, ![t[1], '*'].exists(value, [t[2],
+      '*'].exists(effect, (t[0] + '=' + value + ':' + effect) in variables.tolerated)))
+    name: untolerated
+  - expression: variables.class[?'steading.dev/extended-resources'].orValue('').split(',')
+    name: extended
+  - expression: (variables.pod.?containers.orValue([]) + variables.pod.?initContainers.orValue([])).map(c,
+      c.?resources.?limits.orValue({})) .map(limits, limits.filter(name, name.contains('/')
+      && !(name in variables.extended) && string(limits[name]) != '0')) .filter(found,
+      size(found) > 0)
+    name: unowned
+  - expression: variables.class[?'steading.dev/storage-class'].orValue('')
+    name: storage
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/part-of: steading
+    steading.dev/target: "true"
+  name: refuse-leaving-classes.steading.dev
+spec:
+  policyName: refuse-leaving-classes.steading.dev
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/part-of: steading
+    steading.dev/target: "true"
   name: refuse-side-doors.steading.dev
 spec:
   failurePolicy: Fail
@@ -842,5 +978,70 @@ metadata:
   name: refuse-side-doors.steading.dev
 spec:
   policyName: refuse-side-doors.steading.dev
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/part-of: steading
+    steading.dev/target: "true"
+  name: refuse-unlisted-images.steading.dev
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    namespaceSelector:
+      matchExpressions:
+      - key: steading.dev/environment
+        operator: Exists
+      matchLabels:
+        app.kubernetes.io/managed-by: steading
+    resourceRules:
+    - apiGroups:
+      - ""
+      apiVersions:
+      - '*'
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - pods
+      - pods/ephemeralcontainers
+  validations:
+  - expression: variables.places == '' || size(variables.unlisted) == 0
+    messageExpression: '''image '' + variables.unlisted[0] + '' is in none of the
+      places that the operator allows: choose another, or ask the operator to add
+      it'' + '' to allowedImages of the ClusterProviderConfig'''
+    reason: Forbidden
+  variables:
+  - expression: namespaceObject.metadata.?annotations[?'steading.dev/allowed-images'].orValue('')
+    name: places
+  - expression: '[dyn(object), dyn(oldObject)].map(o, o == null ? [] : (o.spec.containers
+      + o.spec.?initContainers.orValue([]) + o.spec.?ephemeralContainers.orValue([])).map(c,
+      string(c.?image.orValue(''''))) + o.spec.?volumes.orValue([]).filter(v, has(v.image)).map(v,
+      string(v.image.?reference.orValue(''''))))'
+    name: images
+  - expression: 'variables.images[0].filter(image, !(image in variables.images[1])).map(image,
+      image.split(''@'')[0]) .map(name, name.lastIndexOf('':'') > name.lastIndexOf(''/'')
+      ? name.substring(0, name.lastIndexOf('':'')) : name) .map(name, name.matches(''^(localhost|[^/]*[.:A-Z][^/]*)/'')
+      ? name : ''docker.io/'' + name) .map(name, name.matches(''^docker[.]io/[^/]*$'')
+      ? ''docker.io/library/'' + name.substring(size(''docker.io/'')) : name)'
+    name: repositories
+  - expression: variables.places.split(',')
+    name: allowed
+  - expression: variables.repositories.filter(name, !variables.allowed.exists(place,
+      (name + '/').startsWith(place + '/')))
+    name: unlisted
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/part-of: steading
+    steading.dev/target: "true"
+  name: refuse-unlisted-images.steading.dev
+spec:
+  policyName: refuse-unlisted-images.steading.dev
   validationActions:
   - Deny

@@ -75,10 +75,10 @@ func setup(mgr manager.Manager, o kit.Options, r flags) error {
 	}
 	pulled, renderer := &oci.ChartCache{}, render.New(render.Limits{})
 	finder := &charts.Finder{Secrets: mgr.GetAPIReader(), Pulled: pulled, Render: renderer}
-	if err := placement.Setup(mgr, o, finder.Resolve, release.ImageOf); err != nil {
+	clusterSet := clusterclient.New()
+	if err := placement.Setup(mgr, o, clusterSet, finder.Resolve, release.ImageOf); err != nil {
 		return err
 	}
-	clusterSet := clusterclient.New()
 	if err := clusterSet.Add(steading.PlatformContext, clusterclient.Platform, mgr.GetConfig()); err != nil {
 		return err
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/amounts"
+	"github.com/steading-dev/steading/providers/runtime/class"
 	"github.com/steading-dev/steading/providers/runtime/floor/needs"
 )
 
@@ -156,7 +157,7 @@ func (t *counter) pods(to *[]needs.Pods, p needs.Pods, pod corev1.PodSpec) error
 			return err
 		}
 	}
-	p.Overhead = amountsOf(pod.Overhead)
+	p.Overhead, p.Extended = amountsOf(pod.Overhead), extendedOf(pod)
 	if pod.Resources != nil {
 		p.Whole = amountsOf(pod.Resources.Limits)
 	}
@@ -174,6 +175,24 @@ func (t *counter) pods(to *[]needs.Pods, p needs.Pods, pod corev1.PodSpec) error
 	}
 	*to = append(*to, p)
 	return nil
+}
+
+// extendedOf returns a pod's extended resources, or nil. Init containers run before the others, and sidecars beside them.
+func extendedOf(pod corev1.PodSpec) map[string]int64 {
+	together, most := map[string]int64{}, map[string]int64{}
+	for i, c := range slices.Concat(pod.InitContainers, pod.Containers) {
+		stays := i >= len(pod.InitContainers) || c.RestartPolicy != nil
+		for name, amount := range class.Extended(c.Resources) {
+			most[name] = max(most[name], together[name]+amount)
+			if stays {
+				together[name] += amount
+			}
+		}
+	}
+	if len(most) == 0 {
+		return nil
+	}
+	return most
 }
 
 // checkLeast rejects requests and limits below the minimum of the namespace's LimitRange.

@@ -45,6 +45,7 @@ type Reconciler struct {
 	poll       kit.Poll
 	charts     answers[charts.Source, charts.Resolved]
 	images     answers[imageQuery, *steading.ChosenImage]
+	offers     answers[offerQuery, v1alpha1.RuntimeClassEffects]
 	floor      func(docker bool) steading.Resources
 	usage      usage.Log
 	dependents kit.Dependents
@@ -125,6 +126,8 @@ type reconciliation struct {
 	nodes      []enginev1.EngineNode
 	workloads  map[types.UID]*enginev1.Workload // by composite
 	config     *v1alpha1.ProviderConfigSpec     // nil: there is none yet
+	// chartImages are those that the runtime chart runs beside the runtime's own.
+	chartImages []string
 	// Both are keyed by index into placements: gone marks those whose environment is gone, and standing lists what the other deleted
 	// ones wait for.
 	gone      map[int]bool

@@ -41,7 +41,9 @@ func TestGrantStandsInLedgerAndPlacement(t *testing.T) {
 	if diff := cmp.Diff(entries, w.ledger().Entries); diff != "" {
 		t.Errorf("ledger: -want, +have:\n%s", diff)
 	}
-	settings := &v1alpha1.TenantSettings{Owners: []steading.Subject{{Kind: "Group", Name: "acme-admins"}}, Operations: true}
+	settings := &v1alpha1.TenantSettings{
+		Owners: []steading.Subject{{Kind: "Group", Name: "acme-admins"}}, Operations: true, AllowedImages: []string{"registry.example/unit"},
+	}
 	if diff := cmp.Diff(settings, p.Status.AtProvider.Tenant); diff != "" {
 		t.Errorf("settings: -want, +have:\n%s", diff)
 	}

@@ -41,8 +41,9 @@ func (p *reconciliation) observe(a *admission.Applicant, pl *v1alpha1.Placement,
 		}
 	}
 	a.Down = len(releases) > 0 || halted(p.workloads[pl.Spec.ForProvider.Identity.UID])
+	a.Resting = len(releases) > 0
 	for _, r := range releases {
-		a.Down = a.Down && down(r)
+		a.Down, a.Resting = a.Down && down(r), a.Resting && resting(r)
 		if w := r.Status.AtProvider.Workspace; w != nil {
 			a.Seen, t.Idle = *w.DeepCopy(), idle(r)
 		}
@@ -63,6 +64,12 @@ func down(r *v1alpha1.Release) bool {
 	return r.Spec.ForProvider.Power == steading.PowerStopped && current(r)
 }
 
+// resting reports whether a Release is asked to stop, and nothing of it serves.
+func resting(r *v1alpha1.Release) bool {
+	d := r.Status.AtProvider.Deployed
+	return r.Spec.ForProvider.Power == steading.PowerStopped && (d == nil || d.Power == steading.PowerStopped)
+}
+
 // idle reports whether a Release runs, and nobody has used it for long enough.
 func idle(r *v1alpha1.Release) bool {
 	w := r.Status.AtProvider.Workspace
@@ -77,7 +84,7 @@ func current(r *v1alpha1.Release) bool {
 // cameToRest selects a Release that has stopped or become idle.
 func cameToRest() predicate.Predicate {
 	p := kit.Changed(func(before, now *v1alpha1.Release) bool {
-		return down(now) && !down(before) || idle(now) && !idle(before)
+		return down(now) && !down(before) || resting(now) && !resting(before) || idle(now) && !idle(before)
 	})
 	p.CreateFunc = func(event.CreateEvent) bool { return false }
 	return p

@@ -79,7 +79,8 @@ func (p *reconciliation) report(ctx context.Context) (time.Duration, error) {
 	}
 	patch, err := json.Marshal(map[string]any{"status": map[string]any{"atProvider": map[string]any{
 		"environments":      want.Environments,
-		"usage":             want.Usage,
+		"usage":             usagePatch{Usage: want.Usage, ExtendedResources: want.Usage.ExtendedResources},
+		"classes":           want.Classes,
 		"recentUsageEvents": want.RecentUsageEvents,
 	}}})
 	if err != nil {
@@ -89,10 +90,16 @@ func (p *reconciliation) report(ctx context.Context) (time.Duration, error) {
 	return 0, errors.Wrapf(client.IgnoreNotFound(err), "cannot report to the home of tenant %s", p.tenant)
 }
 
+// A usagePatch is a usage in a merge patch, where only a null removes the extended resources.
+type usagePatch struct {
+	*steading.Usage
+	ExtendedResources *[]steading.ExtendedUsage `json:"extendedResources"`
+}
+
 // reported is the part of a Home's status that admission writes.
 func reported(h *v1alpha1.Home) v1alpha1.HomeObservation {
 	o := h.Status.AtProvider
-	return v1alpha1.HomeObservation{Environments: o.Environments, Usage: o.Usage, RecentUsageEvents: o.RecentUsageEvents}
+	return v1alpha1.HomeObservation{Environments: o.Environments, Usage: o.Usage, Classes: o.Classes, RecentUsageEvents: o.RecentUsageEvents}
 }
 
 // observation computes the tenant's current usage.
@@ -120,7 +127,10 @@ func (p *reconciliation) observation(ctx context.Context) (v1alpha1.HomeObservat
 			CPU:     usageOf(used.CPU, total.CPU),
 			Memory:  usageOf(used.Memory, total.Memory),
 			Storage: usageOf(used.Storage, total.Storage),
+
+			ExtendedResources: p.extendedUsage(),
 		},
+		Classes:           p.offeredClasses(),
 		RecentUsageEvents: events,
 	}, nil
 }

@@ -11,7 +11,7 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// answers knows the answers to questions for registries.
+// answers knows the answers to questions for registries and clusters.
 type answers[Q comparable, A any] interface {
 	// Resolve never blocks. It returns errAsking during the first lookup, and enqueues the tenant when the result arrives.
 	Resolve(tenant string, question Q) (A, error)
@@ -41,7 +41,9 @@ const (
 type resolver[Q comparable, A any] struct {
 	ask LookupFunc[Q, A]
 	// keep says how long an unused answer is kept.
-	keep    func(Q) time.Duration
+	keep func(Q) time.Duration
+	// expiry is the age at which a result is no longer used. Zero: it is used while it is refreshed, and if that fails.
+	expiry  time.Duration
 	enqueue func(tenant string)
 	clock   clock.WithTicker
 	queue   workqueue.TypedRateLimitingInterface[Q]
@@ -84,7 +86,7 @@ func (r *resolver[Q, A]) Resolve(tenant string, question Q) (A, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	a := r.answers[question]
-	if a == nil {
+	if a == nil || a.err == nil && r.expiry > 0 && r.clock.Since(a.at) > r.expiry {
 		r.sweep()
 		a = &answer[A]{err: errAsking}
 		r.answers[question] = a

@@ -16,6 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/runtime/charts"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
@@ -36,16 +37,20 @@ func keepChart(s charts.Source) time.Duration {
 }
 
 // Setup adds the controller of Placements to the manager.
-func Setup(mgr manager.Manager, o kit.Options, findChart LookupFunc[charts.Source, charts.Resolved], chooseImage ImageFunc) error {
+func Setup(
+	mgr manager.Manager, o kit.Options, clusters *clusterclient.Set, findChart LookupFunc[charts.Source, charts.Resolved], chooseImage ImageFunc,
+) error {
 	trigger := &kit.Trigger{}
 	chartResolver := newResolver(findChart, keepChart, trigger.Enqueue, o.Clock)
 	keepImage := func(imageQuery) time.Duration { return keepBriefly }
 	imageResolver := newResolver(chooseImage.lookup(mgr.GetAPIReader()), keepImage, trigger.Enqueue, o.Clock)
-	if err := errors.Join(mgr.Add(chartResolver), mgr.Add(imageResolver)); err != nil {
-		return errors.Wrap(err, "cannot add the resolvers of charts and images")
+	offerResolver := newResolver(findOffer(clusters), func(offerQuery) time.Duration { return keepBriefly }, trigger.Enqueue, o.Clock)
+	offerResolver.expiry = offerAge
+	if err := errors.Join(mgr.Add(chartResolver), mgr.Add(imageResolver), mgr.Add(offerResolver)); err != nil {
+		return errors.Wrap(err, "cannot add the resolvers of charts, images and classes")
 	}
 	r := newReconciler(mgr.GetClient(), mgr.GetAPIReader(), o)
-	r.charts, r.images = chartResolver, imageResolver
+	r.charts, r.images, r.offers = chartResolver, imageResolver, offerResolver
 	c := &census{reader: mgr.GetClient(), engines: r.engines}
 	if err := metrics.Registry.Register(c); err != nil {
 		return errors.Wrap(err, "cannot register the count of environments")

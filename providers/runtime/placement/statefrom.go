@@ -58,6 +58,7 @@ func (p *reconciliation) settings() {
 	p.state.Quota = settings.Quota.WithDefaults()
 	p.state.Docker = settings.Docker
 	p.state.Policy = *cmp.Or(settings.Environments, &steading.EnvironmentPolicy{})
+	p.state.TenantClasses = *cmp.Or(settings.Classes, &steading.TenantClasses{})
 	if settings.Registry != nil {
 		p.state.AllowedImages = []string{settings.Registry.Prefix}
 	}
@@ -81,7 +82,7 @@ func foreign(h *v1alpha1.Home) bool {
 func (p *reconciliation) readConfig(ctx context.Context) error {
 	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, p.client, cmp.Or(p.home, &v1alpha1.Home{}))
 	if err == nil {
-		p.config, p.state.MachineFloor = &config, config.MachineFloor
+		p.config, p.state.MachineFloor, p.state.Classes = &config, config.MachineFloor, config.Classes
 		p.state.AllowedImages = append(p.state.AllowedImages, config.AllowedImages...)
 	}
 	return client.IgnoreNotFound(err)
@@ -104,7 +105,7 @@ func (p *reconciliation) chart() {
 		return
 	}
 	p.state.Chart = &v1alpha1.Chart{Repository: source.Repository, Version: source.Version, Digest: chart.Digest}
-	p.state.ChartFeatures = chart.Features
+	p.state.ChartFeatures, p.chartImages = chart.Features, chart.Images
 	p.state.Floor = func(docker bool) steading.Resources {
 		if docker {
 			return chart.DockerFloor
@@ -160,14 +161,14 @@ func (p *reconciliation) applicants(ctx context.Context) error {
 	return nil
 }
 
-// resolveRequests looks up the image or the charts of each applicant that will be decided on.
+// resolveRequests looks up the image, or the charts and the class, of each applicant that will be decided on.
 func (p *reconciliation) resolveRequests() {
 	all := p.state.Applicants
 	for i, a := range p.state.ToDecide() {
 		if p.state.OnMachine(a) {
 			all[i].Image, all[i].ImageProblem = p.image(a)
 		} else {
-			all[i].Components = p.candidates(a)
+			all[i].Components, all[i].Offers = p.candidates(a), p.offersFor(a)
 		}
 	}
 }
@@ -227,5 +228,7 @@ func recovered(pl *v1alpha1.Placement, g v1alpha1.Grant) *admission.Allocation {
 
 // requestOf is the request that asks for exactly what was granted.
 func requestOf(g v1alpha1.Grant) v1alpha1.Request {
-	return v1alpha1.Request{Type: steading.TypeRuntime, Version: g.Version, Context: g.Context, Size: g.Caps, Docker: g.Docker}
+	return v1alpha1.Request{
+		Type: steading.TypeRuntime, Version: g.Version, Context: g.Context, Size: g.Caps, Docker: g.Docker, Class: g.Class.GetName(),
+	}
 }

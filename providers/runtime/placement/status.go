@@ -84,12 +84,13 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 	}
 	o.Exposure = p.exposure(o.Grant)
 	if p.home != nil {
-		s := p.home.Spec.ForProvider.Settings
+		s, before := p.home.Spec.ForProvider.Settings, o.Tenant
 		o.Tenant = &v1alpha1.TenantSettings{Owners: s.Owners, Registry: s.Registry, Operations: s.Operations, WhileStopped: p.state.Policy.WhileStopped}
 		o.Tenant.Expose = p.state.Policy.Expose
 		if s.Backup != nil {
 			o.Tenant.KeepDeleted = s.Backup.KeepDeleted
 		}
+		p.allowImages(o.Tenant, before)
 	}
 	pl.Status.ObservedGeneration = pl.Generation
 	pl.SetConditions(xpv2.ReconcileSuccess().WithObservedGeneration(pl.Generation))

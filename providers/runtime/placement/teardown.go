@@ -97,7 +97,7 @@ func (p *reconciliation) recordDeleted(ctx context.Context, pl *v1alpha1.Placeme
 	}
 	return p.usage.Record(ctx, usage.Entry{
 		Identity: id, Transition: v1alpha1.TransitionDeleted, Time: p.clock.Now(),
-		Version: ran.Version, Context: ran.Context, Caps: ran.Caps,
+		Version: ran.Version, Context: ran.Context, Caps: ran.Caps, Class: ran.Class, ExtendedResources: ran.ExtendedResources,
 	})
 }
 

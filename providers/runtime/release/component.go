@@ -11,6 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/chartsecrets"
+	"github.com/steading-dev/steading/providers/runtime/class"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/render"
@@ -36,11 +37,12 @@ type componentRequest struct {
 	From      []string        `json:"from,omitempty"`
 	Memory    int64           `json:"memory,omitempty"`
 	Login     bool            `json:"login,omitempty"`
+	Class     string          `json:"class,omitempty"`
 }
 
 func componentRequestOf(p v1alpha1.ReleaseParameters, from []string) componentRequest {
 	r := componentRequest{UID: string(p.Identity.UID), Component: p.Component.Name, Chart: p.Chart.Digest, Power: p.Power, From: from}
-	r.Login = p.BehindLogin
+	r.Login, r.Class = p.BehindLogin, class.Digest(p.Class)
 	if p.Values != nil {
 		r.Values = p.Values.Raw
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/class"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
@@ -130,7 +131,7 @@ func (e *external) inspect(ctx context.Context, mg *v1alpha1.Release) (observati
 }
 
 // usable reports whether the namespace can be deployed into. A first install also waits for the Boundary, because an uncounted quota
-// rejects everything that it limits.
+// rejects everything that it limits. A new class waits until the namespace has it.
 func (e *external) usable(ctx context.Context, mg *v1alpha1.Release) (bool, error) {
 	id := mg.Spec.ForProvider.Identity
 	if mg.Status.AtProvider.Deployed == nil {
@@ -146,7 +147,7 @@ func (e *external) usable(ctx context.Context, mg *v1alpha1.Release) (bool, erro
 	}
 	// When a login is lifted, admission refuses open ports until the Boundary has changed the label.
 	closed := ns.Labels[names.LabelBehindLogin] == "true" && !mg.Spec.ForProvider.BehindLogin
-	return ns.DeletionTimestamp == nil && kit.Stamped(ns, id) && !closed, nil
+	return ns.DeletionTimestamp == nil && kit.Stamped(ns, id) && !closed && class.Marked(ns, mg.Spec.ForProvider.Class), nil
 }
 
 // ours returns a [kit.NotOursError] for a Helm release that has our name and not our identity.

@@ -2,6 +2,7 @@ package release
 
 import (
 	"context"
+	"maps"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -9,6 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/repository"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
@@ -20,6 +22,9 @@ func (e *external) report(ctx context.Context, mg *v1alpha1.Release, s observati
 		st.Revision = last.Revision
 	}
 	if v.served {
+		if err := e.reportRepositories(ctx, mg, *s.history.Last()); err != nil {
+			return err
+		}
 		if err := e.served(ctx, mg, *s.history.Last(), v); err != nil {
 			return err
 		}
@@ -43,7 +48,10 @@ func (e *external) report(ctx context.Context, mg *v1alpha1.Release, s observati
 // served records a completed rollout in the status and in usage events.
 func (e *external) served(ctx context.Context, mg *v1alpha1.Release, last helm.Record, v verdict) error {
 	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
-	now := v1alpha1.Deployed{Version: versionOf(p), Power: p.Power, Caps: p.Caps}
+	now := v1alpha1.Deployed{Version: versionOf(p), Power: p.Power, Caps: p.Caps, Class: p.Class.GetName()}
+	if extended := maps.Clone(p.Class.GetExtendedResources()); len(extended) > 0 {
+		now.ExtendedResources = &extended
+	}
 	if v.state != v1alpha1.ReleaseDeployed {
 		before := rolledBackTo(*st, last)
 		if before == nil {
@@ -58,7 +66,7 @@ func (e *external) served(ctx context.Context, mg *v1alpha1.Release, last helm.R
 	for _, t := range e.transitions(p, st.Deployed, now) {
 		err := e.usage.Record(ctx, usage.Entry{
 			Identity: p.Identity, Transition: t, Revision: last.Revision, Made: last.Created, Time: e.o.Clock.Now(),
-			Version: now.Version, Context: p.Context, Caps: now.Caps.DeepCopy(),
+			Version: now.Version, Context: p.Context, Caps: now.Caps.DeepCopy(), Class: now.Class, ExtendedResources: now.ExtendedResources,
 		})
 		if err != nil {
 			return err
@@ -131,4 +139,29 @@ func (e *external) reportImage(ctx context.Context, mg *v1alpha1.Release, s obse
 	}
 	st.Image = &steading.ChosenImage{Ref: ref, Choice: last.Choice, Reason: last.Reason}
 	return nil
+}
+
+// reportRepositories notes which images the claim has brought: the runtime's own, or those of a component. It reads each of a
+// component's revisions once.
+func (e *external) reportRepositories(ctx context.Context, mg *v1alpha1.Release, last helm.Record) error {
+	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
+	if p.Component == nil {
+		st.Repositories = nil
+		if name, valid := repository.Of(p.Workspace.Image()); valid {
+			st.Repositories = &[]string{name}
+		}
+		return nil
+	}
+	if st.Repositories != nil && last.Serves(st.Deployed) {
+		return nil
+	}
+	h, err := e.cluster.helm(ctx, p)
+	if err != nil {
+		return err
+	}
+	repositories, err := h.RepositoriesOf(last.Revision)
+	if err == nil {
+		st.Repositories = &repositories
+	}
+	return err
 }

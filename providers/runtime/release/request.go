@@ -11,6 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/class"
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
@@ -35,6 +36,8 @@ func digest(p v1alpha1.ReleaseParameters, from ...string) string {
 		Workspace  *v1alpha1.Workspace `json:"workspace,omitempty"`
 		From       []string            `json:"from,omitempty"`
 		Login      bool                `json:"login,omitempty"`
+		Class      string              `json:"class,omitempty"`
+		Extended   map[string]int64    `json:"extended,omitempty"`
 	}
 	r := request{
 		UID:       string(p.Identity.UID),
@@ -48,6 +51,9 @@ func digest(p v1alpha1.ReleaseParameters, from ...string) string {
 		Workspace: p.Workspace,
 		From:      from,
 		Login:     p.BehindLogin,
+	}
+	if p.Class != nil {
+		r.Class, r.Extended = class.Digest(p.Class), p.Class.RuntimeResources
 	}
 	if p.Registry != nil {
 		r.Registry, r.PullSecret = p.Registry.Prefix, p.Registry.PullSecretRef != nil
@@ -98,11 +104,11 @@ func values(p v1alpha1.ReleaseParameters, image string) (map[string]any, error) 
 	return chartutil.CoalesceTables(given, derived), nil
 }
 
-// contentOf returns a request's digest without the power state, the login and the default memory, which are not the chart's business.
-// Hooks run once per content.
+// contentOf returns a request's digest without the power state, the login, the class and the default memory, which are not the
+// chart's business. Hooks run once per content.
 func contentOf(p v1alpha1.ReleaseParameters, from []string) string {
 	p = *p.DeepCopy()
-	p.Power, p.BehindLogin = "", false
+	p.Power, p.BehindLogin, p.Class = "", false, nil
 	if p.Component != nil {
 		p.Component.DefaultMemory = nil
 	}

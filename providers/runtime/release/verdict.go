@@ -13,6 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/class"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
@@ -175,7 +176,10 @@ func (s observation) rollbackTarget() *helm.Record {
 	if before != nil && before.Power == steading.PowerStopped {
 		return nil
 	}
-	return s.history.Good(before)
+	if good := s.history.Good(before); good != nil && good.Class == class.Digest(s.parameters.Class) {
+		return good
+	}
+	return nil // The cluster would refuse the pods of another class.
 }
 
 // askedAgain reports whether a rolled-back request was repeated after a different one. It gets another attempt, because the cause may

@@ -24,6 +24,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/keep"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/internal/pods"
+	"github.com/steading-dev/steading/providers/runtime/class"
 )
 
 // maxReport is the size of a termination message.
@@ -98,6 +99,9 @@ func (e *external) startStep(ctx context.Context, all workloads) error {
 	job, err := e.job(all, cmp.Or(e.want.UnitImage, names.UnitImage(config.RuntimeChart.Repository, config.RuntimeChart.Version)))
 	if err != nil {
 		return err
+	}
+	if err := class.Pod(e.boundary.Class, &job.Spec.Template.Spec); err != nil {
+		return errors.Wrap(err, "cannot start the step")
 	}
 	copied := &corev1.Secret{ObjectMeta: e.stepMeta(), Data: map[string][]byte{names.OrderKey: order.Data[names.OrderKey]}}
 	if err = e.deployer.Create(ctx, copied); kerrors.IsAlreadyExists(err) {

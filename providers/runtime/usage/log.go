@@ -46,6 +46,9 @@ type Entry struct {
 	// Context it runs on.
 	Context string
 	Caps    *steading.Resources
+	// Class it has, with its extended resources. Both may be absent.
+	Class             string
+	ExtendedResources *map[string]int64
 }
 
 // Name returns the event's deterministic name.
@@ -78,6 +81,9 @@ func (l Log) Record(ctx context.Context, e Entry) error {
 			Version:    e.Version,
 			Context:    e.Context,
 			Caps:       e.Caps,
+
+			Class:             e.Class,
+			ExtendedResources: e.ExtendedResources,
 		},
 	}
 	err := l.Client.Create(ctx, event)

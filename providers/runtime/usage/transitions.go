@@ -1,6 +1,10 @@
 package usage
 
 import (
+	"maps"
+
+	"k8s.io/utils/ptr"
+
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
@@ -9,7 +13,7 @@ import (
 func Transitions(before *v1alpha1.Deployed, now v1alpha1.Deployed) []v1alpha1.Transition {
 	var ts []v1alpha1.Transition
 	power := steading.PowerRunning
-	if before == nil || before.Version != now.Version || !before.Caps.Equal(now.Caps) {
+	if before == nil || before.Version != now.Version || !before.Caps.Equal(now.Caps) || !sameClass(*before, now) {
 		ts = append(ts, v1alpha1.TransitionProvisioned)
 	}
 	if before != nil {
@@ -23,4 +27,8 @@ func Transitions(before *v1alpha1.Deployed, now v1alpha1.Deployed) []v1alpha1.Tr
 		ts = append(ts, v1alpha1.TransitionStarted)
 	}
 	return ts
+}
+
+func sameClass(a, b v1alpha1.Deployed) bool {
+	return a.Class == b.Class && maps.Equal(ptr.Deref(a.ExtendedResources, nil), ptr.Deref(b.ExtendedResources, nil))
 }

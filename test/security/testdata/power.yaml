@@ -1843,6 +1843,36 @@
 - account: provider-runtime
   group: ""
   in: all namespaces
+  rare:
+  - reason: only an environment with a class needs it
+    test: TestClasses
+    verbs:
+    - list
+  resource: nodes
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: node.k8s.io
+  in: all namespaces
+  rare:
+  - reason: only an environment with a class needs it
+    test: TestClasses
+    verbs:
+    - get
+  resource: runtimeclasses
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: storage.k8s.io
+  in: all namespaces
+  rare:
+  - reason: only an environment with a class needs it
+    test: TestClasses
+    verbs:
+    - get
+  resource: storageclasses
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: ""
+  in: all namespaces
   resource: persistentvolumeclaims
   role: ClusterRole steading:provider-runtime
   verbs:

@@ -2,6 +2,8 @@
 package needs
 
 import (
+	"slices"
+
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -31,6 +33,8 @@ type Pods struct {
 	Whole steading.Resources
 	// Overhead is the pod's spec.overhead.
 	Overhead steading.Resources
+	// Extended are the extended resources of one pod.
+	Extended map[string]int64
 }
 
 // A Container holds a container's resources. A missing limit is derived from the request or the namespace's default.
@@ -68,6 +72,36 @@ func (n *Component) WithDefaultMemory(caps steading.Resources, own *resource.Qua
 	}
 	for _, p := range n.Pods {
 		sum = sum.Add(all(p))
+	}
+	return sum
+}
+
+// WithOverhead returns a copy whose pods have the overhead of a RuntimeClass.
+func (n *Component) WithOverhead(overhead steading.Resources) *Component {
+	with := &Component{Pods: slices.Clone(n.Pods), Hooks: slices.Clone(n.Hooks), Storage: n.Storage}
+	for _, all := range [][]Pods{with.Pods, with.Hooks} {
+		for i := range all {
+			all[i].Overhead = overhead
+		}
+	}
+	return with
+}
+
+// Extended returns the total of each extended resource.
+func (n *Component) Extended() map[string]int64 {
+	// A chart may name any amount. No class has this much, and no sum of such amounts overflows.
+	const most = 1 << 40
+	sum := map[string]int64{}
+	all := func(p Pods, name string) int64 { return min(min(p.Extended[name], most)*min(p.Count, 1<<20), most) }
+	for _, p := range n.Hooks {
+		for name := range p.Extended {
+			sum[name] = max(sum[name], all(p, name))
+		}
+	}
+	for _, p := range n.Pods {
+		for name := range p.Extended {
+			sum[name] += all(p, name)
+		}
 	}
 	return sum
 }

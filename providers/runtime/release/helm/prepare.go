@@ -12,6 +12,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"helm.sh/helm/v3/pkg/chart"
 
+	"github.com/steading-dev/steading/providers/runtime/class"
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
@@ -44,6 +45,7 @@ func (c *Client) prepare(ctx context.Context, d Deployment, from origin) (prepar
 	l := maps.Clone(d.Labels)
 	l[LabelWorkloads] = strconv.Itoa(len(workloadKind.FindAll(m, -1)))
 	l[labelLeftOut] = cmp.Or(strings.Join(passed.leftOut, "."), Unset)
+	l[labelClass] = cmp.Or(class.Digest(c.class), Unset)
 	l[labelPartlyChecked] = Unset
 	if r.PartlyChecked {
 		l[labelPartlyChecked] = "true"

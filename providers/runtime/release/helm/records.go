@@ -39,6 +39,9 @@ const (
 	// LabelWorkloads is how many Deployments and StatefulSets the chart made.
 	LabelWorkloads = "release.steading.dev/workloads"
 
+	// labelClass is the digest of the class that the revision was deployed in.
+	labelClass = "release.steading.dev/class"
+
 	// labelHooks is the content that hooks last ran for.
 	labelHooks = "release.steading.dev/hooks"
 
@@ -64,6 +67,8 @@ type Record struct {
 	Choice   steading.ImageChoice
 	Reason   string
 	Settings string
+	// Class is the digest of the class that it was deployed in. Empty: none.
+	Class string
 	// LeftOut lists the kinds that the chart rendered and that were not made.
 	LeftOut []string
 	// PartlyChecked is whether its values passed only a part of the chart's schema.
@@ -179,6 +184,7 @@ func RecordOf(l map[string]string, created time.Time) Record {
 		Choice:   steading.ImageChoice(l[LabelChoice]),
 		Reason:   l[LabelReason],
 		Settings: l[LabelSettings],
+		Class:    l[labelClass],
 		LeftOut:  strings.FieldsFunc(l[labelLeftOut], func(r rune) bool { return r == '.' }),
 		Power:    steading.Power(l[LabelPower]),
 		Identity: v1alpha1.Identity{Tenant: l[names.LabelTenant], Environment: l[names.LabelEnvironment], UID: types.UID(l[names.LabelComposite])},

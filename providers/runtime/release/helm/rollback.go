@@ -32,7 +32,7 @@ func (c *Client) Rollback(to int64, labels map[string]string, description string
 		chart: recorded(old.Chart.Metadata.Name, old.Chart.Metadata.Version, old.Chart.Metadata.AppVersion), manifest: m,
 		values: old.Config, labels: maps.Clone(labels), description: description,
 	}
-	for _, label := range []string{labelHooks, labelLeftOut, labelPartlyChecked} {
+	for _, label := range []string{labelHooks, labelLeftOut, labelPartlyChecked, labelClass} {
 		p.labels[label] = cmp.Or(old.Labels[label], Unset)
 	}
 	for _, h := range old.Hooks {

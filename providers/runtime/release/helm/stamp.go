@@ -39,11 +39,13 @@ type stamp struct {
 	home *resource.Quantity
 	// memory is the default limit in Deployments and StatefulSets. Nil leaves it to the namespace.
 	memory *resource.Quantity
+	// class of the environment, or nil.
+	class *v1alpha1.GrantedClass
 }
 
 // stampOf returns a release's stamp. It sets stopped only for components; the runtime chart has a value for that.
 func stampOf(p v1alpha1.ReleaseParameters, m meta.RESTMapper) stamp {
-	s := stamp{identity: p.Identity, namespace: p.Namespace, mapper: m, privileged: p.Docker, behindLogin: p.BehindLogin}
+	s := stamp{identity: p.Identity, namespace: p.Namespace, mapper: m, privileged: p.Docker, behindLogin: p.BehindLogin, class: p.Class}
 	if p.Component != nil {
 		s.component, s.stopped, s.memory = p.Component.Name, p.Power == steading.PowerStopped, p.Component.DefaultMemory
 		s.keepVolumes = p.Component.KeepVolumes
@@ -101,6 +103,9 @@ func (s stamp) object(obj *unstructured.Unstructured) error {
 		return refuse("the chart wants %s with an amount that is out of bounds: %w", describe(obj), err)
 	}
 	if err := s.keepHome(obj); err != nil {
+		return err
+	}
+	if err := s.classify(obj); err != nil {
 		return err
 	}
 	obj.SetNamespace(s.namespace)

@@ -1,0 +1,111 @@
+package install
+
+// inClass is what a pod in the namespace acme-gpu has to have.
+const inClass = "runtimeClassName: gvisor, hostUsers: false, nodeSelector: {example.com/pool: gpu, zone: a}, "
+
+const oneContainer = "containers: [{name: c, image: node}]"
+
+func podIn(namespace, spec string) string {
+	return "apiVersion: v1\nkind: Pod\nmetadata: {name: test, namespace: " + namespace + "}\nspec: {" + spec + "}"
+}
+
+// workloadInClass is a workload in acme-gpu whose pods have this spec.
+func workloadInClass(kind, pod string) string {
+	const meta = "\nmetadata: {name: test, namespace: acme-gpu}\nspec: "
+	job := "{template: {spec: {restartPolicy: Never, " + pod + "}}}"
+	switch kind {
+	case "Job":
+		return "apiVersion: batch/v1\nkind: Job" + meta + job
+	case "CronJob":
+		return "apiVersion: batch/v1\nkind: CronJob" + meta + "{schedule: '@daily', jobTemplate: {spec: " + job + "}}"
+	}
+	return "apiVersion: apps/v1\nkind: " + kind + meta + "{selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {" + pod + "}}}"
+}
+
+func volumeClaim(namespace, annotations, spec string) string {
+	return "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: test, namespace: " + namespace + ", annotations: {" + annotations + "}}\n" +
+		"spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, " + spec + "}"
+}
+
+func attemptsOnPods() map[string]map[string]attempt {
+	return map[string]map[string]attempt{"refuse-leaving-classes": attemptsOnClasses(), "refuse-unlisted-images": attemptsOnImages()}
+}
+
+func attemptsOnClasses() map[string]attempt {
+	const old = "Deployment.apps/v1 acme-gpu/old"
+	job := func(spec, want string) attempt {
+		return attempt{reason: "A chart's program makes it.", as: argocd, do: create(workloadInClass("Job", spec)), want: want}
+	}
+	tolerating := func(toleration, want string) attempt {
+		return job(inClass+"tolerations: ["+toleration+"], "+oneContainer, want)
+	}
+	asking := func(limits, want string) attempt {
+		return job(inClass+oneContainer+", initContainers: [{name: i, image: node, resources: {limits: {cpu: 1, "+limits+"}}}]", want)
+	}
+	claim := func(annotations, spec, want string) attempt {
+		return attempt{reason: "Volumes are of the class too.", as: argocd, do: create(volumeClaim("acme-gpu", annotations, spec)), want: want}
+	}
+	all := map[string]attempt{
+		"a pod of the class": {reason: "Kubernetes adds tolerations to it.", as: admin, do: create(podIn("acme-gpu", inClass+oneContainer))},
+		"a pod without it": {reason: "The policy binds the namespace.", as: admin, do: create(podIn("acme-gpu", oneContainer)),
+			want: "a pod in an environment of class gpu has to set runtimeClassName: gvisor"},
+		"no class": {reason: "Nothing changes for it.", as: admin,
+			do: create(podIn("acme-night", "tolerations: [{operator: Exists}], "+oneContainer))},
+		"scaling an older workload":  {reason: "It has to be able to stop.", as: argocd, do: change(old, "spec: {replicas: 1}")},
+		"changing an older workload": {reason: "It has to take the class.", as: argocd, do: change(old, "spec: {template: {spec: {hostname: h}}}"), want: "runtimeClassName"},
+
+		"another runtime":  job("runtimeClassName: runc, hostUsers: false, nodeSelector: {example.com/pool: gpu, zone: a}, "+oneContainer, "runtimeClassName: gvisor"),
+		"the node's users": job("runtimeClassName: gvisor, nodeSelector: {example.com/pool: gpu, zone: a}, "+oneContainer, "hostUsers: false"),
+		"any node":         job("runtimeClassName: gvisor, hostUsers: false, "+oneContainer, "example.com/pool=gpu in its nodeSelector"),
+		"another zone":     job("runtimeClassName: gvisor, hostUsers: false, nodeSelector: {example.com/pool: gpu, zone: b}, "+oneContainer, "zone=a"),
+		"a named node":     job(inClass+"nodeName: node-0, "+oneContainer, "may not set nodeName"),
+
+		"the class's toleration":   tolerating("{key: pool, value: gpu, effect: NoSchedule}", ""),
+		"a narrower toleration":    tolerating("{key: spot, operator: Equal, value: x, effect: NoExecute}", ""),
+		"another value":            tolerating("{key: pool, value: system, effect: NoSchedule}", "may not tolerate pool=system:NoSchedule"),
+		"any value":                tolerating("{key: pool, operator: Exists, effect: NoSchedule}", "may not tolerate pool=*:NoSchedule"),
+		"any effect":               tolerating("{key: pool, value: gpu}", "may not tolerate pool=gpu:*"),
+		"any taint":                tolerating("{operator: Exists}", "may not tolerate *=*:*"),
+		"the class's GPU":          asking("nvidia.com/gpu: 1", ""),
+		"none of another":          asking("amd.com/gpu: 0", ""),
+		"another GPU":              asking("amd.com/gpu: 1", "may not ask for amd.com/gpu"),
+		"the class's storage":      claim("", "storageClassName: fast", ""),
+		"the default storage":      claim("", "", "a volume claim in an environment of class gpu has to set storageClassName: fast"),
+		"storage by an annotation": claim("volume.beta.kubernetes.io/storage-class: slow", "", "storageClassName: fast"),
+	}
+	for _, kind := range []string{"CronJob", "Deployment", "Job", "StatefulSet"} {
+		all[kind+" of the class"] = attempt{reason: "Charts have them.", as: argocd, do: create(workloadInClass(kind, inClass+oneContainer))}
+		all[kind+" without it"] = attempt{reason: "Its author is told.", as: argocd, do: create(workloadInClass(kind, oneContainer)), want: "runtimeClassName"}
+	}
+	return all
+}
+
+func attemptsOnImages() map[string]attempt {
+	const (
+		old    = "Pod.v1 acme-listed/old"
+		digest = "@sha256:e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"
+	)
+	all := map[string]attempt{
+		"not enforced": {reason: "The operator has not asked for it.", as: admin, do: create(podIn("acme-night", "containers: [{name: c, image: quay.io/x/y}]"))},
+		"an init container": {reason: "It runs too.", as: admin,
+			do: create(podIn("acme-listed", oneContainer+", initContainers: [{name: i, image: quay.io/x/y}]")), want: "image quay.io/x/y is in none"},
+		"labelling an older pod": {reason: "Controllers have to go on with it.", as: admin, do: change(old, "metadata: {labels: {a: b}}")},
+		"another image for an older pod": {reason: "It would start.", as: admin,
+			do: change(old, "spec: {containers: [{name: c, image: 'quay.io/x/y:2'}]}"), want: "add it to allowedImages"},
+	}
+	for image, unlisted := range map[string]string{
+		"node:22": "", "docker.io/node": "", "library/node" + digest: "", "ghcr.io/acme/tools:1" + digest: "", "ghcr.io/acme/tools/go": "",
+		"localhost:5000/a:1":     "",
+		"bitnami/redis:7":        "docker.io/bitnami/redis",
+		"ghcr.io/acme/tools2:1":  "ghcr.io/acme/tools2",
+		"localhost:50001/a":      "localhost:50001/a",
+		"localhost/library/node": "localhost/library/node",
+	} {
+		a := attempt{reason: "Names are read as docker reads them.", as: admin, do: create(podIn("acme-listed", "containers: [{name: c, image: '"+image+"'}]"))}
+		if unlisted != "" {
+			a.want = "image " + unlisted + " is in none of the places that the operator allows"
+		}
+		all[image] = a
+	}
+	return all
+}

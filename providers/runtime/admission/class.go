@@ -1,0 +1,200 @@
+package admission
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/class"
+)
+
+// An Offer says whether a context has what a class names.
+type Offer struct {
+	// Lacks says what the context lacks. Empty: it can run the class.
+	Lacks   string
+	Effects v1alpha1.RuntimeClassEffects
+}
+
+// grantedClass is the class that the applicant has, or nil.
+func (a Applicant) grantedClass() *v1alpha1.GrantedClass {
+	if a.Granted == nil {
+		return nil
+	}
+	return a.Granted.Grant.Class
+}
+
+// storageClass is the one that the applicant's volumes were made in. Empty: its class named none.
+func (a Applicant) storageClass() string {
+	return cmp.Or(a.grantedClass(), &v1alpha1.GrantedClass{}).StorageClassName
+}
+
+// atRest reports whether the class can change. While pods run, they would be outside their new class, and hold its old resources.
+func (a Applicant) atRest() bool { return a.Stopped() && a.Resting }
+
+// className is the class that the applicant names, or else the tenant's default.
+func (s *State) className(a Applicant) string {
+	return cmp.Or(a.Request.Class, s.TenantClasses.Default)
+}
+
+// AllowedClasses returns the operator's classes that the tenant may use.
+func (s *State) AllowedClasses() []v1alpha1.Class {
+	return slices.DeleteFunc(slices.Clone(s.Classes), func(c v1alpha1.Class) bool {
+		return c.Name != s.TenantClasses.Default && !slices.Contains(s.TenantClasses.Allowed, c.Name)
+	})
+}
+
+// allowedClass returns a copy of a class that the tenant may use, or nil.
+func (s *State) allowedClass(name string) *v1alpha1.Class {
+	for _, c := range s.AllowedClasses() {
+		if c.Name == name {
+			return c.DeepCopy()
+		}
+	}
+	return nil
+}
+
+// choosesAnother reports whether the claim of a placed environment was changed to another class.
+func (s *State) choosesAnother(a Applicant) bool {
+	return a.Placed() && a.Request.Class != a.Granted.Request.Class && s.className(a) != a.grantedClass().GetName()
+}
+
+// NextClass returns the class that the applicant would change to, which is nil for no class. What the operator changes, in a class or
+// in the tenant's default, waits until the environment has stopped.
+func (s *State) NextClass(a Applicant) (next *v1alpha1.Class, changes bool) {
+	name, has := s.className(a), a.grantedClass()
+	if name == "" && has == nil || IsRecord(a.Request) || s.OnMachine(a) {
+		return nil, false
+	}
+	switch next = s.allowedClass(name); {
+	case !a.Placed():
+		return next, next != nil
+	case !a.atRest() && !s.choosesAnother(a):
+		return nil, false
+	case next == nil:
+		return nil, name == "" && a.storageClass() == ""
+	}
+	next.StorageClassName = a.storageClass()
+	if class.Digest(&v1alpha1.GrantedClass{Name: name, ClassSettings: next.ClassSettings}) == class.Digest(has) {
+		return nil, false
+	}
+	return next, true
+}
+
+// needsDecision reports whether the applicant asks for something new, or has stopped and is due for another class.
+func (s *State) needsDecision(a Applicant) bool {
+	if a.pending() || a.Request.DryRun {
+		return true
+	}
+	_, changes := s.NextClass(a)
+	return changes && a.atRest() && !a.Leaving && !a.Paused
+}
+
+// allowClass refuses a class that the tenant may not use, and a change that the volumes cannot follow.
+func (d *decider) allowClass(a Applicant, _ *verdict) *v1alpha1.Refusal {
+	name, changed := d.className(a), d.choosesAnother(a)
+	wanted := d.allowedClass(name)
+	if wanted == nil && name != "" && (a.Request.Class != "" || !a.Placed() || changed) {
+		return d.denyClass(name)
+	}
+	storage := cmp.Or(wanted, &v1alpha1.Class{}).StorageClassName
+	if changed && storage != a.storageClass() && (storage != "" || wanted == nil) {
+		return refuse(steading.ReasonClassCannotChange,
+			"the environment's volumes cannot move from %s to %s: set spec.class back, or create a new environment from a backup of this one",
+			storageClassIn(a.storageClass()), storageClassIn(storage))
+	}
+	return nil
+}
+
+func storageClassIn(name string) string {
+	if name == "" {
+		return "the default storage class"
+	}
+	return "storage class " + name
+}
+
+func (d *decider) denyClass(name string) *v1alpha1.Refusal {
+	var allowed []string
+	for _, c := range d.AllowedClasses() {
+		allowed = append(allowed, c.Name)
+	}
+	choose := "leave out spec.class"
+	if len(allowed) > 0 {
+		choose = "set spec.class to one of " + strings.Join(allowed, ", ")
+	}
+	if name == d.TenantClasses.Default || slices.Contains(d.TenantClasses.Allowed, name) {
+		return refuse(steading.ReasonClassDenied,
+			"the Tenant names class %s, but the platform has no such class: ask the operator to add it to classes of the ClusterProviderConfig", name)
+	}
+	return refuse(steading.ReasonClassDenied, "tenant %s has no class %s: %s, or ask the operator to add it to the Tenant's spec.classes.allowed",
+		d.Tenant, name, choose)
+}
+
+// class grants the class on the context that was chosen.
+func (d *decider) class(a Applicant, v *verdict) *v1alpha1.Refusal {
+	next, changes := d.NextClass(a)
+	switch {
+	case !changes:
+		v.grant.Class = a.grantedClass().DeepCopy()
+	case next != nil:
+		offer, known := a.Offers[v.grant.Context]
+		if offer.Lacks != "" {
+			return placing(steading.ReasonClassUnavailable, "context %q cannot run class %s, since %s; %s",
+				v.grant.Context, next.Name, offer.Lacks, addWhatLacks)
+		}
+		v.undecided = v.undecided || !known
+		v.grant.Class = &v1alpha1.GrantedClass{Name: next.Name, ClassSettings: next.ClassSettings, RuntimeClassEffects: *offer.Effects.DeepCopy()}
+	}
+	if c := v.grant.Class; c != nil {
+		v.step("run every pod in class %s", c.Name)
+	}
+	return nil
+}
+
+// classNeedsStop refuses another class while pods run. It is the last rule, so that nobody stops an environment only to be refused.
+func (d *decider) classNeedsStop(a Applicant, v *verdict) *v1alpha1.Refusal {
+	if _, changes := d.NextClass(a); !changes || !a.Placed() || a.atRest() {
+		return nil
+	}
+	v.stopping = a.Stopped()
+	return refuse(steading.ReasonClassCannotChange, "the class changes only while the environment is stopped: stop it, and then start it")
+}
+
+const addWhatLacks = "ask the cluster's administrator to add that, or choose another spec.class"
+
+// noneOffers refuses a class that none of the contexts with room can run.
+func (d *decider) noneOffers(a Applicant, lacking []Context) *v1alpha1.Refusal {
+	return placing(steading.ReasonClassUnavailable, "no context with room can run class %s: %s; %s", d.className(a),
+		list(lacking, func(c Context) string { return fmt.Sprintf("%s (%s)", c.Name, a.Offers[c.Name].Lacks) }), addWhatLacks)
+}
+
+// ToAsk returns the contexts whose offer the decision on an applicant may depend on.
+func (s *State) ToAsk(a Applicant) []string {
+	if a.Placed() {
+		return []string{a.Granted.Grant.Context}
+	}
+	var asked []string
+	for _, c := range s.Contexts {
+		chosen := a.Request.Context == "" && (!c.platform() || len(s.Contexts) == 1)
+		if c.open() && (chosen || c.Name == a.Request.Context) {
+			asked = append(asked, c.Name)
+		}
+	}
+	return asked
+}
+
+// in returns the applicant with the overhead that a class adds to each of its pods.
+func (a Applicant) in(c *v1alpha1.GrantedClass) Applicant {
+	if a.overhead = class.Overhead(c); a.overhead.Equal(steading.Resources{}) {
+		return a
+	}
+	a.Components = slices.Clone(a.Components)
+	for i, component := range a.Components {
+		if component.Needs != nil {
+			a.Components[i].Needs = component.Needs.WithOverhead(a.overhead)
+		}
+	}
+	return a
+}

@@ -1,0 +1,121 @@
+package admission
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// Extended returns the allocation's part of the tenant's extended resources. A nil allocation has none.
+func (h *Allocation) Extended() map[string]int64 {
+	if h == nil || h.Grant.GivenBack {
+		return nil
+	}
+	return h.Grant.Class.GetExtendedResources()
+}
+
+// extendedBudget returns how many of an extended resource the tenant may have.
+func (s *State) extendedBudget(name string) int64 {
+	return ptr.Deref(s.Quota.ExtendedResources, nil)[name]
+}
+
+// extendedResources checks those of the class against the tenant's quota, and gives the runtime what the components leave.
+func (d *decider) extendedResources(a Applicant, v *verdict) *v1alpha1.Refusal {
+	c := v.grant.Class
+	if c == nil {
+		return nil
+	}
+	left := map[string]int64{}
+	maps.Copy(left, c.ExtendedResources)
+	for _, component := range a.Components {
+		if r := component.takeFrom(left, c); r != nil {
+			return r
+		}
+	}
+	c.RuntimeResources = nil
+	for _, name := range slices.Sorted(maps.Keys(c.ExtendedResources)) {
+		if r := d.extendedTotal(a, c, name); r != nil {
+			return r
+		}
+		v.step("give the runtime %d of the class's %d %s", left[name], c.ExtendedResources[name], name)
+	}
+	if maps.DeleteFunc(left, func(_ string, amount int64) bool { return amount == 0 }); len(left) > 0 {
+		c.RuntimeResources = left
+	}
+	return nil
+}
+
+// takeFrom subtracts a component's extended resources from what is left of the class's.
+func (c *Candidate) takeFrom(left map[string]int64, of *v1alpha1.GrantedClass) *v1alpha1.Refusal {
+	if c.Needs == nil {
+		return nil
+	}
+	needs := c.Needs.Extended()
+	for _, name := range slices.Sorted(maps.Keys(needs)) {
+		if needs[name] > left[name] {
+			return refuse(steading.ReasonBelowFloor,
+				"component %s needs %d %s, counting the extra pod of a rolling update, and class %s leaves it %d: "+
+					"choose another spec.class, or ask for less or for the strategy Recreate in the component's values",
+				c.Request.Name, needs[name], name, of.Name, left[name])
+		}
+		left[name] -= needs[name]
+	}
+	return nil
+}
+
+// extendedTotal refuses growth beyond the tenant's quota. An environment that gave its share back is checked when it starts.
+func (d *decider) extendedTotal(a Applicant, c *v1alpha1.GrantedClass, name string) *v1alpha1.Refusal {
+	want, has, budget := c.ExtendedResources[name], a.Granted.Extended()[name], d.extendedBudget(name)
+	others := d.extended[name] - has
+	if want <= has || others+want <= budget || a.givenBack() && want <= budget {
+		return nil
+	}
+	held := ""
+	if others > 0 {
+		held = fmt.Sprintf(", and %d are held by %s", others, d.holdersOf(name))
+	}
+	return refuse(steading.ReasonOverTenantTotal,
+		"class %s has %d %s, tenant %s may have %d%s: choose another spec.class, or ask the operator to raise the Tenant's spec.quota.extendedResources",
+		c.Name, want, name, d.Tenant, budget, held)
+}
+
+// noExtendedRoom explains why the tenant's extended resources do not allow a start, or returns "".
+func (d *decider) noExtendedRoom(a Applicant) string {
+	needs := a.grantedClass().GetExtendedResources()
+	for _, name := range slices.Sorted(maps.Keys(needs)) {
+		if used, budget := d.extended[name], d.extendedBudget(name); used+needs[name] > budget {
+			return fmt.Sprintf("it needs %d %s, and %d of the tenant's %d are held by %s", needs[name], name, used, budget, d.holdersOf(name))
+		}
+	}
+	return ""
+}
+
+// holdersOf names the first few environments that held an extended resource before this round of decisions.
+func (d *decider) holdersOf(name string) string {
+	return d.some(func(a Applicant) bool { return a.Granted.Extended()[name] > 0 })
+}
+
+// some names the first few environments that match.
+func (d *decider) some(match func(Applicant) bool) string {
+	const most = 5
+	var all []string
+	for _, a := range d.Applicants {
+		if match(a) {
+			all = append(all, a.Environment)
+		}
+	}
+	slices.Sort(all)
+	switch {
+	case len(all) == 0:
+		return "others"
+	case len(all) > most:
+		return strings.Join(all[:most], ", ") + " and " + count(len(all)-most, "other")
+	}
+	return strings.Join(all, ", ")
+}

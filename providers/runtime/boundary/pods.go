@@ -1,0 +1,38 @@
+package boundary
+
+import (
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/repository"
+	"github.com/steading-dev/steading/providers/runtime/class"
+)
+
+// wantedNamespace returns the desired namespace, with what the admission policies hold its pods to: the class and the allowed images.
+// What no longer holds is emptied, because server-side apply would not remove what the namespace was created with.
+func (e *external) wantedNamespace(p v1alpha1.BoundaryParameters, have *corev1.Namespace) *corev1.Namespace {
+	ns := namespace(p)
+	class.Mark(ns, have, p.Class)
+	images := p.AllowedImages
+	if unit, valid := repository.Of(e.unitImage); valid && len(images) > 0 {
+		images = append(slices.Clip(images), unit)
+	}
+	if len(images) > 0 || have != nil && have.Annotations[names.AnnotationAllowedImages] != "" {
+		metav1.SetMetaDataAnnotation(&ns.ObjectMeta, names.AnnotationAllowedImages, strings.Join(images, ","))
+	}
+	return ns
+}
+
+// withExtended adds the extended resources of a class to a quota's limits.
+func withExtended(c *v1alpha1.GrantedClass, hard corev1.ResourceList) corev1.ResourceList {
+	for name, amount := range c.GetExtendedResources() {
+		hard[corev1.ResourceName(corev1.DefaultResourceRequestsPrefix+name)] = *resource.NewQuantity(amount, resource.DecimalSI)
+	}
+	return hard
+}

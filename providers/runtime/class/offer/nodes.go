@@ -1,0 +1,103 @@
+package offer
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	corev1 "k8s.io/api/core/v1"
+	nodev1 "k8s.io/api/node/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/class"
+)
+
+// Nodes are read in pages, until one suits. Kubernetes supports 5000 nodes.
+const pageSize, mostPages = 50, 100
+
+// findNode returns an error unless a node could run a pod of the class. It does not ask whether the node has room now.
+func findNode(ctx context.Context, cluster client.Reader, s v1alpha1.ClassSettings, runtime *nodev1.RuntimeClass) error {
+	scheduling := cmp.Or(runtime.Scheduling, &nodev1.Scheduling{})
+	if labels.Conflicts(class.NodeSelector(s), scheduling.NodeSelector) {
+		return fmt.Errorf("its RuntimeClass %s selects other nodes: %s", runtime.Name, labels.Set(scheduling.NodeSelector))
+	}
+	selector := labels.Merge(class.NodeSelector(s), scheduling.NodeSelector)
+	tolerations := slices.Concat(class.Tolerations(s), scheduling.Tolerations)
+	var first, next string
+	for range mostPages {
+		nodes := &corev1.NodeList{}
+		if err := cluster.List(ctx, nodes, client.MatchingLabels(selector), client.Limit(pageSize), client.Continue(next)); err != nil {
+			return errors.Wrap(err, "cannot list its nodes")
+		}
+		for i := range nodes.Items {
+			node := &nodes.Items[i]
+			why := cmp.Or(tainted(node, tolerations), lacksResources(node, s), lacksRuntime(node, runtime.Handler, s.UserNamespace))
+			if why == "" {
+				return nil
+			}
+			first = cmp.Or(first, why)
+		}
+		if next = nodes.Continue; next == "" {
+			break
+		}
+	}
+	nodes := "node"
+	if len(selector) > 0 {
+		nodes += " with the labels " + selector.String()
+	}
+	if first == "" {
+		return fmt.Errorf("it has no %s", nodes)
+	}
+	// The message names no node, because tenants read it, and the nodes may be the operator's.
+	return fmt.Errorf("no %s suits: the first %s", nodes, first)
+}
+
+// tainted describes a taint that keeps the class's pods off a node, or returns "". The taints that Kubernetes itself sets are temporary.
+func tainted(node *corev1.Node, tolerations []corev1.Toleration) string {
+	for _, taint := range node.Spec.Taints {
+		if taint.Effect == corev1.TaintEffectPreferNoSchedule || strings.HasPrefix(taint.Key, "node.kubernetes.io/") {
+			continue
+		}
+		if !slices.ContainsFunc(tolerations, func(t corev1.Toleration) bool { return tolerates(t, taint) }) {
+			return "has the taint " + taint.ToString() + ", which the class does not tolerate"
+		}
+	}
+	return ""
+}
+
+func tolerates(t corev1.Toleration, taint corev1.Taint) bool {
+	return (t.Key == "" || t.Key == taint.Key) && (t.Effect == "" || t.Effect == taint.Effect) &&
+		(t.Operator == corev1.TolerationOpExists || t.Value == taint.Value)
+}
+
+// lacksResources describes an extended resource of which a node has less than the class, or returns "".
+func lacksResources(node *corev1.Node, s v1alpha1.ClassSettings) string {
+	for _, name := range slices.Sorted(maps.Keys(s.ExtendedResources)) {
+		if has := node.Status.Allocatable[corev1.ResourceName(name)]; has.Value() < s.ExtendedResources[name] {
+			return fmt.Sprintf("has %d of %d %s", has.Value(), s.ExtendedResources[name], name)
+		}
+	}
+	return ""
+}
+
+// lacksRuntime describes what a node's container runtime lacks, or returns "". Older runtimes report no handlers, and pass.
+func lacksRuntime(node *corev1.Node, handler string, userNamespace bool) string {
+	handlers := node.Status.RuntimeHandlers
+	i := slices.IndexFunc(handlers, func(h corev1.NodeRuntimeHandler) bool { return h.Name == handler })
+	switch {
+	case len(handlers) == 0, i < 0 && handler == "":
+		return ""
+	case i < 0:
+		return "has no runtime handler " + handler
+	case userNamespace && (handlers[i].Features == nil || !ptr.Deref(handlers[i].Features.UserNamespaces, false)):
+		return "has no user namespaces"
+	}
+	return ""
+}

@@ -1,0 +1,64 @@
+package class
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+)
+
+// anything stands for every key, value or effect.
+const anything = "*"
+
+// addedByKubernetes are the tolerations that the API server's admission plugins add to pods.
+var addedByKubernetes = []string{
+	corev1.TaintNodeNotReady + "=*:NoExecute", corev1.TaintNodeUnreachable + "=*:NoExecute", corev1.TaintNodeMemoryPressure + "=*:NoSchedule",
+}
+
+// Spell writes a toleration as key=value:effect, as the admission policy does.
+func Spell(t corev1.Toleration) string {
+	value := t.Value
+	if t.Operator != "" && t.Operator != corev1.TolerationOpEqual {
+		value = anything
+	}
+	return cmp.Or(t.Key, anything) + "=" + value + ":" + cmp.Or(string(t.Effect), anything)
+}
+
+// Tolerations returns a class's own tolerations as a pod has them.
+func Tolerations(s v1alpha1.ClassSettings) []corev1.Toleration {
+	all := make([]corev1.Toleration, 0, len(s.Tolerations))
+	for _, t := range s.Tolerations {
+		all = append(all, corev1.Toleration{
+			Key: t.Key, Operator: corev1.TolerationOperator(t.Operator), Value: t.Value, Effect: corev1.TaintEffect(t.Effect),
+		})
+	}
+	return all
+}
+
+// tolerated lists what a pod of the class may tolerate.
+func tolerated(c *v1alpha1.GrantedClass) []string {
+	var all []string
+	for _, t := range Tolerations(c.ClassSettings) {
+		all = append(all, Spell(t))
+	}
+	// The admission plugin ExtendedResourceToleration adds these, as on GKE and EKS.
+	for _, name := range slices.Sorted(maps.Keys(c.ExtendedResources)) {
+		all = append(all, name+"=*:NoSchedule")
+	}
+	return slices.Concat(all, c.AddedTolerations, addedByKubernetes)
+}
+
+// covered reports whether a toleration asks for no more than one of a list.
+func covered(t corev1.Toleration, list []string) bool {
+	for _, operator := range []corev1.TolerationOperator{t.Operator, corev1.TolerationOpExists} {
+		for _, effect := range []corev1.TaintEffect{t.Effect, ""} {
+			if slices.Contains(list, Spell(corev1.Toleration{Key: t.Key, Operator: operator, Value: t.Value, Effect: effect})) {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -1,0 +1,40 @@
+package helm
+
+import (
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+
+	"github.com/steading-dev/steading/providers/internal/repository"
+	"github.com/steading-dev/steading/providers/runtime/render"
+)
+
+// mostRepositories keeps a status small.
+const mostRepositories = 64
+
+// RepositoriesOf returns the repositories of the images that a revision's workloads and hooks name, sorted. The result is never nil.
+func (c *Client) RepositoriesOf(revision int64) ([]string, error) {
+	r, err := c.cfg.Releases.Get(c.name, int(revision))
+	if err != nil {
+		return nil, errors.Wrapf(err, "cannot read revision %d of Helm release %s", revision, c.name)
+	}
+	manifests, all := []string{r.Manifest}, []string{}
+	for _, h := range r.Hooks {
+		manifests = append(manifests, h.Manifest)
+	}
+	for _, m := range manifests {
+		objs, _ := render.Objects([]byte(m)) // This package wrote the manifest.
+		for _, obj := range objs {
+			pod := podIn(obj)
+			for _, container := range slices.Concat(mapsAt(pod, "initContainers"), mapsAt(pod, "containers")) {
+				image, _ := container["image"].(string)
+				if name, valid := repository.Of(image); valid {
+					all = append(all, name)
+				}
+			}
+		}
+	}
+	slices.Sort(all)
+	all = slices.Compact(all)
+	return all[:min(len(all), mostRepositories)], nil
+}
