@@ -22,6 +22,7 @@ func TestCause(t *testing.T) {
 		want string
 	}{
 		"Fine":             {phase: "Running", conditions: "Ready/True/Available Paused/False/Resumed Exposed/False/NotExposed", want: "Good"},
+		"Paused":           {phase: "Running", conditions: "Ready/True/Available Paused/True/Held", want: "Good Held Paused"},
 		"New":              {want: "Waiting  dev"},
 		"NotAConsequence":  {phase: "Pending", conditions: "Admitted/False/WaitingForPlacement Placed/False/ContextFull", want: "Broken ContextFull Placed"},
 		"RunsWithoutAName": {phase: "Running", conditions: "Ready/True/Available Exposed/False/OperatorMissing", want: "Good OperatorMissing Exposed"},

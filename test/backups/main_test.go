@@ -51,6 +51,7 @@ func TestBackups(t *testing.T) {
 		for name, test := range map[string]func(*testing.T){
 			"round trip": w.roundTrip, "stopped": w.stoppedIsCopiedCold, "refusals": w.badBundlesAreRefused, "failure": w.failureSaysWhatIsOld,
 			"adoption": w.operatorAdoptsBundles, "schedule": w.scheduleAndRetention, "mistakes": w.mistakesAreExplained, "context": w.dataMovesBetweenClusters,
+			"differences": w.onlyChangesAreStored,
 			"interrupted": w.interruptedRestoreSavesAgain, "warning": ignoredScheduleIsReported, "stores": w.otherStoresLoseNothing,
 			"generated": w.generatedKeysComeBack, "sick": w.failedDumpIsCopiedCold, "renewal": w.runningStepGetsNewURLs,
 		} {

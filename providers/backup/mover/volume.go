@@ -35,7 +35,7 @@ func (u *Mover) restoreVolume(ctx context.Context, b bucket) error {
 	first := layers[0]
 	layers[0] = func() (io.ReadCloser, error) {
 		r, err := first()
-		u.changed.Store(err == nil)
+		u.changed.CompareAndSwap(false, err == nil)
 		return r, err
 	}
 	result, err := volume.Restore(ctx, u.Order.Dir, layers...)

@@ -116,11 +116,15 @@ func TestEveryRestoreIsTheStateAtThePause(t *testing.T) {
 					base = p.Index()
 				}
 				restore(t, to, archives...)
-				byTar := t.TempDir()
+				byTar, sparing := t.TempDir(), &restoration{dir: t.TempDir(), layers: layersOf(archives...)}
+				sparing.lasting, err = lastingMembers(t.Context(), sparing.layers)
+				check(t, err)
+				_, err = sparing.run(t.Context())
+				check(t, err)
 				for _, archive := range archives {
 					sh(t, byTar, "tar -xpG", archive.Bytes()...)
 				}
-				for name, dir := range map[string]string{"restored": to, "unpacked by tar": byTar} {
+				for name, dir := range map[string]string{"restored": to, "restored with little room": sparing.dir, "unpacked by tar": byTar} {
 					if diff := cmp.Diff(want, sh(t, dir, linkedListing)); diff != "" {
 						t.Fatalf("backup %d, %s: -want, +got:\n%s", backup, name, diff)
 					}

@@ -143,17 +143,45 @@ func TestTheTopFolderStaysPreparedForTheKubelet(t *testing.T) {
 	}
 }
 
-// Root in a user namespace with one user is refused other owners, as on EFS.
+// inNamespaces runs the test again as root of a user namespace with one user, and with mounts of its own.
+func inNamespaces(t *testing.T) bool {
+	t.Helper()
+	if os.Getenv("IN_NAMESPACES") != "" {
+		return true
+	}
+	cmd := exec.CommandContext(t.Context(), "/proc/self/exe", "-test.run=^"+t.Name()+"$")
+	cmd.Env, cmd.SysProcAttr = append(os.Environ(), "IN_NAMESPACES=1"), &syscall.SysProcAttr{
+		Cloneflags:  syscall.CLONE_NEWUSER | syscall.CLONE_NEWNS,
+		UidMappings: []syscall.SysProcIDMap{{HostID: os.Getuid(), Size: 1}}, GidMappings: []syscall.SysProcIDMap{{HostID: os.Getgid(), Size: 1}},
+	}
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	return false
+}
+
+func TestADifferenceFitsWhereItsVolumeDid(t *testing.T) {
+	if !inNamespaces(t) {
+		return
+	}
+	from, to := t.TempDir(), t.TempDir()
+	check(t, unix.Mount("tmpfs", to, "tmpfs", 0, "size=1m"))
+	defer func() { check(t, unix.Unmount(to, 0)) }()
+	if Tracks(to) {
+		t.Error("tmpfs misses writes through memory")
+	}
+	sh(t, from, "mkdir a z; head -c 800000 /dev/urandom >z/large; echo x >z/one; ln z/one z/two")
+	base, index := full(t, from)
+	sh(t, from, "mv z/large a")
+	restore(t, to, base, difference(t, from, index))
+	if diff := cmp.Diff(sh(t, from, listing), sh(t, to, listing)); diff != "" {
+		t.Errorf("-want, +got:\n%s", diff)
+	}
+}
+
+// The namespace refuses other owners, as EFS does.
 func TestAVolumeThatRefusesOwners(t *testing.T) {
-	if os.Getenv("ONE_OWNER") == "" {
-		cmd := exec.CommandContext(t.Context(), "/proc/self/exe", "-test.run=^"+t.Name()+"$")
-		cmd.Env, cmd.SysProcAttr = append(os.Environ(), "ONE_OWNER=1"), &syscall.SysProcAttr{
-			Cloneflags:  syscall.CLONE_NEWUSER,
-			UidMappings: []syscall.SysProcIDMap{{HostID: os.Getuid(), Size: 1}}, GidMappings: []syscall.SysProcIDMap{{HostID: os.Getgid(), Size: 1}},
-		}
-		if out, err := cmd.CombinedOutput(); err != nil {
-			t.Fatalf("%v: %s", err, out)
-		}
+	if !inNamespaces(t) {
 		return
 	}
 	from, to := t.TempDir(), t.TempDir()

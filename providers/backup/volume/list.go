@@ -27,6 +27,8 @@ type Entry struct {
 type node struct {
 	Entry
 	children map[string]*node
+	// members counts from the first layer's start to the member that makes this entry, and to those that it is a hard link of.
+	members []int
 }
 
 // find returns the node at a clean path, or nil.
@@ -40,10 +42,32 @@ func (n *node) find(name string) *node {
 }
 
 // List returns what a restore would create, each folder before its entries and those by name. It holds all names in memory.
-func List(ctx context.Context, layers ...Layer) ([]Entry, error) {
-	top := &node{children: map[string]*node{}}
+func List(ctx context.Context, layers ...Layer) (all []Entry, _ error) {
+	top, err := readTree(ctx, layers)
+	if err != nil {
+		return nil, err
+	}
+	top.eachBelow(func(n *node) { all = append(all, n.Entry) })
+	return all, nil
+}
+
+// lastingMembers returns the numbers of the members that no later pass replaces or deletes.
+func lastingMembers(ctx context.Context, layers []Layer) (map[int]bool, error) {
+	top, err := readTree(ctx, layers)
+	lasting := map[int]bool{}
+	top.eachBelow(func(n *node) {
+		for _, number := range n.members {
+			lasting[number] = true
+		}
+	})
+	return lasting, err
+}
+
+func readTree(ctx context.Context, layers []Layer) (*node, error) {
+	top, number := &node{children: map[string]*node{}}, 0
 	err := eachMember(ctx, layers, func(name string, member *tar.Header, content io.Reader) error {
-		n, err := top.put(name, member)
+		number++
+		n, err := top.put(name, member, number)
 		if err != nil || member.Typeflag != typeListedDir {
 			return err
 		}
@@ -51,13 +75,10 @@ func List(ctx context.Context, layers ...Layer) ([]Entry, error) {
 		maps.DeleteFunc(n.children, func(name string, _ *node) bool { return !names[name] })
 		return err
 	})
-	if err != nil {
-		return nil, err
-	}
-	return top.appendBelow(nil), nil
+	return top, err
 }
 
-func (n *node) put(name string, member *tar.Header) (*node, error) {
+func (n *node) put(name string, member *tar.Header, number int) (*node, error) {
 	parent := n.find(path.Dir(name))
 	switch {
 	case name == ".":
@@ -65,7 +86,7 @@ func (n *node) put(name string, member *tar.Header) (*node, error) {
 	case parent == nil || parent.children == nil:
 		return nil, fmt.Errorf("%q does not follow its folder in the archive", member.Name)
 	}
-	added := &node{Entry: Entry{Path: name, Mode: member.FileInfo().Mode(), Size: member.Size, ModTime: member.ModTime}}
+	added := &node{Entry: Entry{Path: name, Mode: member.FileInfo().Mode(), Size: member.Size, ModTime: member.ModTime}, members: []int{number}}
 	switch {
 	case isDir(member):
 		added.Mode, added.Size, added.children = added.Mode|fs.ModeDir, 0, map[string]*node{}
@@ -76,16 +97,16 @@ func (n *node) put(name string, member *tar.Header) (*node, error) {
 		added.Link = member.Linkname
 	case member.Typeflag == tar.TypeLink:
 		if target := n.find(path.Clean(member.Linkname)); target != nil {
-			added.Size = target.Size
+			added.Size, added.members = target.Size, append(added.members, target.members...)
 		}
 	}
 	parent.children[path.Base(name)] = added
 	return added, nil
 }
 
-func (n *node) appendBelow(all []Entry) []Entry {
+func (n *node) eachBelow(visit func(*node)) {
 	for _, name := range slices.Sorted(maps.Keys(n.children)) {
-		all = n.children[name].appendBelow(append(all, n.children[name].Entry))
+		visit(n.children[name])
+		n.children[name].eachBelow(visit)
 	}
-	return all
 }

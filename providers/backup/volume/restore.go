@@ -22,28 +22,52 @@ type Result struct {
 	OwnersLost int
 }
 
-// Restore replaces all that is in a folder.
+// Restore replaces all that is in a folder. If the volume has no room for files that a later pass removes, it reads the layers again
+// and leaves those out.
 func Restore(ctx context.Context, dir string, layers ...Layer) (Result, error) {
-	u, err := newUnpacker(dir, func(string) bool { return true })
+	r := &restoration{dir: dir, layers: layers}
+	result, err := r.run(ctx)
+	if r.emptied && (errors.Is(err, unix.ENOSPC) || errors.Is(err, unix.EDQUOT)) {
+		if lasting, unread := lastingMembers(ctx, layers); unread == nil {
+			r.lasting = lasting
+			result, err = r.run(ctx)
+		}
+	}
+	if err != nil && r.emptied {
+		err = fmt.Errorf("the old files are removed, and the new ones are incomplete: %w", err)
+	}
+	return result, err
+}
+
+type restoration struct {
+	dir    string
+	layers []Layer
+	// lasting selects members by their number, unless it is nil. Folders are always applied, since they list what to remove.
+	lasting map[int]bool
+	emptied bool
+}
+
+func (r *restoration) run(ctx context.Context) (Result, error) {
+	u, err := newUnpacker(r.dir, func(string) bool { return true })
 	if err != nil {
 		return Result{}, err
 	}
 	defer u.close()
-	emptied := false
-	err = eachMember(ctx, layers, func(name string, member *tar.Header, content io.Reader) error {
-		if !emptied {
-			if err := Empty(dir); err != nil {
+	number := 0
+	err = eachMember(ctx, r.layers, func(name string, member *tar.Header, content io.Reader) error {
+		if number++; number == 1 {
+			if err := Empty(r.dir); err != nil {
 				return fmt.Errorf("cannot remove the old files: %w", err)
 			}
-			emptied = true
+			r.emptied = true
+		}
+		if r.lasting != nil && !r.lasting[number] && !isDir(member) {
+			return nil
 		}
 		return u.apply(name, member, content)
 	})
-	if err == nil && emptied {
+	if err == nil && number > 0 {
 		err = errors.Join(u.leaveFor("."), u.setTop(), unix.Syncfs(u.open[0].fd))
-	}
-	if err != nil && emptied {
-		err = fmt.Errorf("the old files are removed, and the new ones are incomplete: %w", err)
 	}
 	return u.Result, err
 }

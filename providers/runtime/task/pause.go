@@ -51,7 +51,8 @@ func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 	}
 	still := v1alpha1.RuntimeStopped
 	if e.frozen() {
-		still, all = v1alpha1.RuntimeFrozen, all.where(func(w workload) bool { return !e.isRuntime(w) })
+		// A hold that lets processes run is for the home alone, so the other workloads may run too.
+		still, all = v1alpha1.RuntimeFrozen, all.where(func(w workload) bool { return !e.isRuntime(w) && e.want.Hold.Freeze == v1alpha1.FreezeAll })
 	}
 	if changed, err := e.scale(ctx, all); changed || err != nil {
 		return pausing, err

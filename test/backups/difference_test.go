@@ -1,0 +1,54 @@
+package backups
+
+import (
+	"crypto/rand"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/test/harness"
+)
+
+// onlyChangesAreStored follows a home, and a component's volume that is copied ahead of the pause.
+func (w world) onlyChangesAreStored(t *testing.T) {
+	harness.Keep(t)
+	e := w.newEnvironment(t, "less", func(e *steading.Environment) { e.Spec.Components[0].Stores = nil })
+	const large = 200_000
+	content := make([]byte, large)
+	_, _ = rand.Read(content)
+	for _, file := range w.files(t, e) {
+		must(t, os.WriteFile(file+".large", content, 0o600))
+	}
+	export := func(name string) backupv1.EnvironmentExport {
+		x := NewExport(name, e)
+		w.Run(t, x, backupv1.Complete)
+		w.AwaitResumed(t, e)
+		return x.Status.Environments[0]
+	}
+	first := export("first")
+	if _, err := os.Stat(filepath.Join(w.Objects, first.Bundle, "volumes/db_data-0_base.tar.gz.age")); err != nil || first.DataAt == nil || first.Restarted == "" {
+		t.Errorf("want a copy ahead, a moment, and why KWOK's runtime was not frozen: %v, %+v", err, first)
+	}
+	w.write(t, e, "two")
+	second := export("second")
+	if second.Stores[0].Base != first.Bundle || second.Stores[1].Base != first.Bundle || second.Size > large/10 || second.WholeSize < large {
+		t.Errorf("want two differences, have %+v", second)
+	}
+	again := claim("less", "again", &steading.BackupSource{Export: "second", Environment: "dev"})
+	again.Spec.Components[0].Stores = nil
+	w.Run(t, again, backupv1.Complete)
+	w.wantData(t, again, "two")
+	for _, file := range w.files(t, again) {
+		if have, err := os.ReadFile(file + ".large"); string(have) != string(content) {
+			t.Errorf("the file of the base has %d other bytes: %v", len(have), err)
+		}
+	}
+
+	must(t, os.Truncate(filepath.Join(w.Objects, first.Bundle, "volumes/devops_home.tar.gz.age"), large/2))
+	if third := export("third"); third.Attempts != 2 || third.Size < 2*large || !strings.Contains(third.Restarted, "first attempt") {
+		t.Errorf("after damage to the base, want a full copy: %+v", third)
+	}
+}
