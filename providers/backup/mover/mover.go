@@ -68,7 +68,7 @@ func (u *Mover) run(ctx context.Context) error {
 		return u.reach(ctx, transport)
 	}
 	b := bucket{&renewing{next: transport, reread: u.Reread}, cmp.Or(u.Patience, 2*time.Minute)}
-	target := recipe.Target{Store: o.Store, Host: o.Host, Replicas: o.Replicas, Dir: o.Dir, Env: u.Env}
+	target := recipe.Target{Store: o.Store, Host: o.Host, Replicas: o.Replicas, Dir: o.Dir, Env: u.Env, Fixed: u.fix}
 	if o.Action == Check && o.Store.Recipe == stores.Volume && len(o.Store.Check) > 0 {
 		return target.Check(ctx) // It runs in the component's image, with the volumes at their usual paths.
 	}
@@ -109,6 +109,9 @@ func (u *Mover) run(ctx context.Context) error {
 	}
 }
 
+// fix reports that the pause may end.
+func (u *Mover) fix() { u.stage.Store(new(Fixed)) }
+
 // dump uploads the artifact. Compressing and encrypting go on while write works.
 func (u *Mover) dump(ctx context.Context, b bucket, write func(context.Context, io.Writer) error) (err error) {
 	u.digest, err = u.upload(ctx, b, *u.Order.Upload, u.Order.Key, &u.size, func(encrypted io.Writer) error {
@@ -119,6 +122,7 @@ func (u *Mover) dump(ctx context.Context, b bucket, write func(context.Context, 
 			buffered := bufio.NewWriterSize(in, aheadBlockSize)
 			err := write(ctx, io.MultiWriter(buffered, &u.dataSize))
 			if err == nil {
+				u.fix()
 				err = buffered.Flush()
 			} else {
 				err = fmt.Errorf("%w", err) // A plain io.EOF would pass for the dump's end.

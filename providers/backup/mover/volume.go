@@ -59,7 +59,6 @@ func (u *Mover) dumpVolume(ctx context.Context, b bucket) error {
 		if err := u.passes(ctx, b, p, w, tracks); err != nil {
 			return err
 		}
-		u.stage.Store(new(Fixed))
 		return p.Close(w)
 	})
 	if err != nil {

@@ -110,13 +110,14 @@ func (p *postgres) Dump(ctx context.Context, w io.Writer) error {
 	if err := cmp.Or(writeText(archive, "INDEX", strings.Join(names, "\n")+"\n"), writeText(archive, "roles.sql", roles.String())); err != nil {
 		return err
 	}
-	for i, name := range names {
-		err := writeSection(archive, fmt.Sprintf("%d.pgc", i), func(w io.Writer) error {
-			return p.in(name).run(ctx, nil, w, "pg_dump", "--no-password", "--format=custom", "--compress=0", "--create", "--no-tablespaces")
+	err = p.eachDump(ctx, names, func(i int, dump io.Reader) error {
+		return writeSection(archive, fmt.Sprintf("%d.pgc", i), func(w io.Writer) error {
+			_, err := io.Copy(w, dump)
+			return err
 		})
-		if err != nil {
-			return fmt.Errorf("cannot dump database %q: %w", name, err)
-		}
+	})
+	if err != nil {
+		return err
 	}
 	return archive.Close()
 }

@@ -74,6 +74,8 @@ type Target struct {
 	Replicas []string
 	// Env has the variables of the component's container.
 	Env []string
+	// Fixed is called by a dump that later writes no longer change, although it goes on. Optional.
+	Fixed func()
 }
 
 // For returns the recipe of a store.

@@ -102,14 +102,21 @@ func (r *run) pauseForExport(e *v1alpha1.EnvironmentExport, freeze runtimev1.Fre
 	r.task.Spec.ForProvider.Hold.Freeze = freeze
 }
 
-// pauseForHome begins the pause when the home's unit waits for it, tells the unit, and ends the pause when no store needs it.
-func (r *run) pauseForHome(ctx context.Context, e *v1alpha1.EnvironmentExport) error {
-	want, seen := &r.task.Spec.ForProvider, r.task.Status.AtProvider
-	unit := ptr.Deref(seen.Step, runtimev1.StepObservation{})
-	if unit.ID != r.idOf(step{doing: exporting(e.Stores[0])}) {
+// unitOf returns the unit that exports a store, and its last report. Both are zero while the Task has another step.
+func (r *run) unitOf(s v1alpha1.StoreProgress) (runtimev1.StepObservation, mover.Report) {
+	unit := ptr.Deref(r.task.Status.AtProvider.Step, runtimev1.StepObservation{})
+	if unit.ID != r.idOf(step{doing: exporting(s)}) {
 		unit = runtimev1.StepObservation{}
 	}
 	report, _ := mover.ParseReport([]byte(unit.Report)) // Without a report, there is no stage.
+	return unit, report
+}
+
+// pauseForHome begins the pause when the home's unit waits for it, tells the unit, and ends the pause when no store needs it.
+func (r *run) pauseForHome(ctx context.Context, e *v1alpha1.EnvironmentExport) error {
+	want, seen := &r.task.Spec.ForProvider, r.task.Status.AtProvider
+	unit, report := r.unitOf(e.Stores[0])
+	_, last := r.unitOf(e.Stores[len(e.Stores)-1])
 	// Only the home can be checked for changes afterwards. With further stores, nothing may write meanwhile.
 	freeze := runtimev1.FreezeAll
 	if len(e.Stores) == 1 {
@@ -119,7 +126,7 @@ func (r *run) pauseForHome(ctx context.Context, e *v1alpha1.EnvironmentExport) e
 		freeze = want.Hold.Freeze
 	}
 	switch {
-	case allCopied(e.Stores), len(e.Stores) == 1 && report.Stage == mover.Fixed:
+	case allCopied(e.Stores), last.Stage == mover.Fixed:
 		if seen.Freeze != nil && seen.Freeze.Pod != "" {
 			want.Hold = nil
 		}

@@ -39,9 +39,9 @@ func (e *external) isRuntime(w workload) bool {
 func (e *external) pollEvery() time.Duration {
 	step := e.want.Step
 	switch {
-	case step == nil || step.Limit == nil || step.Store == nil || step.Store.Component != names.RuntimeContainer:
+	case step == nil || step.Limit == nil:
 		return poll
-	case e.frozen():
+	case e.frozen() && step.Store != nil && step.Store.Component == names.RuntimeContainer:
 		return frozenPoll
 	default:
 		return livePoll

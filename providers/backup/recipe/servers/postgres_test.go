@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/steading-dev/steading/providers/backup/mover"
+	"github.com/steading-dev/steading/providers/backup/recipe"
 	"github.com/steading-dev/steading/providers/internal/stores"
 	"github.com/steading-dev/steading/test/bundles"
 	"github.com/steading-dev/steading/test/databases"
@@ -31,6 +32,23 @@ func TestPostgres(t *testing.T) {
 		script := from.byHand(t, b, fmt.Sprintf("tar -xzO %d.pgc | pg_restore -f -", i))
 		if !strings.Contains(script, "🐘") || !strings.Contains(script, "dump complete") {
 			t.Errorf("got %.2000s", script)
+		}
+	})
+	t.Run("a dump has no write from after its moment", func(t *testing.T) {
+		old.SQL(t, "postgres", "CREATE TABLE moments AS SELECT 'in-the-pause' AS moment")
+		defer old.SQL(t, "postgres", "DROP TABLE moments")
+		var dump strings.Builder
+		r, err := recipe.For(recipe.Target{Store: from.order.Store, Host: old.Host, Env: from.env, Fixed: func() {
+			if dump.Len() < 1e6 { // The large database is yet to come.
+				old.SQL(t, "postgres", "UPDATE moments SET moment = 'after-the-pause'")
+			}
+		}})
+		check(t, err)
+		check(t, r.Login(t.Context()))
+		check(t, r.Dump(t.Context(), &dump))
+		wantSame(t, "the server's row", "after-the-pause", old.SQL(t, "postgres", "TABLE moments"))
+		if !strings.Contains(dump.String(), "in-the-pause") || strings.Contains(dump.String(), "after-the-pause") {
+			t.Error("the dump has the later row")
 		}
 	})
 	t.Run("a server that starts is waited for", to.waitsForItsServer)

@@ -1,0 +1,43 @@
+package recipe
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"io"
+	"sync"
+)
+
+// mostAtOnce is how many databases are dumped side by side. Each takes a connection and a process.
+const mostAtOnce = 8
+
+// eachDump hands the dumps of databases to use, one after the other. The dumps begin ahead of their turn, and wait for their pipe.
+// pg_dump writes its first byte when it has its snapshot and its locks, so the moment is fixed once the last has done that.
+func (p *postgres) eachDump(ctx context.Context, names []string, use func(i int, dump io.Reader) error) error {
+	ctx, cancel := context.WithCancel(ctx)
+	var running sync.WaitGroup
+	defer running.Wait()
+	defer cancel()
+	var dumps []*bufio.Reader
+	for i, name := range names {
+		for len(dumps) < min(i+mostAtOnce, len(names)) {
+			database := names[len(dumps)]
+			out, in := io.Pipe()
+			context.AfterFunc(ctx, func() { _ = out.Close() })
+			running.Go(func() {
+				in.CloseWithError(p.in(database).run(ctx, nil, in, "pg_dump", "--no-password", "--format=custom", "--compress=0", "--create", "--no-tablespaces"))
+			})
+			dumps = append(dumps, bufio.NewReader(out))
+			if _, err := dumps[len(dumps)-1].Peek(1); err != nil {
+				return fmt.Errorf("cannot dump database %q: %w", database, err)
+			}
+		}
+		if len(dumps) == len(names) && p.target.Fixed != nil {
+			p.target.Fixed()
+		}
+		if err := use(i, dumps[i]); err != nil {
+			return fmt.Errorf("cannot dump database %q: %w", name, err)
+		}
+	}
+	return nil
+}
