@@ -109,6 +109,7 @@ func wantServed(t *testing.T, url, want string) {
 func anAgentWorksInACopy(t *testing.T, source string) {
 	agent := suite.PluginUser(t, "olga", "steading:operators").Agent(t, source)
 	agent.Want(t, "clone_environment", in(source, harness.Arguments{"name": "copy"}), `"yours":true`)
-	agent.Want(t, "run_command", in("copy", harness.Arguments{"command": "read line <notes; echo $line; echo other >notes"}), `"output":"mine\n"`)
-	agent.Want(t, "read_file", in(source, harness.Arguments{"path": "notes"}), `"content":"mine\n"`)
+	agent.Want(t, "run_command", in("copy", harness.Arguments{"command": "read line <notes; echo $line; echo other >notes"}), `"output":"changed\n"`)
+	agent.Want(t, "read_file", in(source, harness.Arguments{"path": "notes"}), `"content":"changed\n"`)
+	agent.Want(t, "delete_environment", in("copy", harness.Arguments{}))
 }

@@ -101,6 +101,7 @@ func backupRoundTrip(t *testing.T) {
 	run("devops", "cd && test -s .large && test -s .moved && test ! -e .gone")
 	d.Run(t, backups.NewRestore("redo", restore.Status.SafetyExport, e), backupv1.Complete)
 	wantData("later notes changed\nlater\n")
+	t.Run("an agent works in a copy", func(t *testing.T) { anAgentWorksInACopy(t, "saved/dev") })
 
 	// The server looks healthy until it is used or started again.
 	run("db", `rm -r "$PGDATA/base"`)
@@ -110,7 +111,6 @@ func backupRoundTrip(t *testing.T) {
 	destroyDatabase(t, d, e)
 	d.Run(t, backups.NewRestore("mend", "first", e), backupv1.Complete, "restored into empty volumes")
 	wantData("notes mine\nGrüße\n")
-	anAgentWorksInACopy(t, "saved/dev")
 }
 
 func wantStockToolsToOpen(t *testing.T, d backups.Destination, id string) {
