@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"filippo.io/age"
 	corev1 "k8s.io/api/core/v1"
@@ -40,6 +41,8 @@ func (w world) scheduleAndRetention(t *testing.T) {
 	first := awaitExport(t, e.Namespace, func(x *backupv1.TenantExport) bool { return x.Spec.Trigger == backupv1.TriggerSchedule })
 	expiring := first.Status.Environments[0].Bundle
 	w.wantToOpen(t, expiring, own)
+	// Most of the home changes, so that later bundles do not need this one as their base.
+	must(t, os.Chtimes(w.files(t, e)[0], time.Time{}, time.Now()))
 	until(t, tenant, func() bool { return tenant.Status.Backup.Rehearsal != nil })
 	if r := tenant.Status.Backup.Rehearsal; !r.Passed || r.Environment != "dev" {
 		t.Errorf("the rehearsal: %+v", r)
