@@ -313,7 +313,10 @@ func (w *walk) protect(fd int) bool {
 
 // writeFile reads no holes. It fills a file that has shrunk with zeros, since its header is written.
 func (w *walk) writeFile(fd int, entry member) (whole bool, _ error) {
-	extents := extentsOf(fd, entry.size)
+	extents := []extent{{0, entry.size}}
+	if w.tracks { // Other file systems, such as some versions of ZFS, have taken new data for a hole.
+		extents = extentsOf(fd, entry.size)
+	}
 	var sparseMap []byte
 	if extents[0] != (extent{0, entry.size}) {
 		sparseMap = entry.makeSparse(extents)
