@@ -88,7 +88,8 @@ func (o *download) run(cmd *cobra.Command, args []string) error {
 	if spec.Encryption.LockedIdentity != "" {
 		identity = "identity.locked"
 	}
-	say(cmd.ErrOrStderr(), "To open it, unpack it with tar, and then for the home: age -d -i %s volumes/devops_home.tar.gz.age | tar -xzG", identity)
+	say(cmd.ErrOrStderr(), "Unpack it with tar. Then, for the home, after its _base if there is one:")
+	say(cmd.ErrOrStderr(), "  mkdir home && age -d -i %s volumes/devops_home.tar.gz.age | tar -xzG -C home", identity)
 	return nil
 }
 

@@ -32,7 +32,7 @@ func (p *players) playOn(t *testing.T, c client.Client, cfg *rest.Config) {
 		if action, _ := p.stalled.Load(s.Pod.Namespace); action == s.Order.Action {
 			return errors.New("stalled")
 		}
-		if s.Order.Passes == nil || !s.Order.Passes.Ahead {
+		if s.Order.Only == nil && (s.Order.Passes == nil || !s.Order.Passes.Ahead) {
 			wantHeld(t, s.Beside, s.Order.Host, s.VolumeClaim)
 		}
 		watcher, _ := p.watched.Load(s.Pod.Namespace)

@@ -17,7 +17,7 @@ import (
 // was intact.
 func (b *Bundle) Copy(ctx context.Context, to Sink, recipients []string) error {
 	m := b.detached()
-	m.Recipients, m.Needs = recipients, nil
+	m.Recipients, m.Needs, m.Private, m.LockedIdentity = recipients, nil, false, b.copyIdentity
 	for i := range m.Artifacts {
 		a := &m.Artifacts[i]
 		if a.Base != nil {

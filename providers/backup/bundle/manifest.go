@@ -47,6 +47,8 @@ type Info struct {
 	Scheduled      bool      `json:"scheduled,omitempty"`
 	CreatedAt      time.Time `json:"createdAt"`
 	Recipients     []string  `json:"recipients"`
+	// Private says that the platform is not among them. It opens the manifest only.
+	Private bool `json:"private,omitempty"`
 	// Needs are the other bundles that hold bases of this one.
 	Needs []string `json:"needs,omitempty"`
 }
@@ -57,6 +59,8 @@ type Manifest struct {
 	PlatformVersion string `json:"platformVersion,omitempty"`
 	// DataAt is the moment that the bundle holds, if that is known.
 	DataAt time.Time `json:"dataAt,omitzero"`
+	// LockedIdentity is the private key of a recipient, as an age file that a passphrase opens.
+	LockedIdentity string `json:"lockedIdentity,omitempty"`
 	// Claim is the environment's claim as it was.
 	Claim       json.RawMessage   `json:"claim,omitempty"`
 	Artifacts   []Artifact        `json:"artifacts"`

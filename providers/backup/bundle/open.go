@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"filippo.io/age"
 )
@@ -15,6 +16,8 @@ type Bundle struct {
 	Manifest
 	source Source
 	keys   *Keys
+	// copyIdentity is the locked key that goes with a copy.
+	copyIdentity string
 }
 
 // Open decrypts a bundle's manifest and checks its signature. It reads no artifact.
@@ -43,7 +46,7 @@ func Open(ctx context.Context, s Source, keys *Keys, id string) (*Bundle, error)
 	if m.ID != id {
 		return nil, refuse(BundleDamaged, "%s holds the manifest of another bundle", id)
 	}
-	return &Bundle{m, s, keys}, nil
+	return &Bundle{Manifest: m, source: s, keys: keys}, nil
 }
 
 func readManifest(ctx context.Context, s Source, keys *Keys, id string) ([]byte, error) {
@@ -91,6 +94,10 @@ func (b *Bundle) FileKey(ctx context.Context, a Artifact) ([]byte, error) {
 
 func (b *Bundle) header(ctx context.Context, a Artifact) (header, fileKey []byte, err error) {
 	header, fileKey, err = b.keys.fetchHeader(ctx, b.source, b.KeyOf(a))
+	if ReasonOf(err) == WrongKey && b.Private {
+		return nil, nil, refuse(WrongKey, "the platform cannot open backup %s, and was given no key that does: it needs that of %.200s",
+			b.Export, strings.Join(b.Recipients, " or "))
+	}
 	if ReasonOf(err) == WrongKey || err == nil && digestOf(header) != a.HeaderSHA256 {
 		return nil, nil, refuse(BundleDamaged, "%s is not the file that the manifest pins: it was replaced", a.name())
 	}

@@ -28,7 +28,7 @@ func Seal(ctx context.Context, s Storage, keys *Keys, m Manifest) error {
 		return err
 	}
 	for _, a := range m.ownFiles() {
-		header, _, err := keys.fetchHeader(ctx, s, Key(m.ID, a.Path))
+		header, err := headerToPin(ctx, s, keys, m, *a)
 		if err != nil {
 			return err
 		}
@@ -47,7 +47,7 @@ func writeManifest(ctx context.Context, s Sink, keys *Keys, m Manifest) error {
 	if err != nil {
 		return err
 	}
-	manifest, err := encryptDocument(Key(m.ID, manifestFile), m.Recipients, plain)
+	manifest, err := encryptDocument(Key(m.ID, manifestFile), manifestRecipients(m, keys), plain)
 	if err != nil {
 		return err
 	}
@@ -65,6 +65,9 @@ func writeManifest(ctx context.Context, s Sink, keys *Keys, m Manifest) error {
 	files := []file{{infoFile, append(info, '\n')}, {signatureFile, signature}, {manifestFile + digestSuffix, []byte(digestOf(manifest) + "\n")}}
 	for _, a := range m.ownFiles() {
 		files = append(files, file{a.Path + digestSuffix, []byte(a.SHA256 + "\n")})
+	}
+	if m.LockedIdentity != "" {
+		files = append(files, file{lockedIdentityFile, []byte(m.LockedIdentity)})
 	}
 	for _, f := range append(files, file{manifestFile, manifest}) {
 		if err := put(ctx, s, Key(m.ID, f.path), f.content); err != nil {

@@ -24,6 +24,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bucket"
 	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
 // Catalogs opens the catalogs of tenants. They share the connections to the bucket.
@@ -34,6 +35,10 @@ type Catalogs struct {
 	mu     sync.Mutex
 	config bucket.Config
 	bucket *bucket.Bucket
+
+	// rights let the provider read an owner's key. Reading is held meanwhile.
+	rights  tenantrefs.Rights
+	reading sync.Mutex
 }
 
 // A Catalog is one tenant's view of the bucket.
@@ -44,8 +49,12 @@ type Catalog struct {
 	// Tenant is the catalog's tenant. Its Settings are zero without spec.backup.
 	Tenant   runtimev1.Identity
 	Settings steading.TenantBackup
+	// Encryption has the keys that an owner has chosen for new bundles, and Key names the one that an owner has lent. Both may be nil.
+	Encryption *v1alpha1.Encryption
+	Key        *steading.LocalSecretReference
 
-	client client.Reader
+	client   client.Reader
+	catalogs *Catalogs
 	// adopted is the UID of another tenant whose bundles the operator has given to this one.
 	adopted string
 }
@@ -69,7 +78,7 @@ func (cs *Catalogs) Open(ctx context.Context, tenant string) (*Catalog, error) {
 	}
 	c := &Catalog{
 		Config: config.Spec, Tenant: home.Spec.ForProvider.Identity, Settings: ptr.Deref(claim.Spec.Backup, steading.TenantBackup{}),
-		client: cs.Client, adopted: claim.Annotations[names.AnnotationAdoptFrom],
+		client: cs.Client, catalogs: cs, adopted: claim.Annotations[names.AnnotationAdoptFrom],
 	}
 	if c.Keys, err = bundle.ParseKeys(keys.Data); err != nil {
 		return nil, errors.Wrapf(err, "cannot use the keys in Secret %s/%s", keys.Namespace, keys.Name)
@@ -102,14 +111,19 @@ func (cs *Catalogs) connect(config bucket.Config) (_ *bucket.Bucket, err error) 
 	return cs.bucket, err
 }
 
-// Recipients of the tenant's new bundles. The platform is always among them.
+// Recipients of the tenant's new bundles. The platform is among them, unless there are [Catalog.OwnKeys].
 func (c *Catalog) Recipients() []string {
+	if own := c.OwnKeys(); own != nil {
+		return own.Recipients
+	}
 	return slices.Concat([]string{c.Keys.Recipient()}, c.Config.Recipients, c.Settings.Recipients)
 }
 
 // Check returns an error if a bundle could not be written now.
 func (c *Catalog) Check(ctx context.Context) error {
-	if _, err := bundle.ParseRecipients(c.Recipients()); err != nil {
+	if _, err := bundle.ParseRecipients(c.Recipients()); err != nil && c.OwnKeys() != nil {
+		return errors.Wrap(err, "cannot encrypt to the tenant's own keys")
+	} else if err != nil {
 		return errors.Wrap(err, "cannot encrypt to the platform's key, the config's recipients and the Tenant's, in this order")
 	}
 	return c.Bucket.Check(ctx)

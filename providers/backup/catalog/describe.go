@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"fmt"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -21,6 +22,14 @@ func StoreOf(a bundle.Artifact) runtimev1.StoreReference {
 	return runtimev1.StoreReference{Component: a.Component, Name: a.Name, Kind: a.Kind}
 }
 
+// AsOf returns the moment that a bundle holds, or else when it was begun.
+func AsOf(m bundle.Manifest) time.Time {
+	if m.DataAt.IsZero() {
+		return m.CreatedAt
+	}
+	return m.DataAt
+}
+
 // Describe writes what a complete bundle holds into the status of an export.
 func Describe(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 	claim, _ := yaml.JSONToYAML(m.Claim) // It was parsed as JSON with its manifest.
@@ -29,6 +38,12 @@ func Describe(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 	e.Stores, e.NotIncluded, e.WholeSize = nil, nil, m.WholeSize()
 	if !m.DataAt.IsZero() {
 		e.DataAt = new(metav1.NewTime(m.DataAt))
+	}
+	if at, err := time.Parse(time.RFC3339, m.Annotations[ExpiresAnnotation]); err == nil {
+		e.ExpiresAt = new(metav1.NewTime(at))
+	}
+	if e.SafetyOf = m.Annotations[SafetyAnnotation]; m.Private {
+		e.Encryption = &v1alpha1.Encryption{Recipients: m.Recipients, LockedIdentity: m.LockedIdentity}
 	}
 	for _, a := range m.Artifacts {
 		if a.Kind != SecretsKind {

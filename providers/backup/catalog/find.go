@@ -39,7 +39,7 @@ func (c *Catalog) Bundle(ctx context.Context, id string) (*bundle.Bundle, error)
 	if err := b.BelongsTo(string(c.Tenant.UID), c.adopted); err != nil {
 		return nil, fmt.Errorf("%w with the Tenant's annotation %s: %s", err, names.AnnotationAdoptFrom, b.TenantUID)
 	}
-	return b, nil
+	return c.unlock(ctx, b)
 }
 
 // Find opens the newest of the tenant's bundles that match. If that one is refused, no older one takes its place.

@@ -25,6 +25,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
 // syncInterval is the time between two listings of a tenant's folder.
@@ -32,12 +33,17 @@ const syncInterval = time.Hour
 
 // Setup adds the controller that gives bundles a TenantExport, and clears away what broken exports have left.
 func (cs *Catalogs) Setup(mgr manager.Manager, o kit.Options) error {
+	uncached := mgr.GetAPIReader()
+	cs.rights = tenantrefs.Rights{Provider: names.ProviderBackup, Client: cs.Client, Reader: uncached, Uncached: uncached, Claims: o.Claims}
 	everyHome := kit.Matching(cs.Client, func(*runtimev1.Home, client.Object) bool { return true })
 	byName := func(_ context.Context, obj client.Object) []reconcile.Request { return kit.Requests(obj.GetName()) }
 	return kit.Controller[*v1alpha1.BackupSchedule]{Name: "catalog", Reconciler: syncer{cs, o}, Watches: []source.Source{
 		kit.Watch(mgr, &v1alpha1.ClusterProviderConfig{}, everyHome, predicate.GenerationChangedPredicate{}),
 		kit.Watch(mgr, &runtimev1.Home{}, byName, predicate.GenerationChangedPredicate{}),
 		kit.Watch(mgr, &steading.Tenant{}, byName, predicate.AnnotationChangedPredicate{}),
+		kit.Watch(mgr, &v1alpha1.TenantExport{}, ToTenant, kit.Changed(func(before, now *v1alpha1.TenantExport) bool {
+			return len(expiries(before)) == 0 && len(expiries(now)) > 0
+		})),
 		kit.Watch(mgr, &v1alpha1.TenantRestore{}, ToTenant, kit.Changed(func(before, now *v1alpha1.TenantRestore) bool {
 			return now.Status.Phase.Final() && !before.Status.Phase.Final() && now.Status.SafetyExport != ""
 		})),
@@ -65,13 +71,15 @@ func (s syncer) Reconcile(ctx context.Context, req reconcile.Request) (reconcile
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 	c, err := s.Open(ctx, req.Name)
-	if err == nil {
-		err = s.sync(ctx, c)
-	}
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	return reconcile.Result{RequeueAfter: syncInterval}, nil
+	synced := s.sync(ctx, c)
+	again, err := s.expire(ctx, c)
+	if err := errors.Join(synced, err, c.SweepDownloads(ctx)); err != nil {
+		return reconcile.Result{}, err
+	}
+	return reconcile.Result{RequeueAfter: again}, nil
 }
 
 func (s syncer) sync(ctx context.Context, c *Catalog) error {

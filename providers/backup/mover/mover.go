@@ -35,6 +35,7 @@ type Mover struct {
 	changed        atomic.Bool
 	stage          atomic.Pointer[Stage]
 	digest, note   string
+	suffix         string
 	volume         VolumeReport
 	ownersLost     bool
 }
@@ -53,7 +54,7 @@ func (u *Mover) Run(ctx context.Context) Report {
 		return report
 	}
 	report.Done, report.SHA256, report.Volume, report.OwnersLost = true, u.digest, u.volume, u.ownersLost
-	report.Message = oneLine(u.note)
+	report.Message, report.Suffix = oneLine(u.note), u.suffix
 	return report
 }
 

@@ -59,6 +59,16 @@ type Order struct {
 	Base *Download `json:"base,omitempty"`
 	// Passes makes the dump of a volume more than one full copy at rest.
 	Passes *Passes `json:"passes,omitempty"`
+	// Only restores one path of a volume, and leaves the rest.
+	Only *Only `json:"only,omitempty"`
+}
+
+// Only is a file or folder to restore.
+type Only struct {
+	// Path from the volume's top.
+	Path string `json:"path"`
+	// Overwrite replaces what is there. Otherwise the old version is put beside it.
+	Overwrite bool `json:"overwrite,omitempty"`
 }
 
 // Passes say how to copy a volume that may be in use, or of which an earlier copy exists.

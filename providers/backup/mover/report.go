@@ -49,6 +49,8 @@ type Report struct {
 	Volume VolumeReport `json:"volume,omitzero"`
 	// OwnersLost says that a restore could not give files their owners.
 	OwnersLost bool `json:"ownersLost,omitempty"`
+	// Suffix ends the name of a path that was restored beside the present one.
+	Suffix string `json:"suffix,omitempty"`
 }
 
 // A Stage says what a dump needs of the environment.
@@ -95,7 +97,7 @@ func ParseReport(output []byte) (Report, error) {
 	if err != nil || !r.Volume.valid() || r.Size < 0 || r.DataSize < 0 || len(r.SHA256) > 64 || !slices.Contains(reasons, r.Reason) || r.Done && r.Reason != "" {
 		return Report{}, errors.New("the unit has left no report")
 	}
-	r.Message = oneLine(r.Message)
+	r.Message, r.Suffix = oneLine(r.Message), oneLine(r.Suffix)
 	return r, nil
 }
 

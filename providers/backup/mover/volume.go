@@ -32,6 +32,11 @@ func (u *Mover) layers(ctx context.Context, b bucket) (all []volume.Layer) {
 
 func (u *Mover) restoreVolume(ctx context.Context, b bucket) error {
 	layers := u.layers(ctx, b)
+	if only := u.Order.Only; only != nil {
+		suffix, result, err := volume.RestorePath(ctx, u.Order.Dir, only.Path, only.Overwrite, layers...)
+		u.suffix, u.ownersLost = suffix, result.OwnersLost > 0
+		return err
+	}
 	first := layers[0]
 	layers[0] = func() (io.ReadCloser, error) {
 		r, err := first()

@@ -30,13 +30,14 @@ func (p *plan) rehearse(seen *v1alpha1.BackupScheduleObservation, claims []stead
 		return
 	}
 	last := ptr.Deref(seen.Rehearsal, steading.Rehearsal{StartedAt: metav1.NewTime(p.since)})
+	open := slices.DeleteFunc(slices.Clone(p.newest), func(r record) bool { return r.Encryption != nil }) // The platform has no key for those.
 	switch due := s.Due(last.StartedAt.Time, p.now, 0); {
 	case seen.Scratch != nil:
 		p.judgeRehearsal(seen, claims)
 	case due.At.IsZero():
-	case len(p.newest) > 0 && !slices.ContainsFunc(claims, isScratch):
+	case len(open) > 0 && !slices.ContainsFunc(claims, isScratch):
 		// The environments take turns, by name.
-		p.beginRehearsal(seen, p.newest[max(0, slices.IndexFunc(p.newest, func(r record) bool { return r.Name > last.Environment }))])
+		p.beginRehearsal(seen, open[max(0, slices.IndexFunc(open, func(r record) bool { return r.Name > last.Environment }))])
 	}
 	p.nextRehearsal = s.Due(p.now, p.now, 0).Next
 	if r := seen.Rehearsal; r != nil && !r.Passed {

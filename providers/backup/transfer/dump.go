@@ -155,6 +155,7 @@ func (r *run) seal(ctx context.Context, e *v1alpha1.EnvironmentExport) (err erro
 	if r.kind == v1alpha1.TenantRestoreKind {
 		m.Annotations = map[string]string{catalog.SafetyAnnotation: r.owner.GetName()}
 	}
+	r.noteChoices(&m)
 	if e.DataAt != nil {
 		m.DataAt = e.DataAt.UTC()
 	}

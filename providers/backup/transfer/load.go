@@ -8,6 +8,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/utils/ptr"
@@ -28,7 +29,8 @@ func (r *run) accept(ctx context.Context, from steading.BackupSource) error {
 	if err != nil {
 		return err
 	}
-	if err := fits(b.Manifest, r.claim.Spec); err != nil {
+	wanted, err := r.narrow(b.Manifest)
+	if err := cmp.Or(err, fits(wanted, r.claim.Spec), b.Opens(ctx)); err != nil {
 		return err
 	}
 	if b, err = r.readBack(ctx, b.ID); err != nil || b == nil {
@@ -39,7 +41,7 @@ func (r *run) accept(ctx context.Context, from steading.BackupSource) error {
 	}
 	r.noteLimits(b.Manifest)
 	r.Phase, r.Bundle, r.Message = v1alpha1.Running, b.ID, "the bundle is intact"
-	for _, a := range b.Artifacts {
+	for _, a := range wanted.Artifacts {
 		if a.Kind != catalog.SecretsKind {
 			r.Stores = append(r.Stores, v1alpha1.StoreProgress{StoreReference: catalog.StoreOf(a), State: v1alpha1.StoreWaiting, Size: a.Size})
 		}
@@ -54,7 +56,9 @@ func fits(m bundle.Manifest, spec steading.EnvironmentSpec) error {
 		return fail(xpv2.ConditionReason(bundle.BundleInvalid), "the bundle's claim cannot be read: %v", err)
 	}
 	old, now := ptr.Deref(was.Spec.Runtime, steading.Runtime{}), ptr.Deref(spec.Runtime, steading.Runtime{})
-	if (old.Image == "") != (now.Image == "") {
+	ofComponent := func(a bundle.Artifact) bool { return a.Component != names.RuntimeContainer }
+	withHome := len(m.Artifacts) == 0 || len(slices.DeleteFunc(slices.Clone(m.Artifacts), ofComponent)) > 0
+	if withHome && (old.Image == "") != (now.Image == "") {
 		return fail(reasonClaimDiffers, "the bundle has the home of %s, which %s would not find: set spec.runtime.image as it was",
 			cmp.Or(old.Image, "the default image"), cmp.Or(now.Image, "the default image"))
 	}
@@ -140,7 +144,7 @@ func (r *run) load(ctx context.Context, saved []v1alpha1.StoreProgress) error {
 		r.wait("recording the restore")
 		return nil
 	}
-	r.restored()
+	r.restored(r.asOf(ctx))
 	return nil
 }
 
@@ -190,9 +194,18 @@ func (r *run) fetching(ctx context.Context, store runtimev1.StoreReference) func
 	}
 }
 
-func (r *run) restored() {
+// asOf says which moment the bundle holds. The data is in place by now, so an error only leaves that out.
+func (r *run) asOf(ctx context.Context) string {
+	b, err := r.catalog.Bundle(ctx, r.Bundle)
+	if err != nil {
+		return ""
+	}
+	return " as of " + catalog.AsOf(b.Manifest).UTC().Format(time.RFC3339)
+}
+
+func (r *run) restored(asOf string) {
 	export, environment, _ := names.BundleOf(r.Bundle)
-	r.finish(v1alpha1.Complete, steading.ReasonRestored, fmt.Sprintf("restored from environment %s in export %s", environment, export))
+	r.finish(v1alpha1.Complete, steading.ReasonRestored, fmt.Sprintf("restored from environment %s in export %s%s", environment, export, asOf))
 	for _, o := range r.NotIncluded {
 		r.Reason, r.Message = steading.ReasonPartiallyRestored, r.Message+"; there is no place for "+o.Name
 	}

@@ -2,12 +2,14 @@ package transfer
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"time"
 
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/catalog"
 )
 
 const (
@@ -27,28 +29,42 @@ type readings struct {
 }
 
 type reading struct {
-	begun  time.Time
-	done   bool
-	bundle *bundle.Bundle
-	err    error
+	begun    time.Time
+	done     bool
+	bundle   *bundle.Bundle
+	location *catalog.Location
+	err      error
 }
 
 func newReadings() *readings {
 	return &readings{running: map[string]int{}, results: utilcache.NewExpiring()}
 }
 
-// readBack returns a bundle once all of it was verified, and nil until then. A result is kept for a while, a
-// refusal longest: each new reading downloads the whole bundle.
+// readBack returns a bundle once all of it was verified, and nil until then.
 func (r *run) readBack(ctx context.Context, id string) (*bundle.Bundle, error) {
-	all, kind, key := r.readings, r.kind, string(r.owner.GetUID())+id
+	c := r.catalog
+	result := r.inBackground(ctx, id, "reading the bundle to verify it", func(ctx context.Context) reading {
+		b, err := c.Bundle(ctx, id)
+		if err == nil {
+			err = b.Verify(ctx)
+		}
+		return reading{bundle: b, err: err}
+	})
+	return result.bundle, result.err
+}
+
+// inBackground returns the result of read once there is one, and until then one that is not done. A result is kept for a while, a
+// refusal longest: each new reading downloads the whole bundle.
+func (r *run) inBackground(ctx context.Context, name, doing string, read func(context.Context) reading) reading {
+	all, kind, key := r.readings, r.kind, string(r.owner.GetUID())+name
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	kept, _ := all.results.Get(key)
 	result, begun := kept.(reading)
 	if result.done {
-		return result.bundle, result.err
+		return result
 	}
-	r.Message, r.again = "reading the bundle to verify it", min(max(r.now.Sub(result.begun)/4, readingPoll), poll)
+	r.Message, r.again = doing, min(max(r.now.Sub(result.begun)/4, readingPoll), poll)
 	if !begun && all.running[kind] < maxReadings {
 		r.again = readingPoll
 		all.running[kind]++
@@ -56,19 +72,15 @@ func (r *run) readBack(ctx context.Context, id string) (*bundle.Bundle, error) {
 		go func() {
 			ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), readingLimit)
 			defer cancel()
-			b, err := r.catalog.Bundle(ctx, id)
-			if err == nil {
-				err = b.Verify(ctx)
-			}
-			life := time.Minute
-			if reasonOf(err) != "" {
+			result, life := read(ctx), time.Minute
+			if result.done = true; reasonOf(result.err) != "" && !errors.Is(result.err, catalog.ErrNoKey) {
 				life = 24 * time.Hour
 			}
 			all.mu.Lock()
 			defer all.mu.Unlock()
 			all.running[kind]--
-			all.results.Set(key, reading{done: true, bundle: b, err: err}, life)
+			all.results.Set(key, result, life)
 		}()
 	}
-	return nil, nil //nolint:nilnil // There is no result yet.
+	return reading{}
 }

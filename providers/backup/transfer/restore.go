@@ -45,7 +45,7 @@ func (t *transfers) advanceRestore(ctx context.Context, req reconcile.Request, r
 		environment: runtimev1.ClaimReference{Namespace: restore.Namespace, Name: held},
 	}
 	again := r.advance(ctx, func(ctx context.Context) error { return r.restoreInPlace(ctx, restore) })
-	if status.Phase == v1alpha1.Failed {
+	if status.Phase == v1alpha1.Failed && restore.Spec.Path == "" {
 		status.Message += "; " + damage(status)
 	}
 	status.SetConditions(readiness(restore, status.Progress))
@@ -68,6 +68,9 @@ func (r *run) restoreInPlace(ctx context.Context, restore *v1alpha1.TenantRestor
 	}
 	if err := r.openCatalog(ctx); err != nil {
 		return err
+	}
+	if restore.Spec.Path != "" {
+		return r.restorePath(ctx, restore.Spec)
 	}
 	if r.Bundle == "" {
 		return r.accept(ctx, restore.Spec.From)

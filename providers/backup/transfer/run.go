@@ -37,6 +37,7 @@ const (
 	// ReasonNotOnKubernetes skips an environment on a machine.
 	ReasonNotOnKubernetes xpv2.ConditionReason = "NotOnKubernetes"
 	reasonClaimDiffers    xpv2.ConditionReason = "ClaimDiffers"
+	reasonNoPath          xpv2.ConditionReason = "NoPath"
 )
 
 // A failedError ends an attempt. Other errors are tried again within it.
@@ -59,6 +60,10 @@ func reasonOf(err error) xpv2.ConditionReason {
 		return failed.reason
 	case errors.Is(err, catalog.ErrNoBundle):
 		return xpv2.ConditionReason(bundle.BundleNotFound)
+	case errors.Is(err, catalog.ErrNoKey):
+		return xpv2.ConditionReason(bundle.WrongKey)
+	case errors.Is(err, catalog.ErrNoPath):
+		return reasonNoPath
 	case errors.Is(err, bucket.ErrUploadLost):
 		return runtimev1.ReasonInterrupted
 	default:
@@ -126,8 +131,10 @@ func (r *run) openCatalog(ctx context.Context) (err error) {
 	tenant, _ := names.TenantOf(r.environment.Namespace)
 	if r.catalog, err = r.catalogs.Open(ctx, tenant); err != nil {
 		r.Reason = steading.ReasonNoDestination
+		return err
 	}
-	return err
+	r.useOwnersKeys()
+	return nil
 }
 
 // readEnvironment reads the claim, and the runtime's Release if there is one. If uid is set, the claim must have it.

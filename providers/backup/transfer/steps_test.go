@@ -119,7 +119,7 @@ func TestAColdCopyWhosePasswordNoLongerFitsIsRestoredAndSaysSo(t *testing.T) {
 		}
 		r.answer(`{"reason":"LoginFailed","message":"wrong password"}`)
 	}
-	if r.restored(); r.Phase != v1alpha1.Complete || !strings.HasSuffix(r.Message, "checking mariadb mariadb/dump: wrong password") {
+	if r.restored(""); r.Phase != v1alpha1.Complete || !strings.HasSuffix(r.Message, "checking mariadb mariadb/dump: wrong password") {
 		t.Errorf("%s: %s", r.Phase, r.Message)
 	}
 }
@@ -176,7 +176,7 @@ func TestARehearsalAsksTheServersOfAColdCopy(t *testing.T) {
 		r.answer(`{"done":true}`)
 	}
 	passed, err := r.check(t.Context())
-	if r.restored(); !passed || !strings.HasSuffix(r.Message, "no check: command") {
+	if r.restored(""); !passed || !strings.HasSuffix(r.Message, "no check: command") {
 		t.Errorf("passed: %t, %s, %v", passed, r.Message, err)
 	}
 }

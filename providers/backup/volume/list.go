@@ -42,8 +42,15 @@ func (n *node) find(name string) *node {
 }
 
 // List returns what a restore would create, each folder before its entries and those by name. It holds all names in memory.
-func List(ctx context.Context, layers ...Layer) (all []Entry, _ error) {
-	top, err := readTree(ctx, layers)
+func List(ctx context.Context, layers ...Layer) ([]Entry, error) {
+	return ListSome(ctx, everything, layers...)
+}
+
+func everything(string) bool { return true }
+
+// ListSome is [List] for the wanted paths, among which their folders have to be. A hard link to any other file has no size.
+func ListSome(ctx context.Context, wanted func(name string) bool, layers ...Layer) (all []Entry, _ error) {
+	top, err := readTree(ctx, wanted, layers)
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +60,7 @@ func List(ctx context.Context, layers ...Layer) (all []Entry, _ error) {
 
 // lastingMembers returns the numbers of the members that no later pass replaces or deletes.
 func lastingMembers(ctx context.Context, layers []Layer) (map[int]bool, error) {
-	top, err := readTree(ctx, layers)
+	top, err := readTree(ctx, everything, layers)
 	lasting := map[int]bool{}
 	top.eachBelow(func(n *node) {
 		for _, number := range n.members {
@@ -63,10 +70,12 @@ func lastingMembers(ctx context.Context, layers []Layer) (map[int]bool, error) {
 	return lasting, err
 }
 
-func readTree(ctx context.Context, layers []Layer) (*node, error) {
+func readTree(ctx context.Context, wanted func(string) bool, layers []Layer) (*node, error) {
 	top, number := &node{children: map[string]*node{}}, 0
 	err := eachMember(ctx, layers, func(name string, member *tar.Header, content io.Reader) error {
-		number++
+		if number++; name != "." && !wanted(name) {
+			return nil
+		}
 		n, err := top.put(name, member, number)
 		if err != nil || member.Typeflag != typeListedDir {
 			return err

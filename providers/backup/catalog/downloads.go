@@ -1,0 +1,35 @@
+package catalog
+
+import (
+	"cmp"
+	"context"
+	"path"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+)
+
+// DownloadOf is the key in the bucket of the file that a request asks for.
+func (c *Catalog) DownloadOf(q *v1alpha1.BundleRequest) string {
+	return path.Join(names.Downloads(c.Tenant.Tenant), string(q.UID)+".tar")
+}
+
+// SweepDownloads deletes the tenant's files whose request is gone.
+func (c *Catalog) SweepDownloads(ctx context.Context) error {
+	// The bucket is listed first: a request exists before its file.
+	keys, err := c.Bucket.List(ctx, names.Downloads(c.Tenant.Tenant))
+	requests := &v1alpha1.BundleRequestList{}
+	if err := cmp.Or(err, c.client.List(ctx, requests, client.InNamespace(names.TenantNamespace(c.Tenant.Tenant)))); err != nil {
+		return err
+	}
+	for _, key := range keys {
+		if !slices.ContainsFunc(requests.Items, func(q v1alpha1.BundleRequest) bool { return c.DownloadOf(&q) == key }) {
+			err = errors.Join(err, c.Bucket.Delete(ctx, key))
+		}
+	}
+	return err
+}

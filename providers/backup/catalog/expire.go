@@ -1,0 +1,81 @@
+package catalog
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/internal/keep"
+)
+
+// ExpiresAnnotation has the time at which a bundle is deleted, in RFC 3339. In the manifest it outlives the TenantExport.
+const ExpiresAnnotation = "expires"
+
+// expiries returns when the bundles of an export that has ended expire. It returns none if one of them stays.
+func expiries(export *v1alpha1.TenantExport) (all []time.Time) {
+	for _, e := range export.Status.Environments {
+		switch {
+		case !e.Phase.Final(), e.Phase == v1alpha1.Complete && e.ExpiresAt == nil:
+			return nil
+		case e.Phase == v1alpha1.Complete:
+			all = append(all, e.ExpiresAt.Time)
+		}
+	}
+	return all
+}
+
+// expire deletes each export whose last bundle has expired, with its bundles. It returns the time until it has to look again.
+func (s syncer) expire(ctx context.Context, c *Catalog) (again time.Duration, _ error) {
+	exports := &v1alpha1.TenantExportList{}
+	err := s.Client.List(ctx, exports, client.InNamespace(names.TenantNamespace(c.Tenant.Tenant)))
+	again = syncInterval
+	for _, export := range exports.Items {
+		times := expiries(&export)
+		if len(times) == 0 {
+			continue
+		}
+		if left := slices.MaxFunc(times, time.Time.Compare).Sub(s.o.Clock.Now()); left > 0 {
+			again = min(again, left)
+			continue
+		}
+		err = errors.Join(err, s.remove(ctx, c, &export))
+	}
+	return again, errors.Wrap(err, "cannot delete an expired bundle")
+}
+
+// remove leaves an export for a later look while a restore reads from it, or another bundle refers to it.
+func (s syncer) remove(ctx context.Context, c *Catalog, export *v1alpha1.TenantExport) error {
+	for _, e := range export.Status.Environments {
+		if e.Phase != v1alpha1.Complete {
+			continue
+		}
+		if read, err := s.beingRestored(ctx, e.Bundle); read || err != nil {
+			return err
+		}
+		_, err := c.Bundle(ctx, e.Bundle) // Only what provably belongs to this tenant is deleted.
+		if err == nil {
+			err = bundle.Remove(ctx, c.Bucket, e.Bundle)
+		}
+		switch reason := bundle.ReasonOf(err); {
+		case reason == bundle.BundleNeeded:
+			return nil
+		case err != nil && reason == "":
+			return err
+		}
+	}
+	return keep.Delete(ctx, s.Client, export)
+}
+
+func (s syncer) beingRestored(ctx context.Context, id string) (bool, error) {
+	restores, origins := &v1alpha1.TenantRestoreList{}, &v1alpha1.OriginList{}
+	err := errors.Join(s.Client.List(ctx, restores), s.Client.List(ctx, origins))
+	reads := func(p v1alpha1.Progress) bool { return p.Bundle == id && !p.Phase.Final() }
+	return slices.ContainsFunc(restores.Items, func(r v1alpha1.TenantRestore) bool { return reads(r.Status.Progress) }) ||
+		slices.ContainsFunc(origins.Items, func(o v1alpha1.Origin) bool { return reads(o.Status.AtProvider) }), err
+}

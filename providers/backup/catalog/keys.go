@@ -1,0 +1,70 @@
+package catalog
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"filippo.io/age"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/util/retry"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
+)
+
+// ErrNoKey says that the Secret with an owner's key cannot be used.
+var ErrNoKey = errors.New("cannot use from.keySecretRef")
+
+// OwnKeys returns the only keys that new bundles are encrypted to, or nil if the platform's is among them.
+func (c *Catalog) OwnKeys() *v1alpha1.Encryption {
+	if c.Encryption == nil && c.Settings.RecipientsOnly {
+		return &v1alpha1.Encryption{Recipients: c.Settings.Recipients}
+	}
+	return c.Encryption
+}
+
+// unlock gives a private bundle the key that an owner has lent. The key is read each time, so deleting its Secret takes it back.
+func (c *Catalog) unlock(ctx context.Context, b *bundle.Bundle) (*bundle.Bundle, error) {
+	if !b.Private || c.Key == nil {
+		return b, nil
+	}
+	secret, err := c.catalogs.readSecret(ctx, c.Tenant, c.Key.Name)
+	if kerrors.IsNotFound(err) {
+		return nil, fmt.Errorf("%w: there is no Secret %s", ErrNoKey, c.Key.Name)
+	}
+	if err != nil {
+		return nil, err
+	}
+	identities, err := age.ParseIdentities(bytes.NewReader(secret.Data[names.IdentityKey]))
+	if err != nil { // Its text would quote the Secret.
+		return nil, fmt.Errorf("%w: entry %s of Secret %s has no age private key", ErrNoKey, names.IdentityKey, c.Key.Name)
+	}
+	return b.With(identities), nil
+}
+
+// readSecret reads a Secret of a tenant's namespace. The provider has access only during the call.
+func (cs *Catalogs) readSecret(ctx context.Context, tenant runtimev1.Identity, name string) (*corev1.Secret, error) {
+	cs.reading.Lock()
+	defer cs.reading.Unlock()
+	key, secret := client.ObjectKey{Namespace: names.TenantNamespace(tenant.Tenant), Name: name}, &corev1.Secret{}
+	// No environment has a dot in its name.
+	right := tenantrefs.Right(names.ProviderBackup, key.Namespace, names.BackupSecrets("owner.key"), names.BackupSecretsRole, tenant)
+	err := cs.rights.Give(ctx, right, tenant, kit.TenantClaim(runtimev1.ClaimReference{Namespace: names.SystemNamespace, Name: tenant.Tenant}))
+	if err == nil {
+		// The API server may see the deletion of the last call's binding before this one.
+		patience := wait.Backoff{Steps: 20, Duration: 50 * time.Millisecond}
+		err = retry.OnError(patience, kerrors.IsForbidden, func() error { return cs.rights.Uncached.Get(ctx, key, secret) })
+	}
+	return secret, cmp.Or(err, cs.rights.Take(ctx, right))
+}

@@ -1,0 +1,240 @@
+package catalog
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"k8s.io/utils/ptr"
+
+	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/volume"
+	"github.com/steading-dev/steading/providers/internal/stores"
+)
+
+const (
+	// maxSearched is how many bundles are read in search of a path.
+	maxSearched = 10
+	// maxEntries bounds the names that are held in memory.
+	maxEntries = 100_000
+)
+
+// ErrNoPath says that a selection names nothing in a bundle.
+var ErrNoPath = errors.New("no such path")
+
+// A noPathError is [ErrNoPath] in its own words.
+type noPathError struct{ error }
+
+func (noPathError) Is(target error) bool { return target == ErrNoPath }
+
+func noPath(format string, args ...any) error { return noPathError{fmt.Errorf(format, args...)} }
+
+// Depth says how much of what is below a path is listed.
+type Depth int
+
+// Depths of a listing.
+const (
+	Itself Depth = iota
+	Children
+	Descendants
+)
+
+// A Location is a file or folder in a bundle.
+type Location struct {
+	Bundle   *bundle.Bundle
+	Artifact bundle.Artifact
+	Place
+	// Entries are the file, or what is in the folder. Their paths are as an owner writes them.
+	Entries []volume.Entry
+}
+
+// A Place is a path on a volume.
+type Place struct {
+	// Path from the volume's top, and Shown as an owner writes it.
+	Path, Shown string
+	// Mounted is true for the folder that the container has as its mount.
+	Mounted bool
+}
+
+// Locate finds a path in a bundle, or without an export in the newest that has it: a file may have been deleted before the last backup.
+// It reads the whole volume of each bundle that it tries, and checks its digest.
+func (c *Catalog) Locate(ctx context.Context, from steading.BackupSource, s v1alpha1.Selection, depth Depth) (*Location, error) {
+	newest, err := c.Find(ctx, from)
+	if err != nil {
+		return nil, err
+	}
+	found, missing := locate(ctx, newest, s, depth)
+	if from.Export != "" || !errors.Is(missing, ErrNoPath) {
+		return found, missing
+	}
+	from.Tenant = cmp.Or(from.Tenant, c.Tenant.Tenant)
+	ids, err := c.matching(ctx, from)
+	searched := 0
+	for _, id := range ids[min(slices.Index(ids, newest.ID)+1, len(ids)):] {
+		b, err := c.Bundle(ctx, id)
+		if err == nil && b.Annotations[SafetyAnnotation] != "" {
+			continue
+		}
+		if err == nil {
+			found, err = locate(ctx, b, s, depth)
+		}
+		switch reason := bundle.ReasonOf(err); {
+		case reason == bundle.AnotherTenant || reason == bundle.WrongKey:
+		case !errors.Is(err, ErrNoPath):
+			return found, err
+		case searched+2 == maxSearched:
+			return nil, fmt.Errorf("%w; the %d backups before it were searched too: name an older one to look further", missing, searched+1)
+		default:
+			searched++
+		}
+	}
+	if searched > 0 {
+		missing = fmt.Errorf("%w; all earlier backups were searched too", missing)
+	}
+	return nil, cmp.Or(err, missing)
+}
+
+// LocateIn finds a path in one bundle.
+func (c *Catalog) LocateIn(ctx context.Context, id string, s v1alpha1.Selection) (*Location, error) {
+	b, err := c.Bundle(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	return locate(ctx, b, s, Itself)
+}
+
+func locate(ctx context.Context, b *bundle.Bundle, s v1alpha1.Selection, depth Depth) (*Location, error) {
+	a, err := volumeOf(b.Manifest, s)
+	if err != nil {
+		return nil, err
+	}
+	places, err := PlacesOf(b.Manifest, s)
+	if err != nil {
+		return nil, err
+	}
+	var layers []volume.Layer
+	for _, layer := range a.Layers() {
+		layers = append(layers, func() (io.ReadCloser, error) { return b.Content(ctx, layer) })
+	}
+	count := 0
+	entries, err := volume.ListSome(ctx, func(name string) bool {
+		wanted := slices.ContainsFunc(places, func(p Place) bool { return reaches(p.Path, name, depth) })
+		if wanted {
+			count++
+		}
+		return wanted && count <= maxEntries
+	}, layers...)
+	if err != nil {
+		return nil, err
+	}
+	if count > maxEntries {
+		return nil, fmt.Errorf("cannot list %s: it has more than %d files; give a longer path", s.Path, maxEntries)
+	}
+	for _, p := range places {
+		if p.Path == "." || slices.ContainsFunc(entries, func(e volume.Entry) bool { return e.Path == p.Path }) {
+			return &Location{Bundle: b, Artifact: a, Place: p, Entries: p.show(entries)}, nil
+		}
+	}
+	return nil, noPath("backup %s has no %.300s", b.Export, places[0].Shown)
+}
+
+// below returns what follows a folder in a clean path.
+func below(folder, name string) (rest string, ok bool) {
+	if folder == "." {
+		return name, name != "."
+	}
+	return strings.CutPrefix(name, strings.TrimSuffix(folder, "/")+"/")
+}
+
+// reaches reports whether a name is on the way to a path, or below it within the depth.
+func reaches(wanted, name string, depth Depth) bool {
+	if rest, ok := below(wanted, name); ok {
+		return depth == Descendants || depth == Children && !strings.Contains(rest, "/")
+	}
+	_, above := below(name, wanted)
+	return above || name == wanted
+}
+
+func (p Place) show(entries []volume.Entry) (shown []volume.Entry) {
+	for _, e := range entries {
+		if rest, ok := below(p.Path, e.Path); ok || e.Path == p.Path && !e.Mode.IsDir() {
+			if e.Path = p.Shown; ok {
+				e.Path = path.Join(p.Shown, rest)
+			}
+			shown = append(shown, e)
+		}
+	}
+	return shown
+}
+
+// volumeOf returns the artifact that a selection's path is in.
+func volumeOf(m bundle.Manifest, s v1alpha1.Selection) (bundle.Artifact, error) {
+	component := cmp.Or(s.Component, names.RuntimeContainer)
+	var fit []bundle.Artifact
+	var all, dumps []string
+	for _, a := range m.Artifacts {
+		switch {
+		case a.Component != component:
+		case a.Kind != stores.Volume:
+			dumps = append(dumps, a.Kind)
+		default:
+			all = append(all, a.Name)
+			if a.Name == s.Volume || s.Volume == "" && (component != names.RuntimeContainer || a.Name == "home") {
+				fit = append(fit, a)
+			}
+		}
+	}
+	switch {
+	case len(fit) == 1:
+		return fit[0], nil
+	case len(all) > 0:
+		return bundle.Artifact{}, noPath("name one of the volumes that backup %s has of %s: %s", m.Export, component, strings.Join(all, ", "))
+	case len(dumps) > 0:
+		return bundle.Artifact{}, noPath("backup %s has a %s dump of component %s, and no files; restore it without a path", m.Export, dumps[0], component)
+	default:
+		return bundle.Artifact{}, noPath("backup %s has no volume of component %s", m.Export, component)
+	}
+}
+
+// PlacesOf returns where on its volume a path may be. Outside the home, each folder above it may be a VOLUME of the image.
+func PlacesOf(m bundle.Manifest, s v1alpha1.Selection) ([]Place, error) {
+	if cmp.Or(s.Component, names.RuntimeContainer) != names.RuntimeContainer || cmp.Or(s.Volume, "home") != "home" {
+		inside := path.Join(".", path.Clean("/"+s.Path))
+		return []Place{{Path: inside, Shown: inside, Mounted: inside == "."}}, nil
+	}
+	var claim steading.Environment
+	if err := json.Unmarshal(m.Claim, &claim); err != nil {
+		return nil, noPath("the claim in backup %s cannot be read: %w", m.Export, err)
+	}
+	r := ptr.Deref(claim.Spec.Runtime, steading.Runtime{})
+	home := path.Clean(cmp.Or(ptr.Deref(r.Home, steading.HomeVolume{}).Path, volumes.DefaultHome))
+	absolute := path.Clean(s.Path)
+	if !path.IsAbs(absolute) {
+		absolute = path.Join(home, strings.TrimPrefix(s.Path+"/", "~/"))
+	}
+	if rest, ok := below(home, absolute+"/."); ok {
+		p := Place{Path: path.Clean(rest), Shown: path.Clean(rest), Mounted: absolute == home}
+		if r.Image != "" {
+			p.Path = volumes.Folder(home, absolute)
+		}
+		return []Place{p}, nil
+	}
+	var all []Place
+	for mount := absolute; mount != "/" && r.Image != ""; mount = path.Dir(mount) {
+		all = append(all, Place{Path: volumes.Folder(home, mount) + absolute[len(mount):], Shown: absolute, Mounted: mount == absolute})
+	}
+	if len(all) == 0 {
+		return nil, noPath("backups have the home, which is %s, and not %.300s", home, absolute)
+	}
+	return all, nil
+}

@@ -1,0 +1,172 @@
+// Package request answers BundleRequests: it lists the files in a bundle, or writes the bundle as one file that an owner can fetch.
+//
+// Reading a bundle takes longer than a reconcile may, so it runs in the background. After a restart it begins again.
+package request
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/backup/catalog"
+	"github.com/steading-dev/steading/providers/internal/kit"
+)
+
+const (
+	// life is how long a request, and with it its file, stays after the answer.
+	life = time.Hour
+	// workLimit ends work whose connection hangs, and the wait of a request that never gets its turn.
+	workLimit = 6 * time.Hour
+	// mostJobs run at a time. One tenant gets half of them.
+	mostJobs = 4
+	// A job is asked for its result after firstPoll, and then less and less often.
+	firstPoll, lastPoll = 50 * time.Millisecond, 3 * time.Second
+)
+
+// Setup adds the controller.
+func Setup(mgr manager.Manager, o kit.Options, catalogs *catalog.Catalogs) error {
+	r := &reconciler{client: mgr.GetClient(), clock: o.Clock, catalogs: catalogs, jobs: map[types.NamespacedName]*job{}}
+	return kit.Controller[*v1alpha1.BundleRequest]{Name: "bundlerequest", Reconciler: r}.Setup(mgr, o)
+}
+
+type reconciler struct {
+	client   client.Client
+	clock    clock.PassiveClock
+	catalogs *catalog.Catalogs
+
+	mu   sync.Mutex
+	jobs map[types.NamespacedName]*job
+}
+
+// A job works on one request. It stays until the request is gone, so that a stale cache does not start it again.
+type job struct {
+	request *v1alpha1.BundleRequest
+	began   time.Time
+	cancel  context.CancelFunc
+	written atomic.Int64
+	// done is set once answer and err are.
+	done   atomic.Bool
+	answer []byte
+	err    error
+}
+
+// Reconcile answers a request once, and later deletes it. A failure is the answer, because a user is waiting.
+func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
+	q := &v1alpha1.BundleRequest{}
+	if err := r.client.Get(ctx, req.NamespacedName, q); client.IgnoreNotFound(err) != nil {
+		return reconcile.Result{}, err
+	}
+	if err := r.forgetOther(ctx, req.NamespacedName, q.UID); err != nil || q.UID == "" {
+		return reconcile.Result{}, err
+	}
+	end := q.CreationTimestamp.Add(workLimit + life)
+	if q.Status.CompletedAt != nil {
+		end = q.Status.CompletedAt.Add(life)
+	}
+	left := end.Sub(r.clock.Now())
+	if left <= 0 {
+		return reconcile.Result{}, client.IgnoreNotFound(r.client.Delete(ctx, q, client.Preconditions{UID: &q.UID}))
+	}
+	if q.Status.Phase.Final() {
+		return reconcile.Result{RequeueAfter: left}, nil
+	}
+	status, again := r.statusOf(r.jobFor(ctx, q))
+	if status.Phase == q.Status.Phase && status.Message == q.Status.Message {
+		return reconcile.Result{RequeueAfter: again}, nil
+	}
+	q.Status = status
+	return errors.SilentlyRequeueOnConflict(reconcile.Result{RequeueAfter: again}, client.IgnoreNotFound(r.client.Status().Update(ctx, q)))
+}
+
+// forgetOther ends the job of a request that is gone, and deletes its file. The catalog's hourly sweep finds what is missed here.
+func (r *reconciler) forgetOther(ctx context.Context, key types.NamespacedName, present types.UID) error {
+	r.mu.Lock()
+	j := r.jobs[key]
+	gone := j != nil && j.request.UID != present
+	if gone {
+		j.cancel()
+		delete(r.jobs, key)
+	}
+	r.mu.Unlock()
+	if !gone || j.request.Spec.Type != v1alpha1.RequestFile {
+		return nil
+	}
+	tenant, _ := names.TenantOf(key.Namespace)
+	c, err := r.catalogs.Open(ctx, tenant)
+	if err != nil {
+		return err
+	}
+	return c.SweepDownloads(ctx)
+}
+
+// jobFor returns the request's job, which it starts if there is room. It returns nil while there is none.
+func (r *reconciler) jobFor(ctx context.Context, q *v1alpha1.BundleRequest) *job {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	key := client.ObjectKeyFromObject(q)
+	var all, own int
+	for of, j := range r.jobs {
+		switch {
+		case of == key:
+			return j
+		case j.done.Load() && j.request.Spec.Type == v1alpha1.RequestList:
+		case j.done.Load(): // A file takes room in the bucket for as long as its request exists.
+			own += sameTenant(of, key)
+		default:
+			all, own = all+1, own+sameTenant(of, key)
+		}
+	}
+	if all >= mostJobs || own >= mostJobs/2 {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), workLimit)
+	j := &job{request: q.DeepCopy(), began: r.clock.Now(), cancel: cancel}
+	r.jobs[key] = j
+	go func() {
+		defer cancel()
+		j.answer, j.err = j.run(ctx, r.catalogs)
+		j.done.Store(true)
+	}()
+	return j
+}
+
+func sameTenant(a, b types.NamespacedName) int {
+	if a.Namespace == b.Namespace {
+		return 1
+	}
+	return 0
+}
+
+func (r *reconciler) statusOf(j *job) (v1alpha1.BundleRequestStatus, time.Duration) {
+	now := r.clock.Now()
+	switch {
+	case j == nil:
+		message := fmt.Sprintf("waiting for its turn: a tenant has %d listings or downloads at a time, and the platform %d", mostJobs/2, mostJobs)
+		return v1alpha1.BundleRequestStatus{Phase: v1alpha1.Pending, Message: message}, lastPoll
+	case !j.done.Load():
+		status, age := v1alpha1.BundleRequestStatus{Phase: v1alpha1.Running}, now.Sub(j.began)
+		if age > time.Second {
+			status.Message = "reading the backup"
+			if n := j.written.Load(); n > 0 {
+				status.Message = "encrypting the backup to your key: " + catalog.Size(n)
+			}
+		}
+		return status, min(max(age/2, firstPoll), lastPoll)
+	case j.err != nil:
+		return v1alpha1.BundleRequestStatus{Phase: v1alpha1.Failed, Message: kit.CleanMessage(j.err.Error()), CompletedAt: new(metav1.NewTime(now))}, life
+	default:
+		return v1alpha1.BundleRequestStatus{Phase: v1alpha1.Complete, Answer: j.answer, CompletedAt: new(metav1.NewTime(now))}, life
+	}
+}
