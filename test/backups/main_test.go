@@ -54,6 +54,8 @@ func TestBackups(t *testing.T) {
 			"differences": w.onlyChangesAreStored,
 			"interrupted": w.interruptedRestoreSavesAgain, "warning": ignoredScheduleIsReported, "stores": w.otherStoresLoseNothing,
 			"generated": w.generatedKeysComeBack, "sick": w.failedDumpIsCopiedCold, "renewal": w.runningStepGetsNewURLs,
+			"owner restores": w.ownerRestoresAndClones, "owner keys": w.ownKeysAloneOpenABundle, "owner keeps": w.keptVolumesAreFoundAndPurged,
+			"owner deletes": w.deletionWaitsForItsExport,
 		} {
 			all.Go(func() { t.Run(name, test) })
 		}

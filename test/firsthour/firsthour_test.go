@@ -80,8 +80,9 @@ func TestFirstHour(t *testing.T) {
 		sh.want(t, "kubectl steading exec hello -- wget -qO- "+server.URL, "beyond the node")
 	})
 	t.Run("the first backup", func(t *testing.T) {
-		sh.want(t, harness.Documented(t, "../../docs/use/backups.md", "## The first backup")[0])
-		sh.want(t, "kubectl wait tenantexport/before-upgrade -n tenant-globex --for=jsonpath={.status.phase}=Complete --timeout=10m")
+		commands := strings.Join(harness.Documented(t, "../../docs/use/backups.md", "## The first backup"), "\n")
+		t.Log(sh.want(t, commands, "Backup first is complete", "index.html is back"))
+		sh.want(t, "kubectl steading exec hello -- wget -qO- 127.0.0.1:8080", "Hello from Steading")
 	})
 }
 
