@@ -87,10 +87,12 @@ func TestClasses(t *testing.T) {
 			}},
 			{Name: "sandbox", ClassSettings: runtimev1.ClassSettings{RuntimeClassName: "sandbox"}},
 			{Name: "plain"},
+			{Name: "pooled", ClassSettings: runtimev1.ClassSettings{NodeSelector: map[string]runtimev1.LabelValue{"pool": "gpu"}}},
 		}
 	})
 	t.Run("GPUs", testGPUs)
 	t.Run("sandbox", testSandbox)
+	t.Run("context", testClassOnAContext)
 }
 
 func inClass(tenant, name, class string) *steading.Environment {
@@ -208,7 +210,7 @@ func testSandbox(t *testing.T) {
 	suite.Create(t, e)
 	waitSays(t, e, "tenant boxed has no class gpu: set spec.class to one of sandbox, plain")
 	harness.Change(t, &suite, e, func(e *steading.Environment) { e.Spec.Class = "" })
-	waitSays(t, e, "cannot run class sandbox, since it has no RuntimeClass sandbox")
+	waitSays(t, e, "cannot run class sandbox (it has no RuntimeClass sandbox)")
 
 	// The runtime takes the whole size, so its pod passes the quota only if the overhead was counted.
 	suite.Create(t, sandboxRuntime())
@@ -232,6 +234,37 @@ func testSandbox(t *testing.T) {
 		}
 		return fmt.Errorf("it has %+v", tenant.Status.Classes)
 	})
+}
+
+// Only the platform's cluster has the pool gpu.
+func testClassOnAContext(t *testing.T) {
+	suite.NewTenant(t, "far", steading.TenantSpec{Classes: &steading.TenantClasses{Allowed: []string{"pooled", "plain"}}})
+	c := suite.EdgeContext("far", "edge", harness.BySecret("edge"))
+	suite.Create(t, harness.TokenSecret("far", "edge", suite.EdgeToken(t, "far")), c)
+	suite.WaitContext(t, c, "running", harness.ContextRunning)
+	e := inClass("far", "dev", "pooled")
+	suite.Create(t, e)
+	waitSays(t, e, "no context with room can run class pooled: edge (it has no node with the labels pool=gpu)")
+	harness.Change(t, &suite, e, func(e *steading.Environment) { e.Spec.Class = "plain" })
+	suite.WaitFor(t, e, "ready", harness.Ready)
+	edge := client.NewDryRunClient(suite.EdgeClient(t))
+	harness.Eventually(t, "the class holds on the edge", func(ctx context.Context) error {
+		err := edge.Create(ctx, &corev1.Pod{
+			ObjectMeta: metav1.ObjectMeta{Namespace: "far-dev", Name: "later"},
+			Spec: corev1.PodSpec{
+				Containers: []corev1.Container{{Name: "c", Image: "node:22"}}, Tolerations: []corev1.Toleration{{Key: "pool", Value: "gpu"}},
+			},
+		})
+		if err == nil || !strings.Contains(err.Error(), "of class plain may not tolerate") {
+			return fmt.Errorf("the answer is %w", err)
+		}
+		return nil
+	})
+	// Later tests expect the edge without Steading's policies.
+	for _, obj := range []client.Object{e, c} {
+		suite.Delete(t, obj)
+		suite.WantGone(t, obj)
+	}
 }
 
 func TestAllowedImagesForAllPods(t *testing.T) {

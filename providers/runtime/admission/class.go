@@ -141,7 +141,7 @@ func (d *decider) class(a Applicant, v *verdict) *v1alpha1.Refusal {
 	case next != nil:
 		offer, known := a.Offers[v.grant.Context]
 		if offer.Lacks != "" {
-			return placing(steading.ReasonClassUnavailable, "context %q cannot run class %s, since %s; %s",
+			return placing(steading.ReasonClassUnavailable, "context %q cannot run class %s (%s): %s",
 				v.grant.Context, next.Name, offer.Lacks, addWhatLacks)
 		}
 		v.undecided = v.undecided || !known

@@ -107,6 +107,23 @@ func TestResolverNeverBlocksAndWakes(t *testing.T) {
 	}
 }
 
+func TestAnExpiredAnswerIsNotUsed(t *testing.T) {
+	r, reg, clock := resolving(t)
+	r.expiry = offerAge
+	_, _ = r.Resolve("acme", runtimeChart)
+	reg.wakes(t)
+	gone := errors.New("it has no node")
+	reg.says("", gone)
+	clock.Step(offerAge + time.Second)
+	if _, err := r.Resolve("acme", runtimeChart); !errors.Is(err, errAsking) {
+		t.Fatalf("error %v", err)
+	}
+	reg.wakes(t)
+	if _, err := r.Resolve("acme", runtimeChart); !errors.Is(err, gone) {
+		t.Errorf("error %v", err)
+	}
+}
+
 func TestResolverTellsTheRegistrysErrorOnceAndRetries(t *testing.T) {
 	r, reg, clock := resolving(t)
 	reg.says("", errors.New("401 Unauthorized"))

@@ -16,6 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/class"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
@@ -189,6 +190,20 @@ func TestRollbackThatWorkedAtLast(t *testing.T) {
 	}.judge()
 	if v.message != "as was said" || !v.served {
 		t.Errorf("got %+v", v)
+	}
+}
+
+func TestNoRollbackIntoAnotherClass(t *testing.T) {
+	s := observation{
+		parameters: fixture.Parameters("2"), status: v1alpha1.ReleaseObservation{Deployed: &v1alpha1.Deployed{Revision: 1}},
+		history: helm.History{rec(1, helmrelease.StatusSuperseded, one), rec(2, helmrelease.StatusDeployed, two)},
+	}
+	s.parameters.Class = &v1alpha1.GrantedClass{Name: "gpu"}
+	if to := s.rollbackTarget(); to != nil {
+		t.Errorf("it would go back to revision %d, which has no class", to.Revision)
+	}
+	if s.history[0].Class = class.Digest(s.parameters.Class); s.rollbackTarget() == nil {
+		t.Error("it would not go back within its class")
 	}
 }
 
