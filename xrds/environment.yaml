@@ -1337,7 +1337,7 @@ spec:
                 x-kubernetes-list-type: atomic
               unlistedImages:
                 description: |-
-                  UnlistedImages are the repositories of its components' images that the operator's allowedImages does not cover. Their pods are
+                  UnlistedImages are the repositories of its own and its components' images that the operator's allowedImages does not cover. Their pods are
                   refused once the operator sets allowedImagesFor to AllPods.
                 items:
                   type: string

@@ -1007,7 +1007,7 @@ spec:
                     type: string
                   repositories:
                     description: Repositories of the images that a component's chart
-                      names, such as docker.io/library/postgres.
+                      or spec.runtime.image names, such as docker.io/library/postgres.
                     items:
                       type: string
                     type: array
