@@ -76,10 +76,10 @@ func (w world) keptVolumesAreFoundAndPurged(t *testing.T) {
 	if again := removeVault(); again[0].UID != first[0].UID || again[1].UID != first[1].UID {
 		t.Errorf("the component had %+v, and then %+v", first, again)
 	}
-	me := newOwner(t, "keeps")
-	me.want("status dev", 0, "Kept volume keeps-vault-files, 1Gi, of the removed component vault")
-	me.want("purge dev home", 1, "keeps nothing called home")
-	me.want("purge dev vault", 0, "data-keeps-vault-0 of component vault is deleted")
+	me := NewOwner(t, &suite, "keeps")
+	me.Want("status dev", 0, "Kept volume keeps-vault-files, 1Gi, of the removed component vault")
+	me.Want("purge dev home", 1, "keeps nothing called home")
+	me.Want("purge dev vault", 0, "data-keeps-vault-0 of component vault is deleted")
 	suite.WantGone(t, password)
 	suite.WantGone(t, &corev1.PersistentVolumeClaim{ObjectMeta: in("keeps-vault-files")})
 	harness.Get(t, &suite, &corev1.PersistentVolumeClaim{ObjectMeta: in(names.HomeClaim("keeps"))})
@@ -110,17 +110,17 @@ func (w world) deletionWaitsForItsExport(t *testing.T) {
 	w.AwaitResumed(t, e)
 	expireNow(t, "last-dev")
 	suite.WaitFor(t, e, "expired", func(e *steading.Environment) bool { return e.Status.Phase == steading.EnvironmentExpired })
-	me := newOwner(t, "last")
-	me.want("restore dev", 1, "has expired")
-	me.want("clone dev again", 0, "Copying backup dev-final-")
+	me := NewOwner(t, &suite, "last")
+	me.Want("restore dev", 1, "has expired")
+	me.Want("clone dev again", 0, "Copying backup dev-final-")
 	again := harness.Get(t, &suite, &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: "again"}})
 	if w.wantData(t, again, "one"); again.Spec.From.Export == removal.Name {
 		t.Error("the expiry had no export of its own")
 	}
 
-	me.want("backup again --name brief --keep-for 1s --wait=false", 0)
+	me.Want("backup again --name brief --keep-for 1s --wait=false", 0)
 	suite.WantGone(t, &backupv1.TenantExport{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: "brief"}})
-	me.want("backups again --from brief --path .", 1, "there is no such bundle")
+	me.Want("backups again --from brief --path .", 1, "there is no such bundle")
 }
 
 // expireNow makes a Placement's day of notice end, as an operator can.

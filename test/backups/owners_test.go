@@ -11,7 +11,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"strings"
 	"testing"
 
 	"filippo.io/age"
@@ -26,35 +25,6 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// An owner runs the plugin with an owner's rights. Its commands wait for several steps, so they get more time than others.
-type owner struct {
-	t    *testing.T
-	user harness.PluginUser
-}
-
-func newOwner(t *testing.T, tenant string) owner {
-	t.Helper()
-	return owner{t, suite.PluginUser(t, tenant)}
-}
-
-func (o owner) want(line string, code int, phrases ...string) string {
-	o.t.Helper()
-	ctx, cancel := context.WithTimeout(o.t.Context(), 4*harness.Within)
-	defer cancel()
-	cmd := o.user.Command(ctx, strings.Fields(line)...)
-	raw, _ := cmd.CombinedOutput()
-	o.t.Logf("$ kubectl steading %s\n%s", line, raw)
-	if got := cmd.ProcessState.ExitCode(); got != code {
-		o.t.Fatalf("%s: exit code %d, want %d", line, got, code)
-	}
-	for _, phrase := range phrases {
-		if !strings.Contains(strings.Join(strings.Fields(string(raw)), " "), phrase) {
-			o.t.Errorf("%s: the output lacks %q", line, phrase)
-		}
-	}
-	return string(raw)
-}
-
 func wantFile(t *testing.T, name, text string) {
 	t.Helper()
 	if have, err := os.ReadFile(name); string(have) != text {
@@ -64,54 +34,54 @@ func wantFile(t *testing.T, name, text string) {
 
 func (w world) ownerRestoresAndClones(t *testing.T) {
 	e := w.newEnvironment(t, "mine")
-	me, files := newOwner(t, "mine"), w.files(t, e)
+	me, files := NewOwner(t, &suite, "mine"), w.files(t, e)
 	home := filepath.Dir(files[0])
 	notes := filepath.Join(home, "src", "notes")
 	must(t, errors.Join(os.Mkdir(filepath.Dir(notes), 0o750), os.WriteFile(notes, []byte("old"), 0o640)))
 
-	me.want("restore dev", 1, "has no backup")
-	me.want("backup dev --name first", 0, "Backup first is complete")
-	me.want("backup dev --name first", 1, "choose another --name")
+	me.Want("restore dev", 1, "has no backup")
+	me.Want("backup dev --name first", 0, "Backup first is complete")
+	me.Want("backup dev --name first", 1, "choose another --name")
 	w.AwaitResumed(t, e)
 	must(t, os.RemoveAll(filepath.Dir(notes)))
 	w.write(t, e, "two")
 
 	// The clone's backup is newer, and lacks the file.
-	me.want("clone dev dev", 1, "the name dev is taken")
-	me.want("clone dev twin", 0, "Copying backup dev-", "twin created")
+	me.Want("clone dev dev", 1, "the name dev is taken")
+	me.Want("clone dev twin", 0, "Copying backup dev-", "twin created")
 	twin := harness.Get(t, &suite, &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: "twin"}})
 	w.wantData(t, twin, "two")
-	me.want("backups", 0, "first mine/dev", "Request Complete expires")
-	me.want("status dev", 0, "Last backup", twin.Spec.From.Export)
-	me.want("backups dev --path src", 0, "In backup first", "-rw-r----- 3B", "src/notes")
-	me.want("backups dev --path /etc", 1, "backups have the home")
-	me.want("restore dev --path src/none", 1, "has no src/none; all earlier backups were searched too")
-	me.want("restore dev --path /home/steading/src/notes", 0, "src/notes is back", "first")
+	me.Want("backups", 0, "first mine/dev", "Request Complete expires")
+	me.Want("status dev", 0, "Last backup", twin.Spec.From.Export)
+	me.Want("backups dev --path src", 0, "In backup first", "-rw-r----- 3B", "src/notes")
+	me.Want("backups dev --path /etc", 1, "backups have the home")
+	me.Want("restore dev --path src/none", 1, "has no src/none; all earlier backups were searched too")
+	me.Want("restore dev --path /home/steading/src/notes", 0, "src/notes is back", "first")
 	wantFile(t, notes, "old")
-	me.want("restore dev --path file --from first", 0, "file.restored")
+	me.Want("restore dev --path file --from first", 0, "file.restored")
 	wantFile(t, files[0]+".restored", private+"one0")
 	w.wantData(t, e, "two")
 
-	me.want("restore dev --component none", 1, "has no data of component none")
-	said := me.want("restore dev --component db --from first", 0, "Restoring from backup first")
+	me.Want("restore dev --component none", 1, "has no data of component none")
+	said := me.Want("restore dev --component db --from first", 0, "Restoring from backup first")
 	wantFile(t, files[0], private+"two0")
 	wantFile(t, files[1], private+"one1")
-	me.want(regexp.MustCompile(`To undo this: kubectl steading (.*)`).FindStringSubmatch(said)[1], 0)
+	me.Want(regexp.MustCompile(`To undo this: kubectl steading (.*)`).FindStringSubmatch(said)[1], 0)
 	w.wantData(t, e, "two")
 }
 
 func (w world) ownKeysAloneOpenABundle(t *testing.T) {
 	e, dir := w.newEnvironment(t, "keyed"), t.TempDir()
-	me, right, wrong := newOwner(t, "keyed"), filepath.Join(dir, "right"), filepath.Join(dir, "wrong")
+	me, right, wrong := NewOwner(t, &suite, "keyed"), filepath.Join(dir, "right"), filepath.Join(dir, "wrong")
 	must(t, errors.Join(os.WriteFile(right, []byte("correct horse\n"), 0o600), os.WriteFile(wrong, []byte("battery\n"), 0o600)))
-	me.want("backup dev --name locked --passphrase-file "+right, 0, "is complete")
-	me.want("backups dev", 0, "needs your key")
+	me.Want("backup dev --name locked --passphrase-file "+right, 0, "is complete")
+	me.Want("backups dev", 0, "needs your key")
 	w.AwaitResumed(t, e)
 	w.write(t, e, "two")
 
 	w.Run(t, NewRestore("keyless", "locked", e), backupv1.Failed, "the platform cannot open", "no data was changed")
-	me.want("restore dev --passphrase-file "+wrong, 1, "the passphrase is wrong")
-	me.want("restore dev --passphrase-file "+right, 0, "restored from")
+	me.Want("restore dev --passphrase-file "+wrong, 1, "the passphrase is wrong")
+	me.Want("restore dev --passphrase-file "+right, 0, "restored from")
 	w.wantData(t, e, "one")
 	secrets := &corev1.SecretList{}
 	must(t, suite.Admin.List(t.Context(), secrets, client.InNamespace(e.Namespace)))
@@ -122,8 +92,8 @@ func (w world) ownKeysAloneOpenABundle(t *testing.T) {
 	}
 
 	file := filepath.Join(dir, "dev.tar")
-	me.want("download dev --from locked -f "+file+" --passphrase-file "+right, 0, "has backup locked")
-	me.want("download dev --from locked -f "+file+" --passphrase-file "+right, 1, "file exists")
+	me.Want("download dev --from locked -f "+file+" --passphrase-file "+right, 0, "has backup locked")
+	me.Want("download dev --from locked -f "+file+" --passphrase-file "+right, 1, "file exists")
 	raw, err := os.ReadFile(file)
 	must(t, err)
 	members := untar(t, bytes.NewReader(raw))

@@ -27,7 +27,7 @@ import (
 func backupRoundTrip(t *testing.T) {
 	databases.Install(t, map[string]string{"/usr/bin/age": "age"})
 	d := backups.SetUp(t, &suite)
-	suite.NewTenant(t, "saved", steading.TenantSpec{})
+	suite.NewTenant(t, "saved", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "saved"}}})
 	e := harness.Environment("saved", "dev")
 	e.Spec.Version, e.Spec.Size, e.Spec.Network = "", steading.MustResources("1", "1Gi", "3Gi"), &steading.Network{Isolated: true}
 	e.Spec.Runtime = &steading.Runtime{Image: pushDebian(t), Command: []string{"perl", "-e", webServer}}
@@ -108,8 +108,15 @@ func backupRoundTrip(t *testing.T) {
 	d.Run(t, backups.NewRestore("ruins", "first", e), backupv1.Complete, "restored into empty volumes")
 	wantData("notes mine\nGrüße\n")
 
+	// An owner mends the database, and gets a file back, with one command each.
+	me := backups.NewOwner(t, &suite, "saved")
+	me.Want("backup dev --name good", 0)
+	d.AwaitResumed(t, e)
+	run("devops", `cd && perl -e 'unlink "notes" or die'`)
 	destroyDatabase(t, d, e)
-	d.Run(t, backups.NewRestore("mend", "first", e), backupv1.Complete, "restored into empty volumes")
+	me.Want("restore dev --component db", 0, "Passing over backup broken", "Restoring from backup good", "restored into empty volumes")
+	d.AwaitResumed(t, e)
+	me.Want("restore dev --path notes", 0, "notes is back, from backup good")
 	wantData("notes mine\nGrüße\n")
 }
 

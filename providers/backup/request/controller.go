@@ -31,6 +31,8 @@ const (
 	workLimit = 6 * time.Hour
 	// mostJobs run at a time. One tenant gets half of them.
 	mostJobs = 4
+	// mostAnswers bounds the listings that one tenant's requests hold, in memory and in etcd.
+	mostAnswers = 20
 	// A job is asked for its result after firstPoll, and then less and less often.
 	firstPoll, lastPoll = 50 * time.Millisecond, 3 * time.Second
 )
@@ -116,19 +118,20 @@ func (r *reconciler) jobFor(ctx context.Context, q *v1alpha1.BundleRequest) *job
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	key := client.ObjectKeyFromObject(q)
-	var all, own int
+	var all, own, listed int
 	for of, j := range r.jobs {
 		switch {
 		case of == key:
 			return j
-		case j.done.Load() && j.request.Spec.Type == v1alpha1.RequestList:
+		case j.done.Load() && (j.request.Spec.Type == v1alpha1.RequestList || j.err != nil):
+			listed += sameTenant(of, key)
 		case j.done.Load(): // A file takes room in the bucket for as long as its request exists.
 			own += sameTenant(of, key)
 		default:
 			all, own = all+1, own+sameTenant(of, key)
 		}
 	}
-	if all >= mostJobs || own >= mostJobs/2 {
+	if all >= mostJobs || own >= mostJobs/2 || listed >= mostAnswers {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), workLimit)
@@ -153,7 +156,7 @@ func (r *reconciler) statusOf(j *job) (v1alpha1.BundleRequestStatus, time.Durati
 	now := r.clock.Now()
 	switch {
 	case j == nil:
-		message := fmt.Sprintf("waiting for its turn: a tenant has %d listings or downloads at a time, and the platform %d", mostJobs/2, mostJobs)
+		message := fmt.Sprintf("waiting for its turn: a tenant has %d listings or downloads at a time; kubectl get bundlerequests shows them", mostJobs/2)
 		return v1alpha1.BundleRequestStatus{Phase: v1alpha1.Pending, Message: message}, lastPoll
 	case !j.done.Load():
 		status, age := v1alpha1.BundleRequestStatus{Phase: v1alpha1.Running}, now.Sub(j.began)
