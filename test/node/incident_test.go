@@ -4,7 +4,7 @@ package node
 
 import (
 	"context"
-	"fmt"
+	"errors"
 	"strings"
 	"testing"
 
@@ -22,12 +22,12 @@ import (
 func destroyDatabase(t *testing.T, d backups.Destination, e *steading.Environment) {
 	t.Helper()
 	// The command may end with its container.
-	out, _ := kubectlIn(t, e, "exec", "deployment/saved-db", "--", "sh", "-c", `rm -r "$PGDATA/global" "$PGDATA/base" && kill -QUIT 1`).CombinedOutput()
+	ended := kubectlIn(t, e, "exec", "deployment/saved-db", "--", "sh", "-c", `rm -r "$PGDATA/global" "$PGDATA/base" && kill -QUIT 1`).Run()
 	harness.Eventually(t, "the database crashes", func(ctx context.Context) error {
 		l := &corev1.PodList{}
 		err := suite.Admin.List(ctx, l, client.InNamespace(e.Status.Namespace), client.MatchingLabels{names.LabelComponent: "db"})
 		if err == nil && (len(l.Items) != 1 || l.Items[0].Status.ContainerStatuses[0].RestartCount == 0) {
-			err = fmt.Errorf("it still runs after %q", out)
+			err = errors.Join(errors.New("it still runs"), ended)
 		}
 		return err
 	})

@@ -76,6 +76,7 @@ func TestOnlyTheSecretsOfChartsAreSaved(t *testing.T) {
 - metadata: {name: acme-db, uid: "1", labels: {steading.dev/component: db, steading.dev/composite-uid: "2"}}
 - metadata: {name: by-a-job}
 - metadata: {name: steading-pull}
+- metadata: {name: acme-dev-wildcard-tls, labels: {steading.dev/environment: dev}}
 - metadata: {name: acme-devops-step-0123}
 - metadata: {name: tls, labels: {steading.dev/component: db}, annotations: {cert-manager.io/certificate-name: web}}`))
 	if len(ofCharts) != 1 || ofCharts[0].UID != "" || len(ofCharts[0].Labels) != 1 || fmt.Sprint(others) != "[by-a-job]" {

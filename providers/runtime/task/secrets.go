@@ -61,6 +61,7 @@ func sortSecrets(tenant string, all []corev1.Secret) (ofCharts chartsecrets.List
 		case s.Type == corev1.SecretTypeServiceAccountToken, s.Annotations["cert-manager.io/certificate-name"] != "", len(s.OwnerReferences) > 0:
 		case s.Labels[names.LabelComponent] != "":
 			ofCharts = ofCharts.With(s)
+		case s.Labels[names.LabelEnvironment] != "": // The platform has made it, as it does the copy of a certificate.
 		default:
 			others = append(others, s.Name)
 		}
