@@ -19,7 +19,8 @@ func workloadInClass(kind, pod string) string {
 	case "CronJob":
 		return "apiVersion: batch/v1\nkind: CronJob" + meta + "{schedule: '@daily', jobTemplate: {spec: " + job + "}}"
 	}
-	return "apiVersion: apps/v1\nkind: " + kind + meta + "{selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {" + pod + "}}}"
+	return "apiVersion: apps/v1\nkind: " + kind + meta +
+		"{selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {" + pod + "}}}"
 }
 
 func volumeClaim(namespace, annotations, spec string) string {
@@ -43,22 +44,28 @@ func attemptsOnClasses() map[string]attempt {
 		return job(inClass+oneContainer+", initContainers: [{name: i, image: node, resources: {limits: {cpu: 1, "+limits+"}}}]", want)
 	}
 	claim := func(annotations, spec, want string) attempt {
-		return attempt{reason: "Volumes are of the class too.", as: argocd, do: create(volumeClaim("acme-gpu", annotations, spec)), want: want}
+		return attempt{reason: "Volumes are of the class too.", as: argocd,
+			do: create(volumeClaim("acme-gpu", annotations, spec)), want: want}
 	}
 	all := map[string]attempt{
-		"a pod of the class": {reason: "Kubernetes adds tolerations to it.", as: admin, do: create(podIn("acme-gpu", inClass+oneContainer))},
+		"a pod of the class": {reason: "Kubernetes adds tolerations to it.", as: admin,
+			do: create(podIn("acme-gpu", inClass+oneContainer))},
 		"a pod without it": {reason: "The policy binds the namespace.", as: admin, do: create(podIn("acme-gpu", oneContainer)),
 			want: "a pod in an environment of class gpu has to set runtimeClassName: gvisor"},
 		"no class": {reason: "Nothing changes for it.", as: admin,
 			do: create(podIn("acme-night", "tolerations: [{operator: Exists}], "+oneContainer))},
-		"scaling an older workload":  {reason: "It has to be able to stop.", as: argocd, do: change(old, "spec: {replicas: 1}")},
-		"changing an older workload": {reason: "It has to take the class.", as: argocd, do: change(old, "spec: {template: {spec: {hostname: h}}}"), want: "runtimeClassName"},
+		"scaling an older workload": {reason: "It has to be able to stop.", as: argocd, do: change(old, "spec: {replicas: 1}")},
+		"changing an older workload": {reason: "It has to take the class.", as: argocd,
+			do: change(old, "spec: {template: {spec: {hostname: h}}}"), want: "runtimeClassName"},
 
-		"another runtime":  job("runtimeClassName: runc, hostUsers: false, nodeSelector: {example.com/pool: gpu, zone: a}, "+oneContainer, "runtimeClassName: gvisor"),
-		"the node's users": job("runtimeClassName: gvisor, nodeSelector: {example.com/pool: gpu, zone: a}, "+oneContainer, "hostUsers: false"),
-		"any node":         job("runtimeClassName: gvisor, hostUsers: false, "+oneContainer, "example.com/pool=gpu in its nodeSelector"),
-		"another zone":     job("runtimeClassName: gvisor, hostUsers: false, nodeSelector: {example.com/pool: gpu, zone: b}, "+oneContainer, "zone=a"),
-		"a named node":     job(inClass+"nodeName: node-0, "+oneContainer, "may not set nodeName"),
+		"another runtime": job("runtimeClassName: runc, hostUsers: false, nodeSelector: {example.com/pool: gpu, zone: a}, "+oneContainer,
+			"runtimeClassName: gvisor"),
+		"the node's users": job("runtimeClassName: gvisor, nodeSelector: {example.com/pool: gpu, zone: a}, "+oneContainer,
+			"hostUsers: false"),
+		"any node": job("runtimeClassName: gvisor, hostUsers: false, "+oneContainer, "example.com/pool=gpu in its nodeSelector"),
+		"another zone": job("runtimeClassName: gvisor, hostUsers: false, nodeSelector: {example.com/pool: gpu, zone: b}, "+oneContainer,
+			"zone=a"),
+		"a named node": job(inClass+"nodeName: node-0, "+oneContainer, "may not set nodeName"),
 
 		"the class's toleration":   tolerating("{key: pool, value: gpu, effect: NoSchedule}", ""),
 		"a narrower toleration":    tolerating("{key: spot, operator: Equal, value: x, effect: NoExecute}", ""),
@@ -74,8 +81,10 @@ func attemptsOnClasses() map[string]attempt {
 		"storage by an annotation": claim("volume.beta.kubernetes.io/storage-class: slow", "", "storageClassName: fast"),
 	}
 	for _, kind := range []string{"CronJob", "Deployment", "Job", "StatefulSet"} {
-		all[kind+" of the class"] = attempt{reason: "Charts have them.", as: argocd, do: create(workloadInClass(kind, inClass+oneContainer))}
-		all[kind+" without it"] = attempt{reason: "Its author is told.", as: argocd, do: create(workloadInClass(kind, oneContainer)), want: "runtimeClassName"}
+		all[kind+" of the class"] = attempt{reason: "Charts have them.", as: argocd,
+			do: create(workloadInClass(kind, inClass+oneContainer))}
+		all[kind+" without it"] = attempt{reason: "Its author is told.", as: argocd,
+			do: create(workloadInClass(kind, oneContainer)), want: "runtimeClassName"}
 	}
 	return all
 }
@@ -86,9 +95,11 @@ func attemptsOnImages() map[string]attempt {
 		digest = "@sha256:e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"
 	)
 	all := map[string]attempt{
-		"not enforced": {reason: "The operator has not asked for it.", as: admin, do: create(podIn("acme-night", "containers: [{name: c, image: quay.io/x/y}]"))},
+		"not enforced": {reason: "The operator has not asked for it.", as: admin,
+			do: create(podIn("acme-night", "containers: [{name: c, image: quay.io/x/y}]"))},
 		"an init container": {reason: "It runs too.", as: admin,
-			do: create(podIn("acme-listed", oneContainer+", initContainers: [{name: i, image: quay.io/x/y}]")), want: "image quay.io/x/y is in none"},
+			do:   create(podIn("acme-listed", oneContainer+", initContainers: [{name: i, image: quay.io/x/y}]")),
+			want: "image quay.io/x/y is in none"},
 		"labelling an older pod": {reason: "Controllers have to go on with it.", as: admin, do: change(old, "metadata: {labels: {a: b}}")},
 		"another image for an older pod": {reason: "It would start.", as: admin,
 			do: change(old, "spec: {containers: [{name: c, image: 'quay.io/x/y:2'}]}"), want: "add it to allowedImages"},
@@ -101,7 +112,8 @@ func attemptsOnImages() map[string]attempt {
 		"localhost:50001/a":      "localhost:50001/a",
 		"localhost/library/node": "localhost/library/node",
 	} {
-		a := attempt{reason: "Names are read as docker reads them.", as: admin, do: create(podIn("acme-listed", "containers: [{name: c, image: '"+image+"'}]"))}
+		a := attempt{reason: "Names are read as docker reads them.", as: admin,
+			do: create(podIn("acme-listed", "containers: [{name: c, image: '"+image+"'}]"))}
 		if unlisted != "" {
 			a.want = "image " + unlisted + " is in none of the places that the operator allows"
 		}

@@ -102,7 +102,8 @@ func (d *decider) allowClass(a Applicant, _ *verdict) *v1alpha1.Refusal {
 	storage := cmp.Or(wanted, &v1alpha1.Class{}).StorageClassName
 	if changed && storage != a.storageClass() && (storage != "" || wanted == nil) {
 		return refuse(steading.ReasonClassCannotChange,
-			"the environment's volumes cannot move from %s to %s: set spec.class back, or create a new environment from a backup of this one",
+			"the environment's volumes cannot move from %s to %s: "+
+				"set spec.class back, or create a new environment from a backup of this one",
 			storageClassIn(a.storageClass()), storageClassIn(storage))
 	}
 	return nil
@@ -126,10 +127,11 @@ func (d *decider) denyClass(name string) *v1alpha1.Refusal {
 	}
 	if name == d.TenantClasses.Default || slices.Contains(d.TenantClasses.Allowed, name) {
 		return refuse(steading.ReasonClassDenied,
-			"the Tenant names class %s, but the platform has no such class: ask the operator to add it to classes of the ClusterProviderConfig", name)
+			"the Tenant names class %s, but the platform has no such class: "+
+				"ask the operator to add it to classes of the ClusterProviderConfig", name)
 	}
-	return refuse(steading.ReasonClassDenied, "tenant %s has no class %s: %s, or ask the operator to add it to the Tenant's spec.classes.allowed",
-		d.Tenant, name, choose)
+	return refuse(steading.ReasonClassDenied,
+		"tenant %s has no class %s: %s, or ask the operator to add it to the Tenant's spec.classes.allowed", d.Tenant, name, choose)
 }
 
 // class grants the class on the context that was chosen.
@@ -145,7 +147,8 @@ func (d *decider) class(a Applicant, v *verdict) *v1alpha1.Refusal {
 				v.grant.Context, next.Name, offer.Lacks, addWhatLacks)
 		}
 		v.undecided = v.undecided || !known
-		v.grant.Class = &v1alpha1.GrantedClass{Name: next.Name, ClassSettings: next.ClassSettings, RuntimeClassEffects: *offer.Effects.DeepCopy()}
+		v.grant.Class = &v1alpha1.GrantedClass{Name: next.Name, ClassSettings: next.ClassSettings}
+		offer.Effects.DeepCopyInto(&v.grant.Class.RuntimeClassEffects)
 	}
 	if c := v.grant.Class; c != nil {
 		v.step("run every pod in class %s", c.Name)

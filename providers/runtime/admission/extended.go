@@ -81,7 +81,8 @@ func (d *decider) extendedTotal(a Applicant, c *v1alpha1.GrantedClass, name stri
 		held = fmt.Sprintf(", and %d are held by %s", others, d.holdersOf(name))
 	}
 	return refuse(steading.ReasonOverTenantTotal,
-		"class %s has %d %s, tenant %s may have %d%s: choose another spec.class, or ask the operator to raise the Tenant's spec.quota.extendedResources",
+		"class %s has %d %s, tenant %s may have %d%s: "+
+			"choose another spec.class, or ask the operator to raise the Tenant's spec.quota.extendedResources",
 		c.Name, want, name, d.Tenant, budget, held)
 }
 
@@ -90,7 +91,8 @@ func (d *decider) noExtendedRoom(a Applicant) string {
 	needs := a.grantedClass().GetExtendedResources()
 	for _, name := range slices.Sorted(maps.Keys(needs)) {
 		if used, budget := d.extended[name], d.extendedBudget(name); used+needs[name] > budget {
-			return fmt.Sprintf("it needs %d %s, and %d of the tenant's %d are held by %s", needs[name], name, used, budget, d.holdersOf(name))
+			return fmt.Sprintf("it needs %d %s, and %d of the tenant's %d are held by %s",
+				needs[name], name, used, budget, d.holdersOf(name))
 		}
 	}
 	return ""

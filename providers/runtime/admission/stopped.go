@@ -63,7 +63,8 @@ func (s *State) start(queue []*Applicant) {
 		}
 		a.Schedule = cmp.Or(a.Schedule, &steading.ScheduleStatus{})
 		a.Schedule.State, a.Schedule.Since = steading.ScheduleWaitingForRoom, a.Queued
-		a.Schedule.Message = "waiting to start: " + why + "; stop another environment, or ask the operator to raise the Tenant's spec.quota." + quota
+		a.Schedule.Message = "waiting to start: " + why +
+			"; stop another environment, or ask the operator to raise the Tenant's spec.quota." + quota
 	}
 }
 

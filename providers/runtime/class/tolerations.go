@@ -15,7 +15,8 @@ const anything = "*"
 
 // addedByKubernetes are the tolerations that the API server's admission plugins add to pods.
 var addedByKubernetes = []string{
-	corev1.TaintNodeNotReady + "=*:NoExecute", corev1.TaintNodeUnreachable + "=*:NoExecute", corev1.TaintNodeMemoryPressure + "=*:NoSchedule",
+	corev1.TaintNodeNotReady + "=*:NoExecute", corev1.TaintNodeUnreachable + "=*:NoExecute",
+	corev1.TaintNodeMemoryPressure + "=*:NoSchedule",
 }
 
 // Spell writes a toleration as key=value:effect, as the admission policy does.

@@ -51,7 +51,8 @@ func (p *reconciliation) offersFor(a admission.Applicant) map[string]admission.O
 	}
 	all := map[string]admission.Offer{}
 	for _, name := range p.state.ToAsk(a) {
-		switch effects, err := p.offers.Resolve(p.tenant, offerQuery{cluster: clusterclient.NameOf(p.tenant, name), class: string(class)}); {
+		query := offerQuery{cluster: clusterclient.NameOf(p.tenant, name), class: string(class)}
+		switch effects, err := p.offers.Resolve(p.tenant, query); {
 		case err == nil:
 			all[name] = admission.Offer{Effects: effects}
 		case !errors.Is(err, errAsking) && !errors.Is(err, clusterclient.ErrNotYet):

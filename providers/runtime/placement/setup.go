@@ -38,7 +38,8 @@ func keepChart(s charts.Source) time.Duration {
 
 // Setup adds the controller of Placements to the manager.
 func Setup(
-	mgr manager.Manager, o kit.Options, clusters *clusterclient.Set, findChart LookupFunc[charts.Source, charts.Resolved], chooseImage ImageFunc,
+	mgr manager.Manager, o kit.Options, clusters *clusterclient.Set,
+	findChart LookupFunc[charts.Source, charts.Resolved], chooseImage ImageFunc,
 ) error {
 	trigger := &kit.Trigger{}
 	chartResolver := newResolver(findChart, keepChart, trigger.Enqueue, o.Clock)
