@@ -36,11 +36,20 @@ const fewGaps = 3
 // checkPlugin compares the kinds that the plugin was built with to the served ones. It reads OpenAPI, since owners may not read CRDs.
 func checkPlugin(ctx context.Context, c *caller.Caller) Check {
 	const name = "Plugin"
-	var gaps []string
+	var (
+		gaps    []string
+		without string
+	)
 	for _, u := range used {
 		gv := schema.GroupVersion{Group: u.group, Version: steading.GroupVersion.Version}
 		var served openAPI
-		if err := get(ctx, c, "/openapi/v3/apis/"+gv.String(), &served); err != nil && !kerrors.IsNotFound(err) {
+		switch err := get(ctx, c, "/openapi/v3/apis/"+gv.String(), &served); {
+		case kerrors.IsNotFound(err) && u.group == steading.Group:
+			return check(name, chain.Broken, "this cluster has no Steading: install it, or choose the platform's cluster with --context")
+		case kerrors.IsNotFound(err):
+			without += "; provider-" + strings.TrimSuffix(u.group, "."+steading.Group) + " is not installed"
+			continue
+		case err != nil:
 			return check(name, chain.Off, "cannot read the cluster's definitions: %v", err)
 		}
 		for _, kind := range definitions.Of(gv, u.kinds...) {
@@ -48,7 +57,7 @@ func checkPlugin(ctx context.Context, c *caller.Caller) Check {
 		}
 	}
 	if len(gaps) == 0 {
-		return check(name, chain.Good, "the platform has every field that the plugin knows")
+		return check(name, chain.Good, "the platform has every field that the plugin knows%s", without)
 	}
 	list := strings.Join(gaps[:min(len(gaps), fewGaps)], ", ")
 	if len(gaps) > fewGaps {

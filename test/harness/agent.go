@@ -3,6 +3,7 @@ package harness
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -43,7 +44,7 @@ func (a Agent) Call(t *testing.T, tool string, arguments Arguments) (text string
 		if !ok {
 			t.Fatalf("%s: got %T", tool, result.Content[0])
 		}
-		t.Logf("%s %.100v\n%.600s", tool, arguments, content.Text)
+		t.Logf("%s %.200s\n%.600s", tool, fmt.Sprint(arguments), content.Text)
 		if !result.IsError || !strings.HasSuffix(content.Text, "Call again") {
 			return content.Text, result.IsError
 		}

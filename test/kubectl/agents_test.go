@@ -20,7 +20,7 @@ func TestAnAgentReachesOnlyWhatItMadeOrWasLent(t *testing.T) {
 	agent.WantRefusal(t, "create_environment", harness.Arguments{"name": "other/x"}, "TENANT is bots")
 	agent.WantRefusal(t, "create_environment", harness.Arguments{"image": "NGINX"}, "lower case")
 	agent.WantRefusal(t, "create_environment", harness.Arguments{"docker": true}, "docker")
-	owner.Agent(t, "--cpu", "17").WantRefusal(t, "create_environment", harness.Arguments{"name": "box", "image": "nginx"}, "OverEnvironmentCap", "1 too much")
+	wantTheClaimsOwnRefusal(t, owner.Agent(t, "--cpu", "17"))
 	agent.Want(t, "create_environment", harness.Arguments{"name": "box", "port": 80, "variables": map[string]string{"A": "b"}}, `"yours":true`)
 	box := harness.Environment("bots", "box")
 	suite.WaitFor(t, box, "ready", harness.Ready)
@@ -46,6 +46,20 @@ func TestAnAgentReachesOnlyWhatItMadeOrWasLent(t *testing.T) {
 	agent.Want(t, "delete_environment", harness.Arguments{"environment": "box"}, `"phase":"Delet`)
 	suite.WantGone(t, box)
 	owner.Want(t, "mcp box", 1, "not found")
+}
+
+// wantTheClaimsOwnRefusal leaves no claim. On a busy machine the refusal comes after the call, and the agent has to delete the claim.
+func wantTheClaimsOwnRefusal(t *testing.T, agent harness.Agent) {
+	t.Helper()
+	text, refused := agent.Call(t, "create_environment", harness.Arguments{"name": "box", "image": "nginx"})
+	if !refused {
+		text, _ = agent.Call(t, "run_command", harness.Arguments{"environment": "box", "command": "true"})
+		agent.Want(t, "delete_environment", harness.Arguments{"environment": "box"})
+	}
+	if !strings.Contains(text, "was refused: OverEnvironmentCap") || !strings.Contains(text, "1 too much") {
+		t.Errorf("got %s", text)
+	}
+	suite.WantGone(t, harness.Environment("bots", "box"))
 }
 
 // wantOutOfReach tries every tool that takes an environment, so that a new tool cannot forget the check.

@@ -63,5 +63,6 @@ func podsOf(t *testing.T, namespace string) map[types.UID]string {
 
 func TestAnOwnerSeesThatThePluginFits(t *testing.T) {
 	t.Parallel()
-	newTenant(t, "fits", steading.TenantSpec{}).Want(t, "version", 0, "Kubernetes v1.", "✓ Definitions", "✓ Plugin", "- Packages", "named no feed")
+	newTenant(t, "fits", steading.TenantSpec{}).Want(t, "version", 0, "Kubernetes v1.", "✓ Definitions", "✓ Plugin", "- Packages", "named no feed",
+		"provider-backup is not installed")
 }
