@@ -4,7 +4,9 @@ package mcp
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
+	"strings"
 	"sync"
 	"time"
 
@@ -93,8 +95,21 @@ func add[In, Out any](to *sdk.Server, name string, hints sdk.ToolAnnotations, do
 			go reportProgress(ctx, call.Session, token)
 		}
 		out, err := do(ctx, in)
-		return nil, out, err
+		if err != nil {
+			return nil, out, err
+		}
+		result, err := asText(out)
+		return result, out, err
 	})
+}
+
+// asText is the JSON that a model reads. The SDK's own would turn each <, > and & of source code into an escape.
+func asText(out any) (*sdk.CallToolResult, error) {
+	var text strings.Builder
+	encoder := json.NewEncoder(&text)
+	encoder.SetEscapeHTML(false)
+	err := encoder.Encode(out)
+	return &sdk.CallToolResult{Content: []sdk.Content{&sdk.TextContent{Text: strings.TrimSpace(text.String())}}}, err
 }
 
 const progressPeriod = 10 * time.Second

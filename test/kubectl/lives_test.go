@@ -36,6 +36,8 @@ func TestRestartAndDeleteRespectGit(t *testing.T) {
 	hours := fmt.Sprintf("Wed-Tue %[1]d-%[1]d:30 UTC", (time.Now().UTC().Hour()+13)%24)
 	owner.Run(t, "create", "night", "--image", "nginx", "--memory", "512Mi", "--hours", hours)
 	owner.Want(t, "status night", 0, "outside its hours")
+	owner.Agent(t, "night").WantRefusal(t, "run_command", harness.Arguments{"environment": "night", "command": "true"},
+		"which is Running", "only simulates pods") // The call has woken it.
 	owner.Want(t, "delete shop", 1, "Argo CD would create it again")
 	owner.Want(t, "delete shop typo --force", 1, "not found")
 	owner.Want(t, "delete shop --force --dry-run=server", 0, "deleted (server dry run)")

@@ -57,7 +57,7 @@ func aCodingAgentWorks(t *testing.T) {
 	agent.Want(t, "get_address", in("box", harness.Arguments{"port": 3000}), `"listening":false`)
 	server := start("cd it* && ./serve")
 	wantServed(t, fmt.Sprint(agent.Want(t, "get_address", in("box", harness.Arguments{"port": 3000}))["url"]), "hi 1000 Grüße\n")
-	agent.Want(t, "list_environments", nil, fmt.Sprint(server["handle"]))
+	agent.Want(t, "list_environments", nil, fmt.Sprint(server["handle"]), "cd it* && ./serve")
 	suite.WaitFor(t, e, "kept awake", func(e *steading.Environment) bool {
 		return slices.Contains(e.Status.KeptAwakeBy, steading.SignSessions)
 	})
