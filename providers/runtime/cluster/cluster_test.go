@@ -66,7 +66,7 @@ func TestACredentialIsProvedThenKept(t *testing.T) {
 	if _, err := w.c.clusterSet.Get(t.Context(), "acme-edge"); err != nil && strings.Contains(err.Error(), "no such context") {
 		t.Errorf("the context is no target: %v", err)
 	}
-	if n := w.server.objects.count(); n != 14 {
+	if n := w.server.objects.count(); n != guardObjects {
 		t.Errorf("%d guard objects", n)
 	}
 	notIn(t, describe(mg)+w.recordedEvents(), goodToken)
@@ -160,7 +160,7 @@ func TestAContextThatMovesTakesItsGuardAlong(t *testing.T) {
 				mg.Spec.ForProvider.Server, mg.Spec.ForProvider.CABundle = other.URL, other.ca.pem
 			})
 			w.until("moved", func(mg *v1alpha1.Cluster, err error) bool {
-				return ready(mg, err) && string(w.kept().Data[keyServer]) == other.URL && other.objects.count() == 14
+				return ready(mg, err) && string(w.kept().Data[keyServer]) == other.URL && other.objects.count() == guardObjects
 			})
 			said := strings.Contains(w.recordedEvents(), "may be left on "+w.server.URL)
 			if said == answers || (w.server.objects.count() == 0) != answers {

@@ -58,7 +58,7 @@ func TestDeletionWaitsForWhateverNamesTheContext(t *testing.T) {
 			w.until("ready", ready)
 			w.delete()
 			w.until("blocked", blocked("WaitingForDependents", "environments are on it: "+o.GetLabels()[names.LabelEnvironment]))
-			if w.kept() == nil || w.server.objects.count() != 14 {
+			if w.kept() == nil || w.server.objects.count() != guardObjects {
 				t.Error("what is on the context cannot be taken down any more")
 			}
 			if _, err := w.c.clusterSet.Get(t.Context(), "acme-edge"); err != nil && strings.Contains(err.Error(), "no such context") {

@@ -49,11 +49,14 @@ func passes(t *testing.T, s *apiServer) string {
 	return ""
 }
 
+// guardObjects are two roles, and eight policies with their bindings.
+const guardObjects = 18
+
 func TestGuardIsSharedAndGoesWithTheLast(t *testing.T) {
 	s := newAPIServer(t, nil)
 	acme, globex := guardAs(t, s, "acme-edge", "edge-admin"), guardAs(t, s, "globex-edge", `quo"ted`)
 	installed(t, acme)
-	if n := s.objects.count(); n != 14 {
+	if n := s.objects.count(); n != guardObjects {
 		t.Errorf("%d objects", n)
 	}
 	if want := `request.userInfo.username in ["edge-admin"]`; passes(t, s) != want {
@@ -66,7 +69,7 @@ func TestGuardIsSharedAndGoesWithTheLast(t *testing.T) {
 	if err := acme.remove(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if want := `request.userInfo.username in ["quo\"ted"]`; passes(t, s) != want || s.objects.count() != 14 {
+	if want := `request.userInfo.username in ["quo\"ted"]`; passes(t, s) != want || s.objects.count() != guardObjects {
 		t.Errorf("want %s, have %s", want, passes(t, s))
 	}
 	if err := acme.remove(t.Context()); err != nil {
