@@ -118,7 +118,6 @@ func newGated(t *testing.T) *gated {
 // sleeping returns an environment that is outside its hours, since simulated pods are never idle.
 func sleeping(name string) *steading.Environment {
 	e := harness.Environment("umbrella", name)
-	e.Spec.Size = steading.MustResources("1", "2Gi", "10Gi")
 	e.Spec.Expose.Access, e.Spec.Expose.Wake = steading.AccessOwners, new(true)
 	e.Spec.Hours = []steading.Window{{Start: fmt.Sprintf("0 %d * * *", (time.Now().UTC().Hour()+12)%24), DurationSeconds: 60}}
 	return e
