@@ -75,7 +75,7 @@ func sandboxRuntime() *nodev1.RuntimeClass {
 	}
 }
 
-func TestClasses(t *testing.T) {
+func TestClasses(t *testing.T) { //nolint:tparallel // It changes the config of the whole platform.
 	suite.Create(t, poolNode("gpu", 2), poolNode("sandbox", 0))
 	suite.Configure(t, func(c *runtimev1.ProviderConfigSpec) {
 		c.Classes = []runtimev1.Class{
@@ -131,6 +131,7 @@ func wantPodsOn(t *testing.T, namespace, node string, n int) (pods []corev1.Pod)
 }
 
 func testGPUs(t *testing.T) {
+	t.Parallel()
 	pushComponent(t, "model", "1.0.0", modelTemplate)
 	tenant := suite.NewTenant(t, "gpus", steading.TenantSpec{
 		Classes:      &steading.TenantClasses{Allowed: []string{"gpu"}},
@@ -205,6 +206,7 @@ func wantTheClassToHold(t *testing.T, namespace string) {
 }
 
 func testSandbox(t *testing.T) {
+	t.Parallel()
 	tenant := suite.NewTenant(t, "boxed", steading.TenantSpec{Classes: &steading.TenantClasses{Default: "sandbox", Allowed: []string{"plain"}}})
 	e := inClass("boxed", "dev", "gpu")
 	suite.Create(t, e)
@@ -238,6 +240,7 @@ func testSandbox(t *testing.T) {
 
 // Only the platform's cluster has the pool gpu.
 func testClassOnAContext(t *testing.T) {
+	t.Parallel()
 	suite.NewTenant(t, "far", steading.TenantSpec{Classes: &steading.TenantClasses{Allowed: []string{"pooled", "plain"}}})
 	c := suite.EdgeContext("far", "edge", harness.BySecret("edge"))
 	suite.Create(t, harness.TokenSecret("far", "edge", suite.EdgeToken(t, "far")), c)
