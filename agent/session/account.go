@@ -48,7 +48,7 @@ func findAccount(passwd string, uid int) account {
 
 func firstFolder(paths ...string) string {
 	for _, p := range paths {
-		if info, err := os.Stat(p); err == nil && info.IsDir() && path.IsAbs(p) {
+		if info, err := os.Stat(p); err == nil && info.IsDir() && path.IsAbs(p) { //nolint:gosec // The container names its own home.
 			return p
 		}
 	}

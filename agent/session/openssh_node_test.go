@@ -73,7 +73,7 @@ func (d desk) want(line, want string) {
 }
 
 // background starts ssh, and returns the first line of its output.
-func (d desk) background(args string) (line string, cut func()) {
+func (d desk) background(args string) (cut func()) {
 	d.Helper()
 	cmd := d.command("exec ssh -F config -o ExitOnForwardFailure=yes " + args)
 	out, err := cmd.StdoutPipe()
@@ -82,9 +82,9 @@ func (d desk) background(args string) (line string, cut func()) {
 	must(d.T, errors.Join(err, cmd.Start()))
 	cut = func() { _, _ = cmd.Process.Kill(), cmd.Wait() }
 	d.Cleanup(cut)
-	line, err = bufio.NewReader(out).ReadString('\n')
+	_, err = bufio.NewReader(out).ReadString('\n')
 	must(d.T, err)
-	return strings.TrimSpace(line), cut
+	return cut
 }
 
 func (d desk) commands() {
@@ -155,7 +155,7 @@ func (d desk) forwarding() {
 	must(d.T, err)
 	stale.SetUnlinkOnClose(false)
 	must(d.T, stale.Close())
-	_, cut := d.background(fmt.Sprintf("-M -S master -L $PWD/tcp:%s -L $PWD/unix:%s -R $THERE/in:%[2]s box 'echo in; cat'", port, socket))
+	cut := d.background(fmt.Sprintf("-M -S master -L $PWD/tcp:%s -L $PWD/unix:%s -R $THERE/in:%[2]s box 'echo in; cat'", port, socket))
 	allocated, err := d.command("ssh -F config -S master -O forward -R 0:" + port + " box").Output()
 	must(d.T, err)
 	data := make([]byte, 3<<20)
@@ -189,13 +189,13 @@ while ($c = $l->accept) { <$c>; print $c ++$n; close $c }`
 func (d desk) editor() {
 	d.write("server", editorServer)
 	d.want("scp -F config server box:.server", "")
-	_, cutShell := d.background(`-T box sh <<'END'
+	cutShell := d.background(`-T box sh <<'END'
 		perl .server >log 2>&1 </dev/null &
 		echo $! >pid; echo started; while echo; do sleep 0.1; done
 END`)
 	d.remote.process(d.T, "pid")
 	for i, want := range []string{"1", "2"} {
-		_, cut := d.background(fmt.Sprintf("-L $PWD/%d:localhost:%s box 'echo in; cat'", i, d.remote.file(d.T, "port")))
+		cut := d.background(fmt.Sprintf("-L $PWD/%d:localhost:%s box 'echo in; cat'", i, d.remote.file(d.T, "port")))
 		if got := d.ask("unix", fmt.Sprintf("%s/%d", d.dir, i), []byte("\n")); string(got) != want {
 			d.Errorf("the server answers %q, want %s", got, want)
 		}

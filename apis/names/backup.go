@@ -17,7 +17,7 @@ const (
 	// OrderKey is its entry that the mover reads.
 	OrderKey = "order"
 	// ChartSecretsType is the type of [FoundSecrets], [SavedSecrets] and [OriginSecrets].
-	ChartSecretsType = "steading.dev/chart-secrets"
+	ChartSecretsType = "steading.dev/chart-secrets" //nolint:gosec // A type, not a secret.
 	// StepVolume is where a step's pod has the volume that it copies.
 	StepVolume = "/volume"
 	// LabelRehearsal on a scratch Environment names the environment whose bundle it tries.

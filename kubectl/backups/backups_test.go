@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -107,7 +108,7 @@ func TestADownloadOutlastsBrokenConnections(t *testing.T) {
 			w.WriteHeader(http.StatusForbidden)
 			return
 		}
-		w.Header().Set("Content-Length", fmt.Sprint(len(content)-offset))
+		w.Header().Set("Content-Length", strconv.Itoa(len(content)-offset))
 		w.WriteHeader(http.StatusPartialContent)
 		_, _ = w.Write(content[offset:min(offset+3000, len(content))])
 	}))

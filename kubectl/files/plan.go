@@ -51,7 +51,7 @@ func (j Job) top(source string, intoFolder bool) (item, error) {
 	}
 	top := item{from: source, to: j.Destination, info: info}
 	_, base := j.From.split(j.From.Join(source))
-	if _, last := j.From.split(strings.TrimRight(source, "/"+string(os.PathSeparator))); last == "." || last == ".." || last == "" {
+	if _, last := j.From.split(strings.TrimRight(strings.TrimRight(source, "/"), string(os.PathSeparator))); last == "." || last == ".." || last == "" {
 		base = "" // What the folder holds.
 	}
 	_, named := j.To.split(j.Destination)

@@ -68,14 +68,14 @@ func (h Hosts) settings() ([]string, error) {
 	if runtime.GOOS == "windows" && h.Proxy[0] == "env" {
 		return nil, errors.New("on Windows, ssh can use only one kubeconfig file: name it with --kubeconfig")
 	}
-	command := "ProxyCommand"
+	command := []string{"ProxyCommand"}
 	for _, word := range h.Proxy {
 		if strings.ContainsFunc(word, unicode.IsControl) {
 			return nil, fmt.Errorf("%q has a control character, which ssh's settings cannot hold: rename it", word)
 		}
-		command += " " + strings.ReplaceAll(quote(word), "%", "%%")
+		command = append(command, strings.ReplaceAll(quote(word), "%", "%%"))
 	}
-	return append([]string{command + " -- " + quote("%h")}, fixed...), nil
+	return append([]string{strings.Join(command, " ") + " -- " + quote("%h")}, fixed...), nil
 }
 
 // quote makes one word for the user's shell, which runs a ProxyCommand. Fish too reads this as sh does.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strconv"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/wait"
@@ -46,7 +47,9 @@ func (o backupsOptions) measurePause(ctx context.Context) (*figures.Pause, error
 	e := harness.Environment(imagesTenant, "busy")
 	e.Spec.Version, e.Spec.Size, e.Spec.Runtime = "", steading.MustResources("1", "256Mi", "3Gi"), &steading.Runtime{
 		Image: n.shell, Ready: &steading.ReadyCheck{Command: []string{"test", "-e", "/dev/shm/filled"}},
-		Command: []string{"sh", "-ec", busyApp, "app", fmt.Sprint(o.Files / filesInFolder), fmt.Sprint(filesInFolder), fmt.Sprint(o.MiB << 20 / o.Files)},
+		Command: []string{
+			"sh", "-ec", busyApp, "app", strconv.Itoa(o.Files / filesInFolder), strconv.Itoa(filesInFolder), strconv.Itoa(o.MiB << 20 / o.Files),
+		},
 	}
 	run := func(obj client.Object, done func() bool) error {
 		if err := n.admin.Create(ctx, obj); err != nil {

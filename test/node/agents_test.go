@@ -27,9 +27,9 @@ func aCodingAgentWorks(t *testing.T) {
 	suite.NewTenant(t, "robot", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "rob"}}})
 	owner, e := suite.PluginUser(t, "rob"), harness.Environment("robot", "box")
 	agent := owner.Agent(t, "--cpu", "300m", "--memory", "256Mi", "--stop-after-idle", "10m")
-	run := func(command string, phrases ...string) map[string]any {
+	run := func(command string, phrases ...string) {
 		t.Helper()
-		return agent.Want(t, "run_command", in("box", harness.Arguments{"command": command, "wait_seconds": 600}), phrases...)
+		agent.Want(t, "run_command", in("box", harness.Arguments{"command": command, "wait_seconds": 600}), phrases...)
 	}
 	start := func(command string) harness.Arguments {
 		t.Helper()

@@ -103,7 +103,7 @@ func (j *job) writeFile(ctx context.Context, c *catalog.Catalog) (answer.Answer,
 		w.CloseWithError(err)
 	}()
 	stored := c.Bucket.PutStream(ctx, key, r, size)
-	r.CloseWithError(stored)
+	_ = r.CloseWithError(stored) // It always returns nil.
 	if err := cmp.Or(<-copied, stored); err != nil {
 		return answer.Answer{}, err
 	}

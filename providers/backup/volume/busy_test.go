@@ -74,6 +74,7 @@ const linkedListing = `find . -mindepth 1 -printf '%p %y %m %T@ %l\n' | sort; fi
 find . -type f -printf '%p %i\n' | sort | awk '{ if (!($2 in n)) n[$2] = NR; print $1, n[$2] }'`
 
 func TestEveryRestoreIsTheStateAtThePause(t *testing.T) {
+	t.Parallel()
 	for seed := range uint64(6) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()

@@ -67,7 +67,7 @@ func ReadIndex(r io.Reader, size int64) (*Index, error) {
 	in, b, marks := bufio.NewReader(io.LimitReader(r, size+1)), make([]byte, markSize), make([]mark, 0, size/markSize)
 	for {
 		_, err := io.ReadFull(in, b)
-		if err == io.EOF { //nolint:errorlint // A wrapped io.EOF is a broken connection.
+		if err == io.EOF { // A wrapped io.EOF is a broken connection.
 			break
 		}
 		if err != nil {

@@ -41,7 +41,8 @@ func (m *member) record(key, value string) {
 }
 
 // appendHeader adds the member's records and its header to b.
-func (m member) appendHeader(b []byte) []byte {
+func (m *member) appendHeader(b []byte) []byte {
+	m = new(*m) // The records below belong to this header alone.
 	s := m.stat
 	m.record("mtime", paxTime(s.Mtim))
 	if len(m.name) > longestName {

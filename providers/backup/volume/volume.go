@@ -60,7 +60,7 @@ func readLayer(ctx context.Context, r io.Reader, visit func(string, *tar.Header,
 	for first := true; ctx.Err() == nil; first = false {
 		member, err := archive.Next()
 		switch {
-		case err == io.EOF && !first: //nolint:errorlint // A wrapped io.EOF is a broken connection.
+		case err == io.EOF && !first: // A wrapped io.EOF is a broken connection.
 			return nil
 		case err != nil:
 			return err
