@@ -72,7 +72,7 @@ func (d desk) want(line, want string) {
 	}
 }
 
-// background starts ssh, and returns the first line of its output.
+// background starts ssh, and waits for the first line of its output.
 func (d desk) background(args string) (cut func()) {
 	d.Helper()
 	cmd := d.command("exec ssh -F config -o ExitOnForwardFailure=yes " + args)
