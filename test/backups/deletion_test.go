@@ -64,12 +64,14 @@ func (w world) keptVolumesAreFoundAndPurged(t *testing.T) {
 	first := removeVault()
 	in := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: "keeps-dev", Name: name} }
 	password := harness.Get(t, &suite, &corev1.Secret{ObjectMeta: in("password")})
-	export := NewExport("kept", e)
-	w.Run(t, export, backupv1.Complete)
-	if stores := export.Status.Environments[0].Stores; len(stores) != 3 || !slices.ContainsFunc(stores, func(s backupv1.StoreProgress) bool {
-		return s.Describe() == "volume vault/data-0"
-	}) {
-		t.Errorf("the export has %+v", stores)
+	if thorough {
+		export := NewExport("kept", e)
+		w.Run(t, export, backupv1.Complete)
+		if stores := export.Status.Environments[0].Stores; len(stores) != 3 || !slices.ContainsFunc(stores, func(s backupv1.StoreProgress) bool {
+			return s.Describe() == "volume vault/data-0"
+		}) {
+			t.Errorf("the export has %+v", stores)
+		}
 	}
 
 	harness.Change(t, &suite, e, func(e *steading.Environment) { e.Spec.Components = components })
@@ -77,7 +79,7 @@ func (w world) keptVolumesAreFoundAndPurged(t *testing.T) {
 		t.Errorf("the component had %+v, and then %+v", first, again)
 	}
 	me := NewOwner(t, &suite, "keeps")
-	me.Want("status dev", 0, "Kept volume keeps-vault-files, 1Gi, of the removed component vault")
+	me.Want("status dev", 0, "Kept volume data-keeps-vault-0, 1Gi, of the removed component vault keeps-vault-files")
 	me.Want("purge dev home", 1, "keeps nothing called home")
 	me.Want("purge dev vault", 0, "data-keeps-vault-0 of component vault is deleted")
 	suite.WantGone(t, password)
@@ -86,7 +88,7 @@ func (w world) keptVolumesAreFoundAndPurged(t *testing.T) {
 }
 
 func (w world) deletionWaitsForItsExport(t *testing.T) {
-	e := w.newEnvironment(t, "last", func(e *steading.Environment) { e.Spec.ExpireAfter = "1h" })
+	e := w.newEnvironment(t, "last", func(e *steading.Environment) { e.Spec.ExpireAfter = "1s" })
 	ask := func(b steading.TenantBackup) {
 		harness.Change(t, &suite, harness.Tenant("last", steading.TenantSpec{}), func(x *steading.Tenant) { x.Spec.Backup = &b })
 		p := &runtimev1.Placement{ObjectMeta: inSystem("last-dev")}
@@ -110,13 +112,14 @@ func (w world) deletionWaitsForItsExport(t *testing.T) {
 	w.AwaitResumed(t, e)
 	expireNow(t, "last-dev")
 	suite.WaitFor(t, e, "expired", func(e *steading.Environment) bool { return e.Status.Phase == steading.EnvironmentExpired })
+	awaitExport(t, e.Namespace, func(x *backupv1.TenantExport) bool { return x.Name != removal.Name })
 	me := NewOwner(t, &suite, "last")
-	me.Want("restore dev", 1, "has expired")
+	if me.Want("restore dev", 1, "has expired"); !thorough {
+		return
+	}
 	me.Want("clone dev again", 0, "Copying backup dev-final-")
 	again := harness.Get(t, &suite, &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: "again"}})
-	if w.wantData(t, again, "one"); again.Spec.From.Export == removal.Name {
-		t.Error("the expiry had no export of its own")
-	}
+	w.wantData(t, again, "one")
 
 	me.Want("backup again --name brief --keep-for 1s --wait=false", 0)
 	suite.WantGone(t, &backupv1.TenantExport{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: "brief"}})

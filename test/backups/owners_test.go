@@ -25,6 +25,9 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
+// thorough adds further exports and restores to the owners' tests. The tag long sets it.
+var thorough bool
+
 func wantFile(t *testing.T, name, text string) {
 	t.Helper()
 	if have, err := os.ReadFile(name); string(have) != text {
@@ -58,11 +61,15 @@ func (w world) ownerRestoresAndClones(t *testing.T) {
 	me.Want("restore dev --path src/none", 1, "has no src/none; all earlier backups were searched too")
 	me.Want("restore dev --path /home/steading/src/notes", 0, "src/notes is back", "first")
 	wantFile(t, notes, "old")
+	me.Want("restore dev --component none", 1, "has no data of component none")
+	if !thorough {
+		return
+	}
+
 	me.Want("restore dev --path file --from first", 0, "file.restored")
 	wantFile(t, files[0]+".restored", private+"one0")
 	w.wantData(t, e, "two")
 
-	me.Want("restore dev --component none", 1, "has no data of component none")
 	said := me.Want("restore dev --component db --from first", 0, "Restoring from backup first")
 	wantFile(t, files[0], private+"two0")
 	wantFile(t, files[1], private+"one1")
@@ -81,8 +88,14 @@ func (w world) ownKeysAloneOpenABundle(t *testing.T) {
 
 	w.Run(t, NewRestore("keyless", "locked", e), backupv1.Failed, "the platform cannot open", "no data was changed")
 	me.Want("restore dev --passphrase-file "+wrong, 1, "the passphrase is wrong")
-	me.Want("restore dev --passphrase-file "+right, 0, "restored from")
-	w.wantData(t, e, "one")
+	if thorough {
+		me.Want("restore dev --passphrase-file "+right, 0, "restored from")
+		w.wantData(t, e, "one")
+	}
+
+	file := filepath.Join(dir, "dev.tar")
+	me.Want("download dev --from locked -f "+file+" --passphrase-file "+right, 0, "has backup locked")
+	me.Want("download dev --from locked -f "+file+" --passphrase-file "+right, 1, "file exists")
 	secrets := &corev1.SecretList{}
 	must(t, suite.Admin.List(t.Context(), secrets, client.InNamespace(e.Namespace)))
 	for _, s := range secrets.Items {
@@ -90,10 +103,6 @@ func (w world) ownKeysAloneOpenABundle(t *testing.T) {
 			t.Errorf("Secret %s still has the owner's key", s.Name)
 		}
 	}
-
-	file := filepath.Join(dir, "dev.tar")
-	me.Want("download dev --from locked -f "+file+" --passphrase-file "+right, 0, "has backup locked")
-	me.Want("download dev --from locked -f "+file+" --passphrase-file "+right, 1, "file exists")
 	raw, err := os.ReadFile(file)
 	must(t, err)
 	members := untar(t, bytes.NewReader(raw))

@@ -1,0 +1,5 @@
+//go:build long
+
+package backups
+
+func init() { thorough = true }
