@@ -252,19 +252,16 @@ func (g *gated) stranger(t *testing.T) {
 	}
 }
 
-// link pauses the provider's Release, so that the waiting page stays.
+// link stops the scheduler for a while, so that the waiting page stays.
 func (g *gated) link(t *testing.T) {
-	release := &runtimev1.Release{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "umbrella-pr-42"}}
-	pause := func(value string) {
-		harness.Change(t, &suite, release, func(r *runtimev1.Release) { metav1.SetMetaDataAnnotation(&r.ObjectMeta, "crossplane.io/paused", value) })
-	}
-	pause("true")
+	check(t, suite.Plane.Supervisor.Stop("kube-scheduler"))
 	g.Eval(t, `document.querySelector("a").click()`) // Use another account.
 	g.signIn(t, "jane")
 	g.See(t, "[aria-current]", "Starting")
 	g.See(t, "h1", "pr-42 is starting")
+	g.See(t, ".detail", "containers")
 	g.shoot(t, "waiting")
-	pause("false")
+	check(t, suite.Plane.Supervisor.Resume(t.Context(), "kube-scheduler"))
 	g.See(t, "[aria-current]", "Connecting")
 	g.listening.Store(true)
 	g.See(t, "h1", deepLink+" for jane@example.com with cookies []")
