@@ -53,11 +53,15 @@ func TestBackups(t *testing.T) {
 			"adoption": w.operatorAdoptsBundles, "schedule": w.scheduleAndRetention, "mistakes": w.mistakesAreExplained, "context": w.dataMovesBetweenClusters,
 			"differences": w.onlyChangesAreStored,
 			"interrupted": w.interruptedRestoreSavesAgain, "warning": ignoredScheduleIsReported, "stores": w.otherStoresLoseNothing,
-			"generated": w.generatedKeysComeBack, "sick": w.failedDumpIsCopiedCold, "renewal": w.runningStepGetsNewURLs,
+			"generated": w.generatedKeysComeBack,
 			"owner restores": w.ownerRestoresAndClones, "owner keys": w.ownKeysAloneOpenABundle, "owner keeps": w.keptVolumesAreFoundAndPurged,
 			"owner deletes": w.deletionWaitsForItsExport,
 		} {
 			all.Go(func() { t.Run(name, test) })
+		}
+		if thorough {
+			all.Go(func() { t.Run("sick", w.failedDumpIsCopiedCold) })
+			all.Go(func() { t.Run("renewal", w.runningStepGetsNewURLs) })
 		}
 	})
 	t.Run("class", w.stepsKeepToTheClass)
