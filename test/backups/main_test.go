@@ -53,7 +53,7 @@ func TestBackups(t *testing.T) {
 			"adoption": w.operatorAdoptsBundles, "schedule": w.scheduleAndRetention, "mistakes": w.mistakesAreExplained, "context": w.dataMovesBetweenClusters,
 			"differences": w.onlyChangesAreStored,
 			"interrupted": w.interruptedRestoreSavesAgain, "warning": ignoredScheduleIsReported, "stores": w.otherStoresLoseNothing,
-			"generated": w.generatedKeysComeBack,
+			"generated":      w.generatedKeysComeBack,
 			"owner restores": w.ownerRestoresAndClones, "owner keys": w.ownKeysAloneOpenABundle, "owner keeps": w.keptVolumesAreFoundAndPurged,
 			"owner deletes": w.deletionWaitsForItsExport,
 		} {
