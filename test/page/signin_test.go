@@ -275,13 +275,13 @@ func (g *gated) crowd(t *testing.T) {
 	check(t, g.send(0, g.preview.Status.URL, token).is(http.StatusUnauthorized))
 	pods := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: "umbrella-rush", Name: names.Release("umbrella")}}
 	check(t, suite.Reload(t.Context(), pods))
-	before := pods.Generation
+	before, address := pods.Generation, g.rush.Status.URL
 	g.listening.Store(false)
 	var clients sync.WaitGroup
 	for i := range 200 {
 		clients.Go(func() {
 			uri := fmt.Sprint("/crowd/", i)
-			if r := g.send(i%2, g.rush.Status.URL+uri, token); !strings.Contains(r.body, uri+" for jane@example.com") || g.timesServed(uri) != 1 {
+			if r := g.send(i%2, address+uri, token); !strings.Contains(r.body, uri+" for jane@example.com") || g.timesServed(uri) != 1 {
 				t.Errorf("%s reached the app %d times, and got %+v", uri, g.timesServed(uri), r)
 			}
 		})
