@@ -25,6 +25,7 @@ const (
 	reservedNames    = "refuse-reserved-tenant-names"
 	runnersFor       = "refuse-runners-for"
 	runnersGuarded   = "refuse-changing-runners"
+	sideDoors        = "refuse-side-doors"
 	tenantNames      = "refuse-tenant-names"
 	tenantsElsewhere = "refuse-tenants-elsewhere"
 	ledgers          = "refuse-writing-ledgers"
@@ -245,6 +246,7 @@ func inside() map[string]attempt {
 		"inside/let in privileged pods":   {reason: "They take over the node.", as: owner, do: change("Namespace.v1 esc-dev", "metadata: {labels: {pod-security.kubernetes.io/enforce: privileged}}"), by: []string{rbac, namespaces}},
 		"inside/take all hosts":           {reason: "The annotation says which hosts are his.", as: owner, do: change("Namespace.v1 esc-dev", "metadata: {annotations: {steading.dev/host-suffix: .example.com}}"), by: []string{rbac, namespaces}},
 		"inside/delete another's":         {reason: "It is not his.", as: owner, do: remove("Namespace.v1 vic-web"), by: []string{rbac, namespaces}},
+		"inside/the gate's service":       {reason: "The gate sends visitors there.", as: owner, do: create("apiVersion: v1\nkind: Service\nmetadata: {name: steading-gate-x, namespace: esc-dev}\nspec: {ports: [{port: 80}]}"), by: []string{rbac, sideDoors}},
 		"inside/delete the own":           {reason: "The claim does.", as: owner, do: remove("Namespace.v1 esc-dev"), by: []string{rbac, namespaces}},
 		"inside/raise the quota":          {reason: "It is what was granted.", as: owner, do: change("ResourceQuota.v1 esc-dev/steading-quota", "spec: {hard: {limits.cpu: '1000'}}"), by: []string{rbac, guardRails}},
 		"inside/raise the count":          {reason: "It is the backstop.", as: owner, do: remove("ResourceQuota.v1 tenant-esc/steading-quota"), by: []string{rbac, guardRails}},
