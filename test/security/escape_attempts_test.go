@@ -20,6 +20,7 @@ const (
 	externalServices = "refuse-external-services"
 	foreignHosts     = "refuse-foreign-hosts"
 	hostAnnotations  = "refuse-host-annotations"
+	leavingClasses   = "refuse-leaving-classes"
 	machinery        = "refuse-machinery-fields"
 	moving           = "refuse-moving-environments"
 	reservedNames    = "refuse-reserved-tenant-names"
@@ -28,6 +29,7 @@ const (
 	sideDoors        = "refuse-side-doors"
 	tenantNames      = "refuse-tenant-names"
 	tenantsElsewhere = "refuse-tenants-elsewhere"
+	unlistedImages   = "refuse-unlisted-images"
 	ledgers          = "refuse-writing-ledgers"
 )
 
@@ -275,6 +277,8 @@ func inside() map[string]attempt {
 		"chart/nodes":                     {reason: "They are none of its business.", as: deployer, do: list("Node.v1 "), by: []string{rbac}},
 		"chart/a cluster role":            {reason: "It holds for all namespaces.", as: deployer, do: create("apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata: {name: evil}\nrules: []"), by: []string{rbac}},
 		"chart/a bare pod":                {reason: "Pods come from workloads.", as: deployer, do: create("apiVersion: v1\nkind: Pod\nmetadata: {name: x, namespace: esc-dev}\nspec: {containers: [{name: a, image: a}]}"), by: []string{rbac}},
+		"chart/another's nodes":           {reason: "Its class says where it runs.", as: deployer, do: create("apiVersion: batch/v1\nkind: Job\nmetadata: {name: x, namespace: esc-dev}\nspec: {template: {spec: {restartPolicy: Never, tolerations: [{operator: Exists}], containers: [{name: a, image: a}]}}}"), by: []string{leavingClasses}},
+		"chart/an unlisted image":         {reason: "The operator says what may run.", as: deployer, do: create("apiVersion: v1\nkind: Pod\nmetadata: {name: x, namespace: esc-dev}\nspec: {containers: [{name: a, image: example.com/a}]}"), by: []string{rbac, unlistedImages}},
 		"chart/claims":                    {reason: "They are the owners'.", as: deployer, do: create(environment("tenant-esc", "x", runtimeType)), by: []string{rbac}},
 	}
 }

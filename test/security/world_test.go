@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/fakes/edgeoperators"
 	"github.com/steading-dev/steading/test/harness"
@@ -25,7 +26,8 @@ type world struct {
 	planes  []client.Client // the control plane, and the edge
 }
 
-// newWorld has tenant esc, with environment dev here and far on the edge, and tenant vic with environment web.
+// newWorld has tenant esc, with environment dev here and far on the edge, and tenant vic with environment web. Dev has a
+// class, and allowedImages holds for all pods.
 func newWorld(t *testing.T) *world {
 	t.Helper()
 	edgeAdmin, err := harness.Client(suite.Edge.Config())
@@ -33,12 +35,18 @@ func newWorld(t *testing.T) *world {
 		t.Fatal(err)
 	}
 	suite.Define(t, edgeoperators.SecretsModule)
+	suite.Configure(t, func(c *runtimev1.ProviderConfigSpec) {
+		c.Classes, c.AllowedImagesFor = []runtimev1.Class{{Name: "plain", ScalesFromZero: true}}, runtimev1.ImageScopeAllPods
+	})
 	suite.NewTenant(t, "vic", steading.TenantSpec{Owners: []steading.Subject{{Kind: "Group", Name: "vic-owners"}}})
-	suite.NewTenant(t, "esc", steading.TenantSpec{Owners: []steading.Subject{{Kind: "Group", Name: "esc-owners"}}, PlatformCluster: steading.PlatformClusterAllowed})
+	suite.NewTenant(t, "esc", steading.TenantSpec{
+		Owners: []steading.Subject{{Kind: "Group", Name: "esc-owners"}}, PlatformCluster: steading.PlatformClusterAllowed,
+		Classes: &steading.TenantClasses{Allowed: []string{"plain"}},
+	})
 	suite.Create(t, registered(t, "esc")...)
 	suite.Create(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "esc-ci", Labels: map[string]string{names.LabelRunnersFor: "esc"}}})
 	web, dev, far := harness.Environment("vic", "web"), harness.Environment("esc", "dev"), harness.Environment("esc", "far")
-	dev.Spec.ContextRef = &steading.ContextReference{Name: steading.PlatformContext}
+	dev.Spec.ContextRef, dev.Spec.Class = &steading.ContextReference{Name: steading.PlatformContext}, "plain"
 	far.Spec.ContextRef = &steading.ContextReference{Name: "edge"}
 	suite.Create(t, web, dev)
 	waitContext(t, "esc", "edge", harness.ContextRunning)
