@@ -70,10 +70,30 @@ func TestKindsKeepTheirFields(t *testing.T) {
 func TestTheChartKeepsItsValues(t *testing.T) {
 	eachRelease(t, func(t *testing.T, oldTree string) {
 		const file = "cluster/install/values.schema.json"
-		for _, b := range breaks("values", parse[schema](t, read(t, oldTree, file)), parse[schema](t, read(t, thisTree, file))) {
+		old, now := parse[schema](t, read(t, oldTree, file)), parse[schema](t, read(t, thisTree, file))
+		for _, b := range breaks("values", resolved(old, old), resolved(now, now)) {
 			t.Error(b)
 		}
 	})
+}
+
+// resolved replaces each $ref by the part of root that it names, since a user cannot tell the two apart.
+func resolved(root, s schema) schema {
+	if ref, ok := s["$ref"].(string); ok {
+		s = root
+		for name := range strings.SplitSeq(strings.TrimPrefix(ref, "#/"), "/") {
+			s = as[schema](s[name])
+		}
+		return resolved(root, s)
+	}
+	whole := schema{}
+	for keyword, value := range s {
+		if part, ok := value.(schema); ok {
+			value = resolved(root, part)
+		}
+		whole[keyword] = value
+	}
+	return whole
 }
 
 // breaks lists where a schema refuses, drops or defaults otherwise what the old one took. It cannot judge CEL rules.
