@@ -26,7 +26,9 @@ func (s *stages) emitFinalExport(out *compose.Output) (err error) {
 		return err
 	}
 	p := backupv1.FinalExportParameters{Identity: s.id, Claim: s.claim, KeepFor: s.keepDeleted()}
-	if p.KeepFor == "" || s.release == nil || meta.WasDeleted(s.release) || s.env.Annotations[names.AnnotationSkipFinalExport] == "true" {
+	// Crossplane deletes children one by one, so the Release can outlast the Boundary, which takes the data with it.
+	gone := s.release == nil || meta.WasDeleted(s.release) || s.boundary == nil || meta.WasDeleted(s.boundary)
+	if p.KeepFor == "" || gone || s.env.Annotations[names.AnnotationSkipFinalExport] == "true" {
 		return nil
 	}
 	if p.Components, p.Expired = s.removed(), s.schedule().Is(steading.ScheduleExpired); len(p.Components) == 0 && !p.Expired {

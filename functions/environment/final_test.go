@@ -6,6 +6,8 @@ import (
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -71,5 +73,14 @@ func TestAnExpiredEnvironmentIsStoppedUntilItIsExported(t *testing.T) {
 		t.Fatalf("children: %+v", l.out.Children)
 	}
 	l.exported().run().want(steading.EnvironmentExpired, true, placement).wantEvent("DeletionSaved")
+	l.run().want(steading.EnvironmentExpired, true, placement)
+}
+
+func TestNoExportIsAskedOfANamespaceThatIsBeingDeleted(t *testing.T) {
+	l := provisioned(t)
+	edit(t, l.in, placement, func(p *runtimev1.Placement) {
+		p.Status.AtProvider.Tenant.KeepDeleted, p.Status.AtProvider.Schedule = "30d", &steading.ScheduleStatus{State: steading.ScheduleExpired}
+	})
+	edit(t, l.in, boundary, func(b *runtimev1.Boundary) { b.DeletionTimestamp = new(metav1.Now()) })
 	l.run().want(steading.EnvironmentExpired, true, placement)
 }
