@@ -73,7 +73,7 @@ func (s *stages) requestWorkspace() *runtimev1.WorkspaceRequest {
 
 // needsDockerLike reports whether the claim uses a setting that runtime charts before 0.3.0 lack.
 func needsDockerLike(spec steading.EnvironmentSpec) bool {
-	if r := spec.Runtime; r != nil && (r.Ready != nil || r.Init != nil || r.StopTimeoutSeconds != 0 || r.ShmSize != nil) {
+	if r := spec.Runtime; r != nil && (r.Ready != nil || r.Init != nil || r.StopTimeoutSeconds != 0 || r.ShmSize != nil || len(r.Setup) > 0) {
 		return true
 	}
 	r := spec.Repository

@@ -35,8 +35,8 @@ type ChartFeature string
 const (
 	// FeatureWorkspace is spec.runtime, spec.repository and stopAfterIdle. The chart has it from 0.2.0 on.
 	FeatureWorkspace ChartFeature = "workspace"
-	// FeatureDockerLike is kept volumes, a ready check, an init, a stop timeout, /dev/shm and repositories over SSH. The chart has
-	// it from 0.3.0 on.
+	// FeatureDockerLike is kept volumes, set-up steps, a ready check, an init, a stop timeout, /dev/shm and repositories over SSH.
+	// The chart has it from 0.3.0 on.
 	FeatureDockerLike ChartFeature = "docker-like"
 )
 
