@@ -19,6 +19,11 @@ type ProviderConfigSpec struct {
 	// +kubebuilder:validation:MinLength=1
 	CanonicalImage string `json:"canonicalImage"`
 
+	// AgentImage is the image that the runtime chart copies into pods, without tag: registry.internal/copies/agent. Set it for a
+	// mirror. Default: the one in the registry that the chart was built for. An environment takes a change up with its next deployment.
+	// +optional
+	AgentImage string `json:"agentImage,omitempty"`
+
 	// AllowedImages are the registries, paths or repositories that spec.runtime.image of environments may come from:
 	// docker.io/library, ghcr.io/acme/tools. A tenant's own registry is always allowed to it. Default: no others. Removing
 	// one stops nothing that runs.

@@ -63,6 +63,9 @@ func (e *external) deploy(ctx context.Context, p v1alpha1.ReleaseParameters, ima
 		return image, err
 	}
 	vs = render.Merge(render.Merge(vs, workspaceValues(p.Workspace, e.settings)), dockerLike)
+	if p.Workspace != nil && e.agentImage != "" {
+		vs = render.Merge(vs, map[string]any{"workspace": map[string]any{"agent": e.agentImage}})
+	}
 	h, err := e.cluster.helm(ctx, p)
 	if err != nil {
 		return image, err

@@ -24,6 +24,8 @@ type external struct {
 	rollbackAfter time.Duration
 	// patience and hookTimeout come from the provider config. Zero means the default.
 	patience, hookTimeout time.Duration
+	// agentImage comes from the provider config too. Empty leaves the choice to the chart.
+	agentImage string
 	// system reads the control plane, uncached.
 	system client.Reader
 	// boundaries is the control plane's cache, for watched objects: Boundaries, Tasks and the metadata of claims.
