@@ -56,9 +56,13 @@ HomeCannotShrink:
   conditions: [Admitted]
   means: The size in `spec.runtime.home` is less than the volume has.
   do: Use the volume's size, or remove it.
+ServicesInvalid:
+  conditions: [Admitted]
+  means: A service names a volume or a service that is not there, has a name that is taken, or waits in a circle.
+  do: Correct what the message names in `spec.services`.
 BelowFloor:
   conditions: [Admitted]
-  means: The size is too small for the runtime and components.
+  means: The size is too small for the runtime, services and components.
   do: Raise the named field of `spec.size`.
 OverEnvironmentCap:
   conditions: [Admitted]

@@ -124,6 +124,7 @@ const (
 	ReasonDockerDenied        xpv2.ConditionReason = "DockerDenied"
 	ReasonImageDenied         xpv2.ConditionReason = "ImageDenied"
 	ReasonHomeCannotShrink    xpv2.ConditionReason = "HomeCannotShrink"
+	ReasonServicesInvalid     xpv2.ConditionReason = "ServicesInvalid"
 	ReasonBelowFloor          xpv2.ConditionReason = "BelowFloor"
 	ReasonOverEnvironmentCap  xpv2.ConditionReason = "OverEnvironmentCap"
 	ReasonOverTenantTotal     xpv2.ConditionReason = "OverTenantTotal"

@@ -42,6 +42,7 @@ type Environment struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.version) || !has(self.runtime) || !has(self.runtime.image) || self.runtime.image.matches(':[^/]+$')",message="version does not choose the tag of runtime.image; write the tag there, as in node:22"
 // +kubebuilder:validation:XValidation:rule="!has(self.from) || has(oldSelf.from)",message="from is for new environments; to replace the data of this one, create a TenantRestore"
 // +kubebuilder:validation:XValidation:rule="self.type == 'runtime' || !(has(self.from) || has(self.backup))",message="from and backup are for type runtime only; remove them or set type: runtime"
+// +kubebuilder:validation:XValidation:rule="self.type == 'runtime' || !(has(self.services) || has(self.volumes))",message="services and volumes are for type runtime only; remove them or set type: runtime"
 type EnvironmentSpec struct {
 	// Type is runtime, remote-agent or local-agent. The platform deploys runtime only. The other two are records of
 	// environments that run elsewhere, and stay Registered. It cannot be changed.
@@ -61,6 +62,23 @@ type EnvironmentSpec struct {
 	// is. Default: the tenant's or the platform's image at version, with 4 CPU and 16Gi.
 	// +optional
 	Runtime *Runtime `json:"runtime,omitempty"`
+
+	// Services are further containers, which reach each other by name and start in order. They run on the runtime's node and within
+	// the same size. With neither version nor runtime.image, the environment consists of them alone. A change has to be admitted again,
+	// restarts only the services that it touches, and is rolled back as a whole if it fails. Default: none.
+	// +optional
+	// +kubebuilder:validation:MaxItems=32
+	// +listType=map
+	// +listMapKey=name
+	Services []Service `json:"services,omitempty"`
+
+	// Volumes that services and the runtime can mount. One that is removed from the list is kept, and listed in status.keptVolumes.
+	// Default: none.
+	// +optional
+	// +kubebuilder:validation:MaxItems=32
+	// +listType=map
+	// +listMapKey=name
+	Volumes []Volume `json:"volumes,omitempty"`
 
 	// Repository is cloned into the home at the first start, and never over what is there. A change restarts the runtime.
 	// Default: none.
@@ -186,7 +204,8 @@ type Expose struct {
 
 	// Services to expose, each as <service> or <service>:<port>, with the port's number or name. The name
 	// <service>.<tenant>-<environment>.<zone> leads to the Service <tenant>-<service> in the environment's namespace. A
-	// component is exposed by its own name. Without a port it is 80, or else the one called http.
+	// component is exposed by its own name. Without a port it is 80, or else the one called http. An entry of spec.services is exposed
+	// by its own name too, by default with its port 80 or else its first.
 	// Default [mcp]. A service that is removed from the list loses its name and route. With runtime.image, [mcp] stands
 	// for the first of runtime.ports, unless one of them is called mcp.
 	// +optional
@@ -410,7 +429,13 @@ type EnvironmentStatus struct {
 	// +listMapKey=name
 	Components []ComponentStatus `json:"components,omitempty"`
 
-	// KeptVolumes are those that removed components have left. They count towards the storage of the size until they are purged.
+	// Services in the order of the spec, each with its part of the size.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	Services []ServiceStatus `json:"services,omitempty"`
+
+	// KeptVolumes are those that removed components have left, or that were removed from spec.volumes. They count towards the storage of the size until they are purged.
 	// +optional
 	// +listType=atomic
 	KeptVolumes []KeptVolume `json:"keptVolumes,omitempty"`

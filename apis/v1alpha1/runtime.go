@@ -92,6 +92,8 @@ type Runtime struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')",message="shmSize is a number from 1 with a unit, such as 256Mi or 2Gi"
 	ShmSize *resource.Quantity `json:"shmSize,omitempty"`
+
+	Links `json:",inline"`
 }
 
 // A ReadyCheck asks whether the runtime works: by a TCP connection, an HTTP request or a command.
