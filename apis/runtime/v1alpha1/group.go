@@ -32,6 +32,8 @@ const (
 	AccessRequestKind         = "AccessRequest"
 	LedgerKind                = "Ledger"
 	UsageEventKind            = "UsageEvent"
+	UsageDayKind              = "UsageDay"
+	UsageSampleKind           = "UsageSample"
 	ProviderConfigKind        = "ProviderConfig"
 	ClusterProviderConfigKind = "ClusterProviderConfig"
 	ProviderConfigUsageKind   = "ProviderConfigUsage"

@@ -72,7 +72,9 @@ rules:
   - providerconfigusages.runtime.steading.dev
   - releases.runtime.steading.dev
   - tasks.runtime.steading.dev
+  - usagedays.runtime.steading.dev
   - usageevents.runtime.steading.dev
+  - usagesamples.runtime.steading.dev
   verbs: [get]
 # Homes and boundaries. Everything but namespaces uses server-side apply, which needs patch and create. Most objects are deleted
 # with their namespace.

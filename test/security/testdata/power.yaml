@@ -1964,7 +1964,9 @@
   - providerconfigusages.runtime.steading.dev
   - releases.runtime.steading.dev
   - tasks.runtime.steading.dev
+  - usagedays.runtime.steading.dev
   - usageevents.runtime.steading.dev
+  - usagesamples.runtime.steading.dev
   resource: customresourcedefinitions
   role: ClusterRole steading:provider-runtime
   verbs:
