@@ -299,8 +299,23 @@ DefinitionsNotReady:
   means: A kind is not installed yet.
   do: If this lasts, install the named package.
 Current:
-  conditions: [DefinitionsCurrent, DeletionSaved, Observed, RepositoryCurrent, Scheduled, VariablesCurrent]
+  conditions: [DefinitionsCurrent, DeletionSaved, Observed, RepositoryCurrent, Scheduled, Updated, VariablesCurrent]
   means: It is up to date.
+UpdateAvailable:
+  conditions: [Updated]
+  means: A newer version waits for its window, for a request, or for the environment to run.
+  do: To take it now, run `kubectl steading update`.
+Updating:
+  conditions: [Updated]
+  means: An update is under way or on its way back, or the registry is asked for the first time.
+UpdateFailed:
+  conditions: [Updated]
+  means: A newer version failed, and the one before is back. The message says what became of the data.
+  do: Publish a mended version, change the claim, or try again with `kubectl steading update`.
+UpdatesUnknown:
+  conditions: [Updated]
+  means: The registry cannot be asked, or `update` cannot be read. What runs stays as it is.
+  do: Correct what the message says.
 Polled:
   conditions: [QueueWatched]
   means: The last poll succeeded.

@@ -72,6 +72,18 @@ const (
 	ReasonServerBroken      xpv2.ConditionReason = "ServerBroken"
 )
 
+// The condition of updates, and its reasons.
+const (
+	// ConditionUpdated is false while an update is under way, after one has failed, and while it is not known whether there is one.
+	// It is absent if the environment never had an update policy.
+	ConditionUpdated xpv2.ConditionType = "Updated"
+
+	ReasonUpdateAvailable xpv2.ConditionReason = "UpdateAvailable"
+	ReasonUpdating        xpv2.ConditionReason = "Updating"
+	ReasonUpdateFailed    xpv2.ConditionReason = "UpdateFailed"
+	ReasonUpdatesUnknown  xpv2.ConditionReason = "UpdatesUnknown"
+)
+
 // Condition types of a Tenant and a Context, besides those above.
 const (
 	// ConditionHomeReady is true when the tenant's namespace and its quota and role bindings exist.

@@ -31,7 +31,7 @@ var (
 var minor = []xpv2.ConditionType{
 	steading.ConditionExposed, steading.ConditionCertificateReady, steading.ConditionScheduled, steading.ConditionVariablesCurrent,
 	steading.ConditionRepositoryCurrent, steading.ConditionGuarded, steading.ConditionBackedUp, steading.ConditionDataKept,
-	steading.ConditionListening, steading.ConditionDeletionSaved, steading.ConditionGateReady,
+	steading.ConditionListening, steading.ConditionDeletionSaved, steading.ConditionGateReady, steading.ConditionUpdated,
 }
 
 // inverted conditions are a problem when they are true.

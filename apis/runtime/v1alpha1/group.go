@@ -29,6 +29,7 @@ const (
 	EdgeKind                  = "Edge"
 	EdgeRemainderKind         = "EdgeRemainder"
 	TaskKind                  = "Task"
+	UpdaterKind               = "Updater"
 	AccessRequestKind         = "AccessRequest"
 	LedgerKind                = "Ledger"
 	UsageEventKind            = "UsageEvent"

@@ -1,6 +1,8 @@
 package v1alpha1
 
 import (
+	"cmp"
+
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -181,6 +183,17 @@ type ReleaseObservation struct {
 	// FirstDeployedAt is when the release first served.
 	// +optional
 	FirstDeployedAt *metav1.Time `json:"firstDeployedAt,omitempty"`
+}
+
+// MovedPrefix followed by an image is the key in Digests of what its tag stands for on the node, once that has changed.
+const MovedPrefix = "now:"
+
+// RunningDigest returns the digest with which a node was last seen to run a tag, or "".
+func (o *ReleaseObservation) RunningDigest(image string) string {
+	if o.Digests == nil {
+		return ""
+	}
+	return cmp.Or((*o.Digests)[MovedPrefix+image], (*o.Digests)[image])
 }
 
 // Deployed is what serves.

@@ -41,6 +41,7 @@ configMapGenerator:
   - resource.customizations.health.runtime.steading.dev_Boundary=health/reconciled.lua
   - resource.customizations.health.runtime.steading.dev_Cluster=health/reconciled.lua
   - resource.customizations.health.runtime.steading.dev_Edge=health/reconciled.lua
+  - resource.customizations.health.runtime.steading.dev_Updater=health/reconciled.lua
   - resource.customizations.health.runtime.steading.dev_Home=health/reconciled.lua
   - resource.customizations.health.runtime.steading.dev_Placement=health/reconciled.lua
   - resource.customizations.health.runtime.steading.dev_Release=health/reconciled.lua

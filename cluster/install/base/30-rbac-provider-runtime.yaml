@@ -25,12 +25,21 @@ rules:
   - providerconfigusages
   - releases
   - tasks
+  - updaters
   - usageevents
   verbs: [list, watch]
 # Admission places environments on machines, and counts what runs there.
 - apiGroups: [engine.steading.dev]
   resources: [enginenodes, workloads]
   verbs: [list, watch]
+# An update asks for an export where backups are set up, and for a restore if it fails.
+- apiGroups: [backup.steading.dev]
+  resources: [clusterproviderconfigs]
+  resourceNames: [default]
+  verbs: [get]
+- apiGroups: [backup.steading.dev]
+  resources: [tenantexports, tenantrestores]
+  verbs: [create, get]
 # Uncached reads by name.
 - apiGroups: [runtime.steading.dev]
   resources: [boundaries, clusters, edges, homes, ledgers]
@@ -72,6 +81,7 @@ rules:
   - providerconfigusages.runtime.steading.dev
   - releases.runtime.steading.dev
   - tasks.runtime.steading.dev
+  - updaters.runtime.steading.dev
   - usagedays.runtime.steading.dev
   - usageevents.runtime.steading.dev
   - usagesamples.runtime.steading.dev
@@ -206,6 +216,8 @@ rules:
   - releases/status
   - tasks
   - tasks/status
+  - updaters
+  - updaters/status
   verbs: [update]
 # Admission patches its counts into statuses that other controllers also write.
 - apiGroups: [runtime.steading.dev]
@@ -219,7 +231,7 @@ rules:
   verbs: [update]
 # Asked for where the OwnerReferencesPermissionEnforcement admission plugin is on.
 - apiGroups: [runtime.steading.dev]
-  resources: [boundaries/finalizers, clusters/finalizers, edges/finalizers, homes/finalizers, placements/finalizers, releases/finalizers, tasks/finalizers]
+  resources: [boundaries/finalizers, clusters/finalizers, edges/finalizers, homes/finalizers, placements/finalizers, releases/finalizers, tasks/finalizers, updaters/finalizers]
   verbs: [update]
 - apiGroups: [runtime.steading.dev]
   resources: [ledgers]

@@ -1679,6 +1679,40 @@
   resource: subjectaccessreviews
   role: ClusterRole steading:provider-runtime
 - account: provider-runtime
+  group: backup.steading.dev
+  in: all namespaces
+  names:
+  - default
+  rare:
+  - reason: only environments with an update policy need it
+    test: TestUpdates
+    verbs:
+    - get
+  resource: clusterproviderconfigs
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: backup.steading.dev
+  in: all namespaces
+  rare:
+  - reason: an update exports first, and restores if it fails
+    test: TestUpdatesOnANode
+    verbs:
+    - create
+    - get
+  resource: tenantexports
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: backup.steading.dev
+  in: all namespaces
+  rare:
+  - reason: an update exports first, and restores if it fails
+    test: TestUpdatesOnANode
+    verbs:
+    - create
+    - get
+  resource: tenantrestores
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
   group: engine.steading.dev
   in: all namespaces
   rare:
@@ -1964,6 +1998,7 @@
   - providerconfigusages.runtime.steading.dev
   - releases.runtime.steading.dev
   - tasks.runtime.steading.dev
+  - updaters.runtime.steading.dev
   - usagedays.runtime.steading.dev
   - usageevents.runtime.steading.dev
   - usagesamples.runtime.steading.dev
@@ -2191,6 +2226,17 @@
     - list
     - watch
   resource: tasks
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: all namespaces
+  rare:
+  - reason: only environments with an update policy need it
+    test: TestUpdates
+    verbs:
+    - list
+    - watch
+  resource: updaters
   role: ClusterRole steading:provider-runtime
 - account: provider-runtime
   group: runtime.steading.dev
@@ -2748,6 +2794,36 @@
     verbs:
     - update
   resource: tasks/status
+  role: Role steading-system/provider-runtime
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: only environments with an update policy need it
+    test: TestUpdates
+    verbs:
+    - update
+  resource: updaters
+  role: Role steading-system/provider-runtime
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: the admission plugin for owner references asks for it where it is on
+    test: TestInstalled
+    verbs:
+    - update
+  resource: updaters/finalizers
+  role: Role steading-system/provider-runtime
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: only environments with an update policy need it
+    test: TestUpdates
+    verbs:
+    - update
+  resource: updaters/status
   role: Role steading-system/provider-runtime
 - account: provider-runtime
   group: runtime.steading.dev
