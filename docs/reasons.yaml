@@ -246,6 +246,10 @@ ContainerCrashing:
   conditions: [ComponentsDeployed, Deployed]
   means: A container keeps exiting, or cannot start.
   do: Read its logs.
+SettingUp:
+  conditions: [Deployed]
+  means: The steps of `spec.runtime.setup` are running, or the ready check that follows them does not pass yet.
+  do: Wait. Their output is in the log.
 CheckFailing:
   conditions: [Deployed]
   means: The runtime runs, but the check of `spec.runtime.ready` does not pass.

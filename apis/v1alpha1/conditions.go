@@ -211,6 +211,7 @@ const (
 	ReasonRolledBack           xpv2.ConditionReason = "RolledBack"
 	ReasonImagePull            xpv2.ConditionReason = "ImagePull"
 	ReasonContainerCrashing    xpv2.ConditionReason = "ContainerCrashing"
+	ReasonSettingUp            xpv2.ConditionReason = "SettingUp"
 	ReasonCheckFailing         xpv2.ConditionReason = "CheckFailing"
 	ReasonQuotaExceeded        xpv2.ConditionReason = "QuotaExceeded"
 	ReasonUnschedulable        xpv2.ConditionReason = "Unschedulable"
