@@ -39,7 +39,7 @@ func (p *Plane) startEtcd(ctx context.Context) (string, error) {
 		peer := "https://" + loopback(port[1])
 		cert, key, ca := p.tls("etcd")
 		return Component{
-			Name: "etcd", Path: p.tools.Path(Etcd),
+			Name: "etcd", Path: p.tools.Path(Etcd), Urgent: true,
 			Args: []string{
 				"--data-dir=" + filepath.Join(p.dir, "etcd"),
 				"--listen-client-urls=" + url, "--advertise-client-urls=" + url,
@@ -68,7 +68,7 @@ func (p *Plane) startAPIServer(ctx context.Context, etcd string) error {
 		cert, key, ca := p.tls("kube-apiserver")
 		etcdCert, etcdKey, _ := p.tls("etcd-client")
 		return Component{
-			Name: "kube-apiserver", Path: p.tools.Path(KubeAPIServer),
+			Name: "kube-apiserver", Path: p.tools.Path(KubeAPIServer), Urgent: true,
 			Args: append([]string{
 				"--etcd-servers=" + etcd, "--etcd-cafile=" + ca, "--etcd-certfile=" + etcdCert, "--etcd-keyfile=" + etcdKey,
 				"--bind-address=" + p.host, "--advertise-address=" + p.host, "--secure-port=" + strconv.Itoa(port[0]),

@@ -37,6 +37,8 @@ type Component struct {
 	Dir  string
 	// Ready is the readiness probe, polled after each start. If it is nil, the component is ready at once.
 	Ready func(ctx context.Context) error
+	// Urgent components get the processor before others do, where the user may ask for that.
+	Urgent bool
 }
 
 // A Supervisor runs components and restarts those that crash. They end when it is closed or its process dies, even by SIGKILL.
@@ -64,6 +66,10 @@ func NewSupervisor(logs string) (*Supervisor, error) {
 // timerSlack is how late a child's timers may fire. The runtime of a busy Go program wakes its monitor thread every 20 µs. With
 // the kernel's default slack of 50 µs, that costs a platform an eighth of two cores.
 const timerSlack = 5 * time.Millisecond
+
+// urgentNice gives a thread three times the usual share. On a crowded machine an API server with the usual share has let TLS
+// handshakes time out, since its clients together took more of the processor than it did.
+const urgentNice = -5
 
 // spawner starts all children. The kernel sends a child its parent-death signal
 // when the thread that started it ends, so that thread has to last as long as
@@ -323,6 +329,9 @@ func (c *child) launch() (*process, error) {
 	}
 	if err := <-result; err != nil {
 		return nil, fmt.Errorf("cannot start %s: %w", c.Name, err)
+	}
+	if c.Urgent {
+		_ = unix.Setpriority(unix.PRIO_PGRP, cmd.Process.Pid, urgentNice) // Only root may. The group means all threads.
 	}
 	p := &process{cmd: cmd, exited: make(chan struct{})}
 	go func() {
