@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	enginev1 "github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -33,6 +34,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release"
 	"github.com/steading-dev/steading/providers/runtime/render"
 	"github.com/steading-dev/steading/providers/runtime/task"
+	"github.com/steading-dev/steading/providers/runtime/update"
 )
 
 // name of the provider, its lease and its events.
@@ -57,7 +59,7 @@ func provider(r flags) program.Provider {
 	return program.Provider{
 		Name:         name,
 		GroupVersion: v1alpha1.GroupVersion,
-		Kinds:        []func(*runtime.Scheme) error{v1alpha1.AddToScheme, enginev1.AddToScheme},
+		Kinds:        []func(*runtime.Scheme) error{v1alpha1.AddToScheme, enginev1.AddToScheme, backupv1.AddToScheme},
 		Outside:      home.Outside(),
 		OfTenants:    home.OfTenants(),
 		Written: map[string][]string{
@@ -101,6 +103,9 @@ func setup(mgr manager.Manager, o kit.Options, r flags) error {
 		return err
 	}
 	if err := edge.Setup(mgr, o, clusterSet); err != nil {
+		return err
+	}
+	if err := update.Setup(mgr, o); err != nil {
 		return err
 	}
 	releases := release.Options{Options: o, ClusterSet: clusterSet, Charts: pulled, Render: renderer}
