@@ -86,7 +86,7 @@ var plainURL = regexp.MustCompile(`^https?://[A-Za-z0-9.-]+(:[0-9]+)?(/[A-Za-z0-
 // workspace returns the granted workspace, or nil. The grant holds only a digest, so known is false if the claim has changed since.
 func (s *stages) workspace() (w *runtimev1.Workspace, known bool) {
 	switch g := s.grant(); {
-	case g == nil:
+	case g == nil, s.updates.unpinned:
 		return nil, false
 	case g.Workspace == nil:
 		return nil, true

@@ -182,8 +182,10 @@ func (r *run) seal(ctx context.Context, e *v1alpha1.EnvironmentExport) (err erro
 }
 
 // restoringClaim returns the claim that a user applies to restore the environment. It omits the expiry date, which would have passed
-// by then.
+// by then. It names the versions that updates have led to, since those have written the data.
 func restoringClaim(claim *steading.Environment, export string) ([]byte, error) {
+	claim = claim.DeepCopy()
+	claim.TakeUpdates()
 	spec := claim.Spec
 	spec.From, spec.ExpireAt = &steading.BackupSource{Export: export, Environment: claim.Name}, nil
 	return json.Marshal(map[string]any{
