@@ -44,7 +44,7 @@ func Command(version string) *cobra.Command {
 	add(root, groupLook, statusCommand(c), whyCommand(c), ui.Command(c), versionCommand(c))
 	add(root, groupUse, append(enter.Commands(c), mcpCommand(c))...)
 	add(root, groupAct, upCommand(c), downCommand(c))
-	add(root, groupAct, createCommand(c), planCommand(c), stopCommand(c), startCommand(c), restartCommand(c), deleteCommand(c))
+	add(root, groupAct, createCommand(c), planCommand(c), stopCommand(c), startCommand(c), restartCommand(c), updateCommand(c), deleteCommand(c))
 	add(root, groupData, append(backups.Commands(c, backups.Output{Flag: outputFlag, Encode: encode}), cloneCommand(c))...)
 	root.AddCommand(completionCommand(), optionsCommand())
 	completeKubectlFlags(root, c)
