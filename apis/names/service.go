@@ -11,6 +11,26 @@ const (
 // ServiceContainer runs a service's command, and has the agent. For a service with once it is an init container.
 const ServiceContainer = "service"
 
+// Further parts of the pods of an environment with services.
+const (
+	// LinkContainer keeps a pod's aliases and local ports, and HostsVolume holds its /etc/hosts.
+	LinkContainer, HostsVolume = "link", "hosts"
+	// RuntimeWaitContainer is the runtime's init container that fills its mounts, and waits for services.
+	RuntimeWaitContainer = "services"
+	// AnnotationNeeds on a service's Deployment lists the Deployments that have to run for it to start, separated by spaces.
+	AnnotationNeeds = "steading.dev/needs"
+	// AnnotationMemory on a service's pod is its memory limit, for those who see no pod's spec.
+	AnnotationMemory = "steading.dev/memory"
+)
+
+// ServiceStore is what a backup calls a service's store, among those of the runtime.
+func ServiceStore(service, store string) string {
+	if store == service {
+		return service
+	}
+	return service + "-" + store
+}
+
 // ServiceWorkload is a service's Deployment.
 func ServiceWorkload(tenant, service string) string { return Release(tenant) + "-service-" + service }
 

@@ -1,6 +1,8 @@
 package v1alpha1
 
 import (
+	"slices"
+
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
@@ -122,18 +124,18 @@ type Service struct {
 	// +optional
 	Share ServiceShare `json:"share,omitempty"`
 
-	// CPU is its limit, in cores (2) or millicores (500m). Default: by its share.
+	// CPU is its limit, in cores (2) or millicores (500m). At least 50m are given. Default: by its share.
 	// +optional
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:Pattern=`^[0-9]{1,6}([.][0-9]{1,3}|m)?$`
 	CPU *intstr.IntOrString `json:"cpu,omitempty"`
 
-	// Memory is its limit, such as 512Mi. Default: by its share.
+	// Memory is its limit, such as 512Mi. At least 64Mi are given. Default: by its share.
 	// +optional
 	Memory Bytes `json:"memory,omitempty"`
 
-	// Stores say how to back up its databases, such as [{name: db, recipe: postgres}]. Their data has to be on a volume of mounts. Leave
-	// out workload, container, service and volumes. Default: its volumes are copied as they are.
+	// Stores say how to back up its databases, such as [{name: db, recipe: postgres}]. Their data has to be on a volume of mounts; with
+	// several, the store's volumes names those that the dump replaces. Leave out workload, container and service. Default: its volumes are copied as they are.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=4
@@ -362,4 +364,35 @@ func (s Service) Check() *ReadyCheck {
 		r.Ports = []Port{{Port: s.Ports[0]}}
 	}
 	return r.Check()
+}
+
+// References lists the Secrets and ConfigMaps that the service names, each once.
+func (s Service) References() []VariablesFrom {
+	var all []VariablesFrom
+	add := func(key *KeyReference) {
+		if key != nil && !slices.Contains(all, key.VariablesFrom) {
+			all = append(all, key.VariablesFrom)
+		}
+	}
+	for _, from := range s.EnvFrom {
+		add(&KeyReference{VariablesFrom: from})
+	}
+	for _, v := range s.Env {
+		add(v.From)
+	}
+	for _, f := range s.Files {
+		add(f.From)
+	}
+	return all
+}
+
+// MountedVolumes returns the names of the volumes that the service mounts, sorted and each once.
+func (s Service) MountedVolumes() (all []string) {
+	for _, m := range s.Mounts {
+		if m.Volume != "" {
+			all = append(all, m.Volume)
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
 }

@@ -88,8 +88,15 @@ func (c *serviceCheck) member(name string) (Service, bool) {
 
 func (c *serviceCheck) runtime() {
 	r, runtime := c.spec.Runtime, Service{Name: runtimeName}
+	if c.spec.ServicesAlone() && c.spec.Docker.Enabled {
+		c.problems = append(c.problems, "the docker sidecar needs a runtime: set spec.runtime.image, or turn spec.docker off")
+	}
 	if r == nil {
 		return
+	}
+	home := cmp.Or(cmp.Or(r.Home, &HomeVolume{}).Path, "/home/steading")
+	if slices.ContainsFunc(r.Mounts, func(m Mount) bool { return m.Path == home }) {
+		c.refuse(runtime, "%s is its home and a mount: remove the mount, or set another home.path", home)
 	}
 	if c.spec.ServicesAlone() {
 		// The home holds the clone, and the VOLUMEs of images.
@@ -208,12 +215,15 @@ func (c *serviceCheck) variables(m Service) {
 }
 
 func (c *serviceCheck) stores(m Service) {
-	if len(m.Stores) > 0 && !slices.ContainsFunc(m.Mounts, func(mount Mount) bool { return mount.Volume != "" }) {
-		c.refuse(m, "a store needs its data on a volume: add one to mounts")
-	}
+	mounted := m.MountedVolumes()
 	for _, s := range m.Stores {
-		if s.Workload != "" || s.Container != "" || s.Service != "" || len(s.Volumes) > 0 {
-			c.refuse(m, "store %s is the service's own: remove its workload, container, service and volumes", s.Name)
+		switch {
+		case len(mounted) == 0:
+			c.refuse(m, "store %s needs its data on a volume: add one to mounts", s.Name)
+		case s.Workload != "" || s.Container != "" || s.Service != "":
+			c.refuse(m, "store %s is the service's own: remove its workload, container and service", s.Name)
+		case len(s.Volumes) == 0 && len(mounted) > 1, slices.ContainsFunc(s.Volumes, func(v string) bool { return !slices.Contains(mounted, v) }):
+			c.refuse(m, "a backup leaves out the volumes that store %s replaces: list those of %s in its volumes", s.Name, strings.Join(mounted, ", "))
 		}
 	}
 }

@@ -197,7 +197,7 @@ func (s *stages) status(out compose.Output) steading.EnvironmentStatus {
 	if m := s.scheduleMessage(); m != "" && (out.Ready || st.Message == "") {
 		st.Message = m
 	}
-	st.Components = s.componentStatuses(out)
+	st.Components, st.Services = s.componentStatuses(out), s.serviceStatuses()
 	st.KeptVolumes = s.keptVolumes()
 	s.showSaving(&st)
 	if s.placement != nil {
@@ -208,7 +208,7 @@ func (s *stages) status(out compose.Output) steading.EnvironmentStatus {
 	if g := s.grant(); g != nil && g.Context != "" {
 		st.Context = &steading.PlacedContext{Name: g.Context, Reason: g.Reason}
 		st.Caps, st.Class, st.ExtendedResources = g.Caps, g.Class.GetName(), g.Class.GetExtendedResources()
-		if g.Workspace != nil && s.env.Spec.Runtime != nil {
+		if g.Workspace != nil && s.env.Spec.Runtime != nil && !s.env.Spec.ServicesAlone() {
 			st.Share = &g.Workspace.Share
 		}
 	}

@@ -70,6 +70,21 @@ workspace:
   # The repository's username, password and ca.crt, in base64.
   credential: {}
 
+# A claim's spec.services and spec.volumes, as providers/runtime/stack writes them. A container without an image gets the agent's.
+stack:
+  # Whether the runtime's pod shares its node with the services.
+  enabled: false
+  # Set if there is no runtime. With a repository, a pod of the agent's image keeps the clone in its place.
+  alone: false
+  # Volume claims, which outlive their removal: [{name: data, claim: acme-devops-volume-data, size: 2Gi}].
+  volumes: []
+  # Services that lead to a service's pod, to one revision of it, or without service to the runtime: [{name, service, revision, spec}].
+  hosts: []
+  # A Deployment each, and a Secret if it has settings: [{name, deployment, annotations, minReadySeconds, revision, memory, pod, secret, settings}].
+  services: []
+  # What the runtime's pod gets in addition: {initContainers, mounts, volumes}.
+  runtime: {}
+
 # ---- Sizes and details --------------------------------------------------------------------------------------------
 
 # The devops container.

@@ -82,6 +82,8 @@ func (r *run) whyNotLive() string {
 	switch {
 	case r.stopped():
 		return ""
+	case len(r.claim.Spec.Services) > 0:
+		return "services cannot be frozen"
 	case r.thrifty():
 		return "it was not ready, or its volume takes only one pod"
 	default:

@@ -37,7 +37,11 @@ func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s observatio
 		}
 		for _, c := range pod.Status.ContainerStatuses {
 			if why := rollout.OutOfMemory(pod, c); why != "" {
-				all = append(all, fmt.Sprintf("container %s was restarted: %s", c.Name, why))
+				who := "container " + c.Name
+				if service := pod.Labels[names.LabelService]; service != "" {
+					who = "service " + service
+				}
+				all = append(all, fmt.Sprintf("%s was restarted: %s", who, why))
 			}
 			all = append(all, movedOnNode(st, c))
 		}

@@ -45,9 +45,9 @@ type external struct {
 	want          string
 	parameters    v1alpha1.ReleaseParameters
 	circumstances helm.Circumstances
-	// settings of a workspace, and the size that its home has.
+	// settings of a workspace, and the sizes that its volume claims have.
 	settings settings
-	home     *resource.Quantity
+	volumes  map[string]*resource.Quantity
 }
 
 func keyOf(mg *v1alpha1.Release) types.NamespacedName {

@@ -228,6 +228,8 @@ func (s observation) rollbackMessage(why string) string {
 	change := "version, size or state"
 	if s.parameters.Component != nil {
 		change = "version, values or state"
+	} else if len(s.parameters.Workspace.GetStack().Services) > 0 {
+		change = "the services, their Secrets or the size"
 	} else if s.parameters.Workspace != nil {
 		change = "runtime, repository, " + change
 	}

@@ -157,7 +157,7 @@ func (f fakeCluster) events(context.Context, v1alpha1.ReleaseParameters, types.U
 	return f.w.said, nil
 }
 
-func (f fakeCluster) sample(context.Context, *corev1.Pod) (activity.Sample, error) {
+func (f fakeCluster) sample(context.Context, *corev1.Pod, string, activity.Inside) (activity.Sample, error) {
 	return f.w.sample, f.w.sampleErr
 }
 

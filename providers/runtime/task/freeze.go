@@ -32,7 +32,7 @@ const (
 func (e *external) frozen() bool { return e.seen.Freeze != nil && e.seen.Freeze.Pod != "" }
 
 func (e *external) isRuntime(w workload) bool {
-	return w.volumeOf(names.HomeClaim(e.want.Identity.Tenant)) != "" && componentOf(w) == names.RuntimeContainer
+	return w.volumeOf(names.HomeClaim(e.want.Identity.Tenant)) != "" && componentOf(w) == names.RuntimeContainer && !w.isService()
 }
 
 // pollEvery is the time until the next look at the step.
@@ -155,6 +155,7 @@ func (e *external) resume(ctx context.Context) error {
 // shared reports whether a pod beside the volume's one user can read it.
 func (in contents) shared(c corev1.PersistentVolumeClaim) bool {
 	users := in.workloads.where(func(w workload) bool { return w.volumeOf(c.Name) != "" })
-	return len(users) == 1 && users[0].replicas == 1 && users[0].ready == 1 && !users[0].ofFurtherReplica(c.Name) &&
+	// A service cannot be frozen, so a home that one uses is copied at rest.
+	return len(users) == 1 && !users[0].isService() && users[0].replicas == 1 && users[0].ready == 1 && !users[0].ofFurtherReplica(c.Name) &&
 		!slices.Contains(c.Spec.AccessModes, corev1.ReadWriteOncePod)
 }

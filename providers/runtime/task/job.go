@@ -37,7 +37,8 @@ func (e *external) job(all workloads, unitImage string) (*batchv1.Job, error) {
 	}
 	var like workload
 	for _, w := range all {
-		if w.ref() == s.Workload || s.Workload == "" && componentOf(w) == s.Component && (s.VolumeClaim == "" || w.volumeOf(s.VolumeClaim) != "") {
+		// Of the services that share a volume, one that runs tells its node.
+		if w.ref() == s.Workload || s.Workload == "" && (like.replicas == 0 || !w.isService()) && componentOf(w) == s.Component && (s.VolumeClaim == "" || w.volumeOf(s.VolumeClaim) != "") {
 			like = w
 		}
 	}
@@ -125,7 +126,8 @@ func runLike(pod *corev1.PodSpec, w workload, s stores.Store) error {
 	}
 	for _, v := range volumes {
 		mounts := slices.DeleteFunc(slices.Clone(like.VolumeMounts), func(m corev1.VolumeMount) bool { return m.Name != v.Name })
-		if len(mounts) > 0 && v.Ephemeral == nil && (v.PersistentVolumeClaim == nil || s.Mounts()) {
+		// Only the agent makes the hosts file of a service.
+		if len(mounts) > 0 && (!w.isService() || v.Name != names.HostsVolume) && v.Ephemeral == nil && (v.PersistentVolumeClaim == nil || s.Mounts()) {
 			pod.Volumes, c.VolumeMounts = append(pod.Volumes, v), append(c.VolumeMounts, mounts...)
 		}
 	}

@@ -41,6 +41,8 @@ type external struct {
 	want     v1alpha1.TaskParameters
 	seen     *v1alpha1.TaskObservation
 	boundary v1alpha1.BoundaryParameters
+	// needed are the services without which those that the hold keeps up would not start.
+	needed []string
 
 	// provider accesses the cluster as the provider. The other clients act as the namespace's deployer.
 	provider client.Client

@@ -1,4 +1,7 @@
 {{- $w := .Values.workspace }}
+{{- $stack := .Values.stack }}
+{{- if $stack.alone }}{{ $_ := set .Values "image" (include "runtime.agent" .) }}{{ end }}
+{{- if or (not $stack.alone) $w.repository.url }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -41,8 +44,16 @@ spec:
       {{- with .Values.imagePullSecrets }}
       imagePullSecrets: {{- toYaml . | nindent 6 }}
       {{- end }}
+      {{- if $stack.enabled }}
+      affinity: {{- include "runtime.together" . | nindent 8 }}
+      {{- end }}
       {{- if not .Values.docker.enabled }}
       securityContext:
+        {{- if $stack.alone }}
+        # The clone belongs to the user who owns most working trees that docker mounts.
+        runAsUser: 1000
+        runAsGroup: 1000
+        {{- end }}
         fsGroup: {{ int64 .Values.runtime.user }}
         fsGroupChangePolicy: OnRootMismatch
       {{- else if $w.ordinary }}
@@ -79,9 +90,16 @@ spec:
       {{- if $w.enabled }}
       {{- include "runtime.prepare" . | nindent 6 }}
       {{- end }}
+      {{- include "runtime.withImages" (list . ($stack.runtime.initContainers | default list)) }}
+      {{- range $stack.runtime.initContainers }}
+      - {{ include "runtime.json" . }}
+      {{- end }}
       containers:
       - name: devops
         {{- include "runtime.container" . | nindent 8 }}
+        {{- range $stack.runtime.mounts }}
+        - {{ include "runtime.json" . }}
+        {{- end }}
         {{- $timeout := int64 $w.stopTimeoutSeconds | toString }}
         {{- with $w.command }}
         command: {{ include "runtime.literal" (ternary (concat (list "/.steading/bin/agent" "init" $timeout) .) . (eq $w.init "agent")) }}
@@ -198,3 +216,7 @@ spec:
         secret:
           secretName: {{ include "runtime.name" . }}-git
       {{- end }}
+      {{- range $stack.runtime.volumes }}
+      - {{ include "runtime.json" . }}
+      {{- end }}
+{{- end }}

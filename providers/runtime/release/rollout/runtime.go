@@ -14,35 +14,38 @@ import (
 )
 
 // Facts returns what the runtime's Deployment and its pods know of the image.
-func (w Workloads) Facts() imagefacts.Facts {
-	if len(w.deployments) == 0 {
+func (w Workloads) Facts() imagefacts.Facts { return w.FactsOf("") }
+
+// FactsOf is the same for a service.
+func (w Workloads) FactsOf(service string) imagefacts.Facts {
+	d := w.deploymentOf(service)
+	if d == nil {
 		return imagefacts.Facts{}
 	}
-	return imagefacts.Of(w.deployments[0].Annotations).With(w.missingVolumes())
+	return imagefacts.Of(d.Annotations).With(w.missingVolumes(service))
 }
 
-// missingVolumes returns the VOLUMEs that keep the runtime's pod from starting.
-func (w Workloads) missingVolumes() []string {
+// missingVolumes returns the VOLUMEs that keep the pod of a service, or for "" the runtime's, from starting.
+func (w Workloads) missingVolumes(service string) []string {
 	var all []string
-	for _, pod := range w.upcoming() {
+	for _, pod := range podsOf(w.upcoming(), service) {
 		report, _ := imagefacts.ReportOf(&pod)
 		all = append(all, report.Missing...)
 	}
 	return all
 }
 
-// unmountedVolumes asks for another deployment if a pod has found VOLUMEs that the Deployment does not know.
+// unmountedVolumes asks for another deployment if a pod has found VOLUMEs that its Deployment does not know.
 func (w Workloads) unmountedVolumes(waiting string, _ time.Time) (Progress, bool) {
-	missing := w.missingVolumes()
-	if len(missing) == 0 || len(w.deployments) == 0 {
-		return Progress{}, false
+	found := false
+	for _, d := range w.deployments {
+		missing, known := w.missingVolumes(d.Labels[names.LabelService]), imagefacts.Of(d.Annotations)
+		if slices.ContainsFunc(missing, func(v string) bool { return !slices.Contains(known.Volumes, v) }) {
+			return Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: "mounting the image's volumes " + strings.Join(missing, ", ")}, true
+		}
+		found = found || len(missing) > 0 // The pod is about to be replaced.
 	}
-	known := imagefacts.Of(w.deployments[0].Annotations)
-	if !slices.ContainsFunc(missing, func(v string) bool { return !slices.Contains(known.Volumes, v) }) {
-		// The pod is about to be replaced.
-		return Progress{Reason: steading.ReasonRollingOut, Message: waiting}, true
-	}
-	return Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: "mounting the image's volumes " + strings.Join(missing, ", ")}, true
+	return Progress{Reason: steading.ReasonRollingOut, Message: waiting}, found
 }
 
 // uncheckedRuntime detects a runtime that runs and does not pass its ready check.
