@@ -88,7 +88,7 @@ func (n *namespace) doorOf(p pod) (door, error) {
 	}
 	return door{n.visit, func(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
 		query.Set("container", container)
-		return p.exec(ctx, query, s)
+		return p.execInBulk(ctx, query, s)
 	}}, nil
 }
 

@@ -68,29 +68,6 @@ func (n *namespace) exec(ctx context.Context, query url.Values, s remotecommand.
 	return checked(ctx, s, func(ctx context.Context, s remotecommand.StreamOptions) error { return p.exec(ctx, query, s) })
 }
 
-func (p pod) exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
-	cfg, at, err := locate(p.via, p.path("exec"), query)
-	if err != nil {
-		return err
-	}
-	first, err := remotecommand.NewWebSocketExecutor(cfg, http.MethodGet, at.String())
-	if err != nil {
-		return err
-	}
-	if err := first.StreamWithContext(ctx, s); !needsSPDY(err) {
-		return err
-	}
-	second, err := remotecommand.NewSPDYExecutor(cfg, http.MethodPost, at)
-	if err != nil {
-		return err
-	}
-	return second.StreamWithContext(ctx, s)
-}
-
-func needsSPDY(err error) bool {
-	return httpstream.IsUpgradeFailure(err) || httpstream.IsHTTPSProxyError(err)
-}
-
 func (n *namespace) port(ctx context.Context, service, port string) (carrier, error) {
 	_, _, err := n.backend(ctx, service, port)
 	tunnel := newTunnel(ctx, n)
