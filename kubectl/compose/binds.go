@@ -229,11 +229,12 @@ func ignored(ctx context.Context, folder string) bool {
 	return cmd.Run() == nil
 }
 
-// shown is a path as people write it in a compose file.
+// shown is a path as people write it in a compose file. It is the same in every checkout, since volumes are named after it.
 func (p *Project) shown(name string) string {
 	relative, err := filepath.Rel(p.WorkingDir, name)
+	upward := slices.ContainsFunc(p.origins.upward, func(written string) bool { return filepath.Clean(written) == relative })
 	switch {
-	case err != nil, !inside(p.root, name):
+	case err != nil, !upward && !inside(p.root, name):
 		if home, err := os.UserHomeDir(); err == nil && inside(home, name) {
 			name = "~" + strings.TrimPrefix(name, home)
 		}

@@ -166,14 +166,21 @@ services:
   stopTimeoutSeconds: 60
 volumes: [{name: db, size: 10Gi}, {name: uploads}]
 `)
-	s.want(t, Changed, "values of TAG", "root_db name: commands call it root-db", "web ports: UDP")
+	s.want(t, Changed, "made with TAG", "root_db name: commands call it root-db", "web ports: UDP")
 	s.want(t, Kept, "web deploy", "web init", "root_db healthcheck")
 }
 
 func TestTheSameFilesGiveTheSameBytesInAnyFolder(t *testing.T) {
-	first, _ := json.Marshal(translate(t, shop))
+	beside := maps.Clone(shop)
+	beside["compose.override.yaml"] = `services: {web: {volumes: [../data:/data, "${PWD}/logs:/logs"]}}`
+	checkout := func() *Stack {
+		dir := beside.write(t)
+		t.Chdir(dir)
+		return Translate(load(t, dir), Options{Name: "shop"})
+	}
+	first, _ := json.Marshal(checkout())
 	for range 3 {
-		if again, _ := json.Marshal(translate(t, shop)); string(again) != string(first) {
+		if again, _ := json.Marshal(checkout()); string(again) != string(first) {
 			t.Fatalf("first:\n%s\nthen:\n%s", first, again)
 		}
 	}

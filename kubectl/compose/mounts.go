@@ -1,6 +1,7 @@
 package compose
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"io"
@@ -9,6 +10,7 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -154,6 +156,8 @@ func (s *service) sendFile(key string, file localFile, target string) {
 	if failure := new(*fs.PathError); errors.As(err, failure) {
 		err = (*failure).Err
 	}
+	// Windows has no bit for that.
+	file.executable = file.executable || runtime.GOOS == "windows" && bytes.HasPrefix(content, []byte("#!"))
 	if err != nil {
 		s.refuse(key, "cannot read %s: %v", source, err)
 	} else if s.free(key, target) {

@@ -4,6 +4,7 @@ package compose
 
 import (
 	"encoding/json"
+	"errors"
 	"maps"
 	"os/exec"
 	"path/filepath"
@@ -49,7 +50,7 @@ func TestWhatIsReadEqualsDockerComposeConfig(t *testing.T) {
 x-base: &base {image: "x:${TAG:-1}", restart: "no", environment: &env {A: 1, B: true, C: 1.50, D: 010, E: , QUOTED: , SINGLE: , LINES: }}
 services:
   a: {<<: *base, ports: [80, 22:22, "9000-9001:9000-9001", "${PORT}"], expose: [3000], env_file: [a.env, {path: none.env, required: false}]}
-  b: {extends: a, environment: {<<: *env, F: "${UNSET}"}, command: echo 'a b' "${QUOTED}"}
+  b: {extends: a, environment: {<<: *env, F: "${UNSET}"}, command: "echo 'a b' \"${QUOTED}\""}
 `,
 			".env":  "export PORT=81 # a comment\nQUOTED=\"a # b\"\nSINGLE='\"x\"'\nLINES=\"1\\n2\"\n",
 			"a.env": "G=${PORT}\nH = spaced\n",
@@ -61,8 +62,8 @@ services:
 				t.Setenv(variable, value)
 			}
 			want, err := exec.Command(program, append(strings.Fields(tc.flags), "config", "--format", "json")...).Output()
-			if err != nil {
-				t.Fatal(err)
+			if failure := new(*exec.ExitError); errors.As(err, failure) {
+				t.Fatalf("%v: %s", err, (*failure).Stderr)
 			}
 			p, err := Load(t.Context(), tc.source)
 			if err != nil {
@@ -72,7 +73,7 @@ services:
 				s.EnvFiles = nil
 				p.Services[name] = s
 			}
-			got, err := p.MarshalJSON()
+			got, err := p.WithoutUnnecessaryResources().MarshalJSON()
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -20,7 +20,7 @@ var privatePaths = []tree.Path{
 // publicPaths are where it has to stand in the claim.
 var publicPaths = []tree.Path{
 	"services.*.image", "services.*.ports.*", "services.*.expose.*", "services.*.container_name", "services.*.hostname",
-	"services.*.user", "services.*.working_dir", "services.*.networks.*.aliases.*", "services.*.ports.*.published",
+	"services.*.user", "services.*.working_dir", "services.*.networks.*.aliases.*", "services.*.volumes.*", "services.*.volumes.*.source",
 }
 
 // origins know which texts were made with a variable of .env or of the shell. The library forgets that, so they watch it interpolate.
@@ -31,6 +31,8 @@ type origins struct {
 	literal map[string]bool
 	// public has the names of the variables that went into publicPaths.
 	public map[string]bool
+	// upward has the sources of mounts that are written with a leading "..". The library makes them absolute.
+	upward []string
 	// scopes look variables up. An included file has a .env of its own.
 	scopes []template.Mapping
 }
@@ -71,6 +73,9 @@ func (o *origins) watch(options *loader.Options) {
 		casts[path] = func(text string) (any, error) {
 			for _, name := range used {
 				o.public[name] = true
+			}
+			if source, _, _ := strings.Cut(text, ":"); strings.HasPrefix(source, "..") {
+				o.upward = append(o.upward, source)
 			}
 			return text, nil
 		}

@@ -160,6 +160,6 @@ func (t *translation) limits() {
 		t.Report.Add(Refused, "", "services", problem)
 	}
 	if public := slices.Sorted(maps.Keys(t.project.origins.public)); len(public) > 0 {
-		t.Report.Add(Changed, "", "variables", "images, ports and names stand in the claim, and with them the values of "+strings.Join(public, ", "))
+		t.Report.Add(Changed, "", "variables", "images, ports, names and paths stand in the claim, and they are made with "+strings.Join(public, ", "))
 	}
 }
