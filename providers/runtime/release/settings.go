@@ -16,6 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
@@ -152,7 +153,7 @@ func (r tenantValues) merged(ctx context.Context, namespace, field string, objec
 	for _, from := range objects {
 		data, uid, err := r.data(ctx, client.ObjectKey{Namespace: namespace, Name: from.Name}, from.Kind)
 		if kerrors.IsNotFound(err) {
-			return nil, "", unusable("there is no %s %s in namespace %s: create it, or correct %s", from.Kind, from.Name, namespace, field)
+			return nil, "", unusable("there is no %s %s in namespace %s: create it, or correct %s"+tenantrefs.KustomizeHint, from.Kind, from.Name, namespace, field)
 		}
 		if err != nil {
 			return nil, "", errors.Wrapf(err, "cannot read %s %s of %s", from.Kind, from.Name, field)
