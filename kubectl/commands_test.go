@@ -38,7 +38,9 @@ func TestEachCommandHasExamplesWhoseFlagsExist(t *testing.T) {
 		}
 		for _, example := range examples {
 			line, _, _ := strings.Cut(example, "\n")
-			if err := cmd.ParseFlags(strings.Fields(line)); err != nil {
+			line, _, _ = strings.Cut(line, " | ")
+			found, args, _ := cmd.Find(strings.Fields(line))
+			if err := found.ParseFlags(args); err != nil {
 				t.Errorf("%s%s: %v", cmd.Name(), line, err)
 			}
 		}

@@ -18,6 +18,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/backup/mover"
+	"github.com/steading-dev/steading/providers/backup/wire"
 )
 
 // A Player runs the pods of steps in this process, with the order in their Secret and a folder for each volume.
@@ -106,7 +107,7 @@ func (p Player) play(ctx context.Context, pod *corev1.Pod) error {
 }
 
 func signalled(ctx context.Context, o mover.Order) error {
-	transport, err := mover.Transport(o.CA, nil)
+	transport, err := wire.Transport(o.CA, nil)
 	request, invalid := http.NewRequestWithContext(ctx, http.MethodGet, o.Passes.Signal, http.NoBody)
 	if err := cmp.Or(err, invalid); err != nil {
 		return err

@@ -13,6 +13,7 @@ import (
 
 	"github.com/klauspost/compress/gzip"
 
+	"github.com/steading-dev/steading/providers/backup/wire"
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
@@ -93,14 +94,7 @@ const (
 )
 
 // An Upload takes one artifact in parts of equal size.
-type Upload struct {
-	// The URL of part i is URL + "&" + Parts[i].
-	URL      string   `json:"url"`
-	Parts    []string `json:"parts"`
-	PartSize int64    `json:"partSize"`
-	// MD5 asks for the checksum that buckets with object lock demand.
-	MD5 bool `json:"md5,omitempty"`
-}
+type Upload = wire.Upload
 
 // A Download gives one artifact, with the size and digest from its manifest.
 type Download struct {

@@ -1,6 +1,7 @@
-package main
+package cli
 
 import (
+	"context"
 	"io"
 	"os"
 	"slices"
@@ -24,6 +25,22 @@ func must[T any](value T, err error) T {
 		panic(err)
 	}
 	return value
+}
+
+func run(ctx context.Context, out io.Writer, args ...string) error {
+	root := Command(nil)
+	root.SilenceErrors, root.SilenceUsage = true, true
+	root.SetOut(out)
+	root.SetArgs(append([]string{}, args...))
+	return root.ExecuteContext(ctx)
+}
+
+func TestMistakesAreNoSuccess(t *testing.T) {
+	for line, want := range map[string]string{
+		"": "name a command", "verfy": "unknown command", "export one": "export BUNDLE FILE", "list a b": "write it as", "kit file": "recipient",
+	} {
+		platform{}.fails(t, want, strings.Fields(line)...)
+	}
 }
 
 // A platform is a bucket, keys from the command keys, and a kit that names both.

@@ -1,4 +1,5 @@
-package mover
+// Package wire has what the bucket's client and the mover share. Unlike the mover it builds for every system, as the plugin has to.
+package wire
 
 import (
 	"context"
@@ -29,7 +30,7 @@ func Transport(ca []byte, dial func(ctx context.Context, network, address string
 	}
 	return &http.Transport{
 		Proxy: http.ProxyFromEnvironment, TLSClientConfig: config, DisableCompression: true, IdleConnTimeout: 30 * time.Second,
-		MaxIdleConnsPerHost: turns,
+		MaxIdleConnsPerHost: Turns,
 		DialContext: func(ctx context.Context, network, address string) (net.Conn, error) {
 			conn, err := dial(ctx, network, address)
 			if err != nil {

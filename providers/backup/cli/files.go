@@ -1,4 +1,4 @@
-package main
+package cli
 
 import (
 	"context"
@@ -12,12 +12,12 @@ import (
 )
 
 type exportCommand struct {
-	Bundle    string   `arg:"" help:"The bundle, as list prints it."`
-	File      string   `arg:"" help:"The file to create."`
-	Recipient []string `short:"r" placeholder:"AGE1" help:"Who can open the file. Default: those who can open the bundle."`
+	Bundle    string
+	File      string
+	Recipient []string
 }
 
-func (x exportCommand) Run(ctx context.Context, c *cli) error {
+func (x exportCommand) run(ctx context.Context, c *session) error {
 	d, err := c.destination(ctx)
 	if err != nil {
 		return err
@@ -37,12 +37,12 @@ func (x exportCommand) Run(ctx context.Context, c *cli) error {
 }
 
 type importCommand struct {
-	File   string `arg:"" type:"existingfile" help:"A file that export wrote."`
-	Signer string `placeholder:"KEY" help:"Public signing key of the platform that wrote it, if that is another."`
-	DryRun bool   `help:"Only verify the file."`
+	File   string
+	Signer string
+	DryRun bool
 }
 
-func (x importCommand) Run(ctx context.Context, c *cli) error {
+func (x importCommand) run(ctx context.Context, c *session) error {
 	d, err := c.destination(ctx)
 	if err != nil {
 		return err

@@ -1,4 +1,4 @@
-package main
+package cli
 
 import (
 	"context"
@@ -7,11 +7,10 @@ import (
 	"text/tabwriter"
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/providers/backup/catalog"
 )
 
 // each opens the bundles below a folder. It passes refusals to visit, and stops at any other error.
-func (c *cli) each(ctx context.Context, dir string, visit func(e bundle.Entry, b *bundle.Bundle, refused error)) error {
+func (c *session) each(ctx context.Context, dir string, visit func(e bundle.Entry, b *bundle.Bundle, refused error)) error {
 	d, err := c.destination(ctx)
 	if err != nil {
 		return err
@@ -28,10 +27,10 @@ func (c *cli) each(ctx context.Context, dir string, visit func(e bundle.Entry, b
 }
 
 type listCommand struct {
-	Folder string `arg:"" optional:"" help:"TENANT or TENANT/EXPORT. Default: all."`
+	Folder string
 }
 
-func (l listCommand) Run(ctx context.Context, c *cli) error {
+func (l listCommand) run(ctx context.Context, c *session) error {
 	table := tabwriter.NewWriter(c.out, 0, 0, 3, ' ', 0)
 	_, _ = fmt.Fprintln(table, "BUNDLE\tSTATE\tSIZE\tTENANT UID")
 	err := c.each(ctx, l.Folder, func(e bundle.Entry, b *bundle.Bundle, refused error) {
@@ -39,7 +38,7 @@ func (l listCommand) Run(ctx context.Context, c *cli) error {
 			_, _ = fmt.Fprintf(table, "%s\t%s\t-\t-\n", e.ID, bundle.ReasonOf(refused))
 			return
 		}
-		_, _ = fmt.Fprintf(table, "%s\tSigned\t%s\t%s\n", e.ID, catalog.Size(b.Size()), b.TenantUID)
+		_, _ = fmt.Fprintf(table, "%s\tSigned\t%s\t%s\n", e.ID, bundle.FormatSize(b.Size()), b.TenantUID)
 	})
 	if err != nil {
 		return err
@@ -48,10 +47,10 @@ func (l listCommand) Run(ctx context.Context, c *cli) error {
 }
 
 type verifyCommand struct {
-	Folder string `arg:"" optional:"" help:"A bundle, TENANT or TENANT/EXPORT. Default: all."`
+	Folder string
 }
 
-func (v verifyCommand) Run(ctx context.Context, c *cli) error {
+func (v verifyCommand) run(ctx context.Context, c *session) error {
 	var good, bad int
 	err := c.each(ctx, v.Folder, func(e bundle.Entry, b *bundle.Bundle, err error) {
 		if err == nil {
@@ -80,10 +79,10 @@ func (v verifyCommand) Run(ctx context.Context, c *cli) error {
 }
 
 type deleteCommand struct {
-	Bundle string `arg:"" help:"The bundle, as list prints it."`
+	Bundle string
 }
 
-func (x deleteCommand) Run(ctx context.Context, c *cli) error {
+func (x deleteCommand) run(ctx context.Context, c *session) error {
 	d, err := c.destination(ctx)
 	if err != nil {
 		return err

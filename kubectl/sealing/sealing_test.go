@@ -1,4 +1,4 @@
-package main
+package sealing
 
 import (
 	"bytes"
@@ -23,7 +23,7 @@ func TestSealsWhatIsOnStandardInput(t *testing.T) {
 	if err := os.WriteFile(file, []byte(ca), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	c := &cli{Recipient: []string{id.Recipient().String()}, Tenant: "acme", Context: "edge", Server: "https://203.0.113.7:6443", CA: file}
+	c := Request{Recipient: []string{id.Recipient().String()}, Tenant: "acme", Context: "edge", Server: "https://203.0.113.7:6443", CA: file}
 	hash, err := seal.CASHA256([]byte(ca))
 	if err != nil {
 		t.Fatal(err)
@@ -31,7 +31,7 @@ func TestSealsWhatIsOnStandardInput(t *testing.T) {
 	want := seal.Binding{Tenant: "acme", Context: "edge", Server: "https://203.0.113.7:6443", CASHA256: hash}
 
 	var out bytes.Buffer
-	if err := c.run(strings.NewReader("planted-secret\n"), &out); err != nil {
+	if err := c.Seal(strings.NewReader("planted-secret\n"), &out); err != nil {
 		t.Fatal(err)
 	}
 	if p, err := seal.Open(out.String(), want, id); err != nil || p.Token != "planted-secret" {
@@ -40,17 +40,17 @@ func TestSealsWhatIsOnStandardInput(t *testing.T) {
 
 	c.ClientCert = file
 	out.Reset()
-	if err := c.run(strings.NewReader("key"), &out); err != nil {
+	if err := c.Seal(strings.NewReader("key"), &out); err != nil {
 		t.Fatal(err)
 	}
 	if p, err := seal.Open(out.String(), want, id); err != nil || p.Token != "" || p.Cert != ca || p.Key != "key" {
 		t.Errorf("certificate: %v", err)
 	}
-	if err := c.run(strings.NewReader(" \n"), &out); err == nil || !strings.Contains(err.Error(), "on standard input") {
+	if err := c.Seal(strings.NewReader(" \n"), &out); err == nil || !strings.Contains(err.Error(), "on standard input") {
 		t.Errorf("nothing: %v", err)
 	}
 	c.Recipient = []string{"nobody"}
-	if err := c.run(strings.NewReader("x"), &out); err == nil || !strings.Contains(err.Error(), "--recipient") {
+	if err := c.Seal(strings.NewReader("x"), &out); err == nil || !strings.Contains(err.Error(), "--recipient") {
 		t.Errorf("no recipient: %v", err)
 	}
 }
@@ -64,13 +64,13 @@ func TestSealsForAMachine(t *testing.T) {
 	if err := os.WriteFile(file, []byte(ca), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	for key, c := range map[string]cli{
+	for key, c := range map[string]Request{
 		"ssh-privatekey": {Server: "process://deploy@forge.example", HostKey: []string{"ssh-ed25519 A"}},
 		"tls.key":        {Server: "tcp://forge.example:2376", CA: file, ClientCert: file},
 	} {
 		c.Recipient, c.Tenant, c.Context = []string{id.Recipient().String()}, "acme", "forge"
 		var out bytes.Buffer
-		if err := c.run(strings.NewReader("secret"), &out); err != nil {
+		if err := c.Seal(strings.NewReader("secret"), &out); err != nil {
 			t.Fatal(err)
 		}
 		if p, err := seal.Open(out.String(), seal.ForMachine("acme", "forge", c.Server, c.HostKey), id); err != nil || string(p.Data()[key]) != "secret" {

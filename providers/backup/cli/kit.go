@@ -1,4 +1,4 @@
-package main
+package cli
 
 import (
 	"context"
@@ -12,11 +12,11 @@ import (
 )
 
 type kitCommand struct {
-	File      string   `arg:"" help:"The file to create."`
-	Recipient []string `short:"r" required:"" placeholder:"AGE1" help:"Who can open the kit. Keep the identity outside the platform."`
+	File      string
+	Recipient []string
 }
 
-func (x kitCommand) Run(ctx context.Context, c *cli) error {
+func (x kitCommand) run(ctx context.Context, c *session) error {
 	cluster, err := c.cluster()
 	if err != nil {
 		return err
@@ -41,10 +41,10 @@ func (x kitCommand) Run(ctx context.Context, c *cli) error {
 }
 
 type recoverCommand struct {
-	Timeout time.Duration `default:"5m" help:"How long to wait for a tenant's namespace."`
+	Timeout time.Duration
 }
 
-func (x recoverCommand) Run(ctx context.Context, c *cli) error {
+func (x recoverCommand) run(ctx context.Context, c *session) error {
 	kit, err := c.kit()
 	if err != nil {
 		return err

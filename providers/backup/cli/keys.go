@@ -1,4 +1,4 @@
-package main
+package cli
 
 import (
 	"context"
@@ -10,10 +10,10 @@ import (
 )
 
 type keysCommand struct {
-	Name string `default:"backup-keys" help:"Name of the Secret."`
+	Name string
 }
 
-func (k keysCommand) Run(c *cli) error {
+func (k keysCommand) run(_ context.Context, c *session) error {
 	entries, err := bundle.GenerateKeys()
 	if err != nil {
 		return err
@@ -30,7 +30,7 @@ func (k keysCommand) Run(c *cli) error {
 
 type publicCommand struct{}
 
-func (publicCommand) Run(ctx context.Context, c *cli) error {
+func (publicCommand) run(ctx context.Context, c *session) error {
 	d, err := c.destination(ctx)
 	if err != nil {
 		return err
