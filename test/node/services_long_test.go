@@ -6,14 +6,20 @@ import (
 	"strings"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/backups"
+	"github.com/steading-dev/steading/test/fakes/githost"
 	"github.com/steading-dev/steading/test/harness"
 )
 
 func TestServices(t *testing.T) {
-	for name, test := range map[string]func(*testing.T){"backups": servicesAreBackedUp, "failures": servicesRollBack, "runtime": servicesBesideARuntime} {
+	for name, test := range map[string]func(*testing.T){
+		"backups": servicesAreBackedUp, "failures": servicesRollBack, "runtime": servicesBesideARuntime, "source": servicesServeTheClone,
+	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			test(t)
@@ -78,7 +84,7 @@ func servicesRollBack(t *testing.T) {
 func servicesBesideARuntime(t *testing.T) {
 	suite.NewTenant(t, "stackdev", steading.TenantSpec{})
 	e, image := harness.Environment("stackdev", "dev"), pushDebian(t)
-	e.Spec.Version, e.Spec.Size, e.Spec.Volumes = "", steading.MustResources("2", "1Gi", "4Gi"), []steading.Volume{{Name: "pages"}}
+	e.Spec.Version, e.Spec.Size, e.Spec.Volumes = "", steading.MustResources("600m", "1Gi", "4Gi"), []steading.Volume{{Name: "pages"}}
 	pages := []steading.Mount{{Volume: "pages", Path: "/srv"}}
 	e.Spec.Services = []steading.Service{{
 		Name: "web", Image: image, Command: []string{"perl", "-e", webServer}, WorkingDir: "/srv", Ports: []int32{3000}, Ready: &steading.ReadyCheck{Path: "/"},
@@ -94,4 +100,27 @@ socket(S, 2, 1, 0); connect(S, pack("SnC4x8", 2, 3000, 127, 0, 0, 1)) or die $!;
 	if page, err := kubectlIn(t, e, "exec", "deployment/stackdev-devops", "--", "perl", "-e", get).Output(); !strings.HasSuffix(string(page), "1000 shared") {
 		t.Errorf("the page is %q, %v", page, err)
 	}
+}
+
+// servicesServeTheClone without a runtime, and follow its ref.
+func servicesServeTheClone(t *testing.T) {
+	suite.NewTenant(t, "stacksource", steading.TenantSpec{})
+	host := githost.Start(t, suite.Plane.Address())
+	first := githost.Commit(t, host.Dir, "site/page", "one")
+	githost.Commit(t, host.Dir, "site/page", "two")
+	e := harness.Environment("stacksource", "site")
+	e.Spec.Version, e.Spec.Size = "", steading.MustResources("600m", "512Mi", "2Gi")
+	e.Spec.Repository = &steading.Repository{URL: host.URL, SecretRef: &steading.LocalSecretReference{Name: "git"}}
+	e.Spec.Services = []steading.Service{{
+		Name: "web", Image: pushDebian(t), Command: []string{"perl", "-e", webServer}, WorkingDir: "/srv", Ports: []int32{3000}, Ready: &steading.ReadyCheck{},
+		Env: []steading.ServiceVariable{{Name: "GREETING", Value: "$(runs)"}}, Links: steading.Links{Mounts: []steading.Mount{{Source: "site", Path: "/srv"}}},
+	}}
+	git := map[string]string{"password": githost.Token, "ca.crt": host.CA}
+	suite.Create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: "git"}, StringData: git}, e)
+	s := shop{t, e}
+	s.await(steading.PowerRunning)
+	s.wantPage("two")
+	harness.Change(t, &suite, e, func(e *steading.Environment) { e.Spec.Repository.Ref = first })
+	s.await(steading.PowerRunning)
+	s.wantPage("one")
 }

@@ -97,17 +97,23 @@ func (s shop) run(service string, command ...string) (string, error) {
 	return strings.TrimSpace(string(out)), err
 }
 
-// wantRuns expects that the migration has run so often, by the database and by the web server's page.
-func (s shop) wantRuns(n string) {
+// wantPage asks the web server by its name.
+func (s shop) wantPage(content string) {
 	s.t.Helper()
 	const get = `socket(S, 2, 1, 0); connect(S, pack("Sna4x8", 2, 3000, scalar gethostbyname("web"))) or die $!; syswrite(S, "GET / HTTP/1.0\r\n\r\n"); print +(<S>)[-1]`
 	harness.Eventually(s.t, "the page", func(context.Context) error {
 		page, err := s.run("web", "perl", "-e", get)
-		if err == nil && page != "$(runs) 1000 "+n {
-			s.t.Fatalf("the page is %q, want %s runs", page, n)
+		if err == nil && page != "$(runs) 1000 "+content {
+			s.t.Fatalf("the page is %q, want %s", page, content)
 		}
 		return err
 	})
+}
+
+// wantRuns expects that the migration has run so often, by the web server's page and by the database.
+func (s shop) wantRuns(n string) {
+	s.t.Helper()
+	s.wantPage(n)
 	if runs, err := s.run("db", "psql", "-qAt", "-U", "app", "-c", "SELECT count(*) FROM runs"); runs != n {
 		s.t.Fatalf("the migration has run %s times, want %s: %v", runs, n, err)
 	}
