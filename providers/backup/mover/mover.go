@@ -81,6 +81,12 @@ func (u *Mover) run(ctx context.Context) error {
 	if o.Action == Fit {
 		return u.fit(ctx, r, b)
 	}
+	if o.Turn != nil { // Before the login, whose connection may not last that long.
+		if _, err := u.await(ctx, b, o.Turn.URL, Waiting, Others); err != nil {
+			return err
+		}
+		u.stage.Store(nil)
+	}
 	if err := u.login(ctx, r, b.patience); err != nil {
 		return err
 	}

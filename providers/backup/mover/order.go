@@ -60,6 +60,8 @@ type Order struct {
 	Base *Download `json:"base,omitempty"`
 	// Passes makes the dump of a volume more than one full copy at rest.
 	Passes *Passes `json:"passes,omitempty"`
+	// Turn is an object that says [Others] when a dump may begin, so that its pod can start before the pause.
+	Turn *Download `json:"turn,omitempty"`
 	// Only restores one path of a volume, and leaves the rest.
 	Only *Only `json:"only,omitempty"`
 }
@@ -91,6 +93,8 @@ type Passes struct {
 const (
 	Frozen  = "Frozen"
 	Stopped = "Stopped"
+	// Others follows them once the home has its moment.
+	Others = "Others"
 )
 
 // An Upload takes one artifact in parts of equal size.

@@ -36,6 +36,11 @@ func TestATaskHasRoomForItsOverheadAndMayRunItsImage(t *testing.T) {
 	if cpu := q.Spec.Hard[corev1.ResourceLimitsCPU]; cpu.String() != "3250m" {
 		t.Errorf("the quota has %s CPU", &cpu)
 	}
+	q, e.beside = quota(p), 2
+	e.makeRoom(q, p.Class)
+	if cpu := q.Spec.Hard[corev1.ResourceLimitsCPU]; cpu.String() != "5750m" {
+		t.Errorf("with three steps the quota has %s CPU", &cpu)
+	}
 	if images := e.wantedNamespace(p, nil).Annotations[names.AnnotationAllowedImages]; images != "docker.io/library,mirror.example/unit" {
 		t.Errorf("the allowed images are %s", images)
 	}

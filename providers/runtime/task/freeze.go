@@ -26,6 +26,7 @@ const (
 	thawAfter, renewEvery = time.Minute, 15 * time.Second
 	// A step that begins before the hold is polled more often, and most often while the runtime is frozen for it.
 	livePoll, frozenPoll = time.Second, 50 * time.Millisecond
+	briefFreeze          = 10 * time.Second
 )
 
 // frozen reports whether the runtime's processes may be frozen.
@@ -41,6 +42,8 @@ func (e *external) pollEvery() time.Duration {
 	switch {
 	case step == nil || step.Limit == nil:
 		return poll
+	case e.frozen() && len(e.want.Beside) > 0 && e.seen.PausedAt != nil && e.now.Sub(e.seen.PausedAt.Time) > briefFreeze:
+		return livePoll // The runtime waits for a whole dump.
 	case e.frozen() && step.Store != nil && step.Store.Component == names.RuntimeContainer:
 		return frozenPoll
 	default:
