@@ -55,7 +55,6 @@ func stampOf(p v1alpha1.ReleaseParameters, m meta.RESTMapper) stamp {
 
 // all checks and stamps the objects, and returns their manifest.
 func (s stamp) all(objs []*unstructured.Unstructured) (manifest, error) {
-	objs = s.closeDoors(objs)
 	for _, obj := range objs {
 		if err := s.object(obj); err != nil {
 			return nil, err
