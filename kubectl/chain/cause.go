@@ -31,6 +31,8 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 		cause.Advice = "Read its log: kubectl steading logs " + s.Tenant + "/" + s.Name + componentFlag(path)
 	case steading.ReasonRolledBack:
 		cause.Advice += " Read the failed version's log: kubectl steading logs " + s.Tenant + "/" + s.Name + componentFlag(path) + " --rolled-back"
+	case steading.ReasonSettingUp:
+		cause.Advice = "Follow their output: kubectl steading logs " + s.Tenant + "/" + s.Name + " -f"
 	case steading.ReasonCheckFailing:
 		cause.Advice = "If it is not just starting, correct spec.runtime.ready or read its log: kubectl steading logs " + s.Tenant + "/" + s.Name
 	case steading.ReasonImagePull, "ErrImagePull", "ImagePullBackOff":

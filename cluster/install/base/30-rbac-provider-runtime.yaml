@@ -141,7 +141,7 @@ rules:
 - apiGroups: [apps]
   resources: [deployments, replicasets, statefulsets]
   verbs: [list, watch]
-# To see whether the cluster has what a class names.
+# To see whether the cluster has what a class names, and which architectures a tenant with a registry builds for.
 - apiGroups: [node.k8s.io]
   resources: [runtimeclasses]
   verbs: [get]

@@ -54,6 +54,9 @@ workspace:
   imageFacts: ""
   # The first process in front of the command: agent, which needs a command, or the pod's pause container. Empty: none.
   init: ""
+  # The set-up of an ordinary image: {plan: TEXT, command: [...]}. The agent runs the plan, and then becomes this command, which stands
+  # in place of command and args.
+  setup: {}
   # The check of an ordinary image: {port: 80}, {port: 80, path: /healthz} or {command: [pg_isready]}.
   ready: {}
   # How long processes may take to end.

@@ -8,7 +8,8 @@
 //	agent inspect                prints the ports that are open, and the VOLUMEs that are not kept
 //	agent init SECONDS COMMAND   runs the command, reaps orphans and passes signals on
 //	agent stop SECONDS           ends the processes that the main process would not end
-//	agent check -- COMMAND       runs the command of a ready check
+//	agent setup PLAN COMMAND     runs the set-up steps, and becomes the command
+//	agent check -- [COMMAND]     fails during the set-up, and then runs the command of a ready check
 //	agent prepare BYTES HOME WORKDIR VOLUME...   fills the home and the VOLUMEs from the image
 //	agent freeze ID TIME ALL     stops the container's processes for a backup, and starts agent thaw-later ID
 //	agent thaw ID                lets them go on
@@ -37,6 +38,7 @@ import (
 	"github.com/steading-dev/steading/agent/freeze"
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/agent/session"
+	"github.com/steading-dev/steading/agent/setup"
 )
 
 func main() {
@@ -76,7 +78,9 @@ func run(ctx context.Context, args []string) error {
 		return runInit(ctx, args[1], args[2:])
 	case len(args) == 2 && args[0] == "stop":
 		return stop(ctx, args[1])
-	case len(args) > 2 && args[0] == "check":
+	case len(args) > 2 && args[0] == setup.Command:
+		return setup.Main(ctx, args[1], args[2:])
+	case len(args) > 1 && args[0] == "check":
 		return check(ctx, args[2:])
 	case len(args) > 3 && args[0] == "prepare":
 		return prepare(args[1], args[2], args[3], args[4:])

@@ -15,6 +15,7 @@ import (
 	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/ready"
 	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/agent/setup"
 	"github.com/steading-dev/steading/agent/volumes"
 )
 
@@ -90,6 +91,12 @@ func stop(ctx context.Context, seconds string) error {
 // check stays the command's parent, which tells a sample that the command is no use of the runtime.
 func check(ctx context.Context, command []string) error {
 	command = service.Expand(command)
+	if setup.Pending("/proc") {
+		return errors.New("the set-up steps are running")
+	}
+	if len(command) == 0 {
+		return nil
+	}
 	cmd := exec.CommandContext(ctx, command[0], command[1:]...) //nolint:gosec // The claim's own command, in its own container.
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
 	// The kubelet kills only the agent when the check takes too long.

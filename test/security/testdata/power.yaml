@@ -1878,7 +1878,7 @@
   group: ""
   in: all namespaces
   rare:
-  - reason: only an environment with a class needs it
+  - reason: only an environment with a class and a tenant with a registry need it
     test: TestClasses
     verbs:
     - list

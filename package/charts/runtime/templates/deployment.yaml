@@ -101,11 +101,16 @@ spec:
         - {{ include "runtime.json" . }}
         {{- end }}
         {{- $timeout := int64 $w.stopTimeoutSeconds | toString }}
+        {{- $init := ternary (list "/.steading/bin/agent" "init" $timeout) list (eq $w.init "agent") }}
+        {{- if $w.setup.plan }}
+        command: {{ include "runtime.literal" (concat (list "/.steading/bin/agent" "setup" $w.setup.plan) $init $w.setup.command) }}
+        {{- else }}
         {{- with $w.command }}
-        command: {{ include "runtime.literal" (ternary (concat (list "/.steading/bin/agent" "init" $timeout) .) . (eq $w.init "agent")) }}
+        command: {{ include "runtime.literal" (concat $init .) }}
         {{- end }}
         {{- with $w.args }}
         args: {{ include "runtime.literal" . }}
+        {{- end }}
         {{- end }}
         {{- with $w.workingDir }}
         workingDir: {{ . | quote }}
@@ -130,6 +135,13 @@ spec:
         readinessProbe:
           {{- include "runtime.check" . | nindent 10 }}
           periodSeconds: 10
+        {{- else if $w.setup.plan }}
+        startupProbe:
+          exec:
+            command: [/.steading/bin/agent, check, "--"]
+          timeoutSeconds: 10
+          periodSeconds: 1
+          failureThreshold: 1000000000
         {{- end }}
         {{- else }}
         ports:

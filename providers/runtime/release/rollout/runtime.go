@@ -48,11 +48,11 @@ func (w Workloads) unmountedVolumes(waiting string, _ time.Time) (Progress, bool
 	return Progress{Reason: steading.ReasonRollingOut, Message: waiting}, found
 }
 
-// uncheckedRuntime detects a runtime that runs and does not pass its ready check.
+// uncheckedRuntime detects a runtime that runs, and has not ended its set-up or does not pass its ready check.
 func (w Workloads) uncheckedRuntime(_ string, now time.Time) (Progress, bool) {
 	for _, pod := range w.upcoming() {
 		i := slices.IndexFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.Name == names.RuntimeContainer })
-		if w.check == nil || i < 0 {
+		if w.check == nil && w.setup == 0 || i < 0 {
 			continue
 		}
 		c := pod.Status.ContainerStatuses[i]
@@ -61,9 +61,17 @@ func (w Workloads) uncheckedRuntime(_ string, now time.Time) (Progress, bool) {
 		}
 		// Most servers pass within moments, and a state in between would only delay Ready.
 		const moments = 2 * time.Second
-		ran, within := now.Sub(c.State.Running.StartedAt.Time), time.Duration(w.check.WithinSeconds)*time.Second
+		ran, within := now.Sub(c.State.Running.StartedAt.Time), w.setup
+		if w.check != nil {
+			within += time.Duration(w.check.WithinSeconds) * time.Second
+		}
 		switch {
-		case ran >= within:
+		case ran >= moments && w.check == nil: // The agent ends a step that takes too long.
+			return Progress{Reason: steading.ReasonSettingUp, Message: "running the set-up steps"}, true
+		case ran >= moments && ran < within && w.setup > 0:
+			message := fmt.Sprintf("waiting for the set-up steps, and then for the ready check (%s)", describe(*w.check))
+			return Progress{Reason: steading.ReasonSettingUp, Message: message, Recheck: within - ran}, true
+		case ran >= within && w.check != nil:
 			return Progress{Failing: true, Reason: steading.ReasonCheckFailing, Message: fmt.Sprintf(
 				"the runtime runs, but its ready check does not pass (%s): read its logs, correct spec.runtime.ready, or raise its withinSeconds",
 				describe(*w.check))}, true

@@ -31,6 +31,8 @@ type Workloads struct {
 	check *steading.ReadyCheck
 	// services are those of the release.
 	services []steading.Service
+	// setup is the longest that the runtime's set-up steps may take together.
+	setup time.Duration
 	// Patience is how long a pod may be unschedulable. Zero means [DefaultPatience].
 	Patience time.Duration
 }
@@ -49,6 +51,9 @@ func Read(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters, po
 	w := Workloads{services: p.Workspace.GetStack().Services}
 	if p.Workspace != nil && p.Workspace.Runtime != nil {
 		w.check = p.Workspace.Runtime.Check()
+		for _, step := range p.Workspace.Runtime.Setup {
+			w.setup += step.Timeout()
+		}
 	}
 	for _, d := range deployments.Items {
 		if d.Annotations[ReleaseNameAnnotation] == p.ReleaseName {
