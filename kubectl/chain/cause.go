@@ -43,6 +43,7 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 		cause.Advice = "If this lasts, have an operator check that the function and the providers run."
 	default:
 	}
+	adviseOnService(cause, s)
 	return cause
 }
 
@@ -93,6 +94,8 @@ func suspicion(p Part, reason string) int {
 		return most + Broken.Urgency()
 	case p.Kind == "Edge", p.Kind == KindCondition && slices.Contains(minor, xpv2.ConditionType(p.Name)):
 		return 0 // These hold nothing else up.
+	case p.Kind == KindService && p.Reason == string(steading.ServiceWaiting):
+		return 0 // Another service holds it up.
 	}
 	for _, child := range p.Parts {
 		most = max(most, suspicion(child, reason))

@@ -18,6 +18,7 @@ import (
 func (r *reading) environment(ctx context.Context, e *steading.Environment) {
 	r.place(ctx, e)
 	r.environmentFacts(e)
+	r.services(e)
 	r.data(ctx, e)
 	r.Stages = stagesOf(e, time.Now())
 	if p := r.Root.find(KindCondition, string(steading.ConditionComponentsDeployed)); p != nil {

@@ -19,6 +19,11 @@ const maxPods = 20
 // pods puts the most urgent pods below the parts that deployed them.
 func (r *reading) pods(ctx context.Context, e *steading.Environment) {
 	pods := list[*corev1.Pod](ctx, r, caller.Ref{Resource: caller.Pods, Namespace: e.Status.Namespace})
+	// A service's own line says all about a pod that is well.
+	pods = slices.DeleteFunc(pods, func(pod *corev1.Pod) bool {
+		p := podPart(pod)
+		return r.deployerOf(pod).Kind == KindService && p.State != Broken && p.Message == ""
+	})
 	slices.SortStableFunc(pods, func(a, b *corev1.Pod) int { return podPart(b).State.Urgency() - podPart(a).State.Urgency() })
 	if len(pods) > maxPods {
 		r.Notes = append(r.Notes, fmt.Sprintf("%d of %d pods are shown: kubectl get pods -n %s", maxPods, len(pods), e.Status.Namespace))
@@ -33,11 +38,19 @@ func (r *reading) pods(ctx context.Context, e *steading.Environment) {
 // deployerOf finds a pod's release by Helm's customary label. A pod without it belongs to the claim.
 func (r *reading) deployerOf(pod *corev1.Pod) *Part {
 	release := pod.Labels["app.kubernetes.io/instance"]
+	if service := r.Root.find(KindService, pod.Labels[names.LabelService]); service != nil {
+		return service
+	}
 	if release == names.Release(r.Tenant) {
-		return cmp.Or(r.Root.find("Release", names.Environment(r.Tenant, r.Name)), r.Root.find(KindCondition, string(steading.ConditionDeployed)), &r.Root)
+		return r.runtimePart()
 	}
 	component := strings.TrimPrefix(release, names.ComponentRelease(r.Tenant, ""))
 	return cmp.Or(r.Root.find("Release", names.Component(r.Tenant, r.Name, component)), r.Root.find(KindComponent, component), &r.Root)
+}
+
+// runtimePart deploys the runtime and the services.
+func (r *reading) runtimePart() *Part {
+	return cmp.Or(r.Root.find("Release", names.Environment(r.Tenant, r.Name)), r.Root.find(KindCondition, string(steading.ConditionDeployed)), &r.Root)
 }
 
 func podPart(pod *corev1.Pod) Part {

@@ -70,6 +70,9 @@ func (m machine) door(context.Context) (door, error) {
 }
 
 func (n *namespace) door(ctx context.Context) (door, error) {
+	if err := n.checkLasting(); err != nil {
+		return door{}, err
+	}
 	p, err := n.chosenPod(ctx)
 	if err != nil {
 		return door{}, err

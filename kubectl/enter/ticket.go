@@ -73,7 +73,7 @@ func (v *visit) behindLogin(target string) (service string, ok bool) {
 	service, _, _ = strings.Cut(target, ":")
 	named := func(entry string) bool { return entry == target || strings.HasPrefix(entry, target+":") }
 	exposed := v.env.Spec.Expose.Services
-	if slices.Equal(exposed, []string{mcp.Name}) {
+	if slices.Equal(exposed, []string{mcp.Name}) && len(runtimePorts(v.env)) > 0 {
 		exposed = []string{firstService(v.env)}
 	}
 	return service, slices.ContainsFunc(exposed, named)
