@@ -54,6 +54,19 @@ func (b *Builder) Build(ctx context.Context, recipes []Recipe) (map[string]strin
 	return named, nil
 }
 
+// Tags returns what the image of each recipe is called once it is built. It asks neither docker nor the registry.
+func (b *Builder) Tags(ctx context.Context, recipes []Recipe) (map[string]string, error) {
+	named := map[string]string{}
+	for _, r := range recipes {
+		tag, err := r.Tag(ctx, b.Platforms)
+		if err != nil {
+			return nil, err
+		}
+		named[r.Name] = r.Repository + ":" + tag
+	}
+	return named, nil
+}
+
 func (b *Builder) ensure(ctx context.Context, r Recipe, log io.Writer) (string, error) {
 	tag, err := r.Tag(ctx, b.Platforms)
 	if err != nil {

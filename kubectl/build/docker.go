@@ -66,6 +66,9 @@ func (j job) build(ctx context.Context, image string) error {
 		args = append(args, "--pull")
 	}
 	for _, name := range slices.Sorted(maps.Keys(j.Contexts)) {
+		if strings.HasPrefix(j.Contexts[name], "service:") {
+			return fmt.Errorf("its context %s is another service's image: make that a stage of the Dockerfile, or pass --image %s=IMAGE", name, j.Name)
+		}
 		args = append(args, "--build-context="+name+"="+j.Contexts[name])
 	}
 	text := j.Inline
@@ -83,6 +86,9 @@ func (j job) build(ctx context.Context, image string) error {
 }
 
 func (j job) buildFeatures(ctx context.Context, image string) error {
+	if _, err := exec.LookPath("devcontainer"); err != nil {
+		return errors.New("its features need the devcontainer CLI: run npm install -g @devcontainers/cli, or pass --image " + j.Name + "=IMAGE")
+	}
 	args := []string{"build", "--workspace-folder", j.Workspace, "--config", j.DevContainer, "--image-name", image}
 	if j.platform != "linux/"+runtime.GOARCH { // The flag needs BuildKit, and does not go with a compose file.
 		args = append(args, "--platform", j.platform)
@@ -144,7 +150,7 @@ func (j job) layOver(ctx context.Context, base, user string) error {
 func (j job) command(ctx context.Context, program string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, program, args...) //nolint:gosec // The caller's docker, on the caller's project.
 	// An attestation has the time of the build, and would give the same image a new digest.
-	cmd.Env = append(os.Environ(), "BUILDX_NO_DEFAULT_ATTESTATIONS=1", "DOCKER_CLI_HINTS=false")
+	cmd.Env = slices.Concat(os.Environ(), j.Env, []string{"BUILDX_NO_DEFAULT_ATTESTATIONS=1", "DOCKER_CLI_HINTS=false"})
 	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = j.log, j.log, 5*time.Second
 	return cmd
 }

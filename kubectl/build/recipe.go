@@ -31,6 +31,8 @@ type Recipe struct {
 	Contexts map[string]string
 	// Settings are flags of docker build that decide what the image holds. Aids are those that do not, or differ between computers.
 	Settings, Aids []string
+	// Env are further variables of docker, for secrets.
+	Env []string
 	// Always builds also what the registry has.
 	Always bool
 

@@ -39,6 +39,7 @@ func (r *Run) Markdown(w io.Writer) error {
 	}
 	r.Runners.details(t)
 	r.Images.details(t)
+	r.Stack.details(t)
 	r.SSH.details(t)
 	r.Gate.details(t)
 	r.Backups.details(t)
@@ -108,6 +109,7 @@ func (r *Run) goals(t *strings.Builder) {
 	}
 	r.Runners.goals(t)
 	r.Images.goals(t)
+	r.Stack.goals(t)
 	r.SSH.goals(t)
 	r.Gate.goals(t)
 	r.Backups.goals(t)
