@@ -20,6 +20,8 @@ type up struct {
 	change
 	files             compose.Source
 	settings          settings
+	building          building
+	devContainer      devContainer
 	images, expose    []string
 	secretOnly, force bool
 }
@@ -28,7 +30,7 @@ func upCommand(c *caller.Caller) *cobra.Command {
 	o := &up{change: change{caller: c}}
 	cmd := &cobra.Command{
 		Use:   "up [[TENANT/]NAME] [flags]",
-		Short: "Run this folder's compose file as an environment",
+		Short: "Run this folder's compose file or dev container as an environment",
 		Long: `Run this folder's compose file as an environment, and wait until its services run.
 
 It reads the files as docker compose does, and says of every key whether it is kept, changed or refused.
@@ -42,6 +44,9 @@ The environment is called as the project. Run it again after a change: only what
   # With other files, a profile, and an image that CI has built
   kubectl steading up -f compose.yaml -f compose.ci.yaml --profile debug --image web=ghcr.io/acme/shop:1.2
 
+  # The dev container of a folder that has a compose file too
+  kubectl steading up --devcontainer
+
   # The manifest for git, and the Secret that it needs
   kubectl steading up globex/shop --dry-run=client -o yaml > shop.yaml
   kubectl steading up globex/shop --secret-only`,
@@ -54,6 +59,8 @@ The environment is called as the project. Run it again after a change: only what
 	o.fileFlags(cmd)
 	f.StringArrayVar(&o.images, "image", nil, "Image that a service runs, and is not built for, as `SERVICE=IMAGE` (repeatable)")
 	f.StringSliceVar(&o.expose, "expose", nil, "`SERVICE[:PORT]` that gets an address outside, for HTTP (repeatable)")
+	o.building.flags(cmd)
+	o.devContainer.flags(cmd)
 	ofCreate := &cobra.Command{}
 	o.settings.flags(ofCreate, c)
 	for _, name := range []string{
@@ -71,13 +78,14 @@ The environment is called as the project. Run it again after a change: only what
 	return cmd
 }
 
-// fileFlags are those of docker compose.
+// fileFlags say what to read. Most are those of docker compose.
 func (o *up) fileFlags(cmd *cobra.Command) {
 	f := cmd.Flags()
 	f.StringArrayVarP(&o.files.Files, "file", "f", nil, "Compose `FILE`, or - for standard input (repeatable)")
 	f.StringArrayVar(&o.files.Profiles, "profile", nil, "`PROFILE` to enable (repeatable)")
 	f.StringArrayVar(&o.files.EnvFiles, "env-file", nil, "`FILE` of variables for the compose file, instead of .env (repeatable)")
 	f.StringVar(&o.files.Dir, "project-directory", "", "`FOLDER` in which relative paths begin (default: that of the first file)")
+	o.devContainer.fileFlag(cmd)
 }
 
 func atMostOneName(cmd *cobra.Command, args []string) error {
@@ -107,7 +115,7 @@ func (o *up) run(cmd *cobra.Command, args []string) error {
 	if err := o.describe(e.DeepCopy(), src, stack); err != nil { // A wrong flag should not cost a build.
 		return err
 	}
-	builds := slices.DeleteFunc(src.allBuilds(), func(b compose.Build) bool { return images[b.Service] != "" || o.secretOnly })
+	builds := slices.DeleteFunc(slices.Clone(src.builds), func(b compose.Build) bool { return images[b.Service] != "" || o.secretOnly })
 	if len(builds)+len(stack.Report.With(compose.Refused)) > 0 {
 		o.askAboutImages(cmd.Context(), e, stack)
 	}
@@ -115,7 +123,7 @@ func (o *up) run(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	if len(builds) > 0 {
-		built, err := o.build(cmd, e, builds)
+		built, err := o.build(cmd, src, e, builds)
 		if err != nil {
 			return err
 		}
@@ -136,8 +144,8 @@ func (o *up) givenImages(cmd *cobra.Command, src *source, args []string) (map[st
 	if len(args) == 1 && args[0] != src.name && slices.Contains(known, args[0]) {
 		return nil, usageError(cmd, fmt.Sprintf("%s is a service, and up starts them all: leave it out, or write TENANT/%[1]s to call the environment so", args[0]))
 	}
-	for _, b := range src.builds {
-		known = append(known, b.Service)
+	if src.runtime != "" {
+		known = append(known, src.runtime)
 	}
 	slices.Sort(known)
 	images := map[string]string{}

@@ -19,6 +19,9 @@ func (s *service) becomeRuntime() {
 		StopTimeoutSeconds: out.StopTimeoutSeconds, ShmSize: out.ShmSize.Quantity(), Links: out.Links,
 	}
 	s.Spec.Runtime = r
+	if len(s.project.running()) == 1 { // Nobody is there to call it by another name.
+		r.Aliases = nil
+	}
 	for _, port := range out.Ports[:min(len(out.Ports), maxRuntimePorts)] {
 		r.Ports = append(r.Ports, steading.Port{Name: names.ComposePort(port), Port: port})
 	}
