@@ -1099,7 +1099,8 @@ spec:
                       - type: integer
                       - type: string
                       description: 'CPU is its limit, in cores (2) or millicores (500m).
-                        Default: by its share.'
+                        At least 50m are given. Default: by its share.'
+                      maxLength: 10
                       x-kubernetes-int-or-string: true
                       x-kubernetes-validations:
                       - message: write cores or thousandths of one in quotes, such
@@ -1314,8 +1315,8 @@ spec:
                       type: array
                       x-kubernetes-list-type: set
                     memory:
-                      description: 'Memory is its limit, such as 512Mi. Default: by
-                        its share.'
+                      description: 'Memory is its limit, such as 512Mi. At least 64Mi
+                        are given. Default: by its share.'
                       maxLength: 12
                       type: string
                       x-kubernetes-validations:
@@ -1479,8 +1480,8 @@ spec:
                       type: integer
                     stores:
                       description: |-
-                        Stores say how to back up its databases, such as [{name: db, recipe: postgres}]. Their data has to be on a volume of mounts. Leave
-                        out workload, container, service and volumes. Default: its volumes are copied as they are.
+                        Stores say how to back up its databases, such as [{name: db, recipe: postgres}]. Their data has to be on a volume of mounts; with
+                        several, the store's volumes names those that the dump replaces. Leave out workload, container and service. Default: its volumes are copied as they are.
                       items:
                         description: 'A Store says how to back up a component''s data:
                           by a recipe, or by a pair of commands in its image.'

@@ -436,7 +436,8 @@ schema:
                   type: string
                 maxItems: 128
                 type: array
-              cpu: {}
+              cpu:
+                maxLength: 10
               dependsOn:
                 items:
                   properties:

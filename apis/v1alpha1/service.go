@@ -127,6 +127,7 @@ type Service struct {
 	// CPU is its limit, in cores (2) or millicores (500m). At least 50m are given. Default: by its share.
 	// +optional
 	// +kubebuilder:validation:XIntOrString
+	// +kubebuilder:validation:MaxLength=10
 	// +kubebuilder:validation:Pattern=`^[0-9]{1,6}([.][0-9]{1,3}|m)?$`
 	CPU *intstr.IntOrString `json:"cpu,omitempty"`
 
