@@ -1,5 +1,5 @@
-// Package ticketkey keeps the key that signs tickets and tokens. Gates get only its public half.
-package ticketkey
+// Package signingkey keeps the keys that sign tickets and reports. Gates and receivers get only their public halves.
+package signingkey
 
 import (
 	"context"
@@ -15,9 +15,9 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// Private returns the key, and makes it on first use. The reader must not be a cache.
-func Private(ctx context.Context, from client.Reader, to client.Writer) (ed25519.PrivateKey, error) {
-	s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: names.TicketKey}}
+// Private returns the key in a Secret of steading-system, and makes it on first use. The reader must not be a cache.
+func Private(ctx context.Context, from client.Reader, to client.Writer, secret string) (ed25519.PrivateKey, error) {
+	s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: secret}}
 	at := client.ObjectKeyFromObject(s)
 	err := from.Get(ctx, at, s)
 	if kerrors.IsNotFound(err) {
@@ -29,7 +29,7 @@ func Private(ctx context.Context, from client.Reader, to client.Writer) (ed25519
 		}
 	}
 	if err != nil {
-		return nil, fmt.Errorf("cannot get the key for tickets from the Secret %s: %w", at, err)
+		return nil, fmt.Errorf("cannot get the signing key from the Secret %s: %w", at, err)
 	}
 	if len(s.Data[names.KeyField]) != ed25519.SeedSize {
 		return nil, fmt.Errorf("the Secret %s has no entry %s of %d bytes: delete it to get a new one", at, names.KeyField, ed25519.SeedSize)
@@ -38,8 +38,8 @@ func Private(ctx context.Context, from client.Reader, to client.Writer) (ed25519
 }
 
 // Public returns the half of the key that verifies.
-func Public(ctx context.Context, from client.Reader, to client.Writer) (ed25519.PublicKey, error) {
-	key, err := Private(ctx, from, to)
+func Public(ctx context.Context, from client.Reader, to client.Writer, secret string) (ed25519.PublicKey, error) {
+	key, err := Private(ctx, from, to, secret)
 	if err != nil {
 		return nil, err
 	}
