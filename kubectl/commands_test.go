@@ -96,6 +96,8 @@ func TestMistakesSayWhatToDo(t *testing.T) {
 		"status -o wide":              "choose one of json, yaml",
 		"status -n default":           "write -n tenant-NAME",
 		"status --watch":              "needs a name",
+		"usage a/b/c":                 "TENANT/ENVIRONMENT",
+		"usage --from yesterday":      "as in 2026-12-01",
 		"why":                         "give one name",
 		"stop pool/linux":             "is for environments",
 		"stop acme/web -n tenant-b":   "leave -n out",

@@ -43,7 +43,7 @@ func Command(version string) *cobra.Command {
 		SilenceUsage:  true,
 	}
 	c := caller.New(root.PersistentFlags())
-	add(root, groupLook, statusCommand(c), whyCommand(c), ui.Command(c), versionCommand(c))
+	add(root, groupLook, statusCommand(c), whyCommand(c), ui.Command(c), usageCommand(c), reportCommand(c), versionCommand(c))
 	add(root, groupUse, append(enter.Commands(c), mcpCommand(c))...)
 	add(root, groupAct, upCommand(c), downCommand(c))
 	add(root, groupAct, createCommand(c), planCommand(c), stopCommand(c), startCommand(c), restartCommand(c), updateCommand(c), deleteCommand(c))

@@ -27,7 +27,7 @@ import (
 )
 
 type options struct {
-	Only    string         `enum:",environments,burst,images,runners,engines,backups,night,ssh,gate,stack" default:"" help:"Measure only the environments, one burst of them, images, ssh or a stack on a real node, the gate, the runners, the engines, the backups or a night of backups, and leave what was measured of the others as it is."`
+	Only    string         `enum:",environments,burst,images,runners,engines,backups,night,ssh,gate,stack,usage" default:"" help:"Measure only the environments, one burst of them, images, ssh or a stack on a real node, the gate, the runners, the engines, the sums of usage, the backups or a night of backups, and leave what was measured of the others as it is."`
 	Rounds  int            `default:"20" help:"Rounds of each latency."`
 	Idle    []int          `default:"0,100" help:"How many idle environments there are while one at a time is measured, a step each, rising."`
 	Burst   int            `default:"100" help:"How many environments are made at once. The API server of a small machine does not answer in time beyond 100."`
@@ -56,6 +56,7 @@ const (
 	onlyEngines      = "engines"
 	onlyBackups      = "backups"
 	onlyNight        = "night"
+	onlyUsage        = "usage"
 )
 
 func main() {
@@ -75,6 +76,11 @@ func (o *options) run(ctx context.Context) error {
 	before, err := o.before()
 	if err != nil {
 		return err
+	}
+	if o.Only == "" || o.Only == onlyUsage {
+		if before.Usage, err = measureUsage(); err != nil {
+			return err
+		}
 	}
 	if o.Only == "" || o.Only == onlyEngines {
 		if err := o.measureEngines(ctx, before); err != nil {
@@ -113,11 +119,11 @@ func (o *options) run(ctx context.Context) error {
 			return err
 		}
 	}
-	if slices.Contains([]string{onlyGate, onlySSH, onlyStack, onlyImages, onlyEngines, onlyBackups, onlyNight}, o.Only) {
+	if slices.Contains([]string{onlyGate, onlySSH, onlyStack, onlyImages, onlyEngines, onlyBackups, onlyNight, onlyUsage}, o.Only) {
 		return before.Write(o.Out)
 	}
 	r := &figures.Run{Runners: before.Runners, Engines: before.Engines, Backups: before.Backups, Night: before.Night, Images: before.Images}
-	r.SSH, r.Gate, r.Stack = before.SSH, before.Gate, before.Stack
+	r.SSH, r.Gate, r.Stack, r.Usage = before.SSH, before.Gate, before.Stack, before.Usage
 	if o.Only == onlyRunners || o.Only == onlyBurst {
 		r = before
 	} else {

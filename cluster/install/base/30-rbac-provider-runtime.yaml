@@ -27,7 +27,12 @@ rules:
   - tasks
   - updaters
   - usageevents
+  - usagesamples
   verbs: [list, watch]
+# Usage days are in steading-system, with copies in the tenants' namespaces: see refuse-changing-usage-events.
+- apiGroups: [runtime.steading.dev]
+  resources: [usagedays]
+  verbs: [create, list, update]
 # Admission places environments on machines, and counts what runs there.
 - apiGroups: [engine.steading.dev]
   resources: [enginenodes, workloads]
@@ -239,10 +244,10 @@ rules:
 - apiGroups: [runtime.steading.dev]
   resources: [providerconfigusages]
   verbs: [create, delete, update]
-# Usage events are written once.
+# Usage events and samples are written once, and may go when they are counted into a day.
 - apiGroups: [runtime.steading.dev]
-  resources: [usageevents]
-  verbs: [create]
+  resources: [usageevents, usagesamples]
+  verbs: [create, delete]
 # The provider reads registry credentials by name, and stores each Context's last good credential. refuse-provider-elsewhere lets
 # it write no other Secrets here.
 - apiGroups: [""]

@@ -209,6 +209,16 @@ spec:
   transition: Provisioned
   time: "2026-01-01T00:00:00Z"
 ---
+apiVersion: runtime.steading.dev/v1alpha1
+kind: UsageDay
+metadata: {name: acme-20260101, namespace: steading-system}
+spec: {tenant: acme, start: "2026-01-01T00:00:00Z"}
+---
+apiVersion: runtime.steading.dev/v1alpha1
+kind: UsageDay
+metadata: {name: acme-20260101, namespace: tenant-acme}
+spec: {tenant: acme, start: "2026-01-01T00:00:00Z"}
+---
 # Whoever may do everything there is and is no operator: Argo CD, for one.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -28,6 +28,12 @@ func kindOf(provider, kind string) schema.GroupVersionKind {
 	return schema.GroupVersionKind{Group: provider + "." + steading.Group, Version: steading.GroupVersion.Version, Kind: kind}
 }
 
+// The records of usage.
+const (
+	dayKind   = "UsageDay"
+	eventKind = "UsageEvent"
+)
+
 // The kinds in a kit, grouped by scope. Each comes before the kinds that refer to it.
 var (
 	clusterKinds = []schema.GroupVersionKind{
@@ -35,7 +41,7 @@ var (
 		kindOf("forgejo", configKind), kindOf("runtime", configKind),
 	}
 	systemKinds = []schema.GroupVersionKind{
-		secretKind, kindOf("runtime", "UsageEvent"), steading.GroupVersion.WithKind(steading.TenantKind),
+		secretKind, kindOf("runtime", dayKind), kindOf("runtime", eventKind), steading.GroupVersion.WithKind(steading.TenantKind),
 	}
 	tenantKinds = []schema.GroupVersionKind{
 		secretKind, corev1.SchemeGroupVersion.WithKind("ConfigMap"), steading.GroupVersion.WithKind(steading.ContextKind),

@@ -27,7 +27,7 @@ type Recovery struct {
 	Bundles []bundle.Entry
 	// Patience is how long to wait for a tenant's namespace.
 	Patience time.Duration
-	// Say gets a line for each object, except for usage events.
+	// Say gets a line for each object, except for the records of usage.
 	Say func(string)
 }
 
@@ -50,7 +50,7 @@ func (r Recovery) Run(ctx context.Context, k *Kit) error {
 		switch outcome, err := r.create(ctx, item.DeepCopy()); {
 		case err != nil:
 			failures = append(failures, fmt.Errorf("%s: %w", describe(item), err))
-		case item.GetKind() != "UsageEvent":
+		case item.GetKind() != eventKind && item.GetKind() != dayKind:
 			r.Say(describe(item) + ": " + outcome)
 		}
 	}

@@ -33,8 +33,11 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/placement"
 	"github.com/steading-dev/steading/providers/runtime/release"
 	"github.com/steading-dev/steading/providers/runtime/render"
+	"github.com/steading-dev/steading/providers/runtime/reporter"
 	"github.com/steading-dev/steading/providers/runtime/task"
 	"github.com/steading-dev/steading/providers/runtime/update"
+	"github.com/steading-dev/steading/providers/runtime/usage/days"
+	"github.com/steading-dev/steading/providers/runtime/usage/podmetrics"
 )
 
 // name of the provider, its lease and its events.
@@ -66,6 +69,8 @@ func provider(r flags) program.Provider {
 			v1alpha1.PlacementKind: {v1alpha1.LedgerKind, v1alpha1.UsageEventKind, v1alpha1.HomeKind, v1alpha1.ClusterKind},
 			v1alpha1.ReleaseKind:   {v1alpha1.UsageEventKind},
 			v1alpha1.EdgeKind:      {v1alpha1.EdgeRemainderKind},
+
+			v1alpha1.UsageSampleKind: {v1alpha1.UsageDayKind},
 		},
 		Setup: func(mgr manager.Manager, o kit.Options) error { return setup(mgr, o, r) },
 	}
@@ -106,6 +111,9 @@ func setup(mgr manager.Manager, o kit.Options, r flags) error {
 		return err
 	}
 	if err := update.Setup(mgr, o); err != nil {
+		return err
+	}
+	if err := errors.Join(days.Setup(mgr, o), podmetrics.Setup(mgr, o, clusterSet), reporter.Setup(mgr, o)); err != nil {
 		return err
 	}
 	releases := release.Options{Options: o, ClusterSet: clusterSet, Charts: pulled, Render: renderer}

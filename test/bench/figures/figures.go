@@ -44,6 +44,8 @@ type Run struct {
 	SSH *SSH `json:"ssh,omitempty"`
 	// Gate is what was measured of the proxy in front of addresses.
 	Gate *Gate `json:"gate,omitempty"`
+	// Usage is what was measured of the sums of usage.
+	Usage *Usage `json:"usage,omitempty"`
 	// Night is what was measured of scheduled backups.
 	Night *Night `json:"night,omitempty"`
 	// Backups is what was measured of the mover.

@@ -44,6 +44,7 @@ func (r *Run) Markdown(w io.Writer) error {
 	r.Gate.details(t)
 	r.Backups.details(t)
 	r.Night.details(t)
+	r.Usage.details(t)
 	r.Engines.details(t)
 	_, err := io.WriteString(w, t.String())
 	return err
@@ -112,6 +113,7 @@ func (r *Run) goals(t *strings.Builder) {
 	r.Stack.goals(t)
 	r.SSH.goals(t)
 	r.Gate.goals(t)
+	r.Usage.goals(t)
 	r.Backups.goals(t)
 	r.Engines.goals(t)
 }

@@ -1034,6 +1034,16 @@
     - update
   resource: rawoperations/status
   role: Role steading-system/provider-engine
+- account: provider-engine
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: samples are taken every 15 minutes, and only where there are figures
+    test: TestSamplesAreTakenAtEachQuarterOfAnHour
+    verbs:
+    - create
+  resource: usagesamples
+  role: Role steading-system/provider-engine
 - account: provider-forgejo
   group: ""
   in: all namespaces
@@ -2241,7 +2251,24 @@
 - account: provider-runtime
   group: runtime.steading.dev
   in: all namespaces
+  resource: usagedays
+  role: ClusterRole steading:provider-runtime
+  verbs:
+  - create
+  - list
+  - update
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: all namespaces
   resource: usageevents
+  role: ClusterRole steading:provider-runtime
+  verbs:
+  - list
+  - watch
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: all namespaces
+  resource: usagesamples
   role: ClusterRole steading:provider-runtime
   verbs:
   - list
@@ -2828,10 +2855,26 @@
 - account: provider-runtime
   group: runtime.steading.dev
   in: namespace steading-system
+  rare:
+  - reason: events are pruned only if the operator asks for it
+    test: TestUsageIsSummedForOwnersAndOperators
+    verbs:
+    - delete
   resource: usageevents
   role: Role steading-system/provider-runtime
   verbs:
   - create
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: samples are taken every 15 minutes, and only where there are figures
+    test: TestSamplesAreTakenAtEachQuarterOfAnHour
+    verbs:
+    - create
+    - delete
+  resource: usagesamples
+  role: Role steading-system/provider-runtime
 - account: provider-runtime
   group: runtime.steading.dev
   in: namespace steading-system
