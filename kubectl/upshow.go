@@ -112,24 +112,13 @@ func (o *up) awaitServices(cmd *cobra.Command, e *steading.Environment, start po
 	s := newScreen(cmd.ErrOrStderr())
 	s.blocks = []string{""}
 	s.why(last)
-	s.block(wrap, append(memoryHints(e), []string{"The environment stays. Correct the cause, and run up again."}))
+	s.block(wrap, rows{{"The environment stays. Correct the cause, and run up again."}})
 	return nil, errors.Join(s.flush(), caller.Exit(1))
 }
 
 // refusesChange is also true while the environment runs on as it was.
 func refusesChange(e *steading.Environment) bool {
 	return chain.StateOf(e.Status.GetCondition(steading.ConditionAdmitted)) == chain.Broken
-}
-
-// memoryHints name the line to change for each service that was killed for its memory.
-func memoryHints(e *steading.Environment) rows {
-	var table rows
-	for _, s := range e.Status.Services {
-		if text := strings.ToLower(s.Message); s.Memory != nil && (strings.Contains(text, "oomkilled") || strings.Contains(text, "memory")) {
-			table.add(fmt.Sprintf("Service %s had %s of memory. Give it more with mem_limit in the compose file, or all with --memory.", s.Name, chain.Short(s.Memory)))
-		}
-	}
-	return table
 }
 
 // showAddresses ends with how to reach each service.
