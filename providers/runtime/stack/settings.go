@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
 // An Object is a Secret or ConfigMap of the tenant.
@@ -50,7 +51,7 @@ func SettingsOf(s steading.Service, objects map[steading.VariablesFrom]Object) (
 	for _, from := range s.References() {
 		o, exists := objects[from]
 		if salt = append(salt, o.UID); !exists {
-			refuse("there is no %s %s in the tenant's namespace: create it, or correct the name", from.Kind, from.Name)
+			refuse("there is no %s %s in the tenant's namespace: create it, or correct the name"+tenantrefs.KustomizeHint, from.Kind, from.Name)
 		}
 	}
 	pick := func(into map[string][]byte, name string, from *steading.KeyReference) {
