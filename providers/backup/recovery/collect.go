@@ -133,6 +133,9 @@ func prepare(ctx context.Context, c Cluster, o *unstructured.Unstructured) error
 			return err
 		}
 	}
+	if err := takeUpdates(o); err != nil {
+		return err
+	}
 	delete(o.Object, "status")
 	for _, field := range []string{"resourceRef", "compositionRef", "compositionRevisionRef"} {
 		unstructured.RemoveNestedField(o.Object, "spec", field)
