@@ -80,8 +80,8 @@ func Collect(ctx context.Context, c Cluster) (*Kit, error) {
 func (k *Kit) collect(ctx context.Context, c Cluster, namespace string) error {
 	for _, kind := range kindsIn(namespace) {
 		list, err := c.in(kind, namespace).List(ctx, metav1.ListOptions{})
-		if namespace == "" && kerrors.IsNotFound(err) {
-			continue // A platform need not have every provider.
+		if (namespace == "" || kind.Kind == dayKind) && kerrors.IsNotFound(err) {
+			continue // A platform need not have every provider, and one that is not upgraded yet has no days.
 		}
 		if err != nil {
 			return fmt.Errorf("cannot list %ss for the kit: %w", kind.Kind, err)
