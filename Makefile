@@ -154,7 +154,7 @@ test-previews: ## Test environments for pull requests with Argo CD, Gitea and a 
 .PHONY: test-long
 test-long: tools ## Run the long tests: every seed of faults, real Argo CD, upgrades, and mutants.
 	$(GO) test -count=1 -timeout 80m -tags long $(TESTFLAGS) ./...
-	$(GO) test -timeout 60m -tags 'node long' -count=1 -run 'TestEveryJobRunsOnceThroughKills|TestARegistryWithAPrivateCA|TestUpdatesOnANode|TestServices|TestADevContainer' ./test/node
+	$(GO) test -timeout 120m -tags 'node long' -count=1 ./test/node
 	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestThroughTheProvider ./test/process
 	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestUpdatesOnAMachine ./test/machines
 	@$(RUN_TESTS) upgrade $(TESTFLAGS) -rollback

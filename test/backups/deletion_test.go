@@ -64,7 +64,7 @@ func (w world) keptVolumesAreFoundAndPurged(t *testing.T) {
 	first := removeVault()
 	in := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: "keeps-dev", Name: name} }
 	password := harness.Get(t, &suite, &corev1.Secret{ObjectMeta: in("password")})
-	if thorough {
+	if harness.Thorough {
 		export := NewExport("kept", e)
 		w.Run(t, export, backupv1.Complete)
 		if stores := export.Status.Environments[0].Stores; len(stores) != 3 || !slices.ContainsFunc(stores, func(s backupv1.StoreProgress) bool {
@@ -114,7 +114,7 @@ func (w world) deletionWaitsForItsExport(t *testing.T) {
 	suite.WaitFor(t, e, "expired", func(e *steading.Environment) bool { return e.Status.Phase == steading.EnvironmentExpired })
 	awaitExport(t, e.Namespace, func(x *backupv1.TenantExport) bool { return x.Name != removal.Name })
 	me := NewOwner(t, &suite, "last")
-	if me.Want("restore dev", 1, "has expired"); !thorough {
+	if me.Want("restore dev", 1, "has expired"); !harness.Thorough {
 		return
 	}
 	me.Want("clone dev again", 0, "Copying backup dev-final-")

@@ -1,6 +1,7 @@
 package backups
 
 import (
+	"maps"
 	"sync"
 	"testing"
 
@@ -48,24 +49,27 @@ func TestBackups(t *testing.T) {
 		// With t.Parallel, the schedule could wait for a free slot first, and then alone for its two full minutes.
 		var all sync.WaitGroup
 		defer all.Wait()
-		for name, test := range map[string]func(*testing.T){
+		tests := map[string]func(*testing.T){
 			"round trip": w.roundTrip, "stopped": w.stoppedIsCopiedCold, "refusals": w.badBundlesAreRefused, "failure": w.failureSaysWhatIsOld,
-			"adoption": w.operatorAdoptsBundles, "schedule": w.scheduleAndRetention, "mistakes": w.mistakesAreExplained, "context": w.dataMovesBetweenClusters,
-			"differences": w.onlyChangesAreStored,
-			"interrupted": w.interruptedRestoreSavesAgain, "warning": ignoredScheduleIsReported, "stores": w.otherStoresLoseNothing,
-			"generated":      w.generatedKeysComeBack,
-			"owner restores": w.ownerRestoresAndClones, "owner keys": w.ownKeysAloneOpenABundle, "owner keeps": w.keptVolumesAreFoundAndPurged,
-			"owner deletes": w.deletionWaitsForItsExport,
-		} {
-			all.Go(func() { t.Run(name, test) })
+			"schedule": w.scheduleAndRetention, "mistakes": w.mistakesAreExplained, "differences": w.onlyChangesAreStored,
+			"warning": ignoredScheduleIsReported, "generated": w.generatedKeysComeBack, "context": w.dataMovesBetweenClusters,
+			"owner restores": w.ownerRestoresAndClones, "owner deletes": w.deletionWaitsForItsExport,
 		}
-		if thorough {
-			all.Go(func() { t.Run("sick", w.failedDumpIsCopiedCold) })
-			all.Go(func() { t.Run("renewal", w.runningStepGetsNewURLs) })
+		if harness.Thorough {
+			maps.Copy(tests, map[string]func(*testing.T){
+				"sick": w.failedDumpIsCopiedCold, "renewal": w.runningStepGetsNewURLs, "adoption": w.operatorAdoptsBundles,
+				"interrupted": w.interruptedRestoreSavesAgain, "stores": w.otherStoresLoseNothing,
+				"owner keys": w.ownKeysAloneOpenABundle, "owner keeps": w.keptVolumesAreFoundAndPurged,
+			})
+		}
+		for name, test := range tests {
+			all.Go(func() { t.Run(name, test) })
 		}
 	})
 	t.Run("class", w.stepsKeepToTheClass)
-	t.Run("keys", w.keysRotate)
+	if harness.Thorough {
+		t.Run("keys", w.keysRotate)
+	}
 	t.Run("pauses", w.pausesEnd)
 	t.Run("secrecy", w.ownerLearnsNothing)
 

@@ -25,9 +25,6 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// thorough adds further exports and restores to the owners' tests. The tag long sets it.
-var thorough bool
-
 func wantFile(t *testing.T, name, text string) {
 	t.Helper()
 	if have, err := os.ReadFile(name); string(have) != text {
@@ -62,7 +59,7 @@ func (w world) ownerRestoresAndClones(t *testing.T) {
 	me.Want("restore dev --path /home/steading/src/notes", 0, "src/notes is back", "first")
 	wantFile(t, notes, "old")
 	me.Want("restore dev --component none", 1, "has no data of component none")
-	if !thorough {
+	if !harness.Thorough {
 		return
 	}
 
@@ -88,7 +85,7 @@ func (w world) ownKeysAloneOpenABundle(t *testing.T) {
 
 	w.Run(t, NewRestore("keyless", "locked", e), backupv1.Failed, "the platform cannot open", "no data was changed")
 	me.Want("restore dev --passphrase-file "+wrong, 1, "the passphrase is wrong")
-	if thorough {
+	if harness.Thorough {
 		me.Want("restore dev --passphrase-file "+right, 0, "restored from")
 		w.wantData(t, e, "one")
 	}

@@ -84,14 +84,16 @@ func backupRoundTrip(t *testing.T) {
 	d.AwaitResumed(t, e)
 	wantStockToolsToOpen(t, d, export.Status.Environments[0].Bundle)
 
-	again := backups.ClaimOf(t, export)
-	for _, lost := range []client.Object{e, password, export} {
-		suite.Delete(t, lost)
-		suite.WantGone(t, lost)
+	if harness.Thorough {
+		again := backups.ClaimOf(t, export)
+		for _, lost := range []client.Object{e, password, export} {
+			suite.Delete(t, lost)
+			suite.WantGone(t, lost)
+		}
+		e = again
+		d.Run(t, e, backupv1.Complete, "restored from environment dev in export first")
+		wantData("notes mine\nGrüße\n")
 	}
-	e = again
-	d.Run(t, e, backupv1.Complete, "restored from environment dev in export first")
-	wantData("notes mine\nGrüße\n")
 
 	run("devops", "cd && echo changed >notes && : >later")
 	sql("UPDATE orders SET item = 'later'")
@@ -99,14 +101,16 @@ func backupRoundTrip(t *testing.T) {
 	d.Run(t, restore, backupv1.Complete)
 	wantData("notes mine\nGrüße\n")
 	run("devops", "cd && test -s .large && test -s .moved && test ! -e .gone")
-	d.Run(t, backups.NewRestore("redo", restore.Status.SafetyExport, e), backupv1.Complete)
-	wantData("later notes changed\nlater\n")
-	t.Run("an agent works in a copy", func(t *testing.T) { anAgentWorksInACopy(t, "saved/dev") })
+	if harness.Thorough {
+		d.Run(t, backups.NewRestore("redo", restore.Status.SafetyExport, e), backupv1.Complete)
+		wantData("later notes changed\nlater\n")
+		t.Run("an agent works in a copy", func(t *testing.T) { anAgentWorksInACopy(t, "saved/dev") })
 
-	// The server looks healthy until it is used or started again.
-	run("db", `rm -r "$PGDATA/base"`)
-	d.Run(t, backups.NewRestore("ruins", "first", e), backupv1.Complete, "restored into empty volumes")
-	wantData("notes mine\nGrüße\n")
+		// The server looks healthy until it is used or started again.
+		run("db", `rm -r "$PGDATA/base"`)
+		d.Run(t, backups.NewRestore("ruins", "first", e), backupv1.Complete, "restored into empty volumes")
+		wantData("notes mine\nGrüße\n")
+	}
 
 	// An owner mends the database, and gets a file back, with one command each.
 	me := backups.NewOwner(t, &suite, "saved")

@@ -44,7 +44,11 @@ func ownersGetIn(t *testing.T) {
 	t.Run("by the agent", visit.Visit{User: owner, Target: []string{"near"}}.OpenByAgent)
 	suite.PluginUser(t, "otto", "steading:operators").Want(t, "exec enter/near -- /usr/local/bin/guest echo hello", 0, "hello")
 	suite.WaitFor(t, far, "ready", harness.Ready)
-	t.Run("context", visit.Visit{User: owner, Target: []string{"far"}}.Run)
+	if harness.Thorough { // The relayed visit below logs in as this one does.
+		t.Run("context", visit.Visit{User: owner, Target: []string{"far"}}.Run)
+	} else {
+		owner.Want(t, "exec far -- /usr/local/bin/guest echo hello", 0, "hello")
+	}
 
 	visit.KeepsReadersOut(t, &suite, near, far)
 

@@ -1,5 +1,0 @@
-//go:build long
-
-package backups
-
-func init() { thorough = true }
