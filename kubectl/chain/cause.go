@@ -44,7 +44,15 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 	default:
 	}
 	adviseOnService(cause, s)
+	if cause.Reason == string(steading.ReasonContainerCrashing) && slices.ContainsFunc(conditions, restoring) {
+		cause.Advice = "Wait for the restore that is under way, which may mend that."
+	}
 	return cause
+}
+
+// restoring reports whether a condition says that a restore has paused the environment.
+func restoring(c Part) bool {
+	return c.Name == string(steading.ConditionPaused) && strings.Contains(c.Message, "TenantRestore ")
 }
 
 // componentFlag selects the component that a path leads through, if any.

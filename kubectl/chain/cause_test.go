@@ -59,6 +59,18 @@ func TestCause(t *testing.T) {
 	}
 }
 
+func TestDuringARestoreTheAdviceIsToWait(t *testing.T) {
+	for purpose, want := range map[string]string{"TenantRestore undo": "Wait for the restore", "TenantExport nightly": "Read its log"} {
+		conditions := []Part{
+			{Name: "ComponentsDeployed", State: Broken, Reason: "ContainerCrashing"},
+			{Name: "Paused", State: Waiting, Reason: "Held", Message: "paused for " + purpose + ", until noon"},
+		}
+		if got := causeOf(Summary{State: Broken}, conditions, Part{Parts: conditions}).Advice; !strings.HasPrefix(got, want) {
+			t.Errorf("%s: %s", purpose, got)
+		}
+	}
+}
+
 func TestAdviceNamesTheComponentThatCrashes(t *testing.T) {
 	for kind, name := range map[string]string{KindComponent: "db", "Release": "acme-dev.db"} {
 		root := Part{Parts: []Part{{Kind: kind, Name: name, State: Broken, Reason: "ContainerCrashing"}}}

@@ -117,6 +117,8 @@ func (r *run) dumping(ctx context.Context, id string, s v1alpha1.StoreProgress, 
 	found, bucket, key, doing := r.found(s.StoreReference), r.catalog.Bucket, keyOf(id, s, when), exporting(s)
 	if when == aheadOfPause {
 		doing = "copying " + s.Describe() + " ahead of the pause"
+	} else if r.kind == v1alpha1.TenantRestoreKind {
+		doing = "making a safety copy of " + s.Describe()
 	}
 	return step{action: mover.Dump, store: found, doing: doing, beside: when == besideTheHome, prepare: func(o *mover.Order, secret map[string][]byte) (err error) {
 		if r.inPasses(s) {
