@@ -422,6 +422,25 @@ spec:
   selector: {matchLabels: {a: b}}
   template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: node}]}}
 ---
+# An environment without a class on a platform that has some, with a workload from before them.
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: acme-plain
+  labels: {app.kubernetes.io/managed-by: steading, steading.dev/tenant: acme, steading.dev/environment: plain}
+  annotations:
+    steading.dev/reserved-taints: pool=gpu:NoSchedule,spot=*:*
+    steading.dev/reserved-runtime-classes: gvisor
+    steading.dev/reserved-resources: nvidia.com/gpu
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: old, namespace: acme-plain}
+spec:
+  replicas: 0
+  selector: {matchLabels: {a: b}}
+  template: {metadata: {labels: {a: b}}, spec: {tolerations: [{operator: Exists}], containers: [{name: c, image: node}]}}
+---
 # An environment whose pods are held to allowedImages, with a pod from before that.
 apiVersion: v1
 kind: Namespace
