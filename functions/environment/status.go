@@ -132,7 +132,11 @@ func (s *stages) deploying() xpv2.Condition {
 	if g := s.grant(); g != nil && g.Version != "" {
 		version = g.Version
 	}
-	return compose.False(steading.ConditionDeployed, steading.ReasonRollingOut, "installing version "+version)
+	var has *runtimev1.Deployed
+	if s.release != nil {
+		has = s.release.Status.AtProvider.Deployed
+	}
+	return compose.False(steading.ConditionDeployed, steading.ReasonRollingOut, has.StepTo(version, s.power()))
 }
 
 // notDeployed returns a False condition with the Release's reason and message.

@@ -218,6 +218,22 @@ type Deployed struct {
 	Made *metav1.Time `json:"made,omitempty"`
 }
 
+// StepTo describes the way from what is deployed, which is nil at first, to a version and a power state.
+func (d *Deployed) StepTo(version string, power steading.Power) string {
+	switch stopped := power == steading.PowerStopped; {
+	case d == nil:
+		return "installing version " + version
+	case stopped && d.Power != steading.PowerStopped:
+		return "stopping"
+	case !stopped && d.Power == steading.PowerStopped:
+		return "starting version " + version
+	case d.Version == version:
+		return "applying a change to version " + version
+	default:
+		return "upgrading to version " + version
+	}
+}
+
 // ReleaseList is a list of releases.
 //
 // +kubebuilder:object:root=true

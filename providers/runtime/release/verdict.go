@@ -112,10 +112,7 @@ func (s observation) running() verdict {
 }
 
 func (s observation) deployMessage() string {
-	if s.status.Deployed == nil {
-		return "installing version " + versionOf(s.parameters)
-	}
-	return "upgrading to version " + versionOf(s.parameters)
+	return s.status.Deployed.StepTo(versionOf(s.parameters), s.parameters.Power)
 }
 
 func (s observation) deployNow() verdict {
