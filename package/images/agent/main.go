@@ -28,6 +28,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
 
 	// Certificate authorities, where the image has none.
@@ -47,13 +48,19 @@ func main() {
 		return
 	}
 	fmt.Fprintln(os.Stderr, err)
-	if os.Getpid() == 1 {
+	if isContainersCommand(os.Args[1:]) {
 		// The kubelet puts this into the pod's status, from where it reaches the claim.
 		_ = os.WriteFile("/dev/termination-log", []byte(err.Error()), 0o600) //nolint:gosec // The path is fixed.
 	}
 	if !errors.As(err, new(clone.KeptError)) {
 		os.Exit(1)
 	}
+}
+
+// isContainersCommand reports whether the agent's end is that of its container. In a pod that shares its processes, an init container's
+// command is not the first process.
+func isContainersCommand(args []string) bool {
+	return os.Getpid() == 1 || len(args) > 0 && slices.Contains([]string{"install", "clone", "prepare", service.PrepareCommand}, args[0])
 }
 
 func run(ctx context.Context, args []string) error {
