@@ -7,6 +7,7 @@ import (
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
@@ -39,6 +40,14 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 		cause.Advice = "Check the image's name and tag (spec.runtime.image or spec.version), and whether its registry needs a login."
 	case "OOMKilled":
 		cause.Advice = "Raise spec.size.memory."
+	case steading.ReasonRollingOut:
+		if end := path[len(path)-1]; end.isPendingPod() {
+			cause.Message = cmp.Or(end.Message, cause.Message)
+		}
+	case steading.ReasonDeployFailed:
+		if strings.Contains(cause.Message, names.AnnotationAcceptLoss) { // The message has the remedies.
+			cause.Advice = ""
+		}
 	case steading.ReasonPendingDecision:
 		cause.Advice = "If this lasts, have an operator check that the function and the providers run."
 	default:

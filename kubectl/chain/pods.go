@@ -30,9 +30,30 @@ func (r *reading) pods(ctx context.Context, e *steading.Environment) {
 		pods = pods[:maxPods]
 	}
 	for _, pod := range pods {
-		parent := r.deployerOf(pod)
-		parent.Parts = append(parent.Parts, podPart(pod))
+		parent, p := r.deployerOf(pod), podPart(pod)
+		if p.isPendingPod() && p.Message == "" {
+			p.Message = stepOf(pod, r.Events)
+		}
+		parent.Parts = append(parent.Parts, p)
 	}
+}
+
+func (p Part) isPendingPod() bool { return p.Kind == "Pod" && p.Reason == string(corev1.PodPending) }
+
+// stepOf names the slow step that a pending pod is in, or returns "". The events come latest first.
+func stepOf(pod *corev1.Pod, events []Event) string {
+	for _, c := range pod.Status.InitContainerStatuses {
+		if c.Name == names.CloneContainer && c.State.Running != nil {
+			return "cloning the repository"
+		}
+	}
+	i := slices.IndexFunc(events, func(e Event) bool {
+		return e.Object == "Pod/"+pod.Name && (e.Reason == "Pulling" || e.Reason == "Pulled")
+	})
+	if i < 0 || events[i].Reason != "Pulling" {
+		return ""
+	}
+	return "pulling image " + strings.Trim(strings.TrimPrefix(events[i].Message, "Pulling image "), `"`)
 }
 
 // deployerOf finds a pod's release by Helm's customary label. A pod without it belongs to the claim.
@@ -97,5 +118,9 @@ func exitOf(t *corev1.ContainerStateTerminated) string {
 	if t == nil {
 		return ""
 	}
-	return strings.TrimSuffix(fmt.Sprintf("exit code %d: %s", t.ExitCode, cmp.Or(t.Message, t.Reason)), ": ")
+	why := t.Message
+	if why == "" && t.Reason != "Error" { // The kubelet calls every other exit code than 0 that.
+		why = t.Reason
+	}
+	return strings.TrimSuffix(fmt.Sprintf("exit code %d: %s", t.ExitCode, why), ": ")
 }

@@ -20,8 +20,6 @@ import (
 const (
 	// restartAfter is how long a runtime has to be unused before changed variables restart it.
 	restartAfter = 30 * time.Second
-	// cloneContainer is the init container whose termination message says why a ref was not checked out.
-	cloneContainer = "clone"
 )
 
 // observeWorkspace reads a workspace's settings and home, and samples its use if needed. It selects the version of the settings to
@@ -89,7 +87,7 @@ func (e *external) onlyVariablesChanged(s observation) bool {
 
 func notCheckedOut(pod *corev1.Pod) string {
 	for _, c := range pod.Status.InitContainerStatuses {
-		if c.Name == cloneContainer && c.State.Terminated != nil {
+		if c.Name == names.CloneContainer && c.State.Terminated != nil {
 			return fmt.Sprintf("%.1000s", kit.CleanMessage(c.State.Terminated.Message))
 		}
 	}
