@@ -1095,6 +1095,11 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     cpu:
+                      allOf:
+                      - anyOf:
+                        - enum:
+                          - 'a whole number, or a fraction in quotes: ''0.5'''
+                        - multipleOf: 1
                       anyOf:
                       - type: integer
                       - type: string
@@ -1103,9 +1108,9 @@ spec:
                       maxLength: 10
                       x-kubernetes-int-or-string: true
                       x-kubernetes-validations:
-                      - message: write cores or thousandths of one in quotes, such
-                          as '2', '0.5' or '500m'
-                        rule: self.matches("^[0-9]{1,6}([.][0-9]{1,3}|m)?$")
+                      - message: write cores or thousandths of one, such as 2, '0.5'
+                          or 500m
+                        rule: type(self) == int || self.matches("^[0-9]{1,6}([.][0-9]{1,3}|m)?$")
                     dependsOn:
                       description: 'DependsOn are the services that it waits for at
                         each start. Default: none.'

@@ -29,7 +29,7 @@ var messages = map[string]string{
 	`^[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*(/[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*)*$`: "write the chart's name in lower case, such as postgres, without oci://, repository or version",
 
 	`^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$`: "write a number and its unit without a space or a final B, such as 512Mi or 4Gi",
-	`^[0-9]{1,6}([.][0-9]{1,3}|m)?$`:           "write cores or thousandths of one in quotes, such as '2', '0.5' or '500m'",
+	`^[0-9]{1,6}([.][0-9]{1,3}|m)?$`:           "write cores or thousandths of one, such as 2, '0.5' or 500m",
 	`^(/[^/:\x00-\x1f]+)+$`:                    "write an absolute path without a colon or a final slash, such as /var/lib/data",
 	`^[-._A-Za-z0-9]+$`:                        "write a key of letters, digits, hyphens, underscores and dots",
 	`^[A-Za-z0-9][A-Za-z0-9_.-]*$`:             "write a name of letters, digits, hyphens, underscores and dots, which begins with a letter or digit",
@@ -49,6 +49,10 @@ func explain(path string, s *extv1.JSONSchemaProps) error {
 		value := "self"
 		if s.Pattern == quantityPattern {
 			value = "string(self)"
+		} else if s.XIntOrString {
+			value = "type(self) == int || self" // The cost of string(self) has no bound, which a list cannot afford.
+		}
+		if s.XIntOrString {
 			// A schema cannot take both fractions and strings.
 			advise(s, extv1.JSONSchemaProps{MultipleOf: new(1.0)}, "a whole number, or a fraction in quotes: '0.5'")
 		}

@@ -48,7 +48,7 @@ func (e *external) deploy(ctx context.Context, p v1alpha1.ReleaseParameters, ima
 		return image, e.settings.problem
 	}
 	if p.Workspace.GetStack().Alone {
-		image = &steading.ChosenImage{Ref: "none"} // The chart demands one, and does not use it.
+		image = &steading.ChosenImage{Ref: noImage}
 	} else if image = cmp.Or(claimedImage(p), image); !imageMatches(image, p) {
 		var err error
 		if image, err = e.source.image(ctx, p); err != nil {

@@ -17,6 +17,9 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
+// noImage stands for the runtime's image where services are alone. The chart demands one, and does not use it.
+const noImage = "none:none"
+
 // serviceReferences lists the objects that the services refer to, each once.
 func serviceReferences(p v1alpha1.ReleaseParameters) (all []steading.ValuesFrom) {
 	for _, s := range p.Workspace.GetStack().Services {

@@ -22,7 +22,7 @@ func workspaceValues(w *v1alpha1.Workspace, s settings) map[string]any {
 	}
 	r, repository := cmp.Or(w.Runtime, &steading.Runtime{}), cmp.Or(w.Repository, &steading.Repository{})
 	if w.GetStack().Alone { // What stands in for the runtime only keeps the clone.
-		r = &steading.Runtime{Image: "none", Command: []string{agent.Program, service.RestCommand}}
+		r = &steading.Runtime{Image: noImage, Command: []string{agent.Program, service.RestCommand}}
 	}
 	return map[string]any{
 		"home":    map[string]any{"size": w.Share.Storage.String()},
