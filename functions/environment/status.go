@@ -120,13 +120,6 @@ func (s *stages) deploying() xpv2.Condition {
 		if c := notDeployed(steading.ConditionDeployed, s.release); c.Message != "" || c.Reason != steading.ReasonRollingOut {
 			return c
 		}
-		if d := s.release.Status.AtProvider.Deployed; d != nil && d.Power != s.power() {
-			change := "starting"
-			if s.power() == steading.PowerStopped {
-				change = "stopping"
-			}
-			return compose.False(steading.ConditionDeployed, steading.ReasonRollingOut, change)
-		}
 	}
 	version := s.version()
 	if g := s.grant(); g != nil && g.Version != "" {
