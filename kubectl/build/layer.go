@@ -4,7 +4,6 @@ import (
 	"archive/tar"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"path"
@@ -23,6 +22,17 @@ func writeCopies(ctx context.Context, to io.Writer, image, user string, copies [
 		owner = "--chown=" + user + " "
 	}
 	for i, c := range copies {
+		paths, _ := json.Marshal([]string{strconv.Itoa(i), literal.Replace(c.To)}) //nolint:errchkjson // They are text.
+		dockerfile += fmt.Sprintf("COPY %s%s\n", owner, paths)
+	}
+	// Docker takes its input for an archive only if that begins with a plain header.
+	if err := archive.WriteHeader(&tar.Header{Name: "Dockerfile", Mode: 0o644, Size: int64(len(dockerfile))}); err != nil {
+		return err
+	}
+	if _, err := io.WriteString(archive, dockerfile); err != nil {
+		return err
+	}
+	for i, c := range copies {
 		files, err := c.files(ctx)
 		if err != nil {
 			return err
@@ -32,14 +42,8 @@ func writeCopies(ctx context.Context, to io.Writer, image, user string, copies [
 				return err
 			}
 		}
-		paths, _ := json.Marshal([]string{strconv.Itoa(i), literal.Replace(c.To)}) //nolint:errchkjson // They are text.
-		dockerfile += fmt.Sprintf("COPY %s%s\n", owner, paths)
 	}
-	if err := archive.WriteHeader(&tar.Header{Name: "Dockerfile", Mode: 0o644, Size: int64(len(dockerfile))}); err != nil {
-		return err
-	}
-	_, err := io.WriteString(archive, dockerfile)
-	return errors.Join(err, archive.Close())
+	return archive.Close()
 }
 
 // literal keeps a Dockerfile from reading variables and quotes in a path.
