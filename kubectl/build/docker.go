@@ -110,7 +110,7 @@ func (j job) explain(err error) error {
 	}
 }
 
-// inspect returns an image's user. It refuses another architecture, which docker's older builder only warns of.
+// inspect returns an image's user. It refuses another architecture, which docker's older builder may take from its cache.
 func (j job) inspect(ctx context.Context, image string) (user string, _ error) {
 	cmd := j.command(ctx, "docker", "image", "inspect", `--format={{.Os}}/{{.Architecture}} {{json .Config}}`, image)
 	cmd.Stdout = nil
@@ -120,7 +120,8 @@ func (j job) inspect(ctx context.Context, image string) (user string, _ error) {
 	}
 	platform, text, _ := strings.Cut(string(out), " ")
 	if !strings.HasPrefix(j.platform+"/", platform+"/") {
-		return "", fmt.Errorf("docker made an image for %s, and the nodes are %s: use a base image that exists for them", platform, j.platform)
+		return "", fmt.Errorf("docker made an image for %s, and the nodes are %s: install docker's buildx, and use a base image that exists for them",
+			platform, j.platform)
 	}
 	var config struct {
 		User string `json:"User"`

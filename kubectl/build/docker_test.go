@@ -11,9 +11,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/google/go-containerregistry/pkg/name"
-	"github.com/google/go-containerregistry/pkg/v1/remote"
-
 	"github.com/steading-dev/steading/test/hosts"
 )
 
@@ -62,10 +59,9 @@ func TestWithDocker(t *testing.T) {
 	want(build(r), "cd /my*; echo y >>a; touch new && pwd; cat link /etc/one", "/my $app xy 2")
 	want(build(Recipe{Name: "plain", Repository: r.Repository, From: base, Copies: r.Copies}), "cat /my*/a", "x")
 
-	b.Platforms = []string{"linux/amd64", "linux/arm64"}
-	both := build(Recipe{Name: "both", Repository: r.Repository, Context: folder, Inline: "FROM scratch\nCOPY used /\n"})
-	if all := must(must(remote.Index(must(name.ParseReference(both)))).IndexManifest()).Manifests; len(all) != 2 || all[1].Platform.Architecture != "arm64" {
-		t.Errorf("the index has %+v", all)
+	b.Platforms, r.Inline = []string{"linux/s390x"}, "FROM "+base+"\nRUN true\n"
+	if _, err := b.Build(t.Context(), []Recipe{r}); err == nil || !strings.Contains(err.Error(), "nodes are linux/s390x") {
+		t.Errorf("an image of another architecture gives %v", err)
 	}
 
 	log.Reset()

@@ -12,7 +12,9 @@ import (
 
 	"github.com/google/go-containerregistry/pkg/name"
 	"github.com/google/go-containerregistry/pkg/registry"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/empty"
+	"github.com/google/go-containerregistry/pkg/v1/mutate"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 )
 
@@ -95,5 +97,22 @@ func TestWhatTheRegistryHasNeedsNoDocker(t *testing.T) {
 	must(0, remote.Write(must(name.ParseReference(r.Repository+":"+must(r.Tag(t.Context(), amd64)))), empty.Image))
 	if got, want := must(b.Build(t.Context(), []Recipe{r}))["web"], r.Repository+"@"+must(empty.Image.Digest()).String(); got != want {
 		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestTheImagesOfSeveralPlatformsAreJoined(t *testing.T) {
+	server := httptest.NewServer(registry.New(registry.Logger(log.New(io.Discard, "", 0))))
+	defer server.Close()
+	t.Setenv("DOCKER_CONFIG", t.TempDir())
+	repository, parts := server.Listener.Addr().String()+"/shop-web", map[string]string{}
+	for _, architecture := range []string{"amd64", "arm64"} {
+		parts["linux/"+architecture] = repository + ":" + architecture
+		image := must(mutate.ConfigFile(empty.Image, &v1.ConfigFile{OS: "linux", Architecture: architecture}))
+		must(0, remote.Write(must(name.ParseReference(repository+":"+architecture)), image))
+	}
+	joined := must(name.ParseReference(repository + "@" + must(join(t.Context(), repository+":both", parts))))
+	image := must(remote.Image(joined, remote.WithPlatform(v1.Platform{OS: "linux", Architecture: "arm64"})))
+	if got := must(image.ConfigFile()).Architecture; got != "arm64" {
+		t.Errorf("an arm64 node gets the image for %s", got)
 	}
 }
