@@ -37,7 +37,7 @@ spec:
   components:
   - {name: db, chart: postgres, version: 1.2.0, update: {range: 1.x}}
   - {name: changed, chart: valkey, version: 3.0.0, update: {range: 3.x}}`)
-	if err := prepare(t.Context(), nil, o); err != nil {
+	if err := prepare(t.Context(), Cluster{}, o); err != nil {
 		t.Fatal(err)
 	}
 	if diff := cmp.Diff(want.Object["spec"], o.Object["spec"]); diff != "" {
