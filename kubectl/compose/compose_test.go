@@ -377,6 +377,20 @@ expose: {services: [port-3000]}
 	}
 }
 
+func TestOnlyAnOfficialDatabaseGetsItsCommandForANamedUser(t *testing.T) {
+	translate(t, files{"compose.yaml": `
+services:
+  a: {image: postgres, user: postgres}
+  b: {image: postgres, user: "999"}
+  c: {image: acme/postgres, user: postgres}
+`}).wantSpec(t, `
+services:
+- {name: a, image: postgres, user: postgres, ports: [5432], share: Large, command: [docker-entrypoint.sh], args: [postgres]}
+- {name: b, image: postgres, user: "999", ports: [5432], share: Large}
+- {name: c, image: acme/postgres, user: postgres, ports: [5432], share: Large}
+`)
+}
+
 func TestOnlyHTTPIsExposed(t *testing.T) {
 	p := load(t, shop.write(t))
 	if got := Translate(p, Options{Expose: []string{"web:8080"}}).Spec.Expose.Services; !slices.Equal(got, []string{"web:80"}) {

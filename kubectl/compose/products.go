@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/types"
+	"github.com/distribution/reference"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
@@ -69,6 +70,26 @@ func nameAndTag(image string) (name, tag string) {
 	image, _, _ = strings.Cut(image, "@")
 	name, tag, _ = strings.Cut(path.Base(image), ":")
 	return name, tag
+}
+
+// Official reports whether an image is one of Docker's official ones.
+func Official(image string) bool {
+	named, err := reference.ParseNormalizedNamed(image)
+	return err == nil && strings.HasPrefix(named.Name(), "docker.io/library/")
+}
+
+// servers are the commands of official images whose entrypoint is docker-entrypoint.sh, in every version.
+var servers = map[string]string{"postgres": "postgres", "mysql": "mysqld", "redis": "redis-server", "mongo": "mongod"}
+
+// knownCommand writes out the command of an official database that runs as a named user. The platform has to know the command to look
+// the user up, and Docker Hub may be closed to it.
+func (s *service) knownCommand() {
+	name, _ := nameAndTag(s.out.Image)
+	if Official(s.out.Image) && servers[name] != "" && strings.Trim(s.out.User, "0123456789:") != "" && len(s.out.Command) == 0 {
+		if s.out.Command = []string{"docker-entrypoint.sh"}; len(s.out.Args) == 0 {
+			s.out.Args = []string{servers[name]}
+		}
+	}
 }
 
 var majorVersion = regexp.MustCompile(`^(?:pg)?([1-9][0-9]{0,3})`)

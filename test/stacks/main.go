@@ -3,7 +3,8 @@
 //	go run ./test/stacks FOLDER                  # read and accepted, without a cluster
 //	go run ./test/stacks -tenant globex FOLDER   # also admitted and ready, on the platform of KUBECONFIG
 //
-// It is meant for make up NODE=kwok. Simulated pods run nothing, so nothing is built or pulled: one image stands in for all.
+// It is meant for make up NODE=kwok. Nothing is built or pulled there. One image stands in for builds, and for the images that are
+// not Docker's official ones, which that platform does not allow.
 package main
 
 import (
@@ -33,7 +34,7 @@ type options struct {
 func main() {
 	var o options
 	flag.StringVar(&o.tenant, "tenant", "", "tenant in which each file is brought up, and deleted again (default: no cluster is asked)")
-	flag.StringVar(&o.standIn, "image", path.Join(os.Getenv("STEADING_REGISTRY"), "stand-in:1"), "image that stands in for all others")
+	flag.StringVar(&o.standIn, "image", path.Join(os.Getenv("STEADING_REGISTRY"), "stand-in:1"), "image that stands in for builds and unofficial images")
 	flag.StringVar(&o.kompose, "kompose", "", "path of kompose, to count its results too")
 	flag.IntVar(&o.parallel, "parallel", 3, "files that are tried at a time")
 	flag.DurationVar(&o.timeout, "timeout", 3*time.Minute, "how long a stack may take to get ready")

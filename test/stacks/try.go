@@ -64,17 +64,19 @@ func (o options) try(ctx context.Context, folder string) (r result, err error) {
 	if r.reached = accepted; o.tenant == "" {
 		return r, nil
 	}
-	err = o.bringUp(ctx, &r, o.tenant+"/"+name, project)
+	err = o.bringUp(ctx, &r, o.tenant+"/"+name, project, images)
 	return r, err
 }
 
-func (o options) bringUp(ctx context.Context, r *result, name string, project *compose.Project) error {
+func (o options) bringUp(ctx context.Context, r *result, name string, project *compose.Project, images map[string]string) error {
 	args := []string{"up", name, "--timeout", o.timeout.String()}
 	for _, file := range project.ComposeFiles {
 		args = append(args, "--file", file)
 	}
-	for service := range project.Services {
-		args = append(args, "--image", service+"="+o.standIn)
+	for service, s := range project.Services {
+		if images[service] != "" || !compose.Official(s.Image) {
+			args = append(args, "--image", service+"="+o.standIn)
+		}
 	}
 	output, succeeded := plugin(ctx, args...)
 	e, err := caller.New(&pflag.FlagSet{}).Environment(ctx, name)
