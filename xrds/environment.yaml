@@ -1100,6 +1100,11 @@ spec:
                         - enum:
                           - 'a whole number, or a fraction in quotes: ''0.5'''
                         - multipleOf: 1
+                      - anyOf:
+                        - enum:
+                          - write cores or thousandths of one, such as 2, '0.5' or
+                            500m
+                        - pattern: ^[0-9]{1,6}([.][0-9]{1,3}|m)?$
                       anyOf:
                       - type: integer
                       - type: string
@@ -1107,10 +1112,6 @@ spec:
                         At least 50m are given. Default: by its share.'
                       maxLength: 10
                       x-kubernetes-int-or-string: true
-                      x-kubernetes-validations:
-                      - message: write cores or thousandths of one, such as 2, '0.5'
-                          or 500m
-                        rule: type(self) == int || self.matches("^[0-9]{1,6}([.][0-9]{1,3}|m)?$")
                     dependsOn:
                       description: 'DependsOn are the services that it waits for at
                         each start. Default: none.'

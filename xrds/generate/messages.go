@@ -46,17 +46,20 @@ func explain(path string, s *extv1.JSONSchemaProps) error {
 		if !ok {
 			return fmt.Errorf("%s has the pattern %s: add a message for it to xrds/generate/messages.go", path, s.Pattern)
 		}
-		value := "self"
-		if s.Pattern == quantityPattern {
-			value = "string(self)"
-		} else if s.XIntOrString {
-			value = "type(self) == int || self" // The cost of string(self) has no bound, which a list cannot afford.
-		}
+		matches := ".matches(" + strconv.Quote(s.Pattern) + ")"
 		if s.XIntOrString {
 			// A schema cannot take both fractions and strings.
 			advise(s, extv1.JSONSchemaProps{MultipleOf: new(1.0)}, "a whole number, or a fraction in quotes: '0.5'")
 		}
-		s.XValidations = append(s.XValidations, extv1.ValidationRule{Rule: value + ".matches(" + strconv.Quote(s.Pattern) + ")", Message: message})
+		switch {
+		case s.Pattern == quantityPattern:
+			s.XValidations = append(s.XValidations, extv1.ValidationRule{Rule: "string(self)" + matches, Message: message})
+		case s.XIntOrString:
+			// Kubernetes 1.34 puts no bound on the cost of a rule for such a value, and so refuses one inside a list.
+			advise(s, extv1.JSONSchemaProps{Pattern: s.Pattern}, message)
+		default:
+			s.XValidations = append(s.XValidations, extv1.ValidationRule{Rule: "self" + matches, Message: message})
+		}
 		s.Pattern = ""
 	}
 	if s.Format == "date-time" {
