@@ -18,9 +18,9 @@ spec:
   - name: operator
     expression: "has(request.userInfo.groups) && request.userInfo.groups.exists(g, g in ['steading:operators', 'system:masters', 'kubeadm:cluster-admins'])"
   - name: spec
-    expression: dyn(object.spec)
+    expression: "has(object.spec) ? dyn(object.spec) : dyn({})"
   - name: oldSpec
-    expression: "oldObject == null ? dyn({}) : dyn(oldObject.spec)"
+    expression: "oldObject != null && has(oldObject.spec) ? dyn(oldObject.spec) : dyn({})"
   validations:
   - expression: "!variables.operator || !('resourceRef' in variables.oldSpec) || ('resourceRef' in variables.spec && variables.spec.resourceRef == variables.oldSpec.resourceRef)"
     reason: Invalid
