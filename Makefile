@@ -162,6 +162,7 @@ test-long: tools ## Run the long tests: every seed of faults, real Argo CD, upgr
 	$(GO) test -timeout 60m -tags 'node long' -count=1 ./providers/backup/recipe/servers
 	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestPage ./test/kubectl/scale
 	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestWithDocker ./kubectl/build
+	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestTheTutorial ./test/firsthour
 	$(MAKE) test-previews test-release lint-workflows
 	$(GO) run ./test/mutants/cmd
 

@@ -41,12 +41,12 @@ func write(t *testing.T, folder string, files ...string) string {
 func TestTheTagFollowsWhatDockerWouldSend(t *testing.T) {
 	project := func() string {
 		return write(t, t.TempDir(), "Dockerfile", "FROM a", "main.js", "1", ".dockerignore",
-			"\ufeff# a comment\r\nnode_modules\r\n**/*.log\r\nDockerfile\r\ndocs\r\n!docs/*/keep.md\r\n", "docs/a/keep.md", "1", "src/a.js", "1")
+			"\ufeff# a comment\r\nnode_modules\r\n**/*.log\r\nDockerfile\r\nnotes\r\n!notes/*/keep.md\r\n", "notes/a/keep.md", "1", "src/a.js", "1")
 	}
 	before := must(Recipe{Context: project()}.Tag(t.Context(), amd64))
 	for file, counts := range map[string]bool{
-		"main.js": true, "new.js": true, "Dockerfile": true, "docs/a/keep.md": true,
-		"node_modules/a/b.js": false, "src/debug.log": false, "docs/a/other.md": false,
+		"main.js": true, "new.js": true, "Dockerfile": true, "notes/a/keep.md": true,
+		"node_modules/a/b.js": false, "src/debug.log": false, "notes/a/other.md": false,
 	} {
 		if after := must(Recipe{Context: write(t, project(), file, "2")}.Tag(t.Context(), amd64)); (after != before) != counts {
 			t.Errorf("%s changes the tag: %t", file, !counts)
