@@ -32,7 +32,7 @@ func Main(ctx context.Context, plan string, command []string) error {
 	ctx, restore := signal.NotifyContext(ctx, syscall.SIGTERM, syscall.SIGINT, syscall.SIGQUIT)
 	defer restore()
 	if err := p.Run(ctx, os.Stdout); ctx.Err() != nil {
-		return nil //nolint:nilerr // A stop is no failure.
+		return nil // A stop is no failure.
 	} else if err != nil {
 		return err
 	}

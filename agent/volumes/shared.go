@@ -62,7 +62,7 @@ func (j Job) fillLocked(f Folders) error {
 	from := j.inImage(f.Path)
 	original, err := os.Stat(from)
 	if f.Path == "" || err != nil || !original.IsDir() || !empty(folder) && !holdsText(note, f.Path) {
-		return nil //nolint:nilerr // The image has nothing there.
+		return nil // The image has nothing there.
 	}
 	mounts := slices.DeleteFunc(j.allInImage(j.Mounts.Others...), func(m string) bool { return within(from, m) || m == "/" })
 	// The plan leaves out what an interrupted copy has brought.

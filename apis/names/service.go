@@ -13,8 +13,10 @@ const ServiceContainer = "service"
 
 // Further parts of the pods of an environment with services.
 const (
-	// LinkContainer keeps a pod's aliases and local ports, and HostsVolume holds its /etc/hosts.
-	LinkContainer, HostsVolume = "link", "hosts"
+	// LinkContainer keeps a pod's aliases and local ports.
+	LinkContainer = "link"
+	// HostsVolume holds a pod's /etc/hosts.
+	HostsVolume = "hosts"
 	// RuntimeWaitContainer is the runtime's init container that fills its mounts, and waits for services.
 	RuntimeWaitContainer = "services"
 	// AnnotationNeeds on a service's Deployment lists the Deployments that have to run for it to start, separated by spaces.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strconv"
 	"testing"
 	"time"
 	_ "time/tzdata"
@@ -149,7 +150,7 @@ func TestDaysThatAreKeptAsEventsComeEqualACountOfSeconds(t *testing.T) {
 				next += 1 + r.Int64N([]int64{3, hour, 3 * day}[r.IntN(3)])
 				i, when := r.IntN(len(lives)), time.Unix(now, 0)
 				transition := lives[i].step(r)
-				caps := steading.MustResources(fmt.Sprint(lives[i].cores), "1Gi", fmt.Sprint(lives[i].gi, "Gi"))
+				caps := steading.MustResources(strconv.FormatInt(lives[i].cores, 10), "1Gi", fmt.Sprint(lives[i].gi, "Gi"))
 				for range 2 {
 					read := selected(t, days, Since(when))
 					h := NewHistory("acme", nil, when, read)

@@ -9,10 +9,14 @@ import (
 
 // Limits of spec.services. The markers on the fields repeat the counts.
 const (
-	// MostServices and MostVolumes are how many an environment may have.
-	MostServices, MostVolumes = 32, 32
-	// MostServiceVariables and MostServiceFiles are how many one service may have.
-	MostServiceVariables, MostServiceFiles = 256, 128
+	// MostServices is how many services an environment may have.
+	MostServices = 32
+	// MostVolumes is how many volumes its services may have together.
+	MostVolumes = 32
+	// MostServiceVariables is how many variables one service may have.
+	MostServiceVariables = 256
+	// MostServiceFiles is how many files one service may have.
+	MostServiceFiles = 128
 	// MostServiceBytes limits spec.services as JSON, and also what the runtime and all services take from Secrets and ConfigMaps.
 	MostServiceBytes = 256 << 10
 )

@@ -50,7 +50,7 @@ func referring(t reflect.Type, kind string, count *int) any {
 }
 
 func TestEveryReferenceFollowsKustomizesGenerators(t *testing.T) {
-	files, claims, count := filesys.MakeFsInMemory(), "", 0
+	files, claims, count := filesys.MakeFsInMemory(), &strings.Builder{}, 0
 	for claim, spec := range map[string]any{
 		"Environment": steading.EnvironmentSpec{}, "Context": steading.ContextSpec{}, "RunnerPool": steading.RunnerPoolSpec{}, "Tenant": steading.TenantSpec{},
 	} {
@@ -62,10 +62,10 @@ func TestEveryReferenceFollowsKustomizesGenerators(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			claims += "---\n" + string(text)
+			claims.WriteString("---\n" + string(text))
 		}
 	}
-	written := map[string]string{"app/claims.yaml": claims, "app/kustomization.yaml": `namespace: tenant-acme
+	written := map[string]string{"app/claims.yaml": claims.String(), "app/kustomization.yaml": `namespace: tenant-acme
 resources: [claims.yaml]
 components: [../steading]
 secretGenerator: [{name: generated-secret, literals: [a=b]}]

@@ -123,7 +123,9 @@ func (s *site) runHook(t *testing.T, values string, edit func(*setup.Plan)) erro
 // takeOver moves the packages that were installed by hand to the chart's version, and gives the platform its settings.
 func (s *site) takeOver(t *testing.T) {
 	t.Helper()
-	elsewhere := func(p *setup.Plan) { p.Packages[len(p.Packages)-1].Source = s.registry + "/other/configuration-steading:v0.1.0" }
+	elsewhere := func(p *setup.Plan) {
+		p.Packages[len(p.Packages)-1].Source = s.registry + "/other/configuration-steading:v0.1.0"
+	}
 	if err := s.runHook(t, "", elsewhere); err == nil || !strings.Contains(err.Error(), "was installed from "+s.registry) {
 		t.Errorf("a chart of another registry: got %v", err)
 	}

@@ -17,19 +17,19 @@ var plainUser = regexp.MustCompile(`^[\w.-]+(:[\w.-]+)?$`)
 
 // writeCopies writes the context of a build that lays the copies over an image. They belong to its user, who may want to change them.
 func writeCopies(ctx context.Context, to io.Writer, image, user string, copies []Copy) error {
-	archive, dockerfile, owner := tar.NewWriter(to), "FROM "+image+"\n", ""
+	archive, dockerfile, owner := tar.NewWriter(to), []byte("FROM "+image+"\n"), ""
 	if plainUser.MatchString(user) {
 		owner = "--chown=" + user + " "
 	}
 	for i, c := range copies {
 		paths, _ := json.Marshal([]string{strconv.Itoa(i), literal.Replace(c.To)}) //nolint:errchkjson // They are text.
-		dockerfile += fmt.Sprintf("COPY %s%s\n", owner, paths)
+		dockerfile = fmt.Appendf(dockerfile, "COPY %s%s\n", owner, paths)
 	}
 	// Docker takes its input for an archive only if that begins with a plain header.
 	if err := archive.WriteHeader(&tar.Header{Name: "Dockerfile", Mode: 0o644, Size: int64(len(dockerfile))}); err != nil {
 		return err
 	}
-	if _, err := io.WriteString(archive, dockerfile); err != nil {
+	if _, err := archive.Write(dockerfile); err != nil {
 		return err
 	}
 	for i, c := range copies {

@@ -178,9 +178,9 @@ func TestTheSameFilesGiveTheSameBytesInAnyFolder(t *testing.T) {
 		t.Chdir(dir)
 		return Translate(load(t, dir), Options{Name: "shop"})
 	}
-	first, _ := json.Marshal(checkout())
+	first := asJSON(t, checkout())
 	for range 3 {
-		if again, _ := json.Marshal(checkout()); string(again) != string(first) {
+		if again := asJSON(t, checkout()); again != first {
 			t.Fatalf("first:\n%s\nthen:\n%s", first, again)
 		}
 	}
@@ -228,8 +228,8 @@ configs: {inline: {content: "key=${H}"}, variable: {environment: I}}
 		".env":               "A=hush-a\nB=hush-b\nC=hush-c\nD=hush-d\nE=hush-e\nF=hush-f\nG=hush-g\nH=hush-h\nI=hush-i\nJ=hush-j\nTWO_WORDS=hush-1 hush-2",
 	})
 	s.want(t, Kept)
-	public, _ := json.Marshal([]any{s.Spec, s.Report})
-	if strings.Contains(string(public), "hush") {
+	public := asJSON(t, []any{s.Spec, s.Report})
+	if strings.Contains(public, "hush") {
 		t.Errorf("a value is public:\n%s", public)
 	}
 	hidden := fmt.Sprintf("%s", s.Secret)
@@ -463,4 +463,13 @@ func FuzzWhatIsNotRefusedFitsTheClaim(f *testing.F) {
 			t.Errorf("name %q, memory %v", got.Name, got.Memory)
 		}
 	})
+}
+
+func asJSON(t *testing.T, value any) string {
+	t.Helper()
+	text, err := json.Marshal(value)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
 }

@@ -110,7 +110,7 @@ func checkFiles(paths []string) error {
 		return ErrNoFile
 	}
 	for _, path := range paths {
-		if info, err := os.Stat(path); err == nil && info.Size() > maxComposeFile {
+		if info, err := os.Stat(path); err == nil && info.Size() > maxComposeFile { //nolint:gosec,nolintlint // The user's own file.
 			return fmt.Errorf("%s is larger than %d MiB: name a compose file with -f", path, maxComposeFile>>20)
 		}
 	}

@@ -142,9 +142,9 @@ func (s *service) health() {
 	or := func(d *types.Duration, fallback time.Duration) time.Duration {
 		return min(cmp.Or(time.Duration(*cmp.Or(d, new(types.Duration))), fallback), time.Hour)
 	}
-	retries := time.Duration(min(cmp.Or(*cmp.Or(h.Retries, new(uint64)), 3), mostWithin)) //nolint:gosec // Bounded.
+	retries := min(cmp.Or(*cmp.Or(h.Retries, new(uint64)), 3), mostWithin)
 	// Docker's defaults. It calls a container unhealthy after this time at the latest.
-	patience := or(h.StartPeriod, 0) + retries*(or(h.Interval, 30*time.Second)+or(h.Timeout, 30*time.Second))
+	patience := or(h.StartPeriod, 0) + time.Duration(retries)*(or(h.Interval, 30*time.Second)+or(h.Timeout, 30*time.Second))
 	s.out.Ready = &steading.ReadyCheck{Command: command, WithinSeconds: seconds(patience, leastWithin, mostWithin)}
 	if or(h.Timeout, 0) > checkTimeout*time.Second {
 		s.changed("healthcheck", "its timeout is ten seconds")

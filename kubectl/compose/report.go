@@ -26,7 +26,7 @@ type Finding struct {
 }
 
 // A Report has a finding for every key.
-type Report []Finding
+type Report []Finding //nolint:recvcheck // Only Add changes it.
 
 // Add a finding, unless the report has it.
 func (r *Report) Add(verdict Verdict, service, key, text string) {

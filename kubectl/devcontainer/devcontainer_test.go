@@ -43,9 +43,9 @@ func repository(t *testing.T, remote string, files ...string) string {
 	return folder
 }
 
-func translate(t *testing.T, folder string, o Options) (*Plan, *compose.Stack) {
+func translate(t *testing.T, folder string) (*Plan, *compose.Stack) {
 	t.Helper()
-	p, stack := must(must(Load(must(Find(folder)))).Plan(t.Context(), o, compose.Source{})), compose.NewStack("shop")
+	p, stack := must(must(Load(must(Find(folder)))).Plan(t.Context(), Options{}, compose.Source{})), compose.NewStack("shop")
 	if p.Project != nil {
 		stack = compose.Translate(p.Project, compose.Options{Tenant: "acme", Name: "shop", Runtime: p.Runtime})
 	}
@@ -71,7 +71,7 @@ func TestAFileAsPeopleSaveIt(t *testing.T) {
 		"mounts": ["source=history,target=/history,type=volume", {"source": "~/.ssh", "target": "/root/.ssh", "type": "bind"}],
 		"runArgs": ["--shm-size=1g", "--cap-add", "SYS_PTRACE", "-e", "A=b"], "remoteUser": "node", "unheardOf": 1,
 	} // The end`)
-	p, stack := translate(t, folder, Options{})
+	p, stack := translate(t, folder)
 	claim, report := string(must(yaml.Marshal(stack.Spec))), fmt.Sprint(stack.Report)
 	wantIn(t, claim, "image: node:22", `value: "3000"`, "http://a//b", "url: "+shopURL, "ref: main", "workingDir: /workspaces/shop",
 		"path: /workspaces\n", "shmSize: 1Gi", "volume: history", "name: A")
@@ -100,8 +100,8 @@ func TestTheCommandsRunInAShell(t *testing.T) {
 		t.Setenv("X", "x")
 		folder := repository(t, "", fileName, `{"image": "a", `+commands+`}`)
 		must(exec.Command("mkfifo", filepath.Join(folder, "fifo")).Output())
-		_, stack := translate(t, folder, Options{})
-		got := ""
+		_, stack := translate(t, folder)
+		var said strings.Builder
 		for _, step := range stack.Spec.Runtime.Setup {
 			cmd := exec.Command(step.Command[0], step.Command[1:]...)
 			cmd.Dir, cmd.Env = folder, os.Environ()
@@ -109,11 +109,11 @@ func TestTheCommandsRunInAShell(t *testing.T) {
 				cmd.Env = append(cmd.Env, name+"="+string(value))
 			}
 			out, err := cmd.CombinedOutput()
-			if got += string(out); err != nil {
-				got += err.Error()
+			if said.Write(out); err != nil {
+				said.WriteString(err.Error())
 			}
 		}
-		if got != want {
+		if got := said.String(); got != want {
 			t.Errorf("%s: got %q, want %q", commands, got, want)
 		}
 	}
@@ -135,16 +135,16 @@ func TestWhereTheSourceIs(t *testing.T) {
 		{"", stacked + `"/src"`, "..:/src", "/src in /src, copied to /src"},
 	} {
 		p, stack := translate(t, repository(t, c.remote, fileName, "{"+c.keys+"}", ".devcontainer/compose.yaml",
-			`services: {app: {image: a, volumes: ["`+c.bind+`"]}, db: {image: b}}`), Options{})
+			`services: {app: {image: a, volumes: ["`+c.bind+`"]}, db: {image: b}}`))
 		r := stack.Spec.Runtime
-		got := r.WorkingDir + " in " + r.Home.Path
+		places := []string{r.WorkingDir + " in " + r.Home.Path}
 		for _, m := range r.Mounts {
-			got += ", " + m.Source + m.Volume + " at " + m.Path
+			places = append(places, m.Source+m.Volume+" at "+m.Path)
 		}
 		for _, b := range p.Builds() {
-			got += ", copied to " + b.Copies[0].To
+			places = append(places, "copied to "+b.Copies[0].To)
 		}
-		if got != c.want || len(stack.Report.With(compose.Refused)) > 0 {
+		if got := strings.Join(places, ", "); got != c.want || len(stack.Report.With(compose.Refused)) > 0 {
 			t.Errorf("%s: got %s, want %s: %v", c.keys, got, c.want, stack.Report.With(compose.Refused))
 		}
 	}
@@ -152,7 +152,7 @@ func TestWhereTheSourceIs(t *testing.T) {
 
 func TestAComposeFileOfOneService(t *testing.T) {
 	_, stack := translate(t, repository(t, shopURL, fileName, `{"dockerComposeFile": "compose.yaml", "service": "app"}`, ".devcontainer/compose.yaml",
-		`{services: {app: {image: a, volumes: ["..:/workspaces/shop", "modules:/workspaces/shop/node_modules"]}}, volumes: {modules: {}}}`), Options{})
+		`{services: {app: {image: a, volumes: ["..:/workspaces/shop", "modules:/workspaces/shop/node_modules"]}}, volumes: {modules: {}}}`))
 	if problems := stack.Spec.ServiceProblems("acme"); len(problems)+len(stack.Report.With(compose.Refused))+len(stack.Spec.Volumes) > 0 {
 		t.Errorf("%v %v %v", problems, stack.Report, stack.Spec.Volumes)
 	}
@@ -160,7 +160,7 @@ func TestAComposeFileOfOneService(t *testing.T) {
 
 func TestAllRefusalsComeAtOnce(t *testing.T) {
 	_, stack := translate(t, repository(t, "git@git.example.com:acme/shop.git", fileName,
-		`{"image": "a", "privileged": true, "runArgs": ["--device", "/dev/kvm"], "containerEnv": {"a b": ""}}`), Options{})
+		`{"image": "a", "privileged": true, "runArgs": ["--device", "/dev/kvm"], "containerEnv": {"a b": ""}}`))
 	wantIn(t, fmt.Sprint(stack.Report.With(compose.Refused)), "--repository-secret", "privileged", "--device", `"a b"`)
 }
 

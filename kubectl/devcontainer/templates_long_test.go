@@ -27,7 +27,7 @@ func TestTemplates(t *testing.T) {
 			if err != nil {
 				t.Skip("not read:", err)
 			}
-			_, stack := translate(t, folder, Options{})
+			_, stack := translate(t, folder)
 			if refused := stack.Report.With(compose.Refused); len(refused) > 0 {
 				t.Skip("refused:", refused)
 			}

@@ -1,6 +1,7 @@
 package devcontainer
 
 import (
+	"bytes"
 	"encoding/json"
 	"regexp"
 	"strings"
@@ -10,7 +11,7 @@ import (
 type scalar string
 
 func (s *scalar) UnmarshalJSON(text []byte) error {
-	if !strings.ContainsAny(string(text[:1]), `"{[n`) {
+	if !bytes.ContainsAny(text[:1], `"{[n`) {
 		*s = scalar(text)
 		return nil
 	}

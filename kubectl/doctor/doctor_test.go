@@ -48,11 +48,11 @@ func crossplane(version, available string) string {
 }
 
 func daemons(names ...string) string {
-	text := "items:"
+	lines := []string{"items:"}
 	for _, name := range names {
-		text += "\n- {metadata: {name: " + name + "}, status: {numberReady: 1}}"
+		lines = append(lines, "- {metadata: {name: "+name+"}, status: {numberReady: 1}}")
 	}
-	return text
+	return strings.Join(lines, "\n")
 }
 
 func TestEachLackIsNamedWithItsRemedy(t *testing.T) {

@@ -59,11 +59,11 @@ func (n *namespace) memberPod(ctx context.Context, service string) (pod, error) 
 	if service != "" && service != names.RuntimeContainer {
 		return n.pod(ctx, names.LabelService+"="+service+",!"+names.LabelComponent)
 	}
-	selector := "app.kubernetes.io/instance=" + names.Release(n.tenant)
+	selector := []string{"app.kubernetes.io/instance=" + names.Release(n.tenant)}
 	for _, name := range serviceNames(n.env) {
-		selector += "," + names.LabelService + "!=" + name
+		selector = append(selector, names.LabelService+"!="+name)
 	}
-	return n.pod(ctx, selector)
+	return n.pod(ctx, strings.Join(selector, ","))
 }
 
 // agentPod returns a pod whose agent can carry connections: the runtime's, or else that of a service which lasts.

@@ -65,7 +65,7 @@ func TestTheBillListsWhatIsLinked(t *testing.T) {
 		t.Fatal(err)
 	}
 	b := &bill{}
-	if b.add(program) != nil || b.add(program) != nil || b.add([]byte("#!/bin/sh")) == nil {
+	if first, again := b.add(program), b.add(program); first != nil || again != nil || b.add([]byte("#!/bin/sh")) == nil {
 		t.Fatal("want a Go program to be read, and nothing else")
 	}
 	// A test's own program records no modules.

@@ -3,6 +3,7 @@
 package node
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -16,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-func TestServices(t *testing.T) {
+func TestServices(t *testing.T) { //nolint:tparallel // Other tests change the settings that it needs.
 	for name, test := range map[string]func(*testing.T){
 		"backups": servicesAreBackedUp, "failures": servicesRollBack, "runtime": servicesBesideARuntime, "source": servicesServeTheClone,
 	} {
@@ -47,7 +48,7 @@ func servicesAreBackedUp(t *testing.T) {
 	clone.e.Name = "copy"
 	d.Run(t, clone.e, backupv1.Complete)
 	clone.await(steading.PowerRunning)
-	clone.wantRuns("1")
+	clone.wantOneRun()
 	suite.Delete(t, clone.e)
 
 	if _, err := s.run("db", "psql", "-U", "app", "-c", "INSERT INTO runs VALUES (2)"); err != nil {
@@ -55,7 +56,7 @@ func servicesAreBackedUp(t *testing.T) {
 	}
 	d.Run(t, backups.NewRestore("undo", "first", s.e), backupv1.Complete)
 	d.AwaitResumed(t, s.e)
-	s.wantRuns("1")
+	s.wantOneRun()
 }
 
 // servicesRollBack when a migration fails, or a service runs out of memory. Idleness then stops them.
@@ -70,12 +71,12 @@ func servicesRollBack(t *testing.T) {
 	harness.Change(t, &suite, s.e, func(e *steading.Environment) { e.Spec.Services[1].Files[0].Content = "NO SQL;" })
 	says("rolled back to version " + s.e.Status.DeployedVersion + ": ContainerCrashing: service migrate: its command failed with exit code 3")
 	harness.Change(t, &suite, s.e, func(e *steading.Environment) {
-		e.Spec.Services = append(good, steading.Service{Name: "hog", Image: good[3].Image, Memory: "64Mi", Init: new(false), Command: []string{"perl", "-e", `$x = "x" x 4e8`}})
+		e.Spec.Services = append(slices.Clone(good), steading.Service{Name: "hog", Image: good[3].Image, Memory: "64Mi", Init: new(false), Command: []string{"perl", "-e", `$x = "x" x 4e8`}})
 	})
 	says("set memory: 128Mi for hog in spec.services")
 	harness.Change(t, &suite, s.e, func(e *steading.Environment) { e.Spec.Services = good })
 	suite.WaitFor(t, s.e, "mended", harness.Ready)
-	s.wantRuns("1")
+	s.wantOneRun()
 	harness.Change(t, &suite, s.e, func(e *steading.Environment) { e.Spec.StopAfterIdle = "20s" })
 	suite.WaitFor(t, s.e, "idle", stoppedAsIdle)
 }

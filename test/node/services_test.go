@@ -110,12 +110,12 @@ func (s shop) wantPage(content string) {
 	})
 }
 
-// wantRuns expects that the migration has run so often, by the web server's page and by the database.
-func (s shop) wantRuns(n string) {
+// wantOneRun expects that the migration has run once, by the web server's page and by the database.
+func (s shop) wantOneRun() {
 	s.t.Helper()
-	s.wantPage(n)
-	if runs, err := s.run("db", "psql", "-qAt", "-U", "app", "-c", "SELECT count(*) FROM runs"); runs != n {
-		s.t.Fatalf("the migration has run %s times, want %s: %v", runs, n, err)
+	s.wantPage("1")
+	if runs, err := s.run("db", "psql", "-qAt", "-U", "app", "-c", "SELECT count(*) FROM runs"); runs != "1" {
+		s.t.Fatalf("the migration has run %s times, want once: %v", runs, err)
 	}
 }
 
@@ -125,7 +125,7 @@ func servicesStartInOrder(t *testing.T) {
 	wantInOrder := func() {
 		t.Helper()
 		s.await(steading.PowerRunning)
-		s.wantRuns("1")
+		s.wantOneRun()
 		restarts, err := kubectlIn(t, s.e, "get", "pods", "-o", "jsonpath={..restartCount}").Output()
 		if err != nil || strings.Trim(string(restarts), "0 ") != "" {
 			t.Errorf("restarts: %s, %v", restarts, err)

@@ -22,7 +22,7 @@ psql -c 'CREATE TABLE IF NOT EXISTS orders (item text)' -c 'SELECT item FROM ord
 exec cat`
 
 // TestUpdatesOnANode runs an owner's updates with real containers, a real database and a bucket.
-func TestUpdatesOnANode(t *testing.T) {
+func TestUpdatesOnANode(t *testing.T) { //nolint:tparallel // Other tests change the settings that it needs.
 	backups.SetUp(t, &suite)
 	suite.NewTenant(t, "newer", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "newer"}}})
 	postgres, shop := databases.PushPostgres(t, suite.Registry.Host()), suite.Registry.Host()+"/newer/shop:"

@@ -22,7 +22,7 @@ type komposeResult struct {
 
 // tryKompose converts a folder with kompose's defaults. The project is nil if it could not be read.
 func tryKompose(ctx context.Context, program, folder string, project *compose.Project) (komposeResult, error) {
-	cmd := exec.CommandContext(ctx, program, "convert", "--stdout") //nolint:gosec // The user's own.
+	cmd := exec.CommandContext(ctx, program, "convert", "--stdout")
 	cmd.Dir = folder
 	manifests, err := cmd.Output()
 	switch {

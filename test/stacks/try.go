@@ -49,7 +49,7 @@ func (o options) try(ctx context.Context, folder string) (r result, err error) {
 	}
 	if failure != nil {
 		r.reasons = []string{caller.Plain(failure.Error())}
-		return r, nil //nolint:nilerr // It is the file's result.
+		return r, nil // The failure is the file's result.
 	}
 	name, images := "count-"+rand.String(6), map[string]string{}
 	for _, b := range project.Builds() {
@@ -102,7 +102,7 @@ func (o options) bringUp(ctx context.Context, r *result, name string, project *c
 
 // plugin runs a command of kubectl steading in this process.
 func plugin(ctx context.Context, args ...string) (output string, succeeded bool) {
-	root, out := kubectl.Command(""), &strings.Builder{}
+	root, out := kubectl.Command(""), &strings.Builder{} //nolint:contextcheck // Run gives the commands their context.
 	root.SetOut(out)
 	root.SetErr(out)
 	root.SetArgs(args)

@@ -3,6 +3,7 @@ package placement
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	corev1 "k8s.io/api/core/v1"
@@ -22,11 +23,11 @@ func findArchitectures(ctx context.Context, cluster client.Reader) ([]string, er
 	var found []string
 	for range mostArchitectures {
 		const architecture = corev1.LabelArchStable
-		text := corev1.LabelOSStable + "=linux," + architecture
+		terms := []string{corev1.LabelOSStable + "=linux", architecture}
 		for _, seen := range found {
-			text += "," + architecture + "!=" + seen
+			terms = append(terms, architecture+"!="+seen)
 		}
-		selector, err := labels.Parse(text)
+		selector, err := labels.Parse(strings.Join(terms, ","))
 		if err != nil {
 			return nil, errors.Wrap(err, "cannot select nodes")
 		}

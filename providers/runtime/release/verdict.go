@@ -223,11 +223,12 @@ func (s observation) rollbackMessage(why string) string {
 		to = "version " + d.Version
 	}
 	change := "version, size or state"
-	if s.parameters.Component != nil {
+	switch {
+	case s.parameters.Component != nil:
 		change = "version, values or state"
-	} else if len(s.parameters.Workspace.GetStack().Services) > 0 {
+	case len(s.parameters.Workspace.GetStack().Services) > 0:
 		change = "the services, their Secrets or the size"
-	} else if s.parameters.Workspace != nil {
+	case s.parameters.Workspace != nil:
 		change = "runtime, repository, " + change
 	}
 	return fmt.Sprintf("version %s failed and was rolled back to %s: %s. Change %s to try again", versionOf(s.parameters), to, why, change)

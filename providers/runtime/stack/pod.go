@@ -229,7 +229,7 @@ func (p pod) variables(in Input) []corev1.EnvVar {
 		all = append(all, corev1.EnvVar{Name: name, ValueFrom: &corev1.EnvVarSource{SecretKeyRef: selector}})
 	}
 	if check := p.Check(); check != nil && check.Port != 0 {
-		all = append(all, corev1.EnvVar{Name: "STEADING_READY_PORT", Value: fmt.Sprint(check.Port)})
+		all = append(all, corev1.EnvVar{Name: "STEADING_READY_PORT", Value: strconv.Itoa(int(check.Port))})
 	} else if check != nil {
 		all = append(all, corev1.EnvVar{Name: service.ExpandVariable, Value: strings.Join(p.secretVariables(), ",")})
 	}

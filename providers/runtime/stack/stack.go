@@ -154,7 +154,7 @@ func (b builder) hosts(m steading.Service, of, revision string) (all []Host) {
 	}
 	healthy := Host{Name: names.HealthyHost(m.Name), Service: of, Revision: revision, Spec: corev1.ServiceSpec{ClusterIP: corev1.ClusterIPNone}}
 	for i := range service.HealthPorts {
-		healthy.Spec.Ports = append(healthy.Spec.Ports, port(service.HealthPort(i), int32(i+1), int32(i+1))) //nolint:gosec // It is small.
+		healthy.Spec.Ports = append(healthy.Spec.Ports, port(service.HealthPort(i), int32(i+1), int32(i+1)))
 	}
 	return append(all, healthy)
 }

@@ -41,11 +41,11 @@ func TestEachServiceSaysWhereItStands(t *testing.T) {
 			t.Fatal(err)
 		}
 		r, err := w.Judge(2, steading.PowerRunning, time.Date(2026, 1, 1, 0, 10, 0, 0, time.UTC))
-		got := ""
+		var states strings.Builder
 		for _, s := range r.Services {
-			got += fmt.Sprintf("%s %s %s, ", s.Name, s.State, s.Message)
+			fmt.Fprintf(&states, "%s %s %s, ", s.Name, s.State, s.Message)
 		}
-		if got += fmt.Sprint(r.Failing, " ", r.Message); err != nil || !strings.Contains(got, want) {
+		if got := states.String() + fmt.Sprint(r.Failing, " ", r.Message); err != nil || !strings.Contains(got, want) {
 			t.Errorf("%s: %q, %v; want %q", status, got, err, want)
 		}
 	}
