@@ -121,7 +121,9 @@ func servicesServeTheClone(t *testing.T) {
 	s := shop{t, e}
 	s.await(steading.PowerRunning)
 	s.wantPage("two")
+	before := e.Status.DeployedVersion
 	harness.Change(t, &suite, e, func(e *steading.Environment) { e.Spec.Repository.Ref = first })
+	suite.WaitFor(t, e, "changed", func(e *steading.Environment) bool { return e.Status.DeployedVersion != before })
 	s.await(steading.PowerRunning)
 	s.wantPage("one")
 }
