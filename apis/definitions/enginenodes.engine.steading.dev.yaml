@@ -124,8 +124,6 @@ schema:
       properties:
         atProvider:
           properties:
-            architecture:
-              type: string
             cpus:
               type: integer
             environments:

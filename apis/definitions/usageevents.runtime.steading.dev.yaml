@@ -30,8 +30,6 @@ schema:
             uid:
               type: string
           type: object
-        tenantUID:
-          type: string
         time:
           type: string
         transition:
@@ -42,11 +40,6 @@ schema:
           - Deleted
           type: string
         version:
-          type: string
-        whileStopped:
-          enum:
-          - Keep
-          - GiveBack
           type: string
       type: object
   type: object

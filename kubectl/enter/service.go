@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -17,22 +16,15 @@ import (
 
 // backend returns the pod and the port number that a connection goes to now.
 func (n *namespace) backend(ctx context.Context, service, port string) (pod, string, error) {
-	if member, number, err := serviceTarget(n.env, service, port); n.component == "" && (member != "" || err != nil) {
-		if err != nil {
-			return pod{}, "", err
-		}
-		p, err := n.memberPod(ctx, member)
-		return p, number, err
-	}
 	if service == "" {
 		p, err := n.chosenPod(ctx)
 		return p, port, err
 	}
-	s, err := n.findService(ctx, service)
+	s, err := n.service(ctx, service)
 	if err != nil {
 		return pod{}, "", err
 	}
-	p, err := n.pod(ctx, labels.Set(s.Spec.Selector).String())
+	p, err := n.pod(ctx, s.Spec.Selector)
 	if err != nil {
 		return pod{}, "", err
 	}
@@ -40,8 +32,8 @@ func (n *namespace) backend(ctx context.Context, service, port string) (pod, str
 	return p, number, err
 }
 
-// findService finds a Service by its name in spec.expose.services, or by its own.
-func (n *namespace) findService(ctx context.Context, name string) (corev1.Service, error) {
+// service finds a Service by its name in spec.expose.services, or by its own.
+func (n *namespace) service(ctx context.Context, name string) (corev1.Service, error) {
 	c, err := n.login(ctx)
 	if err != nil {
 		return corev1.Service{}, err
@@ -50,9 +42,9 @@ func (n *namespace) findService(ctx context.Context, name string) (corev1.Servic
 	if err != nil {
 		return corev1.Service{}, err
 	}
-	known := serviceNames(n.env)
+	var known []string
 	for _, s := range all {
-		if len(s.Spec.Selector) == 0 || s.Labels[names.LabelService] != "" {
+		if len(s.Spec.Selector) == 0 {
 			continue
 		}
 		if s.Name == names.ServiceOf(n.tenant, name) || s.Name == name {

@@ -31,7 +31,7 @@ type ticketRequest struct {
 }
 
 func tokenCommand(c *caller.Caller) *cobra.Command {
-	var lasts string
+	var life time.Duration
 	cmd := &cobra.Command{
 		Use:   "token ENVIRONMENT",
 		Short: "Print a token that lets a script past the login of one environment",
@@ -43,9 +43,8 @@ func tokenCommand(c *caller.Caller) *cobra.Command {
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: c.CompleteEnvironment,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			life, err := time.ParseDuration(lasts)
-			if err != nil || life < time.Second || life > longestToken {
-				return fmt.Errorf("a token cannot last %s: give --duration between 1s and 24h, such as 90m", lasts)
+			if life < time.Second || life > longestToken {
+				return fmt.Errorf("a token cannot last %s: give --duration between 1s and 24h", life)
 			}
 			v, err := (&choice{}).visit(cmd, c, args[0])
 			if err != nil {
@@ -62,7 +61,7 @@ func tokenCommand(c *caller.Caller) *cobra.Command {
 			return err
 		},
 	}
-	cmd.Flags().StringVar(&lasts, "duration", "1h", "How long the token lasts, at most 24h")
+	cmd.Flags().DurationVar(&life, "duration", time.Hour, "How long the token lasts, at most 24h")
 	return cmd
 }
 
@@ -74,7 +73,7 @@ func (v *visit) behindLogin(target string) (service string, ok bool) {
 	service, _, _ = strings.Cut(target, ":")
 	named := func(entry string) bool { return entry == target || strings.HasPrefix(entry, target+":") }
 	exposed := v.env.Spec.Expose.Services
-	if slices.Equal(exposed, []string{mcp.Name}) && len(runtimePorts(v.env)) > 0 {
+	if slices.Equal(exposed, []string{mcp.Name}) {
 		exposed = []string{firstService(v.env)}
 	}
 	return service, slices.ContainsFunc(exposed, named)

@@ -131,10 +131,9 @@ func (l *life) count(o operation) {
 	}
 }
 
-// concerns reports whether a request at a front is about this life. At the edge all are: nobody else has anything there. Usage days
-// are written after an operation has ended, so they belong to none.
+// concerns reports whether a request at a front is about this life. At the edge all are: nobody else has anything there.
 func (l *life) concerns(front string, q proxy.Request) bool {
-	return front == edge || q.About(l.name) && !q.About("/usagedays")
+	return front == edge || q.About(l.name)
 }
 
 // judge whether the blow was dealt.

@@ -27,8 +27,6 @@ spec:
       - releases/status
       - tasks
       - tasks/status
-      - updaters
-      - updaters/status
       operations: [CREATE, UPDATE]
     - apiGroups: [forgejo.steading.dev]
       apiVersions: ["*"]

@@ -1,6 +1,5 @@
 # Keeps operators from dropping or changing a claim's spec.resourceRef, as `kubectl replace` or a sync with Replace=true would.
-# Crossplane would create a second composite and orphan the first. refuse-machinery-fields covers all other users. It also refuses
-# a saved claim under a new name, which would wait for ever for the original's composite.
+# Crossplane would create a second composite and orphan the first. refuse-machinery-fields covers all other users.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -13,28 +12,18 @@ spec:
     - apiGroups: [steading.dev]
       apiVersions: ["*"]
       resources: [contexts, environments, runnerpools, tenants]
-      operations: [CREATE, UPDATE]
+      operations: [UPDATE]
   variables:
   - name: operator
     expression: "has(request.userInfo.groups) && request.userInfo.groups.exists(g, g in ['steading:operators', 'system:masters', 'kubeadm:cluster-admins'])"
   - name: spec
-    expression: "has(object.spec) ? dyn(object.spec) : dyn({})"
+    expression: dyn(object.spec)
   - name: oldSpec
-    expression: "oldObject != null && has(oldObject.spec) ? dyn(oldObject.spec) : dyn({})"
+    expression: dyn(oldObject.spec)
   validations:
   - expression: "!variables.operator || !('resourceRef' in variables.oldSpec) || ('resourceRef' in variables.spec && variables.spec.resourceRef == variables.oldSpec.resourceRef)"
     reason: Invalid
-    message: >-
-      spec.resourceRef cannot be changed or removed, since it links the claim to what was made for it; use kubectl apply or patch, not replace.
-      If an earlier manifest had it, run kubectl apply set-last-applied -f on the new one first
-  # Crossplane names a composite after its claim, with a hyphen and a suffix.
-  - expression: >-
-      !variables.operator || oldObject != null || !('resourceRef' in variables.spec)
-      || variables.spec.resourceRef.name.matches('^' + object.metadata.name + '-[a-z0-9]+$')
-    reason: Invalid
-    message: >-
-      this looks like the copy of another claim. Take these out of the manifest: spec.resourceRef, spec.compositionRef,
-      spec.compositionRevisionRef, metadata.finalizers, metadata.uid, metadata.resourceVersion and status
+    message: spec.resourceRef cannot be changed or removed, since it links the claim to what was made for it; use kubectl apply or patch, not replace
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -24,18 +24,9 @@ func (t *transfers) readOrder(ctx context.Context, task *runtimev1.Task, id stri
 	return secret, errors.Wrap(err, "cannot read the unit's order")
 }
 
-// keepValid renews the order of a step that has not ended. If that fails, the old URLs may work long enough.
-func (r *run) keepValid(ctx context.Context, s *runtimev1.Step) {
-	if unit, _ := r.unit(s.ID); unit.ID == "" || unit.Exited {
-		return
-	}
-	if err := r.renewOrder(ctx, s); err != nil {
-		r.o.Log.Debug("Cannot renew an order", "task", r.task.Name, "error", err)
-	}
-}
-
-// renewOrder gives a running step new URLs once the bucket's credential has changed, since the old ones end with theirs.
-func (r *run) renewOrder(ctx context.Context, current *runtimev1.Step) error {
+// renewOrder gives the running step new URLs once the bucket's credential has changed, since the old ones end with theirs.
+func (r *run) renewOrder(ctx context.Context) error {
+	current := r.task.Spec.ForProvider.Step
 	signer, err := r.catalog.Bucket.Signer()
 	if err != nil {
 		return err
@@ -82,13 +73,11 @@ func (t *transfers) abortUploads(ctx context.Context, task *runtimev1.Task, id s
 	}
 }
 
-// deleteTask ends a Task, and the uploads of its last steps.
+// deleteTask ends a Task, and the uploads of its last step.
 func (t *transfers) deleteTask(ctx context.Context, task *runtimev1.Task) error {
-	if err := keep.Delete(ctx, t.client, task); err != nil {
-		return err
-	}
-	for _, last := range task.Spec.ForProvider.Steps() {
+	err := keep.Delete(ctx, t.client, task)
+	if last := task.Spec.ForProvider.Step; err == nil && last != nil {
 		t.abortUploads(ctx, task, last.ID)
 	}
-	return nil
+	return err
 }

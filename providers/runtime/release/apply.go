@@ -47,9 +47,7 @@ func (e *external) deploy(ctx context.Context, p v1alpha1.ReleaseParameters, ima
 	if e.settings.problem != nil {
 		return image, e.settings.problem
 	}
-	if p.Workspace.GetStack().Alone {
-		image = &steading.ChosenImage{Ref: noImage}
-	} else if image = cmp.Or(claimedImage(p), image); !imageMatches(image, p) {
+	if image = cmp.Or(claimedImage(p), image); !imageMatches(image, p) {
 		var err error
 		if image, err = e.source.image(ctx, p); err != nil {
 			return nil, err
@@ -64,14 +62,7 @@ func (e *external) deploy(ctx context.Context, p v1alpha1.ReleaseParameters, ima
 	if err != nil {
 		return image, err
 	}
-	services, err := e.stackValues(ctx, p)
-	if err != nil {
-		return image, err
-	}
-	vs = render.Merge(render.Merge(render.Merge(vs, workspaceValues(p.Workspace, e.settings)), dockerLike), services)
-	if p.Workspace != nil && e.agentImage != "" {
-		vs = render.Merge(vs, map[string]any{"workspace": map[string]any{"agent": e.agentImage}})
-	}
+	vs = render.Merge(render.Merge(vs, workspaceValues(p.Workspace, e.settings)), dockerLike)
 	h, err := e.cluster.helm(ctx, p)
 	if err != nil {
 		return image, err

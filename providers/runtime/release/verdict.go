@@ -112,7 +112,10 @@ func (s observation) running() verdict {
 }
 
 func (s observation) deployMessage() string {
-	return s.status.Deployed.StepTo(versionOf(s.parameters), s.parameters.Power)
+	if s.status.Deployed == nil {
+		return "installing version " + versionOf(s.parameters)
+	}
+	return "upgrading to version " + versionOf(s.parameters)
 }
 
 func (s observation) deployNow() verdict {
@@ -223,12 +226,9 @@ func (s observation) rollbackMessage(why string) string {
 		to = "version " + d.Version
 	}
 	change := "version, size or state"
-	switch {
-	case s.parameters.Component != nil:
+	if s.parameters.Component != nil {
 		change = "version, values or state"
-	case len(s.parameters.Workspace.GetStack().Services) > 0:
-		change = "the services, their Secrets or the size"
-	case s.parameters.Workspace != nil:
+	} else if s.parameters.Workspace != nil {
 		change = "runtime, repository, " + change
 	}
 	return fmt.Sprintf("version %s failed and was rolled back to %s: %s. Change %s to try again", versionOf(s.parameters), to, why, change)

@@ -11,10 +11,8 @@ VOLUME needs a mount at its very path, or the container runtime covers it with a
   {{- if .Values.workspace.ordinary }}
   subPath: image
   {{- end }}
-{{- $taken := list (include "runtime.home" .) }}
-{{- range .Values.stack.runtime.mounts }}{{ $taken = append $taken .mountPath }}{{ end }}
 {{- range .Values.workspace.volumes }}
-{{- if not (has .path $taken) }}
+{{- if ne .path (include "runtime.home" $) }}
 - name: home
   mountPath: {{ include "runtime.text" .path }}
   subPath: {{ include "runtime.text" .folder }}
@@ -124,7 +122,7 @@ volumeMounts:
 {{/* Init containers of a workspace. */}}
 {{- define "runtime.prepare" -}}
 - name: agent
-  image: {{ include "runtime.agent" . | quote }}
+  image: {{ printf "%s:%s" .Values.workspace.agent (.Chart.Version | replace "+" "_") | quote }}
   args: [install, /.steading/bin/agent]
   resources: {{- toYaml .Values.runtime.resources | nindent 4 }}
   securityContext:

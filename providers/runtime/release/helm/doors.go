@@ -10,17 +10,11 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/gating"
 )
 
-// The ways past a login that a chart can have.
-const (
-	DoorRoutes = "routes"
-	DoorRules  = "rules"
-)
-
 // closeDoors leaves out what would lead past a login: routes, and the rules of network policies that open a port. Refusing the chart
-// instead would leave its deployed version open. It also returns the sorts of doors that it has closed.
-func (s stamp) closeDoors(objs []*unstructured.Unstructured) (rest []*unstructured.Unstructured, closed []string) {
+// instead would leave its deployed version open.
+func (s stamp) closeDoors(objs []*unstructured.Unstructured) []*unstructured.Unstructured {
 	if !s.behindLogin {
-		return objs, nil
+		return objs
 	}
 	for _, obj := range objs {
 		found, _, _ := unstructured.NestedFieldNoCopy(obj.Object, "spec", "ingress")
@@ -28,21 +22,14 @@ func (s stamp) closeDoors(objs []*unstructured.Unstructured) (rest []*unstructur
 		if !ok || obj.GetKind() != "NetworkPolicy" {
 			continue
 		}
-		kept := slices.DeleteFunc(slices.Clone(rules), func(content any) bool {
+		rules = slices.DeleteFunc(rules, func(content any) bool {
 			fields, _ := content.(map[string]any)
 			rule := networkingv1.NetworkPolicyIngressRule{}
 			return runtime.DefaultUnstructuredConverter.FromUnstructured(fields, &rule) != nil || gating.Opens(s.identity.Tenant, obj.GetName(), rule)
 		})
-		if len(kept) < len(rules) {
-			closed = []string{DoorRules}
-		}
-		_ = unstructured.SetNestedField(obj.Object, kept, "spec", "ingress") // Spec is a map, since it had the rules.
+		_ = unstructured.SetNestedField(obj.Object, rules, "spec", "ingress") // Spec is a map, since it had the rules.
 	}
-	rest = slices.DeleteFunc(slices.Clone(objs), func(obj *unstructured.Unstructured) bool {
+	return slices.DeleteFunc(slices.Clone(objs), func(obj *unstructured.Unstructured) bool {
 		return gating.IsRoute(obj.GroupVersionKind().GroupKind())
 	})
-	if len(rest) < len(objs) {
-		closed = append(closed, DoorRoutes)
-	}
-	return rest, closed
 }
