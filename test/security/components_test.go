@@ -83,6 +83,11 @@ func TestChartsThatExhaust(t *testing.T) {
 		"aliases": {"a: &a " + strings.Repeat("x", 1000000) + "\nb: [" + strings.Repeat("*a,", 100000) + "]\n", "to render"},
 		"doubles": {`{{ $x := "xxxxxxxxxxxxxxxx" }}{{ range until 40 }}{{ $x = print $x $x }}{{ end }}{{ $x }}`, "of memory to render"},
 	}
+	if !harness.Thorough {
+		// On a crowded machine these two do not get their CPU time before the deadline, and the tenant's other charts wait behind them.
+		delete(cases, "counts")
+		delete(cases, "aliases")
+	}
 	e := harness.Environment("exhausts", "dev")
 	suite.Create(t, e)
 	suite.WaitFor(t, e, "ready", harness.Ready)
@@ -107,11 +112,7 @@ func TestChartsThatExhaust(t *testing.T) {
 	suite.Create(t, other)
 	suite.WaitFor(t, other, "ready", harness.Ready)
 	for name, tc := range cases {
-		suite.WaitFor(t, e, "refuses "+name, func(e *steading.Environment) bool {
-			// On a crowded machine the limit of wall time comes before the others.
-			said := stateOf(e, name).Message
-			return strings.Contains(said, tc.says) || strings.Contains(said, "was not rendered within")
-		})
+		suite.WaitFor(t, e, "refuses "+name, func(e *steading.Environment) bool { return strings.Contains(stateOf(e, name).Message, tc.says) })
 	}
 	suite.WaitFor(t, e, "refuses values", func(e *steading.Environment) bool {
 		return strings.Contains(stateOf(e, "values").Message, "key values.yaml of ConfigMap aliases cannot be used")
