@@ -22,7 +22,7 @@ PROVIDERS := runtime forgejo engine backup
 NODE ?= auto
 # Registry and path that packages are for, and their version.
 REGISTRY ?= ghcr.io/steading-dev
-VERSION ?= v0.1.0
+VERSION ?= v0.3.0
 # true puts everything directly below REGISTRY, for a registry that allows no further level. Docker Hub implies it.
 FLAT ?= false
 # Architectures of the nodes that packages are for.
@@ -156,11 +156,14 @@ test-long: tools ## Run the long tests: every seed of faults, real Argo CD, upgr
 	$(GO) test -count=1 -timeout 80m -tags long $(TESTFLAGS) ./...
 	$(GO) test -timeout 120m -tags 'node long' -count=1 ./test/node
 	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestThroughTheProvider ./test/process
+	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestUpdatesOnAMachine ./test/machines
 	@$(RUN_TESTS) upgrade $(TESTFLAGS) -rollback
 	@$(RUN_TESTS) upgrade $(TESTFLAGS) -first
 	$(GO) test -timeout 60m -tags 'node long' -count=1 ./providers/backup/recipe/servers
 	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestPage ./test/kubectl/scale
-	$(MAKE) test-previews
+	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestWithDocker ./kubectl/build
+	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestTheTutorial ./test/firsthour
+	$(MAKE) test-previews test-release lint-workflows
 	$(GO) run ./test/mutants/cmd
 
 # Which mutants to hunt, as a regular expression.
@@ -198,6 +201,30 @@ PLUGIN_PLATFORMS ?= linux/amd64,linux/arm64,darwin/amd64,darwin/arm64,windows/am
 plugin: ## Build archives and the krew manifest of kubectl steading for VERSION, into dist/plugin.
 	rm -rf dist/plugin
 	$(GO) run ./package/cmd/build --version '$(VERSION)' --platform '$(PLUGIN_PLATFORMS)' plugin dist/plugin
+
+# Where a release's files go, and where they will be downloaded from.
+RELEASE_DIR ?= dist/release
+RELEASE_URL ?= https://github.com/steading-dev/steading/releases/download
+
+.PHONY: release
+release: ## Write all files of VERSION to dist/release: packages, charts, the plugin, checksums and a bill of materials.
+	rm -rf dist/release
+	$(GO) run ./package/cmd/build --registry '$(REGISTRY)' --flat='$(FLAT)' --version '$(VERSION)' --platform '$(PLATFORMS)' \
+		release --plugin-platform '$(PLUGIN_PLATFORMS)' --url '$(RELEASE_URL)' '$(RELEASE_DIR)'
+
+.PHONY: vulncheck
+vulncheck: ## Look for known vulnerabilities in the code that Steading calls. Needs the network.
+	$(GO) run golang.org/x/vuln/cmd/govulncheck@v1.10.0 ./...
+
+.PHONY: lint-workflows
+lint-workflows: ## Check the forge's workflows and push.sh with actionlint and shellcheck. Needs micromamba.
+	test -x $(BUILD)/actionlint/bin/shellcheck || micromamba create --yes --quiet --override-channels --channel conda-forge \
+		--prefix '$(CURDIR)/$(BUILD)/actionlint' actionlint shellcheck
+	PATH='$(CURDIR)/$(BUILD)/actionlint/bin':"$$PATH"; actionlint .github/workflows/*.yaml && shellcheck package/release/push.sh
+
+.PHONY: test-release
+test-release: ## Install the files of make release on a real node, and upgrade them. Needs root on Debian 12, and micromamba.
+	$(GO) test -count=1 -timeout 60m -tags long,node $(TESTFLAGS) ./test/release
 
 .PHONY: bench
 bench: ## Measure what docs/reference/performance.md reports. BENCHFLAGS=--help tells what can be set.

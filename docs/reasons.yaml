@@ -56,9 +56,13 @@ HomeCannotShrink:
   conditions: [Admitted]
   means: The size in `spec.runtime.home` is less than the volume has.
   do: Use the volume's size, or remove it.
+ServicesInvalid:
+  conditions: [Admitted]
+  means: A service names a volume or a service that is not there, has a name that is taken, or waits in a circle.
+  do: Correct what the message names in `spec.services`.
 BelowFloor:
   conditions: [Admitted]
-  means: The size is too small for the runtime and components.
+  means: The size is too small for the runtime, services and components.
   do: Raise the named field of `spec.size`.
 OverEnvironmentCap:
   conditions: [Admitted]
@@ -242,6 +246,10 @@ ContainerCrashing:
   conditions: [ComponentsDeployed, Deployed]
   means: A container keeps exiting, or cannot start.
   do: Read its logs.
+SettingUp:
+  conditions: [Deployed]
+  means: The steps of `spec.runtime.setup` are running, or the ready check that follows them does not pass yet.
+  do: Wait. Their output is in the log.
 CheckFailing:
   conditions: [Deployed]
   means: The runtime runs, but the check of `spec.runtime.ready` does not pass.
@@ -295,8 +303,23 @@ DefinitionsNotReady:
   means: A kind is not installed yet.
   do: If this lasts, install the named package.
 Current:
-  conditions: [DefinitionsCurrent, DeletionSaved, Observed, RepositoryCurrent, Scheduled, VariablesCurrent]
+  conditions: [DefinitionsCurrent, DeletionSaved, Observed, RepositoryCurrent, Scheduled, Updated, VariablesCurrent]
   means: It is up to date.
+UpdateAvailable:
+  conditions: [Updated]
+  means: A newer version waits for its window, for a request, or for the environment to run.
+  do: To take it now, run `kubectl steading update`.
+Updating:
+  conditions: [Updated]
+  means: An update is under way or on its way back, or the registry is asked for the first time.
+UpdateFailed:
+  conditions: [Updated]
+  means: A newer version failed, and the one before is back. The message says what became of the data.
+  do: Publish a mended version, change the claim, or try again with `kubectl steading update`.
+UpdatesUnknown:
+  conditions: [Updated]
+  means: The registry cannot be asked, or `update` cannot be read. What runs stays as it is.
+  do: Correct what the message says.
 Polled:
   conditions: [QueueWatched]
   means: The last poll succeeded.

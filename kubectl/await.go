@@ -67,7 +67,9 @@ func progress(c *chain.Chain) string {
 	switch {
 	case c.Cause == nil, c.Cause.Reason == "" && c.Message == "":
 		return line
-	case c.Phase == chain.Stopping && c.Cause.State != chain.Broken: // The claim calls scaling down an upgrade.
+	case c.Cause.Reason == "" && c.Cause.State == chain.Waiting: // Between two steps, the message is a guess or an old note.
+		return line
+	case c.Phase == chain.Stopping && c.Cause.State != chain.Broken: // The message would repeat the phase.
 		return line
 	default:
 		return line + ": " + c.Cause.Message

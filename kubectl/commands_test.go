@@ -38,7 +38,9 @@ func TestEachCommandHasExamplesWhoseFlagsExist(t *testing.T) {
 		}
 		for _, example := range examples {
 			line, _, _ := strings.Cut(example, "\n")
-			if err := cmd.ParseFlags(strings.Fields(line)); err != nil {
+			line, _, _ = strings.Cut(line, " | ")
+			found, args, _ := cmd.Find(strings.Fields(line))
+			if err := found.ParseFlags(args); err != nil {
 				t.Errorf("%s%s: %v", cmd.Name(), line, err)
 			}
 		}
@@ -94,6 +96,8 @@ func TestMistakesSayWhatToDo(t *testing.T) {
 		"status -o wide":              "choose one of json, yaml",
 		"status -n default":           "write -n tenant-NAME",
 		"status --watch":              "needs a name",
+		"usage a/b/c":                 "TENANT/ENVIRONMENT",
+		"usage --from yesterday":      "as in 2026-12-01",
 		"why":                         "give one name",
 		"stop pool/linux":             "is for environments",
 		"stop acme/web -n tenant-b":   "leave -n out",

@@ -70,8 +70,9 @@ func (s *screen) headline(c *chain.Chain) {
 
 func (s *screen) cause(c *chain.Chain) {
 	var table rows
-	note := c.Message
+	note, said := c.Message, c.Message
 	if cause := c.Cause; cause != nil {
+		said += cause.Message
 		if note = strings.TrimPrefix(note, cause.Message+"; "); strings.Contains(cause.Message, note) {
 			note = ""
 		}
@@ -83,14 +84,14 @@ func (s *screen) cause(c *chain.Chain) {
 		}
 		table.add(label, cause.Message)
 		// A refusal that names a field already says what to do with it.
-		if said := c.Refused() && strings.Contains(cause.Message, "spec."); cause.Advice != "" && !said {
+		if remedied := c.Refused() && strings.Contains(cause.Message, "spec."); cause.Advice != "" && !remedied {
 			table.add("To do", cause.Advice)
 		}
 	}
 	if note != "" {
 		table.add("Note", note)
 	}
-	if notKept := c.NotKept(); !strings.Contains(note, notKept) {
+	if notKept := c.NotKept(); !strings.Contains(said, notKept) {
 		table.add("Note", notKept)
 	}
 	s.block(wrap, table)

@@ -85,3 +85,14 @@ func TestPlanStepsAreReadable(t *testing.T) {
 		}
 	}
 }
+
+func TestALostHomeIsSaidOnce(t *testing.T) {
+	const lost = "the machine has lost the files"
+	e := &steading.Environment{Status: steading.EnvironmentStatus{Phase: steading.EnvironmentFailed, Message: lost}}
+	e.Status.SetConditions(xpv2.Condition{Type: steading.ConditionDataKept, Status: "False", Message: lost})
+	s := &screen{}
+	s.cause(&chain.Chain{Claim: e, Summary: chain.Summarize(e), Cause: &chain.Cause{State: chain.Broken, Message: lost}})
+	if text := strings.Join(s.blocks, ""); strings.Count(text, lost) != 1 {
+		t.Errorf("the cause is:\n%s", text)
+	}
+}

@@ -17,14 +17,16 @@ import (
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/enter"
 	"github.com/steading-dev/steading/kubectl/ui"
+	bundles "github.com/steading-dev/steading/providers/backup/cli"
 )
 
 // Headings of the commands in the help.
 const (
-	groupLook = "Look:"
-	groupUse  = "Use:"
-	groupAct  = "Act:"
-	groupData = "Keep data:"
+	groupLook  = "Look:"
+	groupUse   = "Use:"
+	groupAct   = "Act:"
+	groupData  = "Keep data:"
+	groupSetUp = "Set up:"
 )
 
 // Command returns the root command.
@@ -41,10 +43,12 @@ func Command(version string) *cobra.Command {
 		SilenceUsage:  true,
 	}
 	c := caller.New(root.PersistentFlags())
-	add(root, groupLook, statusCommand(c), whyCommand(c), ui.Command(c), versionCommand(c))
+	add(root, groupLook, statusCommand(c), whyCommand(c), ui.Command(c), usageCommand(c), reportCommand(c), versionCommand(c))
 	add(root, groupUse, append(enter.Commands(c), mcpCommand(c))...)
-	add(root, groupAct, createCommand(c), planCommand(c), stopCommand(c), startCommand(c), restartCommand(c), deleteCommand(c))
+	add(root, groupAct, upCommand(c), downCommand(c))
+	add(root, groupAct, createCommand(c), planCommand(c), stopCommand(c), startCommand(c), restartCommand(c), updateCommand(c), deleteCommand(c))
 	add(root, groupData, append(backups.Commands(c, backups.Output{Flag: outputFlag, Encode: encode}), cloneCommand(c))...)
+	add(root, groupSetUp, doctorCommand(c), sealCommand(), bundles.Command(c.Config))
 	root.AddCommand(completionCommand(), optionsCommand())
 	completeKubectlFlags(root, c)
 	shortenHelp(root)

@@ -207,6 +207,70 @@ spec:
                       maxItems: 8
                       type: array
                       x-kubernetes-list-type: atomic
+                    update:
+                      description: |-
+                        Update moves the component to newer versions of its chart, and back if one fails. The claim is not written: status.updates says
+                        what runs. Removing it, or naming another version, deploys what the claim names, even if that is older. Default: no updates.
+                      properties:
+                        range:
+                          description: |-
+                            Range of the versions that may be taken, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its form: 16.2-alpine moves
+                            to 16.3-alpine. With runtime.image, a new image under the same tag is an update too. Default: only that.
+                          maxLength: 128
+                          type: string
+                          x-kubernetes-validations:
+                          - message: write a range such as 1.4.x, ^1.4 or '>=1.4 <3';
+                              to follow a tag such as latest, leave range out
+                            rule: self.matches('^[-<>=!~^ ]*v?[0-9xX*][-0-9A-Za-z.+*<>=!~^|,
+                              ]*$')
+                        when:
+                          description: |-
+                            When is Immediately, InWindow or OnRequest. OnRequest only shows an update in status.updates, until kubectl steading update or
+                            a new value of the annotation steading.dev/update asks for it. Default OnRequest.
+                          enum:
+                          - Immediately
+                          - InWindow
+                          - OnRequest
+                          type: string
+                        window:
+                          description: 'Window in which an update may begin. A stopped
+                            environment is not started for it. Default: none.'
+                          properties:
+                            durationSeconds:
+                              description: DurationSeconds of the window, from a minute
+                                to a week.
+                              format: int32
+                              maximum: 604800
+                              minimum: 60
+                              type: integer
+                            start:
+                              description: 'Start of the window, as a cron expression:
+                                "0 8 * * 1-5", "0 8 * * SAT-SUN" or "@daily". Sunday
+                                is 0 or 7.'
+                              maxLength: 128
+                              type: string
+                              x-kubernetes-validations:
+                              - message: write a cron expression, such as '0 8 * *
+                                  1-5' for 8:00 from Monday to Friday
+                                rule: size(self) >= 9 || self.startsWith('@')
+                            timeZone:
+                              description: TimeZone of start, by its name in the IANA
+                                database. Default UTC.
+                              maxLength: 64
+                              type: string
+                          required:
+                          - durationSeconds
+                          - start
+                          type: object
+                      type: object
+                      x-kubernetes-validations:
+                      - message: a component is updated within a range; set update.range,
+                          such as 1.4.x
+                        rule: has(self.range)
+                      - message: 'when: InWindow and window go together; set both
+                          or neither'
+                        rule: has(self.window) == (has(self.when) && self.when ==
+                          'InWindow')
                     values:
                       description: |-
                         Values for the chart. They override those of valuesFrom. They are not secret: put secrets into a Secret that
@@ -345,7 +409,8 @@ spec:
                     description: |-
                       Services to expose, each as <service> or <service>:<port>, with the port's number or name. The name
                       <service>.<tenant>-<environment>.<zone> leads to the Service <tenant>-<service> in the environment's namespace. A
-                      component is exposed by its own name. Without a port it is 80, or else the one called http.
+                      component is exposed by its own name. Without a port it is 80, or else the one called http. An entry of spec.services is exposed
+                      by its own name too, by default with its port 80 or else its first.
                       Default [mcp]. A service that is removed from the list loses its name and route. With runtime.image, [mcp] stands
                       for the first of runtime.ports, unless one of them is called mcp.
                     items:
@@ -573,6 +638,19 @@ spec:
                   leave of the size. A change has to be admitted again, and restarts the runtime; if it is refused, what runs stays as it
                   is. Default: the tenant's or the platform's image at version, with 4 CPU and 16Gi.
                 properties:
+                  aliases:
+                    description: 'Aliases are further host names at which the services
+                      and the runtime reach it, such as root_db. Default: none.'
+                    items:
+                      maxLength: 128
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write a host's name of letters, digits, hyphens,
+                          underscores and dots
+                        rule: self.matches("^[A-Za-z0-9_][A-Za-z0-9_.-]*$")
+                    maxItems: 8
+                    type: array
+                    x-kubernetes-list-type: set
                   args:
                     description: 'Args are the command''s arguments, passed as written.
                       Default: the image''s, or none if command is set.'
@@ -591,6 +669,34 @@ spec:
                     maxItems: 32
                     type: array
                     x-kubernetes-list-type: atomic
+                  dependsOn:
+                    description: 'DependsOn are the services that it waits for at
+                      each start. Default: none.'
+                    items:
+                      description: A Dependency is a service that has to come first.
+                      properties:
+                        service:
+                          description: Service by its name. The runtime is called
+                            devops.
+                          maxLength: 30
+                          type: string
+                        until:
+                          description: |-
+                            Until is Started, Healthy (it passes its ready check) or Completed (it has once, and has ended well). Default: Started, or
+                            Completed for a service with once.
+                          enum:
+                          - Started
+                          - Healthy
+                          - Completed
+                          type: string
+                      required:
+                      - service
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - service
+                    x-kubernetes-list-type: map
                   env:
                     description: 'Env are variables that are not secret. They override
                       those of envFrom. Default: none.'
@@ -705,6 +811,69 @@ spec:
                       stop end programs that ignore signals as the first process. Set it to false for a program that has to be the first.
                       Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
                     type: boolean
+                  localhost:
+                    description: 'Localhost names services whose ports also answer
+                      at its 127.0.0.1, as if they shared a network. Default: none.'
+                    items:
+                      maxLength: 30
+                      type: string
+                    maxItems: 8
+                    type: array
+                    x-kubernetes-list-type: set
+                  mounts:
+                    description: 'Mounts are its volumes, and its folders of the clone.
+                      Default: none.'
+                    items:
+                      description: A Mount puts a volume, a part of the clone, or
+                        a folder in memory at a path.
+                      properties:
+                        path:
+                          description: Path in the container.
+                          maxLength: 255
+                          type: string
+                          x-kubernetes-validations:
+                          - message: write an absolute path without a colon or a final
+                              slash, such as /var/lib/data
+                            rule: self.matches("^(/[^/:\\x00-\\x1f]+)+$")
+                        readOnly:
+                          description: ReadOnly forbids writing there. Default false.
+                          type: boolean
+                        source:
+                          description: Source is a folder or file of the clone of
+                            spec.repository, such as backend, or "." for all of it.
+                          maxLength: 255
+                          minLength: 1
+                          type: string
+                        subPath:
+                          description: 'SubPath is a folder or file within the volume.
+                            Default: all of it.'
+                          maxLength: 255
+                          type: string
+                        temporary:
+                          description: Temporary is an empty folder in memory, as
+                            docker's tmpfs.
+                          type: boolean
+                        volume:
+                          description: Volume of spec.volumes. Several services may
+                            mount it. While it is empty, it is filled with the files
+                            that the image has at path.
+                          maxLength: 40
+                          type: string
+                      required:
+                      - path
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set one of volume, source and temporary
+                        rule: '(has(self.volume) ? 1 : 0) + (has(self.source) ? 1
+                          : 0) + (self.?temporary.orValue(false) ? 1 : 0) == 1'
+                      - message: subPath is a folder of a volume; for a folder of
+                          the clone, write it in source
+                        rule: '!has(self.subPath) || has(self.volume)'
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - path
+                    x-kubernetes-list-type: map
                   ports:
                     description: 'Ports that the runtime listens on. Each gets the
                       Service <tenant>-<port name>, which expose.services can name.
@@ -784,6 +953,56 @@ spec:
                     x-kubernetes-validations:
                     - message: check either a command, or a port and its path
                       rule: '!has(self.command) || !has(self.port) && !has(self.path)'
+                  setup:
+                    description: |-
+                      Setup are commands that run in order before the runtime's own, in its container and as its user. They start in the clone, or
+                      else in the working directory, and their output is in the log. If one fails, the container exits and is tried again. The
+                      runtime is ready only after them. Default: none.
+                    items:
+                      description: A SetupStep is a command that prepares the runtime.
+                      properties:
+                        command:
+                          description: Command that has to exit with 0. It runs without
+                            a shell, and is passed as written.
+                          items:
+                            maxLength: 4096
+                            type: string
+                          maxItems: 32
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        name:
+                          description: Name of the step, in the log and in messages.
+                          maxLength: 63
+                          type: string
+                          x-kubernetes-validations:
+                          - message: write a name of letters, digits, hyphens, underscores
+                              and dots, which begins with a letter or digit
+                            rule: self.matches("^[A-Za-z0-9][A-Za-z0-9_.-]*$")
+                        timeoutSeconds:
+                          description: 'TimeoutSeconds is how long the step may take
+                            before it is killed and has failed. Default: 900.'
+                          format: int32
+                          maximum: 7200
+                          minimum: 1
+                          type: integer
+                        when:
+                          description: |-
+                            When is EachStart or Once. Once is for a step whose results are in the home: it runs until it has succeeded for this home, and
+                            again when its command changes. Default: EachStart.
+                          enum:
+                          - EachStart
+                          - Once
+                          type: string
+                      required:
+                      - command
+                      - name
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
                   shmSize:
                     allOf:
                     - anyOf:
@@ -832,6 +1051,565 @@ spec:
                     to ports
                   rule: '!has(self.ready) || has(self.ready.port) || has(self.ready.command)
                     || has(self.ports) && size(self.ports) > 0'
+                - message: the default image has no set-up; set image, or remove setup
+                  rule: '!has(self.setup) || has(self.image)'
+              services:
+                description: |-
+                  Services are further containers, which reach each other by name and start in order. They run on the runtime's node and within
+                  the same size. With neither version nor runtime.image, the environment consists of them alone. A change has to be admitted again,
+                  restarts only the services that it touches, and is rolled back as a whole if it fails. Default: none.
+                items:
+                  description: A Service is a container beside the runtime, as a service
+                    of a compose file is. It answers to its name on every port.
+                  properties:
+                    aliases:
+                      description: 'Aliases are further host names at which the services
+                        and the runtime reach it, such as root_db. Default: none.'
+                      items:
+                        maxLength: 128
+                        type: string
+                        x-kubernetes-validations:
+                        - message: write a host's name of letters, digits, hyphens,
+                            underscores and dots
+                          rule: self.matches("^[A-Za-z0-9_][A-Za-z0-9_.-]*$")
+                      maxItems: 8
+                      type: array
+                      x-kubernetes-list-type: set
+                    args:
+                      description: 'Args are the command''s arguments. Default: the
+                        image''s, or none if command is set.'
+                      items:
+                        maxLength: 16384
+                        type: string
+                      maxItems: 128
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    command:
+                      description: |-
+                        Command replaces the image's entrypoint. Here, in args and in ready.command, $(NAME) stands for the variable NAME if that has from
+                        in env. All else is passed as written. Default: the image's.
+                      items:
+                        maxLength: 16384
+                        type: string
+                      maxItems: 128
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    cpu:
+                      allOf:
+                      - anyOf:
+                        - enum:
+                          - 'a whole number, or a fraction in quotes: ''0.5'''
+                        - multipleOf: 1
+                      - anyOf:
+                        - enum:
+                          - write cores or thousandths of one, such as 2, '0.5' or
+                            500m
+                        - pattern: ^[0-9]{1,6}([.][0-9]{1,3}|m)?$
+                      anyOf:
+                      - type: integer
+                      - type: string
+                      description: 'CPU is its limit, in cores (2) or millicores (500m).
+                        At least 50m are given. Default: by its share.'
+                      maxLength: 10
+                      x-kubernetes-int-or-string: true
+                    dependsOn:
+                      description: 'DependsOn are the services that it waits for at
+                        each start. Default: none.'
+                      items:
+                        description: A Dependency is a service that has to come first.
+                        properties:
+                          service:
+                            description: Service by its name. The runtime is called
+                              devops.
+                            maxLength: 30
+                            type: string
+                          until:
+                            description: |-
+                              Until is Started, Healthy (it passes its ready check) or Completed (it has once, and has ended well). Default: Started, or
+                              Completed for a service with once.
+                            enum:
+                            - Started
+                            - Healthy
+                            - Completed
+                            type: string
+                        required:
+                        - service
+                        type: object
+                      maxItems: 32
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - service
+                      x-kubernetes-list-type: map
+                    env:
+                      description: 'Env are its variables. They override those of
+                        envFrom. Default: none.'
+                      items:
+                        description: A ServiceVariable is a variable of a service's
+                          processes.
+                        properties:
+                          from:
+                            description: From is the key that holds the value.
+                            properties:
+                              key:
+                                description: Key in the object.
+                                maxLength: 253
+                                type: string
+                                x-kubernetes-validations:
+                                - message: write a key of letters, digits, hyphens,
+                                    underscores and dots
+                                  rule: self.matches("^[-._A-Za-z0-9]+$")
+                              kind:
+                                description: Kind is Secret or ConfigMap.
+                                enum:
+                                - Secret
+                                - ConfigMap
+                                type: string
+                              name:
+                                description: Name of the object in the tenant's namespace.
+                                maxLength: 253
+                                type: string
+                                x-kubernetes-validations:
+                                - message: write a name of lower-case letters, digits,
+                                    hyphens and dots, with a letter or digit at both
+                                    ends and without a namespace
+                                  rule: self.matches("^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$")
+                            required:
+                            - key
+                            - kind
+                            - name
+                            type: object
+                          name:
+                            description: Name of the variable. Names that begin with
+                              STEADING_ are the platform's.
+                            maxLength: 128
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write only the variable's name, such as LOG_LEVEL,
+                                which may not begin with a digit
+                              rule: self.matches("^[A-Za-z_][A-Za-z0-9_.-]*$")
+                          value:
+                            description: 'Value that is not secret, passed as written.
+                              Default: empty.'
+                            maxLength: 16384
+                            type: string
+                        required:
+                        - name
+                        type: object
+                        x-kubernetes-validations:
+                        - message: set either value or from
+                          rule: '!has(self.value) || !has(self.from)'
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - name
+                      x-kubernetes-list-type: map
+                    envFrom:
+                      description: |-
+                        EnvFrom are Secrets or ConfigMaps of the tenant's namespace whose keys become variables. Later ones override earlier ones. Changed
+                        data restart the services that use them. Default: none.
+                      items:
+                        description: VariablesFrom names an object whose keys become
+                          variables.
+                        properties:
+                          kind:
+                            description: Kind is Secret or ConfigMap.
+                            enum:
+                            - Secret
+                            - ConfigMap
+                            type: string
+                          name:
+                            description: Name of the object in the tenant's namespace.
+                            maxLength: 253
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write a name of lower-case letters, digits,
+                                hyphens and dots, with a letter or digit at both ends
+                                and without a namespace
+                              rule: self.matches("^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$")
+                        required:
+                        - kind
+                        - name
+                        type: object
+                      maxItems: 8
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    files:
+                      description: 'Files of settings, read-only. Changed content
+                        restarts the service. Default: none.'
+                      items:
+                        description: A File of settings.
+                        properties:
+                          content:
+                            description: 'Content that is not secret. Default: empty.'
+                            maxLength: 65536
+                            type: string
+                          executable:
+                            description: Executable lets everybody run the file. Default
+                              false.
+                            type: boolean
+                          from:
+                            description: From is the key that holds the content, which
+                              may be binary.
+                            properties:
+                              key:
+                                description: Key in the object.
+                                maxLength: 253
+                                type: string
+                                x-kubernetes-validations:
+                                - message: write a key of letters, digits, hyphens,
+                                    underscores and dots
+                                  rule: self.matches("^[-._A-Za-z0-9]+$")
+                              kind:
+                                description: Kind is Secret or ConfigMap.
+                                enum:
+                                - Secret
+                                - ConfigMap
+                                type: string
+                              name:
+                                description: Name of the object in the tenant's namespace.
+                                maxLength: 253
+                                type: string
+                                x-kubernetes-validations:
+                                - message: write a name of lower-case letters, digits,
+                                    hyphens and dots, with a letter or digit at both
+                                    ends and without a namespace
+                                  rule: self.matches("^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$")
+                            required:
+                            - key
+                            - kind
+                            - name
+                            type: object
+                          path:
+                            description: Path in the container.
+                            maxLength: 255
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write an absolute path without a colon or a
+                                final slash, such as /var/lib/data
+                              rule: self.matches("^(/[^/:\\x00-\\x1f]+)+$")
+                        required:
+                        - path
+                        type: object
+                        x-kubernetes-validations:
+                        - message: set either content or from
+                          rule: '!has(self.content) || !has(self.from)'
+                      maxItems: 128
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - path
+                      x-kubernetes-list-type: map
+                    image:
+                      description: Image to run, from a registry that the operator
+                        allows. Each VOLUME that it declares and mounts does not name
+                        is kept on the home's volume.
+                      maxLength: 512
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write an image as node:22 or ghcr.io/acme/shop:1.2,
+                          with its name in lower case and without https://
+                        rule: self.matches('^([a-z0-9]+([.-]+[a-z0-9]+)*:[0-9]+/)?[a-z0-9]+(([._]|__|-+|/)[a-z0-9]+)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?(@sha256:[0-9a-f]{64})?$')
+                    init:
+                      description: Init is as spec.runtime.init.
+                      type: boolean
+                    localhost:
+                      description: 'Localhost names services whose ports also answer
+                        at its 127.0.0.1, as if they shared a network. Default: none.'
+                      items:
+                        maxLength: 30
+                        type: string
+                      maxItems: 8
+                      type: array
+                      x-kubernetes-list-type: set
+                    memory:
+                      description: 'Memory is its limit, such as 512Mi. At least 64Mi
+                        are given. Default: by its share.'
+                      maxLength: 12
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write a number and its unit without a space or a
+                          final B, such as 512Mi or 4Gi
+                        rule: self.matches("^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$")
+                    mounts:
+                      description: 'Mounts are its volumes, and its folders of the
+                        clone. Default: none.'
+                      items:
+                        description: A Mount puts a volume, a part of the clone, or
+                          a folder in memory at a path.
+                        properties:
+                          path:
+                            description: Path in the container.
+                            maxLength: 255
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write an absolute path without a colon or a
+                                final slash, such as /var/lib/data
+                              rule: self.matches("^(/[^/:\\x00-\\x1f]+)+$")
+                          readOnly:
+                            description: ReadOnly forbids writing there. Default false.
+                            type: boolean
+                          source:
+                            description: Source is a folder or file of the clone of
+                              spec.repository, such as backend, or "." for all of
+                              it.
+                            maxLength: 255
+                            minLength: 1
+                            type: string
+                          subPath:
+                            description: 'SubPath is a folder or file within the volume.
+                              Default: all of it.'
+                            maxLength: 255
+                            type: string
+                          temporary:
+                            description: Temporary is an empty folder in memory, as
+                              docker's tmpfs.
+                            type: boolean
+                          volume:
+                            description: Volume of spec.volumes. Several services
+                              may mount it. While it is empty, it is filled with the
+                              files that the image has at path.
+                            maxLength: 40
+                            type: string
+                        required:
+                        - path
+                        type: object
+                        x-kubernetes-validations:
+                        - message: set one of volume, source and temporary
+                          rule: '(has(self.volume) ? 1 : 0) + (has(self.source) ?
+                            1 : 0) + (self.?temporary.orValue(false) ? 1 : 0) == 1'
+                        - message: subPath is a folder of a volume; for a folder of
+                            the clone, write it in source
+                          rule: '!has(self.subPath) || has(self.volume)'
+                      maxItems: 32
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - path
+                      x-kubernetes-list-type: map
+                    name:
+                      description: Name of the service, and its host name in the environment.
+                        A name with _ or a dot belongs in aliases.
+                      maxLength: 30
+                      type: string
+                      x-kubernetes-validations:
+                      - message: devops, and what begins with devops- or steading-,
+                          are names of the platform's own objects; choose another
+                        rule: self != 'devops' && !self.startsWith('devops-') && !self.startsWith('steading-')
+                      - message: write a name of lower-case letters, digits and hyphens,
+                          which begins with a letter and does not end in a hyphen
+                        rule: self.matches("^[a-z]([-a-z0-9]*[a-z0-9])?$")
+                    once:
+                      description: |-
+                        Once runs the command to its end, once for each change of the service, as for a migration. If it fails it is tried again, and the
+                        deployment fails. Default false: the command is restarted whenever it ends.
+                      type: boolean
+                    ports:
+                      description: |-
+                        Ports are the TCP ports that expose.services and localhost can reach. The first is the default. Within the environment every
+                        port answers, listed or not. Default: none.
+                      items:
+                        format: int32
+                        maximum: 65535
+                        minimum: 1
+                        type: integer
+                      maxItems: 32
+                      type: array
+                      x-kubernetes-list-type: set
+                    ready:
+                      description: |-
+                        Ready is the check that decides whether the service is healthy, and whether a change is rolled back. It never restarts the service.
+                        Default: the service is healthy while it runs.
+                      properties:
+                        command:
+                          description: 'Command that has to exit with 0 within ten
+                            seconds, in the runtime''s container and without a shell.
+                            Default: none.'
+                          items:
+                            maxLength: 4096
+                            type: string
+                          maxItems: 32
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        path:
+                          description: 'Path for which the port has to answer an HTTP
+                            GET with a status from 200 to 399. Default: a connection
+                            is enough.'
+                          maxLength: 512
+                          type: string
+                          x-kubernetes-validations:
+                          - message: write a path such as /healthz, without host and
+                              spaces
+                            rule: self.matches('^/[!-~]*$')
+                        port:
+                          description: 'Port that has to accept a TCP connection from
+                            outside the container. Default: the first of the runtime''s
+                            ports.'
+                          format: int32
+                          maximum: 65535
+                          minimum: 1
+                          type: integer
+                        withinSeconds:
+                          description: |-
+                            WithinSeconds is how long after its start the runtime may take to pass the check. After that the environment has failed
+                            until the check passes, and a change is rolled back. Default: 120.
+                          format: int32
+                          maximum: 1500
+                          minimum: 1
+                          type: integer
+                      type: object
+                      x-kubernetes-validations:
+                      - message: check either a command, or a port and its path
+                        rule: '!has(self.command) || !has(self.port) && !has(self.path)'
+                    share:
+                      description: |-
+                        Share says how much of the size the service gets beside the others, unless it sets cpu and memory: Small for a proxy, Medium, or
+                        Large for a database. status.services has the amounts. Default: Large with stores, or else Medium.
+                      enum:
+                      - Small
+                      - Medium
+                      - Large
+                      type: string
+                    shmSize:
+                      description: 'ShmSize is the size of /dev/shm. What is written
+                        there counts as the service''s memory. Default: 64Mi.'
+                      maxLength: 12
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write a number and its unit without a space or a
+                          final B, such as 512Mi or 4Gi
+                        rule: self.matches("^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$")
+                    stopTimeoutSeconds:
+                      description: 'StopTimeoutSeconds is how long its processes may
+                        take to end, before they are killed. Default: 10.'
+                      format: int32
+                      maximum: 600
+                      minimum: 1
+                      type: integer
+                    stores:
+                      description: |-
+                        Stores say how to back up its databases, such as [{name: db, recipe: postgres}]. Their data has to be on a volume of mounts; with
+                        several, the store's volumes names those that the dump replaces. Leave out workload, container and service. Default: its volumes are copied as they are.
+                      items:
+                        description: 'A Store says how to back up a component''s data:
+                          by a recipe, or by a pair of commands in its image.'
+                        properties:
+                          check:
+                            description: 'Check is a command that fails unless the
+                              restored store works. Default: none.'
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 32
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          container:
+                            description: 'Container whose image, variables and user
+                              the commands get. Default: the first.'
+                            maxLength: 253
+                            type: string
+                          down:
+                            description: 'Down runs the commands on the workload''s
+                              volumes while it is at zero. Default false: it runs.'
+                            type: boolean
+                          dump:
+                            description: Dump is a command that writes the data to
+                              its standard output.
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 32
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          name:
+                            description: Name of the store within the component.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          options:
+                            additionalProperties:
+                              type: string
+                            description: 'Options of the recipe. Default: none.'
+                            maxProperties: 16
+                            type: object
+                          recipe:
+                            description: 'Recipe that ships with Steading, such as
+                              postgres or mariadb. Default: none, and dump and restore
+                              are needed.'
+                            maxLength: 253
+                            type: string
+                          restore:
+                            description: Restore is a command that replaces the data
+                              with its standard input.
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 32
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          service:
+                            description: 'Service at which the commands reach the
+                              workload. Default: one that selects its pods.'
+                            maxLength: 253
+                            type: string
+                          volumes:
+                            description: 'Volumes of the pod that need no copy beside
+                              this store. Default: all.'
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 32
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          workload:
+                            description: 'Workload is the Deployment or StatefulSet;
+                              {release} stands for the Helm release. Default: the
+                              component''s only one.'
+                            maxLength: 253
+                            type: string
+                        required:
+                        - name
+                        type: object
+                      maxItems: 4
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    terminal:
+                      description: Terminal gives the command a terminal and an open
+                        standard input, which keeps a shell from exiting. Default
+                        false.
+                      type: boolean
+                    user:
+                      description: 'User that runs the command, as docker takes it:
+                        1000, 1000:1000 or postgres. Default: the image''s.'
+                      maxLength: 65
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write a user's name or number, and perhaps a group's
+                          after a colon, such as postgres or 1000:1000
+                        rule: self.matches("^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$")
+                    workingDir:
+                      description: 'WorkingDir is the absolute path in which the command
+                        starts. Default: the image''s.'
+                      maxLength: 255
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write an absolute path, such as /home/node/app
+                        rule: self.matches("^/")
+                  required:
+                  - image
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - message: ready has no port to check; set ready.port, or add one
+                      to ports
+                    rule: '!has(self.ready) || has(self.ready.port) || has(self.ready.command)
+                      || has(self.ports) && size(self.ports) > 0'
+                  - message: a service that runs once has neither a ready check nor
+                      stores; remove them, or once
+                    rule: '!self.?once.orValue(false) || !has(self.ready) && !has(self.stores)'
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
               size:
                 description: |-
                   Size is what the environment may use, at most the tenant's quota.perEnvironment. Default: all of that. A change has to
@@ -929,6 +1707,66 @@ spec:
                 - message: type is immutable; delete the environment and create it
                     anew
                   rule: self == oldSelf
+              update:
+                description: |-
+                  Update moves the runtime to newer images, and back if one fails. The claim is not written: status.updates says what runs. With
+                  runtime.image the digest is pinned, so adding update restarts the runtime once. Removing it, or naming another image or
+                  version, deploys what the claim names, even if that is older. Default: no updates.
+                properties:
+                  range:
+                    description: |-
+                      Range of the versions that may be taken, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its form: 16.2-alpine moves
+                      to 16.3-alpine. With runtime.image, a new image under the same tag is an update too. Default: only that.
+                    maxLength: 128
+                    type: string
+                    x-kubernetes-validations:
+                    - message: write a range such as 1.4.x, ^1.4 or '>=1.4 <3'; to
+                        follow a tag such as latest, leave range out
+                      rule: self.matches('^[-<>=!~^ ]*v?[0-9xX*][-0-9A-Za-z.+*<>=!~^|,
+                        ]*$')
+                  when:
+                    description: |-
+                      When is Immediately, InWindow or OnRequest. OnRequest only shows an update in status.updates, until kubectl steading update or
+                      a new value of the annotation steading.dev/update asks for it. Default OnRequest.
+                    enum:
+                    - Immediately
+                    - InWindow
+                    - OnRequest
+                    type: string
+                  window:
+                    description: 'Window in which an update may begin. A stopped environment
+                      is not started for it. Default: none.'
+                    properties:
+                      durationSeconds:
+                        description: DurationSeconds of the window, from a minute
+                          to a week.
+                        format: int32
+                        maximum: 604800
+                        minimum: 60
+                        type: integer
+                      start:
+                        description: 'Start of the window, as a cron expression: "0
+                          8 * * 1-5", "0 8 * * SAT-SUN" or "@daily". Sunday is 0 or
+                          7.'
+                        maxLength: 128
+                        type: string
+                        x-kubernetes-validations:
+                        - message: write a cron expression, such as '0 8 * * 1-5'
+                            for 8:00 from Monday to Friday
+                          rule: size(self) >= 9 || self.startsWith('@')
+                      timeZone:
+                        description: TimeZone of start, by its name in the IANA database.
+                          Default UTC.
+                        maxLength: 64
+                        type: string
+                    required:
+                    - durationSeconds
+                    - start
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - message: 'when: InWindow and window go together; set both or neither'
+                  rule: has(self.window) == (has(self.when) && self.when == 'InWindow')
               version:
                 description: |-
                   Version is the tag of the runtime image. Default: none, and the environment stays Registered. A new version has to be
@@ -940,6 +1778,40 @@ spec:
                 - message: 'write only the image''s tag, such as 1.4.2: letters, digits,
                     dots, hyphens and underscores'
                   rule: self.matches("^[A-Za-z0-9_][A-Za-z0-9._-]*$")
+              volumes:
+                description: |-
+                  Volumes that services and the runtime can mount. One that is removed from the list is kept, and listed in status.keptVolumes.
+                  Default: none.
+                items:
+                  description: A Volume holds data of services. It outlives stops,
+                    and its own removal from the claim.
+                  properties:
+                    name:
+                      description: Name of the volume.
+                      maxLength: 40
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write a name of lower-case letters, digits and hyphens,
+                          with a letter or digit at both ends
+                        rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
+                    size:
+                      description: 'Size, which counts in spec.size.storage. It can
+                        grow where the storage class allows that, and never shrinks.
+                        Default: 2Gi.'
+                      maxLength: 12
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write a number and its unit without a space or a
+                          final B, such as 512Mi or 4Gi
+                        rule: self.matches("^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$")
+                  required:
+                  - name
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
             required:
             - type
             type: object
@@ -969,6 +1841,17 @@ spec:
             - message: 'from and backup are for type runtime only; remove them or
                 set type: runtime'
               rule: self.type == 'runtime' || !(has(self.from) || has(self.backup))
+            - message: 'services and volumes are for type runtime only; remove them
+                or set type: runtime'
+              rule: self.type == 'runtime' || !(has(self.services) || has(self.volumes))
+            - message: update needs type runtime with runtime.image, or with version
+                and update.range
+              rule: '!has(self.update) || self.type == ''runtime'' && (has(self.runtime)
+                && has(self.runtime.image) || has(self.version) && has(self.update.range))'
+            - message: update follows a tag, and runtime.image has only a digest;
+                add the tag, as in node:22@sha256:...
+              rule: '!has(self.update) || !has(self.runtime) || !has(self.runtime.image)
+                || !self.runtime.image.contains(''@'') || self.runtime.image.matches('':[^/@]+@'')'
           status:
             description: EnvironmentStatus is what is true of an environment.
             properties:
@@ -1133,14 +2016,15 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               keptVolumes:
-                description: KeptVolumes are those that removed components have left.
-                  They count towards the storage of the size until they are purged.
+                description: KeptVolumes are those that removed components have left,
+                  or that were removed from spec.volumes. They count towards the storage
+                  of the size until they are purged.
                 items:
                   description: A KeptVolume is a volume claim that a removed component
-                    has left.
+                    has left, or that was removed from spec.volumes.
                   properties:
                     component:
-                      description: Component that had it.
+                      description: 'Component that had it. Empty: it was one of spec.volumes.'
                       type: string
                     name:
                       description: Name of the volume claim.
@@ -1276,6 +2160,54 @@ spec:
                 - since
                 - state
                 type: object
+              services:
+                description: Services in the order of the spec, each with its part
+                  of the size.
+                items:
+                  description: ServiceStatus is what is true of a service.
+                  properties:
+                    cpu:
+                      anyOf:
+                      - type: integer
+                      - type: string
+                      description: CPU is its part of the size. Absent until it was
+                        admitted.
+                      pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                      x-kubernetes-int-or-string: true
+                    memory:
+                      anyOf:
+                      - type: integer
+                      - type: string
+                      description: Memory is its part of the size. Absent until it
+                        was admitted.
+                      pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                      x-kubernetes-int-or-string: true
+                    message:
+                      description: Message says what the service waits for or why
+                        it failed. Absent when all is well.
+                      type: string
+                    name:
+                      description: Name of the service.
+                      type: string
+                    state:
+                      description: State in a word.
+                      enum:
+                      - Pending
+                      - Waiting
+                      - Starting
+                      - Running
+                      - Completed
+                      - Stopped
+                      - Failed
+                      type: string
+                  required:
+                  - name
+                  - state
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
               share:
                 description: 'Share is the part of caps that the runtime has: its
                   container''s limits, and its home. Absent without spec.runtime.'
@@ -1343,6 +2275,72 @@ spec:
                   type: string
                 type: array
                 x-kubernetes-list-type: atomic
+              updates:
+                description: Updates has the version and digest of each part that
+                  has an update policy, and what is newer.
+                properties:
+                  parts:
+                    description: Parts are the components that have update, and then
+                      the runtime if spec.update is set.
+                    items:
+                      description: A PartUpdate is where the updates of the runtime
+                        or of one component stand.
+                      properties:
+                        available:
+                          description: Available is the newest build in the range,
+                            if that is another.
+                          properties:
+                            digest:
+                              description: Digest of the manifest. Absent while it
+                                is not known.
+                              type: string
+                            version:
+                              description: Version is an image's tag or a chart's
+                                version.
+                              type: string
+                          required:
+                          - version
+                          type: object
+                        claimed:
+                          description: Claimed is the image or the version in the
+                            claim from which the updates began.
+                          type: string
+                        component:
+                          description: Component by name. Absent for the runtime.
+                          type: string
+                        digest:
+                          description: Digest of the manifest. Absent while it is
+                            not known.
+                          type: string
+                        message:
+                          description: Message says what an update waits for, what
+                            it does, or why it failed.
+                          type: string
+                        state:
+                          description: State is Current, Available, Updating, Failed,
+                            or Unknown if the registry or the policy cannot be read.
+                          enum:
+                          - Current
+                          - Available
+                          - Updating
+                          - Failed
+                          - Unknown
+                          type: string
+                        version:
+                          description: Version is an image's tag or a chart's version.
+                          type: string
+                      required:
+                      - claimed
+                      - state
+                      - version
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  request:
+                    description: Request is the last value of the annotation steading.dev/update
+                      for which the registries were asked, up to 64 characters.
+                    type: string
+                type: object
               url:
                 description: URL of the first exposed service. Absent while it has
                   none.

@@ -18,6 +18,9 @@ func TestRefusalsSayWhatToWrite(t *testing.T) {
 		{"Environment", `{type: runtime, components: [{name: My_DB, chart: postgres, version: 1.2.0}]}`, "lower-case letters"},
 		{"Environment", `{type: runtime, components: [{name: db, chart: "oci://example.com/postgres", version: 1.2.0}]}`, "without oci://"},
 		{"Environment", `{type: runtime, components: [{name: db, chart: postgres, version: ^1.2}]}`, "not a range"},
+		{"Environment", `{type: runtime, services: [{name: a, image: a, cpu: 0.5}]}`, "a fraction in quotes"},
+		{"Environment", `{type: runtime, services: [{name: a, image: a, cpu: "1e9999"}]}`, "cores or thousandths"},
+		{"Environment", `{type: runtime, services: [{name: a, image: a, memory: 512m}]}`, "such as 512Mi"},
 		{"Tenant", `{quota: {total: {cpu: 0.5, memory: 20Gi, storage: 40Gi}}}`, "a fraction in quotes"},
 		{"Tenant", `{registry: {prefix: ghcr.io/acme, pullSecretRef: {name: ci/pull}}}`, "without a namespace"},
 		{"Tenant", `{owners: [{kind: ServiceAccount, name: "system:serviceaccount:ci:deployer"}]}`, "{kind: ServiceAccount, name: deployer, namespace: ci}"},
@@ -32,7 +35,8 @@ func TestRefusalsSayWhatToWrite(t *testing.T) {
 
 func TestWholeNumbersNeedNoQuotes(t *testing.T) {
 	size := map[string]any{"cpu": int64(8), "memory": int64(1 << 34), "storage": int64(1<<59 + 1)}
-	if err := checkers(t)["Environment"].check(map[string]any{"spec": map[string]any{"type": "runtime", "size": size}}, nil); err != nil {
+	services := []any{map[string]any{"name": "web", "image": "nginx", "cpu": int64(2)}}
+	if err := checkers(t)["Environment"].check(map[string]any{"spec": map[string]any{"type": "runtime", "size": size, "services": services}}, nil); err != nil {
 		t.Error(err)
 	}
 }

@@ -626,6 +626,30 @@ spec:
           status:
             description: TenantStatus is what is true of a tenant.
             properties:
+              architectures:
+                description: |-
+                  Architectures of the nodes on each of the tenant's contexts, for building images. Absent without spec.registry, and for a
+                  context whose nodes cannot be read.
+                items:
+                  description: ContextArchitectures says which images can run on a
+                    context.
+                  properties:
+                    context:
+                      description: Context is the name of a Context, or "platform".
+                      type: string
+                    names:
+                      description: 'Names of its Linux nodes'' architectures: amd64,
+                        arm64.'
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                  required:
+                  - context
+                  - names
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               backup:
                 description: Backup sums up the scheduled backups. The condition BackedUp
                   says what is wrong with them.

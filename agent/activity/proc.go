@@ -31,6 +31,8 @@ type Ports struct {
 	Health uint64
 	// Ready also serves real requests.
 	Ready uint64
+	// Inside is ignored too.
+	Inside Inside
 }
 
 // Take samples the proc file system at root, excluding the process self.
@@ -146,6 +148,7 @@ func (s *Sample) sockets(proc procfs.FS, ports Ports, checking bool) error {
 		inside, incoming := socket.RemAddr.IsLoopback() || socket.RemAddr.Equal(socket.LocalAddr), served[socket.LocalPort]
 		switch {
 		case socket.LocalPort == ports.Ready && socket.RemAddr.String() == node, inside && checking:
+		case ports.Inside.has(socket.RemAddr, socket.LocalPort, socket.RemPort):
 		// With health checks the accept counter is unusable, so TIME_WAIT is the only trace of a short connection.
 		case incoming && (socket.St == established || ports.Health != 0 && socket.St == timeWait):
 			s.Connections++

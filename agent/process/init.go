@@ -55,7 +55,7 @@ func passedOn() []os.Signal {
 func start(command []string) (*os.Process, error) {
 	program, err := exec.LookPath(command[0])
 	if err != nil && !errors.Is(err, exec.ErrDot) {
-		return nil, fmt.Errorf("cannot run the command: %w. Name a program that the image has in spec.runtime.command", err)
+		return nil, fmt.Errorf("cannot run the command: %w. Name a program that the image has in the claim's command", err)
 	}
 	_, noTerminal := unix.IoctlGetInt(0, unix.TIOCGPGRP)
 	main, err := os.StartProcess(program, command, &os.ProcAttr{

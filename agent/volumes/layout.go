@@ -57,3 +57,12 @@ func asideFolder(volume string) string { return volumesFolder + "/" + url.PathEs
 func within(p string, folders ...string) bool {
 	return slices.ContainsFunc(folders, func(f string) bool { return p == f || strings.HasPrefix(p, f+"/") })
 }
+
+// Folders says which folder of a service's volume gets which files of the image.
+type Folders struct {
+	// Volume is where the whole volume is mounted, and Folder is relative to that.
+	Volume string `json:"volume"`
+	Folder string `json:"folder"`
+	// Path in the image. Empty: the folder is only made.
+	Path string `json:"path,omitempty"`
+}

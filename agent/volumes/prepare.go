@@ -96,8 +96,7 @@ func (j Job) allInImage(paths ...string) []string {
 
 // missing returns the VOLUMEs that the runtime's container would lose.
 func (r *run) missing() []string {
-	kept := r.allInImage(append(slices.Clone(r.Declared), r.home())...)
-	return slices.DeleteFunc(slices.Clone(r.Mounts.Passing), func(p string) bool { return slices.Contains(kept, r.inImage(p)) })
+	return r.Unmounted(append(slices.Clone(r.Declared), r.home()))
 }
 
 // begin makes our own folders, for any user that a later image may have, and clears what an interrupted start has left.

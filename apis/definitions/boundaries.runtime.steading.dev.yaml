@@ -151,6 +151,21 @@ schema:
               items:
                 type: string
               type: array
+            reserved:
+              properties:
+                extendedResources:
+                  items:
+                    type: string
+                  type: array
+                runtimeClasses:
+                  items:
+                    type: string
+                  type: array
+                taints:
+                  items:
+                    type: string
+                  type: array
+              type: object
           type: object
         managementPolicies:
           items:

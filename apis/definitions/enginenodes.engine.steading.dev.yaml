@@ -124,6 +124,8 @@ schema:
       properties:
         atProvider:
           properties:
+            architecture:
+              type: string
             cpus:
               type: integer
             environments:

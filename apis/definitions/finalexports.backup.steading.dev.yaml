@@ -82,6 +82,31 @@ schema:
                       type: object
                     maxItems: 8
                     type: array
+                  update:
+                    properties:
+                      range:
+                        maxLength: 128
+                        type: string
+                      when:
+                        enum:
+                        - Immediately
+                        - InWindow
+                        - OnRequest
+                        type: string
+                      window:
+                        properties:
+                          durationSeconds:
+                            maximum: 604800
+                            minimum: 60
+                            type: integer
+                          start:
+                            maxLength: 128
+                            type: string
+                          timeZone:
+                            maxLength: 64
+                            type: string
+                        type: object
+                    type: object
                   values:
                     type: object
                     x-kubernetes-preserve-unknown-fields: true

@@ -259,6 +259,17 @@ schema:
       properties:
         atProvider:
           properties:
+            architectures:
+              items:
+                properties:
+                  context:
+                    type: string
+                  names:
+                    items:
+                      type: string
+                    type: array
+                type: object
+              type: array
             classes:
               items:
                 properties:

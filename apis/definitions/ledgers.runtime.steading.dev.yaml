@@ -142,6 +142,17 @@ schema:
                       memory: {}
                       storage: {}
                     type: object
+                  services:
+                    items:
+                      properties:
+                        asked:
+                          type: string
+                        cpu: {}
+                        memory: {}
+                        name:
+                          type: string
+                      type: object
+                    type: array
                   share:
                     properties:
                       cpu: {}
@@ -212,6 +223,37 @@ schema:
                   home: {}
                   image:
                     type: string
+                  services:
+                    properties:
+                      alone:
+                        type: boolean
+                      clones:
+                        type: boolean
+                      problem:
+                        type: string
+                      runtimeLinked:
+                        type: boolean
+                      services:
+                        items:
+                          properties:
+                            cpu: {}
+                            image:
+                              type: string
+                            linked:
+                              type: boolean
+                            memory: {}
+                            name:
+                              type: string
+                            share:
+                              enum:
+                              - Small
+                              - Medium
+                              - Large
+                              type: string
+                          type: object
+                        type: array
+                      storage: {}
+                    type: object
                   sized:
                     type: boolean
                 type: object

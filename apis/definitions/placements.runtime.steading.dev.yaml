@@ -85,6 +85,37 @@ schema:
                     home: {}
                     image:
                       type: string
+                    services:
+                      properties:
+                        alone:
+                          type: boolean
+                        clones:
+                          type: boolean
+                        problem:
+                          type: string
+                        runtimeLinked:
+                          type: boolean
+                        services:
+                          items:
+                            properties:
+                              cpu: {}
+                              image:
+                                type: string
+                              linked:
+                                type: boolean
+                              memory: {}
+                              name:
+                                type: string
+                              share:
+                                enum:
+                                - Small
+                                - Medium
+                                - Large
+                                type: string
+                            type: object
+                          type: array
+                        storage: {}
+                      type: object
                     sized:
                       type: boolean
                   type: object
@@ -318,6 +349,17 @@ schema:
                         memory: {}
                         storage: {}
                       type: object
+                    services:
+                      items:
+                        properties:
+                          asked:
+                            type: string
+                          cpu: {}
+                          memory: {}
+                          name:
+                            type: string
+                        type: object
+                      type: array
                     share:
                       properties:
                         cpu: {}
@@ -434,6 +476,21 @@ schema:
                           minLength: 1
                           type: string
                       type: object
+                  type: object
+                reserved:
+                  properties:
+                    extendedResources:
+                      items:
+                        type: string
+                      type: array
+                    runtimeClasses:
+                      items:
+                        type: string
+                      type: array
+                    taints:
+                      items:
+                        type: string
+                      type: array
                   type: object
                 whileStopped:
                   enum:

@@ -7,6 +7,8 @@ schema:
   properties:
     spec:
       properties:
+        agentImage:
+          type: string
         allowedImages:
           items:
             minLength: 1
@@ -122,6 +124,9 @@ schema:
           items:
             type: string
           type: array
+        keepUsageEvents:
+          maxLength: 32
+          type: string
         machineFloor:
           properties:
             cpu: {}
@@ -179,6 +184,15 @@ schema:
               minLength: 1
               type: string
           type: object
+        report:
+          properties:
+            caBundle:
+              maxLength: 65536
+              type: string
+            url:
+              maxLength: 500
+              type: string
+          type: object
         runtimeChart:
           properties:
             repository:
@@ -211,6 +225,37 @@ schema:
                 type: string
             type: object
           type: array
+        report:
+          properties:
+            attempt:
+              properties:
+                at:
+                  type: string
+                error:
+                  type: string
+                failures:
+                  type: integer
+                httpStatus:
+                  type: integer
+                nextAt:
+                  type: string
+                outcome:
+                  type: string
+                url:
+                  type: string
+              type: object
+            sent:
+              properties:
+                body:
+                  type: string
+                keyId:
+                  type: string
+                sequence:
+                  type: integer
+                signature:
+                  type: string
+              type: object
+          type: object
         users:
           type: integer
       type: object

@@ -186,6 +186,12 @@ schema:
                   type: object
                 runtime:
                   properties:
+                    aliases:
+                      items:
+                        maxLength: 128
+                        type: string
+                      maxItems: 8
+                      type: array
                     args:
                       items:
                         maxLength: 4096
@@ -196,6 +202,21 @@ schema:
                       items:
                         maxLength: 4096
                         type: string
+                      maxItems: 32
+                      type: array
+                    dependsOn:
+                      items:
+                        properties:
+                          service:
+                            maxLength: 30
+                            type: string
+                          until:
+                            enum:
+                            - Started
+                            - Healthy
+                            - Completed
+                            type: string
+                        type: object
                       maxItems: 32
                       type: array
                     env:
@@ -236,6 +257,35 @@ schema:
                       type: string
                     init:
                       type: boolean
+                    localhost:
+                      items:
+                        maxLength: 30
+                        type: string
+                      maxItems: 8
+                      type: array
+                    mounts:
+                      items:
+                        properties:
+                          path:
+                            maxLength: 255
+                            type: string
+                          readOnly:
+                            type: boolean
+                          source:
+                            maxLength: 255
+                            minLength: 1
+                            type: string
+                          subPath:
+                            maxLength: 255
+                            type: string
+                          temporary:
+                            type: boolean
+                          volume:
+                            maxLength: 40
+                            type: string
+                        type: object
+                      maxItems: 32
+                      type: array
                     ports:
                       items:
                         properties:
@@ -270,6 +320,31 @@ schema:
                           minimum: 1
                           type: integer
                       type: object
+                    setup:
+                      items:
+                        properties:
+                          command:
+                            items:
+                              maxLength: 4096
+                              type: string
+                            maxItems: 32
+                            minItems: 1
+                            type: array
+                          name:
+                            maxLength: 63
+                            type: string
+                          timeoutSeconds:
+                            maximum: 7200
+                            minimum: 1
+                            type: integer
+                          when:
+                            enum:
+                            - EachStart
+                            - Once
+                            type: string
+                        type: object
+                      maxItems: 16
+                      type: array
                     shmSize: {}
                     stopTimeoutSeconds:
                       maximum: 600
@@ -285,6 +360,9 @@ schema:
                     memory: {}
                     storage: {}
                   type: object
+                stack:
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
               type: object
           type: object
         managementPolicies:
@@ -438,6 +516,27 @@ schema:
                     reason:
                       type: string
                   type: object
+                services:
+                  items:
+                    properties:
+                      cpu: {}
+                      memory: {}
+                      message:
+                        type: string
+                      name:
+                        type: string
+                      state:
+                        enum:
+                        - Pending
+                        - Waiting
+                        - Starting
+                        - Running
+                        - Completed
+                        - Stopped
+                        - Failed
+                        type: string
+                    type: object
+                  type: array
                 unmeasured:
                   type: string
                 variablesWait:

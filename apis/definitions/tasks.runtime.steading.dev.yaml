@@ -9,6 +9,27 @@ schema:
       properties:
         forProvider:
           properties:
+            beside:
+              items:
+                properties:
+                  id:
+                    type: string
+                  limit:
+                    type: string
+                  revision:
+                    type: integer
+                  store:
+                    properties:
+                      component:
+                        type: string
+                      kind:
+                        type: string
+                      name:
+                        type: string
+                    type: object
+                type: object
+              maxItems: 3
+              type: array
             claim:
               properties:
                 name:
@@ -175,6 +196,24 @@ schema:
       properties:
         atProvider:
           properties:
+            beside:
+              properties:
+                steps:
+                  items:
+                    properties:
+                      exited:
+                        type: boolean
+                      id:
+                        type: string
+                      report:
+                        type: string
+                      revision:
+                        type: integer
+                      silent:
+                        type: boolean
+                    type: object
+                  type: array
+              type: object
             ended:
               properties:
                 at:

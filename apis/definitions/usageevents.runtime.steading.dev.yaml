@@ -30,6 +30,8 @@ schema:
             uid:
               type: string
           type: object
+        tenantUID:
+          type: string
         time:
           type: string
         transition:
@@ -40,6 +42,11 @@ schema:
           - Deleted
           type: string
         version:
+          type: string
+        whileStopped:
+          enum:
+          - Keep
+          - GiveBack
           type: string
       type: object
   type: object

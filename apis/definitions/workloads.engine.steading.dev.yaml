@@ -128,6 +128,31 @@ schema:
                       minimum: 1
                       type: integer
                   type: object
+                setup:
+                  items:
+                    properties:
+                      command:
+                        items:
+                          maxLength: 4096
+                          type: string
+                        maxItems: 32
+                        minItems: 1
+                        type: array
+                      name:
+                        maxLength: 63
+                        type: string
+                      timeoutSeconds:
+                        maximum: 7200
+                        minimum: 1
+                        type: integer
+                      when:
+                        enum:
+                        - EachStart
+                        - Once
+                        type: string
+                    type: object
+                  maxItems: 16
+                  type: array
                 version:
                   type: string
               type: object

@@ -84,6 +84,31 @@ schema:
                   type: object
                 maxItems: 8
                 type: array
+              update:
+                properties:
+                  range:
+                    maxLength: 128
+                    type: string
+                  when:
+                    enum:
+                    - Immediately
+                    - InWindow
+                    - OnRequest
+                    type: string
+                  window:
+                    properties:
+                      durationSeconds:
+                        maximum: 604800
+                        minimum: 60
+                        type: integer
+                      start:
+                        maxLength: 128
+                        type: string
+                      timeZone:
+                        maxLength: 64
+                        type: string
+                    type: object
+                type: object
               values:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
@@ -222,6 +247,12 @@ schema:
           type: object
         runtime:
           properties:
+            aliases:
+              items:
+                maxLength: 128
+                type: string
+              maxItems: 8
+              type: array
             args:
               items:
                 maxLength: 4096
@@ -232,6 +263,21 @@ schema:
               items:
                 maxLength: 4096
                 type: string
+              maxItems: 32
+              type: array
+            dependsOn:
+              items:
+                properties:
+                  service:
+                    maxLength: 30
+                    type: string
+                  until:
+                    enum:
+                    - Started
+                    - Healthy
+                    - Completed
+                    type: string
+                type: object
               maxItems: 32
               type: array
             env:
@@ -272,6 +318,35 @@ schema:
               type: string
             init:
               type: boolean
+            localhost:
+              items:
+                maxLength: 30
+                type: string
+              maxItems: 8
+              type: array
+            mounts:
+              items:
+                properties:
+                  path:
+                    maxLength: 255
+                    type: string
+                  readOnly:
+                    type: boolean
+                  source:
+                    maxLength: 255
+                    minLength: 1
+                    type: string
+                  subPath:
+                    maxLength: 255
+                    type: string
+                  temporary:
+                    type: boolean
+                  volume:
+                    maxLength: 40
+                    type: string
+                type: object
+              maxItems: 32
+              type: array
             ports:
               items:
                 properties:
@@ -306,6 +381,31 @@ schema:
                   minimum: 1
                   type: integer
               type: object
+            setup:
+              items:
+                properties:
+                  command:
+                    items:
+                      maxLength: 4096
+                      type: string
+                    maxItems: 32
+                    minItems: 1
+                    type: array
+                  name:
+                    maxLength: 63
+                    type: string
+                  timeoutSeconds:
+                    maximum: 7200
+                    minimum: 1
+                    type: integer
+                  when:
+                    enum:
+                    - EachStart
+                    - Once
+                    type: string
+                type: object
+              maxItems: 16
+              type: array
             shmSize: {}
             stopTimeoutSeconds:
               maximum: 600
@@ -315,6 +415,259 @@ schema:
               maxLength: 255
               type: string
           type: object
+        services:
+          items:
+            properties:
+              aliases:
+                items:
+                  maxLength: 128
+                  type: string
+                maxItems: 8
+                type: array
+              args:
+                items:
+                  maxLength: 16384
+                  type: string
+                maxItems: 128
+                type: array
+              command:
+                items:
+                  maxLength: 16384
+                  type: string
+                maxItems: 128
+                type: array
+              cpu:
+                maxLength: 10
+              dependsOn:
+                items:
+                  properties:
+                    service:
+                      maxLength: 30
+                      type: string
+                    until:
+                      enum:
+                      - Started
+                      - Healthy
+                      - Completed
+                      type: string
+                  type: object
+                maxItems: 32
+                type: array
+              env:
+                items:
+                  properties:
+                    from:
+                      properties:
+                        key:
+                          maxLength: 253
+                          type: string
+                        kind:
+                          enum:
+                          - Secret
+                          - ConfigMap
+                          type: string
+                        name:
+                          maxLength: 253
+                          type: string
+                      type: object
+                    name:
+                      maxLength: 128
+                      type: string
+                    value:
+                      maxLength: 16384
+                      type: string
+                  type: object
+                maxItems: 256
+                type: array
+              envFrom:
+                items:
+                  properties:
+                    kind:
+                      enum:
+                      - Secret
+                      - ConfigMap
+                      type: string
+                    name:
+                      maxLength: 253
+                      type: string
+                  type: object
+                maxItems: 8
+                type: array
+              files:
+                items:
+                  properties:
+                    content:
+                      maxLength: 65536
+                      type: string
+                    executable:
+                      type: boolean
+                    from:
+                      properties:
+                        key:
+                          maxLength: 253
+                          type: string
+                        kind:
+                          enum:
+                          - Secret
+                          - ConfigMap
+                          type: string
+                        name:
+                          maxLength: 253
+                          type: string
+                      type: object
+                    path:
+                      maxLength: 255
+                      type: string
+                  type: object
+                maxItems: 128
+                type: array
+              image:
+                maxLength: 512
+                type: string
+              init:
+                type: boolean
+              localhost:
+                items:
+                  maxLength: 30
+                  type: string
+                maxItems: 8
+                type: array
+              memory:
+                maxLength: 12
+                type: string
+              mounts:
+                items:
+                  properties:
+                    path:
+                      maxLength: 255
+                      type: string
+                    readOnly:
+                      type: boolean
+                    source:
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                    subPath:
+                      maxLength: 255
+                      type: string
+                    temporary:
+                      type: boolean
+                    volume:
+                      maxLength: 40
+                      type: string
+                  type: object
+                maxItems: 32
+                type: array
+              name:
+                maxLength: 30
+                type: string
+              once:
+                type: boolean
+              ports:
+                items:
+                  maximum: 65535
+                  minimum: 1
+                  type: integer
+                maxItems: 32
+                type: array
+              ready:
+                properties:
+                  command:
+                    items:
+                      maxLength: 4096
+                      type: string
+                    maxItems: 32
+                    minItems: 1
+                    type: array
+                  path:
+                    maxLength: 512
+                    type: string
+                  port:
+                    maximum: 65535
+                    minimum: 1
+                    type: integer
+                  withinSeconds:
+                    maximum: 1500
+                    minimum: 1
+                    type: integer
+                type: object
+              share:
+                enum:
+                - Small
+                - Medium
+                - Large
+                type: string
+              shmSize:
+                maxLength: 12
+                type: string
+              stopTimeoutSeconds:
+                maximum: 600
+                minimum: 1
+                type: integer
+              stores:
+                items:
+                  properties:
+                    check:
+                      items:
+                        maxLength: 4096
+                        type: string
+                      maxItems: 32
+                      type: array
+                    container:
+                      maxLength: 253
+                      type: string
+                    down:
+                      type: boolean
+                    dump:
+                      items:
+                        maxLength: 4096
+                        type: string
+                      maxItems: 32
+                      type: array
+                    name:
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    options:
+                      additionalProperties:
+                        type: string
+                      maxProperties: 16
+                      type: object
+                    recipe:
+                      maxLength: 253
+                      type: string
+                    restore:
+                      items:
+                        maxLength: 4096
+                        type: string
+                      maxItems: 32
+                      type: array
+                    service:
+                      maxLength: 253
+                      type: string
+                    volumes:
+                      items:
+                        maxLength: 4096
+                        type: string
+                      maxItems: 32
+                      type: array
+                    workload:
+                      maxLength: 253
+                      type: string
+                  type: object
+                maxItems: 4
+                type: array
+              terminal:
+                type: boolean
+              user:
+                maxLength: 65
+                type: string
+              workingDir:
+                maxLength: 255
+                type: string
+            type: object
+          maxItems: 32
+          type: array
         size:
           properties:
             cpu: {}
@@ -336,9 +689,46 @@ schema:
           - remote-agent
           - local-agent
           type: string
+        update:
+          properties:
+            range:
+              maxLength: 128
+              type: string
+            when:
+              enum:
+              - Immediately
+              - InWindow
+              - OnRequest
+              type: string
+            window:
+              properties:
+                durationSeconds:
+                  maximum: 604800
+                  minimum: 60
+                  type: integer
+                start:
+                  maxLength: 128
+                  type: string
+                timeZone:
+                  maxLength: 64
+                  type: string
+              type: object
+          type: object
         version:
           maxLength: 128
           type: string
+        volumes:
+          items:
+            properties:
+              name:
+                maxLength: 40
+                type: string
+              size:
+                maxLength: 12
+                type: string
+            type: object
+          maxItems: 32
+          type: array
       type: object
     status:
       properties:
@@ -497,6 +887,27 @@ schema:
             visited:
               type: boolean
           type: object
+        services:
+          items:
+            properties:
+              cpu: {}
+              memory: {}
+              message:
+                type: string
+              name:
+                type: string
+              state:
+                enum:
+                - Pending
+                - Waiting
+                - Starting
+                - Running
+                - Completed
+                - Stopped
+                - Failed
+                type: string
+            type: object
+          type: array
         share:
           properties:
             cpu: {}
@@ -518,6 +929,41 @@ schema:
           items:
             type: string
           type: array
+        updates:
+          properties:
+            parts:
+              items:
+                properties:
+                  available:
+                    properties:
+                      digest:
+                        type: string
+                      version:
+                        type: string
+                    type: object
+                  claimed:
+                    type: string
+                  component:
+                    type: string
+                  digest:
+                    type: string
+                  message:
+                    type: string
+                  state:
+                    enum:
+                    - Current
+                    - Available
+                    - Updating
+                    - Failed
+                    - Unknown
+                    type: string
+                  version:
+                    type: string
+                type: object
+              type: array
+            request:
+              type: string
+          type: object
         url:
           type: string
       type: object

@@ -212,6 +212,17 @@ schema:
       type: object
     status:
       properties:
+        architectures:
+          items:
+            properties:
+              context:
+                type: string
+              names:
+                items:
+                  type: string
+                type: array
+            type: object
+          type: array
         backup:
           properties:
             lastSuccess:

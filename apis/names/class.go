@@ -16,6 +16,12 @@ const (
 	AnnotationStorageClass = "steading.dev/storage-class"
 	// AnnotationExtendedResources lists the extended resources that pods may ask for.
 	AnnotationExtendedResources = "steading.dev/extended-resources"
+	// AnnotationReservedTaints lists the taints that pods without a class may not tolerate, each as key=value:effect.
+	AnnotationReservedTaints = "steading.dev/reserved-taints"
+	// AnnotationReservedRuntimeClasses lists the RuntimeClasses that pods without a class may not name.
+	AnnotationReservedRuntimeClasses = "steading.dev/reserved-runtime-classes"
+	// AnnotationReservedResources lists the extended resources that pods without a class may not ask for.
+	AnnotationReservedResources = "steading.dev/reserved-resources"
 	// AnnotationAllowedImages lists the registries, paths and repositories of the images that pods may run.
 	AnnotationAllowedImages = "steading.dev/allowed-images"
 )

@@ -110,6 +110,9 @@ func HomeClaim(tenant string) string { return Release(tenant) + "-home" }
 // RuntimeContainer is the runtime's container. No component has this name, so it also stands for the runtime among components.
 const RuntimeContainer = "devops"
 
+// CloneContainer is the init container that clones the repository. Its termination message says why a ref was not checked out.
+const CloneContainer = "clone"
+
 // Component is the name of the Release of a component. The dot keeps it apart from all environments: acme-dev-db is an
 // environment, acme-dev.db the component db of acme-dev. Neither name has a dot of its own.
 func Component(tenant, environment, component string) string {

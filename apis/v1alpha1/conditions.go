@@ -72,6 +72,18 @@ const (
 	ReasonServerBroken      xpv2.ConditionReason = "ServerBroken"
 )
 
+// The condition of updates, and its reasons.
+const (
+	// ConditionUpdated is false while an update is under way, after one has failed, and while it is not known whether there is one.
+	// It is absent if the environment never had an update policy.
+	ConditionUpdated xpv2.ConditionType = "Updated"
+
+	ReasonUpdateAvailable xpv2.ConditionReason = "UpdateAvailable"
+	ReasonUpdating        xpv2.ConditionReason = "Updating"
+	ReasonUpdateFailed    xpv2.ConditionReason = "UpdateFailed"
+	ReasonUpdatesUnknown  xpv2.ConditionReason = "UpdatesUnknown"
+)
+
 // Condition types of a Tenant and a Context, besides those above.
 const (
 	// ConditionHomeReady is true when the tenant's namespace and its quota and role bindings exist.
@@ -124,6 +136,7 @@ const (
 	ReasonDockerDenied        xpv2.ConditionReason = "DockerDenied"
 	ReasonImageDenied         xpv2.ConditionReason = "ImageDenied"
 	ReasonHomeCannotShrink    xpv2.ConditionReason = "HomeCannotShrink"
+	ReasonServicesInvalid     xpv2.ConditionReason = "ServicesInvalid"
 	ReasonBelowFloor          xpv2.ConditionReason = "BelowFloor"
 	ReasonOverEnvironmentCap  xpv2.ConditionReason = "OverEnvironmentCap"
 	ReasonOverTenantTotal     xpv2.ConditionReason = "OverTenantTotal"
@@ -198,6 +211,7 @@ const (
 	ReasonRolledBack           xpv2.ConditionReason = "RolledBack"
 	ReasonImagePull            xpv2.ConditionReason = "ImagePull"
 	ReasonContainerCrashing    xpv2.ConditionReason = "ContainerCrashing"
+	ReasonSettingUp            xpv2.ConditionReason = "SettingUp"
 	ReasonCheckFailing         xpv2.ConditionReason = "CheckFailing"
 	ReasonQuotaExceeded        xpv2.ConditionReason = "QuotaExceeded"
 	ReasonUnschedulable        xpv2.ConditionReason = "Unschedulable"

@@ -42,6 +42,9 @@ type Environment struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.version) || !has(self.runtime) || !has(self.runtime.image) || self.runtime.image.matches(':[^/]+$')",message="version does not choose the tag of runtime.image; write the tag there, as in node:22"
 // +kubebuilder:validation:XValidation:rule="!has(self.from) || has(oldSelf.from)",message="from is for new environments; to replace the data of this one, create a TenantRestore"
 // +kubebuilder:validation:XValidation:rule="self.type == 'runtime' || !(has(self.from) || has(self.backup))",message="from and backup are for type runtime only; remove them or set type: runtime"
+// +kubebuilder:validation:XValidation:rule="self.type == 'runtime' || !(has(self.services) || has(self.volumes))",message="services and volumes are for type runtime only; remove them or set type: runtime"
+// +kubebuilder:validation:XValidation:rule="!has(self.update) || self.type == 'runtime' && (has(self.runtime) && has(self.runtime.image) || has(self.version) && has(self.update.range))",message="update needs type runtime with runtime.image, or with version and update.range"
+// +kubebuilder:validation:XValidation:rule="!has(self.update) || !has(self.runtime) || !has(self.runtime.image) || !self.runtime.image.contains('@') || self.runtime.image.matches(':[^/@]+@')",message="update follows a tag, and runtime.image has only a digest; add the tag, as in node:22@sha256:..."
 type EnvironmentSpec struct {
 	// Type is runtime, remote-agent or local-agent. The platform deploys runtime only. The other two are records of
 	// environments that run elsewhere, and stay Registered. It cannot be changed.
@@ -61,6 +64,29 @@ type EnvironmentSpec struct {
 	// is. Default: the tenant's or the platform's image at version, with 4 CPU and 16Gi.
 	// +optional
 	Runtime *Runtime `json:"runtime,omitempty"`
+
+	// Update moves the runtime to newer images, and back if one fails. The claim is not written: status.updates says what runs. With
+	// runtime.image the digest is pinned, so adding update restarts the runtime once. Removing it, or naming another image or
+	// version, deploys what the claim names, even if that is older. Default: no updates.
+	// +optional
+	Update *UpdatePolicy `json:"update,omitempty"`
+
+	// Services are further containers, which reach each other by name and start in order. They run on the runtime's node and within
+	// the same size. With neither version nor runtime.image, the environment consists of them alone. A change has to be admitted again,
+	// restarts only the services that it touches, and is rolled back as a whole if it fails. Default: none.
+	// +optional
+	// +kubebuilder:validation:MaxItems=32
+	// +listType=map
+	// +listMapKey=name
+	Services []Service `json:"services,omitempty"`
+
+	// Volumes that services and the runtime can mount. One that is removed from the list is kept, and listed in status.keptVolumes.
+	// Default: none.
+	// +optional
+	// +kubebuilder:validation:MaxItems=32
+	// +listType=map
+	// +listMapKey=name
+	Volumes []Volume `json:"volumes,omitempty"`
 
 	// Repository is cloned into the home at the first start, and never over what is there. A change restarts the runtime.
 	// Default: none.
@@ -186,7 +212,8 @@ type Expose struct {
 
 	// Services to expose, each as <service> or <service>:<port>, with the port's number or name. The name
 	// <service>.<tenant>-<environment>.<zone> leads to the Service <tenant>-<service> in the environment's namespace. A
-	// component is exposed by its own name. Without a port it is 80, or else the one called http.
+	// component is exposed by its own name. Without a port it is 80, or else the one called http. An entry of spec.services is exposed
+	// by its own name too, by default with its port 80 or else its first.
 	// Default [mcp]. A service that is removed from the list loses its name and route. With runtime.image, [mcp] stands
 	// for the first of runtime.ports, unless one of them is called mcp.
 	// +optional
@@ -232,6 +259,12 @@ type Component struct {
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9_][A-Za-z0-9._+-]*$`
 	Version string `json:"version"`
+
+	// Update moves the component to newer versions of its chart, and back if one fails. The claim is not written: status.updates says
+	// what runs. Removing it, or naming another version, deploys what the claim names, even if that is older. Default: no updates.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="has(self.range)",message="a component is updated within a range; set update.range, such as 1.4.x"
+	Update *UpdatePolicy `json:"update,omitempty"`
 
 	// Values for the chart. They override those of valuesFrom. They are not secret: put secrets into a Secret that
 	// valuesFrom names. At most 32 KiB. Default: the chart's own. A change has to be admitted again, and redeploys the
@@ -352,6 +385,10 @@ type EnvironmentStatus struct {
 	// +optional
 	Image *ChosenImage `json:"image,omitempty"`
 
+	// Updates has the version and digest of each part that has an update policy, and what is newer.
+	// +optional
+	Updates *UpdatesStatus `json:"updates,omitempty"`
+
 	// Hostname of the first exposed service. Absent while it has none.
 	// +optional
 	Hostname string `json:"hostname,omitempty"`
@@ -410,7 +447,13 @@ type EnvironmentStatus struct {
 	// +listMapKey=name
 	Components []ComponentStatus `json:"components,omitempty"`
 
-	// KeptVolumes are those that removed components have left. They count towards the storage of the size until they are purged.
+	// Services in the order of the spec, each with its part of the size.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	Services []ServiceStatus `json:"services,omitempty"`
+
+	// KeptVolumes are those that removed components have left, or that were removed from spec.volumes. They count towards the storage of the size until they are purged.
 	// +optional
 	// +listType=atomic
 	KeptVolumes []KeptVolume `json:"keptVolumes,omitempty"`

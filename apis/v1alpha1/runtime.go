@@ -7,6 +7,7 @@ import "k8s.io/apimachinery/pkg/api/resource"
 // +kubebuilder:validation:XValidation:rule="has(self.image) || !has(self.ports) || self.ports.all(p, p.name != 'mcp')",message="the default image has a port called mcp already; choose another name"
 // +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.image)",message="the default image has health checks of its own; set image, or remove ready"
 // +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.ready.port) || has(self.ready.command) || has(self.ports) && size(self.ports) > 0",message="ready has no port to check; set ready.port, or add one to ports"
+// +kubebuilder:validation:XValidation:rule="!has(self.setup) || has(self.image)",message="the default image has no set-up; set image, or remove setup"
 type Runtime struct {
 	// Image to run, such as node:22, from a registry that the operator allows. It runs as its own user, without a token of the
 	// cluster. Each VOLUME that it declares is kept. Default: the tenant's or the platform's image at spec.version.
@@ -60,6 +61,15 @@ type Runtime struct {
 	// +optional
 	Home *HomeVolume `json:"home,omitempty"`
 
+	// Setup are commands that run in order before the runtime's own, in its container and as its user. They start in the clone, or
+	// else in the working directory, and their output is in the log. If one fails, the container exits and is tried again. The
+	// runtime is ready only after them. Default: none.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=16
+	Setup []SetupStep `json:"setup,omitempty"`
+
 	// Ready is the check that decides whether the runtime is ready, and whether a change is rolled back. It never restarts the
 	// runtime. Default: the runtime is ready when it has run for five seconds.
 	// +optional
@@ -82,6 +92,8 @@ type Runtime struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')",message="shmSize is a number from 1 with a unit, such as 256Mi or 2Gi"
 	ShmSize *resource.Quantity `json:"shmSize,omitempty"`
+
+	Links `json:",inline"`
 }
 
 // A ReadyCheck asks whether the runtime works: by a TCP connection, an HTTP request or a command.

@@ -258,6 +258,12 @@ type TenantStatus struct {
 	// +listType=atomic
 	Classes []OfferedClass `json:"classes,omitempty"`
 
+	// Architectures of the nodes on each of the tenant's contexts, for building images. Absent without spec.registry, and for a
+	// context whose nodes cannot be read.
+	// +optional
+	// +listType=atomic
+	Architectures []ContextArchitectures `json:"architectures,omitempty"`
+
 	// Backup sums up the scheduled backups. The condition BackedUp says what is wrong with them.
 	// +optional
 	Backup *BackupStatus `json:"backup,omitempty"`
@@ -266,6 +272,15 @@ type TenantStatus struct {
 	// +optional
 	// +listType=atomic
 	RecentUsageEvents []UsageRecord `json:"recentUsageEvents,omitempty"`
+}
+
+// ContextArchitectures says which images can run on a context.
+type ContextArchitectures struct {
+	// Context is the name of a Context, or "platform".
+	Context string `json:"context"`
+	// Names of its Linux nodes' architectures: amd64, arm64.
+	// +listType=atomic
+	Names []string `json:"names"`
 }
 
 // EnvironmentCounts counts a tenant's environments.

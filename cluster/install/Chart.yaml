@@ -1,11 +1,15 @@
 apiVersion: v2
 name: steading
-description: What Steading needs on a control plane besides its packages. Accounts, roles, admission and network policies, and how its processes run.
+description: Steading on a control plane with Crossplane. Accounts, roles, admission and network policies, and on request the packages and their settings.
 type: application
 # The build sets both versions to that of the packages.
-version: 0.1.0
-appVersion: v0.1.0
+version: 0.3.0
+appVersion: v0.3.0
 kubeVersion: ">=1.32.0-0"
 home: https://github.com/steading-dev/steading
 sources:
 - https://github.com/steading-dev/steading/tree/main/cluster/install
+# The build sets these too: the registry that the packages name each other by, and whether it has flat names.
+annotations:
+  steading.dev/built-for: ghcr.io/steading-dev
+  steading.dev/flat: "false"

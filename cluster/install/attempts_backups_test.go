@@ -27,6 +27,8 @@ func attemptsOnBackups() map[string]map[string]attempt {
 			"the provider reports":   {reason: "It keeps the status.", as: asPackage, do: changeStatus(nightly, "status: {phase: Complete}")},
 			"an owner schedules":     {reason: "It would push good backups out.", as: owner, do: create(export("tenant-acme", "spec: {trigger: Schedule}")), want: "leave it out"},
 			"somebody reports":       {reason: "Retention trusts it.", as: argocd, do: changeStatus(nightly, "status: {phase: Complete}"), want: "writes the status"},
+			"an update exports":      {reason: "It asks as an owner does.", as: runtime, do: create(export("tenant-acme", ""))},
+			"an update elsewhere":    {reason: "It serves claims only.", as: runtime, do: create(export("acme-dev", "")), want: "set metadata.namespace"},
 			"an export elsewhere":    {reason: "It is nobody's.", as: argocd, do: create(export("tenant-squatter", "")), want: "set metadata.namespace"},
 		},
 		"refuse-provider-backup-elsewhere": {

@@ -30,6 +30,7 @@ func attemptsOnMachinery() map[string]map[string]attempt {
 		ledger    = "Ledger.runtime.steading.dev/v1alpha1 steading-system/acme"
 		torn      = "Ledger.runtime.steading.dev/v1alpha1 steading-system/broken"
 		event     = "UsageEvent.runtime.steading.dev/v1alpha1 steading-system/acme-dev-provisioned"
+		day       = "UsageDay.runtime.steading.dev/v1alpha1 "
 		more      = "spec: {forProvider: {caps: {cpu: '64'}}}"
 		free      = "metadata: {finalizers: null}"
 	)
@@ -40,6 +41,12 @@ func attemptsOnMachinery() map[string]map[string]attempt {
 	newLedger := "apiVersion: runtime.steading.dev/v1alpha1\nkind: Ledger\nmetadata: {name: mine, namespace: steading-system}"
 	newEvent := "apiVersion: runtime.steading.dev/v1alpha1\nkind: UsageEvent\nmetadata: {name: mine, namespace: steading-system}\n" +
 		"spec: {identity: {tenant: acme, environment: dev, uid: x}, transition: Deleted, time: '2026-01-01T00:00:00Z'}"
+	newDay := func(namespace string) string {
+		return "apiVersion: runtime.steading.dev/v1alpha1\nkind: UsageDay\nmetadata: {name: mine, namespace: " + namespace + "}\n" +
+			"spec: {tenant: acme, start: '2026-01-01T00:00:00Z'}"
+	}
+	newSample := "apiVersion: runtime.steading.dev/v1alpha1\nkind: UsageSample\nmetadata: {name: mine, namespace: steading-system}\n" +
+		"spec: {time: '2026-01-01T00:00:00Z', environments: []}"
 	return map[string]map[string]attempt{
 		"refuse-changing-composites": {
 			"crossplane makes one":              {reason: "It does.", as: crossplane, do: create(newComposite)},
@@ -97,6 +104,16 @@ func attemptsOnMachinery() map[string]map[string]attempt {
 			"somebody labels":          {reason: "It is not his.", as: argocd, do: change(event, "metadata: {labels: {billed: never}}"), want: "only an operator"},
 			"crossplane deletes":       {reason: "It has no business there.", as: crossplane, do: remove(event), want: "only an operator"},
 			"the namespace controller": {reason: "Not even with steading-system.", as: namespaceController, do: remove(event), want: "only an operator"},
+
+			"the provider prunes":         {reason: "The days have what it counted for.", as: provider, do: remove(event)},
+			"the provider keeps a day":    {reason: "It does.", as: provider, do: create(newDay("steading-system"))},
+			"the provider copies a day":   {reason: "For the owners.", as: provider, do: create(newDay("tenant-acme"))},
+			"a copy elsewhere":            {reason: "Others may not see it.", as: provider, do: create(newDay("default")), want: "in their tenant's namespace"},
+			"somebody writes a day":       {reason: "It is what is billed.", as: argocd, do: create(newDay("tenant-acme")), want: "only an operator"},
+			"a copy goes with its tenant": {reason: "The original stays.", as: namespaceController, do: remove(day + "tenant-acme/acme-20260101")},
+			"a day outlives everything":   {reason: "As events do.", as: namespaceController, do: remove(day + "steading-system/acme-20260101"), want: "only an operator"},
+			"the provider samples":        {reason: "It does.", as: provider, do: create(newSample)},
+			"somebody samples":            {reason: "Nobody else measures.", as: argocd, do: create(newSample), want: "nobody else may write one"},
 		},
 		"refuse-writing-ledgers": {
 			"the provider opens one":             {reason: "It does.", as: provider, do: create(newLedger)},

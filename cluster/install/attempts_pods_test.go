@@ -10,8 +10,10 @@ func podIn(namespace, spec string) string {
 }
 
 // workloadInClass is a workload in acme-gpu whose pods have this spec.
-func workloadInClass(kind, pod string) string {
-	const meta = "\nmetadata: {name: test, namespace: acme-gpu}\nspec: "
+func workloadInClass(kind, pod string) string { return workloadIn("acme-gpu", kind, pod) }
+
+func workloadIn(namespace, kind, pod string) string {
+	meta := "\nmetadata: {name: test, namespace: " + namespace + "}\nspec: "
 	job := "{template: {spec: {restartPolicy: Never, " + pod + "}}}"
 	switch kind {
 	case "Job":
@@ -29,7 +31,48 @@ func volumeClaim(namespace, annotations, spec string) string {
 }
 
 func attemptsOnPods() map[string]map[string]attempt {
-	return map[string]map[string]attempt{"refuse-leaving-classes": attemptsOnClasses(), "refuse-unlisted-images": attemptsOnImages()}
+	return map[string]map[string]attempt{
+		"refuse-leaving-classes": attemptsOnClasses(), "refuse-entering-classes": attemptsWithoutAClass(),
+		"refuse-unlisted-images": attemptsOnImages(),
+	}
+}
+
+func attemptsWithoutAClass() map[string]attempt {
+	const old = "Deployment.apps/v1 acme-plain/old"
+	workload := func(kind, pod, want string) attempt {
+		return attempt{reason: "A chart makes it.", as: argocd, do: create(workloadIn("acme-plain", kind, pod)), want: want}
+	}
+	tolerating := func(toleration, want string) attempt {
+		return workload("Job", "tolerations: ["+toleration+"], "+oneContainer, want)
+	}
+	asking := func(limits, want string) attempt {
+		return workload("Job", oneContainer+", initContainers: [{name: i, image: node, resources: {limits: {"+limits+"}}}]", want)
+	}
+	all := map[string]attempt{
+		"nothing reserved": {reason: "A platform without classes is as before.", as: argocd,
+			do: create(workloadIn("acme-night", "Job", "nodeName: node-0, tolerations: [{operator: Exists}], "+oneContainer))},
+		"scaling an older workload": {reason: "It has to be able to stop.", as: argocd, do: change(old, "spec: {replicas: 1}")},
+		"changing an older workload": {reason: "It has to leave the nodes.", as: argocd,
+			do: change(old, "spec: {template: {spec: {hostname: h}}}"), want: "may not tolerate"},
+
+		"the class's taint":   tolerating("{key: pool, value: gpu, effect: NoSchedule}", "may not tolerate the taint pool=gpu:NoSchedule"),
+		"any value":           tolerating("{key: pool, operator: Exists}", "pool=gpu:NoSchedule"),
+		"one of any":          tolerating("{key: spot, value: x, effect: NoExecute}", "spot=*:*"),
+		"another value":       tolerating("{key: pool, value: shared}", ""),
+		"another effect":      tolerating("{key: pool, value: gpu, effect: NoExecute}", ""),
+		"another key":         tolerating("{key: arch, operator: Exists}", ""),
+		"the class's GPU":     asking("nvidia.com/gpu: 1", "may not ask for nvidia.com/gpu"),
+		"none of it":          asking("nvidia.com/gpu: 0, cpu: 1", ""),
+		"another resource":    asking("example.com/fuse: 1", ""),
+		"the class's runtime": workload("Job", "runtimeClassName: gvisor, "+oneContainer, "may not set runtimeClassName: gvisor"),
+		"another runtime":     workload("Job", "runtimeClassName: runc, "+oneContainer, ""),
+		"a named node":        workload("Job", "nodeName: node-0, "+oneContainer, "may not set nodeName"),
+	}
+	for _, kind := range []string{"CronJob", "Deployment", "Job", "StatefulSet"} {
+		all["an ordinary "+kind] = workload(kind, oneContainer, "")
+		all[kind+" for any taint"] = workload(kind, "tolerations: [{operator: Exists}], "+oneContainer, "set spec.class")
+	}
+	return all
 }
 
 func attemptsOnClasses() map[string]attempt {

@@ -32,6 +32,25 @@ func environment(name, namespace, spec string) string {
 	return "apiVersion: steading.dev/v1alpha1\nkind: Environment\nmetadata: {name: " + name + ", namespace: " + namespace + "}\nspec: " + spec + "\n"
 }
 
+// saved is the claim shop as kubectl get prints it, under a name.
+func saved(name string) string {
+	return `apiVersion: steading.dev/v1alpha1
+kind: Environment
+metadata:
+  name: ` + name + `
+  namespace: tenant-acme
+  annotations: {crossplane.io/external-name: shop}
+  finalizers: [finalizer.apiextensions.crossplane.io]
+spec:
+  type: runtime
+  compositeDeletePolicy: Foreground
+  compositionRef: {name: environment}
+  compositionRevisionRef: {name: environment-3c1d0a7}
+  compositionUpdatePolicy: Automatic
+  resourceRef: {apiVersion: steading.dev/v1alpha1, kind: XEnvironment, name: shop-x7k2p}
+`
+}
+
 func contextClaim(name, namespace string) string {
 	return "apiVersion: steading.dev/v1alpha1\nkind: Context\nmetadata: {name: " + name + ", namespace: " + namespace + "}\n" +
 		"spec: {server: 'https://203.0.113.7:6443', caBundle: LS0t, credentials: {secretRef: {name: edge}}}\n"
@@ -132,6 +151,9 @@ func attemptsOnClaims() map[string]map[string]attempt {
 			"pinning a composite": {reason: "It would bind another's composite.", as: owner,
 				do:   create(environment("test", "tenant-acme", "{type: runtime, resourceRef: {apiVersion: steading.dev/v1alpha1, kind: XEnvironment, name: victim}}")),
 				want: "spec.resourceRef cannot be set, changed or removed: Crossplane keeps it"},
+			"applying a saved claim": {reason: "One message has all that is to change.", as: owner, do: create(saved("shop")),
+				want: "Take these out of the manifest: spec.resourceRef, spec.compositionRef, spec.compositionRevisionRef, spec.compositionUpdatePolicy, " +
+					"metadata.finalizers, the annotations and labels crossplane.io/external-name, and also metadata.uid"},
 			"dropping the composite": {reason: "What kubectl replace does.", as: owner, do: change(dev, "spec: {resourceRef: null}"), want: "use kubectl apply or patch, not replace"},
 			"another composite":      {reason: "As above, later.", as: argocd, do: change(dev, "spec: {resourceRef: {name: victim}}"), want: "spec.resourceRef"},
 			"a composition": {reason: "A composition says what is made.", as: owner,
@@ -170,6 +192,8 @@ func attemptsOnClaims() map[string]map[string]attempt {
 		"refuse-losing-composites": {
 			"an operator changing something else": {reason: "The composite stays.", as: operator, do: change(dev, "spec: {version: 1.5.0}")},
 			"an operator replacing a claim":       {reason: "It would make a second composite.", as: operator, do: change(dev, "spec: {resourceRef: null}"), want: "use kubectl apply or patch, not replace"},
+			"an operator applying a saved claim":  {reason: "Crossplane makes its composite again.", as: operator, do: create(saved("shop"))},
+			"an operator copying a saved claim":   {reason: "The composite is the original's.", as: operator, do: create(saved("copy")), want: "the copy of another claim"},
 			"an operator binding another":         {reason: "As above.", as: operator, do: change(dev, "spec: {resourceRef: {name: other}}"), want: "spec.resourceRef cannot be changed"},
 		},
 		"refuse-moving-environments": {

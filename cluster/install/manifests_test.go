@@ -186,7 +186,7 @@ func TestProvidersAreNarrowedWhereverTheyWrite(t *testing.T) {
 		// what he may not know. Of Rancher's projects it writes none: a webhook only asks for the verb.
 		"provider-runtime": {
 			roles:    []string{"steading:provider-runtime"},
-			policies: []string{"refuse-provider-elsewhere", "refuse-provider-foreign-namespaces"},
+			policies: []string{"refuse-provider-elsewhere", "refuse-provider-foreign-namespaces", "refuse-forging-backups", "refuse-changing-usage-events"},
 			exempt: []string{"events", "runtime.steading.dev/clusterproviderconfigs", "runtime.steading.dev/clusterproviderconfigs/status",
 				"steading.dev/contexts", "steading.dev/contexts/status", "steading.dev/environments", "steading.dev/environments/status",
 				"steading.dev/runnerpools", "steading.dev/tenants/status", "management.cattle.io/projects",

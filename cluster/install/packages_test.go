@@ -76,6 +76,7 @@ func TestConfigurationAloneInstallsThePlatform(t *testing.T) { //nolint:tparalle
 		s.waitHealthy(t, mirror, "v0.2.0")
 		s.checkFunctionIsCalled(t)
 	})
+	t.Run("taken over by the chart", s.takeOver)
 	t.Run("uninstall", func(t *testing.T) {
 		s.uninstallPackages(t, mirror)
 		s.uninstallChart(t)

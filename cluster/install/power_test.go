@@ -88,7 +88,7 @@ func (c *cluster) testPower(t *testing.T) {
 			},
 			not: []string{
 				"create boundaries.runtime.steading.dev steading-system/*", "delete boundaries.runtime.steading.dev steading-system/x", "update boundaries.runtime.steading.dev acme-dev/x",
-				"update usageevents.runtime.steading.dev steading-system/x", "delete usageevents.runtime.steading.dev steading-system/x",
+				"update usageevents.runtime.steading.dev steading-system/x", "delete usagedays.runtime.steading.dev steading-system/x",
 				"create environments.steading.dev tenant-acme/*", "update environments.steading.dev tenant-acme/dev", "delete tenants.steading.dev steading-system/acme",
 				"get xenvironments.steading.dev -/dev-x", "list secrets -/*", "list secrets steading-system/*", "watch secrets -/*", "get secrets acme-dev/x", "get secrets kube-system/x",
 				"create dnsendpoints.externaldns.k8s.io acme-dev/*", "create certificates.cert-manager.io acme-dev/*", "create secrets steading-edge/*", "update secrets steading-edge/x",

@@ -2,6 +2,24 @@
 # published chart defaults to the registry that it was published to.
 registry: ghcr.io/steading-dev
 
+packages:
+  # Installs and upgrades the packages with the chart, and applies the settings below. Helm returns once the platform takes claims.
+  # Uninstalling the chart leaves both, so that it deletes no claim.
+  install: false
+  # Secrets in crossplane-system with a credential for the registry.
+  pullSecrets: []
+
+# The spec of each provider's ClusterProviderConfig: docs/reference/fields/settings.md. It needs packages.install. A field that you
+# give replaces its default as a whole. The defaults are in templates/_setup.tpl.
+settings: {}
+  # runtime:
+  #   allowedImages: [docker.io/library, ghcr.io/acme]
+  # forgejo:
+  #   runnerImage: code.forgejo.org/forgejo/runner:12@sha256:...
+  # backup:
+  #   destination: {endpoint: "https://s3.example.com", bucket: backups, credentialsSecretRef: {name: backup-bucket}}
+  #   keysSecretRef: {name: backup-keys}
+
 # Overrides for the pods of the function and the providers. The defaults are in the chart's folder runtimes/.
 runtimes:
   function-steading: {}

@@ -30,7 +30,13 @@ func Compose(in compose.Input) (compose.Output, error) {
 	if err != nil {
 		return compose.Output{}, err
 	}
+	if err := s.takeUpdates(); err != nil {
+		return compose.Output{}, err
+	}
 	out, err := s.compose()
+	if err == nil {
+		err = s.emitUpdater(&out)
+	}
 	if err != nil {
 		return compose.Output{}, err
 	}
@@ -99,6 +105,8 @@ type stages struct {
 	// saving is what waits for that export, or nil. Saved is true in the run that lets it be deleted.
 	saving *backupv1.FinalExportParameters
 	saved  bool
+
+	updates updates
 }
 
 func observe(in compose.Input) (*stages, error) {

@@ -8,13 +8,14 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// keptVolumes returns the volumes that removed components have left. A component that is back has found its own again.
+// keptVolumes returns the volumes that removed components have left, and those that were removed from spec.volumes.
+// A component that is back has found its own again.
 func (s *stages) keptVolumes() (all []steading.KeptVolume) {
 	if s.boundary == nil {
 		return nil
 	}
 	for _, v := range s.boundary.Status.AtProvider.KeptVolumes {
-		if !s.claims(v.Component) && s.components[v.Component] == nil {
+		if !s.claims(v.Component) && s.components[v.Component] == nil && !s.listsVolume(v.Name) {
 			all = append(all, v)
 		}
 	}

@@ -105,6 +105,14 @@ func TestEnvironmentComesUpStageByStage(t *testing.T) {
 	}
 }
 
+func TestAStopIsNotCalledAnInstallation(t *testing.T) {
+	l := provisioned(t)
+	l.setSpec(func(s *steading.EnvironmentSpec) { s.State = steading.StateStopped }).run()
+	if c := condition(l.run().out, steading.ConditionDeployed); c.Message != "stopping" {
+		t.Errorf("before its Release has answered, the claim says %+v", c)
+	}
+}
+
 // A foreign namespace needs an operator, so it also gets an event.
 func TestAForeignNamespaceIsToldOnce(t *testing.T) {
 	l := begin(t, running()).want(steading.EnvironmentPending, false, placement)

@@ -42,7 +42,7 @@ func (s *stages) clusterOnly() []string {
 	if spec.StopAfterIdle != "" {
 		fields = append(fields, "spec.stopAfterIdle")
 	}
-	return append(fields, needsGate(spec.Expose)...)
+	return slices.Concat(fields, stackFields(spec), needsGate(spec.Expose))
 }
 
 // composeOnMachine completes an output that has the Placement.

@@ -41,9 +41,9 @@ func (s *stages) givesBack() bool {
 	return t != nil && t.WhileStopped == steading.StoppedGiveBack
 }
 
-// power returns the claim's power state, unless admission, a pending restore or a restart keeps the environment stopped.
+// power returns the claim's power state, unless admission, a pending restore, a restart or a failed update keeps the environment stopped.
 func (s *stages) power() steading.Power {
-	if s.schedule().Stops() || s.givenBack() || s.awaitsData() || s.restarts() {
+	if s.schedule().Stops() || s.givenBack() || s.awaitsData() || s.restarts() || s.updates.status.Attempt.GoesBack() {
 		return steading.PowerStopped
 	}
 	return s.claimedPower()

@@ -73,6 +73,10 @@ func (s *stages) emitBoundary(out *compose.Output) error {
 	p.BehindLogin = s.behindLogin()
 	if t := s.placement.Status.AtProvider.Tenant; t != nil {
 		p.Owners, p.AllowedImages = t.Owners, enforcedImages(t)
+		// A tenant decides itself who uses the nodes of its own cluster.
+		if g.Class == nil && g.Context == steading.PlatformContext {
+			p.Reserved = t.Reserved
+		}
 		if t.Registry != nil {
 			p.PullSecretRef = t.Registry.PullSecretRef
 		}

@@ -79,6 +79,9 @@ func (s *stages) workloadOf(g runtimev1.Grant) enginev1.WorkloadParameters {
 	if len(r.Ports) > 0 {
 		p.Environment.Ports = &r.Ports
 	}
+	if len(r.Setup) > 0 {
+		p.Environment.Setup = &r.Setup
+	}
 	if r.Image == "" {
 		p.User, p.Capabilities = defaultUser, &enginev1.Capabilities{Drop: []string{"ALL"}}
 	} else {

@@ -33,7 +33,8 @@ func TestNoFieldOfTheRuntimeIsDroppedOnAMachine(t *testing.T) {
 		if granted[field] {
 			carried, carriedNow = asked, askedNow
 		}
-		if walked++; equality.Semantic.DeepEqual(carried, carriedNow) {
+		refused := len(stackFields(steading.EnvironmentSpec{Runtime: &r})) > 0
+		if walked++; !refused && equality.Semantic.DeepEqual(carried, carriedNow) {
 			t.Errorf("spec.runtime's %s has no effect on a machine: carry it over in workloadOf, or refuse it in clusterOnly", field)
 		}
 	})

@@ -19,9 +19,12 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// version returns spec.version, or else the image's tag, a prefix of its digest, or "latest".
+// version returns spec.version, or else the image's tag, a prefix of its digest, or "latest". Services alone are named by their digest.
 func (s *stages) version() string {
 	spec := s.env.Spec
+	if spec.ServicesAlone() {
+		return s.workspaceDigest()[:7]
+	}
 	if spec.Version != "" || spec.Runtime == nil || spec.Runtime.Image == "" {
 		return spec.Version
 	}
@@ -42,13 +45,17 @@ func (s *stages) nothingToRun() string {
 	return "nothing runs: set spec.runtime.image, or spec.version for the default image"
 }
 
-// workspaceDigest identifies the claim's runtime and repository. It is empty if the claim has neither.
+// workspaceDigest identifies the claim's runtime, repository and services. It is empty if the claim has none of them.
 func (s *stages) workspaceDigest() string {
 	spec := s.env.Spec
-	if spec.Runtime == nil && spec.Repository == nil {
+	if spec.Runtime == nil && spec.Repository == nil && !hasStack(spec) {
 		return ""
 	}
-	raw, _ := json.Marshal([]any{spec.Runtime, spec.Repository}) //nolint:errchkjson // Both were read from JSON.
+	parts := []any{spec.Runtime, spec.Repository}
+	if hasStack(spec) {
+		parts = append(parts, spec.Services, spec.Volumes, spec.ServicesAlone())
+	}
+	raw, _ := json.Marshal(parts) //nolint:errchkjson // All were read from JSON.
 	sum := sha256.Sum256(raw)
 	return hex.EncodeToString(sum[:16])
 }
@@ -68,12 +75,15 @@ func (s *stages) requestWorkspace() *runtimev1.WorkspaceRequest {
 	if needsDockerLike(s.env.Spec) {
 		request.Feature = runtimev1.FeatureDockerLike
 	}
+	if request.Services = s.requestServices(); request.Services != nil {
+		request.Feature = runtimev1.FeatureServices
+	}
 	return request
 }
 
 // needsDockerLike reports whether the claim uses a setting that runtime charts before 0.3.0 lack.
 func needsDockerLike(spec steading.EnvironmentSpec) bool {
-	if r := spec.Runtime; r != nil && (r.Ready != nil || r.Init != nil || r.StopTimeoutSeconds != 0 || r.ShmSize != nil) {
+	if r := spec.Runtime; r != nil && (r.Ready != nil || r.Init != nil || r.StopTimeoutSeconds != 0 || r.ShmSize != nil || len(r.Setup) > 0) {
 		return true
 	}
 	r := spec.Repository
@@ -86,14 +96,14 @@ var plainURL = regexp.MustCompile(`^https?://[A-Za-z0-9.-]+(:[0-9]+)?(/[A-Za-z0-
 // workspace returns the granted workspace, or nil. The grant holds only a digest, so known is false if the claim has changed since.
 func (s *stages) workspace() (w *runtimev1.Workspace, known bool) {
 	switch g := s.grant(); {
-	case g == nil:
+	case g == nil, s.updates.unpinned:
 		return nil, false
 	case g.Workspace == nil:
 		return nil, true
 	case g.Workspace.Digest != s.workspaceDigest():
 		return nil, false
 	default:
-		return &runtimev1.Workspace{Runtime: s.env.Spec.Runtime, Repository: s.env.Spec.Repository, Share: g.Workspace.Share}, true
+		return &runtimev1.Workspace{Runtime: s.env.Spec.Runtime, Repository: s.env.Spec.Repository, Share: g.Workspace.Share, Stack: s.grantedStack(g.Workspace)}, true
 	}
 }
 
@@ -135,11 +145,16 @@ func (s *stages) runtime() steading.Runtime {
 	return *w.Runtime
 }
 
-// services returns the services to expose. If a custom image has no port "mcp", that default means its first port.
+// services returns the services to expose. If a custom image has no port "mcp", that default means its first port, and with
+// services alone it means none.
 func (s *stages) services() []string {
 	const mcp = "mcp"
 	services, r := s.env.Spec.Expose.Services, s.runtime()
-	switch {
+	switch stack := s.stack(); {
+	case slices.ContainsFunc(stack.Services, func(service steading.Service) bool { return service.Name == mcp }):
+		return services
+	case stack.Alone && slices.Equal(services, []string{mcp}):
+		return nil
 	case r.Image == "", !slices.Equal(services, []string{mcp}), slices.ContainsFunc(r.Ports, func(p steading.Port) bool { return p.Name == mcp }):
 		return services
 	case len(r.Ports) == 0:

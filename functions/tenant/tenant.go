@@ -71,7 +71,7 @@ func statusOf(h *runtimev1.Home, ready bool) steading.TenantStatus {
 		s.Namespace = h.Status.AtProvider.Namespace
 		s.Environments = h.Status.AtProvider.Environments
 		s.Usage = h.Status.AtProvider.Usage
-		s.Classes = h.Status.AtProvider.Classes
+		s.Classes, s.Architectures = h.Status.AtProvider.Classes, h.Status.AtProvider.Architectures
 		s.RecentUsageEvents = h.Status.AtProvider.RecentUsageEvents
 	}
 	return s

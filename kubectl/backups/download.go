@@ -66,7 +66,7 @@ func (o *download) run(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	if spec.Encryption = cmp.Or(spec.Encryption, b.status.Encryption); spec.Encryption == nil {
-		return usageError(cmd, "say who can open the file, with --passphrase or --recipient")
+		return usageError(cmd, "say who can open the file, with --passphrase, --new-passphrase-file or --recipient")
 	}
 	name := cmp.Or(o.file, b.Export+".tar")
 	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) //nolint:gosec // The user names it.

@@ -18,7 +18,7 @@ import (
 func purgeCommand(c *caller.Caller) *cobra.Command {
 	return &cobra.Command{
 		Use:   "purge [TENANT/]NAME COMPONENT|VOLUME...",
-		Short: "Delete the volumes that a removed component has left",
+		Short: "Delete the volumes that a removed component has left, or that left spec.volumes",
 		Example: `  # All that the component db has left; status lists it
   kubectl steading purge web db`,
 		ValidArgsFunction: c.CompleteEnvironment,
@@ -38,6 +38,10 @@ func purgeCommand(c *caller.Caller) *cobra.Command {
 				return err
 			}
 			for _, v := range doomed {
+				if v.Component == "" {
+					say(cmd.OutOrStdout(), "Volume %s is deleted", v.Name)
+					continue
+				}
 				say(cmd.OutOrStdout(), "Volume %s of component %s is deleted", v.Name, v.Component)
 			}
 			return nil
@@ -49,15 +53,19 @@ func purgeCommand(c *caller.Caller) *cobra.Command {
 func keptVolumes(e *steading.Environment, words []string) (found []steading.KeptVolume, _ error) {
 	var all []string
 	unused := slices.Clone(words)
+	tenant, _ := names.TenantOf(e.Namespace)
 	for _, v := range e.Status.KeptVolumes {
-		all = append(all, v.Name+" of "+v.Component)
-		if slices.Contains(words, v.Name) || slices.Contains(words, v.Component) {
-			found, unused = append(found, v), slices.DeleteFunc(unused, func(word string) bool { return word == v.Name || word == v.Component })
+		all = append(all, strings.TrimSuffix(v.Name+" of "+v.Component, " of "))
+		meant := func(word string) bool {
+			return word != "" && (word == v.Name || word == v.Component || v.Component == "" && names.VolumeClaim(tenant, word) == v.Name)
+		}
+		if slices.ContainsFunc(words, meant) {
+			found, unused = append(found, v), slices.DeleteFunc(unused, meant)
 		}
 	}
 	switch {
 	case len(all) == 0:
-		return nil, fmt.Errorf("environment %s keeps no volumes of removed components", e.Name)
+		return nil, fmt.Errorf("environment %s keeps no removed volumes", e.Name)
 	case len(unused) > 0:
 		return nil, fmt.Errorf("environment %s keeps nothing called %s; it keeps %s", e.Name, unused[0], strings.Join(all, ", "))
 	default:

@@ -12,6 +12,9 @@ import (
 	"github.com/steading-dev/steading/kubectl/caller"
 )
 
+// reasonNoPath fails a restore whose path is not in the backup.
+const reasonNoPath = "NoPath"
+
 type restore struct {
 	selection
 	caller    *caller.Caller
@@ -107,11 +110,29 @@ func (o *restore) carryOut(cmd *cobra.Command, e *steading.Environment, from ste
 		say(cmd.ErrOrStderr(), "The restore may go on. To follow it: kubectl get tenantrestore %s -n %s --watch", ref.Name, ref.Namespace)
 		return nil, err
 	default:
+		if r.Status.Phase == phaseComplete {
+			o.awaitResumed(cmd, e, r.Name)
+		}
 		return &r.Status, nil
 	}
 }
 
+// awaitResumed waits until a restore's pause has ended, so that the next command finds the environment running.
+func (o *restore) awaitResumed(cmd *cobra.Command, e *steading.Environment, restore string) {
+	ref := caller.Ref{Resource: caller.Environments, Namespace: e.Namespace, Name: e.Name}
+	// The data is back whatever becomes of this wait.
+	_, _ = follow(cmd.Context(), o.caller, ref, cmd.ErrOrStderr(), func(e *steading.Environment) progress {
+		if strings.Contains(e.Status.GetCondition(steading.ConditionPaused).Message+",", "TenantRestore "+restore+",") {
+			return progress{Phase: phasePending, Message: "the data is back; waiting for the environment to resume"}
+		}
+		return progress{Phase: phaseComplete}
+	})
+}
+
 func (o *restore) report(cmd *cobra.Command, e *steading.Environment, status restoreStatus) error {
+	if status.Reason == reasonNoPath && o.Component == "" {
+		return fmt.Errorf("cannot restore %s: %s; to see the files: kubectl steading backups %s --path FOLDER", e.Name, status.Message, nameOf(e))
+	}
 	if status.Phase != phaseComplete {
 		return fmt.Errorf("cannot restore %s: %s", e.Name, status.Message)
 	}

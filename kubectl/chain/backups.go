@@ -17,6 +17,10 @@ func (r *reading) data(ctx context.Context, e *steading.Environment) {
 		r.fact("Last backup", backups.Last(backups.Of(exports, e.Name)))
 	}
 	for _, v := range e.Status.KeptVolumes {
-		r.fact("Kept volume", fmt.Sprintf("%s, %s, of the removed component %s", v.Name, &v.Size, v.Component))
+		from := "of the removed component " + v.Component
+		if v.Component == "" {
+			from = "removed from spec.volumes"
+		}
+		r.fact("Kept volume", fmt.Sprintf("%s, %s, %s", v.Name, &v.Size, from))
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
@@ -31,17 +32,36 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 		cause.Advice = "Read its log: kubectl steading logs " + s.Tenant + "/" + s.Name + componentFlag(path)
 	case steading.ReasonRolledBack:
 		cause.Advice += " Read the failed version's log: kubectl steading logs " + s.Tenant + "/" + s.Name + componentFlag(path) + " --rolled-back"
+	case steading.ReasonSettingUp:
+		cause.Advice = "Follow their output: kubectl steading logs " + s.Tenant + "/" + s.Name + " -f"
 	case steading.ReasonCheckFailing:
 		cause.Advice = "If it is not just starting, correct spec.runtime.ready or read its log: kubectl steading logs " + s.Tenant + "/" + s.Name
 	case steading.ReasonImagePull, "ErrImagePull", "ImagePullBackOff":
 		cause.Advice = "Check the image's name and tag (spec.runtime.image or spec.version), and whether its registry needs a login."
 	case "OOMKilled":
 		cause.Advice = "Raise spec.size.memory."
+	case steading.ReasonRollingOut:
+		if end := path[len(path)-1]; end.isPendingPod() {
+			cause.Message = cmp.Or(end.Message, cause.Message)
+		}
+	case steading.ReasonDeployFailed:
+		if strings.Contains(cause.Message, names.AnnotationAcceptLoss) { // The message has the remedies.
+			cause.Advice = ""
+		}
 	case steading.ReasonPendingDecision:
 		cause.Advice = "If this lasts, have an operator check that the function and the providers run."
 	default:
 	}
+	adviseOnService(cause, s)
+	if cause.Reason == string(steading.ReasonContainerCrashing) && slices.ContainsFunc(conditions, restoring) {
+		cause.Advice = "Wait for the restore that is under way, which may mend that."
+	}
 	return cause
+}
+
+// restoring reports whether a condition says that a restore has paused the environment.
+func restoring(c Part) bool {
+	return c.Name == string(steading.ConditionPaused) && strings.Contains(c.Message, "TenantRestore ")
 }
 
 // componentFlag selects the component that a path leads through, if any.
@@ -91,6 +111,8 @@ func suspicion(p Part, reason string) int {
 		return most + Broken.Urgency()
 	case p.Kind == "Edge", p.Kind == KindCondition && slices.Contains(minor, xpv2.ConditionType(p.Name)):
 		return 0 // These hold nothing else up.
+	case p.Kind == KindService && p.Reason == string(steading.ServiceWaiting):
+		return 0 // Another service holds it up.
 	}
 	for _, child := range p.Parts {
 		most = max(most, suspicion(child, reason))

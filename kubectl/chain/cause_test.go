@@ -59,11 +59,47 @@ func TestCause(t *testing.T) {
 	}
 }
 
+func TestDuringARestoreTheAdviceIsToWait(t *testing.T) {
+	for purpose, want := range map[string]string{"TenantRestore undo": "Wait for the restore", "TenantExport nightly": "Read its log"} {
+		conditions := []Part{
+			{Name: "ComponentsDeployed", State: Broken, Reason: "ContainerCrashing"},
+			{Name: "Paused", State: Waiting, Reason: "Held", Message: "paused for " + purpose + ", until noon"},
+		}
+		if got := causeOf(Summary{State: Broken}, conditions, Part{Parts: conditions}).Advice; !strings.HasPrefix(got, want) {
+			t.Errorf("%s: %s", purpose, got)
+		}
+	}
+}
+
 func TestAdviceNamesTheComponentThatCrashes(t *testing.T) {
 	for kind, name := range map[string]string{KindComponent: "db", "Release": "acme-dev.db"} {
 		root := Part{Parts: []Part{{Kind: kind, Name: name, State: Broken, Reason: "ContainerCrashing"}}}
 		if got := causeOf(Summary{Tenant: "acme", Name: "dev", State: Broken}, nil, root).Advice; !strings.HasSuffix(got, "logs acme/dev --component db") {
 			t.Errorf("%s: %s", kind, got)
+		}
+	}
+}
+
+func TestASlowStartNamesItsStep(t *testing.T) {
+	const rolling = "Deployment is rolling out"
+	pulling := Event{Object: "Pod/dev", Reason: "Pulling", Message: `Pulling image "node:22"`}
+	cloning := []corev1.ContainerStatus{{Name: "clone", State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}}
+	for name, tc := range map[string]struct {
+		events []Event
+		inits  []corev1.ContainerStatus
+		want   string
+	}{
+		"Pulling":    {events: []Event{pulling, {Object: "Pod/dev", Reason: "Pulled"}}, want: "pulling image node:22"},
+		"Pulled":     {events: []Event{{Object: "Pod/dev", Reason: "Pulled"}, pulling}, want: rolling},
+		"AnotherPod": {events: []Event{{Object: "Pod/old", Reason: "Pulling"}}, want: rolling},
+		"Cloning":    {inits: cloning, want: "cloning the repository"},
+	} {
+		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "dev"}, Status: corev1.PodStatus{Phase: corev1.PodPending, InitContainerStatuses: tc.inits}}
+		part := podPart(pod)
+		part.Message = stepOf(pod, tc.events)
+		deployed := []Part{{Kind: KindCondition, Name: "Deployed", State: Waiting, Reason: "RollingOut", Message: rolling, Parts: []Part{part}}}
+		if got := causeOf(Summary{State: Waiting}, deployed, Part{State: Waiting, Parts: deployed}).Message; got != tc.want {
+			t.Errorf("%s: got %q, want %q", name, got, tc.want)
 		}
 	}
 }

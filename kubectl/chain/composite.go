@@ -26,7 +26,7 @@ type object struct {
 }
 
 // kindOrder is the order in which managed resources become ready.
-var kindOrder = []string{"Origin", "Placement", "Boundary", "Release", "Workload", "Edge", "FinalExport", "BackupSchedule"}
+var kindOrder = []string{"Origin", "Placement", "Boundary", "Release", "Workload", "Edge", "Updater", "FinalExport", "BackupSchedule"}
 
 // composites returns the claim's composite with its managed resources, or nothing if the caller may not read it.
 func (r *reading) composites(ctx context.Context) []Part {

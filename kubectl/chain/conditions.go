@@ -23,7 +23,7 @@ var (
 		"", "Waiting", "Pulling", "Updating", xpv2.ReasonCreating, xpv2.ReasonDeleting, steading.ReasonPendingDecision,
 		steading.ReasonRollingOut, steading.ReasonExposing, steading.ReasonIssuing, steading.ReasonCredentialPending,
 		steading.ReasonRestoring, steading.ReasonInUse, steading.ReasonHeld, steading.ReasonDefinitionsNotReady,
-		steading.ReasonCheckFailing, steading.ReasonExporting,
+		steading.ReasonCheckFailing, steading.ReasonSettingUp, steading.ReasonExporting,
 	}
 )
 
@@ -31,7 +31,7 @@ var (
 var minor = []xpv2.ConditionType{
 	steading.ConditionExposed, steading.ConditionCertificateReady, steading.ConditionScheduled, steading.ConditionVariablesCurrent,
 	steading.ConditionRepositoryCurrent, steading.ConditionGuarded, steading.ConditionBackedUp, steading.ConditionDataKept,
-	steading.ConditionListening, steading.ConditionDeletionSaved, steading.ConditionGateReady,
+	steading.ConditionListening, steading.ConditionDeletionSaved, steading.ConditionGateReady, steading.ConditionUpdated,
 }
 
 // inverted conditions are a problem when they are true.

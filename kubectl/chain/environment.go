@@ -18,6 +18,7 @@ import (
 func (r *reading) environment(ctx context.Context, e *steading.Environment) {
 	r.place(ctx, e)
 	r.environmentFacts(e)
+	r.services(e)
 	r.data(ctx, e)
 	r.Stages = stagesOf(e, time.Now())
 	if p := r.Root.find(KindCondition, string(steading.ConditionComponentsDeployed)); p != nil {
@@ -33,8 +34,8 @@ func (r *reading) environment(ctx context.Context, e *steading.Environment) {
 	case e.Status.Context.Name != steading.PlatformContext:
 		r.Notes = append(r.Notes, "Its pods are on another cluster: kubectl steading connect "+r.Tenant+"/"+r.Name+" -- kubectl get pods")
 	default:
-		r.pods(ctx, e)
 		r.events(ctx, caller.Ref{Resource: caller.Events, Namespace: namespace})
+		r.pods(ctx, e)
 		for _, q := range list[corev1.ResourceQuota](ctx, r, caller.Ref{Resource: caller.Quotas, Namespace: namespace, Fields: "metadata.name=" + names.Quota}) {
 			r.Quota = namespaceQuota(q.Status)
 		}

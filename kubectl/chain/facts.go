@@ -1,6 +1,7 @@
 package chain
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -33,6 +34,11 @@ func (c *Chain) environmentFacts(e *steading.Environment) {
 	}
 	if s.Image == nil || !strings.HasSuffix(s.Image.Ref, ":"+s.DeployedVersion) {
 		c.fact("Version", s.DeployedVersion)
+	}
+	if s.Updates != nil {
+		for _, p := range s.Updates.Parts {
+			c.fact("Update", fmt.Sprintf("%s has %s; %s", p.Subject(), p.Build, cmp.Or(p.Message, "nothing is newer")))
+		}
 	}
 	if s.Caps != nil {
 		c.fact("Size", s.Caps.CPU.String()+" CPU", s.Caps.Memory.String()+" memory", s.Caps.Storage.String()+" storage")

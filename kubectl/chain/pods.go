@@ -19,25 +19,59 @@ const maxPods = 20
 // pods puts the most urgent pods below the parts that deployed them.
 func (r *reading) pods(ctx context.Context, e *steading.Environment) {
 	pods := list[*corev1.Pod](ctx, r, caller.Ref{Resource: caller.Pods, Namespace: e.Status.Namespace})
+	// A service's own line says all about a pod that is well.
+	pods = slices.DeleteFunc(pods, func(pod *corev1.Pod) bool {
+		p := podPart(pod)
+		return r.deployerOf(pod).Kind == KindService && p.State != Broken && p.Message == ""
+	})
 	slices.SortStableFunc(pods, func(a, b *corev1.Pod) int { return podPart(b).State.Urgency() - podPart(a).State.Urgency() })
 	if len(pods) > maxPods {
 		r.Notes = append(r.Notes, fmt.Sprintf("%d of %d pods are shown: kubectl get pods -n %s", maxPods, len(pods), e.Status.Namespace))
 		pods = pods[:maxPods]
 	}
 	for _, pod := range pods {
-		parent := r.deployerOf(pod)
-		parent.Parts = append(parent.Parts, podPart(pod))
+		parent, p := r.deployerOf(pod), podPart(pod)
+		if p.isPendingPod() && p.Message == "" {
+			p.Message = stepOf(pod, r.Events)
+		}
+		parent.Parts = append(parent.Parts, p)
 	}
+}
+
+func (p Part) isPendingPod() bool { return p.Kind == "Pod" && p.Reason == string(corev1.PodPending) }
+
+// stepOf names the slow step that a pending pod is in, or returns "". The events come latest first.
+func stepOf(pod *corev1.Pod, events []Event) string {
+	for _, c := range pod.Status.InitContainerStatuses {
+		if c.Name == names.CloneContainer && c.State.Running != nil {
+			return "cloning the repository"
+		}
+	}
+	i := slices.IndexFunc(events, func(e Event) bool {
+		return e.Object == "Pod/"+pod.Name && (e.Reason == "Pulling" || e.Reason == "Pulled")
+	})
+	if i < 0 || events[i].Reason != "Pulling" {
+		return ""
+	}
+	return "pulling image " + strings.Trim(strings.TrimPrefix(events[i].Message, "Pulling image "), `"`)
 }
 
 // deployerOf finds a pod's release by Helm's customary label. A pod without it belongs to the claim.
 func (r *reading) deployerOf(pod *corev1.Pod) *Part {
 	release := pod.Labels["app.kubernetes.io/instance"]
+	if service := r.Root.find(KindService, pod.Labels[names.LabelService]); service != nil {
+		return service
+	}
 	if release == names.Release(r.Tenant) {
-		return cmp.Or(r.Root.find("Release", names.Environment(r.Tenant, r.Name)), r.Root.find(KindCondition, string(steading.ConditionDeployed)), &r.Root)
+		return r.runtimePart()
 	}
 	component := strings.TrimPrefix(release, names.ComponentRelease(r.Tenant, ""))
 	return cmp.Or(r.Root.find("Release", names.Component(r.Tenant, r.Name, component)), r.Root.find(KindComponent, component), &r.Root)
+}
+
+// runtimePart deploys the runtime and the services.
+func (r *reading) runtimePart() *Part {
+	return cmp.Or(r.Root.find("Release", names.Environment(r.Tenant, r.Name)), r.Root.find(KindCondition, string(steading.ConditionDeployed)), &r.Root)
 }
 
 func podPart(pod *corev1.Pod) Part {
@@ -84,5 +118,9 @@ func exitOf(t *corev1.ContainerStateTerminated) string {
 	if t == nil {
 		return ""
 	}
-	return strings.TrimSuffix(fmt.Sprintf("exit code %d: %s", t.ExitCode, cmp.Or(t.Message, t.Reason)), ": ")
+	why := t.Message
+	if why == "" && t.Reason != "Error" { // The kubelet calls every other exit code than 0 that.
+		why = t.Reason
+	}
+	return strings.TrimSuffix(fmt.Sprintf("exit code %d: %s", t.ExitCode, why), ": ")
 }

@@ -53,6 +53,7 @@ func codeCommand(c *caller.Caller) *cobra.Command {
 		},
 	}
 	ch.addRelayFlag(cmd)
+	ch.addServiceFlag(cmd)
 	f.addFlags(cmd)
 	cmd.Flags().StringVar(&editor, "editor", "code", "Run this program, such as code-insiders, codium or cursor")
 	return cmd

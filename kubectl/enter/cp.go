@@ -45,6 +45,7 @@ func cpCommand(c *caller.Caller) *cobra.Command {
 		},
 	}
 	ch.addRelayFlag(cmd)
+	ch.addServiceFlag(cmd)
 	cmd.Flags().BoolVarP(&quiet, "quiet", "q", false, "Print no progress")
 	return cmd
 }

@@ -70,6 +70,9 @@ func (m machine) door(context.Context) (door, error) {
 }
 
 func (n *namespace) door(ctx context.Context) (door, error) {
+	if err := n.checkLasting(); err != nil {
+		return door{}, err
+	}
 	p, err := n.chosenPod(ctx)
 	if err != nil {
 		return door{}, err
@@ -88,7 +91,7 @@ func (n *namespace) doorOf(p pod) (door, error) {
 	}
 	return door{n.visit, func(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
 		query.Set("container", container)
-		return p.exec(ctx, query, s)
+		return p.execInBulk(ctx, query, s)
 	}}, nil
 }
 

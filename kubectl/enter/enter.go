@@ -38,8 +38,8 @@ type place interface {
 
 // A choice has the flags that say what to enter, and how.
 type choice struct {
-	component, container       string
-	relay, rolledBack, byAgent bool
+	service, component, container string
+	relay, rolledBack, byAgent    bool
 }
 
 func (ch *choice) addRelayFlag(cmd *cobra.Command) {
@@ -76,6 +76,9 @@ func (ch *choice) find(ctx context.Context, c *caller.Caller, name string, stder
 	}
 	v := &visit{choice: *ch, platform: c, env: env, stderr: stderr}
 	v.tenant, _ = names.TenantOf(env.Namespace)
+	if err := v.resolveService(); err != nil {
+		return nil, err
+	}
 	if env.Status.Context == nil {
 		return nil, v.lacks("place to run")
 	}

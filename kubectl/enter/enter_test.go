@@ -28,10 +28,11 @@ func decode[T any](t *testing.T, text string) (object T) {
 func TestTheDefaultOfOpen(t *testing.T) {
 	for spec, want := range map[string]string{
 		`{}`: "mcp",
-		`{expose: {services: [mcp]}, runtime: {ports: [{name: web}]}}`:           "mcp",
-		`{expose: {services: [mcp]}, runtime: {image: a, ports: [{name: web}]}}`: "web",
-		`{expose: {services: [mcp]}, runtime: {image: a}}`:                       "",
-		`{expose: {services: ["db:5432", mcp]}}`:                                 "db:5432",
+		`{services: [{name: db, ports: [1], stores: [{}]}, {name: web, ports: [2]}]}`: "web",
+		`{expose: {services: [mcp]}, runtime: {ports: [{name: web}]}}`:                "mcp",
+		`{expose: {services: [mcp]}, runtime: {image: a, ports: [{name: web}]}}`:      "web",
+		`{expose: {services: [mcp]}, runtime: {image: a}}`:                            "",
+		`{expose: {services: ["db:5432", mcp]}}`:                                      "db:5432",
 	} {
 		if got := firstService(&steading.Environment{Spec: decode[steading.EnvironmentSpec](t, spec)}); got != want {
 			t.Errorf("%s: got %q, want %q", spec, got, want)

@@ -24,25 +24,29 @@ func execCommand(c *caller.Caller) *cobra.Command {
 		stdin, tty bool
 	)
 	cmd := &cobra.Command{
-		Use:   "exec ENVIRONMENT [-- COMMAND...]",
+		Use:   "exec ENVIRONMENT [SERVICE] [-- COMMAND...]",
 		Short: "Start a shell or run a command in an environment",
 		Example: `  # Start a shell
   kubectl steading exec dev
 
+  # Run a command in the service web
+  kubectl steading exec shop web -- rake db:seed
+
   # Feed a file to a command in the component db
   kubectl steading exec dev --component db -i -- psql < schema.sql`,
-		Args:              environmentAndCommand,
-		ValidArgsFunction: c.CompleteEnvironment,
+		Args:              serviceAndCommand,
+		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			command := ch.takeService(cmd, args)
 			p, err := ch.enter(cmd, c, args[0])
 			if err != nil {
 				return err
 			}
-			if len(args) > 1 {
-				return execute(cmd, p, args[1:], stdin, tty)
+			if len(command) > 0 {
+				return execute(cmd, p, command, stdin, tty)
 			}
 			if err = execute(cmd, p, shell, true, true); err != nil && strings.Contains(err.Error(), "executable file not found") {
-				return fmt.Errorf("the image has no shell: name one of its programs, as in kubectl steading exec %s -- PROGRAM", args[0])
+				return fmt.Errorf("the image has no shell: name one of its programs, as in kubectl steading exec %s -- PROGRAM", strings.Join(args, " "))
 			}
 			return err
 		},

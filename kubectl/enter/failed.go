@@ -19,7 +19,7 @@ import (
 // holdingUp returns the init container that a container waits for, because it runs or has failed. Otherwise it returns the container.
 func (p pod) holdingUp(container string) string {
 	waits := func(c corev1.ContainerStatus) bool { return c.Name == container && c.State.Waiting != nil }
-	if !slices.ContainsFunc(p.Status.ContainerStatuses, waits) {
+	if !slices.ContainsFunc(slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses), waits) {
 		return container
 	}
 	for _, c := range p.Status.InitContainerStatuses {

@@ -22,15 +22,18 @@ func logsCommand(c *caller.Caller) *cobra.Command {
 		since            time.Duration
 	)
 	cmd := &cobra.Command{
-		Use:   "logs ENVIRONMENT",
+		Use:   "logs ENVIRONMENT [SERVICE]",
 		Short: "Print the log of an environment",
 		Example: `  # Follow the runtime's log
   kubectl steading logs dev -f
 
+  # Print the last lines of the service web
+  kubectl steading logs shop web --tail 20
+
   # See why the component db crashed
   kubectl steading logs dev --component db --previous`,
-		Args:              cobra.ExactArgs(1),
-		ValidArgsFunction: c.CompleteEnvironment,
+		Args:              cobra.RangeArgs(1, 2),
+		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if since < 0 {
 				return errors.New("--since takes a positive duration, such as 10m")
@@ -45,6 +48,7 @@ func logsCommand(c *caller.Caller) *cobra.Command {
 			if since > 0 {
 				query.Set("sinceSeconds", strconv.Itoa(int(math.Ceil(since.Seconds()))))
 			}
+			ch.takeService(cmd, args)
 			p, err := ch.enter(cmd, c, args[0])
 			if err != nil {
 				return err
@@ -66,16 +70,16 @@ func logsCommand(c *caller.Caller) *cobra.Command {
 
 // LogOptions choose the end of a log.
 type LogOptions struct {
-	// Component is empty for the runtime.
-	Component string
-	Lines     int
+	// Service and Component are empty for the runtime.
+	Service, Component string
+	Lines              int
 	// Previous is the container's run before the present one.
 	Previous bool
 }
 
 // Logs writes the end of the log of an environment, by NAME or TENANT/NAME. A relay that it needs lasts until ctx ends.
 func Logs(ctx context.Context, c *caller.Caller, name string, o LogOptions, out io.Writer) error {
-	v, err := (&choice{component: o.Component}).find(ctx, c, name, out)
+	v, err := (&choice{service: o.Service, component: o.Component}).find(ctx, c, name, out)
 	if err != nil {
 		return err
 	}

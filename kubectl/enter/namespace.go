@@ -26,6 +26,9 @@ func (n *namespace) logs(ctx context.Context, query url.Values, out io.Writer) e
 	if n.rolledBack {
 		return n.rolledBackLog(ctx, query, out)
 	}
+	if n.service+n.component == "" && n.env.Spec.ServicesAlone() && len(n.env.Spec.Services) > 1 {
+		return n.allLogs(ctx, query, out)
+	}
 	p, err := n.chosenPod(ctx)
 	if err != nil {
 		return err
@@ -52,6 +55,9 @@ func (n *namespace) logs(ctx context.Context, query url.Values, out io.Writer) e
 }
 
 func (n *namespace) exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
+	if err := n.checkLasting(); err != nil {
+		return err
+	}
 	p, err := n.chosenPod(ctx)
 	if err != nil {
 		return err
@@ -68,32 +74,11 @@ func (n *namespace) exec(ctx context.Context, query url.Values, s remotecommand.
 	return checked(ctx, s, func(ctx context.Context, s remotecommand.StreamOptions) error { return p.exec(ctx, query, s) })
 }
 
-func (p pod) exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
-	cfg, at, err := locate(p.via, p.path("exec"), query)
-	if err != nil {
-		return err
-	}
-	first, err := remotecommand.NewWebSocketExecutor(cfg, http.MethodGet, at.String())
-	if err != nil {
-		return err
-	}
-	if err := first.StreamWithContext(ctx, s); !needsSPDY(err) {
-		return err
-	}
-	second, err := remotecommand.NewSPDYExecutor(cfg, http.MethodPost, at)
-	if err != nil {
-		return err
-	}
-	return second.StreamWithContext(ctx, s)
-}
-
-func needsSPDY(err error) bool {
-	return httpstream.IsUpgradeFailure(err) || httpstream.IsHTTPSProxyError(err)
-}
-
 func (n *namespace) port(ctx context.Context, service, port string) (carrier, error) {
 	_, _, err := n.backend(ctx, service, port)
-	tunnel := newTunnel(ctx, n)
+	through := *n.visit
+	through.service, _, _ = serviceTarget(n.env, service, port) // The backend reports a bad target.
+	tunnel := newTunnel(ctx, &namespace{visit: &through, login: n.login})
 	return func(ctx context.Context, conn io.ReadWriter) error {
 		p, number, err := n.backend(ctx, service, port)
 		if err != nil {

@@ -34,7 +34,7 @@ func openCommand(c *caller.Caller) *cobra.Command {
   # Reach the service db at 127.0.0.1:5432
   kubectl steading open dev db --port 5432`,
 		Args:              cobra.RangeArgs(1, 2),
-		ValidArgsFunction: c.CompleteEnvironment,
+		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			v, err := ch.visit(cmd, c, args[0])
 			if err != nil {
@@ -93,7 +93,7 @@ func parseTarget(target string) (service, port string, err error) {
 	return service, port, nil
 }
 
-// firstService returns the first exposed service, or else the runtime's first port.
+// firstService returns the first exposed service, or else the first port of the runtime or of a service. Databases come last.
 func firstService(env *steading.Environment) string {
 	first, ports := cmp.Or(env.Spec.Expose.Services...), runtimePorts(env)
 	switch {
@@ -101,14 +101,21 @@ func firstService(env *steading.Environment) string {
 		return first
 	case len(ports) > 0:
 		return ports[0].Name
-	default:
-		return ""
 	}
+	database := ""
+	for _, s := range env.Spec.Services {
+		if len(s.Ports) > 0 && len(s.Stores) == 0 {
+			return s.Name
+		} else if len(s.Ports) > 0 {
+			database = cmp.Or(database, s.Name)
+		}
+	}
+	return database
 }
 
 func runtimePorts(env *steading.Environment) []steading.Port {
 	r := cmp.Or(env.Spec.Runtime, &steading.Runtime{})
-	if r.Image == "" {
+	if r.Image == "" && !env.Spec.ServicesAlone() {
 		return append(slices.Clone(r.Ports), mcp)
 	}
 	return r.Ports

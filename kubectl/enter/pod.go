@@ -35,10 +35,14 @@ func (p pod) runs(container string) bool {
 	})
 }
 
-// chosenPod returns a pod of the runtime, or of the component that the flags name.
+// chosenPod returns a pod of the runtime, or of the service or component that the command names.
 func (n *namespace) chosenPod(ctx context.Context) (pod, error) {
 	if n.component == "" {
-		return n.runtimePod(ctx)
+		s, err := n.chosenService()
+		if err != nil {
+			return pod{}, err
+		}
+		return n.memberPod(ctx, s.Name)
 	}
 	var known []string
 	for _, c := range n.env.Spec.Components {
@@ -47,21 +51,39 @@ func (n *namespace) chosenPod(ctx context.Context) (pod, error) {
 	if !slices.Contains(known, n.component) {
 		return pod{}, fmt.Errorf("environment %s has no component %s; it has %s", n.env.Name, n.component, listOf(known))
 	}
-	return n.pod(ctx, labels.Set{names.LabelComponent: n.component})
+	return n.pod(ctx, labels.Set{names.LabelComponent: n.component}.String())
 }
 
-func (n *namespace) runtimePod(ctx context.Context) (pod, error) {
-	return n.pod(ctx, labels.Set{"app.kubernetes.io/instance": names.Release(n.tenant)})
+// memberPod returns a pod of a service, or of the runtime. They share one release.
+func (n *namespace) memberPod(ctx context.Context, service string) (pod, error) {
+	if service != "" && service != names.RuntimeContainer {
+		return n.pod(ctx, names.LabelService+"="+service+",!"+names.LabelComponent)
+	}
+	selector := []string{"app.kubernetes.io/instance=" + names.Release(n.tenant)}
+	for _, name := range serviceNames(n.env) {
+		selector = append(selector, names.LabelService+"!="+name)
+	}
+	return n.pod(ctx, strings.Join(selector, ","))
+}
+
+// agentPod returns a pod whose agent can carry connections: the runtime's, or else that of a service which lasts.
+func (n *namespace) agentPod(ctx context.Context) (pod, error) {
+	for _, s := range n.env.Spec.Services {
+		if n.env.Spec.ServicesAlone() && !s.Once && (n.service == "" || n.service == s.Name) {
+			return n.memberPod(ctx, s.Name)
+		}
+	}
+	return n.memberPod(ctx, "")
 }
 
 func listOf(items []string) string { return cmp.Or(strings.Join(items, ", "), "none") }
 
-func (n *namespace) pod(ctx context.Context, with labels.Set) (pod, error) {
+func (n *namespace) pod(ctx context.Context, selector string) (pod, error) {
 	c, err := n.login(ctx)
 	if err != nil {
 		return pod{}, err
 	}
-	all, err := caller.List[corev1.Pod](ctx, c, caller.Ref{Resource: caller.Pods, Namespace: n.namespace(), Labels: with.String()})
+	all, err := caller.List[corev1.Pod](ctx, c, caller.Ref{Resource: caller.Pods, Namespace: n.namespace(), Labels: selector})
 	if err != nil {
 		return pod{}, err
 	}
@@ -95,5 +117,8 @@ func best(pods []corev1.Pod) corev1.Pod {
 }
 
 func (n *namespace) containerOf(p pod) string {
+	if _, isService := memberCalled(n.env, p.Labels[names.LabelService]); isService && p.Labels[names.LabelService] != names.RuntimeContainer {
+		return cmp.Or(n.container, names.ServiceContainer)
+	}
 	return cmp.Or(n.container, p.Annotations["kubectl.kubernetes.io/default-container"], p.Spec.Containers[0].Name)
 }

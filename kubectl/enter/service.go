@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -16,15 +17,22 @@ import (
 
 // backend returns the pod and the port number that a connection goes to now.
 func (n *namespace) backend(ctx context.Context, service, port string) (pod, string, error) {
+	if member, number, err := serviceTarget(n.env, service, port); n.component == "" && (member != "" || err != nil) {
+		if err != nil {
+			return pod{}, "", err
+		}
+		p, err := n.memberPod(ctx, member)
+		return p, number, err
+	}
 	if service == "" {
 		p, err := n.chosenPod(ctx)
 		return p, port, err
 	}
-	s, err := n.service(ctx, service)
+	s, err := n.findService(ctx, service)
 	if err != nil {
 		return pod{}, "", err
 	}
-	p, err := n.pod(ctx, s.Spec.Selector)
+	p, err := n.pod(ctx, labels.Set(s.Spec.Selector).String())
 	if err != nil {
 		return pod{}, "", err
 	}
@@ -32,8 +40,8 @@ func (n *namespace) backend(ctx context.Context, service, port string) (pod, str
 	return p, number, err
 }
 
-// service finds a Service by its name in spec.expose.services, or by its own.
-func (n *namespace) service(ctx context.Context, name string) (corev1.Service, error) {
+// findService finds a Service by its name in spec.expose.services, or by its own.
+func (n *namespace) findService(ctx context.Context, name string) (corev1.Service, error) {
 	c, err := n.login(ctx)
 	if err != nil {
 		return corev1.Service{}, err
@@ -42,9 +50,9 @@ func (n *namespace) service(ctx context.Context, name string) (corev1.Service, e
 	if err != nil {
 		return corev1.Service{}, err
 	}
-	var known []string
+	known := serviceNames(n.env)
 	for _, s := range all {
-		if len(s.Spec.Selector) == 0 {
+		if len(s.Spec.Selector) == 0 || s.Labels[names.LabelService] != "" {
 			continue
 		}
 		if s.Name == names.ServiceOf(n.tenant, name) || s.Name == name {

@@ -24,7 +24,7 @@ func sshCommand(c *caller.Caller) *cobra.Command {
 		stdio bool
 	)
 	cmd := &cobra.Command{
-		Use:   "ssh ENVIRONMENT [-- SSH_OPTIONS... COMMAND...]",
+		Use:   "ssh ENVIRONMENT [SERVICE] [-- SSH_OPTIONS... COMMAND...]",
 		Short: "Log in to an environment with OpenSSH; it starts if it is idle",
 		Example: `  # Start a login shell
   kubectl steading ssh dev
@@ -38,18 +38,22 @@ func sshCommand(c *caller.Caller) *cobra.Command {
 			if stdio { // The host's name follows --, so that it is never read as a flag.
 				return cobra.ExactArgs(1)(cmd, args)
 			}
-			return environmentAndCommand(cmd, args)
+			return serviceAndCommand(cmd, args)
 		},
-		ValidArgsFunction: c.CompleteEnvironment,
+		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			v, err := ch.visit(cmd, c, environmentOfHost(args[0]))
+			command, host := ch.takeService(cmd, args), args[0]
+			if strings.Count(host, ".") == 3 { // SERVICE.TENANT.NAME.SUFFIX
+				ch.service, host, _ = strings.Cut(host, ".")
+			}
+			v, err := ch.visit(cmd, c, environmentOfHost(host))
 			switch {
 			case err != nil:
 				return err
 			case stdio:
 				return v.proxy(cmd)
 			default:
-				return v.runSSH(cmd, args[1:])
+				return v.runSSH(cmd, command)
 			}
 		},
 	}
@@ -67,7 +71,9 @@ func environmentOfHost(host string) string {
 	return "environment/" + strings.Join(labels[:len(labels)-1], "/")
 }
 
-func (v *visit) host(suffix string) string { return v.tenant + "." + v.env.Name + "." + suffix }
+func (v *visit) host(suffix string) string {
+	return strings.TrimPrefix(v.service+"."+v.tenant+"."+v.env.Name+"."+suffix, ".")
+}
 
 // proxy is ssh's ProxyCommand. Its standard error is a terminal when a person has run ssh.
 func (v *visit) proxy(cmd *cobra.Command) error {
@@ -96,6 +102,9 @@ func (v *visit) runSSH(cmd *cobra.Command, args []string) error {
 	}
 	options, err := hosts.Arguments()
 	if err != nil {
+		return err
+	}
+	if _, err := v.chosenService(); err != nil {
 		return err
 	}
 	// Whoever runs this command is no editor that reconnects, also without a terminal.

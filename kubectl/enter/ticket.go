@@ -31,7 +31,7 @@ type ticketRequest struct {
 }
 
 func tokenCommand(c *caller.Caller) *cobra.Command {
-	var life time.Duration
+	var lasts string
 	cmd := &cobra.Command{
 		Use:   "token ENVIRONMENT",
 		Short: "Print a token that lets a script past the login of one environment",
@@ -43,8 +43,9 @@ func tokenCommand(c *caller.Caller) *cobra.Command {
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: c.CompleteEnvironment,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if life < time.Second || life > longestToken {
-				return fmt.Errorf("a token cannot last %s: give --duration between 1s and 24h", life)
+			life, err := time.ParseDuration(lasts)
+			if err != nil || life < time.Second || life > longestToken {
+				return fmt.Errorf("a token cannot last %s: give --duration between 1s and 24h, such as 90m", lasts)
 			}
 			v, err := (&choice{}).visit(cmd, c, args[0])
 			if err != nil {
@@ -61,7 +62,7 @@ func tokenCommand(c *caller.Caller) *cobra.Command {
 			return err
 		},
 	}
-	cmd.Flags().DurationVar(&life, "duration", time.Hour, "How long the token lasts, at most 24h")
+	cmd.Flags().StringVar(&lasts, "duration", "1h", "How long the token lasts, at most 24h")
 	return cmd
 }
 
@@ -73,7 +74,7 @@ func (v *visit) behindLogin(target string) (service string, ok bool) {
 	service, _, _ = strings.Cut(target, ":")
 	named := func(entry string) bool { return entry == target || strings.HasPrefix(entry, target+":") }
 	exposed := v.env.Spec.Expose.Services
-	if slices.Equal(exposed, []string{mcp.Name}) {
+	if slices.Equal(exposed, []string{mcp.Name}) && len(runtimePorts(v.env)) > 0 {
 		exposed = []string{firstService(v.env)}
 	}
 	return service, slices.ContainsFunc(exposed, named)

@@ -28,7 +28,7 @@ type tunnel struct {
 
 func newTunnel(ctx context.Context, n *namespace) *tunnel {
 	return &tunnel{connect: func() (pod, *ssh.Client, error) {
-		p, err := n.runtimePod(ctx)
+		p, err := n.agentPod(ctx)
 		if err != nil {
 			return p, nil, err
 		}

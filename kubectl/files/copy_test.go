@@ -59,7 +59,8 @@ func TestCopiesInBothDirections(t *testing.T) {
 		"onto a link":                 {before: "ln -s there/big to", args: "src/big to", check: "cmp src/big there/big; test -L to"},
 		"a missing source":            {args: "nothing there", err: "cannot read nothing"},
 		"a missing folder":            {args: "src/big new/", err: "there is no folder new/"},
-		"a missing parent":            {args: "src/big no/new", err: "cannot copy src/big to no/new"},
+		"a missing parent":            {args: "src/big no/new", err: "there is no folder no/ to copy into"},
+		"a pattern":                   {args: "src/b* there", err: "cp expands no patterns"},
 		"a folder onto a file":        {args: "src there/big", err: "is a file or a link", check: "cat there/big", want: "old"},
 		"a pipe is named":             {before: "mkfifo src/pipe", args: "src new", err: "src/pipe is not copied", check: "cmp src/big new/big"},
 		"a link below is replaced": {

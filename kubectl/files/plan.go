@@ -46,6 +46,9 @@ func (j Job) plan(ctx context.Context) (*plan, error) {
 // top decides where a source goes. Like cp, it follows a link that the user names.
 func (j Job) top(source string, intoFolder bool) (item, error) {
 	info, err := j.From.Stat(source)
+	if errors.Is(err, fs.ErrNotExist) && strings.ContainsAny(source, "*?") {
+		return item{}, fmt.Errorf("there is no file %s, and cp expands no patterns: copy the folder, or use scp", source)
+	}
 	if err != nil {
 		return item{}, fmt.Errorf("cannot read %s: %w", source, bare(err))
 	}
@@ -54,7 +57,12 @@ func (j Job) top(source string, intoFolder bool) (item, error) {
 	if _, last := j.From.split(strings.TrimRight(strings.TrimRight(source, "/"), string(os.PathSeparator))); last == "." || last == ".." || last == "" {
 		base = "" // What the folder holds.
 	}
-	_, named := j.To.split(j.Destination)
+	parent, named := j.To.split(j.Destination)
+	if !intoFolder && named != "" && parent != "" {
+		if _, err := j.To.Stat(parent); errors.Is(err, fs.ErrNotExist) {
+			return top, fmt.Errorf("there is no folder %s to copy into: create it first", parent)
+		}
+	}
 	switch {
 	case intoFolder && base == "":
 		top.inPlace = true

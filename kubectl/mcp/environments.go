@@ -31,6 +31,7 @@ type environment struct {
 	Image      string           `json:"image,omitempty"`
 	Size       string           `json:"size,omitempty"`
 	Repository string           `json:"repository,omitempty"`
+	Services   []string         `json:"services,omitempty"`
 	Components []string         `json:"components,omitempty"`
 	URL        string           `json:"url,omitempty" jsonschema:"Its address outside, if it has one."`
 	ExpiresAt  string           `json:"expires_at,omitempty" jsonschema:"When its data is deleted."`
@@ -54,6 +55,9 @@ func (s *server) describe(e *steading.Environment) environment {
 	}
 	if r := e.Spec.Repository; r != nil {
 		d.Repository = r.URL
+	}
+	for _, service := range status.Services {
+		d.Services = append(d.Services, service.Name)
 	}
 	for _, c := range status.Components {
 		d.Components = append(d.Components, c.Name)

@@ -9,6 +9,7 @@ import (
 
 type logQuery struct {
 	target
+	Service   string `json:"service,omitempty" jsonschema:"The service whose log to read."`
 	Component string `json:"component,omitempty" jsonschema:"The component whose log to read. Default: the main program's."`
 	Lines     uint16 `json:"lines,omitempty" jsonschema:"How many last lines. Default: 200."`
 	Previous  bool   `json:"previous,omitempty" jsonschema:"Read the log of the run before the last crash."`
@@ -23,7 +24,7 @@ func (s *server) readLogs(ctx context.Context, in logQuery) (log, error) {
 	if err != nil {
 		return log{}, err
 	}
-	out, o := &output{}, enter.LogOptions{Component: in.Component, Lines: int(cmp.Or(in.Lines, 200)), Previous: in.Previous}
+	out, o := &output{}, enter.LogOptions{Service: in.Service, Component: in.Component, Lines: int(cmp.Or(in.Lines, 200)), Previous: in.Previous}
 	err = enter.Logs(ctx, s.caller, argumentFor(e), o, out)
 	return log{Log: out.take(false)}, err
 }

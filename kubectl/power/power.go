@@ -41,7 +41,7 @@ func (o *Change) Check(e *steading.Environment) error {
 		return fmt.Errorf("it is of type %s, which the platform does not run", e.Spec.Type)
 	case e.Spec.State == steading.StatePlanned:
 		return fmt.Errorf("it is Planned, and another state would carry the plan out; if you want that, set spec.state to %s with kubectl edit", o.State)
-	case e.Spec.Version == "" && (e.Spec.Runtime == nil || e.Spec.Runtime.Image == "") && e.Status.Context == nil:
+	case e.Spec.Version == "" && (e.Spec.Runtime == nil || e.Spec.Runtime.Image == "") && len(e.Spec.Services) == 0 && e.Status.Context == nil:
 		return errors.New("it has nothing to run: set spec.runtime.image or spec.version")
 	case o.Restart && e.Status.Power != "" && !observes(e):
 		return errors.New("this platform is too old for a restart: stop and start the environment")

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -81,6 +82,12 @@ func (k *kind) decode(raw []byte) *claim {
 		c.Version = cmp.Or(o.Status.DeployedVersion, o.Spec.Version)
 		if image := o.Status.Image; image != nil && image.Choice == steading.ImageClaim {
 			c.Version, _, _ = strings.Cut(path.Base(image.Ref), "@")
+		}
+		if o.Spec.ServicesAlone() {
+			c.Version = o.Spec.Services[0].Name
+			if n := len(o.Spec.Services); n > 1 {
+				c.Version = strconv.Itoa(n) + " services"
+			}
 		}
 		if o.Status.Context != nil {
 			c.About = o.Status.Context.Name

@@ -81,6 +81,7 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request, req request) {
 		if ctx.Err() == nil {
 			read.Err = err
 		}
+		read.Usage = s.readUsage(ctx, req)
 	}
 	html, err := s.render(req, s.store.loaded(ctx), read)
 	if err != nil {

@@ -27,6 +27,8 @@ const (
 type reading struct {
 	Chain *chain.Chain
 	Err   error
+	// Usage is nil for a kind that has none.
+	Usage *usageView
 }
 
 // stream sends the page now, and again whenever it differs, until the browser leaves.
@@ -41,8 +43,16 @@ func (s *server) stream(ctx context.Context, w http.ResponseWriter, req request)
 		case <-ctx.Done():
 		}
 	}
-	var sent []byte
+	var (
+		sent    []byte
+		used    *usageView
+		usageAt time.Time
+	)
 	for ctx.Err() == nil {
+		if time.Since(usageAt) >= usageInterval {
+			used, usageAt = s.readUsage(ctx, req), time.Now()
+		}
+		read.Usage = used
 		now := s.store.snapshot()
 		html, err := s.render(req, now, read)
 		if err != nil {

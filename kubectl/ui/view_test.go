@@ -79,13 +79,14 @@ func everyPage(t *testing.T, s *server, text string) []byte {
 		Facts: []chain.Fact{{Name: text, Value: text}}, Stages: []chain.Stage{{Name: text}},
 		Events: []chain.Event{{Object: text, Reason: text, Message: text, Count: 2}},
 	}
+	used := &usageView{Name: text, Charts: []chart{{Bars: []bar{{Value: text}}}}, Users: []user{{Name: text}}}
 	requests := []request{{}, {kind: environments, claim: &caller.Ref{Name: text}}}
 	for _, k := range kinds {
 		requests = append(requests, request{kind: k}, request{kind: k, filter: filter{Text: text, Tenant: text, State: chain.State(text)}})
 	}
 	var all []byte
 	for _, req := range requests {
-		for _, read := range []reading{{}, {Chain: whole}, {Err: now.problem}} {
+		for _, read := range []reading{{}, {Chain: whole, Usage: used}, {Chain: whole, Usage: &usageView{Err: now.problem}}, {Err: now.problem}} {
 			html, err := s.render(req, now, read)
 			if err != nil {
 				t.Fatal(err)

@@ -54,7 +54,8 @@ func (i installed) summary() Package {
 	return p
 }
 
-func readPackages(ctx context.Context, c *caller.Caller, chart string) ([]Package, Check) {
+// ReadPackages returns Steading's packages, and whether they are healthy and have the chart's version.
+func ReadPackages(ctx context.Context, c *caller.Caller, chart string) ([]Package, Check) {
 	const name = "Packages"
 	var all []Package
 	for _, resource := range []string{"configurations", "functions", "providers"} {

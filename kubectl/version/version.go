@@ -42,10 +42,8 @@ func check(name string, state chain.State, format string, args ...any) Check {
 
 // Read fills the report. It fails only if the cluster does not answer: what else cannot be read becomes the answer of a check.
 func (r *Report) Read(ctx context.Context, c *caller.Caller, feeds *http.Client) error {
-	var server struct {
-		GitVersion string `json:"gitVersion"`
-	}
-	if err := get(ctx, c, "/version", &server); err != nil {
+	kubernetes, err := Kubernetes(ctx, c)
+	if err != nil {
 		return err
 	}
 	about, err := caller.Get[corev1.ConfigMap](ctx, c, caller.Ref{
@@ -57,7 +55,7 @@ func (r *Report) Read(ctx context.Context, c *caller.Caller, feeds *http.Client)
 	if err != nil {
 		return err
 	}
-	r.Kubernetes, r.Chart = server.GitVersion, about.Data["version"]
+	r.Kubernetes, r.Chart = kubernetes, about.Data["version"]
 
 	var (
 		reading                       sync.WaitGroup
@@ -65,7 +63,7 @@ func (r *Report) Read(ctx context.Context, c *caller.Caller, feeds *http.Client)
 		feedErr                       error
 	)
 	feed := about.Data["releaseFeed"]
-	reading.Go(func() { r.Packages, packages = readPackages(ctx, c, r.Chart) })
+	reading.Go(func() { r.Packages, packages = ReadPackages(ctx, c, r.Chart) })
 	reading.Go(func() { definitions = checkDefinitions(ctx, c) })
 	reading.Go(func() { plugin = checkPlugin(ctx, c) })
 	if feed != "" {
@@ -75,6 +73,15 @@ func (r *Report) Read(ctx context.Context, c *caller.Caller, feeds *http.Client)
 	r.Platform = cmp.Or(versionOf(r.Packages), r.Chart)
 	r.Checks = []Check{packages, definitions, r.withPluginAge(plugin), r.checkNewest(feedErr)}
 	return ctx.Err()
+}
+
+// Kubernetes returns the API server's version.
+func Kubernetes(ctx context.Context, c *caller.Caller) (string, error) {
+	var server struct {
+		GitVersion string `json:"gitVersion"`
+	}
+	err := get(ctx, c, "/version", &server)
+	return server.GitVersion, err
 }
 
 // withPluginAge adds what the definitions cannot show: a plugin may fit and still lack the platform's newer features.

@@ -39,7 +39,10 @@ func (o Options) binary(ctx context.Context, pkg string, p v1.Platform) ([]byte,
 	if err != nil {
 		return nil, fmt.Errorf("cannot build %s: %w", pkg, err)
 	}
-	return b, nil
+	if o.Compiled != nil {
+		err = o.Compiled(b)
+	}
+	return b, err
 }
 
 // goEnvironment returns the caller's environment with fixed values for the variables that affect a binary.

@@ -42,6 +42,8 @@ type Options struct {
 	Uncompressed bool
 	// Progress gets a line for each step. Optional.
 	Progress func(what string)
+	// Compiled gets each program that goes into an artifact. Optional.
+	Compiled func(program []byte) error
 }
 
 // Names of the artifacts below Options.Repository. Packages are named after their folders.
@@ -54,6 +56,8 @@ const (
 	UnitImage = "unit"
 	// GateImage has the proxy and the login in front of exposed services.
 	GateImage = "gate"
+	// SetupImage has the hook by which the chart installs the packages.
+	SetupImage = "setup"
 	// RuntimeChart is the chart that environments are deployed from.
 	RuntimeChart = "charts/runtime"
 	// SteadingChart is the chart of what a control plane needs besides the packages.
@@ -96,6 +100,8 @@ type Artifacts struct {
 	Unit Artifact
 	// Gate is the image that a login and waking need, tagged and left empty in the same way.
 	Gate Artifact
+	// Setup is the image of the chart's hook. It is empty for External packages, and if the source tree has none.
+	Setup Artifact
 	// Components are charts that environments may have beside the runtime.
 	Components []Artifact
 	// Packages for Crossplane, by name: function-steading, provider-runtime.
@@ -105,7 +111,7 @@ type Artifacts struct {
 // All artifacts in the order in which they are pushed.
 func (a *Artifacts) All() []Artifact {
 	all := append([]Artifact{a.Image, a.Install, a.Chart}, a.Components...)
-	for _, image := range []Artifact{a.Agent, a.Unit, a.Gate} {
+	for _, image := range []Artifact{a.Agent, a.Unit, a.Gate, a.Setup} {
 		if image.Repository != "" {
 			all = append(all, image)
 		}
@@ -152,13 +158,7 @@ func All(ctx context.Context, o Options) (*Artifacts, error) {
 	if a.Chart, err = Chart(o); err != nil {
 		return nil, err
 	}
-	if a.Unit, err = o.optionalImage(ctx, UnitImage, a.Chart.Tags); err != nil {
-		return nil, err
-	}
-	if a.Gate, err = o.optionalImage(ctx, GateImage, a.Chart.Tags); err != nil {
-		return nil, err
-	}
-	if a.Agent, err = o.optionalImage(ctx, AgentImage, a.Chart.Tags); err != nil {
+	if err := a.buildHelpers(ctx, o); err != nil {
 		return nil, err
 	}
 	if a.Components, err = Components(o); err != nil {
@@ -174,6 +174,21 @@ func All(ctx context.Context, o Options) (*Artifacts, error) {
 		}
 	}
 	return a, nil
+}
+
+// buildHelpers builds the images that the charts and the providers start.
+func (a *Artifacts) buildHelpers(ctx context.Context, o Options) (err error) {
+	if a.Unit, err = o.optionalImage(ctx, UnitImage, a.Chart.Tags); err != nil {
+		return err
+	}
+	if a.Gate, err = o.optionalImage(ctx, GateImage, a.Chart.Tags); err != nil {
+		return err
+	}
+	if a.Agent, err = o.optionalImage(ctx, AgentImage, a.Chart.Tags); err != nil || o.External {
+		return err
+	}
+	a.Setup, err = o.optionalImage(ctx, SetupImage, []string{o.Version})
+	return err
 }
 
 // version matches the tags that Crossplane can resolve as package versions.

@@ -11,6 +11,7 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	v1 "github.com/google/go-containerregistry/pkg/v1"
@@ -94,9 +95,10 @@ func InstallChart(o Options) (Artifact, error) {
 	return o.packageFiles(c.Metadata.Name, SteadingChart, files)
 }
 
-// versioned returns Chart.yaml with this build's version. A chart's version has no leading v.
+// versioned returns Chart.yaml with this build's version and registry. A chart's version has no leading v.
 func (o Options) versioned(m chart.Metadata) ([]byte, error) {
 	m.Version, m.AppVersion = strings.TrimPrefix(o.Version, "v"), o.Version
+	m.Annotations = map[string]string{"steading.dev/built-for": o.path(), "steading.dev/flat": strconv.FormatBool(o.flat())}
 	y, err := yaml.Marshal(m)
 	if err != nil {
 		return nil, fmt.Errorf("cannot give chart %s version %s: %w", m.Name, m.Version, err)

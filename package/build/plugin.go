@@ -28,6 +28,8 @@ type Plugin struct {
 	URL string
 	// Platforms as os/arch.
 	Platforms []string
+	// Compiled gets each program. Optional.
+	Compiled func(program []byte) error
 }
 
 // Save writes an archive for each platform, checksums.txt and the krew manifest steading.yaml to a folder.
@@ -77,7 +79,7 @@ func (p Plugin) entries(ctx context.Context, program string, platform v1.Platfor
 	if err != nil {
 		return nil, err
 	}
-	o := Options{RepoDir: p.RepoDir, BuildFlags: []string{"-ldflags=-s -w -X main.version=" + p.Version}}
+	o := Options{RepoDir: p.RepoDir, Compiled: p.Compiled, BuildFlags: []string{"-ldflags=-s -w -X main.version=" + p.Version}}
 	content, err := o.binary(ctx, "./kubectl/cmd/"+pluginName, platform)
 	return []entry{{name: program, mode: 0o755, content: content}, {name: "LICENSE", mode: 0o644, content: license}}, err
 }

@@ -13,10 +13,12 @@ import (
 // dockerHub lists the names of a registry whose repositories have only an account and a name.
 var dockerHub = []string{"docker.io", "index.docker.io", "registry-1.docker.io"}
 
+func (o Options) flat() bool { return o.Flat || slices.Contains(dockerHub, o.Registry) }
+
 // repositoryOf returns where an artifact is published. Flat, charts/runtime becomes runtime-chart. A component's chart keeps its
 // name, which claims and backups know it by.
 func (o Options) repositoryOf(artifact string) string {
-	if !o.Flat && !slices.Contains(dockerHub, o.Registry) {
+	if !o.flat() {
 		return path.Join(o.path(), artifact)
 	}
 	if chart, ok := strings.CutPrefix(artifact, "charts/"); ok {

@@ -55,11 +55,13 @@ func TestRuntimeRendersAsBefore(t *testing.T) {
 		reason string
 		values map[string]any
 	}{
-		"plain":           {reason: "an environment with nothing special", values: values()},
-		"docker":          {reason: "a sidecar, its claim, and no fsGroup", values: values(set("docker", map[string]any{"enabled": true}))},
-		"stopped":         {reason: "no replicas, but all the rest", values: values(set("stopped", true))},
-		"ordinary":        {reason: "an image as its makers meant it, with all that a claim can give it", values: values(set("workspace", workspace()))},
-		"ordinary-docker": {reason: "its home and the socket without fsGroup", values: values(set("workspace", map[string]any{"enabled": true, "ordinary": true}), set("docker", map[string]any{"enabled": true}))},
+		"plain":            {reason: "an environment with nothing special", values: values()},
+		"docker":           {reason: "a sidecar, its claim, and no fsGroup", values: values(set("docker", map[string]any{"enabled": true}))},
+		"stopped":          {reason: "no replicas, but all the rest", values: values(set("stopped", true))},
+		"ordinary":         {reason: "an image as its makers meant it, with all that a claim can give it", values: values(set("workspace", workspace()))},
+		"ordinary-docker":  {reason: "its home and the socket without fsGroup", values: values(set("workspace", map[string]any{"enabled": true, "ordinary": true}), set("docker", map[string]any{"enabled": true}))},
+		"services":         {reason: "the documented example, without a runtime", values: withServices(t, shop(t), "secret")},
+		"services-runtime": {reason: "a runtime that is tied to a service, which uses its clone", values: withServices(t, besideRuntime(t), "secret")},
 		"pullsecret": {
 			reason: "a Secret to pull with, and all that the provider gives",
 			values: values(

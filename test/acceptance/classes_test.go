@@ -93,6 +93,27 @@ func TestClasses(t *testing.T) { //nolint:tparallel // It changes the config of 
 	t.Run("GPUs", testGPUs)
 	t.Run("sandbox", testSandbox)
 	t.Run("context", testClassOnAContext)
+	t.Run("without a class", testWithoutAClass)
+}
+
+func testWithoutAClass(t *testing.T) {
+	t.Parallel()
+	suite.NewTenant(t, "classless", steading.TenantSpec{})
+	e := inClass("classless", "dev", "")
+	suite.Create(t, e)
+	suite.WaitFor(t, e, "ready", harness.Ready)
+	harness.Eventually(t, "the pool is closed", func(ctx context.Context) error {
+		job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "classless-dev", Name: "later"}}
+		job.Spec.Template.Spec = corev1.PodSpec{
+			RestartPolicy: corev1.RestartPolicyNever, Containers: []corev1.Container{{Name: "c", Image: "node:22"}},
+			Tolerations: []corev1.Toleration{{Key: "pool", Value: "gpu"}},
+		}
+		err := suite.Admin.Create(ctx, job, client.DryRunAll)
+		if err == nil || !strings.Contains(err.Error(), "may not tolerate the taint pool=gpu:NoSchedule") {
+			return fmt.Errorf("the answer is %w", err)
+		}
+		return nil
+	})
 }
 
 func inClass(tenant, name, class string) *steading.Environment {

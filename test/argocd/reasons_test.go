@@ -16,7 +16,7 @@ import (
 var passing = []string{
 	"PendingDecision", "WaitingForPlacement", "WaitingForBoundary", "WaitingForDependents", "WaitingForQueue", "TenantNotReady", "NotAdmitted",
 	"Restoring", "Planned", "Record", "RollingOut", "Unschedulable", "Exposing", "Issuing", "NotExposed", "DefinitionsNotReady",
-	"CredentialPending", "Expired",
+	"CredentialPending", "Expired", "Updating",
 }
 
 // good are the reasons of conditions that hold.
@@ -25,6 +25,7 @@ var good = []string{
 	"Polled", "Making", "Suspended",
 	"Held", "Resumed", "Restored", "PartiallyRestored", "DataKept", "OnSchedule",
 	"Reachable", "Guarded", "Exposed", "Gated", "Issued", "Granted", "Placed", "Stands", "Deployed", "Stopped", "NoComponents", "Current",
+	"UpdateAvailable",
 }
 
 // TestEveryReasonIsSeriousUnlessItPasses: a person has to know of a reason that nobody has told the script about.

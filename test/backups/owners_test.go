@@ -55,7 +55,8 @@ func (w world) ownerRestoresAndClones(t *testing.T) {
 	me.Want("status dev", 0, "Last backup", twin.Spec.From.Export)
 	me.Want("backups dev --path src", 0, "In backup first", "-rw-r----- 3B", "src/notes")
 	me.Want("backups dev --path /etc", 1, "backups have the home")
-	me.Want("restore dev --path src/none", 1, "has no src/none; all earlier backups were searched too")
+	me.Want("restore dev --path src/none", 1, "has no src/none; all earlier backups were searched too; to see the files")
+	me.Want("restore dev --path /etc/passwd", 1, "the home")
 	me.Want("restore dev --path /home/steading/src/notes", 0, "src/notes is back", "first")
 	wantFile(t, notes, "old")
 	me.Want("restore dev --component none", 1, "has no data of component none")
@@ -68,6 +69,9 @@ func (w world) ownerRestoresAndClones(t *testing.T) {
 	w.wantData(t, e, "two")
 
 	said := me.Want("restore dev --component db --from first", 0, "Restoring from backup first")
+	if paused := harness.Get(t, &suite, e).Status.GetCondition(steading.ConditionPaused); paused.Status == corev1.ConditionTrue {
+		t.Errorf("the command has ended, and the environment is %s", paused.Message)
+	}
 	wantFile(t, files[0], private+"two0")
 	wantFile(t, files[1], private+"one1")
 	me.Want(regexp.MustCompile(`To undo this: kubectl steading (.*)`).FindStringSubmatch(said)[1], 0)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"io"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -18,6 +19,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/backup/mover"
+	"github.com/steading-dev/steading/providers/backup/wire"
 )
 
 // A Player runs the pods of steps in this process, with the order in their Secret and a folder for each volume.
@@ -82,7 +84,7 @@ func (p Player) Volume(ctx context.Context, namespace, name string) (string, err
 
 func (p Player) play(ctx context.Context, pod *corev1.Pod) error {
 	s, err := p.read(ctx, pod)
-	if err == nil && s.Order.Passes != nil && s.Order.Passes.Signal != "" {
+	if err == nil && (s.Order.Turn != nil || s.Order.Passes != nil && s.Order.Passes.Signal != "") {
 		// KWOK gives no logs, so the pause does not wait for this unit. It is played afterwards, and keeps no other step waiting.
 		if err = signalled(ctx, s.Order); err == nil {
 			s, err = p.read(ctx, pod)
@@ -106,8 +108,12 @@ func (p Player) play(ctx context.Context, pod *corev1.Pod) error {
 }
 
 func signalled(ctx context.Context, o mover.Order) error {
-	transport, err := mover.Transport(o.CA, nil)
-	request, invalid := http.NewRequestWithContext(ctx, http.MethodGet, o.Passes.Signal, http.NoBody)
+	signal, wanted := cmp.Or(o.Passes, &mover.Passes{}).Signal, []string{mover.Frozen, mover.Stopped}
+	if o.Turn != nil {
+		signal, wanted = o.Turn.URL, []string{mover.Others}
+	}
+	transport, err := wire.Transport(o.CA, nil)
+	request, invalid := http.NewRequestWithContext(ctx, http.MethodGet, signal, http.NoBody)
 	if err := cmp.Or(err, invalid); err != nil {
 		return err
 	}
@@ -116,10 +122,11 @@ func signalled(ctx context.Context, o mover.Order) error {
 	if err != nil {
 		return err
 	}
-	if _ = response.Body.Close(); response.StatusCode != http.StatusOK {
-		return errors.New("the environment is not paused yet")
+	said, err := io.ReadAll(response.Body)
+	if _ = response.Body.Close(); !slices.Contains(wanted, string(said)) {
+		return errors.New("it is not this unit's turn yet")
 	}
-	return nil
+	return err
 }
 
 func (p Player) read(ctx context.Context, pod *corev1.Pod) (Step, error) {

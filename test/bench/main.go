@@ -27,7 +27,7 @@ import (
 )
 
 type options struct {
-	Only    string         `enum:",environments,burst,images,runners,engines,backups,night,ssh,gate" default:"" help:"Measure only the environments, one burst of them, images or ssh on a real node, the gate, the runners, the engines, the backups or a night of backups, and leave what was measured of the others as it is."`
+	Only    string         `enum:",environments,burst,images,runners,engines,backups,night,ssh,gate,stack,usage" default:"" help:"Measure only the environments, one burst of them, images, ssh or a stack on a real node, the gate, the runners, the engines, the sums of usage, the backups or a night of backups, and leave what was measured of the others as it is."`
 	Rounds  int            `default:"20" help:"Rounds of each latency."`
 	Idle    []int          `default:"0,100" help:"How many idle environments there are while one at a time is measured, a step each, rising."`
 	Burst   int            `default:"100" help:"How many environments are made at once. The API server of a small machine does not answer in time beyond 100."`
@@ -35,6 +35,7 @@ type options struct {
 	Quiet   time.Duration  `default:"5m" help:"How long to leave the idle environments alone and check what changes."`
 	Images  imagesOptions  `embed:""`
 	SSH     sshOptions     `embed:""`
+	Stack   stackOptions   `embed:""`
 	Gate    gateOptions    `embed:""`
 	Runners runnersOptions `embed:""`
 	Engines enginesOptions `embed:""`
@@ -49,11 +50,13 @@ const (
 	onlyBurst        = "burst"
 	onlyImages       = "images"
 	onlySSH          = "ssh"
+	onlyStack        = "stack"
 	onlyGate         = "gate"
 	onlyRunners      = "runners"
 	onlyEngines      = "engines"
 	onlyBackups      = "backups"
 	onlyNight        = "night"
+	onlyUsage        = "usage"
 )
 
 func main() {
@@ -73,6 +76,11 @@ func (o *options) run(ctx context.Context) error {
 	before, err := o.before()
 	if err != nil {
 		return err
+	}
+	if o.Only == "" || o.Only == onlyUsage {
+		if before.Usage, err = measureUsage(); err != nil {
+			return err
+		}
 	}
 	if o.Only == "" || o.Only == onlyEngines {
 		if err := o.measureEngines(ctx, before); err != nil {
@@ -101,16 +109,21 @@ func (o *options) run(ctx context.Context) error {
 			return err
 		}
 	}
+	if o.Only == "" || o.Only == onlyStack {
+		if err := o.measureStack(ctx, before); err != nil {
+			return err
+		}
+	}
 	if o.Only == "" || o.Only == onlyGate {
 		if before.Gate, err = o.Gate.measure(ctx); err != nil {
 			return err
 		}
 	}
-	if slices.Contains([]string{onlyGate, onlySSH, onlyImages, onlyEngines, onlyBackups, onlyNight}, o.Only) {
+	if slices.Contains([]string{onlyGate, onlySSH, onlyStack, onlyImages, onlyEngines, onlyBackups, onlyNight, onlyUsage}, o.Only) {
 		return before.Write(o.Out)
 	}
 	r := &figures.Run{Runners: before.Runners, Engines: before.Engines, Backups: before.Backups, Night: before.Night, Images: before.Images}
-	r.SSH, r.Gate = before.SSH, before.Gate
+	r.SSH, r.Gate, r.Stack, r.Usage = before.SSH, before.Gate, before.Stack, before.Usage
 	if o.Only == onlyRunners || o.Only == onlyBurst {
 		r = before
 	} else {

@@ -131,9 +131,10 @@ func (l *life) count(o operation) {
 	}
 }
 
-// concerns reports whether a request at a front is about this life. At the edge all are: nobody else has anything there.
+// concerns reports whether a request at a front is about this life. At the edge all are: nobody else has anything there. Usage days
+// are written after an operation has ended, so they belong to none.
 func (l *life) concerns(front string, q proxy.Request) bool {
-	return front == edge || q.About(l.name)
+	return front == edge || q.About(l.name) && !q.About("/usagedays")
 }
 
 // judge whether the blow was dealt.

@@ -32,8 +32,8 @@ var lentToTests = []string{"cluster", "local", "test"}
 type table map[string][]string
 
 var (
-	row  = regexp.MustCompile("^\\| (`[a-z/`, ]+`) \\|.*\\|([^|]*)\\|$")
-	name = regexp.MustCompile("`([a-z/]+)`")
+	row  = regexp.MustCompile("^\\| (`[-a-z/`, ]+`) \\|.*\\|([^|]*)\\|$")
+	name = regexp.MustCompile("`([-a-z/]+)`")
 )
 
 // parse the table of a page whose rows end in what a folder may import: names, nothing, or all of those above.

@@ -13,8 +13,10 @@ var unknownTo = map[string][]string{
 		"github.com/google/go-containerregistry", "net", "os",
 	},
 	"kubectl": {
-		"helm.sh/", module + "providers", module + "functions", module + "local", "github.com/crossplane/function-sdk-go",
-		"github.com/google/go-containerregistry", "github.com/minio/", "github.com/moby/moby", "github.com/docker/",
+		"helm.sh/", module + "functions", module + "local", "github.com/crossplane/function-sdk-go", "sigs.k8s.io/controller-runtime/pkg/client",
+		module + "providers/runtime", module + "providers/engine", module + "providers/forgejo", module + "providers/internal/kit",
+		module + "providers/backup/mover", // It builds for Linux alone.
+		"github.com/google/go-containerregistry", "github.com/moby/moby", "github.com/docker/",
 	},
 }
 

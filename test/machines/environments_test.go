@@ -39,7 +39,7 @@ func TestEnvironmentsOnAMachine(t *testing.T) {
 		for name, test := range map[string]func(*testing.T){
 			"Life": testLife, "Hours": testHours, "DefaultImage": testDefaultImage, "Mistakes": testMistakes, "Isolation": testIsolation,
 			"Credentials": testCredentials, "Commands": testCommands, "Enter": testEnter,
-			"Orphans": testOrphans, "Stop": testStop, "Data": testData, "Ready": testReady, "Resize": testResize,
+			"Orphans": testOrphans, "Stop": testStop, "Data": testData, "Ready": testReady, "Resize": testResize, "Setup": testSetup,
 		} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()

@@ -117,3 +117,21 @@ func testResize(t *testing.T) {
 	}
 	equal(t, "limits", ask(t, e, "/limits"), "25000 100663296 4096")
 }
+
+func testSetup(t *testing.T) {
+	e := newWorld(t, "setup", steading.TenantSpec{}).shell("shell")
+	e.Spec.Runtime.Setup = []steading.SetupStep{
+		{Name: "seed", When: steading.SetupOnce, Command: []string{"sh", "-c", "cd; until [ -e go ]; do sleep 1; done; echo -n once >>runs"}},
+		{Name: "install", Command: []string{"sh", "-c", "echo -n ,each >>~/runs"}},
+	}
+	suite.Create(t, e)
+	has(t, e, steading.ConditionDeployed, steading.ReasonSettingUp, "running the set-up steps")
+	inside(t, e, "touch ~/go")
+	powered(t, e, steading.PowerRunning)
+	turn(t, e, steading.PowerStopped)
+	change(t, e, func(s *settings) {
+		s.Runtime.Setup[1].Command[2], s.State = "echo -n ,changed >>~/runs", steading.StateRunning
+	})
+	powered(t, e, steading.PowerRunning)
+	equal(t, "the runs", inside(t, e, "cat ~/runs"), "once,each,changed")
+}

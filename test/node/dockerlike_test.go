@@ -31,6 +31,7 @@ func imagesAsUnderDocker(t *testing.T) {
 	}
 	for name, test := range map[string]func(*testing.T, *steading.Environment){
 		"data": keepsVolumesAndFollowsTheImage, "moved": findsAVolumeThatTheRegistryHides, "server": isReadyWhenItAnswers,
+		"setup": setsUpBeforeItIsReady,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

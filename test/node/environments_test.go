@@ -18,6 +18,7 @@ func TestEnvironments(t *testing.T) { //nolint:tparallel // Later tests judge wh
 	for name, test := range map[string]func(*testing.T){
 		"two run":                               twoEnvironmentsRun,
 		"backup round trip":                     backupRoundTrip,
+		"services start in order":               servicesStartInOrder,
 		"owners get in":                         ownersGetIn,
 		"sessions and logs":                     sessionsAndLogs,
 		"a coding agent works":                  aCodingAgentWorks,

@@ -54,6 +54,8 @@ func servesItsCodeAndSecret(t *testing.T, e *steading.Environment) {
 	variables := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: "shop"}, StringData: map[string]string{"GREETING": "hello"}}
 	git := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: "git"}, StringData: map[string]string{"password": "wrong", "ca.crt": host.CA}}
 	r := e.Spec.Runtime
+	// The pod then shares its processes, and the clone has to report although it is not the first.
+	r.Command, r.Args, r.Init = nil, r.Command, new(true)
 	r.WorkingDir, r.EnvFrom = "/srv/shop", []steading.VariablesFrom{{Kind: "Secret", Name: "shop"}}
 	r.Home = &steading.HomeVolume{Path: "/srv", Size: new(resource.MustParse("3Gi"))}
 	e.Spec.Repository = &steading.Repository{URL: host.URL, SecretRef: &steading.LocalSecretReference{Name: "git"}}

@@ -29,6 +29,7 @@ const (
 	sideDoors        = "refuse-side-doors"
 	tenantNames      = "refuse-tenant-names"
 	tenantsElsewhere = "refuse-tenants-elsewhere"
+	enteringClasses  = "refuse-entering-classes"
 	unlistedImages   = "refuse-unlisted-images"
 	ledgers          = "refuse-writing-ledgers"
 )
@@ -256,6 +257,7 @@ func inside() map[string]attempt {
 		"inside/be the deployer":          {reason: "Charts are checked, tokens are not.", as: owner, do: tokenOf("esc-dev/steading-deployer"), by: []string{rbac}},
 		"inside/run something":            {reason: "What runs comes from releases.", as: owner, do: create("apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: x, namespace: esc-dev}\nspec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: a}]}}}"), by: []string{rbac}},
 		"inside/leave the class":          {reason: "The class says on which nodes pods run.", as: owner, do: create("apiVersion: v1\nkind: Pod\nmetadata: {name: x, namespace: esc-classed}\nspec: {tolerations: [{operator: Exists}], containers: [{name: a, image: images.example.com/a}]}"), by: []string{rbac, leavingClasses}},
+		"inside/enter a class":            {reason: "Its nodes are for those who are granted it.", as: owner, do: create("apiVersion: batch/v1\nkind: Job\nmetadata: {name: x, namespace: esc-listed}\nspec: {template: {spec: {restartPolicy: Never, tolerations: [{operator: Exists}], containers: [{name: a, image: images.example.com/a}]}}}"), by: []string{rbac, enteringClasses}},
 		"inside/an unlisted image":        {reason: "The operator says where images come from.", as: owner, do: create("apiVersion: v1\nkind: Pod\nmetadata: {name: x, namespace: esc-listed}\nspec: {containers: [{name: a, image: a}]}"), by: []string{rbac, unlistedImages}},
 		"inside/another's host":           {reason: "He would take his traffic.", as: owner, do: create(ingress("esc-dev", "mcp.vic-web.services.example.com")), by: []string{rbac, foreignHosts}},
 		"chart/another's host":            {reason: "As above.", as: deployer, do: create(ingress("esc-dev", "mcp.vic-web.services.example.com")), by: []string{foreignHosts}},

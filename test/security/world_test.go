@@ -45,12 +45,12 @@ func newWorld(t *testing.T) *world {
 	})
 	suite.Create(t, registered(t, "esc")...)
 	suite.Create(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "esc-ci", Labels: map[string]string{names.LabelRunnersFor: "esc"}}})
-	// These two stand for environments in a class, and under allowedImages for all pods.
+	// These two stand for environments in a class, and without one under allowedImages for all pods.
 	suite.Create(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
 		Name: "esc-classed", Labels: map[string]string{"app.kubernetes.io/managed-by": "steading", names.LabelClass: "plain"},
 	}}, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
 		Name: "esc-listed", Labels: map[string]string{"app.kubernetes.io/managed-by": "steading", names.LabelEnvironment: "listed"},
-		Annotations: map[string]string{names.AnnotationAllowedImages: "images.example.com"},
+		Annotations: map[string]string{names.AnnotationAllowedImages: "images.example.com", names.AnnotationReservedTaints: "pool=gpu:*"},
 	}})
 	web, dev, far := harness.Environment("vic", "web"), harness.Environment("esc", "dev"), harness.Environment("esc", "far")
 	dev.Spec.ContextRef, dev.Spec.Class = &steading.ContextReference{Name: steading.PlatformContext}, "plain"

@@ -27,6 +27,15 @@ var messages = map[string]string{
 
 	`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`:       objectName,
 	`^[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*(/[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*)*$`: "write the chart's name in lower case, such as postgres, without oci://, repository or version",
+
+	`^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$`: "write a number and its unit without a space or a final B, such as 512Mi or 4Gi",
+	`^[0-9]{1,6}([.][0-9]{1,3}|m)?$`:           "write cores or thousandths of one, such as 2, '0.5' or 500m",
+	`^(/[^/:\x00-\x1f]+)+$`:                    "write an absolute path without a colon or a final slash, such as /var/lib/data",
+	`^[-._A-Za-z0-9]+$`:                        "write a key of letters, digits, hyphens, underscores and dots",
+	`^[A-Za-z0-9][A-Za-z0-9_.-]*$`:             "write a name of letters, digits, hyphens, underscores and dots, which begins with a letter or digit",
+	`^[A-Za-z0-9_][A-Za-z0-9_.-]*$`:            "write a host's name of letters, digits, hyphens, underscores and dots",
+
+	`^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$`: "write a user's name or number, and perhaps a group's after a colon, such as postgres or 1000:1000",
 }
 
 // explain turns every pattern in a schema into a rule with a message, because the API server answers a pattern with the regular
@@ -37,13 +46,20 @@ func explain(path string, s *extv1.JSONSchemaProps) error {
 		if !ok {
 			return fmt.Errorf("%s has the pattern %s: add a message for it to xrds/generate/messages.go", path, s.Pattern)
 		}
-		value := "self"
-		if s.Pattern == quantityPattern {
-			value = "string(self)"
+		matches := ".matches(" + strconv.Quote(s.Pattern) + ")"
+		if s.XIntOrString {
 			// A schema cannot take both fractions and strings.
 			advise(s, extv1.JSONSchemaProps{MultipleOf: new(1.0)}, "a whole number, or a fraction in quotes: '0.5'")
 		}
-		s.XValidations = append(s.XValidations, extv1.ValidationRule{Rule: value + ".matches(" + strconv.Quote(s.Pattern) + ")", Message: message})
+		switch {
+		case s.Pattern == quantityPattern:
+			s.XValidations = append(s.XValidations, extv1.ValidationRule{Rule: "string(self)" + matches, Message: message})
+		case s.XIntOrString:
+			// Kubernetes 1.34 puts no bound on the cost of a rule for such a value, and so refuses one inside a list.
+			advise(s, extv1.JSONSchemaProps{Pattern: s.Pattern}, message)
+		default:
+			s.XValidations = append(s.XValidations, extv1.ValidationRule{Rule: "self" + matches, Message: message})
+		}
 		s.Pattern = ""
 	}
 	if s.Format == "date-time" {

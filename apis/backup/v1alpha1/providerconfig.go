@@ -12,7 +12,7 @@ type ProviderConfigSpec struct {
 	// Destination is the bucket. After a change, the bundles in the old bucket are no longer found.
 	Destination Destination `json:"destination"`
 	// KeysSecretRef names the Secret in steading-system with the entries identity, signing-key and, optionally, trusted-keys.
-	// The command "steading-backup keys" writes it. Keep a copy outside the cluster.
+	// The command "kubectl steading bundles keys" writes it. Keep a copy outside the cluster.
 	KeysSecretRef steading.LocalSecretReference `json:"keysSecretRef"`
 	// Recipients are further age public keys that can open every new bundle. Default: none.
 	// +listType=set

@@ -132,6 +132,9 @@ type EngineNodeObservation struct {
 	// Version of its engine.
 	// +optional
 	Version string `json:"version,omitempty"`
+	// Architecture of its processors, such as amd64, if its engine says so.
+	// +optional
+	Architecture string `json:"architecture,omitempty"`
 	// CPUs that it has.
 	// +optional
 	CPUs int64 `json:"cpus,omitempty"`

@@ -201,6 +201,11 @@ type WorkloadEnvironment struct {
 	Version string `json:"version,omitempty"`
 	// Caps that it was granted.
 	Caps steading.Resources `json:"caps"`
+	// Setup are the commands that run before the container's own.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	Setup *[]steading.SetupStep `json:"setup,omitempty"` // A pointer keeps the struct comparable, as it was released.
 	// Ready is the check that has to pass for the workload to be ready.
 	// +optional
 	Ready *steading.ReadyCheck `json:"ready,omitempty"`

@@ -1381,6 +1381,17 @@ func (in *WorkloadEnvironment) DeepCopyInto(out *WorkloadEnvironment) {
 	out.Identity = in.Identity
 	out.Claim = in.Claim
 	in.Caps.DeepCopyInto(&out.Caps)
+	if in.Setup != nil {
+		in, out := &in.Setup, &out.Setup
+		*out = new([]apisv1alpha1.SetupStep)
+		if **in != nil {
+			in, out := *in, *out
+			*out = make([]apisv1alpha1.SetupStep, len(*in))
+			for i := range *in {
+				(*in)[i].DeepCopyInto(&(*out)[i])
+			}
+		}
+	}
 	if in.Ready != nil {
 		in, out := &in.Ready, &out.Ready
 		*out = new(apisv1alpha1.ReadyCheck)

@@ -58,6 +58,9 @@ type BoundaryParameters struct {
 	// Class that every pod and volume has to keep to. Absent: none.
 	// +optional
 	Class *GrantedClass `json:"class,omitempty"`
+	// Reserved is closed to the namespace's workloads. Absent: nothing is, or the class decides.
+	// +optional
+	Reserved *Reserved `json:"reserved,omitempty"`
 	// AllowedImages are the registries, paths and repositories of the images that pods may run. Absent: any image.
 	// +optional
 	// +listType=atomic

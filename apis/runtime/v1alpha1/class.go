@@ -139,6 +139,22 @@ func (c *GrantedClass) GetExtendedResources() map[string]int64 {
 	return c.ExtendedResources
 }
 
+// Reserved is what leads to the nodes of the operator's classes, and so is closed to environments without a class.
+type Reserved struct {
+	// Taints that a class tolerates, each as key=value:effect. An asterisk stands for any.
+	// +optional
+	// +listType=atomic
+	Taints []string `json:"taints,omitempty"`
+	// RuntimeClasses that a class names.
+	// +optional
+	// +listType=atomic
+	RuntimeClasses []string `json:"runtimeClasses,omitempty"`
+	// ExtendedResources that a class has.
+	// +optional
+	// +listType=atomic
+	ExtendedResources []string `json:"extendedResources,omitempty"`
+}
+
 // An ImageScope says which pods allowedImages holds for.
 // +kubebuilder:validation:Enum=Runtime;AllPods
 type ImageScope string

@@ -70,6 +70,10 @@ type HomeObservation struct {
 	// +optional
 	// +listType=atomic
 	Classes []steading.OfferedClass `json:"classes,omitempty"`
+	// Architectures of the nodes on each context. Written by admission.
+	// +optional
+	// +listType=atomic
+	Architectures []steading.ContextArchitectures `json:"architectures,omitempty"`
 	// RecentUsageEvents are the last twenty, newest first. Written by admission.
 	// +optional
 	// +listType=atomic

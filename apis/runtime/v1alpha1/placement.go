@@ -321,6 +321,9 @@ type TenantSettings struct {
 	// AllowedImagesFor says which pods allowedImages holds for.
 	// +optional
 	AllowedImagesFor ImageScope `json:"allowedImagesFor,omitempty"`
+	// Reserved is closed to the tenant's environments without a class. Absent: nothing is.
+	// +optional
+	Reserved *Reserved `json:"reserved,omitempty"`
 	// Expose is the tenant's policy for addresses.
 	// +optional
 	Expose *steading.ExposePolicy `json:"expose,omitempty"`

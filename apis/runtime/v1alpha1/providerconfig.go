@@ -19,6 +19,11 @@ type ProviderConfigSpec struct {
 	// +kubebuilder:validation:MinLength=1
 	CanonicalImage string `json:"canonicalImage"`
 
+	// AgentImage is the image that the runtime chart copies into pods, without tag: registry.internal/copies/agent. Set it for a
+	// mirror. Default: the one in the registry that the chart was built for. An environment takes a change up with its next deployment.
+	// +optional
+	AgentImage string `json:"agentImage,omitempty"`
+
 	// AllowedImages are the registries, paths or repositories that spec.runtime.image of environments may come from:
 	// docker.io/library, ghcr.io/acme/tools. A tenant's own registry is always allowed to it. Default: no others. Removing
 	// one stops nothing that runs.
@@ -101,6 +106,16 @@ type ProviderConfigSpec struct {
 	// +kubebuilder:validation:Enum=sync;upsert-only
 	DNSPolicy string `json:"dnsPolicy,omitempty"`
 
+	// KeepUsageEvents is how long a usage event stays, such as 90d. What it counts for stays in the UsageDays, and a living
+	// environment keeps its last Provisioned. Default: for ever.
+	// +optional
+	KeepUsageEvents steading.Period `json:"keepUsageEvents,omitempty"`
+
+	// Report turns on one signed report a day. kubectl steading report shows it beforehand. Only the ClusterProviderConfig
+	// default is read for it. Default: none, and nothing is sent.
+	// +optional
+	Report *ReportSettings `json:"report,omitempty"`
+
 	// Gate turns on the proxy that expose.access and expose.wake need; {} is enough. It is installed on a cluster when the first
 	// environment there needs it. Default: none, and addresses that ask for a login stay closed.
 	// +optional
@@ -175,6 +190,10 @@ type PlatformCluster struct {
 // ProviderConfigStatus is the status of a ProviderConfig.
 type ProviderConfigStatus struct {
 	xpv2.ProviderConfigStatus `json:",inline"`
+
+	// Report is the last daily report, and what became of it.
+	// +optional
+	Report *ReportStatus `json:"report,omitempty"`
 }
 
 // A ProviderConfig configures provider-runtime for managed resources of its namespace that name it.

@@ -1,6 +1,8 @@
 package v1alpha1
 
 import (
+	"cmp"
+
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -183,6 +185,17 @@ type ReleaseObservation struct {
 	FirstDeployedAt *metav1.Time `json:"firstDeployedAt,omitempty"`
 }
 
+// MovedPrefix followed by an image is the key in Digests of what its tag stands for on the node, once that has changed.
+const MovedPrefix = "now:"
+
+// RunningDigest returns the digest with which a node was last seen to run a tag, or "".
+func (o *ReleaseObservation) RunningDigest(image string) string {
+	if o.Digests == nil {
+		return ""
+	}
+	return cmp.Or((*o.Digests)[MovedPrefix+image], (*o.Digests)[image])
+}
+
 // Deployed is what serves.
 type Deployed struct {
 	// Version of the runtime, or of the component's chart.
@@ -203,6 +216,22 @@ type Deployed struct {
 	// again: they are then counted from 1 again.
 	// +optional
 	Made *metav1.Time `json:"made,omitempty"`
+}
+
+// StepTo describes the way from what is deployed, which is nil at first, to a version and a power state.
+func (d *Deployed) StepTo(version string, power steading.Power) string {
+	switch stopped := power == steading.PowerStopped; {
+	case d == nil:
+		return "installing version " + version
+	case stopped && d.Power != steading.PowerStopped:
+		return "stopping"
+	case !stopped && d.Power == steading.PowerStopped:
+		return "starting version " + version
+	case d.Version == version:
+		return "applying a change to version " + version
+	default:
+		return "upgrading to version " + version
+	}
 }
 
 // ReleaseList is a list of releases.

@@ -85,6 +85,11 @@ type TaskParameters struct {
 	// Step to run, once the hold is in force.
 	// +optional
 	Step *Step `json:"step,omitempty"`
+	// Beside are steps that run at the same time as Step. They start before the hold, and their orders make them wait for it.
+	// +kubebuilder:validation:MaxItems=3
+	// +listType=atomic
+	// +optional
+	Beside []Step `json:"beside,omitempty"`
 	// RestoredFrom is a bundle to record on the home's volume claim.
 	// +optional
 	RestoredFrom string `json:"restoredFrom,omitempty"`
@@ -190,6 +195,9 @@ type TaskObservation struct {
 	// Step that runs, or ran last.
 	// +optional
 	Step *StepObservation `json:"step,omitempty"`
+	// Beside are the steps that run beside it, or have ended.
+	// +optional
+	Beside *BesideObservation `json:"beside,omitempty"`
 	// RestoredFrom is the bundle that the home's volume claim records.
 	// +optional
 	RestoredFrom string `json:"restoredFrom,omitempty"`
@@ -326,6 +334,46 @@ type StepObservation struct {
 	// Report is the mover's last line.
 	// +optional
 	Report string `json:"report,omitempty"`
+}
+
+// BesideObservation is how far the steps beside the Task's step are.
+type BesideObservation struct {
+	// Steps that may have a pod.
+	// +listType=atomic
+	// +optional
+	Steps []StepObservation `json:"steps,omitempty"`
+}
+
+// Steps returns all steps that are asked for.
+func (p *TaskParameters) Steps() (all []*Step) {
+	if p.Step != nil {
+		all = append(all, p.Step)
+	}
+	for i := range p.Beside {
+		all = append(all, &p.Beside[i])
+	}
+	return all
+}
+
+// Steps returns all steps that may have a pod.
+func (o *TaskObservation) Steps() (all []*StepObservation) {
+	if o.Step != nil {
+		all = append(all, o.Step)
+	}
+	for i := 0; o.Beside != nil && i < len(o.Beside.Steps); i++ {
+		all = append(all, &o.Beside.Steps[i])
+	}
+	return all
+}
+
+// StepOf returns what was seen of a step, or nil.
+func (o *TaskObservation) StepOf(id string) *StepObservation {
+	for _, s := range o.Steps() {
+		if s.ID == id {
+			return s
+		}
+	}
+	return nil
 }
 
 // TaskList is a list of Tasks.

@@ -2,6 +2,7 @@ package v1alpha1
 
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
@@ -30,6 +31,12 @@ type UsageEvent struct {
 type UsageEventSpec struct {
 	// Identity of the environment.
 	Identity Identity `json:"identity"`
+	// TenantUID is the UID of the Tenant. An event without it belongs to the Tenant of its name that existed at its time.
+	// +optional
+	TenantUID types.UID `json:"tenantUID,omitempty"`
+	// WhileStopped is the tenant's policy at that time. With GiveBack, a stopped environment holds only its storage.
+	// +optional
+	WhileStopped steading.StoppedPolicy `json:"whileStopped,omitempty"`
 	// Transition that happened.
 	Transition Transition `json:"transition"`
 	// Time it was seen to have happened.

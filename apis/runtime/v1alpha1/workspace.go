@@ -23,6 +23,9 @@ type WorkspaceRequest struct {
 	// Feature is the newest that the runtime chart needs for this claim. Default: workspace.
 	// +optional
 	Feature ChartFeature `json:"feature,omitempty"`
+	// Services of the claim. Absent: it has neither services nor volumes.
+	// +optional
+	Services *ServicesRequest `json:"services,omitempty"`
 }
 
 // AnnotationSupports in the runtime chart's Chart.yaml lists the chart's features, separated by commas.
@@ -35,9 +38,11 @@ type ChartFeature string
 const (
 	// FeatureWorkspace is spec.runtime, spec.repository and stopAfterIdle. The chart has it from 0.2.0 on.
 	FeatureWorkspace ChartFeature = "workspace"
-	// FeatureDockerLike is kept volumes, a ready check, an init, a stop timeout, /dev/shm and repositories over SSH. The chart has
-	// it from 0.3.0 on.
+	// FeatureDockerLike is kept volumes, set-up steps, a ready check, an init, a stop timeout, /dev/shm and repositories over SSH.
+	// The chart has it from 0.3.0 on.
 	FeatureDockerLike ChartFeature = "docker-like"
+	// FeatureServices is spec.services and spec.volumes. The chart has it from 0.3.0 on.
+	FeatureServices ChartFeature = "services"
 )
 
 // A GrantedWorkspace is a workspace that was admitted.
@@ -50,6 +55,10 @@ type GrantedWorkspace struct {
 	// NextShare replaces share at the next stop, since growing at once would restart the runtime.
 	// +optional
 	NextShare *steading.Resources `json:"nextShare,omitempty"`
+	// Services are the parts of the size that the claim's services have.
+	// +optional
+	// +listType=atomic
+	Services *[]GrantedService `json:"services,omitempty"` // A pointer keeps the type comparable.
 }
 
 // A Workspace is a runtime that its claim has shaped, or whose use is measured. Its pod has Steading's agent.
@@ -66,6 +75,12 @@ type Workspace struct {
 	// +optional
 	// +listType=atomic
 	Exposed []string `json:"exposed,omitempty"`
+	// Stack has the claim's services and volumes. Absent: it has neither. They are validated on the claim.
+	// +optional
+	// +kubebuilder:validation:Schemaless
+	// +kubebuilder:validation:Type=object
+	// +kubebuilder:pruning:PreserveUnknownFields
+	Stack *Stack `json:"stack,omitempty"`
 }
 
 // Image that the claim names. Empty: there is no workspace, or it runs the default image.
@@ -103,6 +118,10 @@ type WorkspaceObservation struct {
 	// Ports says whether the runtime listens on its ports. Absent: it has none, or that is not known.
 	// +optional
 	Ports *Verdict `json:"ports,omitempty"`
+	// Services as they were seen, without their parts of the size.
+	// +optional
+	// +listType=atomic
+	Services *[]steading.ServiceStatus `json:"services,omitempty"` // A pointer keeps the type comparable.
 }
 
 // A ScheduleRequest is what a claim says about time.

@@ -66,3 +66,12 @@ func (l *TaskList) GetItems() []resource.Managed {
 	}
 	return items
 }
+
+// GetItems of this UpdaterList.
+func (l *UpdaterList) GetItems() []resource.Managed {
+	items := make([]resource.Managed, len(l.Items))
+	for i := range l.Items {
+		items[i] = &l.Items[i]
+	}
+	return items
+}

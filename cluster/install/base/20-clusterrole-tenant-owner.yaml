@@ -29,6 +29,10 @@ rules:
 - apiGroups: [events.k8s.io]
   resources: [events]
   verbs: [get, list, watch]
+# For kubectl steading usage.
+- apiGroups: [runtime.steading.dev]
+  resources: [usagedays]
+  verbs: [get, list, watch]
 # For kubectl steading logs, exec, open and connect.
 - apiGroups: [runtime.steading.dev]
   resources: [accessrequests]

@@ -25,12 +25,26 @@ rules:
   - providerconfigusages
   - releases
   - tasks
+  - updaters
   - usageevents
+  - usagesamples
   verbs: [list, watch]
+# Usage days are in steading-system, with copies in the tenants' namespaces: see refuse-changing-usage-events.
+- apiGroups: [runtime.steading.dev]
+  resources: [usagedays]
+  verbs: [create, list, update]
 # Admission places environments on machines, and counts what runs there.
 - apiGroups: [engine.steading.dev]
   resources: [enginenodes, workloads]
   verbs: [list, watch]
+# An update asks for an export where backups are set up, and for a restore if it fails.
+- apiGroups: [backup.steading.dev]
+  resources: [clusterproviderconfigs]
+  resourceNames: [default]
+  verbs: [get]
+- apiGroups: [backup.steading.dev]
+  resources: [tenantexports, tenantrestores]
+  verbs: [create, get]
 # Uncached reads by name.
 - apiGroups: [runtime.steading.dev]
   resources: [boundaries, clusters, edges, homes, ledgers]
@@ -72,7 +86,10 @@ rules:
   - providerconfigusages.runtime.steading.dev
   - releases.runtime.steading.dev
   - tasks.runtime.steading.dev
+  - updaters.runtime.steading.dev
+  - usagedays.runtime.steading.dev
   - usageevents.runtime.steading.dev
+  - usagesamples.runtime.steading.dev
   verbs: [get]
 # Homes and boundaries. Everything but namespaces uses server-side apply, which needs patch and create. Most objects are deleted
 # with their namespace.
@@ -129,7 +146,7 @@ rules:
 - apiGroups: [apps]
   resources: [deployments, replicasets, statefulsets]
   verbs: [list, watch]
-# To see whether the cluster has what a class names.
+# To see whether the cluster has what a class names, and which architectures a tenant with a registry builds for.
 - apiGroups: [node.k8s.io]
   resources: [runtimeclasses]
   verbs: [get]
@@ -204,6 +221,8 @@ rules:
   - releases/status
   - tasks
   - tasks/status
+  - updaters
+  - updaters/status
   verbs: [update]
 # Admission patches its counts into statuses that other controllers also write.
 - apiGroups: [runtime.steading.dev]
@@ -217,7 +236,7 @@ rules:
   verbs: [update]
 # Asked for where the OwnerReferencesPermissionEnforcement admission plugin is on.
 - apiGroups: [runtime.steading.dev]
-  resources: [boundaries/finalizers, clusters/finalizers, edges/finalizers, homes/finalizers, placements/finalizers, releases/finalizers, tasks/finalizers]
+  resources: [boundaries/finalizers, clusters/finalizers, edges/finalizers, homes/finalizers, placements/finalizers, releases/finalizers, tasks/finalizers, updaters/finalizers]
   verbs: [update]
 - apiGroups: [runtime.steading.dev]
   resources: [ledgers]
@@ -225,10 +244,10 @@ rules:
 - apiGroups: [runtime.steading.dev]
   resources: [providerconfigusages]
   verbs: [create, delete, update]
-# Usage events are written once.
+# Usage events and samples are written once, and may go when they are counted into a day.
 - apiGroups: [runtime.steading.dev]
-  resources: [usageevents]
-  verbs: [create]
+  resources: [usageevents, usagesamples]
+  verbs: [create, delete]
 # The provider reads registry credentials by name, and stores each Context's last good credential. refuse-provider-elsewhere lets
 # it write no other Secrets here.
 - apiGroups: [""]

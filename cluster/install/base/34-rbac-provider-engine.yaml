@@ -121,6 +121,10 @@ rules:
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create, delete, get, list, update, watch]
+# What the environments on machines use.
+- apiGroups: [runtime.steading.dev]
+  resources: [usagesamples]
+  verbs: [create]
 # The variables of Workloads.
 - apiGroups: [""]
   resources: [configmaps]

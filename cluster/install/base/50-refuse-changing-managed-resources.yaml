@@ -27,6 +27,8 @@ spec:
       - releases/status
       - tasks
       - tasks/status
+      - updaters
+      - updaters/status
       operations: [CREATE, UPDATE]
     - apiGroups: [forgejo.steading.dev]
       apiVersions: ["*"]

@@ -1,6 +1,8 @@
-# Protects usage events: the provider may create them, and only operators may change or delete them. They are the basis for
-# billing, so they outlive the environment, the tenant and an attempt to delete steading-system. The schema makes their spec
-# immutable.
+# Protects the records of usage. They are the basis for billing, so they outlive the environment, the tenant and an attempt to
+# delete steading-system. Besides operators:
+#   - provider-runtime creates events and prunes them. The schema makes their spec immutable.
+#   - It writes days in steading-system, and copies in their tenant's namespace, which go with that namespace.
+#   - It and provider-engine create samples.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -12,20 +14,36 @@ spec:
     resourceRules:
     - apiGroups: [runtime.steading.dev]
       apiVersions: ["*"]
-      resources: [usageevents]
+      resources: [usagedays, usageevents, usagesamples]
       operations: [CREATE, UPDATE, DELETE]
   variables:
   - name: operator
     expression: "has(request.userInfo.groups) && request.userInfo.groups.exists(g, g in ['steading:operators', 'system:masters', 'kubeadm:cluster-admins'])"
   - name: provider
     expression: "request.userInfo.username in ['system:serviceaccount:steading-system:provider-runtime', 'system:serviceaccount:crossplane-system:provider-runtime']"
+  - name: engine
+    expression: "request.userInfo.username in ['system:serviceaccount:steading-system:provider-engine', 'system:serviceaccount:crossplane-system:provider-engine']"
+  - name: controller
+    expression: "request.userInfo.username in ['system:serviceaccount:kube-system:generic-garbage-collector', 'system:serviceaccount:kube-system:namespace-controller', 'system:kube-controller-manager']"
   validations:
-  - expression: variables.operator || (variables.provider && request.operation == 'CREATE')
+  - expression: request.resource.resource != 'usageevents' || variables.operator || (variables.provider && request.operation != 'UPDATE')
     reason: Forbidden
     messageExpression: >-
       request.operation == 'CREATE'
       ? 'usage events are recorded by provider-runtime; nobody else may write one'
       : 'UsageEvent ' + request.name + ' is a record of what was used: only an operator may change or delete it'
+  - expression: >-
+      request.resource.resource != 'usagedays' || variables.operator
+      || (request.operation == 'DELETE'
+      ? variables.controller && request.namespace != 'steading-system'
+      : variables.provider && request.namespace in ['steading-system', 'tenant-' + dyn(object).spec.tenant])
+    reason: Forbidden
+    message: usage days are kept by provider-runtime, in steading-system and in their tenant's namespace; only an operator may change or delete one
+  - expression: >-
+      request.resource.resource != 'usagesamples' || variables.operator || variables.provider
+      || (request.operation == 'DELETE' ? variables.controller : variables.engine)
+    reason: Forbidden
+    message: usage samples are taken by provider-runtime and provider-engine; nobody else may write one
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

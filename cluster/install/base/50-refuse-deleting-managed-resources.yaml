@@ -15,7 +15,7 @@ spec:
     resourceRules:
     - apiGroups: [runtime.steading.dev]
       apiVersions: ["*"]
-      resources: [boundaries, clusters, edges, homes, placements, releases, tasks]
+      resources: [boundaries, clusters, edges, homes, placements, releases, tasks, updaters]
       operations: [DELETE]
     - apiGroups: [forgejo.steading.dev]
       apiVersions: ["*"]

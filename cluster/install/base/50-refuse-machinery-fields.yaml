@@ -64,6 +64,12 @@ spec:
     expression: "has(object.metadata.finalizers) ? object.metadata.finalizers : []"
   - name: oldFinalizers
     expression: "oldObject != null && has(oldObject.metadata.finalizers) ? oldObject.metadata.finalizers : []"
+  # A claim that was saved with kubectl get breaks several of the rules below, and the API server would report only the first.
+  - name: all
+    expression: >-
+      variables.fields.map(f, 'spec.' + f)
+      + (variables.finalizers == variables.oldFinalizers ? [] : ['metadata.finalizers'])
+      + (size(variables.changed) == 0 ? [] : ['the annotations and labels ' + variables.changed.join(', ')])
   - name: groups
     expression: "has(request.userInfo.groups) ? request.userInfo.groups : []"
   validations:
@@ -75,11 +81,18 @@ spec:
       sets.equivalent(has(variables.spec.ticket.groups) ? variables.spec.ticket.groups : [], variables.groups)
     reason: Forbidden
     message: spec.ticket must have your own user and all your groups, as kubectl auth whoami prints them
+  - expression: variables.system || size(variables.fields) == 0 || size(variables.all) == size(variables.fields)
+    reason: Forbidden
+    messageExpression: >-
+      'this looks like a claim that was saved from a cluster, with parts that cannot be set, changed or removed. Take these out of the manifest: '
+      + variables.all.join(', ') + ', and also metadata.uid, metadata.resourceVersion and status'
+      + (oldObject == null ? '' : '. Then run kubectl apply set-last-applied -f on it, and use kubectl apply or patch, not replace')
   - expression: variables.system || size(variables.fields) == 0
     reason: Forbidden
     messageExpression: >-
       'spec.' + variables.fields.join(', spec.') + ' cannot be set, changed or removed: Crossplane keeps it; take it out of the manifest,'
       + ' and use kubectl apply or patch, not replace'
+      + (oldObject == null ? '' : '. If an earlier manifest had it, run kubectl apply set-last-applied -f on the new one first')
   - expression: variables.system || size(variables.changed) == 0
     reason: Forbidden
     messageExpression: >-

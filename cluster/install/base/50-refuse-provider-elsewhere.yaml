@@ -2,7 +2,7 @@
 # Crossplane's RBAC manager lets every package write Secrets, ConfigMaps and leases everywhere.
 #   - In those namespaces the only Secret that it writes is the image pull secret.
 #   - In steading-system it writes its lease, the Secrets with Contexts' credentials and those for a backup, and the roles and bindings
-#     steading-owners-<tenant>, which let owners read their Tenant. It creates the key for tickets there, and never changes it.
+#     steading-owners-<tenant>, which let owners read their Tenant. It creates the keys for tickets and reports there, and never changes them.
 #   - In steading-edge it deletes the certificates of deleted environments.
 #   - It grants itself access to Secrets only in tenants' own namespaces.
 #   - In steading-gate it keeps the gate, and its only ConfigMaps.
@@ -62,12 +62,12 @@ spec:
       request.namespace == 'steading-edge' && request.resource.resource == 'secrets' && request.operation == 'DELETE'
       && variables.secret.type == 'kubernetes.io/tls' && has(variables.secret.metadata.labels)
       && variables.secret.metadata.labels[?'app.kubernetes.io/managed-by'].orValue('') == 'steading'
-  - name: ticketKey
+  - name: signingKey
     expression: >-
       request.namespace == 'steading-system' && request.resource.resource == 'secrets' && request.operation == 'CREATE'
-      && variables.secret.metadata.name == 'steading-ticket-key' && variables.secret.type == 'Opaque'
+      && variables.secret.metadata.name in ['steading-ticket-key', 'steading-report-key'] && variables.secret.type == 'Opaque'
   validations:
-  - expression: variables.ours || variables.reader || variables.ticketKey || variables.credential || variables.certificate
+  - expression: variables.ours || variables.reader || variables.signingKey || variables.credential || variables.certificate
     reason: Forbidden
     messageExpression: >-
       'namespace ' + request.namespace + ' does not carry Steading\'s identity: the provider may not write ' + request.resource.resource + ' in it'
@@ -96,7 +96,7 @@ spec:
       + ': the provider may read Secrets in the namespaces of tenants\' claims only, by bindings called steading-context-<context>'
       + ' and steading-values-<environment>.<component>'
   - expression: >-
-      request.resource.resource != 'secrets' || variables.ticketKey || variables.credential || variables.certificate
+      request.resource.resource != 'secrets' || variables.signingKey || variables.credential || variables.certificate
       || (variables.secret.metadata.name == 'steading-pull' && variables.secret.type == 'kubernetes.io/dockerconfigjson')
     reason: Forbidden
     messageExpression: >-

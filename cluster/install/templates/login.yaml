@@ -53,7 +53,7 @@ spec:
       containers:
       - name: login
         {{- /* The gate's image has the version of the runtime chart. */}}
-        image: {{ $login.image | default (printf "%s/gate:0.3.0" .Values.registry) | quote }}
+        image: {{ $login.image | default (printf "%s/gate:%s" .Values.registry (include "steading.runtimeChartVersion" .)) | quote }}
         args:
         - login
         - {{ printf "--url=%s" $login.url | quote }}

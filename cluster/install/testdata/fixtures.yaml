@@ -209,6 +209,16 @@ spec:
   transition: Provisioned
   time: "2026-01-01T00:00:00Z"
 ---
+apiVersion: runtime.steading.dev/v1alpha1
+kind: UsageDay
+metadata: {name: acme-20260101, namespace: steading-system}
+spec: {tenant: acme, start: "2026-01-01T00:00:00Z"}
+---
+apiVersion: runtime.steading.dev/v1alpha1
+kind: UsageDay
+metadata: {name: acme-20260101, namespace: tenant-acme}
+spec: {tenant: acme, start: "2026-01-01T00:00:00Z"}
+---
 # Whoever may do everything there is and is no operator: Argo CD, for one.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -411,6 +421,25 @@ spec:
   replicas: 0
   selector: {matchLabels: {a: b}}
   template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: node}]}}
+---
+# An environment without a class on a platform that has some, with a workload from before them.
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: acme-plain
+  labels: {app.kubernetes.io/managed-by: steading, steading.dev/tenant: acme, steading.dev/environment: plain}
+  annotations:
+    steading.dev/reserved-taints: pool=gpu:NoSchedule,spot=*:*
+    steading.dev/reserved-runtime-classes: gvisor
+    steading.dev/reserved-resources: nvidia.com/gpu
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: old, namespace: acme-plain}
+spec:
+  replicas: 0
+  selector: {matchLabels: {a: b}}
+  template: {metadata: {labels: {a: b}}, spec: {tolerations: [{operator: Exists}], containers: [{name: c, image: node}]}}
 ---
 # An environment whose pods are held to allowedImages, with a pod from before that.
 apiVersion: v1

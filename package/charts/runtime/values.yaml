@@ -54,6 +54,9 @@ workspace:
   imageFacts: ""
   # The first process in front of the command: agent, which needs a command, or the pod's pause container. Empty: none.
   init: ""
+  # The set-up of an ordinary image: {plan: TEXT, command: [...]}. The agent runs the plan, and then becomes this command, which stands
+  # in place of command and args.
+  setup: {}
   # The check of an ordinary image: {port: 80}, {port: 80, path: /healthz} or {command: [pg_isready]}.
   ready: {}
   # How long processes may take to end.
@@ -69,6 +72,21 @@ workspace:
   variablesVersion: ""
   # The repository's username, password and ca.crt, in base64.
   credential: {}
+
+# A claim's spec.services and spec.volumes, as providers/runtime/stack writes them. A container without an image gets the agent's.
+stack:
+  # Whether the runtime's pod shares its node with the services.
+  enabled: false
+  # Set if there is no runtime. With a repository, a pod of the agent's image keeps the clone in its place.
+  alone: false
+  # Volume claims, which outlive their removal: [{name: data, claim: acme-devops-volume-data, size: 2Gi}].
+  volumes: []
+  # Services that lead to a service's pod, to one revision of it, or without service to the runtime: [{name, service, revision, spec}].
+  hosts: []
+  # A Deployment each, and a Secret if it has settings: [{name, deployment, annotations, minReadySeconds, revision, memory, pod, secret, settings}].
+  services: []
+  # What the runtime's pod gets in addition: {initContainers, mounts, volumes}.
+  runtime: {}
 
 # ---- Sizes and details --------------------------------------------------------------------------------------------
 

@@ -14,6 +14,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"github.com/steading-dev/steading/package/build"
+	"github.com/steading-dev/steading/package/release"
 )
 
 type command struct {
@@ -30,6 +31,7 @@ type command struct {
 
 	Settings settings `cmd:"" help:"Print the ClusterProviderConfig that points at what push publishes."`
 	Plugin   plugin   `cmd:"" help:"Build the archives and the krew manifest of kubectl steading, and write them to a folder."`
+	Release  files    `cmd:"" help:"Write all files of a release to a folder, with checksums and a bill of materials."`
 }
 
 func (c *command) options() build.Options {
@@ -89,6 +91,21 @@ type plugin struct {
 // Run builds the plugin for each platform.
 func (p plugin) Run(ctx context.Context, c *command) error {
 	return build.Plugin{RepoDir: c.Source, Version: c.Version, URL: p.URL, Platforms: c.Platform}.Save(ctx, p.Dir)
+}
+
+type files struct {
+	Dir            string   `arg:"" help:"Empty folder to write to. It is made if need be."`
+	URL            string   `default:"https://github.com/steading-dev/steading/releases/download" help:"Where the files will be published, without the version."`
+	PluginPlatform []string `required:"" help:"Platforms to build the plugin for."`
+}
+
+// Run writes the release and shows what it built.
+func (f files) Run(ctx context.Context, c *command) error {
+	a, err := release.Save(ctx, c.options(), build.Plugin{RepoDir: c.Source, Version: c.Version, URL: f.URL, Platforms: f.PluginPlatform}, f.Dir)
+	if err != nil {
+		return err
+	}
+	return show(os.Stdout, a)
 }
 
 // show what was built as a table.

@@ -4,14 +4,20 @@
 //	agent clone URL REF FOLDER   clones a repository unless it is there, and checks out a changed ref
 //	agent credential get         is git's credential helper for that repository
 //	agent ssh HOST COMMAND       is git's ssh for that repository
-//	agent sample                 prints the signs of use that /proc shows
+//	agent sample [PEER|PORT...]  prints the signs of use that /proc shows
 //	agent inspect                prints the ports that are open, and the VOLUMEs that are not kept
 //	agent init SECONDS COMMAND   runs the command, reaps orphans and passes signals on
 //	agent stop SECONDS           ends the processes that the main process would not end
-//	agent check -- COMMAND       runs the command of a ready check
+//	agent setup PLAN COMMAND     runs the set-up steps, and becomes the command
+//	agent check -- [COMMAND]     fails during the set-up, and then runs the command of a ready check
 //	agent prepare BYTES HOME WORKDIR VOLUME...   fills the home and the VOLUMEs from the image
 //	agent freeze ID TIME ALL     stops the container's processes for a backup, and starts agent thaw-later ID
 //	agent thaw ID                lets them go on
+//	agent prepare-service PLAN   fills a service's volumes, and waits for the services that come first
+//	agent link LINK              keeps a service's aliases in /etc/hosts, and forwards its local ports
+//	agent once SECONDS COMMAND   runs the command unless it has completed for this change
+//	agent as USER COMMAND        becomes the command, as a user of the image
+//	agent rest                   does nothing until it is stopped
 //	agent session                runs a command for kubectl steading exec
 //	agent sshd                   serves SSH on standard input and output, for kubectl steading ssh
 package main
@@ -22,6 +28,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
 
 	// Certificate authorities, where the image has none.
@@ -30,7 +37,9 @@ import (
 	"github.com/steading-dev/steading/agent/activity"
 	"github.com/steading-dev/steading/agent/clone"
 	"github.com/steading-dev/steading/agent/freeze"
+	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/agent/session"
+	"github.com/steading-dev/steading/agent/setup"
 )
 
 func main() {
@@ -39,13 +48,19 @@ func main() {
 		return
 	}
 	fmt.Fprintln(os.Stderr, err)
-	if os.Getpid() == 1 {
+	if isContainersCommand(os.Args[1:]) {
 		// The kubelet puts this into the pod's status, from where it reaches the claim.
 		_ = os.WriteFile("/dev/termination-log", []byte(err.Error()), 0o600) //nolint:gosec // The path is fixed.
 	}
 	if !errors.As(err, new(clone.KeptError)) {
 		os.Exit(1)
 	}
+}
+
+// isContainersCommand reports whether the agent's end is that of its container. In a pod that shares its processes, an init container's
+// command is not the first process.
+func isContainersCommand(args []string) bool {
+	return os.Getpid() == 1 || len(args) > 0 && slices.Contains([]string{"install", "clone", "prepare", service.PrepareCommand}, args[0])
 }
 
 func run(ctx context.Context, args []string) error {
@@ -62,20 +77,32 @@ func run(ctx context.Context, args []string) error {
 		return clone.Credential(args[1], os.Stdin, os.Stdout)
 	case len(args) > 0 && args[0] == "ssh":
 		os.Exit(clone.SSH(ctx, args[1:]))
-	case len(args) == 1 && args[0] == "sample":
-		return sample()
+	case len(args) > 0 && args[0] == "sample":
+		return sample(activity.ParseInside(args[1:]))
 	case len(args) == 1 && args[0] == "inspect":
 		return inspect()
 	case len(args) > 2 && args[0] == "init":
 		return runInit(ctx, args[1], args[2:])
 	case len(args) == 2 && args[0] == "stop":
 		return stop(ctx, args[1])
-	case len(args) > 2 && args[0] == "check":
+	case len(args) > 2 && args[0] == setup.Command:
+		return setup.Main(ctx, args[1], args[2:])
+	case len(args) > 1 && args[0] == "check":
 		return check(ctx, args[2:])
 	case len(args) > 3 && args[0] == "prepare":
 		return prepare(args[1], args[2], args[3], args[4:])
 	case len(args) > 1 && (args[0] == freeze.Freeze || args[0] == freeze.Thaw || args[0] == freeze.Timer):
 		return runFreeze(ctx, self, args)
+	case len(args) == 2 && args[0] == service.PrepareCommand:
+		return prepareService(ctx, args[1])
+	case len(args) == 2 && args[0] == service.LinkCommand:
+		return link(ctx, args[1])
+	case len(args) > 2 && args[0] == service.OnceCommand:
+		return once(ctx, args[1], args[2:])
+	case len(args) > 2 && args[0] == service.AsCommand:
+		return service.As(args[1], args[2:])
+	case len(args) == 1 && args[0] == service.RestCommand:
+		return rest(ctx)
 	case len(args) == 1 && args[0] == "session":
 		return session.Serve(ctx)
 	case len(args) == 1 && args[0] == "sshd":
@@ -92,11 +119,11 @@ func install(from, to string) error {
 	return os.WriteFile(to, program, 0o755) //nolint:gosec // The image's user, whoever that is, runs it.
 }
 
-func sample() error {
+func sample(inside activity.Inside) error {
 	// Only the default image has this variable, and health checks.
 	healthPort, _ := strconv.ParseUint(os.Getenv("STEADING_METRICS_PORT"), 10, 16)
 	readyPort, _ := strconv.ParseUint(os.Getenv("STEADING_READY_PORT"), 10, 16)
-	s, err := activity.Take("/proc", os.Getpid(), activity.Ports{Health: healthPort, Ready: readyPort})
+	s, err := activity.Take("/proc", os.Getpid(), activity.Ports{Health: healthPort, Ready: readyPort, Inside: inside})
 	if err != nil {
 		return err
 	}

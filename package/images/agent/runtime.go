@@ -14,6 +14,8 @@ import (
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/ready"
+	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/agent/setup"
 	"github.com/steading-dev/steading/agent/volumes"
 )
 
@@ -45,6 +47,11 @@ func prepare(size, home, workingDir string, declared []string) error {
 	if err != nil {
 		return err
 	}
+	return tell(report)
+}
+
+// tell leaves the report for the provider, and ends the process if a VOLUME is missing.
+func tell(report volumes.Report) error {
 	report.Missing = report.Missing[:min(len(report.Missing), mostMissing)]
 	report.NotKept = fmt.Sprintf("%.*s", longestNote, report.NotKept)
 	message, err := json.Marshal(report)
@@ -55,7 +62,7 @@ func prepare(size, home, workingDir string, declared []string) error {
 		return err
 	}
 	if len(report.Missing) > 0 {
-		fmt.Fprintln(os.Stderr, "the runtime waits until these volumes of the image are mounted:", report.Missing)
+		fmt.Fprintln(os.Stderr, "the container waits until these volumes of the image are mounted:", report.Missing)
 		os.Exit(1)
 	}
 	return nil
@@ -83,6 +90,13 @@ func stop(ctx context.Context, seconds string) error {
 
 // check stays the command's parent, which tells a sample that the command is no use of the runtime.
 func check(ctx context.Context, command []string) error {
+	command = service.Expand(command)
+	if setup.Pending("/proc") {
+		return errors.New("the set-up steps are running")
+	}
+	if len(command) == 0 {
+		return nil
+	}
 	cmd := exec.CommandContext(ctx, command[0], command[1:]...) //nolint:gosec // The claim's own command, in its own container.
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
 	// The kubelet kills only the agent when the check takes too long.

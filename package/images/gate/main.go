@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"os"
 	"os/signal"
+	"runtime/debug"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -64,6 +65,9 @@ func main() {
 	k := kong.Parse(c, kong.Name("gate"), kong.Description("Puts a login and waking in front of exposed services."), kong.Vars{
 		"port": strconv.Itoa(route.Port), "healthPort": strconv.Itoa(route.HealthPort), "hold": proxy.DefaultHold.String(),
 	})
+	// Requests make much garbage and keep little. The limit lies below the pod's.
+	debug.SetGCPercent(300)
+	debug.SetMemoryLimit(192 << 20)
 	slog.SetDefault(slog.New(slog.NewJSONHandler(os.Stderr, nil)))
 	klog.SetSlogLogger(slog.Default())
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)

@@ -193,6 +193,72 @@ spec:
                           maxItems: 8
                           type: array
                           x-kubernetes-list-type: atomic
+                        update:
+                          description: |-
+                            Update moves the component to newer versions of its chart, and back if one fails. The claim is not written: status.updates says
+                            what runs. Removing it, or naming another version, deploys what the claim names, even if that is older. Default: no updates.
+                          properties:
+                            range:
+                              description: |-
+                                Range of the versions that may be taken, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its form: 16.2-alpine moves
+                                to 16.3-alpine. With runtime.image, a new image under the same tag is an update too. Default: only that.
+                              maxLength: 128
+                              type: string
+                              x-kubernetes-validations:
+                              - message: write a range such as 1.4.x, ^1.4 or '>=1.4
+                                  <3'; to follow a tag such as latest, leave range
+                                  out
+                                rule: self.matches('^[-<>=!~^ ]*v?[0-9xX*][-0-9A-Za-z.+*<>=!~^|,
+                                  ]*$')
+                            when:
+                              description: |-
+                                When is Immediately, InWindow or OnRequest. OnRequest only shows an update in status.updates, until kubectl steading update or
+                                a new value of the annotation steading.dev/update asks for it. Default OnRequest.
+                              enum:
+                              - Immediately
+                              - InWindow
+                              - OnRequest
+                              type: string
+                            window:
+                              description: 'Window in which an update may begin. A
+                                stopped environment is not started for it. Default:
+                                none.'
+                              properties:
+                                durationSeconds:
+                                  description: DurationSeconds of the window, from
+                                    a minute to a week.
+                                  format: int32
+                                  maximum: 604800
+                                  minimum: 60
+                                  type: integer
+                                start:
+                                  description: 'Start of the window, as a cron expression:
+                                    "0 8 * * 1-5", "0 8 * * SAT-SUN" or "@daily".
+                                    Sunday is 0 or 7.'
+                                  maxLength: 128
+                                  type: string
+                                  x-kubernetes-validations:
+                                  - message: write a cron expression, such as '0 8
+                                      * * 1-5' for 8:00 from Monday to Friday
+                                    rule: size(self) >= 9 || self.startsWith('@')
+                                timeZone:
+                                  description: TimeZone of start, by its name in the
+                                    IANA database. Default UTC.
+                                  maxLength: 64
+                                  type: string
+                              required:
+                              - durationSeconds
+                              - start
+                              type: object
+                          type: object
+                          x-kubernetes-validations:
+                          - message: a component is updated within a range; set update.range,
+                              such as 1.4.x
+                            rule: has(self.range)
+                          - message: 'when: InWindow and window go together; set both
+                              or neither'
+                            rule: has(self.window) == (has(self.when) && self.when
+                              == 'InWindow')
                         values:
                           description: |-
                             Values for the chart. They override those of valuesFrom. They are not secret: put secrets into a Secret that

@@ -172,7 +172,7 @@ spec:
               keysSecretRef:
                 description: |-
                   KeysSecretRef names the Secret in steading-system with the entries identity, signing-key and, optionally, trusted-keys.
-                  The command "steading-backup keys" writes it. Keep a copy outside the cluster.
+                  The command "kubectl steading bundles keys" writes it. Keep a copy outside the cluster.
                 properties:
                   name:
                     description: Name of the Secret.

@@ -1,4 +1,5 @@
-# Both Secrets are in steading-system. The first has the entries accessKeyID and secretAccessKey. steading-backup keys writes the second.
+# Both Secrets are in steading-system. The first has the entries accessKeyID and secretAccessKey.
+# kubectl steading bundles keys writes the second.
 apiVersion: backup.steading.dev/v1alpha1
 kind: ClusterProviderConfig
 metadata:

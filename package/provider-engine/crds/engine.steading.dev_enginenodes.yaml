@@ -337,6 +337,10 @@ spec:
               atProvider:
                 description: AtProvider is what was seen when the node last answered.
                 properties:
+                  architecture:
+                    description: Architecture of its processors, such as amd64, if
+                      its engine says so.
+                    type: string
                   cpus:
                     description: CPUs that it has.
                     format: int64

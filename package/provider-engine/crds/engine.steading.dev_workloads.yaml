@@ -310,6 +310,51 @@ spec:
                         x-kubernetes-validations:
                         - message: check either a command, or a port and its path
                           rule: '!has(self.command) || !has(self.port) && !has(self.path)'
+                      setup:
+                        description: Setup are the commands that run before the container's
+                          own.
+                        items:
+                          description: A SetupStep is a command that prepares the
+                            runtime.
+                          properties:
+                            command:
+                              description: Command that has to exit with 0. It runs
+                                without a shell, and is passed as written.
+                              items:
+                                maxLength: 4096
+                                type: string
+                              maxItems: 32
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            name:
+                              description: Name of the step, in the log and in messages.
+                              maxLength: 63
+                              pattern: ^[A-Za-z0-9][A-Za-z0-9_.-]*$
+                              type: string
+                            timeoutSeconds:
+                              description: 'TimeoutSeconds is how long the step may
+                                take before it is killed and has failed. Default:
+                                900.'
+                              format: int32
+                              maximum: 7200
+                              minimum: 1
+                              type: integer
+                            when:
+                              description: |-
+                                When is EachStart or Once. Once is for a step whose results are in the home: it runs until it has succeeded for this home, and
+                                again when its command changes. Default: EachStart.
+                              enum:
+                              - EachStart
+                              - Once
+                              type: string
+                          required:
+                          - command
+                          - name
+                          type: object
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
                       version:
                         description: Version that it runs.
                         type: string

@@ -385,6 +385,30 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  reserved:
+                    description: 'Reserved is closed to the namespace''s workloads.
+                      Absent: nothing is, or the class decides.'
+                    properties:
+                      extendedResources:
+                        description: ExtendedResources that a class has.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      runtimeClasses:
+                        description: RuntimeClasses that a class names.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      taints:
+                        description: Taints that a class tolerates, each as key=value:effect.
+                          An asterisk stands for any.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
                 required:
                 - caps
                 - claim
@@ -473,10 +497,11 @@ spec:
                       left.
                     items:
                       description: A KeptVolume is a volume claim that a removed component
-                        has left.
+                        has left, or that was removed from spec.volumes.
                       properties:
                         component:
-                          description: Component that had it.
+                          description: 'Component that had it. Empty: it was one of
+                            spec.volumes.'
                           type: string
                         name:
                           description: Name of the volume claim.

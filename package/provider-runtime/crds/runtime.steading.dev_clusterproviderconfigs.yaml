@@ -57,6 +57,11 @@ spec:
             description: ProviderConfigSpec is what the operator sets for the whole
               platform.
             properties:
+              agentImage:
+                description: |-
+                  AgentImage is the image that the runtime chart copies into pods, without tag: registry.internal/copies/agent. Set it for a
+                  mirror. Default: the one in the registry that the chart was built for. An environment takes a change up with its next deployment.
+                type: string
               allowedImages:
                 description: |-
                   AllowedImages are the registries, paths or repositories that spec.runtime.image of environments may come from:
@@ -303,6 +308,16 @@ spec:
                   type: string
                 type: array
                 x-kubernetes-list-type: set
+              keepUsageEvents:
+                description: |-
+                  KeepUsageEvents is how long a usage event stays, such as 90d. What it counts for stays in the UsageDays, and a living
+                  environment keeps its last Provisioned. Default: for ever.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: write one number up to 9999 and one of s, m, h, d, such
+                    as 90m or 14d; for no limit, leave the field out
+                  rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               machineFloor:
                 description: |-
                   MachineFloor is the least size of an environment that runs the default image on a machine: what that image needs.
@@ -457,6 +472,27 @@ spec:
                 required:
                 - name
                 type: object
+              report:
+                description: |-
+                  Report turns on one signed report a day. kubectl steading report shows it beforehand. Only the ClusterProviderConfig
+                  default is read for it. Default: none, and nothing is sent.
+                properties:
+                  caBundle:
+                    description: 'CABundle has the PEM certificates that the receiver''s
+                      is checked with. Default: the public authorities.'
+                    maxLength: 65536
+                    type: string
+                  url:
+                    description: URL that the report is posted to. A redirect is not
+                      followed.
+                    maxLength: 500
+                    type: string
+                    x-kubernetes-validations:
+                    - message: write https://host/path, without a user or a password
+                      rule: isURL(self) && self.matches('^https://[^/@?#]+([/?].*)?$')
+                required:
+                - url
+                type: object
               runtimeChart:
                 description: |-
                   RuntimeChart is the chart that environments are deployed from. An environment takes a change up with its next version,
@@ -539,6 +575,68 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              report:
+                description: Report is the last daily report, and what became of it.
+                properties:
+                  attempt:
+                    description: Attempt is the last attempt to send a report.
+                    properties:
+                      at:
+                        description: At is when it began.
+                        format: date-time
+                        type: string
+                      error:
+                        description: Error says why it was not accepted.
+                        type: string
+                      failures:
+                        description: Failures counts the attempts in a row that were
+                          not accepted.
+                        type: integer
+                      httpStatus:
+                        description: HTTPStatus of the answer, if there was one.
+                        type: integer
+                      nextAt:
+                        description: NextAt is when the next attempt is due.
+                        format: date-time
+                        type: string
+                      outcome:
+                        description: Outcome is sending, accepted, failed (refused
+                          or not delivered) or not-sent (there was no report to send).
+                        type: string
+                      url:
+                        description: URL that it was for.
+                        type: string
+                    required:
+                    - at
+                    - nextAt
+                    - outcome
+                    - url
+                    type: object
+                  sent:
+                    description: Sent is the last report that was posted.
+                    properties:
+                      body:
+                        description: Body of the request, byte for byte.
+                        type: string
+                      keyId:
+                        description: KeyID is the header X-Steading-Key-Id.
+                        type: string
+                      sequence:
+                        description: Sequence number of the report.
+                        format: int64
+                        type: integer
+                      signature:
+                        description: Signature is the header X-Steading-Signature.
+                        type: string
+                    required:
+                    - body
+                    - keyId
+                    - sequence
+                    - signature
+                    type: object
+                required:
+                - attempt
+                type: object
               users:
                 description: Users of this provider configuration.
                 format: int64

@@ -703,6 +703,29 @@ spec:
               atProvider:
                 description: AtProvider is what was seen.
                 properties:
+                  architectures:
+                    description: Architectures of the nodes on each context. Written
+                      by admission.
+                    items:
+                      description: ContextArchitectures says which images can run
+                        on a context.
+                      properties:
+                        context:
+                          description: Context is the name of a Context, or "platform".
+                          type: string
+                        names:
+                          description: 'Names of its Linux nodes'' architectures:
+                            amd64, arm64.'
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - context
+                      - names
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   classes:
                     description: Classes that the tenant's environments may have.
                       Written by admission.

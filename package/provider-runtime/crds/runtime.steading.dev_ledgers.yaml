@@ -350,6 +350,42 @@ spec:
                           - memory
                           - storage
                           type: object
+                        services:
+                          description: Services are the parts of the size that the
+                            claim's services have.
+                          items:
+                            description: A GrantedService is a service's part of the
+                              size.
+                            properties:
+                              asked:
+                                description: Asked identifies the share and amounts
+                                  that it asked for. While they and the size stay,
+                                  it keeps its part if that fits.
+                                type: string
+                              cpu:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: CPU limit of its container.
+                                pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                x-kubernetes-int-or-string: true
+                              memory:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Memory limit of its container.
+                                pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                x-kubernetes-int-or-string: true
+                              name:
+                                description: Name of the service.
+                                type: string
+                            required:
+                            - cpu
+                            - memory
+                            - name
+                            type: object
+                          type: array
+                          x-kubernetes-list-type: atomic
                         share:
                           description: 'Share of the size that the runtime has: its
                             container''s limits, and its home.'
@@ -532,6 +568,82 @@ spec:
                           description: 'Image that the claim names. Empty: the default
                             image.'
                           type: string
+                        services:
+                          description: 'Services of the claim. Absent: it has neither
+                            services nor volumes.'
+                          properties:
+                            alone:
+                              description: Alone is whether the environment has no
+                                runtime.
+                              type: boolean
+                            clones:
+                              description: Clones is whether the claim has a repository.
+                                Without a runtime, a small pod keeps the clone.
+                              type: boolean
+                            problem:
+                              description: Problem says why the services cannot be
+                                deployed as they are written.
+                              type: string
+                            runtimeLinked:
+                              description: RuntimeLinked is whether the runtime's
+                                pod has the container that keeps names and local ports.
+                              type: boolean
+                            services:
+                              description: Services in the claim's order.
+                              items:
+                                description: A ServiceRequest is what admission needs
+                                  to know of a service.
+                                properties:
+                                  cpu:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    description: 'CPU that it asks for. Absent: by
+                                      its share.'
+                                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                    x-kubernetes-int-or-string: true
+                                  image:
+                                    description: Image that it runs.
+                                    type: string
+                                  linked:
+                                    description: Linked is whether its pod has the
+                                      container that keeps names and local ports.
+                                    type: boolean
+                                  memory:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    description: 'Memory that it asks for. Absent:
+                                      by its share.'
+                                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                    x-kubernetes-int-or-string: true
+                                  name:
+                                    description: Name of the service.
+                                    type: string
+                                  share:
+                                    description: Share is its weight.
+                                    enum:
+                                    - Small
+                                    - Medium
+                                    - Large
+                                    type: string
+                                required:
+                                - image
+                                - name
+                                - share
+                                type: object
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            storage:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              description: Storage is the sum of the volumes' sizes.
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              x-kubernetes-int-or-string: true
+                          required:
+                          - storage
+                          type: object
                         sized:
                           description: Sized is whether the runtime gets what components
                             and docker leave of the size, instead of the chart's limits.

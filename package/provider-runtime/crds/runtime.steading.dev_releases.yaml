@@ -458,6 +458,17 @@ spec:
                       runtime:
                         description: Runtime as the claim has it.
                         properties:
+                          aliases:
+                            description: 'Aliases are further host names at which
+                              the services and the runtime reach it, such as root_db.
+                              Default: none.'
+                            items:
+                              maxLength: 128
+                              pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                              type: string
+                            maxItems: 8
+                            type: array
+                            x-kubernetes-list-type: set
                           args:
                             description: 'Args are the command''s arguments, passed
                               as written. Default: the image''s, or none if command
@@ -478,6 +489,35 @@ spec:
                             maxItems: 32
                             type: array
                             x-kubernetes-list-type: atomic
+                          dependsOn:
+                            description: 'DependsOn are the services that it waits
+                              for at each start. Default: none.'
+                            items:
+                              description: A Dependency is a service that has to come
+                                first.
+                              properties:
+                                service:
+                                  description: Service by its name. The runtime is
+                                    called devops.
+                                  maxLength: 30
+                                  type: string
+                                until:
+                                  description: |-
+                                    Until is Started, Healthy (it passes its ready check) or Completed (it has once, and has ended well). Default: Started, or
+                                    Completed for a service with once.
+                                  enum:
+                                  - Started
+                                  - Healthy
+                                  - Completed
+                                  type: string
+                              required:
+                              - service
+                              type: object
+                            maxItems: 32
+                            type: array
+                            x-kubernetes-list-map-keys:
+                            - service
+                            x-kubernetes-list-type: map
                           env:
                             description: 'Env are variables that are not secret. They
                               override those of envFrom. Default: none.'
@@ -579,6 +619,70 @@ spec:
                               stop end programs that ignore signals as the first process. Set it to false for a program that has to be the first.
                               Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
                             type: boolean
+                          localhost:
+                            description: 'Localhost names services whose ports also
+                              answer at its 127.0.0.1, as if they shared a network.
+                              Default: none.'
+                            items:
+                              maxLength: 30
+                              type: string
+                            maxItems: 8
+                            type: array
+                            x-kubernetes-list-type: set
+                          mounts:
+                            description: 'Mounts are its volumes, and its folders
+                              of the clone. Default: none.'
+                            items:
+                              description: A Mount puts a volume, a part of the clone,
+                                or a folder in memory at a path.
+                              properties:
+                                path:
+                                  description: Path in the container.
+                                  maxLength: 255
+                                  pattern: ^(/[^/:\x00-\x1f]+)+$
+                                  type: string
+                                readOnly:
+                                  description: ReadOnly forbids writing there. Default
+                                    false.
+                                  type: boolean
+                                source:
+                                  description: Source is a folder or file of the clone
+                                    of spec.repository, such as backend, or "." for
+                                    all of it.
+                                  maxLength: 255
+                                  minLength: 1
+                                  type: string
+                                subPath:
+                                  description: 'SubPath is a folder or file within
+                                    the volume. Default: all of it.'
+                                  maxLength: 255
+                                  type: string
+                                temporary:
+                                  description: Temporary is an empty folder in memory,
+                                    as docker's tmpfs.
+                                  type: boolean
+                                volume:
+                                  description: Volume of spec.volumes. Several services
+                                    may mount it. While it is empty, it is filled
+                                    with the files that the image has at path.
+                                  maxLength: 40
+                                  type: string
+                              required:
+                              - path
+                              type: object
+                              x-kubernetes-validations:
+                              - message: set one of volume, source and temporary
+                                rule: '(has(self.volume) ? 1 : 0) + (has(self.source)
+                                  ? 1 : 0) + (self.?temporary.orValue(false) ? 1 :
+                                  0) == 1'
+                              - message: subPath is a folder of a volume; for a folder
+                                  of the clone, write it in source
+                                rule: '!has(self.subPath) || has(self.volume)'
+                            maxItems: 32
+                            type: array
+                            x-kubernetes-list-map-keys:
+                            - path
+                            x-kubernetes-list-type: map
                           ports:
                             description: 'Ports that the runtime listens on. Each
                               gets the Service <tenant>-<port name>, which expose.services
@@ -655,6 +759,56 @@ spec:
                             x-kubernetes-validations:
                             - message: check either a command, or a port and its path
                               rule: '!has(self.command) || !has(self.port) && !has(self.path)'
+                          setup:
+                            description: |-
+                              Setup are commands that run in order before the runtime's own, in its container and as its user. They start in the clone, or
+                              else in the working directory, and their output is in the log. If one fails, the container exits and is tried again. The
+                              runtime is ready only after them. Default: none.
+                            items:
+                              description: A SetupStep is a command that prepares
+                                the runtime.
+                              properties:
+                                command:
+                                  description: Command that has to exit with 0. It
+                                    runs without a shell, and is passed as written.
+                                  items:
+                                    maxLength: 4096
+                                    type: string
+                                  maxItems: 32
+                                  minItems: 1
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                name:
+                                  description: Name of the step, in the log and in
+                                    messages.
+                                  maxLength: 63
+                                  pattern: ^[A-Za-z0-9][A-Za-z0-9_.-]*$
+                                  type: string
+                                timeoutSeconds:
+                                  description: 'TimeoutSeconds is how long the step
+                                    may take before it is killed and has failed. Default:
+                                    900.'
+                                  format: int32
+                                  maximum: 7200
+                                  minimum: 1
+                                  type: integer
+                                when:
+                                  description: |-
+                                    When is EachStart or Once. Once is for a step whose results are in the home: it runs until it has succeeded for this home, and
+                                    again when its command changes. Default: EachStart.
+                                  enum:
+                                  - EachStart
+                                  - Once
+                                  type: string
+                              required:
+                              - command
+                              - name
+                              type: object
+                            maxItems: 16
+                            type: array
+                            x-kubernetes-list-map-keys:
+                            - name
+                            x-kubernetes-list-type: map
                           shmSize:
                             anyOf:
                             - type: integer
@@ -695,6 +849,9 @@ spec:
                             add one to ports
                           rule: '!has(self.ready) || has(self.ready.port) || has(self.ready.command)
                             || has(self.ports) && size(self.ports) > 0'
+                        - message: the default image has no set-up; set image, or
+                            remove setup
+                          rule: '!has(self.setup) || has(self.image)'
                       share:
                         description: 'Share of the size that the runtime has: its
                           container''s limits, and its home.'
@@ -728,6 +885,11 @@ spec:
                         - memory
                         - storage
                         type: object
+                      stack:
+                        description: 'Stack has the claim''s services and volumes.
+                          Absent: it has neither. They are validated on the claim.'
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
                     required:
                     - share
                     type: object
@@ -1077,6 +1239,52 @@ spec:
                             description: Reason in a word.
                             type: string
                         type: object
+                      services:
+                        description: Services as they were seen, without their parts
+                          of the size.
+                        items:
+                          description: ServiceStatus is what is true of a service.
+                          properties:
+                            cpu:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              description: CPU is its part of the size. Absent until
+                                it was admitted.
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              x-kubernetes-int-or-string: true
+                            memory:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              description: Memory is its part of the size. Absent
+                                until it was admitted.
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              x-kubernetes-int-or-string: true
+                            message:
+                              description: Message says what the service waits for
+                                or why it failed. Absent when all is well.
+                              type: string
+                            name:
+                              description: Name of the service.
+                              type: string
+                            state:
+                              description: State in a word.
+                              enum:
+                              - Pending
+                              - Waiting
+                              - Starting
+                              - Running
+                              - Completed
+                              - Stopped
+                              - Failed
+                              type: string
+                          required:
+                          - name
+                          - state
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
                       unmeasured:
                         description: Unmeasured says why use cannot be measured. The
                           runtime then counts as used.

@@ -62,6 +62,53 @@ spec:
               forProvider:
                 description: ForProvider is what is asked for.
                 properties:
+                  beside:
+                    description: Beside are steps that run at the same time as Step.
+                      They start before the hold, and their orders make them wait
+                      for it.
+                    items:
+                      description: A Step is one run of the mover in a pod.
+                      properties:
+                        id:
+                          description: ID tells steps apart. The mover's order is
+                            in a Secret of steading-system that is named after it.
+                          pattern: ^[0-9a-f]{12}$
+                          type: string
+                        limit:
+                          description: 'Limit is how long a step may take that begins
+                            before the hold. Absent: as long as the hold.'
+                          type: string
+                        revision:
+                          description: Revision counts the orders that have replaced
+                            the first, with newly signed URLs. The running pod gets
+                            the last.
+                          format: int32
+                          type: integer
+                        store:
+                          description: 'Store that the pod gets access to. Absent:
+                            none.'
+                          properties:
+                            component:
+                              description: Component that has it, or devops for the
+                                runtime.
+                              type: string
+                            kind:
+                              description: Kind is its recipe, or command.
+                              type: string
+                            name:
+                              description: Name within the component.
+                              type: string
+                          required:
+                          - component
+                          - kind
+                          - name
+                          type: object
+                      required:
+                      - id
+                      type: object
+                    maxItems: 3
+                    type: array
+                    x-kubernetes-list-type: atomic
                   claim:
                     description: Claim of the environment.
                     properties:
@@ -384,6 +431,39 @@ spec:
               atProvider:
                 description: AtProvider is what was seen.
                 properties:
+                  beside:
+                    description: Beside are the steps that run beside it, or have
+                      ended.
+                    properties:
+                      steps:
+                        description: Steps that may have a pod.
+                        items:
+                          description: StepObservation is how far a step is.
+                          properties:
+                            exited:
+                              description: Exited is true once the mover has ended.
+                              type: boolean
+                            id:
+                              description: ID of the step.
+                              type: string
+                            report:
+                              description: Report is the mover's last line.
+                              type: string
+                            revision:
+                              description: Revision of the order that its pod has
+                                got.
+                              format: int32
+                              type: integer
+                            silent:
+                              description: Silent is true while the mover runs and
+                                its output cannot be read.
+                              type: boolean
+                          required:
+                          - id
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
                   ended:
                     description: Ended says why the Task gave up. It then runs nothing
                       more.

@@ -122,6 +122,10 @@ spec:
                 - tenant
                 - uid
                 type: object
+              tenantUID:
+                description: TenantUID is the UID of the Tenant. An event without
+                  it belongs to the Tenant of its name that existed at its time.
+                type: string
               time:
                 description: Time it was seen to have happened.
                 format: date-time
@@ -136,6 +140,13 @@ spec:
                 type: string
               version:
                 description: Version deployed, for Provisioned and Started.
+                type: string
+              whileStopped:
+                description: WhileStopped is the tenant's policy at that time. With
+                  GiveBack, a stopped environment holds only its storage.
+                enum:
+                - Keep
+                - GiveBack
                 type: string
             required:
             - identity

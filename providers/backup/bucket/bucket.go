@@ -19,7 +19,7 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 	"github.com/minio/minio-go/v7/pkg/s3utils"
 
-	"github.com/steading-dev/steading/providers/backup/mover"
+	"github.com/steading-dev/steading/providers/backup/wire"
 )
 
 // maxSkew is a third of the clock skew that S3 allows, so that the operator is warned before URLs fail.
@@ -75,7 +75,7 @@ func New(c Config) (*Bucket, error) {
 		}
 		prefix += "/"
 	}
-	transport, err := mover.Transport(c.CA, c.Dial)
+	transport, err := wire.Transport(c.CA, c.Dial)
 	if err != nil {
 		return nil, err
 	}
@@ -85,7 +85,7 @@ func New(c Config) (*Bucket, error) {
 		credentials: credentials.NewStaticV4(c.AccessKeyID, c.SecretAccessKey, c.SessionToken),
 	}
 	if c.PodIdentity {
-		public, err := mover.Transport(nil, c.Dial)
+		public, err := wire.Transport(nil, c.Dial)
 		if err != nil {
 			return nil, err
 		}
@@ -179,6 +179,9 @@ func (b *Bucket) folder(dir string) string {
 	return b.prefix + strings.TrimSuffix(dir, "/") + "/"
 }
 
+// ErrAnswered is in the errors that the store itself gave, as opposed to those of the network.
+var ErrAnswered = errors.New("the store answers")
+
 var advice = map[string]string{ //nolint:gosec // Advice about credentials, and none of them.
 	"NoSuchBucket":          "create the bucket",
 	"InvalidAccessKeyId":    "check the access key ID",
@@ -194,11 +197,11 @@ func (b *Bucket) explain(err error, verb, what string) error {
 	}
 	switch answer := minio.ToErrorResponse(err); answer.Code {
 	case "":
-		err = mover.WithoutURL(err)
+		err = wire.WithoutURL(err)
 	case "NoSuchKey":
 		err = fs.ErrNotExist
 	default:
-		err = fmt.Errorf("the store answers %.60s: %.200s", answer.Code, cmp.Or(advice[answer.Code], answer.Message))
+		err = fmt.Errorf("%w %.60s: %.200s", ErrAnswered, answer.Code, cmp.Or(advice[answer.Code], answer.Message))
 	}
 	return fmt.Errorf("cannot %s %s in bucket %s: %w", verb, what, b.name, err)
 }

@@ -14,7 +14,7 @@ import (
 
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
-	"github.com/steading-dev/steading/providers/backup/mover"
+	"github.com/steading-dev/steading/providers/backup/wire"
 )
 
 const (
@@ -50,7 +50,7 @@ func (i *identity) Retrieve() (credentials.Value, error) {
 	case time.Now().Before(i.current.Expiration):
 		i.renewAt = time.Now().Add(min(askAgain, time.Until(i.current.Expiration)))
 	default:
-		return credentials.Value{}, fmt.Errorf("cannot get a credential for the bucket: %w", mover.WithoutURL(err))
+		return credentials.Value{}, fmt.Errorf("cannot get a credential for the bucket: %w", wire.WithoutURL(err))
 	}
 	return i.current, nil
 }

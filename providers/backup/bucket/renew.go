@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/steading-dev/steading/providers/backup/mover"
+	"github.com/steading-dev/steading/providers/backup/wire"
 )
 
 // Signer names the credential that signs URLs now. URLs of an earlier one end when it does, however long they were signed for.
@@ -18,7 +18,7 @@ func (b *Bucket) Signer() (string, error) {
 }
 
 // Renew signs the URLs of an order again.
-func (b *Bucket) Renew(ctx context.Context, o *mover.Order, ttl time.Duration) error {
+func (b *Bucket) Renew(ctx context.Context, o wire.Order, ttl time.Duration) error {
 	uploads, downloads := o.Links()
 	for _, u := range uploads {
 		key, query, err := b.parse(u.URL)
@@ -43,7 +43,7 @@ func (b *Bucket) Renew(ctx context.Context, o *mover.Order, ttl time.Duration) e
 
 // AbortUploads aborts those of an order that are not complete. MinIO lists no uploads by folder, so [Bucket.AbortAbandoned] would
 // not find them there.
-func (b *Bucket) AbortUploads(ctx context.Context, o *mover.Order) (failed error) {
+func (b *Bucket) AbortUploads(ctx context.Context, o wire.Order) (failed error) {
 	uploads, _ := o.Links()
 	for _, u := range uploads {
 		key, query, err := b.parse(u.URL)
@@ -59,7 +59,7 @@ func (b *Bucket) AbortUploads(ctx context.Context, o *mover.Order) (failed error
 func (b *Bucket) parse(link string) (string, url.Values, error) {
 	u, err := url.Parse(link)
 	if err != nil {
-		return "", nil, mover.WithoutURL(err)
+		return "", nil, wire.WithoutURL(err)
 	}
 	top := "/" + b.name + "/"
 	if strings.HasPrefix(u.Host, b.name+".") && b.virtualHosted {

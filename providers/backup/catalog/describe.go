@@ -1,7 +1,6 @@
 package catalog
 
 import (
-	"fmt"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -74,10 +73,4 @@ func claimFrom(claim []byte, export string) ([]byte, error) {
 }
 
 // Size formats a number of bytes for messages.
-func Size(n int64) string {
-	amount, units := float64(n)/1024, "KMGTPE"
-	for amount >= 1024 {
-		amount, units = amount/1024, units[1:]
-	}
-	return fmt.Sprintf("%.1f%ci", amount, units[0])
-}
+func Size(n int64) string { return bundle.FormatSize(n) }

@@ -49,7 +49,7 @@ func (c *Catalog) Find(ctx context.Context, from steading.BackupSource) (*bundle
 	if err != nil {
 		return nil, err
 	}
-	missing := fmt.Errorf("%w: environment %s is not in %s of tenant %s; from.export has to be one of kubectl get tenantexports, and from.environment the one that was exported",
+	missing := fmt.Errorf("%w: environment %s is not in %s of tenant %s; kubectl steading backups lists each backup with its environment",
 		ErrNoBundle, from.Environment, cmp.Or(from.Export, "any export"), from.Tenant)
 	own := from.Tenant == c.Tenant.Tenant
 	if !own {

@@ -145,6 +145,9 @@ func locate(ctx context.Context, b *bundle.Bundle, s v1alpha1.Selection, depth D
 			return &Location{Bundle: b, Artifact: a, Place: p, Entries: p.show(entries)}, nil
 		}
 	}
+	if path.IsAbs(places[0].Shown) {
+		return nil, noPath("backup %s has no %.300s, which is outside the home, where only an image's VOLUMEs are saved", b.Export, places[0].Shown)
+	}
 	return nil, noPath("backup %s has no %.300s", b.Export, places[0].Shown)
 }
 

@@ -9,6 +9,8 @@ import (
 	"io"
 	"net/http"
 	"time"
+
+	"github.com/steading-dev/steading/providers/backup/wire"
 )
 
 // A bucket is reached by signed URLs. Redirects are not followed.
@@ -83,7 +85,7 @@ func (b bucket) do(ctx context.Context, method, url string, header http.Header, 
 	err := retry(ctx, b.patience, func() (bool, error) {
 		request, err := http.NewRequestWithContext(ctx, method, url, http.NoBody)
 		if err != nil {
-			return false, failedError{InvalidOrder, WithoutURL(err)}
+			return false, failedError{InvalidOrder, wire.WithoutURL(err)}
 		}
 		request.Header = header
 		if body != nil {
@@ -91,7 +93,7 @@ func (b bucket) do(ctx context.Context, method, url string, header http.Header, 
 		}
 		if response, err = b.transport.RoundTrip(request); err != nil { //nolint:bodyclose // The caller closes it.
 			_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
-			return !untrusted, failedError{StoreUnreachable, fmt.Errorf("cannot reach the store from the environment: %w", WithoutURL(err))}
+			return !untrusted, failedError{StoreUnreachable, fmt.Errorf("cannot reach the store from the environment: %w", wire.WithoutURL(err))}
 		}
 		if response.StatusCode < http.StatusMultipleChoices {
 			return false, nil

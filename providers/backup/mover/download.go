@@ -3,6 +3,8 @@ package mover
 import (
 	"fmt"
 	"io"
+
+	"github.com/steading-dev/steading/providers/backup/wire"
 )
 
 // maxBreaks is how often in a row a connection may break without giving a byte.
@@ -32,7 +34,7 @@ func (d *download) Read(b []byte) (n int, err error) {
 			return n, nil
 		}
 	}
-	return 0, failedError{StoreUnreachable, fmt.Errorf("the connection to the store keeps breaking: %w", WithoutURL(err))}
+	return 0, failedError{StoreUnreachable, fmt.Errorf("the connection to the store keeps breaking: %w", wire.WithoutURL(err))}
 }
 
 func (d *download) release() {

@@ -18,6 +18,7 @@ import (
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/recipe"
+	"github.com/steading-dev/steading/providers/backup/wire"
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
@@ -60,7 +61,7 @@ func (u *Mover) Run(ctx context.Context) Report {
 
 func (u *Mover) run(ctx context.Context) error {
 	o := u.Order
-	transport, err := Transport(o.CA, nil)
+	transport, err := wire.Transport(o.CA, nil)
 	if err := cmp.Or(err, o.validate()); err != nil {
 		return failedError{InvalidOrder, err}
 	}
@@ -79,6 +80,12 @@ func (u *Mover) run(ctx context.Context) error {
 	}
 	if o.Action == Fit {
 		return u.fit(ctx, r, b)
+	}
+	if o.Turn != nil { // Before the login, whose connection may not last that long.
+		if _, err := u.await(ctx, b, o.Turn.URL, Waiting, Others); err != nil {
+			return err
+		}
+		u.stage.Store(nil)
 	}
 	if err := u.login(ctx, r, b.patience); err != nil {
 		return err

@@ -13,6 +13,7 @@ import (
 
 	"github.com/klauspost/compress/gzip"
 
+	"github.com/steading-dev/steading/providers/backup/wire"
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
@@ -59,6 +60,8 @@ type Order struct {
 	Base *Download `json:"base,omitempty"`
 	// Passes makes the dump of a volume more than one full copy at rest.
 	Passes *Passes `json:"passes,omitempty"`
+	// Turn is an object that says [Others] when a dump may begin, so that its pod can start before the pause.
+	Turn *Download `json:"turn,omitempty"`
 	// Only restores one path of a volume, and leaves the rest.
 	Only *Only `json:"only,omitempty"`
 }
@@ -90,17 +93,12 @@ type Passes struct {
 const (
 	Frozen  = "Frozen"
 	Stopped = "Stopped"
+	// Others follows them once the home has its moment.
+	Others = "Others"
 )
 
 // An Upload takes one artifact in parts of equal size.
-type Upload struct {
-	// The URL of part i is URL + "&" + Parts[i].
-	URL      string   `json:"url"`
-	Parts    []string `json:"parts"`
-	PartSize int64    `json:"partSize"`
-	// MD5 asks for the checksum that buckets with object lock demand.
-	MD5 bool `json:"md5,omitempty"`
-}
+type Upload = wire.Upload
 
 // A Download gives one artifact, with the size and digest from its manifest.
 type Download struct {

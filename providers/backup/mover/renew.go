@@ -17,7 +17,7 @@ func (o Order) Links() (uploads []*Upload, downloads []*string) {
 			uploads = append(uploads, u)
 		}
 	}
-	for _, d := range []*Download{o.Download, o.Base, passes.Since} {
+	for _, d := range []*Download{o.Download, o.Base, o.Turn, passes.Since} {
 		if d != nil {
 			downloads = append(downloads, &d.URL)
 		}

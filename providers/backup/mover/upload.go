@@ -8,13 +8,15 @@ import (
 	"io"
 	"net/http"
 	"os"
+
+	"github.com/steading-dev/steading/providers/backup/wire"
 )
 
 const (
 	// Larger parts wait in temporary files. They are encrypted by then.
 	maxPartInMemory = 8 << 20
 	// turns is the number of buffers, and so of parts that are under way at a time.
-	turns = 4
+	turns = wire.Turns
 )
 
 // An uploader cuts a stream into parts. It fills one buffer while the others are sent.

@@ -113,7 +113,7 @@ func (u *Mover) passes(ctx context.Context, b bucket, p *volume.Packer, w io.Wri
 		if err != nil || o.Ahead {
 			return err
 		}
-		said, err := u.await(ctx, b, Waiting, Frozen, Stopped)
+		said, err := u.await(ctx, b, o.Signal, Waiting, Frozen, Stopped)
 		if err != nil {
 			return err
 		}
@@ -125,7 +125,7 @@ func (u *Mover) passes(ctx context.Context, b bucket, p *volume.Packer, w io.Wri
 		needs = Restless
 	}
 	if o.Signal != "" {
-		if _, err := u.await(ctx, b, needs, Stopped); err != nil {
+		if _, err := u.await(ctx, b, o.Signal, needs, Stopped); err != nil {
 			return err
 		}
 	}
@@ -148,11 +148,11 @@ func whileFrozen(ctx context.Context, p *volume.Packer, w io.Writer) (bool, erro
 }
 
 // await returns the signal once it is one of those wanted. Until then the unit reports the stage. The step's deadline ends the wait.
-func (u *Mover) await(ctx context.Context, b bucket, stage Stage, wanted ...string) (string, error) {
+func (u *Mover) await(ctx context.Context, b bucket, signal string, stage Stage, wanted ...string) (string, error) {
 	b.patience = 0
 	for {
 		// A store answers 403 or 404 while the object is missing.
-		if response, err := b.do(ctx, http.MethodGet, u.Order.Passes.Signal, http.Header{}, nil); err == nil {
+		if response, err := b.do(ctx, http.MethodGet, signal, http.Header{}, nil); err == nil {
 			said, _ := io.ReadAll(io.LimitReader(response.Body, 64))
 			if _ = response.Body.Close(); slices.Contains(wanted, string(said)) {
 				return string(said), nil

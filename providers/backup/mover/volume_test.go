@@ -70,6 +70,31 @@ func restored(t *testing.T, d *bundles.Destination, b *bundle.Bundle) string {
 	return dir
 }
 
+func TestADumpBesideTheHomeWaitsForItsTurn(t *testing.T) {
+	d, dir := bundles.New(t), t.TempDir()
+	url, say, err := d.Signal(t.Context())
+	check(err)
+	check(say(mover.Frozen)) // That is meant for the home.
+	o := volumeOrder(dir)
+	o.Turn = &mover.Download{URL: url}
+	b := must(d.Dump(t.Context(), func(ctx context.Context, o mover.Order) mover.Report {
+		u, result := &mover.Mover{Order: o}, make(chan mover.Report, 1)
+		go func() { result <- u.Run(ctx) }()
+		for u.Progress().Stage == "" && len(result) == 0 {
+			time.Sleep(time.Millisecond)
+		}
+		if p := u.Progress(); p.Stage != mover.Waiting || p.DataSize > 0 {
+			t.Errorf("before its turn the unit reports %+v", p)
+		}
+		sh(t, dir, "echo late >file")
+		check(say(mover.Others))
+		return <-result
+	}, o))
+	if have := sh(t, restored(t, d, b), "cat file"); have != "late\n" {
+		t.Errorf("the bundle has %q", have)
+	}
+}
+
 func TestABundleHoldsWhatChangedUntilThePause(t *testing.T) {
 	d, dir := bundles.New(t), t.TempDir()
 	sh(t, dir, "mkdir deep; for i in {1..20}; do head -c 100000 /dev/urandom >deep/$i; done")

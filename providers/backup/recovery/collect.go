@@ -10,33 +10,41 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
-	enginev1 "github.com/steading-dev/steading/apis/engine/v1alpha1"
-	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-const configKind = runtimev1.ClusterProviderConfigKind
+const configKind = "ClusterProviderConfig"
+
+var secretKind = corev1.SchemeGroupVersion.WithKind("Secret")
+
+// kindOf returns a kind of a provider's API group.
+func kindOf(provider, kind string) schema.GroupVersionKind {
+	return schema.GroupVersionKind{Group: provider + "." + steading.Group, Version: steading.GroupVersion.Version, Kind: kind}
+}
+
+// The records of usage.
+const (
+	dayKind   = "UsageDay"
+	eventKind = "UsageEvent"
+)
 
 // The kinds in a kit, grouped by scope. Each comes before the kinds that refer to it.
 var (
 	clusterKinds = []schema.GroupVersionKind{
-		backupv1.GroupVersion.WithKind(configKind), enginev1.GroupVersion.WithKind(configKind),
-		forgejov1.GroupVersion.WithKind(configKind), runtimev1.GroupVersion.WithKind(configKind),
+		kindOf("backup", configKind), kindOf("engine", configKind),
+		kindOf("forgejo", configKind), kindOf("runtime", configKind),
 	}
 	systemKinds = []schema.GroupVersionKind{
-		corev1.SchemeGroupVersion.WithKind("Secret"), runtimev1.GroupVersion.WithKind("UsageEvent"), steading.GroupVersion.WithKind(steading.TenantKind),
+		secretKind, kindOf("runtime", dayKind), kindOf("runtime", eventKind), steading.GroupVersion.WithKind(steading.TenantKind),
 	}
 	tenantKinds = []schema.GroupVersionKind{
-		corev1.SchemeGroupVersion.WithKind("Secret"), corev1.SchemeGroupVersion.WithKind("ConfigMap"), steading.GroupVersion.WithKind(steading.ContextKind),
+		secretKind, corev1.SchemeGroupVersion.WithKind("ConfigMap"), steading.GroupVersion.WithKind(steading.ContextKind),
 		steading.GroupVersion.WithKind(steading.EnvironmentKind), steading.GroupVersion.WithKind(steading.RunnerPoolKind),
 	}
 )
@@ -53,7 +61,7 @@ func belongs(o *unstructured.Unstructured) bool {
 }
 
 // Collect a kit from a running platform. The client has to read the Secrets in tenants' namespaces.
-func Collect(ctx context.Context, c client.Reader) (*Kit, error) {
+func Collect(ctx context.Context, c Cluster) (*Kit, error) {
 	k := &Kit{Version: kitVersion}
 	if err := cmp.Or(k.collect(ctx, c, ""), k.collect(ctx, c, names.SystemNamespace)); err != nil {
 		return nil, err
@@ -69,12 +77,13 @@ func Collect(ctx context.Context, c client.Reader) (*Kit, error) {
 	return k, nil
 }
 
-func (k *Kit) collect(ctx context.Context, c client.Reader, namespace string) error {
+func (k *Kit) collect(ctx context.Context, c Cluster, namespace string) error {
 	for _, kind := range kindsIn(namespace) {
-		list := &unstructured.UnstructuredList{}
-		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-		// A platform need not have every provider.
-		if err := c.List(ctx, list, client.InNamespace(namespace)); err != nil && (namespace != "" || !meta.IsNoMatchError(err)) {
+		list, err := c.in(kind, namespace).List(ctx, metav1.ListOptions{})
+		if (namespace == "" || kind.Kind == dayKind) && kerrors.IsNotFound(err) {
+			continue // A platform need not have every provider, and one that is not upgraded yet has no days.
+		}
+		if err != nil {
 			return fmt.Errorf("cannot list %ss for the kit: %w", kind.Kind, err)
 		}
 		for _, o := range list.Items {
@@ -95,7 +104,7 @@ func derived(o *unstructured.Unstructured) bool {
 	// A context's kept credential stays: it may be the only one that still works. So does what other operators own, such as the
 	// Secret of an ExternalSecret: it may hold the keys of the bundles.
 	owned := slices.ContainsFunc(o.GetOwnerReferences(), func(owner metav1.OwnerReference) bool {
-		return strings.Contains(owner.APIVersion, "steading.dev/") && owner.Kind != runtimev1.ClusterKind
+		return strings.Contains(owner.APIVersion, "steading.dev/") && owner.Kind != "Cluster"
 	})
 	return owned || o.GetAPIVersion() == "v1" && (o.GetName() == "kube-root-ca.crt" ||
 		slices.Contains([]string{names.OrderType, string(corev1.SecretTypeServiceAccountToken), "helm.sh/release.v1"}, text(o, "type")))
@@ -105,14 +114,13 @@ func derived(o *unstructured.Unstructured) bool {
 var transient = regexp.MustCompile(`crossplane\.io/|^steading\.dev/(abandon|break-glass)$`)
 
 // prepare edits an object so that it can be created on a new control plane.
-func prepare(ctx context.Context, c client.Reader, o *unstructured.Unstructured) error {
+func prepare(ctx context.Context, c Cluster, o *unstructured.Unstructured) error {
 	annotations := map[string]string{}
 	maps.Copy(annotations, o.GetAnnotations())
 	maps.DeleteFunc(annotations, func(name, _ string) bool { return transient.MatchString(name) })
 	if name := text(o, "spec", "resourceRef", "name"); name != "" {
-		composite := &unstructured.Unstructured{}
-		composite.SetGroupVersionKind(steading.GroupVersion.WithKind(text(o, "spec", "resourceRef", "kind")))
-		if err := c.Get(ctx, client.ObjectKey{Name: name}, composite); err != nil {
+		composite, err := c.Get(ctx, steading.GroupVersion.WithKind(text(o, "spec", "resourceRef", "kind")), "", name)
+		if err != nil {
 			return fmt.Errorf("cannot read the composite of %s: %w", describe(o), err)
 		}
 		annotations[names.AnnotationAdoptFrom] = string(composite.GetUID())
@@ -124,6 +132,9 @@ func prepare(ctx context.Context, c client.Reader, o *unstructured.Unstructured)
 		if err := unstructured.SetNestedField(o.Object, placed, "spec", "contextRef", "name"); err != nil {
 			return err
 		}
+	}
+	if err := takeUpdates(o); err != nil {
+		return err
 	}
 	delete(o.Object, "status")
 	for _, field := range []string{"resourceRef", "compositionRef", "compositionRevisionRef"} {

@@ -11,8 +11,7 @@ import (
 
 	"filippo.io/age"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
@@ -63,18 +62,14 @@ func Read(r io.Reader, identities []age.Identity) (*Kit, error) {
 	return k, nil
 }
 
-// Get reads an object as a client does.
-func (k *Kit) Get(_ context.Context, key client.ObjectKey, into client.Object, _ ...client.GetOption) error {
-	kinds, _, err := Scheme.ObjectKinds(into)
-	if err != nil {
-		return err
-	}
+// Get reads an object as a [Cluster] does.
+func (k *Kit) Get(_ context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error) {
 	for _, item := range k.Items {
-		if item.GroupVersionKind() == kinds[0] && client.ObjectKeyFromObject(item) == key {
-			return runtime.DefaultUnstructuredConverter.FromUnstructured(item.Object, into)
+		if item.GroupVersionKind() == kind && item.GetNamespace() == namespace && item.GetName() == name {
+			return item, nil
 		}
 	}
-	return fmt.Errorf("%s %s: %w", kinds[0].Kind, key.Name, errNotInKit)
+	return nil, fmt.Errorf("%s %s: %w", kind.Kind, name, errNotInKit)
 }
 
 var errNotInKit = errors.New("it is not in the kit")

@@ -11,9 +11,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/wait"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -22,12 +22,12 @@ import (
 
 // A Recovery creates a kit's objects on a platform that was installed anew. It changes none that exists, so it may run again.
 type Recovery struct {
-	Client client.Client
+	Client Cluster
 	// Bundles are those in the bucket.
 	Bundles []bundle.Entry
 	// Patience is how long to wait for a tenant's namespace.
 	Patience time.Duration
-	// Say gets a line for each object, except for usage events.
+	// Say gets a line for each object, except for the records of usage.
 	Say func(string)
 }
 
@@ -50,7 +50,7 @@ func (r Recovery) Run(ctx context.Context, k *Kit) error {
 		switch outcome, err := r.create(ctx, item.DeepCopy()); {
 		case err != nil:
 			failures = append(failures, fmt.Errorf("%s: %w", describe(item), err))
-		case item.GetKind() != "UsageEvent":
+		case item.GetKind() != eventKind && item.GetKind() != dayKind:
 			r.Say(describe(item) + ": " + outcome)
 		}
 	}
@@ -59,8 +59,11 @@ func (r Recovery) Run(ctx context.Context, k *Kit) error {
 
 func (r Recovery) await(ctx context.Context, namespace string) error {
 	err := wait.PollUntilContextTimeout(ctx, time.Second, r.Patience, true, func(ctx context.Context) (bool, error) {
-		err := r.Client.Get(ctx, client.ObjectKey{Name: namespace}, &corev1.Namespace{})
-		return err == nil, client.IgnoreNotFound(err)
+		_, err := r.Client.Get(ctx, corev1.SchemeGroupVersion.WithKind("Namespace"), "", namespace)
+		if kerrors.IsNotFound(err) {
+			return false, nil
+		}
+		return true, err
 	})
 	if err != nil {
 		return fmt.Errorf("namespace %s has not come: see the conditions of its Tenant, and run this again: %w", namespace, err)
@@ -69,9 +72,7 @@ func (r Recovery) await(ctx context.Context, namespace string) error {
 }
 
 func (r Recovery) create(ctx context.Context, o *unstructured.Unstructured) (outcome string, _ error) {
-	existing := &unstructured.Unstructured{}
-	existing.SetGroupVersionKind(o.GroupVersionKind())
-	switch err := r.Client.Get(ctx, client.ObjectKeyFromObject(o), existing); {
+	switch existing, err := r.Client.Get(ctx, o.GroupVersionKind(), o.GetNamespace(), o.GetName()); {
 	case err == nil:
 		return compare(o, existing)
 	case !kerrors.IsNotFound(err):
@@ -88,7 +89,8 @@ func (r Recovery) create(ctx context.Context, o *unstructured.Unstructured) (out
 			outcome = "created; has no bundle, and starts empty if its data is gone"
 		}
 	}
-	return outcome, r.Client.Create(ctx, o)
+	_, err := r.Client.in(o.GroupVersionKind(), o.GetNamespace()).Create(ctx, o, metav1.CreateOptions{})
+	return outcome, err
 }
 
 func compare(wanted, existing *unstructured.Unstructured) (outcome string, _ error) {
@@ -97,6 +99,9 @@ func compare(wanted, existing *unstructured.Unstructured) (outcome string, _ err
 	}
 	if !reflect.DeepEqual(wanted.Object["data"], existing.Object["data"]) {
 		return "exists with other data than the kit's, and is left so", nil
+	}
+	if wanted.GetKind() == configKind && !reflect.DeepEqual(wanted.Object["spec"], existing.Object["spec"]) {
+		return "exists with other settings than the kit's, and is left so", nil // The chart may have made it.
 	}
 	return "exists", nil
 }

@@ -2,18 +2,23 @@ package recovery
 
 import (
 	"bytes"
+	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"filippo.io/age"
 	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/dynamic/fake"
 	"sigs.k8s.io/yaml"
 
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/catalog"
 )
 
 // TestDrill in test/backups does this with real platforms.
@@ -52,12 +57,33 @@ func parse(text string) (objects []*unstructured.Unstructured) {
 	return objects
 }
 
-func cluster(text string) client.Client {
-	builder := fake.NewClientBuilder().WithScheme(Scheme)
-	for _, o := range parse(text) {
-		builder.WithObjects(o)
+func cluster(text string) Cluster {
+	scheme := runtime.NewScheme()
+	for _, kind := range slices.Concat(clusterKinds, systemKinds, tenantKinds) {
+		scheme.AddKnownTypeWithName(kind.GroupVersion().WithKind(kind.Kind+"List"), &unstructured.UnstructuredList{})
 	}
-	return builder.Build()
+	var objects []runtime.Object
+	for _, o := range parse(text) {
+		objects = append(objects, o)
+	}
+	return Cluster{fake.NewSimpleDynamicClient(scheme, objects...)}
+}
+
+func TestTheBucketIsOpenedAsTheProviderDoes(t *testing.T) {
+	const written = `{endpoint: a, unitEndpoint: b, unitNetworks: [c], region: d, bucket: e, prefix: f, virtualHosted: true, caBundle: g,
+ credentialsSecretRef: {name: h}, podIdentity: true, maxParts: 7, lock: {mode: Governance, period: 3d}}`
+	theirs, ours := v1alpha1.Destination{}, destinationConfig{}
+	must(0, yaml.UnmarshalStrict([]byte(written), &theirs))
+	must(0, yaml.Unmarshal([]byte(written), &ours))
+	for field, value := range reflect.ValueOf(theirs).Fields() {
+		if value.IsZero() {
+			t.Errorf("set %s in this test", field.Name)
+		}
+	}
+	credential := &corev1.Secret{Data: map[string][]byte{"accessKeyID": []byte("i\n"), "secretAccessKey": []byte("j"), "sessionToken": []byte("k")}}
+	if diff := cmp.Diff(catalog.BucketConfig(theirs, credential), ours.bucket(credential)); diff != "" {
+		t.Errorf("-provider, +recovery:\n%s", diff)
+	}
 }
 
 func throughAFile(k *Kit) (*Kit, error) {
@@ -86,8 +112,7 @@ func TestRecovery(t *testing.T) {
 		t.Fatal(diff)
 	}
 	must(0, r.Run(t.Context(), kit))
-	dev := kit.Items[2].DeepCopy()
-	must(0, r.Client.Get(t.Context(), client.ObjectKeyFromObject(dev), dev))
+	dev := must(r.Client.Get(t.Context(), kit.Items[2].GroupVersionKind(), "tenant-acme", "dev"))
 	for _, want := range []string{`"annotations":{"steading.dev/adopt-from":"old"}`, `"spec":{"contextRef":{"name":"edge"},"from":{},"type":"runtime"}}`} {
 		if got := string(must(dev.MarshalJSON())); !strings.Contains(got, want) {
 			t.Errorf("got %s, want %s in it", got, want)

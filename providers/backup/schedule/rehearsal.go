@@ -53,8 +53,12 @@ func (p *plan) beginRehearsal(seen *v1alpha1.BackupScheduleObservation, of recor
 	var claim steading.Environment
 	err := yaml.Unmarshal([]byte(of.Claim), &claim)
 	was := claim.Spec
+	if len(was.Services) == 0 {
+		was.Repository = nil // Nothing is cloned while it is stopped, but the mounts of services name the clone.
+	}
 	spec, encoding := json.Marshal(steading.EnvironmentSpec{
 		Type: was.Type, Version: was.Version, Runtime: was.Runtime, Components: was.Components, Size: was.Size, ContextRef: was.ContextRef, From: was.From,
+		Services: was.Services, Volumes: was.Volumes, Repository: was.Repository,
 		State: steading.StateStopped, Network: &steading.Network{Isolated: true}, Expose: steading.Expose{Enabled: new(false)},
 	})
 	// The name is unpredictable, so Crossplane cannot take over one of the tenant's claims.

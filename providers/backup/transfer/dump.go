@@ -59,6 +59,9 @@ func (r *run) dump(ctx context.Context, e *v1alpha1.EnvironmentExport) error {
 			return r.dumpStore(ctx, e.Bundle, &e.Stores[i])
 		}
 	}
+	if slices.ContainsFunc(e.Stores, func(s v1alpha1.StoreProgress) bool { return r.live(s) && r.isHome(s) }) {
+		_ = r.catalog.Bucket.Delete(ctx, bundle.Key(e.Bundle, bundle.SignalFile)) // One that stays goes with the bundle.
+	}
 	// A sealed bundle must not get its Secrets a second time: its manifest pins the first.
 	_, err := r.catalog.Bundle(ctx, e.Bundle)
 	if reason := bundle.ReasonOf(err); reason == bundle.BundleIncomplete || reason == bundle.BundleNotFound {
@@ -71,13 +74,10 @@ func (r *run) dump(ctx context.Context, e *v1alpha1.EnvironmentExport) error {
 }
 
 func (r *run) dumpStore(ctx context.Context, id string, s *v1alpha1.StoreProgress) error {
-	report, err := r.upload(ctx, id, *s, false)
+	report, err := r.upload(ctx, id, *s, inTurn)
 	s.State, s.DataSize, s.Size = v1alpha1.StoreCopying, report.DataSize, report.Size
 	if err != nil || !report.Done {
 		return err
-	}
-	if r.live(*s) && r.isHome(*s) {
-		_ = r.catalog.Bucket.Delete(ctx, bundle.Key(id, bundle.SignalFile)) // One that stays goes with the bundle.
 	}
 	s.State, s.SHA256, s.Amended, s.WholeDataSize = v1alpha1.StoreCopied, report.SHA256, report.Volume.Amended, report.Volume.WholeDataSize
 	if !report.Volume.Difference {
@@ -91,16 +91,44 @@ func (r *run) dumpStore(ctx context.Context, id string, s *v1alpha1.StoreProgres
 
 func exporting(s v1alpha1.StoreProgress) string { return "exporting " + s.Describe() }
 
-// upload runs the unit that dumps a store, or copies a volume ahead, and completes its files once it is done.
-func (r *run) upload(ctx context.Context, id string, s v1alpha1.StoreProgress, ahead bool) (mover.Report, error) {
-	found, bucket, key, doing := r.found(s.StoreReference), r.catalog.Bucket, bundle.Key(id, pathOf(s)), exporting(s)
-	if ahead {
-		key, doing = bundle.Key(id, bundle.BasePath(pathOf(s))), "copying "+s.Describe()+" ahead of the pause"
+// A timing says when a store is dumped.
+type timing int
+
+const (
+	// inTurn is after the store before it.
+	inTurn timing = iota
+	// besideTheHome starts its pod before the pause, and dumps once the home has its moment.
+	besideTheHome
+	// aheadOfPause copies a volume while it is in use.
+	aheadOfPause
+)
+
+func keyOf(id string, s v1alpha1.StoreProgress, when timing) string {
+	if when == aheadOfPause {
+		return bundle.Key(id, bundle.BasePath(pathOf(s)))
 	}
-	inPasses := r.thrifty() && s.Kind == stores.Volume
-	report, err := r.take(ctx, step{action: mover.Dump, store: found, doing: doing, prepare: func(o *mover.Order, secret map[string][]byte) (err error) {
-		if inPasses {
-			if o.Passes, err = r.passes(ctx, id, s, ahead, secret); err != nil {
+	return bundle.Key(id, pathOf(s))
+}
+
+func (r *run) inPasses(s v1alpha1.StoreProgress) bool { return r.thrifty() && s.Kind == stores.Volume }
+
+// dumping is the step that dumps a store into a bundle.
+func (r *run) dumping(ctx context.Context, id string, s v1alpha1.StoreProgress, when timing) step {
+	found, bucket, key, doing := r.found(s.StoreReference), r.catalog.Bucket, keyOf(id, s, when), exporting(s)
+	if when == aheadOfPause {
+		doing = "copying " + s.Describe() + " ahead of the pause"
+	} else if r.kind == v1alpha1.TenantRestoreKind {
+		doing = "making a safety copy of " + s.Describe()
+	}
+	return step{action: mover.Dump, store: found, doing: doing, beside: when == besideTheHome, prepare: func(o *mover.Order, secret map[string][]byte) (err error) {
+		if r.inPasses(s) {
+			if o.Passes, err = r.passes(ctx, id, s, when == aheadOfPause, secret); err != nil {
+				return err
+			}
+		}
+		if when == besideTheHome {
+			o.Turn = &mover.Download{}
+			if o.Turn.URL, err = bucket.PresignGet(ctx, bundle.Key(id, bundle.SignalFile), r.urlLife()); err != nil {
 				return err
 			}
 		}
@@ -118,15 +146,21 @@ func (r *run) upload(ctx context.Context, id string, s v1alpha1.StoreProgress, a
 		secret[uploadKey], o.Key, o.Recipients = []byte(upload), key, r.catalog.Recipients()
 		o.Upload, err = bucket.PresignParts(ctx, key, upload, room, r.urlLife())
 		return err
-	}})
-	if err != nil && inPasses {
+	}}
+}
+
+// upload runs the unit that dumps a store, unless it runs already, and completes its files once it is done.
+func (r *run) upload(ctx context.Context, id string, s v1alpha1.StoreProgress, when timing) (mover.Report, error) {
+	bucket, dumping := r.catalog.Bucket, r.dumping(ctx, id, s, when)
+	report, err := r.take(ctx, dumping)
+	if err != nil && r.inPasses(s) {
 		return report, r.plainly(err)
 	}
 	if err != nil || !report.Done {
 		return report, err
 	}
 	order := &corev1.Secret{}
-	if err := r.uncached.Get(ctx, client.ObjectKey{Namespace: r.task.Namespace, Name: names.Order(r.task.Name, r.task.Spec.ForProvider.Step.ID)}, order); err != nil {
+	if err := r.uncached.Get(ctx, client.ObjectKey{Namespace: r.task.Namespace, Name: names.Order(r.task.Name, r.idOf(dumping))}, order); err != nil {
 		return report, errors.Wrap(err, "cannot read the unit's order")
 	}
 	// An index is uploaded only for a full copy, and a copy ahead only if no earlier one will do.
@@ -140,7 +174,7 @@ func (r *run) upload(ctx context.Context, id string, s v1alpha1.StoreProgress, a
 			return bucket.Complete(ctx, key, string(upload), size)
 		}
 	}
-	if err := finish(key, order.Data[uploadKey], report.Size, ahead); err != nil {
+	if err := finish(keyOf(id, s, when), order.Data[uploadKey], report.Size, when == aheadOfPause); err != nil {
 		return report, err
 	}
 	return report, finish(bundle.Key(id, bundle.IndexPath(pathOf(s))), order.Data[indexUploadKey], report.Volume.Index.Size, true)
@@ -182,8 +216,10 @@ func (r *run) seal(ctx context.Context, e *v1alpha1.EnvironmentExport) (err erro
 }
 
 // restoringClaim returns the claim that a user applies to restore the environment. It omits the expiry date, which would have passed
-// by then.
+// by then. It names the versions that updates have led to, since those have written the data.
 func restoringClaim(claim *steading.Environment, export string) ([]byte, error) {
+	claim = claim.DeepCopy()
+	claim.TakeUpdates()
 	spec := claim.Spec
 	spec.From, spec.ExpireAt = &steading.BackupSource{Export: export, Environment: claim.Name}, nil
 	return json.Marshal(map[string]any{

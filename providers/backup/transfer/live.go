@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
@@ -64,7 +63,7 @@ func (r *run) copyAll(ctx context.Context, e *v1alpha1.EnvironmentExport) error 
 		r.pauseForExport(e, "")
 		return r.dump(ctx, e)
 	}
-	// The home comes first, since its pod is the one that begins before the pause.
+	// The home comes first, since its unit says when the pause begins.
 	home := e.Stores[i]
 	e.Stores = slices.Insert(slices.Delete(e.Stores, i, i+1), 0, home)
 	if err := r.pauseForHome(ctx, e); err != nil {
@@ -75,13 +74,22 @@ func (r *run) copyAll(ctx context.Context, e *v1alpha1.EnvironmentExport) error 
 		r.wait("thawing the runtime")
 		return nil
 	}
-	return r.dump(ctx, e)
+	if err := r.orderBeside(ctx, e); err != nil {
+		return err
+	}
+	err := r.dump(ctx, e)
+	if _, report := r.unitOf(home); err == nil && report.Stage == mover.Waiting && r.task.Spec.ForProvider.Hold == nil {
+		r.wait("preparing the other stores: " + r.taskSays())
+	}
+	return err
 }
 
 func (r *run) whyNotLive() string {
 	switch {
 	case r.stopped():
 		return ""
+	case len(r.claim.Spec.Services) > 0:
+		return "services cannot be frozen"
 	case r.thrifty():
 		return "it was not ready, or its volume takes only one pod"
 	default:
@@ -102,21 +110,21 @@ func (r *run) pauseForExport(e *v1alpha1.EnvironmentExport, freeze runtimev1.Fre
 	r.task.Spec.ForProvider.Hold.Freeze = freeze
 }
 
-// unitOf returns the unit that exports a store, and its last report. Both are zero while the Task has another step.
+// unitOf returns the unit that exports a store, and its last report.
 func (r *run) unitOf(s v1alpha1.StoreProgress) (runtimev1.StepObservation, mover.Report) {
-	unit := ptr.Deref(r.task.Status.AtProvider.Step, runtimev1.StepObservation{})
-	if unit.ID != r.idOf(step{doing: exporting(s)}) {
-		unit = runtimev1.StepObservation{}
-	}
-	report, _ := mover.ParseReport([]byte(unit.Report)) // Without a report, there is no stage.
-	return unit, report
+	return r.unit(r.idOf(step{doing: exporting(s)}))
 }
 
-// pauseForHome begins the pause when the home's unit waits for it, tells the unit, and ends the pause when no store needs it.
+// needsPause reports whether a write could still change what the bundle gets of a store.
+func (r *run) needsPause(s v1alpha1.StoreProgress) bool {
+	_, report := r.unitOf(s)
+	return s.State != v1alpha1.StoreCopied && report.Stage != mover.Fixed
+}
+
+// pauseForHome begins the pause when the home's unit and those beside it wait for it, tells them, and ends the pause when no store needs it.
 func (r *run) pauseForHome(ctx context.Context, e *v1alpha1.EnvironmentExport) error {
 	want, seen := &r.task.Spec.ForProvider, r.task.Status.AtProvider
 	unit, report := r.unitOf(e.Stores[0])
-	_, last := r.unitOf(e.Stores[len(e.Stores)-1])
 	// Only the home can be checked for changes afterwards. With further stores, nothing may write meanwhile.
 	freeze := runtimev1.FreezeAll
 	if len(e.Stores) == 1 {
@@ -126,10 +134,12 @@ func (r *run) pauseForHome(ctx context.Context, e *v1alpha1.EnvironmentExport) e
 		freeze = want.Hold.Freeze
 	}
 	switch {
-	case allCopied(e.Stores), last.Stage == mover.Fixed:
+	case !slices.ContainsFunc(e.Stores, r.needsPause):
 		if seen.Freeze != nil && seen.Freeze.Pod != "" {
 			want.Hold = nil
 		}
+		return nil
+	case want.Hold == nil && r.besideStarts():
 		return nil
 	case report.Stage == mover.Restless:
 		freeze, e.Restarted = "", cmp.Or(e.Restarted, "a process that cannot be frozen kept changing its files")
@@ -141,22 +151,32 @@ func (r *run) pauseForHome(ctx context.Context, e *v1alpha1.EnvironmentExport) e
 		return nil
 	}
 	r.pauseForExport(e, freeze)
-	if unit.ID == "" || unit.Exited || report.Stage == mover.Fixed || seen.Still == "" || seen.Still == runtimev1.RuntimeFrozen && freeze == "" {
+	if !r.needsPause(e.Stores[0]) {
+		// The others begin only now, since the home may still have moved the moment by asking for a stop.
+		if r.besideWaits() {
+			return r.signal(ctx, e.Bundle, mover.Others)
+		}
+		return nil
+	}
+	if unit.ID == "" || unit.Exited || seen.Still == "" || seen.Still == runtimev1.RuntimeFrozen && freeze == "" {
 		if freeze == "" && seen.Still == runtimev1.RuntimeFrozen {
 			e.DataAt = nil // The moment is yet to come.
 		}
 		return nil
 	}
-	signal := strings.NewReader(mover.Stopped)
 	if seen.Still == runtimev1.RuntimeFrozen {
-		signal = strings.NewReader(mover.Frozen)
+		return r.signal(ctx, e.Bundle, mover.Frozen)
 	}
-	return r.catalog.Bucket.Put(ctx, bundle.Key(e.Bundle, bundle.SignalFile), signal, signal.Size())
+	return r.signal(ctx, e.Bundle, mover.Stopped)
+}
+
+func (r *run) signal(ctx context.Context, id, says string) error {
+	return r.catalog.Bucket.Put(ctx, bundle.Key(id, bundle.SignalFile), strings.NewReader(says), int64(len(says)))
 }
 
 // copyAhead makes a full copy of a volume while it is in use, unless an earlier one will do. The pause then takes the difference.
 func (r *run) copyAhead(ctx context.Context, id string, s *v1alpha1.StoreProgress) error {
-	report, err := r.upload(ctx, id, *s, true)
+	report, err := r.upload(ctx, id, *s, aheadOfPause)
 	if err != nil || !report.Done {
 		return err
 	}

@@ -65,7 +65,7 @@ func fits(m bundle.Manifest, spec steading.EnvironmentSpec) error {
 	for _, a := range m.Artifacts {
 		whole := cmp.Or(a.WholeDataSize, a.DataSize)
 		// Some storage classes let a volume hold more than its size, so a home that is as large as it was always passes.
-		if size := homeVolumeSize(now); a.Component == names.RuntimeContainer && size < homeVolumeSize(old) && size < whole {
+		if size := homeVolumeSize(now); a.Component == names.RuntimeContainer && a.Name == "home" && size < homeVolumeSize(old) && size < whole {
 			return fail(reasonClaimDiffers, "the bundle's home has %s, and this one takes %s: raise spec.runtime.home.size", catalog.Size(whole), catalog.Size(size))
 		}
 		for _, c := range spec.Components {

@@ -163,10 +163,10 @@ func (r *run) sparedServers() (workloads []string) {
 
 // withoutFailedDump turns a dump that has failed into a further attempt without it, so that the rest of the environment is saved.
 func (r *run) withoutFailedDump(err error) error {
-	if !ofServer(err) || r.task == nil || r.task.Spec.ForProvider.Step == nil || r.task.Spec.ForProvider.Step.Store == nil || r.Attempts >= maxAttempts {
+	if !ofServer(err) || r.taken == nil || r.Attempts >= maxAttempts {
 		return err
 	}
-	if f := r.found(*r.task.Spec.ForProvider.Step.Store); f == nil || f.Host == "" || !r.leaveOut(*f, err.Error()) {
+	if r.taken.Host == "" || !r.leaveOut(*r.taken, err.Error()) {
 		return err
 	}
 	return fail(runtimev1.ReasonInterrupted, "%v", err)

@@ -24,9 +24,18 @@ func (t *transfers) readOrder(ctx context.Context, task *runtimev1.Task, id stri
 	return secret, errors.Wrap(err, "cannot read the unit's order")
 }
 
-// renewOrder gives the running step new URLs once the bucket's credential has changed, since the old ones end with theirs.
-func (r *run) renewOrder(ctx context.Context) error {
-	current := r.task.Spec.ForProvider.Step
+// keepValid renews the order of a step that has not ended. If that fails, the old URLs may work long enough.
+func (r *run) keepValid(ctx context.Context, s *runtimev1.Step) {
+	if unit, _ := r.unit(s.ID); unit.ID == "" || unit.Exited {
+		return
+	}
+	if err := r.renewOrder(ctx, s); err != nil {
+		r.o.Log.Debug("Cannot renew an order", "task", r.task.Name, "error", err)
+	}
+}
+
+// renewOrder gives a running step new URLs once the bucket's credential has changed, since the old ones end with theirs.
+func (r *run) renewOrder(ctx context.Context, current *runtimev1.Step) error {
 	signer, err := r.catalog.Bucket.Signer()
 	if err != nil {
 		return err
@@ -73,11 +82,13 @@ func (t *transfers) abortUploads(ctx context.Context, task *runtimev1.Task, id s
 	}
 }
 
-// deleteTask ends a Task, and the uploads of its last step.
+// deleteTask ends a Task, and the uploads of its last steps.
 func (t *transfers) deleteTask(ctx context.Context, task *runtimev1.Task) error {
-	err := keep.Delete(ctx, t.client, task)
-	if last := task.Spec.ForProvider.Step; err == nil && last != nil {
+	if err := keep.Delete(ctx, t.client, task); err != nil {
+		return err
+	}
+	for _, last := range task.Spec.ForProvider.Steps() {
 		t.abortUploads(ctx, task, last.ID)
 	}
-	return err
+	return nil
 }

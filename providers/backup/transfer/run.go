@@ -87,6 +87,8 @@ type run struct {
 	runtime *runtimev1.Release
 	// task is the desired Task, and taskBefore the Task as it was read.
 	task, taskBefore *runtimev1.Task
+	// taken is the store of the step that was taken last, if it has one.
+	taken *runtimev1.FoundStore
 	// stepLimit is how long a step may take that begins before the hold.
 	stepLimit time.Duration
 	// again is the time until the next step.

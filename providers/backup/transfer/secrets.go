@@ -35,6 +35,11 @@ func named(claim *steading.Environment) (all []*saved) {
 	for _, from := range ptr.Deref(claim.Spec.Runtime, steading.Runtime{}).EnvFrom {
 		add(from.Kind, from.Name)
 	}
+	for _, s := range claim.Spec.Services {
+		for _, from := range s.References() {
+			add(from.Kind, from.Name)
+		}
+	}
 	if r := claim.Spec.Repository; r != nil && r.SecretRef != nil {
 		add("Secret", r.SecretRef.Name)
 	}

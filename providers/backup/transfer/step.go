@@ -32,6 +32,8 @@ type step struct {
 	store *runtimev1.FoundStore
 	// doing describes the step, and identifies it within its Task.
 	doing string
+	// beside runs it at the same time as the Task's step.
+	beside bool
 	// prepare completes the order, and may add entries to its Secret. It may be nil.
 	prepare func(*mover.Order, map[string][]byte) error
 }
@@ -42,26 +44,39 @@ func (r *run) idOf(s step) string {
 
 // ordered reports whether the Task has this step now.
 func (r *run) ordered(s step) bool {
-	return ptr.Deref(r.task.Spec.ForProvider.Step, runtimev1.Step{}).ID == r.idOf(s)
+	return r.asked(r.idOf(s)) != nil
+}
+
+// asked returns a step that the Task has now, or nil.
+func (r *run) asked(id string) *runtimev1.Step {
+	for _, s := range r.task.Spec.ForProvider.Steps() {
+		if s.ID == id {
+			return s
+		}
+	}
+	return nil
+}
+
+// unit returns what was seen of a step, and its last report. Both are zero before the step has begun, and once another has replaced it.
+func (r *run) unit(id string) (runtimev1.StepObservation, mover.Report) {
+	unit := ptr.Deref(r.task.Status.AtProvider.StepOf(id), runtimev1.StepObservation{})
+	report, _ := mover.ParseReport([]byte(unit.Report)) // Without a report, there is no stage.
+	return unit, report
 }
 
 // take asks for a step, and returns its last report. A unit that has failed is an error.
 func (r *run) take(ctx context.Context, s step) (mover.Report, error) {
-	id, seen := r.idOf(s), ptr.Deref(r.task.Status.AtProvider.Step, runtimev1.StepObservation{})
-	if !r.ordered(s) {
+	id := r.idOf(s)
+	seen := ptr.Deref(r.task.Status.AtProvider.StepOf(id), runtimev1.StepObservation{})
+	if r.taken = s.store; !r.ordered(s) {
 		r.wait(s.doing)
-		return mover.Report{}, r.order(ctx, id, s)
+		return mover.Report{}, r.order(ctx, s)
 	}
 	if u := r.task.Status.AtProvider.Unserved; u != nil && u.Step == id && seen.ID != id {
 		return mover.Report{Damaged: u.Damaged}, fail(steading.ReasonServerBroken, "%s: %s", s.doing, u.Message)
 	}
-	if seen.ID == id && !seen.Exited && s.prepare != nil {
-		if err := r.renewOrder(ctx); err != nil { // The old URLs may work long enough.
-			r.o.Log.Debug("Cannot renew an order", "task", r.task.Name, "error", err)
-		}
-	}
-	if seen.ID != id {
-		seen = runtimev1.StepObservation{}
+	if s.prepare != nil {
+		r.keepValid(ctx, r.asked(id))
 	}
 	report, err := mover.ParseReport([]byte(seen.Report))
 	switch {
@@ -79,7 +94,8 @@ func (r *run) take(ctx context.Context, s step) (mover.Report, error) {
 }
 
 // order writes the step's order, which is deleted with the Task. It keeps an order that was written before a crash.
-func (r *run) order(ctx context.Context, id string, s step) (err error) {
+func (r *run) order(ctx context.Context, s step) (err error) {
+	id := r.idOf(s)
 	order, next := mover.Order{Action: s.action, CA: []byte(r.catalog.Config.Destination.CABundle)}, &runtimev1.Step{ID: id}
 	if r.stepLimit > 0 {
 		next.Limit = &metav1.Duration{Duration: r.stepLimit}
@@ -108,7 +124,11 @@ func (r *run) order(ctx context.Context, id string, s step) (err error) {
 	if secret.Data[names.OrderKey], err = order.Marshal(); err != nil {
 		return fail(mover.InvalidOrder, "%s: %v", s.doing, err)
 	}
-	r.task.Spec.ForProvider.Step = next
+	if want := &r.task.Spec.ForProvider; s.beside {
+		want.Beside = append(want.Beside, *next)
+	} else {
+		want.Step = next
+	}
 	return errors.Wrap(client.IgnoreAlreadyExists(r.client.Create(ctx, secret)), "cannot write the unit's order")
 }
 

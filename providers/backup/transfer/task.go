@@ -86,6 +86,9 @@ func (r *run) beginAttempt(ctx context.Context, expected []runtimev1.StoreRefere
 			task.Spec.ForProvider.Declared[c.Name] = c.Stores
 		}
 	}
+	if declared := storesOfServices(of.Identity.Tenant, of.Workspace.GetStack().Services); len(declared) > 0 {
+		task.Spec.ForProvider.Declared[names.RuntimeContainer] = declared
+	}
 	err := r.client.Create(ctx, task)
 	if kerrors.IsAlreadyExists(err) {
 		err = r.uncached.Get(ctx, key, task)

@@ -26,8 +26,11 @@ import (
 
 func TestBundleIsCheckedAgainstTheClaim(t *testing.T) {
 	m := bundle.Manifest{
-		Claim:     []byte(`{"spec":{"runtime":{"image":"node:22","home":{"size":"10Gi"}}}}`),
-		Artifacts: []bundle.Artifact{{Component: "devops", DataSize: 3 << 30}, {Component: "db", Chart: "postgres"}},
+		Claim: []byte(`{"spec":{"runtime":{"image":"node:22","home":{"size":"10Gi"}}}}`),
+		Artifacts: []bundle.Artifact{
+			{Component: "devops", Name: "home", DataSize: 3 << 30}, {Component: "devops", Name: "volume-data", DataSize: 9 << 30},
+			{Component: "db", Chart: "postgres"},
+		},
 	}
 	const roomy = `runtime: {image: "node:24", home: {size: 4Gi}}`
 	for text, want := range map[string]string{

@@ -14,6 +14,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/steading-dev/steading/agent/setup"
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/agent/inside"
 )
@@ -77,6 +78,11 @@ func (c Container) Install(ctx context.Context) error {
 // get to end.
 func WithInit(command []string, timeout time.Duration) []string {
 	return slices.Concat([]string{inside.Path, "init", seconds(timeout)}, command)
+}
+
+// WithSetup returns a command line that runs the steps of a plan, and then another command line.
+func WithSetup(command []string, plan string) []string {
+	return slices.Concat([]string{inside.Path, setup.Command, plan}, command)
 }
 
 // Stop ends the processes that the stop signal would not reach, as far as the user may. It reports whether that signal can end the

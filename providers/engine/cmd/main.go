@@ -35,7 +35,7 @@ var provider = program.Provider{
 			return err
 		}
 		return errors.Join(workload.Setup(mgr, o, engines), group.Setup(mgr, o, engines), run.Setup(mgr, o, engines),
-			enter.API(mgr.GetClient(), engines).Setup(mgr, relayFlags, o.Log))
+			engines.SetupSampler(mgr, o), enter.API(mgr.GetClient(), engines).Setup(mgr, relayFlags, o.Log))
 	},
 }
 

@@ -133,6 +133,7 @@ func describe(ctx context.Context, c *connection, n *v1alpha1.EngineNode) error 
 	}
 	o := &n.Status.AtProvider
 	o.Type, o.Version, o.CPUs, o.Resources = fmt.Sprintf("%.32s", seen.Type), fmt.Sprintf("%.128s", seen.Version), seen.CPUs, seen.Resources
+	o.Architecture = fmt.Sprintf("%.32s", seen.Architecture)
 	if n.Spec.ForProvider.Context != nil { // A tenant's machine may report anything.
 		o.Resources = nil
 	}

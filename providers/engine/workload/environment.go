@@ -68,6 +68,8 @@ func (e ofEnvironment) Observe(ctx context.Context, w *v1alpha1.Workload) (kit.S
 func (e ofEnvironment) unready(ctx context.Context, w *v1alpha1.Workload, before xpv2.Condition) (xpv2.ConditionReason, string) {
 	v, wasReady := e.visit(ctx, w), before.Status == corev1.ConditionTrue
 	switch ran := e.now().Sub(e.have.StartedAt); {
+	case w.Spec.ForProvider.Environment.Setup != nil && (v.findings == nil && !wasReady || v.findings != nil && v.findings.SettingUp):
+		return steading.ReasonSettingUp, "running the set-up steps"
 	case w.Spec.ForProvider.Environment.Ready != nil:
 		if v.failures == 0 || wasReady && before.ObservedGeneration == w.Generation && v.failures < maxFailures {
 			return "", ""

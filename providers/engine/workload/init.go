@@ -57,7 +57,7 @@ func (e *external) commandLine(ctx context.Context, spec engine.Spec) ([]string,
 	return slices.Concat(image.Entrypoint, image.Cmd), err
 }
 
-// copyInit gives a container the init that its command line names.
+// copyInit gives a container the agent that its command line names.
 func (e *external) copyInit(ctx context.Context) error {
 	if e.have.Program != inside.Path {
 		return nil

@@ -16,6 +16,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/pull"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
 // maxEnvFrom bounds the names and values that envFrom yields.
@@ -117,7 +118,7 @@ func (e *external) read(ctx context.Context, w *v1alpha1.Workload, from v1alpha1
 	secret, settings := &corev1.Secret{}, &corev1.ConfigMap{}
 	err := e.uncached.Get(ctx, key, map[string]client.Object{"Secret": secret, "ConfigMap": settings}[from.Kind])
 	if kerrors.IsNotFound(err) {
-		return nil, waiting(v1alpha1.ReasonSourceMissing, "%s %s does not exist: create it", from.Kind, key)
+		return nil, waiting(v1alpha1.ReasonSourceMissing, "%s %s does not exist: create it"+tenantrefs.KustomizeHint, from.Kind, key)
 	}
 	values := map[string]string{}
 	maps.Copy(values, settings.Data)

@@ -30,6 +30,9 @@ func (e *external) create(ctx context.Context, w *v1alpha1.Workload) error {
 	if err := e.addInit(ctx, w, &spec); err != nil {
 		return err
 	}
+	if err := e.addSetup(ctx, w, &spec); err != nil {
+		return err
+	}
 	if spec.Publish, err = e.allot(ctx, w, at); err != nil {
 		return err
 	}

@@ -47,12 +47,12 @@ func wantedBy(w *v1alpha1.Workload) wanted {
 
 // settingsOf is stored on nodes. It must stay the same from release to release, or an upgrade would replace all containers.
 func settingsOf(p v1alpha1.WorkloadParameters) string {
-	host := ptr.Deref(p.Host, v1alpha1.HostAccess{})
+	host, plan := ptr.Deref(p.Host, v1alpha1.HostAccess{}), setupOf(p)
 	host.Networks, host.CPUSet, host.MemoryNodes = nil, "", ""
 	p.Host, p.Environment, p.PullSecrets, p.State, p.Resources, p.MaxTasks = &host, nil, nil, "", v1alpha1.Resources{}, 0
 	p.StopTimeoutSeconds, p.AcceptLoss = 0, ""
 	text, _ := json.Marshal(p) //nolint:errchkjson // It came as JSON.
-	return digest(text)
+	return digest(append(text, plan...))
 }
 
 func digest(text []byte) string {

@@ -18,7 +18,7 @@ func (c *Client) Version(ctx context.Context) (Version, error) {
 		return decodeVersion(body, &v)
 	}})
 	if err != nil {
-		return Version{}, fmt.Errorf("cannot read the version of Forgejo at %s: %w", c.server(), settle(err))
+		return Version{}, fmt.Errorf("cannot read the version of Forgejo at %s: %w", c.server(), c.locate(ctx, settle(err)))
 	}
 	return v, nil
 }
@@ -33,7 +33,7 @@ func (c *Client) User(ctx context.Context) (int64, error) {
 		return decodeUser(body, &id)
 	}})
 	if err != nil {
-		return 0, c.wrap("read the id", settle(err))
+		return 0, c.wrap("read the id", c.locate(ctx, settle(err)))
 	}
 	return id, nil
 }
@@ -143,6 +143,9 @@ func (c *Client) explain(ctx context.Context, err error) error {
 		return err
 	}
 	v, unknown := c.Version(ctx)
+	if located, ok := errors.AsType[*failure](unknown); ok && errors.Is(located, errBelowServer) {
+		return located
+	}
 	switch {
 	case unknown == nil && !v.Supported():
 		return failed(ErrUnsupported, "it is version %s, and runners take Forgejo %d or later: upgrade it", v.Text, Required)

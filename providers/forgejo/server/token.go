@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
 type tokenRef struct {
@@ -31,7 +32,8 @@ func readToken(ctx context.Context, c client.Reader, ref tokenRef) (string, erro
 	err := c.Get(ctx, ref.secret, s)
 	switch {
 	case kerrors.IsNotFound(err):
-		return "", problem(steading.ReasonTokenMissing, "Secret %s does not exist: create it, with the access token as the value of key %s", ref.secret, ref.key)
+		return "", problem(steading.ReasonTokenMissing, "Secret %s does not exist: create it, with the access token as the value of key %s"+tenantrefs.KustomizeHint,
+			ref.secret, ref.key)
 	case err != nil:
 		return "", errors.Wrapf(err, "cannot read the Secret %s with the access token", ref.secret)
 	}

@@ -85,7 +85,7 @@ func (c Context) secret() client.ObjectKey {
 func (s Source) Read(ctx context.Context, c Context) (Offer, error) {
 	switch {
 	case c.Credentials.SecretRef != nil:
-		return s.secret(ctx, c.secret(), steading.ReasonCredentialMissing, "create it, or name another in spec.credentials.secretRef")
+		return s.secret(ctx, c.secret(), steading.ReasonCredentialMissing, "create it, or name another in spec.credentials.secretRef"+tenantrefs.KustomizeHint)
 	case c.Credentials.ExternalSecret != nil:
 		if err := s.fetched(ctx, c); err != nil {
 			return Offer{}, err

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/gate/route"
 	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/gate/ticket"
-	"github.com/steading-dev/steading/providers/runtime/ticketkey"
+	"github.com/steading-dev/steading/providers/runtime/signingkey"
 )
 
 // issueTicket returns a link or a token for the gate, encrypted to the recipient. An admission policy has checked who asks.
@@ -42,7 +42,7 @@ func (r *reconciler) issueTicket(ctx context.Context, id v1alpha1.Identity, q v1
 		p.Kind, p.Host, p.ID = ticket.Ticket, address.Hostname(), rand.Text()
 		p.SessionEnds, p.Expires = p.Expires, time.Now().Add(ticket.Life).Unix()
 	}
-	key, err := ticketkey.Private(ctx, r.uncached, r.client)
+	key, err := signingkey.Private(ctx, r.uncached, r.client, names.TicketKey)
 	if err != nil {
 		return nil, err
 	}

@@ -69,7 +69,7 @@ func (d *decider) resources(a Applicant, v *verdict) *v1alpha1.Refusal {
 
 // floor refuses a size that is too small for the runtime and the components.
 func (d *decider) floor(a Applicant, want steading.Resources) *v1alpha1.Refusal {
-	floor := d.runtimeFloor(a)
+	floor := d.runtimeFloor(a).Add(a.servicesFloor())
 	for _, c := range a.Components {
 		floor = floor.Add(c.within(want))
 	}
@@ -88,7 +88,20 @@ func (d *decider) needing(a Applicant, want steading.Resources, resource string)
 	if a.Request.Docker {
 		runtime = "the runtime with its docker sidecar"
 	}
+	if a.stack().Alone {
+		runtime = "the home"
+	}
 	parts := []string{fmt.Sprintf("%s (%s)", runtime, show(amountOf(d.runtimeFloor(a), resource)))}
+	if q := amountOf(a.servicesFloor(), resource); !q.IsZero() {
+		services := "the services"
+		if resource == "storage" {
+			services = "spec.volumes"
+		}
+		parts = append(parts, fmt.Sprintf("%s (%s)", services, show(q)))
+		if own := amountOf(d.runtimeFloor(a), resource); own.IsZero() {
+			parts, runtime = parts[1:], "spec.services"
+		}
+	}
 	for _, c := range a.Components {
 		if q := amountOf(c.within(want), resource); !q.IsZero() {
 			parts = append(parts, fmt.Sprintf("component %s (%s)", c.Request.Name, show(q)))
@@ -107,6 +120,10 @@ func (d *decider) needing(a Applicant, want steading.Resources, resource string)
 // remedy returns advice for a size below the floor. A larger size does not help if components push the floor above the tenant's cap.
 func (d *decider) remedy(a Applicant, name string, least resource.Quantity) string {
 	if most := amountOf(*d.Quota.PerEnvironment, name); least.Cmp(most) > 0 && most.Cmp(amountOf(d.runtimeFloor(a), name)) > 0 {
+		if asked := amountOf(a.servicesFloor(), name); !asked.IsZero() {
+			return fmt.Sprintf("an environment may have %s, so ask for less in spec.services and spec.volumes, "+
+				"or ask the operator to raise the Tenant's spec.quota.perEnvironment.%s", show(most), name)
+		}
 		return fmt.Sprintf("an environment may have %s, so lower replicas, requests or limits in the components' values, or ask the operator to raise the Tenant's spec.quota.perEnvironment.%s", show(most), name)
 	}
 	return d.raise(a, name)

@@ -15,7 +15,8 @@ import (
 // features says, for a message, which settings need each feature, and which version of the runtime chart brought it.
 var features = map[v1alpha1.ChartFeature]struct{ settings, since string }{
 	v1alpha1.FeatureWorkspace:  {"spec.runtime, spec.repository and stopAfterIdle", "0.2.0"},
-	v1alpha1.FeatureDockerLike: {"ready, init, stopTimeoutSeconds and shmSize of spec.runtime, or a repository over SSH", "0.3.0"},
+	v1alpha1.FeatureServices:   {"spec.services and spec.volumes", "0.3.0"},
+	v1alpha1.FeatureDockerLike: {"setup, ready, init, stopTimeoutSeconds and shmSize of spec.runtime, or a repository over SSH", "0.3.0"},
 }
 
 // missingFeature returns a feature that the applicant needs and the configured chart lacks, or "".

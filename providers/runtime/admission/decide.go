@@ -218,8 +218,8 @@ func (d *decider) judge(a Applicant) verdict {
 	}
 	v.follow(a, d.allowClass, d.place, d.class)
 	v.follow(a.in(v.grant.Class),
-		d.limit, d.docker, d.chartFeatures, d.workspace, d.components, d.resources, d.extendedResources, d.defaultMemory, d.share, d.chart,
-		d.classNeedsStop)
+		d.limit, d.docker, d.chartFeatures, d.workspace, d.services, d.components, d.resources, d.extendedResources, d.defaultMemory,
+		d.share, d.chart, d.classNeedsStop)
 	return v
 }
 

@@ -44,7 +44,7 @@ func (d *decider) defaultMemory(a Applicant, v *verdict) *v1alpha1.Refusal {
 
 // freeMemory returns the bytes that neither the runtime nor a component needs. A runtime that need not restart keeps its share.
 func (d *decider) freeMemory(a Applicant, g v1alpha1.Grant) int64 {
-	left := less(*g.Caps, d.sidecar(a))
+	left := less(*g.Caps, d.sidecar(a).Add(a.servicesFloor()))
 	for _, c := range a.Components {
 		left = less(left, c.within(*g.Caps))
 	}

@@ -17,7 +17,8 @@ import (
 // notice is the minimum warning before an expiry.
 const notice = 24 * time.Hour
 
-const howToWake = "to start it now, set the annotation " + names.AnnotationAwakeUntil + " to the time until which you need it"
+const howToWake = "to start it now, run kubectl steading start, or set the annotation " + names.AnnotationAwakeUntil +
+	" to the time until which you need it"
 
 // A Timetable holds the inputs that decide whether an environment may run now.
 type Timetable struct {

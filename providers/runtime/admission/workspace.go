@@ -69,7 +69,10 @@ func (d *decider) homeVolume(a Applicant) *resource.Quantity {
 // leastShare is the least that the runtime's own container and home volume need.
 func (d *decider) leastShare(a Applicant) steading.Resources {
 	least := d.Floor(false)
-	if a.asked().Image != "" {
+	switch stack := a.stack(); {
+	case stack.Alone && !stack.Clones:
+		least.CPU, least.Memory = resource.Quantity{}, resource.Quantity{}
+	case stack.Alone, a.asked().Image != "":
 		least.CPU, least.Memory = resource.MustParse(leastCPU), resource.MustParse(leastMemory)
 	}
 	least.Storage = *cmp.Or(a.asked().Home, d.homeVolume(a), &least.Storage)
@@ -96,12 +99,16 @@ func (d *decider) share(a Applicant, v *verdict) *v1alpha1.Refusal {
 	}
 	w := &v1alpha1.GrantedWorkspace{Digest: a.asked().Digest, Share: d.leastShare(a)}
 	v.grant.Workspace = w
-	if !a.asked().Sized {
-		return nil
-	}
 	left := less(*v.grant.Caps, d.sidecar(a))
 	for _, c := range a.Components {
 		left = less(left, c.asGranted(v.grant))
+	}
+	if a.asked().Services != nil {
+		d.split(a, v, left)
+		return nil
+	}
+	if !a.asked().Sized {
+		return nil
 	}
 	w.Share = w.Share.Max(withoutReserve(left, a.Components))
 	// New limits restart the runtime. A change of components alone does that only if they would not fit otherwise.

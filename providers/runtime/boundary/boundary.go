@@ -37,6 +37,8 @@ type external struct {
 	system     client.Reader
 	dependents kit.Dependents
 	hasTask    bool
+	// beside counts the steps that the Task runs beside its own.
+	beside int
 	// unitImage is the Task's own, or empty.
 	unitImage string
 

@@ -19,6 +19,7 @@ import (
 func (e *external) wantedNamespace(p v1alpha1.BoundaryParameters, have *corev1.Namespace) *corev1.Namespace {
 	ns := namespace(p)
 	class.Mark(ns, have, p.Class)
+	class.MarkReserved(ns, have, p.Reserved)
 	images := p.AllowedImages
 	if unit, valid := repository.Of(e.unitImage); valid && len(images) > 0 {
 		images = append(slices.Clip(images), unit)

@@ -36,7 +36,38 @@ func TestATaskHasRoomForItsOverheadAndMayRunItsImage(t *testing.T) {
 	if cpu := q.Spec.Hard[corev1.ResourceLimitsCPU]; cpu.String() != "3250m" {
 		t.Errorf("the quota has %s CPU", &cpu)
 	}
+	q, e.beside = quota(p), 2
+	e.makeRoom(q, p.Class)
+	if cpu := q.Spec.Hard[corev1.ResourceLimitsCPU]; cpu.String() != "5750m" {
+		t.Errorf("with three steps the quota has %s CPU", &cpu)
+	}
 	if images := e.wantedNamespace(p, nil).Annotations[names.AnnotationAllowedImages]; images != "docker.io/library,mirror.example/unit" {
 		t.Errorf("the allowed images are %s", images)
+	}
+}
+
+func TestWhatClassesReserveIsOnTheNamespaceWhileTheyDo(t *testing.T) {
+	p, e := boundary().Spec.ForProvider, &external{}
+	p.Reserved = class.Reserved([]v1alpha1.Class{
+		{ClassSettings: v1alpha1.ClassSettings{
+			Tolerations:       []v1alpha1.Toleration{{Key: "pool", Value: "gpu"}, {Key: corev1.TaintNodeNotReady, Operator: "Exists"}},
+			ExtendedResources: map[string]int64{"nvidia.com/gpu": 1},
+		}},
+		{ClassSettings: v1alpha1.ClassSettings{RuntimeClassName: "kata", Tolerations: []v1alpha1.Toleration{{Key: "pool", Value: "gpu"}}}},
+	})
+	ns := e.wantedNamespace(p, nil)
+	p.Reserved = class.Reserved([]v1alpha1.Class{{Name: "plain"}})
+	later := e.wantedNamespace(p, ns)
+	for key, want := range map[string]string{
+		names.AnnotationReservedTaints:         "nvidia.com/gpu=*:NoSchedule,pool=gpu:*",
+		names.AnnotationReservedRuntimeClasses: "kata",
+		names.AnnotationReservedResources:      "nvidia.com/gpu",
+	} {
+		if got := ns.Annotations[key]; got != want {
+			t.Errorf("%s is %q, want %q", key, got, want)
+		}
+		if got, set := later.Annotations[key]; got != "" || !set {
+			t.Errorf("%s is not emptied once no class reserves anything: %q", key, got)
+		}
 	}
 }

@@ -24,20 +24,21 @@ func (e *external) readTask(ctx context.Context, cache client.Reader, mg *v1alph
 	t := &v1alpha1.Task{}
 	err := cache.Get(ctx, client.ObjectKeyFromObject(mg), t)
 	if e.hasTask = err == nil && t.Status.AtProvider.Ended == nil; e.hasTask {
-		e.unitImage = t.Spec.ForProvider.UnitImage
+		e.unitImage, e.beside = t.Spec.ForProvider.UnitImage, len(t.Spec.ForProvider.Beside)
 	}
 	return errors.Wrap(client.IgnoreNotFound(err), "cannot read the environment's Task")
 }
 
-// tasks enqueues a Boundary when its Task comes or ends.
+// tasks enqueues a Boundary when its Task comes, ends, or needs more pods.
 func tasks(mgr manager.Manager) source.Source {
 	ends := kit.Changed(func(before, now *v1alpha1.Task) bool {
-		return before.Status.AtProvider.Ended == nil && now.Status.AtProvider.Ended != nil
+		return before.Status.AtProvider.Ended == nil && now.Status.AtProvider.Ended != nil ||
+			len(before.Spec.ForProvider.Beside) != len(now.Spec.ForProvider.Beside)
 	})
 	return kit.Watch(mgr, &v1alpha1.Task{}, kit.ToEnvironment, predicate.Funcs{UpdateFunc: ends.UpdateFunc})
 }
 
-// makeRoom raises the quota by one Task pod while a Task runs. Charts would use up permanent headroom.
+// makeRoom raises the quota by one pod for each step while a Task runs. Charts would use up permanent headroom.
 func (e *external) makeRoom(obj client.Object, c *v1alpha1.GrantedClass) {
 	q, ok := obj.(*corev1.ResourceQuota)
 	if !ok || !e.hasTask || q.Name != names.Quota {
@@ -48,7 +49,10 @@ func (e *external) makeRoom(obj client.Object, c *v1alpha1.GrantedClass) {
 	for name, more := range (corev1.ResourceList{
 		corev1.ResourcePods: resource.MustParse("1"), corev1.ResourceLimitsCPU: step.CPU, corev1.ResourceLimitsMemory: step.Memory,
 	}) {
-		more.Add(q.Spec.Hard[name])
-		q.Spec.Hard[name] = more
+		hard := q.Spec.Hard[name].DeepCopy()
+		for range 1 + e.beside {
+			hard.Add(more)
+		}
+		q.Spec.Hard[name] = hard
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	enginev1 "github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -32,7 +33,11 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/placement"
 	"github.com/steading-dev/steading/providers/runtime/release"
 	"github.com/steading-dev/steading/providers/runtime/render"
+	"github.com/steading-dev/steading/providers/runtime/reporter"
 	"github.com/steading-dev/steading/providers/runtime/task"
+	"github.com/steading-dev/steading/providers/runtime/update"
+	"github.com/steading-dev/steading/providers/runtime/usage/days"
+	"github.com/steading-dev/steading/providers/runtime/usage/podmetrics"
 )
 
 // name of the provider, its lease and its events.
@@ -57,13 +62,15 @@ func provider(r flags) program.Provider {
 	return program.Provider{
 		Name:         name,
 		GroupVersion: v1alpha1.GroupVersion,
-		Kinds:        []func(*runtime.Scheme) error{v1alpha1.AddToScheme, enginev1.AddToScheme},
+		Kinds:        []func(*runtime.Scheme) error{v1alpha1.AddToScheme, enginev1.AddToScheme, backupv1.AddToScheme},
 		Outside:      home.Outside(),
 		OfTenants:    home.OfTenants(),
 		Written: map[string][]string{
 			v1alpha1.PlacementKind: {v1alpha1.LedgerKind, v1alpha1.UsageEventKind, v1alpha1.HomeKind, v1alpha1.ClusterKind},
 			v1alpha1.ReleaseKind:   {v1alpha1.UsageEventKind},
 			v1alpha1.EdgeKind:      {v1alpha1.EdgeRemainderKind},
+
+			v1alpha1.UsageSampleKind: {v1alpha1.UsageDayKind},
 		},
 		Setup: func(mgr manager.Manager, o kit.Options) error { return setup(mgr, o, r) },
 	}
@@ -101,6 +108,12 @@ func setup(mgr manager.Manager, o kit.Options, r flags) error {
 		return err
 	}
 	if err := edge.Setup(mgr, o, clusterSet); err != nil {
+		return err
+	}
+	if err := update.Setup(mgr, o); err != nil {
+		return err
+	}
+	if err := errors.Join(days.Setup(mgr, o), podmetrics.Setup(mgr, o, clusterSet), reporter.Setup(mgr, o)); err != nil {
 		return err
 	}
 	releases := release.Options{Options: o, ClusterSet: clusterSet, Charts: pulled, Render: renderer}

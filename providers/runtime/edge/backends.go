@@ -62,7 +62,7 @@ func (e *external) observeBackends(ctx context.Context, p v1alpha1.EdgeParameter
 		switch {
 		case err != nil:
 			missing = append(missing, err.Error())
-		case (service.Labels[names.LabelComponent] != "" || p.Gate.NeedsLogin()) && len(service.Spec.Selector) > 0:
+		case (service.Labels[names.LabelComponent]+service.Labels[names.LabelService] != "" || p.Gate.NeedsLogin()) && len(service.Spec.Selector) > 0:
 			// Without a login, the runtime's chart opens its own ports.
 			policies = append(policies, opening(p, s.Name, service.Spec.Selector, port))
 		}

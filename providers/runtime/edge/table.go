@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/keep"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/runtime/gating"
-	"github.com/steading-dev/steading/providers/runtime/ticketkey"
+	"github.com/steading-dev/steading/providers/runtime/signingkey"
 )
 
 // longestMark bounds what a tenant's gate can put into the status, in bytes.
@@ -93,7 +93,7 @@ func (e *external) describe(ctx context.Context, mg *v1alpha1.Edge, g *passage, 
 	r.Tenant, r.Environment, r.UID = p.Identity.Tenant, p.Identity.Environment, string(p.Identity.UID)
 	if p.Gate.NeedsLogin() {
 		r.Login = g.loginURL
-		r.PublicKey, err = ticketkey.Public(ctx, e.system, e.control)
+		r.PublicKey, err = signingkey.Public(ctx, e.system, e.control, names.TicketKey)
 	}
 	return r, err
 }

@@ -75,7 +75,7 @@ func (e *Environment) state(gate *v1alpha1.EdgeGate) (route.State, string) {
 	}
 	for _, r := range e.Releases {
 		if cause := causeOf(r.Status.AtProvider); cause != "" {
-			return route.Blocked, cause + " Its owners see more with: kubectl steading why " + r.Spec.ForProvider.Identity.Environment
+			return route.Blocked, cause
 		}
 	}
 	if slices.ContainsFunc(e.Releases, func(r v1alpha1.Release) bool { return r.Status.AtProvider.State == v1alpha1.ReleaseRollingOut }) {

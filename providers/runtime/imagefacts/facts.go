@@ -93,6 +93,20 @@ func (f Facts) InitFor(r steading.Runtime) Init {
 	}
 }
 
+// CommandOf returns the command line of a runtime with this image, or nothing if that is not known.
+func (f Facts) CommandOf(r steading.Runtime) []string {
+	switch {
+	case len(r.Command) > 0:
+		return slices.Concat(r.Command, r.Args)
+	case len(f.Entrypoint)+len(f.Cmd) == 0:
+		return nil
+	case len(r.Args) > 0:
+		return slices.Concat(f.Entrypoint, r.Args)
+	default:
+		return slices.Concat(f.Entrypoint, f.Cmd)
+	}
+}
+
 // ReportOf returns what a pod's init container has reported. It returns false if there is no report, as with simulated pods.
 func ReportOf(pod *corev1.Pod) (volumes.Report, bool) {
 	for _, c := range pod.Status.InitContainerStatuses {

@@ -110,7 +110,8 @@ func (c Component) marks(ofSet bool) ([]byte, error) {
 	return json.Marshal(map[string]any{"metadata": metadata})
 }
 
-// List returns the marked volumes of an environment whose component is not installed, by name. It reads releases only if there are some.
+// List returns the marked volumes of an environment whose component is not installed, by name. All of spec.volumes are among them,
+// since only the claim tells which were removed. It reads releases only if there are some.
 func List(ctx context.Context, cluster, system client.Reader, id v1alpha1.Identity, namespace string) (all []steading.KeptVolume, _ error) {
 	claims, releases := &corev1.PersistentVolumeClaimList{}, &v1alpha1.ReleaseList{}
 	ours := client.MatchingLabels{names.LabelComposite: string(id.UID)}
@@ -126,7 +127,7 @@ func List(ctx context.Context, cluster, system client.Reader, id v1alpha1.Identi
 		installed := slices.ContainsFunc(releases.Items, func(r v1alpha1.Release) bool {
 			return r.Spec.ForProvider.Component != nil && r.Spec.ForProvider.Component.Name == component
 		})
-		if !installed && component != "" && claim.DeletionTimestamp == nil {
+		if !installed && (component != "" || claim.Labels[names.LabelVolume] != "") && claim.DeletionTimestamp == nil {
 			all = append(all, steading.KeptVolume{Name: claim.Name, Component: component, Size: *claim.Spec.Resources.Requests.Storage(), UID: claim.UID})
 		}
 	}
@@ -139,7 +140,7 @@ func List(ctx context.Context, cluster, system client.Reader, id v1alpha1.Identi
 func Purge(ctx context.Context, deployer kubernetes.Interface, namespace string, all []steading.KeptVolume, uids []string) error {
 	stays := func(v steading.KeptVolume) bool { return !slices.Contains(uids, string(v.UID)) }
 	for _, v := range slices.DeleteFunc(slices.Clone(all), stays) {
-		if !slices.ContainsFunc(all, func(other steading.KeptVolume) bool { return other.Component == v.Component && stays(other) }) {
+		if v.Component != "" && !slices.ContainsFunc(all, func(other steading.KeptVolume) bool { return other.Component == v.Component && stays(other) }) {
 			if err := deployer.CoreV1().Secrets(namespace).DeleteCollection(ctx, metav1.DeleteOptions{}, selecting(v.Component)); err != nil {
 				return errors.Wrapf(err, "cannot delete the Secrets of component %s", v.Component)
 			}

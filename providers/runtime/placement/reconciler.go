@@ -38,19 +38,20 @@ var dependentKinds = []schema.GroupVersionKind{
 
 // A Reconciler decides on the environments of one tenant at a time. Requests name the tenant.
 type Reconciler struct {
-	client     client.Client // cached
-	reader     client.Reader // uncached
-	log        logging.Logger
-	clock      clock.WithTicker
-	poll       kit.Poll
-	charts     answers[charts.Source, charts.Resolved]
-	images     answers[imageQuery, *steading.ChosenImage]
-	offers     answers[offerQuery, v1alpha1.RuntimeClassEffects]
-	floor      func(docker bool) steading.Resources
-	usage      usage.Log
-	dependents kit.Dependents
-	reports    *reports
-	engines    *engines
+	client        client.Client // cached
+	reader        client.Reader // uncached
+	log           logging.Logger
+	clock         clock.WithTicker
+	poll          kit.Poll
+	charts        answers[charts.Source, charts.Resolved]
+	images        answers[imageQuery, *steading.ChosenImage]
+	offers        answers[offerQuery, v1alpha1.RuntimeClassEffects]
+	architectures answers[string, []string]
+	floor         func(docker bool) steading.Resources
+	usage         usage.Log
+	dependents    kit.Dependents
+	reports       *reports
+	engines       *engines
 }
 
 // Reconcile decides pending requests and writes the grants to the Ledger, then to the Placements. It also finalizes deleted Placements

@@ -81,6 +81,7 @@ func (p *reconciliation) report(ctx context.Context) (time.Duration, error) {
 		"environments":      want.Environments,
 		"usage":             usagePatch{Usage: want.Usage, ExtendedResources: want.Usage.ExtendedResources},
 		"classes":           want.Classes,
+		"architectures":     want.Architectures,
 		"recentUsageEvents": want.RecentUsageEvents,
 	}}})
 	if err != nil {
@@ -99,7 +100,9 @@ type usagePatch struct {
 // reported is the part of a Home's status that admission writes.
 func reported(h *v1alpha1.Home) v1alpha1.HomeObservation {
 	o := h.Status.AtProvider
-	return v1alpha1.HomeObservation{Environments: o.Environments, Usage: o.Usage, Classes: o.Classes, RecentUsageEvents: o.RecentUsageEvents}
+	return v1alpha1.HomeObservation{
+		Environments: o.Environments, Usage: o.Usage, Classes: o.Classes, Architectures: o.Architectures, RecentUsageEvents: o.RecentUsageEvents,
+	}
 }
 
 // observation computes the tenant's current usage.
@@ -131,6 +134,7 @@ func (p *reconciliation) observation(ctx context.Context) (v1alpha1.HomeObservat
 			ExtendedResources: p.extendedUsage(),
 		},
 		Classes:           p.offeredClasses(),
+		Architectures:     p.contextArchitectures(),
 		RecentUsageEvents: events,
 	}, nil
 }

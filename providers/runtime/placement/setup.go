@@ -47,11 +47,12 @@ func Setup(
 	imageResolver := newResolver(chooseImage.lookup(mgr.GetAPIReader()), keepImage, trigger.Enqueue, o.Clock)
 	offerResolver := newResolver(findOffer(clusters), func(offerQuery) time.Duration { return keepBriefly }, trigger.Enqueue, o.Clock)
 	offerResolver.expiry = offerAge
-	if err := errors.Join(mgr.Add(chartResolver), mgr.Add(imageResolver), mgr.Add(offerResolver)); err != nil {
-		return errors.Wrap(err, "cannot add the resolvers of charts, images and classes")
+	nodeResolver := newResolver(architecturesOn(clusters), func(string) time.Duration { return keepRuntimeChart }, trigger.Enqueue, o.Clock)
+	if err := errors.Join(mgr.Add(chartResolver), mgr.Add(imageResolver), mgr.Add(offerResolver), mgr.Add(nodeResolver)); err != nil {
+		return errors.Wrap(err, "cannot add the resolvers of charts, images, classes and nodes")
 	}
 	r := newReconciler(mgr.GetClient(), mgr.GetAPIReader(), o)
-	r.charts, r.images, r.offers = chartResolver, imageResolver, offerResolver
+	r.charts, r.images, r.offers, r.architectures = chartResolver, imageResolver, offerResolver, nodeResolver
 	c := &census{reader: mgr.GetClient(), engines: r.engines}
 	if err := metrics.Registry.Register(c); err != nil {
 		return errors.Wrap(err, "cannot register the count of environments")

@@ -14,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/class"
 	"github.com/steading-dev/steading/providers/runtime/admission"
 )
 
@@ -86,7 +87,7 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 	if p.home != nil {
 		s, before := p.home.Spec.ForProvider.Settings, o.Tenant
 		o.Tenant = &v1alpha1.TenantSettings{Owners: s.Owners, Registry: s.Registry, Operations: s.Operations, WhileStopped: p.state.Policy.WhileStopped}
-		o.Tenant.Expose = p.state.Policy.Expose
+		o.Tenant.Expose, o.Tenant.Reserved = p.state.Policy.Expose, class.Reserved(p.state.Classes)
 		if s.Backup != nil {
 			o.Tenant.KeepDeleted = s.Backup.KeepDeleted
 		}

@@ -47,7 +47,9 @@ func (e *external) deploy(ctx context.Context, p v1alpha1.ReleaseParameters, ima
 	if e.settings.problem != nil {
 		return image, e.settings.problem
 	}
-	if image = cmp.Or(claimedImage(p), image); !imageMatches(image, p) {
+	if p.Workspace.GetStack().Alone {
+		image = &steading.ChosenImage{Ref: noImage}
+	} else if image = cmp.Or(claimedImage(p), image); !imageMatches(image, p) {
 		var err error
 		if image, err = e.source.image(ctx, p); err != nil {
 			return nil, err
@@ -62,7 +64,14 @@ func (e *external) deploy(ctx context.Context, p v1alpha1.ReleaseParameters, ima
 	if err != nil {
 		return image, err
 	}
-	vs = render.Merge(render.Merge(vs, workspaceValues(p.Workspace, e.settings)), dockerLike)
+	services, err := e.stackValues(ctx, p)
+	if err != nil {
+		return image, err
+	}
+	vs = render.Merge(render.Merge(render.Merge(vs, workspaceValues(p.Workspace, e.settings)), dockerLike), services)
+	if p.Workspace != nil && e.agentImage != "" {
+		vs = render.Merge(vs, map[string]any{"workspace": map[string]any{"agent": e.agentImage}})
+	}
 	h, err := e.cluster.helm(ctx, p)
 	if err != nil {
 		return image, err

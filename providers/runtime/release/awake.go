@@ -52,7 +52,7 @@ func checkOf(w *v1alpha1.Workspace) activity.Check {
 // without one. It reads the status, because cached pods have no spec.
 func foreignSidecar(pod *corev1.Pod) string {
 	for _, c := range slices.Concat(pod.Status.ContainerStatuses, pod.Status.InitContainerStatuses) {
-		if c.Name != names.RuntimeContainer && c.State.Running != nil {
+		if !slices.Contains([]string{names.RuntimeContainer, names.ServiceContainer, names.LinkContainer}, c.Name) && c.State.Running != nil {
 			return fmt.Sprintf("use cannot be told from the traffic of the sidecar %s; use hours, or turn its injection off for this namespace", c.Name)
 		}
 	}

@@ -23,7 +23,7 @@ type cluster interface {
 	helm(ctx context.Context, p v1alpha1.ReleaseParameters) (*helm.Client, error)
 	events(ctx context.Context, p v1alpha1.ReleaseParameters, of types.UID) ([]corev1.Event, error)
 	inspect(ctx context.Context, pod *corev1.Pod) (agent.Inspection, error)
-	sample(ctx context.Context, pod *corev1.Pod) (activity.Sample, error)
+	sample(ctx context.Context, pod *corev1.Pod, container string, inside activity.Inside) (activity.Sample, error)
 	keepLog(ctx context.Context, p v1alpha1.ReleaseParameters) error
 }
 

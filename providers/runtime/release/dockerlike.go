@@ -3,11 +3,13 @@ package release
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/steading-dev/steading/agent/volumes"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/setupplan"
 	"github.com/steading-dev/steading/providers/runtime/charts"
 	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 	"github.com/steading-dev/steading/providers/runtime/oci"
@@ -29,6 +31,10 @@ func (e *external) dockerLike(ctx context.Context, p v1alpha1.ReleaseParameters,
 		return map[string]any{}, err
 	}
 	facts, err := e.facts(ctx, p)
+	if r := *p.Workspace.Runtime; err == nil && len(r.Setup) > 0 && len(facts.CommandOf(r)) == 0 && p.Power != steading.PowerStopped {
+		err = fmt.Errorf("spec.runtime.setup runs before the image's command, and the registry did not tell that of %s: "+
+			"check the image's name, or set spec.runtime.command", r.Image)
+	}
 	return map[string]any{"workspace": dockerLikeValues(*p.Workspace.Runtime, facts)}, err
 }
 
@@ -72,6 +78,12 @@ func dockerLikeValues(r steading.Runtime, facts imagefacts.Facts) map[string]any
 	}
 	if facts.Image != "" {
 		v["imageFacts"] = facts.String()
+	}
+	if command := facts.CommandOf(r); len(r.Setup) > 0 && len(command) > 0 {
+		v["setup"] = map[string]any{"plan": setupplan.Encode(home, r.Setup), "command": list(command, func(s string) any { return s })}
+		if facts.InitFor(r) == imagefacts.Pause { // The steps have to be the first process.
+			v["init"] = string(imagefacts.Agent)
+		}
 	}
 	if check := r.Check(); check != nil {
 		v["ready"] = map[string]any{"port": check.Port, "path": check.Path, "command": list(check.Command, func(s string) any { return s })}

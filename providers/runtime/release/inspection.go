@@ -39,7 +39,7 @@ type inspections struct{ sync.Map }
 func (e *external) inspectRuntime(ctx context.Context, mg *v1alpha1.Release, r *rollout.Progress, seen *v1alpha1.WorkspaceObservation) time.Duration {
 	report, reported := imagefacts.ReportOf(r.Pod)
 	runtime := mg.Spec.ForProvider.Workspace.Runtime
-	if !reported || runtime == nil {
+	if !reported || runtime == nil || mg.Spec.ForProvider.Workspace.GetStack().Alone {
 		return 0
 	}
 	notes, container := []string{report.NotKept}, runtimeContainerID(r.Pod)

@@ -14,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/agent/activity"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
 // longestGap is how far apart two samples may be. Nothing is known of a longer gap, so it counts as use.
@@ -24,8 +25,10 @@ type meter struct {
 	pod    types.UID
 	at     time.Time
 	sample activity.Sample
-	unused time.Duration
-	seen   sightings
+	// samples take its place with services, and pod then joins the UIDs of all.
+	samples map[types.UID]activity.Sample
+	unused  time.Duration
+	seen    sightings
 	// problem says why there is no sample.
 	problem string
 }
@@ -36,13 +39,13 @@ type meters struct{ byRelease sync.Map }
 func (m *meters) forget(release types.NamespacedName) { m.byRelease.Delete(release) }
 
 // measure takes a sample of the runtime's pod if one is due, and returns its meter.
-func (e *external) measure(ctx context.Context, mg *v1alpha1.Release, pod *corev1.Pod, every time.Duration) meter {
-	m := meter{pod: pod.UID, at: e.o.Clock.Now()}
-	if mg.Spec.ForProvider.Docker {
-		m.problem = "work in the docker sidecar cannot be seen"
-		return m
+func (e *external) measure(ctx context.Context, mg *v1alpha1.Release, r *rollout.Progress, every time.Duration) meter {
+	if len(r.Running) > 0 {
+		return e.measureAll(ctx, mg, r.Running, every)
 	}
-	if m.problem = foreignSidecar(pod); m.problem != "" {
+	pod := r.Pod
+	m := meter{pod: pod.UID, at: e.o.Clock.Now()}
+	if m.problem = unmeasurable(mg, pod); m.problem != "" {
 		return m
 	}
 	stored, _ := e.meters.byRelease.Load(keyOf(mg))
@@ -52,28 +55,47 @@ func (e *external) measure(ctx context.Context, mg *v1alpha1.Release, pod *corev
 		return before
 	}
 	var err error
-	switch m.sample, err = e.cluster.sample(ctx, pod); {
+	switch m.sample, err = e.cluster.sample(ctx, pod, names.RuntimeContainer, activity.Inside{}); {
 	case err != nil:
-		// The message is fixed, because the error varies between attempts and would churn the status.
-		m.problem = "use cannot be measured, since the provider cannot run a command in the runtime; see whether kubectl exec can"
+		m.problem = notSampled
 		if before.problem == "" {
 			e.o.Claims.Event(ctx, claimOf(mg), event.Warning("UseUnknown", err))
 		}
-	case before.pod == m.pod && before.problem == "" && elapsed <= longestGap:
-		use := m.sample.UseSince(before.sample, elapsed, checkOf(mg.Spec.ForProvider.Workspace))
-		if use == (activity.Use{}) {
-			m.unused = before.unused + elapsed
-		}
-		m.seen = before.seen
-		m.seen.note(use, m.at)
+	case m.follows(before):
+		m.count(before, m.sample.UseSince(before.sample, elapsed, checkOf(mg.Spec.ForProvider.Workspace)))
 	}
 	e.meters.byRelease.Store(keyOf(mg), m)
 	return m
 }
 
-func (c connectedCluster) sample(ctx context.Context, pod *corev1.Pod) (activity.Sample, error) {
+// notSampled is fixed, because the error varies between attempts and would churn the status.
+const notSampled = "use cannot be measured, since the provider cannot run a command in the runtime; see whether kubectl exec can"
+
+// unmeasurable says why a pod's use cannot be known, or returns "".
+func unmeasurable(mg *v1alpha1.Release, pod *corev1.Pod) string {
+	if mg.Spec.ForProvider.Docker {
+		return "work in the docker sidecar cannot be seen"
+	}
+	return foreignSidecar(pod)
+}
+
+// follows reports whether two meters' samples can be compared.
+func (m *meter) follows(before meter) bool {
+	return before.pod == m.pod && before.problem == "" && m.problem == "" && m.at.Sub(before.at) <= longestGap
+}
+
+// count adds the use since the meter before.
+func (m *meter) count(before meter, use activity.Use) {
+	if use == (activity.Use{}) {
+		m.unused = before.unused + m.at.Sub(before.at)
+	}
+	m.seen = before.seen
+	m.seen.note(use, m.at)
+}
+
+func (c connectedCluster) sample(ctx context.Context, pod *corev1.Pod, container string, inside activity.Inside) (activity.Sample, error) {
 	s := activity.Sample{}
-	out, err := c.Exec(ctx, pod.Namespace, pod.Name, names.RuntimeContainer, activity.Command())
+	out, err := c.Exec(ctx, pod.Namespace, pod.Name, container, inside.Command())
 	if err != nil {
 		return s, err
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
@@ -23,6 +24,11 @@ func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s observatio
 	}
 	all := []string{e.droppedNulls(ctx, p), e.movedInRegistry(ctx, mg)}
 	all = append(all, leftOutNotes(s.history.Last().LeftOut)...)
+	if p.Component != nil { // The runtime's chart is ours, and loses nothing that its owner has asked for.
+		for _, door := range s.history.Last().Closed {
+			all = append(all, closedNotes[door])
+		}
+	}
 	if s.history.Last().PartlyChecked {
 		all = append(all, "values are checked only in part, since values.schema.json refers to documents that are never fetched: bundle them into it")
 	}
@@ -37,12 +43,22 @@ func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s observatio
 		}
 		for _, c := range pod.Status.ContainerStatuses {
 			if why := rollout.OutOfMemory(pod, c); why != "" {
-				all = append(all, fmt.Sprintf("container %s was restarted: %s", c.Name, why))
+				who := "container " + c.Name
+				if service := pod.Labels[names.LabelService]; service != "" {
+					who = "service " + service
+				}
+				all = append(all, fmt.Sprintf("%s was restarted: %s", who, why))
 			}
 			all = append(all, movedOnNode(st, c))
 		}
 	}
 	return kit.CleanMessage(strings.Join(slices.DeleteFunc(distinct(all), func(note string) bool { return note == "" }), "; "))
+}
+
+// closedNotes say what a chart has lost behind a login.
+var closedNotes = map[string]string{
+	helm.DoorRoutes: "the chart's Ingresses and routes are left out, since they would lead past the login: name its Service in spec.expose.services",
+	helm.DoorRules:  "rules of the chart's network policies are left out, since only the gate and the environment's own pods may pass the login",
 }
 
 // leftOutNotes explains why objects of these kinds were not made.

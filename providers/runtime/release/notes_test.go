@@ -10,6 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
@@ -28,6 +29,28 @@ func TestMonitorsAreLeftOut(t *testing.T) {
 	w.wantNote("may not make it: ServiceMonitor")
 	w.template = fixture.ConfigMap
 	w.want(fixture.Parameters("2"))
+	w.wantNote("")
+}
+
+func TestWhatALoginTakesFromAChartIsNoted(t *testing.T) {
+	const (
+		policy  = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: web}, spec: {ingress: [{ports: [{port: 80}]}]}}"
+		ingress = "{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: web}}"
+	)
+	w := newWorld(t)
+	deploy := func(template, version string, login bool) {
+		p := fixture.Component(version)
+		p.BehindLogin, w.template = login, template
+		w.helm = helm.New(p, fixture.Renderer(), fixture.Mapper(), w.helmConfig)
+		w.want(p)
+	}
+	deploy(policy, "1", false)
+	w.wantNote("")
+	deploy(policy, "1", true)
+	w.wantNote("rules of the chart's network policies are left out")
+	deploy(policy+"\n---\n"+ingress, "2", true)
+	w.wantNote("name its Service in spec.expose.services")
+	deploy(policy, "3", false)
 	w.wantNote("")
 }
 

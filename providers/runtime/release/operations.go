@@ -116,7 +116,7 @@ func (o *operations) begin(release types.NamespacedName, kind, request string, r
 func (o *operations) progress(release types.NamespacedName, hook rollout.Progress) bool {
 	o.mu.Lock()
 	op := o.last[release]
-	changed, interrupted := op.hook != hook, op.interrupted
+	changed, interrupted := op.hook.Reason != hook.Reason || op.hook.Message != hook.Message, op.interrupted
 	op.hook = hook
 	o.mu.Unlock()
 	if changed {

@@ -24,6 +24,8 @@ type external struct {
 	rollbackAfter time.Duration
 	// patience and hookTimeout come from the provider config. Zero means the default.
 	patience, hookTimeout time.Duration
+	// agentImage comes from the provider config too. Empty leaves the choice to the chart.
+	agentImage string
 	// system reads the control plane, uncached.
 	system client.Reader
 	// boundaries is the control plane's cache, for watched objects: Boundaries, Tasks and the metadata of claims.
@@ -43,9 +45,9 @@ type external struct {
 	want          string
 	parameters    v1alpha1.ReleaseParameters
 	circumstances helm.Circumstances
-	// settings of a workspace, and the size that its home has.
+	// settings of a workspace, and the sizes that its volume claims have.
 	settings settings
-	home     *resource.Quantity
+	volumes  map[string]*resource.Quantity
 }
 
 func keyOf(mg *v1alpha1.Release) types.NamespacedName {

@@ -115,7 +115,8 @@ func (e *external) transitions(p v1alpha1.ReleaseParameters, before *v1alpha1.De
 // reportImage sets the status's image from the last operation, or else from Helm's record.
 func (e *external) reportImage(ctx context.Context, mg *v1alpha1.Release, s observation) error {
 	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
-	if p.Component != nil {
+	if p.Component != nil || p.Workspace.GetStack().Alone {
+		st.Image = nil
 		return nil
 	}
 	if s.operation != nil && imageMatches(s.operation.image, p) {
@@ -141,14 +142,20 @@ func (e *external) reportImage(ctx context.Context, mg *v1alpha1.Release, s obse
 	return nil
 }
 
-// reportRepositories notes which images the claim has brought: the runtime's own, or those of a component. It reads each of a
+// reportRepositories notes which images the claim has brought: the runtime's and the services', or those of a component. It reads each of a
 // component's revisions once.
 func (e *external) reportRepositories(ctx context.Context, mg *v1alpha1.Release, last helm.Record) error {
 	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
 	if p.Component == nil {
 		st.Repositories = nil
-		if name, valid := repository.Of(p.Workspace.Image()); valid {
-			st.Repositories = &[]string{name}
+		var all []string
+		for _, s := range append([]steading.Service{{Image: p.Workspace.Image()}}, p.Workspace.GetStack().Services...) {
+			if name, valid := repository.Of(s.Image); valid {
+				all = append(all, name)
+			}
+		}
+		if len(all) > 0 {
+			st.Repositories = new(distinct(all))
 		}
 		return nil
 	}

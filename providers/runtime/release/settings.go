@@ -16,6 +16,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
+	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
 // maxSettings limits the bytes that a workspace takes from Secrets and ConfigMaps. Helm's record is limited to 1 MiB and contains them
@@ -25,18 +27,33 @@ const maxSettings = 256 << 10
 // settings are what a workspace takes from Secrets and ConfigMaps of its tenant.
 type settings struct {
 	variables, credential map[string][]byte
-	version               settingsVersion
+	// services has those of each service that takes any.
+	services map[string]stack.Settings
+	version  settingsVersion
 	// problem says why they cannot be deployed.
 	problem error
 }
 
-// A settingsVersion is "<variables digest>.<credential digest>", or empty without settings.
+// A settingsVersion is "<variables digest>.<credential digest>", followed by ".<services digest>" if services have settings.
+// It is empty without any.
 type settingsVersion string
 
 // variables is the part of the version whose change needs a restart. The credential is mounted, and needs none.
 func (v settingsVersion) variables() string {
 	variables, _, _ := strings.Cut(string(v), ".")
 	return variables
+}
+
+func (v settingsVersion) withServices(digest string) settingsVersion {
+	return v + "." + settingsVersion(digest)
+}
+
+// services is the part of the version whose change restarts services, which does not wait.
+func (v settingsVersion) services() string {
+	if parts := strings.Split(string(v), "."); len(parts) > 2 {
+		return parts[2]
+	}
+	return ""
 }
 
 // from returns the version as an argument for [digest].
@@ -66,13 +83,17 @@ func referencesOf(p v1alpha1.ReleaseParameters) (variables, credential []steadin
 func (r tenantValues) settings(ctx context.Context, mg *v1alpha1.Release) (settings, error) {
 	p := mg.Spec.ForProvider
 	variables, credential := referencesOf(p)
-	if len(variables)+len(credential) == 0 {
+	all := slices.Concat(variables, credential, serviceReferences(p))
+	if len(all) == 0 {
 		return settings{}, r.unfollow(ctx, mg)
 	}
-	if err := r.follow(ctx, mg, slices.Concat(variables, credential)); err != nil {
+	if err := r.follow(ctx, mg, all); err != nil {
 		return settings{}, err
 	}
 	s, err := r.readSettings(ctx, p.Claim.Namespace, cmp.Or(p.Workspace.Repository, &steading.Repository{}).URL, variables, credential)
+	if err == nil {
+		err = r.addServices(ctx, p, &s)
+	}
 	if errors.As(err, new(*valuesError)) {
 		return settings{problem: err, version: settingsVersion(digestOf(err.Error()))}, nil
 	}
@@ -132,7 +153,7 @@ func (r tenantValues) merged(ctx context.Context, namespace, field string, objec
 	for _, from := range objects {
 		data, uid, err := r.data(ctx, client.ObjectKey{Namespace: namespace, Name: from.Name}, from.Kind)
 		if kerrors.IsNotFound(err) {
-			return nil, "", unusable("there is no %s %s in namespace %s: create it, or correct %s", from.Kind, from.Name, namespace, field)
+			return nil, "", unusable("there is no %s %s in namespace %s: create it, or correct %s"+tenantrefs.KustomizeHint, from.Kind, from.Name, namespace, field)
 		}
 		if err != nil {
 			return nil, "", errors.Wrapf(err, "cannot read %s %s of %s", from.Kind, from.Name, field)
@@ -153,7 +174,11 @@ func bytesIn(data map[string][]byte) (n int) {
 // redact takes the settings' values out of an error.
 func (s settings) redact(err error) error {
 	secret := redactor{}
-	for _, data := range []map[string][]byte{s.variables, s.credential} {
+	all := []map[string][]byte{s.variables, s.credential}
+	for _, own := range s.services {
+		all = append(all, own.Variables, own.Files)
+	}
+	for _, data := range all {
 		for _, value := range data {
 			secret.add(string(value))
 		}

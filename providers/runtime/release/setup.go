@@ -198,6 +198,7 @@ func (c *connector) configure(ctx context.Context, e *external, mg *v1alpha1.Rel
 		return err
 	}
 	e.source = registries{secrets: c.system, config: config, charts: c.o.Charts, tags: c.tags, images: c.o.Images}
+	e.agentImage = config.AgentImage
 	e.patience, e.hookTimeout = config.SchedulingPatience.Duration(), config.HookTimeout.Duration()
 	return nil
 }

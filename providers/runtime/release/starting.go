@@ -20,7 +20,8 @@ import (
 func (e *external) starting(ctx context.Context, s observation) time.Duration {
 	installed := s.operation != nil && s.operation.kind == deploying && !s.operation.running && s.operation.err == nil && s.operation.request == s.want()
 	installing := s.status.State == "" || s.status.State == v1alpha1.ReleaseDeploying && s.status.Reason == string(steading.ReasonRollingOut)
-	if !installed || !installing || s.status.Deployed != nil {
+	// People watch each service start.
+	if !installed || !installing || s.status.Deployed != nil || len(s.parameters.Workspace.GetStack().Services) > 0 {
 		return 0
 	}
 	w, err := rollout.Read(ctx, e.cache, s.parameters, s.parameters.Power)

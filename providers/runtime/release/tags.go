@@ -44,6 +44,7 @@ func movedOnNode(st *v1alpha1.ReleaseObservation, c corev1.ContainerStatus) stri
 	if !ok || firstDigest(st, c.Image, digest) == digest {
 		return ""
 	}
+	(*st.Digests)[v1alpha1.MovedPrefix+c.Image] = digest
 	return fmt.Sprintf("tag %s has moved: it first ran as %.19s, and now runs as %.19s", c.Image, remembered(st, c.Image), digest)
 }
 

@@ -195,7 +195,8 @@ func (r tenantValues) stored(ctx context.Context, p v1alpha1.ReleaseParameters, 
 	key := client.ObjectKey{Namespace: p.Claim.Namespace, Name: from.Name}
 	data, _, err := r.data(ctx, key, from.Kind)
 	if kerrors.IsNotFound(err) {
-		return nil, unusable("there is no %s %s in namespace %s: create it, or correct valuesFrom of component %s", from.Kind, from.Name, p.Claim.Namespace, p.Component.Name)
+		return nil, unusable("there is no %s %s in namespace %s: create it, or correct valuesFrom of component %s"+tenantrefs.KustomizeHint,
+			from.Kind, from.Name, p.Claim.Namespace, p.Component.Name)
 	}
 	if err != nil {
 		return nil, errors.Wrapf(err, "cannot read %s %s, which values come from", from.Kind, from.Name)

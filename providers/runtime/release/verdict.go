@@ -112,10 +112,7 @@ func (s observation) running() verdict {
 }
 
 func (s observation) deployMessage() string {
-	if s.status.Deployed == nil {
-		return "installing version " + versionOf(s.parameters)
-	}
-	return "upgrading to version " + versionOf(s.parameters)
+	return s.status.Deployed.StepTo(versionOf(s.parameters), s.parameters.Power)
 }
 
 func (s observation) deployNow() verdict {
@@ -226,9 +223,12 @@ func (s observation) rollbackMessage(why string) string {
 		to = "version " + d.Version
 	}
 	change := "version, size or state"
-	if s.parameters.Component != nil {
+	switch {
+	case s.parameters.Component != nil:
 		change = "version, values or state"
-	} else if s.parameters.Workspace != nil {
+	case len(s.parameters.Workspace.GetStack().Services) > 0:
+		change = "the services, their Secrets or the size"
+	case s.parameters.Workspace != nil:
 		change = "runtime, repository, " + change
 	}
 	return fmt.Sprintf("version %s failed and was rolled back to %s: %s. Change %s to try again", versionOf(s.parameters), to, why, change)

@@ -278,3 +278,24 @@ func TestAnErrorStaysDuringTheNextAttempt(t *testing.T) {
 		t.Errorf("got %+v", v)
 	}
 }
+
+func TestAStopAndAStartAreNotCalledUpgrades(t *testing.T) {
+	const running, stopped = steading.PowerRunning, steading.PowerStopped
+	for want, c := range map[string]struct {
+		version   string
+		has, gets steading.Power
+	}{
+		"stopping":                       {"1", running, stopped},
+		"starting version 1":             {"1", stopped, running},
+		"applying a change to version 1": {"1", running, running},
+		"upgrading to version 2":         {"2", running, running},
+	} {
+		s := observation{
+			parameters: v1alpha1.ReleaseParameters{Version: c.version, Power: c.gets},
+			status:     v1alpha1.ReleaseObservation{Deployed: &v1alpha1.Deployed{Version: "1", Power: c.has}},
+		}
+		if got := s.deployNow().message; got != want {
+			t.Errorf("the message is %q, want %q", got, want)
+		}
+	}
+}

@@ -20,8 +20,6 @@ import (
 const (
 	// restartAfter is how long a runtime has to be unused before changed variables restart it.
 	restartAfter = 30 * time.Second
-	// cloneContainer is the init container whose termination message says why a ref was not checked out.
-	cloneContainer = "clone"
 )
 
 // observeWorkspace reads a workspace's settings and home, and samples its use if needed. It selects the version of the settings to
@@ -36,20 +34,22 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 		return 0, err
 	}
 	s.from = e.settings.version.from()
-	if e.home, err = e.homeSize(ctx, p); err != nil {
+	if e.volumes, err = e.volumeSizes(ctx, p); err != nil {
 		return 0, err
 	}
-	seen := &v1alpha1.WorkspaceObservation{Home: e.home}
+	seen := &v1alpha1.WorkspaceObservation{Home: e.volumes[names.HomeClaim(p.Identity.Tenant)], Services: servicesSeen(*s)}
 	if before := s.status.Workspace; before != nil && p.Workspace.Image() != "" {
 		seen.NotKept = before.NotKept // It holds until the next pod tells.
 	}
 	mg.Status.AtProvider.Workspace = seen
-	if s.rollout == nil || s.rollout.Pod == nil {
+	if s.rollout == nil || s.rollout.Pod == nil && len(s.rollout.Running) == 0 {
 		e.meters.forget(keyOf(mg))
 		return 0, nil
 	}
-	seen.NotCheckedOut = notCheckedOut(s.rollout.Pod)
-	s.inspectAfter = e.inspectRuntime(ctx, mg, s.rollout, seen)
+	if s.rollout.Pod != nil {
+		seen.NotCheckedOut = notCheckedOut(s.rollout.Pod)
+		s.inspectAfter = e.inspectRuntime(ctx, mg, s.rollout, seen)
+	}
 
 	idleAfter, restarts := p.StopAfterIdle.Duration(), e.onlyVariablesChanged(*s)
 	every := min(max(idleAfter/3, 5*time.Second), time.Minute)
@@ -60,7 +60,7 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 		e.meters.forget(keyOf(mg))
 		return 0, nil
 	}
-	m := e.measure(ctx, mg, s.rollout.Pod, every)
+	m := e.measure(ctx, mg, s.rollout, every)
 	seen.Unmeasured = m.problem
 	if signs := m.seen.within(idleAfter, m.at); len(signs) > 0 {
 		seen.KeptAwakeBy = &signs
@@ -81,35 +81,36 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 func (e *external) onlyVariablesChanged(s observation) bool {
 	last := s.history.Last()
 	deployed := settingsVersion(last.Settings)
-	return e.settings.problem == nil && last.Failed != s.want() &&
+	return e.settings.problem == nil && last.Failed != s.want() && deployed.services() == e.settings.version.services() &&
 		deployed.variables() != e.settings.version.variables() && last.Request == digest(s.parameters, deployed.from()...)
 }
 
 func notCheckedOut(pod *corev1.Pod) string {
 	for _, c := range pod.Status.InitContainerStatuses {
-		if c.Name == cloneContainer && c.State.Terminated != nil {
+		if c.Name == names.CloneContainer && c.State.Terminated != nil {
 			return fmt.Sprintf("%.1000s", kit.CleanMessage(c.State.Terminated.Message))
 		}
 	}
 	return ""
 }
 
-// homeSize is what the home's volume claim requests, nil if there is none.
-func (e *external) homeSize(ctx context.Context, p v1alpha1.ReleaseParameters) (*resource.Quantity, error) {
+// volumeSizes returns what the volume claims of the home and of spec.volumes request, by name.
+func (e *external) volumeSizes(ctx context.Context, p v1alpha1.ReleaseParameters) (map[string]*resource.Quantity, error) {
 	l := &corev1.PersistentVolumeClaimList{}
 	err := e.client.List(ctx, l, client.InNamespace(p.Namespace), client.MatchingLabels{names.LabelEnvironment: p.Identity.Environment})
-	for i := range l.Items {
-		if l.Items[i].Name == names.HomeClaim(p.Identity.Tenant) {
-			return l.Items[i].Spec.Resources.Requests.Storage(), nil
+	sizes := map[string]*resource.Quantity{}
+	for _, c := range l.Items {
+		if c.Name == names.HomeClaim(p.Identity.Tenant) || c.Labels[names.LabelVolume] != "" {
+			sizes[c.Name] = c.Spec.Resources.Requests.Storage()
 		}
 	}
-	return nil, errors.Wrapf(err, "cannot list the volume claims in namespace %s", p.Namespace)
+	return sizes, errors.Wrapf(err, "cannot list the volume claims in namespace %s", p.Namespace)
 }
 
-// forWorkspace prepares an operation on a workspace: its record gets the version of the settings, and its home keeps its size.
+// forWorkspace prepares an operation on a workspace: its record gets the version of the settings, and its volumes keep their sizes.
 func (e *external) forWorkspace(h *helm.Client, p v1alpha1.ReleaseParameters, labels map[string]string, v settingsVersion) {
 	if p.Workspace != nil {
-		h.KeepHome(e.home)
+		h.KeepSizes(e.volumes)
 		labels[helm.LabelSettings] = cmp.Or(string(v), helm.Unset)
 	}
 }

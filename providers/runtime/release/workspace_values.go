@@ -9,6 +9,8 @@ import (
 	"github.com/distribution/reference"
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/steading-dev/steading/agent"
+	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
@@ -19,6 +21,9 @@ func workspaceValues(w *v1alpha1.Workspace, s settings) map[string]any {
 		return nil
 	}
 	r, repository := cmp.Or(w.Runtime, &steading.Runtime{}), cmp.Or(w.Repository, &steading.Repository{})
+	if w.GetStack().Alone { // What stands in for the runtime only keeps the clone.
+		r = &steading.Runtime{Image: noImage, Command: []string{agent.Program, service.RestCommand}}
+	}
 	return map[string]any{
 		"home":    map[string]any{"size": w.Share.Storage.String()},
 		"runtime": map[string]any{"resources": resourcesOf(w.Share)},

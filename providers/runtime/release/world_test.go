@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"helm.sh/helm/v3/pkg/action"
 	kubefake "helm.sh/helm/v3/pkg/kube/fake"
 	"helm.sh/helm/v3/pkg/storage"
 	"helm.sh/helm/v3/pkg/storage/driver"
@@ -39,14 +40,15 @@ import (
 type world struct {
 	t *testing.T
 	client.WithWatch
-	e        *external
-	clock    *clocktesting.FakeClock
-	events   *events.FakeRecorder
-	helm     *helm.Client
-	releases *storage.Storage
-	kube     *kubefake.FailingKubeClient
-	enqueued chan types.NamespacedName
-	mg       *v1alpha1.Release
+	e          *external
+	clock      *clocktesting.FakeClock
+	events     *events.FakeRecorder
+	helmConfig *action.Configuration
+	helm       *helm.Client
+	releases   *storage.Storage
+	kube       *kubefake.FailingKubeClient
+	enqueued   chan types.NamespacedName
+	mg         *v1alpha1.Release
 
 	image    steading.ChosenImage
 	imageErr error
@@ -95,6 +97,7 @@ func newWorld(t *testing.T, objs ...client.Object) *world {
 	w.WithWatch = clientfake.NewClientBuilder().WithScheme(s).WithStatusSubresource(&steading.Environment{}).
 		WithObjects(append(objs, namespaceOf(id), &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev"}})...).Build()
 	cfg, kube := fixture.HelmInMemory()
+	w.helmConfig = cfg
 	w.helm, w.releases, w.kube = helm.New(fixture.Parameters("1"), fixture.Renderer(), fixture.Mapper(), cfg), cfg.Releases, kube
 	w.restart()
 	return w
@@ -157,7 +160,7 @@ func (f fakeCluster) events(context.Context, v1alpha1.ReleaseParameters, types.U
 	return f.w.said, nil
 }
 
-func (f fakeCluster) sample(context.Context, *corev1.Pod) (activity.Sample, error) {
+func (f fakeCluster) sample(context.Context, *corev1.Pod, string, activity.Inside) (activity.Sample, error) {
 	return f.w.sample, f.w.sampleErr
 }
 

@@ -20,12 +20,19 @@ type component struct {
 	unreadable error
 }
 
-// component reads the stores that the claim declares for a Release, or else its chart.
-func (e *external) component(ctx context.Context, p v1alpha1.ReleaseParameters) (component, error) {
-	c := component{name: p.Component.Name, release: p.ReleaseName, chart: path.Base(p.Chart.Repository), version: p.Chart.Version}
-	for _, s := range e.want.Declared[c.name] {
+// declaredFor returns a component with the stores that the claim declares.
+func (e *external) declaredFor(name, release string) component {
+	c := component{name: name, release: release}
+	for _, s := range e.want.Declared[name] {
 		c.declared = append(c.declared, stores.Store(s))
 	}
+	return c
+}
+
+// component reads the stores that the claim declares for a Release, or else its chart.
+func (e *external) component(ctx context.Context, p v1alpha1.ReleaseParameters) (component, error) {
+	c := e.declaredFor(p.Component.Name, p.ReleaseName)
+	c.chart, c.version = path.Base(p.Chart.Repository), p.Chart.Version
 	if len(c.declared) > 0 {
 		return c, nil
 	}

@@ -26,13 +26,14 @@ const (
 	thawAfter, renewEvery = time.Minute, 15 * time.Second
 	// A step that begins before the hold is polled more often, and most often while the runtime is frozen for it.
 	livePoll, frozenPoll = time.Second, 50 * time.Millisecond
+	briefFreeze          = 10 * time.Second
 )
 
 // frozen reports whether the runtime's processes may be frozen.
 func (e *external) frozen() bool { return e.seen.Freeze != nil && e.seen.Freeze.Pod != "" }
 
 func (e *external) isRuntime(w workload) bool {
-	return w.volumeOf(names.HomeClaim(e.want.Identity.Tenant)) != "" && componentOf(w) == names.RuntimeContainer
+	return w.volumeOf(names.HomeClaim(e.want.Identity.Tenant)) != "" && componentOf(w) == names.RuntimeContainer && !w.isService()
 }
 
 // pollEvery is the time until the next look at the step.
@@ -41,6 +42,8 @@ func (e *external) pollEvery() time.Duration {
 	switch {
 	case step == nil || step.Limit == nil:
 		return poll
+	case e.frozen() && len(e.want.Beside) > 0 && e.seen.PausedAt != nil && e.now.Sub(e.seen.PausedAt.Time) > briefFreeze:
+		return livePoll // The runtime waits for a whole dump.
 	case e.frozen() && step.Store != nil && step.Store.Component == names.RuntimeContainer:
 		return frozenPoll
 	default:
@@ -155,6 +158,7 @@ func (e *external) resume(ctx context.Context) error {
 // shared reports whether a pod beside the volume's one user can read it.
 func (in contents) shared(c corev1.PersistentVolumeClaim) bool {
 	users := in.workloads.where(func(w workload) bool { return w.volumeOf(c.Name) != "" })
-	return len(users) == 1 && users[0].replicas == 1 && users[0].ready == 1 && !users[0].ofFurtherReplica(c.Name) &&
+	// A service cannot be frozen, so a home that one uses is copied at rest.
+	return len(users) == 1 && !users[0].isService() && users[0].replicas == 1 && users[0].ready == 1 && !users[0].ofFurtherReplica(c.Name) &&
 		!slices.Contains(c.Spec.AccessModes, corev1.ReadWriteOncePod)
 }

@@ -54,6 +54,8 @@ func (e *external) takeInventory(ctx context.Context, _ workloads) (string, erro
 				return "", err
 			}
 			in.components = append(in.components, c)
+		} else if c := e.declaredFor(names.RuntimeContainer, r.Spec.ForProvider.ReleaseName); len(c.declared) > 0 {
+			in.components = append(in.components, c) // The stores of its services.
 		}
 	}
 	if err := e.read(ctx, &in); err != nil {

@@ -22,22 +22,23 @@ const (
 	workDir  = "/.steading/work"
 )
 
-// Limits of a step's pod. The environment's quota has this much more while it has a Task.
+// Limits of a step's pod. The environment's quota has this much more for each step of its Task.
 func Limits() corev1.ResourceList {
 	return corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("1"), corev1.ResourceMemory: resource.MustParse("1Gi")}
 }
 
 // job runs the unit once: in the image of the step's store, or in its own for a volume or no store.
-func (e *external) job(all workloads, unitImage string) (*batchv1.Job, error) {
+func (e stepJob) job(all workloads, unitImage string) (*batchv1.Job, error) {
 	s := &v1alpha1.FoundStore{StoreReference: v1alpha1.StoreReference{Component: names.RuntimeContainer}}
-	if ref := e.want.Step.Store; ref != nil {
+	if ref := e.step.Store; ref != nil {
 		if s = find(e.seen.Inventory.Stores, *ref); s == nil {
 			return nil, errors.Errorf("the environment has no %s", ref.Describe())
 		}
 	}
 	var like workload
 	for _, w := range all {
-		if w.ref() == s.Workload || s.Workload == "" && componentOf(w) == s.Component && (s.VolumeClaim == "" || w.volumeOf(s.VolumeClaim) != "") {
+		// Of the services that share a volume, one that runs tells its node.
+		if w.ref() == s.Workload || s.Workload == "" && (like.replicas == 0 || !w.isService()) && componentOf(w) == s.Component && (s.VolumeClaim == "" || w.volumeOf(s.VolumeClaim) != "") {
 			like = w
 		}
 	}
@@ -60,7 +61,7 @@ func (e *external) job(all workloads, unitImage string) (*batchv1.Job, error) {
 			return nil, err
 		}
 	}
-	limit := e.left() + ptr.Deref(e.want.Step.Limit, metav1.Duration{}).Duration
+	limit := e.left() + ptr.Deref(e.step.Limit, metav1.Duration{}).Duration
 	return &batchv1.Job{ObjectMeta: e.stepMeta(), Spec: batchv1.JobSpec{
 		BackoffLimit:          new(int32(0)),
 		ActiveDeadlineSeconds: new(int64((limit + 2*patience).Seconds())),
@@ -125,7 +126,8 @@ func runLike(pod *corev1.PodSpec, w workload, s stores.Store) error {
 	}
 	for _, v := range volumes {
 		mounts := slices.DeleteFunc(slices.Clone(like.VolumeMounts), func(m corev1.VolumeMount) bool { return m.Name != v.Name })
-		if len(mounts) > 0 && v.Ephemeral == nil && (v.PersistentVolumeClaim == nil || s.Mounts()) {
+		// Only the agent makes the hosts file of a service.
+		if len(mounts) > 0 && (!w.isService() || v.Name != names.HostsVolume) && v.Ephemeral == nil && (v.PersistentVolumeClaim == nil || s.Mounts()) {
 			pod.Volumes, c.VolumeMounts = append(pod.Volumes, v), append(c.VolumeMounts, mounts...)
 		}
 	}

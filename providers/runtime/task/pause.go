@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	batchv1 "k8s.io/api/batch/v1"
@@ -27,6 +28,7 @@ func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 		return "", e.resume(ctx)
 	}
 	const pausing = "pausing the environment"
+	e.needed = all.neededBy(e.want.Hold.Up)
 	if lose := all.where(func(w workload) bool { return w.losesVolumes() && (!e.up(w) || w.replicas == 0) }); len(lose) > 0 {
 		e.end(v1alpha1.ReasonCannotRun, lose[0].ref()+" would lose its volumes at zero replicas: set its persistentVolumeClaimRetentionPolicy.whenScaled to Retain")
 		return "", nil
@@ -93,7 +95,19 @@ func (e *external) needs(server workload, running []corev1.Pod) bool {
 	}
 }
 
-func (e *external) up(w workload) bool { return slices.Contains(e.want.Hold.Up, w.ref()) }
+func (e *external) up(w workload) bool {
+	return slices.Contains(e.want.Hold.Up, w.ref()) || slices.Contains(e.needed, w.ref())
+}
+
+// neededBy returns the workloads for which these wait when they start.
+func (all workloads) neededBy(refs []string) (needed []string) {
+	for _, w := range all.where(func(w workload) bool { return w.isService() && slices.Contains(refs, w.ref()) }) {
+		for name := range strings.FieldsSeq(w.GetAnnotations()[names.AnnotationNeeds]) {
+			needed = append(needed, w.kind+"/"+name)
+		}
+	}
+	return needed
+}
 
 func (e *external) scale(ctx context.Context, all workloads) (changed bool, _ error) {
 	for _, w := range all {

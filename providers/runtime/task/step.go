@@ -33,21 +33,74 @@ const maxReport = 4096
 // logsWithin is how long a container may run before its node has to give its logs.
 const logsWithin = 2 * time.Second
 
+// What a step waits for.
+const starting, started = "starting a pod", "running"
+
+// A stepJob is one step of the Task, and what was seen of its Job.
+type stepJob struct {
+	*external
+	step  *v1alpha1.Step
+	state *v1alpha1.StepObservation
+}
+
 // runStep replaces the last step's Job with the one that is asked for, and follows it.
 func (e *external) runStep(ctx context.Context, all workloads) (string, error) {
-	const starting = "starting a pod"
 	step := e.want.Step
 	switch {
 	case step == nil:
 		return "", nil
 	case e.seen.Step == nil || e.seen.Step.ID != step.ID:
-		stopped, err := e.removeStep(ctx)
+		stopped, err := e.removeStep(ctx, e.seen.Step)
 		if stopped && err == nil {
 			e.seen.Step = &v1alpha1.StepObservation{ID: step.ID}
 			e.RequeueNow()
 		}
 		return starting, err
-	case e.seen.Step.Exited:
+	default:
+		return stepJob{e, step, e.seen.Step}.run(ctx, all)
+	}
+}
+
+// runBeside follows the steps beside the Task's step. Their Jobs stay until the Task ends.
+func (e *external) runBeside(ctx context.Context, all workloads) (waiting string, _ error) {
+	for i, step := range e.want.Beside {
+		state := e.seen.StepOf(step.ID)
+		if state == nil {
+			e.seen.Beside = cmp.Or(e.seen.Beside, &v1alpha1.BesideObservation{})
+			e.seen.Beside.Steps = append(e.seen.Beside.Steps, v1alpha1.StepObservation{ID: step.ID})
+			e.RequeueNow()
+			waiting = starting
+			continue
+		}
+		says, err := stepJob{e, &e.want.Beside[i], state}.run(ctx, all)
+		if err != nil {
+			return "", err
+		}
+		waiting = moreTelling(waiting, says)
+	}
+	return waiting, nil
+}
+
+// runSteps says what keeps a step's pod from starting, or else whether one runs.
+func (e *external) runSteps(ctx context.Context, all workloads) (string, error) {
+	waiting, err := e.runStep(ctx, all)
+	if err != nil {
+		return "", err
+	}
+	beside, err := e.runBeside(ctx, all)
+	return moreTelling(waiting, beside), err
+}
+
+func moreTelling(waiting, other string) string {
+	if waiting == started {
+		return cmp.Or(other, waiting)
+	}
+	return cmp.Or(waiting, other)
+}
+
+// run starts the step's Job, or follows it.
+func (e stepJob) run(ctx context.Context, all workloads) (string, error) {
+	if e.state.Exited {
 		return "", nil
 	}
 	job, found, err := keep.Find(ctx, e.deployer, &batchv1.Job{ObjectMeta: e.stepMeta()})
@@ -79,17 +132,17 @@ func (e *external) runStep(ctx context.Context, all workloads) (string, error) {
 }
 
 // stepMeta lacks Steading's managed-by label, which the deployer may not set.
-func (e *external) stepMeta() metav1.ObjectMeta {
+func (e stepJob) stepMeta() metav1.ObjectMeta {
 	l := kit.Labels(e.want.Identity)
 	delete(l, names.LabelManagedBy)
-	l[names.LabelStep] = e.seen.Step.ID
-	return metav1.ObjectMeta{Namespace: e.boundary.Namespace, Name: names.Step(e.want.Identity.Tenant, e.seen.Step.ID), Labels: l}
+	l[names.LabelStep] = e.state.ID
+	return metav1.ObjectMeta{Namespace: e.boundary.Namespace, Name: names.Step(e.want.Identity.Tenant, e.state.ID), Labels: l}
 }
 
 // startStep copies the order into the environment, and creates the Job.
-func (e *external) startStep(ctx context.Context, all workloads) error {
+func (e stepJob) startStep(ctx context.Context, all workloads) error {
 	order := &corev1.Secret{}
-	if err := e.system.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Order(e.task.Name, e.want.Step.ID)}, order); err != nil {
+	if err := e.system.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Order(e.task.Name, e.step.ID)}, order); err != nil {
 		return errors.Wrap(err, "cannot read the step's order")
 	}
 	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.system, e.task)
@@ -117,9 +170,9 @@ func (e *external) startStep(ctx context.Context, all workloads) error {
 }
 
 // reviseOrder replaces the copy of the order with its latest revision. The kubelet passes that on to the running pod.
-func (e *external) reviseOrder(ctx context.Context) error {
-	step, order := e.want.Step, &corev1.Secret{}
-	if step.Revision == e.seen.Step.Revision {
+func (e stepJob) reviseOrder(ctx context.Context) error {
+	step, order := e.step, &corev1.Secret{}
+	if step.Revision == e.state.Revision {
 		return nil
 	}
 	err := e.system.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.RevisedOrder(e.task.Name, step.ID, step.Revision)}, order)
@@ -130,24 +183,24 @@ func (e *external) reviseOrder(ctx context.Context) error {
 		err = e.deployer.Patch(ctx, copied, patch)
 	}
 	if err == nil {
-		e.seen.Step.Revision = step.Revision
+		e.state.Revision = step.Revision
 	}
 	return errors.Wrap(err, "cannot give the step its new URLs")
 }
 
 // openEgress lets a step's pod reach the store. The policy is garbage collected with the order.
-func (e *external) openEgress(ctx context.Context, order *corev1.Secret) error {
+func (e stepJob) openEgress(ctx context.Context, order *corev1.Secret) error {
 	peers, err := address.Within(e.want.StoreNetworks)
 	if err != nil {
 		return errors.Wrap(err, "an operator has to correct the destination's unitNetworks")
 	}
 	return client.IgnoreAlreadyExists(e.provider.Create(ctx, &networkingv1.NetworkPolicy{
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace: order.Namespace, Name: names.StepEgress(e.want.Step.ID),
+			Namespace: order.Namespace, Name: names.StepEgress(e.step.ID),
 			OwnerReferences: []metav1.OwnerReference{{APIVersion: "v1", Kind: "Secret", Name: order.Name, UID: order.UID}},
 		},
 		Spec: networkingv1.NetworkPolicySpec{
-			PodSelector: metav1.LabelSelector{MatchLabels: map[string]string{names.LabelStep: e.want.Step.ID}},
+			PodSelector: metav1.LabelSelector{MatchLabels: map[string]string{names.LabelStep: e.step.ID}},
 			PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeEgress},
 			Egress: []networkingv1.NetworkPolicyEgressRule{{
 				To: peers, Ports: []networkingv1.NetworkPolicyPort{{Port: new(intstr.FromInt32(e.want.StorePort))}},
@@ -157,9 +210,9 @@ func (e *external) openEgress(ctx context.Context, order *corev1.Secret) error {
 }
 
 // follow notes the last report of a pod that has started.
-func (e *external) follow(ctx context.Context, pod corev1.Pod) (waiting string) {
+func (e stepJob) follow(ctx context.Context, pod corev1.Pod) (waiting string) {
 	note := func(report string) {
-		e.seen.Step.Report = strings.ToValidUTF8(report[:min(len(report), maxReport)], "")
+		e.state.Report = strings.ToValidUTF8(report[:min(len(report), maxReport)], "")
 	}
 	if !ended(pod) {
 		options := &corev1.PodLogOptions{TailLines: new(int64(1)), LimitBytes: new(int64(maxReport))}
@@ -168,10 +221,10 @@ func (e *external) follow(ctx context.Context, pod corev1.Pod) (waiting string) 
 		if err == nil && len(line) > 0 {
 			note(string(line))
 		}
-		e.seen.Step.Silent = err != nil && e.seen.Step.Report == "" && slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
+		e.state.Silent = err != nil && e.state.Report == "" && slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
 			return c.State.Running != nil && e.now.Sub(c.State.Running.StartedAt.Time) > logsWithin
 		})
-		return "running"
+		return started
 	}
 	why := cmp.Or(pod.Status.Message, string(pod.Status.Phase))
 	for _, c := range pod.Status.ContainerStatuses {
@@ -179,7 +232,7 @@ func (e *external) follow(ctx context.Context, pod corev1.Pod) (waiting string) 
 		case t == nil:
 		case strings.HasPrefix(t.Message, "{") && !meta.WasDeleted(&pod):
 			note(t.Message)
-			e.seen.Step.Exited = true
+			e.state.Exited = true
 			return ""
 		default:
 			why = fmt.Sprintf("%s, exit code %d %s", t.Reason, t.ExitCode, t.Message)
@@ -214,19 +267,33 @@ func (e *external) whyPending(ctx context.Context, job *batchv1.Job, made []core
 	return events.Items[len(events.Items)-1].Message
 }
 
-// removeStep deletes the last step's Job and order, and reports whether its pod has stopped.
-func (e *external) removeStep(ctx context.Context) (stopped bool, _ error) {
-	if e.seen.Step == nil {
+// removeSteps deletes the Jobs and orders of all steps, and reports whether their pods have stopped.
+func (e *external) removeSteps(ctx context.Context) (stopped bool, _ error) {
+	stopped = true
+	for _, state := range e.seen.Steps() {
+		one, err := e.removeStep(ctx, state)
+		if err != nil {
+			return false, err
+		}
+		stopped = stopped && one
+	}
+	return stopped, nil
+}
+
+// removeStep deletes a step's Job and order, and reports whether its pod has stopped.
+func (e *external) removeStep(ctx context.Context, state *v1alpha1.StepObservation) (stopped bool, _ error) {
+	if state == nil {
 		return true, nil
 	}
-	for _, obj := range []client.Object{&batchv1.Job{ObjectMeta: e.stepMeta()}, &corev1.Secret{ObjectMeta: e.stepMeta()}} {
+	named := stepJob{external: e, state: state}.stepMeta()
+	for _, obj := range []client.Object{&batchv1.Job{ObjectMeta: named}, &corev1.Secret{ObjectMeta: named}} {
 		if err := e.deployer.Delete(ctx, obj, client.PropagationPolicy(metav1.DeletePropagationBackground)); client.IgnoreNotFound(err) != nil {
 			return false, errors.Wrapf(err, "cannot delete %s", keep.Describe(obj))
 		}
 	}
-	if e.seen.Step.Exited {
+	if state.Exited {
 		return true, nil
 	}
 	running, err := e.runningPods(ctx)
-	return !slices.ContainsFunc(running, func(p corev1.Pod) bool { return p.Labels[names.LabelStep] == e.seen.Step.ID }), err
+	return !slices.ContainsFunc(running, func(p corev1.Pod) bool { return p.Labels[names.LabelStep] == state.ID }), err
 }

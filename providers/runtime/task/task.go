@@ -41,6 +41,8 @@ type external struct {
 	want     v1alpha1.TaskParameters
 	seen     *v1alpha1.TaskObservation
 	boundary v1alpha1.BoundaryParameters
+	// needed are the services without which those that the hold keeps up would not start.
+	needed []string
 
 	// provider accesses the cluster as the provider. The other clients act as the namespace's deployer.
 	provider client.Client
@@ -56,14 +58,14 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Task) (kit.State, e
 		return kit.Unknown, err
 	}
 	e.boundary = b.Spec.ForProvider
-	running := e.seen.Step != nil && !e.seen.Step.Exited
+	running := slices.ContainsFunc(e.seen.Steps(), func(s *v1alpha1.StepObservation) bool { return !s.Exited })
 	if e.seen.PausedAt != nil && e.want.Step != nil && e.want.Step.Limit != nil {
 		running = false // Such a step may be waiting for provider-backup.
 	}
 	switch {
 	case e.boundary.Identity != e.want.Identity || e.boundary.Context != e.want.Context || meta.WasDeleted(b):
 		e.end(v1alpha1.ReasonCannotRun, "the environment was deleted")
-		e.seen.PausedAt, e.seen.Step = nil, nil
+		e.seen.PausedAt, e.seen.Step, e.seen.Beside = nil, nil, nil
 	case meta.WasDeleted(mg):
 		e.end(v1alpha1.ReasonInterrupted, "the Task was deleted")
 	case e.seen.PausedAt != nil && e.want.Hold != nil && e.left() <= 0:
@@ -71,7 +73,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Task) (kit.State, e
 	case e.now.After(e.want.RenewedUntil.Time) && !running:
 		e.end(v1alpha1.ReasonInterrupted, "provider-backup has stopped renewing the Task")
 	}
-	if e.seen.Ended != nil && e.seen.PausedAt == nil && e.seen.Step == nil {
+	if e.seen.Ended != nil && e.seen.PausedAt == nil && len(e.seen.Steps()) == 0 {
 		if meta.WasDeleted(mg) {
 			return kit.Missing, nil
 		}
@@ -112,7 +114,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Task) error {
 		return err
 	}
 	for _, stage := range []func(context.Context, workloads) (waiting string, _ error){
-		e.takeInventory, e.restoreSecrets, e.pause, e.runStep, e.markRestored,
+		e.takeInventory, e.restoreSecrets, e.pause, e.runSteps, e.markRestored,
 	} {
 		waiting, err := stage(ctx, all)
 		if err != nil || e.seen.Ended != nil {
@@ -127,7 +129,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Task) error {
 	return nil
 }
 
-// Delete stops the step, and then lifts the hold.
+// Delete stops the steps, and then lifts the hold.
 func (e *external) Delete(ctx context.Context, _ *v1alpha1.Task) error {
 	if err := e.connect(ctx); err != nil {
 		return err
@@ -136,10 +138,10 @@ func (e *external) Delete(ctx context.Context, _ *v1alpha1.Task) error {
 	_, _ = e.thaw(ctx)
 	// A pod on a dead node never stops, and a broken workload never gets ready.
 	overdue := e.now.Sub(e.seen.Ended.At.Time) > patience
-	if stopped, err := e.removeStep(ctx); err != nil || !stopped && !overdue {
+	if stopped, err := e.removeSteps(ctx); err != nil || !stopped && !overdue {
 		return err
 	}
-	e.seen.Step = nil
+	e.seen.Step, e.seen.Beside = nil, nil
 	if back, err := e.lift(ctx); err != nil || !back && !overdue {
 		return err
 	}
@@ -158,7 +160,7 @@ func (e *external) connect(ctx context.Context) error {
 		return errors.Wrap(err, "cannot read the environment's namespace")
 	}
 	if err := kit.Ours(ns, e.want.Identity, ""); err != nil {
-		e.seen.PausedAt, e.seen.Step = nil, nil // Nothing there is ours to undo.
+		e.seen.PausedAt, e.seen.Step, e.seen.Beside = nil, nil, nil // Nothing there is ours to undo.
 		return err
 	}
 	cfg, err := t.Deployer(ctx, ns.Name)

@@ -54,6 +54,8 @@ func (all workloads) where(matches func(workload) bool) workloads {
 
 func (w workload) ref() string { return w.kind + "/" + w.GetName() }
 
+func (w workload) isService() bool { return w.GetLabels()[names.LabelService] != "" }
+
 // settled reports whether the workload has exactly its replicas, and all are ready. Its status does not count pods that stop.
 func (w workload) settled(running []corev1.Pod) bool {
 	return w.observed >= w.GetGeneration() && w.existing == w.replicas && w.ready == w.replicas &&

@@ -19,12 +19,13 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/apis/usage"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
 // A Log of usage events, kept in steading-system.
 type Log struct {
-	// Client to write with.
+	// Client to write with, and to read Tenants from its cache.
 	Client client.Client
 	// Reader must be uncached, so that Provisioned sees every event.
 	Reader client.Reader
@@ -64,6 +65,10 @@ func (e Entry) Name() string {
 
 // Record creates a transition's event. It is idempotent.
 func (l Log) Record(ctx context.Context, e Entry) error {
+	tenant := &steading.Tenant{}
+	if err := l.Client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: e.Identity.Tenant}, tenant); client.IgnoreNotFound(err) != nil {
+		return errors.Wrapf(err, "cannot read tenant %s", e.Identity.Tenant)
+	}
 	event := &v1alpha1.UsageEvent{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: names.SystemNamespace,
@@ -82,6 +87,8 @@ func (l Log) Record(ctx context.Context, e Entry) error {
 			Context:    e.Context,
 			Caps:       e.Caps,
 
+			TenantUID:         tenant.UID,
+			WhileStopped:      whileStopped(tenant),
 			Class:             e.Class,
 			ExtendedResources: e.ExtendedResources,
 		},
@@ -92,6 +99,14 @@ func (l Log) Record(ctx context.Context, e Entry) error {
 	}
 	return errors.Wrapf(err, "cannot record that environment %s/%s was %s", e.Identity.Tenant, e.Identity.Environment,
 		strings.ToLower(string(e.Transition)))
+}
+
+// whileStopped is empty only for a Tenant that is gone.
+func whileStopped(t *steading.Tenant) steading.StoppedPolicy {
+	if t.Name == "" {
+		return ""
+	}
+	return usage.PolicyOf(t)
 }
 
 // Provisioned returns the composite's latest Provisioned event, or nil.

@@ -2,6 +2,7 @@ package usage
 
 import (
 	"context"
+	"errors"
 	"testing"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
@@ -20,10 +22,11 @@ var epoch = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 func newLog(t *testing.T) (Log, client.Client) {
 	t.Helper()
 	s := runtime.NewScheme()
-	if err := v1alpha1.AddToScheme(s); err != nil {
+	if err := errors.Join(v1alpha1.AddToScheme(s), steading.AddToScheme(s)); err != nil {
 		t.Fatal(err)
 	}
-	c := fake.NewClientBuilder().WithScheme(s).Build()
+	acme := &steading.Tenant{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme", UID: "uid-acme"}}
+	c := fake.NewClientBuilder().WithScheme(s).WithObjects(acme).Build()
 	return Log{Client: c, Reader: c}, c
 }
 
@@ -61,7 +64,7 @@ func TestATransitionIsRecordedOnce(t *testing.T) {
 	}
 	want := v1alpha1.UsageEventSpec{
 		Identity: first.Identity, Transition: v1alpha1.TransitionProvisioned, Time: metav1.NewTime(epoch),
-		Version: "1.4.2", Context: "edge", Caps: first.Caps,
+		Version: "1.4.2", Context: "edge", Caps: first.Caps, TenantUID: "uid-acme", WhileStopped: steading.StoppedKeep,
 	}
 	have := events.Items[0].Spec
 	have.Time = want.Time

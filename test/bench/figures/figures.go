@@ -38,10 +38,14 @@ type Run struct {
 	Runners *Runners `json:"runners,omitempty"`
 	// Images is what was measured on a real node.
 	Images *Images `json:"images,omitempty"`
+	// Stack is what was measured of a compose file.
+	Stack *Stack `json:"stack,omitempty"`
 	// SSH is what was measured of ssh and scp.
 	SSH *SSH `json:"ssh,omitempty"`
 	// Gate is what was measured of the proxy in front of addresses.
 	Gate *Gate `json:"gate,omitempty"`
+	// Usage is what was measured of the sums of usage.
+	Usage *Usage `json:"usage,omitempty"`
 	// Night is what was measured of scheduled backups.
 	Night *Night `json:"night,omitempty"`
 	// Backups is what was measured of the mover.

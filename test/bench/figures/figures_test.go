@@ -88,10 +88,10 @@ func TestABurstIsHeldAgainstTheFloorAndTheBareLoop(t *testing.T) {
 
 // TestHeadlinesAreTheWorst, so that README.md promises no more than was measured.
 func TestHeadlinesAreTheWorst(t *testing.T) {
-	latencies := []Latency{{Idle: 10, Added: Percentiles{P95: 1}}, {Idle: 20, Added: Percentiles{P95: 3}}, {Idle: 30, Added: Percentiles{P95: 2}}}
 	r := &Run{
-		Sizes: Sizes{QuietMinutes: 5}, Ready: latencies, Gone: latencies[:1], Runners: &Runners{Spawn: Percentiles{P95: 0.25}},
-		Quiet: []Quiet{{Environments: 10, Objects: 100}, {Environments: 20, Objects: 200, Changed: 1}},
+		Ready:  []Latency{{Idle: 10, Platform: Percentiles{P95: 1}}, {Idle: 20, Platform: Percentiles{P95: 3}}, {Idle: 30, Platform: Percentiles{P95: 2}}},
+		Bursts: []Burst{{Environments: 10, Platform: 4}, {Environments: 100, Platform: 40}},
+		Images: &Images{Create: Latency{Platform: Percentiles{P50: 5}}}, Runners: &Runners{Spawn: Percentiles{P95: 0.25}},
 	}
 	out := &strings.Builder{}
 	if err := r.Headlines(out); err != nil {
@@ -99,10 +99,10 @@ func TestHeadlinesAreTheWorst(t *testing.T) {
 	}
 	want := `| what | measured |
 |---|---|
-| added until an environment is ready, beside 20 others, p95 | 3.00 s |
-| added until a deleted one is gone, beside 10 others, p95 | 1.00 s |
-| objects that change in 5 minutes while 20 environments are idle | 1 of 200 |
-| from a job seen in a Forgejo server's queue to its runner made, p95 | 0.25 s |
+| a new environment on a real node is ready, median | 5.00 s |
+| one with simulated pods is ready, beside 20 others, p95 | 3.00 s |
+| 100 with simulated pods, created at once, are ready | 40.00 s |
+| a job that is seen in Forgejo's queue has a runner, p95 | 0.25 s |
 `
 	if diff := cmp.Diff(want, out.String()); diff != "" {
 		t.Error(diff)

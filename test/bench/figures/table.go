@@ -39,10 +39,12 @@ func (r *Run) Markdown(w io.Writer) error {
 	}
 	r.Runners.details(t)
 	r.Images.details(t)
+	r.Stack.details(t)
 	r.SSH.details(t)
 	r.Gate.details(t)
 	r.Backups.details(t)
 	r.Night.details(t)
+	r.Usage.details(t)
 	r.Engines.details(t)
 	_, err := io.WriteString(w, t.String())
 	return err
@@ -65,21 +67,19 @@ func (r *Run) Headlines(w io.Writer) error {
 	t := &strings.Builder{}
 	t.WriteString("| what | measured |\n|---|---|\n")
 	headline := func(what, measured string) { fmt.Fprintf(t, "| %s | %s |\n", what, measured) }
-	slower := func(a, b Latency) int { return cmp.Compare(a.Added.P95, b.Added.P95) }
+	if r.Images != nil {
+		headline("a new environment on a real node is ready, median", seconds(r.Images.Create.Platform.P50))
+	}
 	if len(r.Ready) > 0 {
-		l := slices.MaxFunc(r.Ready, slower)
-		headline(fmt.Sprintf("added until an environment is ready, beside %d others, p95", l.Idle), seconds(l.Added.P95))
+		l := slices.MaxFunc(r.Ready, func(a, b Latency) int { return cmp.Compare(a.Platform.P95, b.Platform.P95) })
+		headline(fmt.Sprintf("one with simulated pods is ready, beside %d others, p95", l.Idle), seconds(l.Platform.P95))
 	}
-	if len(r.Gone) > 0 {
-		l := slices.MaxFunc(r.Gone, slower)
-		headline(fmt.Sprintf("added until a deleted one is gone, beside %d others, p95", l.Idle), seconds(l.Added.P95))
-	}
-	if len(r.Quiet) > 0 {
-		q := slices.MaxFunc(r.Quiet, func(a, b Quiet) int { return cmp.Compare(a.Environments, b.Environments) })
-		headline(fmt.Sprintf("objects that change in %.0f minutes while %d environments are idle", r.Sizes.QuietMinutes, q.Environments), fmt.Sprintf("%d of %d", q.Changed, q.Objects))
+	if len(r.Bursts) > 0 {
+		b := slices.MaxFunc(r.Bursts, func(a, b Burst) int { return cmp.Compare(a.Platform, b.Platform) })
+		headline(fmt.Sprintf("%d with simulated pods, created at once, are ready", b.Environments), seconds(b.Platform))
 	}
 	if r.Runners != nil {
-		headline("from a job seen in a Forgejo server's queue to its runner made, p95", seconds(r.Runners.Spawn.P95))
+		headline("a job that is seen in Forgejo's queue has a runner, p95", seconds(r.Runners.Spawn.P95))
 	}
 	_, err := io.WriteString(w, t.String())
 	return err
@@ -108,8 +108,10 @@ func (r *Run) goals(t *strings.Builder) {
 	}
 	r.Runners.goals(t)
 	r.Images.goals(t)
+	r.Stack.goals(t)
 	r.SSH.goals(t)
 	r.Gate.goals(t)
+	r.Usage.goals(t)
 	r.Backups.goals(t)
 	r.Engines.goals(t)
 }

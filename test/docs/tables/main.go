@@ -47,7 +47,7 @@ var tables = map[string]func(top string) (string, error){
 	"docs/reference/fields/environment.md": fieldTables("xrds/environment.yaml"),
 	"docs/reference/fields/context.md":     fieldTables("xrds/context.yaml"),
 	"docs/reference/fields/runnerpool.md":  fieldTables("xrds/runnerpool.yaml"),
-	"docs/reference/fields/usage.md":       fieldTables(crd("runtime", "usageevents")),
+	"docs/reference/fields/usage.md":       fieldTables(crd("runtime", "usageevents"), crd("runtime", "usagedays"), crd("runtime", "usagesamples")),
 	"docs/reference/fields/backups.md":     fieldTables(crd("backup", "tenantexports"), crd("backup", "tenantrestores")),
 	"docs/reference/fields/settings.md": fieldTables(
 		crd("runtime", "clusterproviderconfigs"), crd("forgejo", "clusterproviderconfigs"),

@@ -1034,6 +1034,16 @@
     - update
   resource: rawoperations/status
   role: Role steading-system/provider-engine
+- account: provider-engine
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: samples are taken every 15 minutes, and only where there are figures
+    test: TestSamplesAreTakenAtEachQuarterOfAnHour
+    verbs:
+    - create
+  resource: usagesamples
+  role: Role steading-system/provider-engine
 - account: provider-forgejo
   group: ""
   in: all namespaces
@@ -1679,6 +1689,40 @@
   resource: subjectaccessreviews
   role: ClusterRole steading:provider-runtime
 - account: provider-runtime
+  group: backup.steading.dev
+  in: all namespaces
+  names:
+  - default
+  rare:
+  - reason: only environments with an update policy need it
+    test: TestUpdates
+    verbs:
+    - get
+  resource: clusterproviderconfigs
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: backup.steading.dev
+  in: all namespaces
+  rare:
+  - reason: an update exports first, and restores if it fails
+    test: TestUpdatesOnANode
+    verbs:
+    - create
+    - get
+  resource: tenantexports
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: backup.steading.dev
+  in: all namespaces
+  rare:
+  - reason: an update exports first, and restores if it fails
+    test: TestUpdatesOnANode
+    verbs:
+    - create
+    - get
+  resource: tenantrestores
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
   group: engine.steading.dev
   in: all namespaces
   rare:
@@ -1844,7 +1888,7 @@
   group: ""
   in: all namespaces
   rare:
-  - reason: only an environment with a class needs it
+  - reason: only an environment with a class and a tenant with a registry need it
     test: TestClasses
     verbs:
     - list
@@ -1964,7 +2008,10 @@
   - providerconfigusages.runtime.steading.dev
   - releases.runtime.steading.dev
   - tasks.runtime.steading.dev
+  - updaters.runtime.steading.dev
+  - usagedays.runtime.steading.dev
   - usageevents.runtime.steading.dev
+  - usagesamples.runtime.steading.dev
   resource: customresourcedefinitions
   role: ClusterRole steading:provider-runtime
   verbs:
@@ -2193,7 +2240,35 @@
 - account: provider-runtime
   group: runtime.steading.dev
   in: all namespaces
+  rare:
+  - reason: only environments with an update policy need it
+    test: TestUpdates
+    verbs:
+    - list
+    - watch
+  resource: updaters
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: all namespaces
+  resource: usagedays
+  role: ClusterRole steading:provider-runtime
+  verbs:
+  - create
+  - list
+  - update
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: all namespaces
   resource: usageevents
+  role: ClusterRole steading:provider-runtime
+  verbs:
+  - list
+  - watch
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: all namespaces
+  resource: usagesamples
   role: ClusterRole steading:provider-runtime
   verbs:
   - list
@@ -2750,10 +2825,56 @@
 - account: provider-runtime
   group: runtime.steading.dev
   in: namespace steading-system
+  rare:
+  - reason: only environments with an update policy need it
+    test: TestUpdates
+    verbs:
+    - update
+  resource: updaters
+  role: Role steading-system/provider-runtime
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: the admission plugin for owner references asks for it where it is on
+    test: TestInstalled
+    verbs:
+    - update
+  resource: updaters/finalizers
+  role: Role steading-system/provider-runtime
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: only environments with an update policy need it
+    test: TestUpdates
+    verbs:
+    - update
+  resource: updaters/status
+  role: Role steading-system/provider-runtime
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: events are pruned only if the operator asks for it
+    test: TestUsageIsSummedForOwnersAndOperators
+    verbs:
+    - delete
   resource: usageevents
   role: Role steading-system/provider-runtime
   verbs:
   - create
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: samples are taken every 15 minutes, and only where there are figures
+    test: TestSamplesAreTakenAtEachQuarterOfAnHour
+    verbs:
+    - create
+    - delete
+  resource: usagesamples
+  role: Role steading-system/provider-runtime
 - account: provider-runtime
   group: runtime.steading.dev
   in: namespace steading-system

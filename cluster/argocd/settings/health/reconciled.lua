@@ -11,7 +11,7 @@ local waiting = {
 }
 
 -- These do not hold readiness back. What is wrong there is said, and no more.
-local aside = { BackedUp = true, Exposed = true, GateReady = true, CertificateReady = true, Guarded = true, Responsive = true, VariablesCurrent = true, RepositoryCurrent = true }
+local aside = { BackedUp = true, Exposed = true, GateReady = true, CertificateReady = true, Guarded = true, Responsive = true, VariablesCurrent = true, RepositoryCurrent = true, Updated = true }
 -- These are looked at by themselves, and a pause is no fault.
 local apart = { Paused = true, Synced = true, Ready = true, DeletionBlocked = true }
 

@@ -11,8 +11,10 @@ VOLUME needs a mount at its very path, or the container runtime covers it with a
   {{- if .Values.workspace.ordinary }}
   subPath: image
   {{- end }}
+{{- $taken := list (include "runtime.home" .) }}
+{{- range .Values.stack.runtime.mounts }}{{ $taken = append $taken .mountPath }}{{ end }}
 {{- range .Values.workspace.volumes }}
-{{- if ne .path (include "runtime.home" $) }}
+{{- if not (has .path $taken) }}
 - name: home
   mountPath: {{ include "runtime.text" .path }}
   subPath: {{ include "runtime.text" .folder }}
@@ -122,7 +124,7 @@ volumeMounts:
 {{/* Init containers of a workspace. */}}
 {{- define "runtime.prepare" -}}
 - name: agent
-  image: {{ printf "%s:%s" .Values.workspace.agent (.Chart.Version | replace "+" "_") | quote }}
+  image: {{ include "runtime.agent" . | quote }}
   args: [install, /.steading/bin/agent]
   resources: {{- toYaml .Values.runtime.resources | nindent 4 }}
   securityContext:

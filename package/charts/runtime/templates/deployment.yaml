@@ -1,4 +1,7 @@
 {{- $w := .Values.workspace }}
+{{- $stack := .Values.stack }}
+{{- if $stack.alone }}{{ $_ := set .Values "image" (include "runtime.agent" .) }}{{ end }}
+{{- if or (not $stack.alone) $w.repository.url }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -41,8 +44,16 @@ spec:
       {{- with .Values.imagePullSecrets }}
       imagePullSecrets: {{- toYaml . | nindent 6 }}
       {{- end }}
+      {{- if $stack.enabled }}
+      affinity: {{- include "runtime.together" . | nindent 8 }}
+      {{- end }}
       {{- if not .Values.docker.enabled }}
       securityContext:
+        {{- if $stack.alone }}
+        # The clone belongs to the user who owns most working trees that docker mounts.
+        runAsUser: 1000
+        runAsGroup: 1000
+        {{- end }}
         fsGroup: {{ int64 .Values.runtime.user }}
         fsGroupChangePolicy: OnRootMismatch
       {{- else if $w.ordinary }}
@@ -79,15 +90,27 @@ spec:
       {{- if $w.enabled }}
       {{- include "runtime.prepare" . | nindent 6 }}
       {{- end }}
+      {{- include "runtime.withImages" (list . ($stack.runtime.initContainers | default list)) }}
+      {{- range $stack.runtime.initContainers }}
+      - {{ include "runtime.json" . }}
+      {{- end }}
       containers:
       - name: devops
         {{- include "runtime.container" . | nindent 8 }}
+        {{- range $stack.runtime.mounts }}
+        - {{ include "runtime.json" . }}
+        {{- end }}
         {{- $timeout := int64 $w.stopTimeoutSeconds | toString }}
+        {{- $init := ternary (list "/.steading/bin/agent" "init" $timeout) list (eq $w.init "agent") }}
+        {{- if $w.setup.plan }}
+        command: {{ include "runtime.literal" (concat (list "/.steading/bin/agent" "setup" $w.setup.plan) $init $w.setup.command) }}
+        {{- else }}
         {{- with $w.command }}
-        command: {{ include "runtime.literal" (ternary (concat (list "/.steading/bin/agent" "init" $timeout) .) . (eq $w.init "agent")) }}
+        command: {{ include "runtime.literal" (concat $init .) }}
         {{- end }}
         {{- with $w.args }}
         args: {{ include "runtime.literal" . }}
+        {{- end }}
         {{- end }}
         {{- with $w.workingDir }}
         workingDir: {{ . | quote }}
@@ -112,6 +135,13 @@ spec:
         readinessProbe:
           {{- include "runtime.check" . | nindent 10 }}
           periodSeconds: 10
+        {{- else if $w.setup.plan }}
+        startupProbe:
+          exec:
+            command: [/.steading/bin/agent, check, "--"]
+          timeoutSeconds: 10
+          periodSeconds: 1
+          failureThreshold: 1000000000
         {{- end }}
         {{- else }}
         ports:
@@ -198,3 +228,7 @@ spec:
         secret:
           secretName: {{ include "runtime.name" . }}-git
       {{- end }}
+      {{- range $stack.runtime.volumes }}
+      - {{ include "runtime.json" . }}
+      {{- end }}
+{{- end }}

@@ -2,6 +2,7 @@
 //
 //	agent version                 prints [Version]
 //	agent init SECONDS COMMAND    runs the command, reaps orphans and passes signals on
+//	agent setup PLAN COMMAND      runs the set-up steps, and becomes the command
 //	agent stop SECONDS            ends the processes that the main process would not end
 //	agent inspect QUESTION        answers a [Question] with [Findings], both in JSON
 //	agent kill VARIABLE=VALUE     kills the processes that have the variable, and their descendants
@@ -21,6 +22,7 @@ import (
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/session"
+	"github.com/steading-dev/steading/agent/setup"
 	"github.com/steading-dev/steading/providers/engine/enter/forward"
 )
 
@@ -28,7 +30,7 @@ const (
 	// Path of the agent in a container.
 	Path = agent.Program
 	// Version has to rise when a command is added or changed. Containers keep their copy through upgrades of the provider.
-	Version = "2"
+	Version = "3"
 	// Deaf is what stop prints if the first process is left, and no signal but SIGKILL can end it.
 	Deaf = "deaf"
 )
@@ -57,6 +59,8 @@ func run(ctx context.Context, args []string) (int, error) {
 			return 0, err
 		}
 		return process.Init(ctx, args[2:], timeout)
+	case len(args) > 2 && args[0] == setup.Command:
+		return 0, setup.Main(ctx, args[1], args[2:])
 	case len(args) == 2 && args[0] == "stop":
 		return 0, stop(ctx, args[1])
 	case len(args) == 2 && args[0] == "inspect":

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/steading-dev/steading/agent/ready"
+	"github.com/steading-dev/steading/agent/setup"
 	"github.com/steading-dev/steading/agent/volumes"
 )
 
@@ -24,6 +25,8 @@ type Question struct {
 // Findings answer a [Question].
 type Findings struct {
 	Ports ready.Ports `json:"ports"`
+	// SettingUp is whether the set-up steps are running. The check waits for them.
+	SettingUp bool `json:"settingUp,omitempty"`
 	// Failure says why the check does not pass.
 	Failure string `json:"failure,omitempty"`
 	// NotKept names a folder in which people would lose their work.
@@ -35,8 +38,10 @@ func inspect(ctx context.Context, question string, out io.Writer) (err error) {
 	if err := json.Unmarshal([]byte(question), &q); err != nil {
 		return fmt.Errorf("cannot read the question: %w", err)
 	}
-	var f Findings
-	if q.Check != nil {
+	f := Findings{SettingUp: setup.Pending("/proc")}
+	if f.SettingUp {
+		f.Failure = "the set-up steps are running"
+	} else if q.Check != nil {
 		if err := q.Check.run(ctx); err != nil {
 			f.Failure = err.Error()
 		}

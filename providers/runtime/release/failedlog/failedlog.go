@@ -16,6 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	typed "k8s.io/client-go/kubernetes/typed/core/v1"
 
+	"github.com/steading-dev/steading/agent/volumes"
 	"github.com/steading-dev/steading/apis/names"
 )
 
@@ -39,7 +40,8 @@ func Keep(ctx context.Context, core typed.CoreV1Interface, namespace, release, s
 		return fmt.Errorf("cannot list the pods in namespace %s: %w", namespace, err)
 	}
 	slices.SortFunc(pods.Items, func(a, b corev1.Pod) int { return b.CreationTimestamp.Compare(a.CreationTimestamp.Time) })
-	for _, pod := range pods.Items {
+	// A service that waits for the failing one is not ready either.
+	for _, pod := range slices.Concat(slices.DeleteFunc(slices.Clone(pods.Items), isPreparing), pods.Items) {
 		container := failing(pod)
 		if container == "" {
 			continue
@@ -55,6 +57,13 @@ func Keep(ctx context.Context, core typed.CoreV1Interface, namespace, release, s
 		break
 	}
 	return nil
+}
+
+// isPreparing reports whether a pod of an environment with services is waiting for another.
+func isPreparing(pod corev1.Pod) bool {
+	return slices.ContainsFunc(pod.Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool {
+		return (c.Name == volumes.Container || c.Name == names.RuntimeWaitContainer) && c.State.Running != nil && c.RestartCount == 0
+	})
 }
 
 // failing returns a pod's first container that has run and is not ready, or nothing. An init container is ready once it has succeeded.

@@ -10,11 +10,17 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/gating"
 )
 
+// The ways past a login that a chart can have.
+const (
+	DoorRoutes = "routes"
+	DoorRules  = "rules"
+)
+
 // closeDoors leaves out what would lead past a login: routes, and the rules of network policies that open a port. Refusing the chart
-// instead would leave its deployed version open.
-func (s stamp) closeDoors(objs []*unstructured.Unstructured) []*unstructured.Unstructured {
+// instead would leave its deployed version open. It also returns the sorts of doors that it has closed.
+func (s stamp) closeDoors(objs []*unstructured.Unstructured) (rest []*unstructured.Unstructured, closed []string) {
 	if !s.behindLogin {
-		return objs
+		return objs, nil
 	}
 	for _, obj := range objs {
 		found, _, _ := unstructured.NestedFieldNoCopy(obj.Object, "spec", "ingress")
@@ -22,14 +28,21 @@ func (s stamp) closeDoors(objs []*unstructured.Unstructured) []*unstructured.Uns
 		if !ok || obj.GetKind() != "NetworkPolicy" {
 			continue
 		}
-		rules = slices.DeleteFunc(rules, func(content any) bool {
+		kept := slices.DeleteFunc(slices.Clone(rules), func(content any) bool {
 			fields, _ := content.(map[string]any)
 			rule := networkingv1.NetworkPolicyIngressRule{}
 			return runtime.DefaultUnstructuredConverter.FromUnstructured(fields, &rule) != nil || gating.Opens(s.identity.Tenant, obj.GetName(), rule)
 		})
-		_ = unstructured.SetNestedField(obj.Object, rules, "spec", "ingress") // Spec is a map, since it had the rules.
+		if len(kept) < len(rules) {
+			closed = []string{DoorRules}
+		}
+		_ = unstructured.SetNestedField(obj.Object, kept, "spec", "ingress") // Spec is a map, since it had the rules.
 	}
-	return slices.DeleteFunc(slices.Clone(objs), func(obj *unstructured.Unstructured) bool {
+	rest = slices.DeleteFunc(slices.Clone(objs), func(obj *unstructured.Unstructured) bool {
 		return gating.IsRoute(obj.GroupVersionKind().GroupKind())
 	})
+	if len(rest) < len(objs) {
+		closed = append(closed, DoorRoutes)
+	}
+	return rest, closed
 }

@@ -24,8 +24,9 @@ func TestBehindALoginAChartOpensNothing(t *testing.T) {
 		must(t, err)
 		want, err := render.Objects([]byte("---\n" + text))
 		must(t, err)
-		if diff := cmp.Diff(want, stamp{identity: id, behindLogin: login}.closeDoors(objs)); diff != "" {
-			t.Errorf("behind a login: %t: -want +got:\n%s", login, diff)
+		got, closed := stamp{identity: id, behindLogin: login}.closeDoors(objs)
+		if diff := cmp.Diff(want, got); diff != "" || (len(closed) == 2) != login {
+			t.Errorf("behind a login: %t: closed %v, -want +got:\n%s", login, closed, diff)
 		}
 	}
 }

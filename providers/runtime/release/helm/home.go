@@ -24,18 +24,19 @@ func (c *Client) restored() (bool, error) {
 	return slices.Contains(strings.Fields(found.GetAnnotations()[task.AnnotationRestoredComponents]), c.component), nil
 }
 
-// KeepHome makes later operations leave the home volume at least this size. Nil leaves the size to the chart.
-func (c *Client) KeepHome(size *resource.Quantity) { c.home = size }
+// KeepSizes makes later operations leave these volume claims at least their sizes. The chart sizes the others.
+func (c *Client) KeepSizes(byName map[string]*resource.Quantity) { c.sizes = byName }
 
-// keepHome raises the home's volume claim to its current size. Volumes cannot shrink, which a rollback might otherwise attempt.
-func (s stamp) keepHome(obj *unstructured.Unstructured) error {
-	if s.home == nil || obj.GetKind() != "PersistentVolumeClaim" || obj.GetName() != names.HomeClaim(s.identity.Tenant) {
+// keepSize raises a volume claim to its current size. Volumes cannot shrink, which a rollback might otherwise attempt.
+func (s stamp) keepSize(obj *unstructured.Unstructured) error {
+	has := s.sizes[obj.GetName()]
+	if has == nil || obj.GetKind() != kindClaim {
 		return nil
 	}
 	path := []string{"spec", "resources", "requests", "storage"}
 	written, _, _ := unstructured.NestedString(obj.Object, path...)
-	if size, err := resource.ParseQuantity(written); err == nil && size.Cmp(*s.home) >= 0 {
+	if size, err := resource.ParseQuantity(written); err == nil && size.Cmp(*has) >= 0 {
 		return nil
 	}
-	return unstructured.SetNestedField(obj.Object, s.home.String(), path...)
+	return unstructured.SetNestedField(obj.Object, has.String(), path...)
 }

@@ -45,6 +45,7 @@ func (c *Client) prepare(ctx context.Context, d Deployment, from origin) (prepar
 	l := maps.Clone(d.Labels)
 	l[LabelWorkloads] = strconv.Itoa(len(workloadKind.FindAll(m, -1)))
 	l[labelLeftOut] = cmp.Or(strings.Join(passed.leftOut, "."), Unset)
+	l[labelClosed] = cmp.Or(strings.Join(passed.closed, "."), Unset)
 	l[labelClass] = cmp.Or(class.Digest(c.class), Unset)
 	l[labelPartlyChecked] = Unset
 	if r.PartlyChecked {

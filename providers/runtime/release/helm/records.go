@@ -48,6 +48,9 @@ const (
 	// labelLeftOut has the kinds that the chart rendered and that were not made, joined by dots.
 	labelLeftOut = "release.steading.dev/left-out"
 
+	// labelClosed has the sorts of doors that were left out because of a login, joined by dots.
+	labelClosed = "release.steading.dev/closed"
+
 	// labelPartlyChecked is "true" if parts of the chart's schema were in other documents, and so were not checked.
 	labelPartlyChecked = "release.steading.dev/partly-checked"
 
@@ -71,6 +74,8 @@ type Record struct {
 	Class string
 	// LeftOut lists the kinds that the chart rendered and that were not made.
 	LeftOut []string
+	// Closed lists the sorts of doors that were left out because of a login.
+	Closed []string
 	// PartlyChecked is whether its values passed only a part of the chart's schema.
 	PartlyChecked bool
 	// Power that it was deployed in. Empty for a runtime that an older provider deployed.
@@ -185,6 +190,7 @@ func RecordOf(l map[string]string, created time.Time) Record {
 		Reason:   l[LabelReason],
 		Settings: l[LabelSettings],
 		Class:    l[labelClass],
+		Closed:   strings.FieldsFunc(l[labelClosed], func(r rune) bool { return r == '.' }),
 		LeftOut:  strings.FieldsFunc(l[labelLeftOut], func(r rune) bool { return r == '.' }),
 		Power:    steading.Power(l[LabelPower]),
 		Identity: v1alpha1.Identity{Tenant: l[names.LabelTenant], Environment: l[names.LabelEnvironment], UID: types.UID(l[names.LabelComposite])},

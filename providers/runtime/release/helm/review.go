@@ -27,7 +27,9 @@ type review struct {
 	// objects and hooks that passed, stamped.
 	objects, hooks []*unstructured.Unstructured
 	// leftOut are the kinds of the objects that cannot be made, and that the chart runs without.
-	leftOut  []string
+	leftOut []string
+	// closed are the sorts of doors that a login has closed.
+	closed   []string
 	refusals []refusal
 }
 
@@ -59,7 +61,8 @@ func (c *Client) review(ctx context.Context, rendered *render.Rendered) (*review
 		objs, hooks, r.leftOut = slices.DeleteFunc(objs, isIdle), slices.DeleteFunc(hooks, isIdle), []string{kindRoleBinding}
 	}
 	permitted := func(obj *unstructured.Unstructured) error { return c.permitted(ctx, allowed, obj) }
-	if r.objects, err = r.sift(c.closeDoors(objs), c.object, permitted); err != nil {
+	objs, r.closed = c.closeDoors(objs)
+	if r.objects, err = r.sift(objs, c.object, permitted); err != nil {
 		return nil, err
 	}
 	if r.hooks, err = r.sift(hooks, c.hook, permitted); err != nil || len(r.refusals) == 0 {

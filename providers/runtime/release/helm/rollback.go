@@ -3,6 +3,7 @@ package helm
 import (
 	"cmp"
 	"maps"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
@@ -24,6 +25,7 @@ func (c *Client) Rollback(to int64, labels map[string]string, description string
 		return errors.Wrapf(err, "cannot read the manifest of revision %d of Helm release %s", to, c.name)
 	}
 	c.memory = nil // Its containers keep the limits that they had.
+	objs, closed := c.closeDoors(objs)
 	m, err := c.all(objs)
 	if err != nil {
 		return err
@@ -35,6 +37,8 @@ func (c *Client) Rollback(to int64, labels map[string]string, description string
 	for _, label := range []string{labelHooks, labelLeftOut, labelPartlyChecked, labelClass} {
 		p.labels[label] = cmp.Or(old.Labels[label], Unset)
 	}
+	closed = append(closed, strings.FieldsFunc(old.Labels[labelClosed], func(r rune) bool { return r == '.' })...)
+	p.labels[labelClosed] = cmp.Or(strings.Join(distinct(closed), "."), Unset)
 	for _, h := range old.Hooks {
 		p.addHook([]byte(h.Manifest))
 	}

@@ -35,8 +35,8 @@ type stamp struct {
 	privileged bool
 	// behindLogin is true if only the gate may reach the pods.
 	behindLogin bool
-	// home is the current size of a workspace's home, or nil.
-	home *resource.Quantity
+	// sizes are those that a workspace's volume claims have now.
+	sizes map[string]*resource.Quantity
 	// memory is the default limit in Deployments and StatefulSets. Nil leaves it to the namespace.
 	memory *resource.Quantity
 	// class of the environment, or nil.
@@ -55,7 +55,6 @@ func stampOf(p v1alpha1.ReleaseParameters, m meta.RESTMapper) stamp {
 
 // all checks and stamps the objects, and returns their manifest.
 func (s stamp) all(objs []*unstructured.Unstructured) (manifest, error) {
-	objs = s.closeDoors(objs)
 	for _, obj := range objs {
 		if err := s.object(obj); err != nil {
 			return nil, err
@@ -102,7 +101,7 @@ func (s stamp) object(obj *unstructured.Unstructured) error {
 	if err := amounts.Check(obj.Object); err != nil {
 		return refuse("the chart wants %s with an amount that is out of bounds: %w", describe(obj), err)
 	}
-	if err := s.keepHome(obj); err != nil {
+	if err := s.keepSize(obj); err != nil {
 		return err
 	}
 	if err := s.classify(obj); err != nil {

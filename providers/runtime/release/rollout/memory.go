@@ -16,6 +16,11 @@ func OutOfMemory(pod corev1.Pod, c corev1.ContainerStatus) string {
 	if t := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated); t == nil || t.Reason != "OOMKilled" {
 		return ""
 	}
+	if limit, err := resource.ParseQuantity(pod.Annotations[names.AnnotationMemory]); err == nil && pod.Labels[names.LabelService] != "" {
+		twice := resource.NewQuantity(2*limit.Value(), resource.BinarySI)
+		return fmt.Sprintf("it ran out of its %s of memory: set memory: %s for %s in spec.services, or mem_limit: %dm in its compose file",
+			&limit, twice, pod.Labels[names.LabelService], twice.Value()>>20)
+	}
 	if pod.Labels[names.LabelComponent] == "" {
 		return "it ran out of memory: with spec.runtime, a larger spec.size.memory gives it more"
 	}

@@ -26,6 +26,9 @@ type Progress struct {
 	Done bool
 	// Pod is a running pod of a finished rollout, or nil.
 	Pod *corev1.Pod
+	// Running are all its pods that run, and Services is the status of each service.
+	Running  []corev1.Pod
+	Services []steading.ServiceStatus
 	// Facts are what is known of that pod's image. They are set if the rollout is done.
 	Facts *imagefacts.Facts
 	// Missing is true if workloads were deleted, or lack a mount. Deploying the same request again mends that.
@@ -43,6 +46,17 @@ type Progress struct {
 
 // Judge computes the rollout's progress, with the message of the pod or controller that blocks it.
 func (w Workloads) Judge(expected int, power steading.Power, now time.Time) (Progress, error) {
+	r, err := w.judge(expected, power, now)
+	if len(w.services) > 0 {
+		r.Services = w.Services(now)
+	}
+	if r.Done && len(w.services) > 0 {
+		r.Running = w.Running()
+	}
+	return r, err
+}
+
+func (w Workloads) judge(expected int, power steading.Power, now time.Time) (Progress, error) {
 	if n := len(w.deployments) + len(w.statefulSets); n < expected {
 		return Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: fmt.Sprintf("%d of %d workloads were deleted; they are made anew", expected-n, expected)}, nil
 	}
@@ -57,7 +71,8 @@ func (w Workloads) Judge(expected int, power steading.Power, now time.Time) (Pro
 		return Progress{Done: true, Pod: w.serving(), Facts: new(w.Facts())}, nil
 	}
 	for _, find := range []func(string, time.Time) (Progress, bool){
-		w.rejectedPods, w.unmountedVolumes, w.failedPods, w.unscheduledPods, w.uncheckedRuntime, w.pastDeadline,
+		w.rejectedPods, w.unmountedVolumes, w.failedServices, w.failedPods, w.unscheduledPods, w.uncheckedRuntime, w.pastDeadline,
+		w.startingServices,
 	} {
 		if r, found := find(waiting, now); found {
 			return r, nil
@@ -119,7 +134,7 @@ func rejectedPod(message string) Progress {
 var crashReasons = []string{"CrashLoopBackOff", "CreateContainerConfigError", "CreateContainerError", "RunContainerError", "StartError"}
 
 func (w Workloads) failedPods(string, time.Time) (Progress, bool) {
-	for _, pod := range w.upcoming() {
+	for _, pod := range podsOf(w.upcoming(), "") {
 		for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 			if c.State.Waiting == nil {
 				continue

@@ -14,42 +14,45 @@ import (
 )
 
 // Facts returns what the runtime's Deployment and its pods know of the image.
-func (w Workloads) Facts() imagefacts.Facts {
-	if len(w.deployments) == 0 {
+func (w Workloads) Facts() imagefacts.Facts { return w.FactsOf("") }
+
+// FactsOf is the same for a service.
+func (w Workloads) FactsOf(service string) imagefacts.Facts {
+	d := w.deploymentOf(service)
+	if d == nil {
 		return imagefacts.Facts{}
 	}
-	return imagefacts.Of(w.deployments[0].Annotations).With(w.missingVolumes())
+	return imagefacts.Of(d.Annotations).With(w.missingVolumes(service))
 }
 
-// missingVolumes returns the VOLUMEs that keep the runtime's pod from starting.
-func (w Workloads) missingVolumes() []string {
+// missingVolumes returns the VOLUMEs that keep the pod of a service, or for "" the runtime's, from starting.
+func (w Workloads) missingVolumes(service string) []string {
 	var all []string
-	for _, pod := range w.upcoming() {
+	for _, pod := range podsOf(w.upcoming(), service) {
 		report, _ := imagefacts.ReportOf(&pod)
 		all = append(all, report.Missing...)
 	}
 	return all
 }
 
-// unmountedVolumes asks for another deployment if a pod has found VOLUMEs that the Deployment does not know.
+// unmountedVolumes asks for another deployment if a pod has found VOLUMEs that its Deployment does not know.
 func (w Workloads) unmountedVolumes(waiting string, _ time.Time) (Progress, bool) {
-	missing := w.missingVolumes()
-	if len(missing) == 0 || len(w.deployments) == 0 {
-		return Progress{}, false
+	found := false
+	for _, d := range w.deployments {
+		missing, known := w.missingVolumes(d.Labels[names.LabelService]), imagefacts.Of(d.Annotations)
+		if slices.ContainsFunc(missing, func(v string) bool { return !slices.Contains(known.Volumes, v) }) {
+			return Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: "mounting the image's volumes " + strings.Join(missing, ", ")}, true
+		}
+		found = found || len(missing) > 0 // The pod is about to be replaced.
 	}
-	known := imagefacts.Of(w.deployments[0].Annotations)
-	if !slices.ContainsFunc(missing, func(v string) bool { return !slices.Contains(known.Volumes, v) }) {
-		// The pod is about to be replaced.
-		return Progress{Reason: steading.ReasonRollingOut, Message: waiting}, true
-	}
-	return Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: "mounting the image's volumes " + strings.Join(missing, ", ")}, true
+	return Progress{Reason: steading.ReasonRollingOut, Message: waiting}, found
 }
 
-// uncheckedRuntime detects a runtime that runs and does not pass its ready check.
+// uncheckedRuntime detects a runtime that runs, and has not ended its set-up or does not pass its ready check.
 func (w Workloads) uncheckedRuntime(_ string, now time.Time) (Progress, bool) {
 	for _, pod := range w.upcoming() {
 		i := slices.IndexFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.Name == names.RuntimeContainer })
-		if w.check == nil || i < 0 {
+		if w.check == nil && w.setup == 0 || i < 0 {
 			continue
 		}
 		c := pod.Status.ContainerStatuses[i]
@@ -58,9 +61,17 @@ func (w Workloads) uncheckedRuntime(_ string, now time.Time) (Progress, bool) {
 		}
 		// Most servers pass within moments, and a state in between would only delay Ready.
 		const moments = 2 * time.Second
-		ran, within := now.Sub(c.State.Running.StartedAt.Time), time.Duration(w.check.WithinSeconds)*time.Second
+		ran, within := now.Sub(c.State.Running.StartedAt.Time), w.setup
+		if w.check != nil {
+			within += time.Duration(w.check.WithinSeconds) * time.Second
+		}
 		switch {
-		case ran >= within:
+		case ran >= moments && w.check == nil: // The agent ends a step that takes too long.
+			return Progress{Reason: steading.ReasonSettingUp, Message: "running the set-up steps"}, true
+		case ran >= moments && ran < within && w.setup > 0:
+			message := fmt.Sprintf("waiting for the set-up steps, and then for the ready check (%s)", describe(*w.check))
+			return Progress{Reason: steading.ReasonSettingUp, Message: message, Recheck: within - ran}, true
+		case ran >= within && w.check != nil:
 			return Progress{Failing: true, Reason: steading.ReasonCheckFailing, Message: fmt.Sprintf(
 				"the runtime runs, but its ready check does not pass (%s): read its logs, correct spec.runtime.ready, or raise its withinSeconds",
 				describe(*w.check))}, true

@@ -62,7 +62,7 @@ func (w Workloads) unscheduledPods(waiting string, now time.Time) (Progress, boo
 		return Progress{}, false
 	}
 	c := scheduling(*pod)
-	r := Progress{Reason: steading.ReasonUnschedulable, Message: "no node takes the pod: " + c.Message}
+	r := Progress{Reason: steading.ReasonUnschedulable, Message: "no node takes the pod: " + afterthoughts.ReplaceAllString(c.Message, "")}
 	silent, patience := schedulingQuiet, cmp.Or(w.Patience, DefaultPatience)
 	switch {
 	case strings.Contains(c.Message, "unbound immediate PersistentVolumeClaims"):
@@ -80,6 +80,9 @@ func (w Workloads) unscheduledPods(waiting string, now time.Time) (Progress, boo
 	}
 	return r, true
 }
+
+// afterthoughts are what the scheduler adds to the cause, about the ways in which it could not make room.
+var afterthoughts = regexp.MustCompile(` (no new claims to deallocate|preemption: ).*`)
 
 var missingClaim = regexp.MustCompile(`persistentvolumeclaim "[^"]*" not found`)
 

@@ -29,6 +29,10 @@ type Workloads struct {
 	pods         []corev1.Pod
 	// check is the runtime's ready check, or nil.
 	check *steading.ReadyCheck
+	// services are those of the release.
+	services []steading.Service
+	// setup is the longest that the runtime's set-up steps may take together.
+	setup time.Duration
 	// Patience is how long a pod may be unschedulable. Zero means [DefaultPatience].
 	Patience time.Duration
 }
@@ -44,9 +48,12 @@ func Read(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters, po
 	if err := List(ctx, r, p, &deployments, &statefulSets); err != nil {
 		return Workloads{}, err
 	}
-	w := Workloads{}
+	w := Workloads{services: p.Workspace.GetStack().Services}
 	if p.Workspace != nil && p.Workspace.Runtime != nil {
 		w.check = p.Workspace.Runtime.Check()
+		for _, step := range p.Workspace.Runtime.Setup {
+			w.setup += step.Timeout()
+		}
 	}
 	for _, d := range deployments.Items {
 		if d.Annotations[ReleaseNameAnnotation] == p.ReleaseName {
@@ -136,9 +143,9 @@ func (w Workloads) upcoming() []corev1.Pod {
 	return out
 }
 
-// serving returns a running pod of the current rollout, or nil.
+// serving returns a running pod of the current rollout that is no service's, or nil.
 func (w Workloads) serving() *corev1.Pod {
-	for _, pod := range w.upcoming() {
+	for _, pod := range podsOf(w.upcoming(), "") {
 		if pod.Status.Phase == corev1.PodRunning {
 			return &pod
 		}

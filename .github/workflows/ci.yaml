@@ -1,0 +1,98 @@
+# Checks every change. A tag that passes is published and signed: contributing/releases.md.
+name: ci
+
+on:
+  pull_request:
+  push:
+    branches: [main]
+    tags: ["v*"]
+  schedule:
+    - cron: "17 4 * * 1" # Vulnerabilities become known without a change of ours.
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.event_name }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  test:
+    if: github.event_name != 'schedule'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    container:
+      # The tests run a real node, as root on Debian 12. Its containerd needs a /tmp that is no overlay.
+      image: golang:1.26-bookworm
+      options: --privileged --cgroupns=host --init --volume /tmp
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # The upgrade tests build earlier releases.
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: make lint-workflows
+      - run: .ci/run
+
+  vulnerabilities:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+          check-latest: true
+      - run: make vulncheck
+
+  release:
+    if: github.ref_type == 'tag'
+    needs: [test, vulnerabilities]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    permissions:
+      contents: write # the release and its files
+      packages: write # the registry
+      id-token: write # the identity that cosign signs with
+    env:
+      VERSION: ${{ github.ref_name }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+          check-latest: true
+          cache: false # Nothing that another run wrote goes into a release.
+      - uses: sigstore/cosign-installer@v3
+      - run: go install github.com/google/go-containerregistry/cmd/crane@v0.21.7
+      - name: Build
+        run: |
+          registry="ghcr.io/${GITHUB_REPOSITORY_OWNER,,}"
+          echo "REGISTRY=$registry" >>"$GITHUB_ENV"
+          make release REGISTRY="$registry" RELEASE_URL="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download"
+      - name: Push and sign
+        working-directory: dist/release
+        env:
+          TOKEN: ${{ github.token }}
+        run: |
+          crane auth login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
+          sh push.sh "$REGISTRY"
+          while read -r _ repository _ digest; do
+            cosign sign --yes "$REGISTRY/$repository@$digest"
+          done <artifacts.txt
+          cosign sign-blob --yes --bundle checksums.txt.bundle checksums.txt
+      - name: Publish
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          prerelease=false
+          if [[ $VERSION == *-* ]]; then prerelease=true; fi
+          gh release create "$VERSION" --verify-tag --prerelease="$prerelease" --notes-file dist/release/notes.md dist/release/*

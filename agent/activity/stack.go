@@ -1,0 +1,68 @@
+package activity
+
+import (
+	"net"
+	"slices"
+	"strconv"
+	"time"
+)
+
+// Inside is the traffic that an environment's services cause among themselves, which is no use of it.
+type Inside struct {
+	// Pods are the addresses of the environment's pods.
+	Pods []string
+	// Forwarded are the ports of this pod's 127.0.0.1 that lead to other services.
+	Forwarded []uint64
+}
+
+// Command is as [Command], and leaves that traffic out.
+func (in Inside) Command() []string {
+	command := append(Command(), in.Pods...)
+	for _, port := range in.Forwarded {
+		command = append(command, strconv.FormatUint(port, 10))
+	}
+	return command
+}
+
+// ParseInside reads the arguments that [Inside.Command] adds.
+func ParseInside(args []string) (in Inside) {
+	for _, arg := range args {
+		if port, err := strconv.ParseUint(arg, 10, 16); err == nil {
+			in.Forwarded = append(in.Forwarded, port)
+		} else {
+			in.Pods = append(in.Pods, arg)
+		}
+	}
+	return in
+}
+
+func (in Inside) has(peer net.IP, local, remote uint64) bool {
+	return slices.Contains(in.Pods, peer.String()) || peer.IsLoopback() && (slices.Contains(in.Forwarded, local) || slices.Contains(in.Forwarded, remote))
+}
+
+// A Member is one pod of an environment with services, at two moments.
+type Member struct {
+	Before, Now Sample
+	Check       Check
+}
+
+// UseOf returns the use of all pods together. The kernel counts connections without their peers, so short ones show only where the pods
+// have accepted more than they have opened.
+func UseOf(members []Member, elapsed time.Duration) (use Use) {
+	var accepted, explained uint64
+	for _, m := range members {
+		if m.Now.Accepted < m.Before.Accepted || m.Now.Dialed < m.Before.Dialed {
+			return Use{Connections: true} // As for a single container.
+		}
+		accepted += m.Now.Accepted - m.Before.Accepted
+		explained += m.Now.Dialed - m.Before.Dialed
+		if m.Check.Period > 0 && !m.Check.Command {
+			explained += uint64(elapsed/m.Check.Period) + 1 //nolint:gosec // Time does not go back.
+		}
+		own := m.Now.UseSince(m.Before, elapsed, m.Check)
+		use.Sessions, use.CPU = use.Sessions || own.Sessions, use.CPU || own.CPU
+		use.Connections = use.Connections || m.Before.Connections+m.Now.Connections+m.Now.Traces > 0
+	}
+	use.Connections = use.Connections || accepted > explained
+	return use
+}

@@ -1,0 +1,86 @@
+// Package service is what the agent does for the pods of spec.services: it waits for the services that come first, keeps the names that
+// the cluster's DNS cannot have, and runs a command once or as a named user.
+//
+// A pod has no token of the cluster, and may have no way to its API. So it learns of other services through DNS alone.
+package service
+
+import (
+	"encoding/json"
+	"fmt"
+
+	"github.com/steading-dev/steading/agent/volumes"
+)
+
+// Commands of the agent.
+const (
+	PrepareCommand = "prepare-service"
+	LinkCommand    = "link"
+	OnceCommand    = "once"
+	AsCommand      = "as"
+	RestCommand    = "rest"
+)
+
+// Paths in the containers.
+const (
+	// HomeMount is where the container that prepares has the home's whole volume.
+	HomeMount = "/.steading/home"
+	// HostsFile becomes /etc/hosts of the service's container.
+	HostsFile = "/.steading/hosts/hosts"
+	// OnceFolder keeps which change a command last completed.
+	OnceFolder = "/.steading/once"
+)
+
+// OwnFolder of the home's volume holds what services keep there.
+const OwnFolder = ".steading-services"
+
+// Variables that the agent reads.
+const (
+	// ChangeVariable identifies the change for which a command runs once.
+	ChangeVariable = "STEADING_CHANGE"
+	// ExpandVariable lists the variables that a ready check's command may name, separated by commas.
+	ExpandVariable = "STEADING_EXPAND"
+)
+
+// A Plan is what happens before a service starts, in the order of its fields.
+type Plan struct {
+	// Cloned identifies the repository and ref that this pod has just checked out.
+	Cloned string `json:"cloned,omitempty"`
+	// Kept are the paths that are mounted. Any other VOLUME of the image is reported, and the service does not start. Absent for the
+	// runtime, whose own preparation does that.
+	Kept *[]string `json:"kept,omitempty"`
+	// Fill are the folders that get the image's files while they are empty.
+	Fill []volumes.Folders `json:"fill,omitempty"`
+	// Clone is the value of Cloned to wait for.
+	Clone string `json:"clone,omitempty"`
+	// Wait are the services that come first.
+	Wait []Wait `json:"wait,omitempty"`
+	Link Link   `json:"link,omitzero"`
+}
+
+// A Wait is for a service's host name to resolve, and with Healthy for that one too.
+type Wait struct {
+	Host    string `json:"host"`
+	Healthy string `json:"healthy,omitempty"`
+}
+
+// A Link is what a pod keeps up while the service runs.
+type Link struct {
+	// Aliases by the host name that they stand for.
+	Aliases map[string][]string `json:"aliases,omitempty"`
+	// Local are the ports of 127.0.0.1, by the host name that they lead to.
+	Local map[string][]int32 `json:"local,omitempty"`
+}
+
+// Argument writes a [Plan] or a [Link] for the agent's command line.
+func Argument[T Plan | Link](v T) string {
+	raw, _ := json.Marshal(v) //nolint:errchkjson // Both hold only text and numbers.
+	return string(raw)
+}
+
+// Parse reads an [Argument].
+func Parse[T Plan | Link](argument string) (v T, _ error) {
+	if err := json.Unmarshal([]byte(argument), &v); err != nil {
+		return v, fmt.Errorf("cannot read the agent's order: %w", err)
+	}
+	return v, nil
+}

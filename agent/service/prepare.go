@@ -1,0 +1,62 @@
+//go:build linux
+
+package service
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+
+	"github.com/steading-dev/steading/agent/volumes"
+)
+
+// A Pod is what [Plan.Run] works in.
+type Pod struct {
+	// Home is where the home's whole volume is mounted.
+	Home   string
+	Mounts volumes.Mounts
+	Hosts  Hosts
+	DNS    DNS
+	Log    io.Writer
+}
+
+// Run carries the plan out, in the service's image and as root. It returns the VOLUMEs that the pod lacks, and has then done nothing.
+func (p Plan) Run(ctx context.Context, pod Pod) (missing []string, _ error) {
+	image := volumes.Job{Mounts: pod.Mounts, Log: pod.Log}
+	if p.Kept != nil {
+		if missing = image.Unmounted(*p.Kept); len(missing) > 0 {
+			return missing, nil
+		}
+	}
+	cloned := filepath.Join(pod.Home, OwnFolder, "cloned")
+	if p.Cloned != "" {
+		if err := os.MkdirAll(filepath.Dir(cloned), 0o755); err != nil { //nolint:gosec // It holds folders of any user.
+			return nil, err
+		}
+		if err := os.WriteFile(cloned, []byte(p.Cloned), 0o600); err != nil {
+			return nil, err
+		}
+	}
+	for _, f := range p.Fill {
+		if err := image.Fill(f); err != nil {
+			return nil, err
+		}
+	}
+	if p.Clone != "" {
+		_, _ = fmt.Fprintln(pod.Log, "waiting for the clone")
+		if err := until(ctx, func() bool { return holds(cloned, p.Clone) }); err != nil {
+			return nil, err
+		}
+	}
+	if err := pod.DNS.Await(ctx, p.Wait, pod.Log); err != nil {
+		return nil, err
+	}
+	return nil, p.Link.WriteHosts(ctx, pod.DNS, pod.Hosts)
+}
+
+func holds(file, text string) bool {
+	content, err := os.ReadFile(file) //nolint:gosec // Our own file.
+	return err == nil && string(content) == text
+}

@@ -1,0 +1,105 @@
+//go:build linux
+
+package setup
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"os/signal"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"time"
+)
+
+// recordFolder is in the home, so that a backup or a clone takes it along with what the steps made.
+const recordFolder = ".steading-setup"
+
+// grace is how long a step that is asked to end may take.
+const grace = 5 * time.Second
+
+// Main runs a plan's steps, and replaces the process with the command. It returns nil only if the container is being stopped.
+func Main(ctx context.Context, plan string, command []string) error {
+	var p Plan
+	if err := json.Unmarshal([]byte(plan), &p); err != nil {
+		return fmt.Errorf("cannot read the set-up steps: %w", err)
+	}
+	// Images name these as their stop signal.
+	ctx, restore := signal.NotifyContext(ctx, syscall.SIGTERM, syscall.SIGINT, syscall.SIGQUIT)
+	defer restore()
+	if err := p.Run(ctx, os.Stdout); ctx.Err() != nil {
+		return nil // A stop is no failure.
+	} else if err != nil {
+		return err
+	}
+	program, err := exec.LookPath(command[0])
+	if err == nil || errors.Is(err, exec.ErrDot) {
+		err = syscall.Exec(program, command, os.Environ()) //nolint:gosec // The claim's own command, in its own container.
+	}
+	return fmt.Errorf("cannot run the command: %w. Name a program that the image has in spec.runtime.command", err)
+}
+
+// Run runs the steps that are due, until one fails. The log is a file, so that a step may leave programs running that write to it.
+func (p Plan) Run(ctx context.Context, log *os.File) error {
+	for _, s := range p.Steps {
+		record, text := filepath.Join(p.Home, recordFolder, s.Name), fmt.Sprintf("%q\n", s.Command)
+		if done, _ := os.ReadFile(record); s.Once && string(done) == text { //nolint:gosec // The container's own file.
+			continue
+		}
+		_, _ = fmt.Fprintf(log, "steading: set-up step %s\n", s.Name)
+		if err := s.run(ctx, log); err != nil {
+			return fmt.Errorf("set-up step %s %w: read the log, and correct spec.runtime.setup", s.Name, err)
+		}
+		if !s.Once {
+			continue
+		}
+		if err := errors.Join(os.MkdirAll(filepath.Dir(record), 0o750), os.WriteFile(record, []byte(text), 0o600)); err != nil {
+			return fmt.Errorf("cannot record that set-up step %s is done: %w", s.Name, err)
+		}
+	}
+	return nil
+}
+
+func (s Step) run(ctx context.Context, log *os.File) error {
+	ctx, cancel := context.WithTimeout(ctx, time.Duration(s.Seconds)*time.Second)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, s.Command[0], s.Command[1:]...) //nolint:gosec // The claim's own command, in its own container.
+	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = folder(), log, log, grace
+	// Without a terminal of its own, a step that asks a question fails instead of waiting.
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
+	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGTERM) }
+	err := cmd.Run()
+	switch exit, exited := errors.AsType[*exec.ExitError](err); {
+	case err == nil:
+		return nil
+	case ctx.Err() != nil:
+		return fmt.Errorf("does not end within its timeoutSeconds, %d", s.Seconds)
+	case exited && exit.Exited():
+		return fmt.Errorf("exits with code %d", exit.ExitCode())
+	case exited:
+		return fmt.Errorf("is ended (%w), perhaps for lack of memory", err)
+	default:
+		return fmt.Errorf("cannot run (%w)", err)
+	}
+}
+
+// folder returns the clone, or "" for a working directory that is inside it or has to do.
+func folder() string {
+	clone := os.Getenv("STEADING_REPOSITORY")
+	if here, _ := os.Getwd(); strings.HasPrefix(here, clone+"/") {
+		return ""
+	}
+	return clone
+}
+
+// Pending reports whether the container's first process has yet to become the command. Proc is the root of the proc file system.
+func Pending(proc string) bool {
+	line, _ := os.ReadFile(filepath.Join(proc, "1", "cmdline")) //nolint:gosec // A fixed name.
+	args := strings.Split(string(line), "\x00")
+	// The container runtime's own program comes before the agent.
+	return len(args) > 1 && (filepath.Base(args[0]) == "agent" && args[1] == Command || filepath.Base(args[0]) == "runc" && args[1] == "init")
+}

@@ -1,0 +1,96 @@
+//go:build linux
+
+package setup
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func shell(name, script string) Step {
+	return Step{Name: name, Command: []string{"sh", "-c", script}, Seconds: 600}
+}
+
+func once(s Step) Step {
+	s.Once = true
+	return s
+}
+
+// start runs the steps as one start of a container does, and returns its log.
+func start(t *testing.T, home string, steps ...Step) (string, error) {
+	t.Helper()
+	log, err := os.Create(filepath.Join(t.TempDir(), "log"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer log.Close() //nolint:errcheck // It is read by its name.
+	failure := Plan{Home: home, Steps: steps}.Run(t.Context(), log)
+	text, err := os.ReadFile(log.Name())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.ReplaceAll(string(text), "steading: set-up step ", "#"), failure
+}
+
+func TestAStepRunsOnceForEachHomeAndCommand(t *testing.T) {
+	home, each := t.TempDir(), shell("each", "echo b >&2")
+	for i, run := range []struct{ home, script, want string }{
+		{home, "echo a; exit 1", "#seed\na\n"},
+		{home, "echo a; exit 1", "#seed\na\n"},
+		{home, "echo a", "#seed\na\n#each\nb\n"},
+		{home, "echo a", "#each\nb\n"},
+		{home, "echo c", "#seed\nc\n#each\nb\n"},
+		{t.TempDir(), "echo c", "#seed\nc\n#each\nb\n"},
+	} {
+		if log, _ := start(t, run.home, once(shell("seed", run.script)), each); log != run.want {
+			t.Errorf("start %d logs %q, want %q", i, log, run.want)
+		}
+	}
+}
+
+func TestAFailureNamesItsStep(t *testing.T) {
+	for want, step := range map[string]Step{
+		"step a exits with code 3":                       shell("a", "exit 3"),
+		"step a is ended (signal: killed)":               shell("a", "kill -9 $$"),
+		"step a cannot run":                              {Name: "a", Command: []string{"no-such-program"}, Seconds: 600},
+		"step a does not end within its timeoutSeconds,": {Name: "a", Command: []string{"sleep", "600"}, Seconds: 1},
+	} {
+		if _, err := start(t, t.TempDir(), step); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q", err, want)
+		}
+	}
+}
+
+func TestStepsStartInTheClone(t *testing.T) {
+	clone := t.TempDir()
+	inside := filepath.Join(clone, "web")
+	if err := os.Mkdir(inside, 0o700); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("STEADING_REPOSITORY", clone)
+	for from, want := range map[string]string{"/": clone, inside: inside} {
+		t.Chdir(from)
+		if log, err := start(t, t.TempDir(), shell("a", "pwd")); err != nil || log != "#a\n"+want+"\n" {
+			t.Errorf("from %s: %q, %v", from, log, err)
+		}
+	}
+}
+
+func TestPending(t *testing.T) {
+	for line, want := range map[string]bool{
+		"/.steading/bin/agent setup {} npm": true, "runc init": true, "/.steading/bin/agent init 30 npm": false, "npm setup": false, "": false,
+	} {
+		proc := t.TempDir()
+		if err := os.Mkdir(filepath.Join(proc, "1"), 0o700); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(filepath.Join(proc, "1", "cmdline"), []byte(strings.ReplaceAll(line, " ", "\x00")), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if got := Pending(proc); got != want {
+			t.Errorf("%q: %t", line, got)
+		}
+	}
+}

@@ -1,0 +1,88 @@
+//go:build linux
+
+package volumes
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"syscall"
+)
+
+// runtimeGroup is the fsGroup of the runtime's pod.
+const runtimeGroup = 65532
+
+// Unmounted returns the image's VOLUMEs that are none of the kept paths.
+func (j Job) Unmounted(kept []string) []string {
+	kept = j.allInImage(kept...)
+	return slices.DeleteFunc(slices.Clone(j.Mounts.Passing), func(p string) bool { return slices.Contains(kept, j.inImage(p)) })
+}
+
+// Fill gives an empty folder the image's files, owner and permissions, as docker does for a volume. The caller is root.
+//
+// Other services may have the folder mounted or fill it at the same time. So it is filled in place and under a lock, and a note beside
+// it tells a copy that was interrupted from a service's data.
+func (j Job) Fill(f Folders) error {
+	switch err := j.fillLocked(f); {
+	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):
+		return fmt.Errorf("the volume is too full for the image's files in %s: raise its size", f.Path)
+	case err != nil:
+		return fmt.Errorf("cannot fill the volume at %s from the image: %w", f.Path, err)
+	default:
+		return nil
+	}
+}
+
+func (j Job) fillLocked(f Folders) error {
+	root, err := os.Open(f.Volume)
+	if err != nil {
+		return err
+	}
+	defer root.Close() //nolint:errcheck // Only read. This also ends the lock.
+	// Some network file systems have no locks.
+	_ = syscall.Flock(int(root.Fd()), syscall.LOCK_EX)
+	// The kubelet changes the permissions of all files of a volume whose root does not look like this, once the runtime mounts it.
+	if info, err := root.Stat(); err == nil && root.Chown(-1, runtimeGroup) == nil {
+		_ = root.Chmod(info.Mode() | 0o770 | fs.ModeSetgid)
+	}
+	folder := filepath.Join(f.Volume, f.Folder)
+	note := filepath.Join(filepath.Dir(folder), ".filling-"+url.PathEscape(filepath.Base(folder)))
+	if !exists(folder) {
+		// Without a folder of the image to go by, it is open to whichever user the service has.
+		err := errors.Join(makeParent(folder), os.Mkdir(folder, 0o700), os.Chmod(folder, 0o777)) //nolint:gosec // See above.
+		if err != nil {
+			return err
+		}
+		_ = os.Chown(folder, -1, os.Getgid())
+	}
+	from := j.inImage(f.Path)
+	original, err := os.Stat(from)
+	if f.Path == "" || err != nil || !original.IsDir() || !empty(folder) && !holdsText(note, f.Path) {
+		return nil // The image has nothing there.
+	}
+	mounts := slices.DeleteFunc(j.allInImage(j.Mounts.Others...), func(m string) bool { return within(from, m) || m == "/" })
+	// The plan leaves out what an interrupted copy has brought.
+	p, err := newPlan(from, folder, mounts, nil)
+	if err != nil {
+		return err
+	}
+	if len(p.copy) > 0 {
+		_, _ = fmt.Fprintf(j.Log, "copying %d files and folders (%s) from %s of the image\n", len(p.copy), amount(p.bytes), f.Path)
+	}
+	if err := errors.Join(os.WriteFile(note, []byte(f.Path), 0o600), os.RemoveAll(note+".file")); err != nil {
+		return err
+	}
+	if err := errors.Join(p.apply(folder, note+".file"), likeInImage(folder, original)); err != nil {
+		return err
+	}
+	return os.Remove(note)
+}
+
+func holdsText(file, text string) bool {
+	content, err := os.ReadFile(file) //nolint:gosec // Our own file.
+	return err == nil && string(content) == text
+}

@@ -1,0 +1,81 @@
+package names
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+// Annotations of an Environment that kubectl steading up has written.
+const (
+	// AnnotationProject names the compose project that it comes from.
+	AnnotationProject = "steading.dev/project"
+	// AnnotationUpBy names the user who created it.
+	AnnotationUpBy = "steading.dev/up-by"
+)
+
+// LabelComposeOf names the environment, on the Secrets that kubectl steading up has written for it.
+const LabelComposeOf = "steading.dev/compose-of"
+
+// ComposeSecret names the Secret with the secret values and the files of an environment's compose file.
+func ComposeSecret(environment string) string { return environment + ".compose" }
+
+// ComposeRuntimeSecret names the Secret with the secret variables of its runtime.
+func ComposeRuntimeSecret(environment string) string { return environment + ".compose-runtime" }
+
+// ComposeEnvironment is the default name of a project's environment.
+func ComposeEnvironment(project string) string { return labelFor(project, 42, false) }
+
+// ComposeService is the name in the claim of a compose file's service. It differs from those that are taken.
+func ComposeService(service string, taken func(string) bool) string {
+	text := service
+	if name := labelFor(text, 30, false); name[0] < 'a' {
+		text = "s-" + text
+	}
+	return labelFor(text, 30, taken(labelFor(text, 30, false)))
+}
+
+// ComposeVolume is the name in the claim of a compose file's volume or folder. It depends on nothing else, so that the data is found again.
+func ComposeVolume(source string) string {
+	return labelFor(source, 40, !plainVolume.MatchString(source)) // Or db_data and db-data would be one volume.
+}
+
+// ComposePort names a port of the service that becomes the runtime.
+func ComposePort(port int32) string { return "port-" + strconv.Itoa(int(port)) }
+
+// ComposeVariableKey is the key in [ComposeSecret] of a service's variable.
+func ComposeVariableKey(service, variable string) string { return "env." + service + "." + variable }
+
+// ComposeFileKey is the key in [ComposeSecret] of a file, by its path in the repository or its name in the compose file.
+func ComposeFileKey(source string) string { return "file." + labelFor(source, 100, true) }
+
+// ComposeRevision is the key of a later value. Revision 0 is the key itself.
+func ComposeRevision(key string, revision int) string {
+	if revision == 0 {
+		return key
+	}
+	return strconv.Itoa(revision) + "." + key
+}
+
+// IsComposeRevision reports whether a candidate is a revision of a key.
+func IsComposeRevision(candidate, key string) bool {
+	return strings.TrimPrefix(strings.TrimLeft(candidate, "0123456789"), ".") == key
+}
+
+var (
+	notInLabel  = regexp.MustCompile(`[^a-z0-9]+`)
+	plainVolume = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
+)
+
+// labelFor makes a DNS label of any text. It ends in a hash of the text if it has to be unique, or would be too long or empty.
+func labelFor(text string, most int, unique bool) string {
+	label := strings.Trim(notInLabel.ReplaceAllString(strings.ToLower(text), "-"), "-")
+	if !unique && label != "" && len(label) <= most {
+		return label
+	}
+	sum := sha256.Sum256([]byte(text))
+	hash := hex.EncodeToString(sum[:3])
+	return strings.TrimPrefix(strings.TrimSuffix(label[:min(len(label), most-len(hash)-1)], "-")+"-"+hash, "-")
+}

@@ -1,0 +1,52 @@
+package names
+
+// Labels of what spec.services is made of.
+const (
+	// LabelService names the service, on its Deployment, its pods and its Services.
+	LabelService = "steading.dev/service"
+	// LabelVolume names the entry of spec.volumes, on its volume claim.
+	LabelVolume = "steading.dev/volume"
+)
+
+// ServiceContainer runs a service's command, and has the agent. For a service with once it is an init container.
+const ServiceContainer = "service"
+
+// Further parts of the pods of an environment with services.
+const (
+	// LinkContainer keeps a pod's aliases and local ports.
+	LinkContainer = "link"
+	// HostsVolume holds a pod's /etc/hosts.
+	HostsVolume = "hosts"
+	// RuntimeWaitContainer is the runtime's init container that fills its mounts, and waits for services.
+	RuntimeWaitContainer = "services"
+	// AnnotationNeeds on a service's Deployment lists the Deployments that have to run for it to start, separated by spaces.
+	AnnotationNeeds = "steading.dev/needs"
+	// AnnotationMemory on a service's pod is its memory limit, for those who see no pod's spec.
+	AnnotationMemory = "steading.dev/memory"
+)
+
+// ServiceStore is what a backup calls a service's store, among those of the runtime.
+func ServiceStore(service, store string) string {
+	if store == service {
+		return service
+	}
+	return service + "-" + store
+}
+
+// ServiceWorkload is a service's Deployment.
+func ServiceWorkload(tenant, service string) string { return Release(tenant) + "-service-" + service }
+
+// ServiceSettings is the Secret with a service's variables and files.
+func ServiceSettings(tenant, service string) string { return Release(tenant) + "-settings-" + service }
+
+// ServiceHost resolves to the pod of a service, or of the runtime, from the moment that it has an address.
+func ServiceHost(service string) string { return service }
+
+// HealthyHost resolves only while the newest pod of a service, or of the runtime, is ready.
+func HealthyHost(service string) string { return RuntimeContainer + "-healthy-" + service }
+
+// VolumeClaim is the volume claim of an entry of spec.volumes.
+func VolumeClaim(tenant, volume string) string { return Release(tenant) + "-" + PodVolume(volume) }
+
+// PodVolume is what pods and backups call that volume.
+func PodVolume(volume string) string { return "volume-" + volume }

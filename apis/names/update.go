@@ -1,0 +1,16 @@
+package names
+
+import "time"
+
+// AnnotationUpdate on an Environment has the registries asked, and the available updates made, once for each new value.
+const AnnotationUpdate = "steading.dev/update"
+
+// UpdateExport is the TenantExport that precedes an update of an environment.
+func UpdateExport(environment string, at time.Time) string {
+	return environment + at.UTC().Format("-update-20060102-150405")
+}
+
+// UpdateRestore is the TenantRestore that follows a failed update. It has at most 63 characters.
+func UpdateRestore(environment string, at time.Time) string {
+	return environment + at.UTC().Format("-back-20060102-150405")
+}

@@ -1,0 +1,261 @@
+package v1alpha1
+
+import (
+	"fmt"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// An Updater watches the registries for an environment that has an update policy, and says which builds it should run. It takes one
+// update at a time through its steps. The function deploys what the status asks for, and reports the outcome in the spec.
+//
+// +kubebuilder:object:root=true
+// +kubebuilder:subresource:status
+// +kubebuilder:resource:scope=Namespaced,categories={crossplane,managed,steading,runtime}
+// +kubebuilder:printcolumn:name="READY",type="string",JSONPath=".status.conditions[?(@.type=='Ready')].status"
+// +kubebuilder:printcolumn:name="SYNCED",type="string",JSONPath=".status.conditions[?(@.type=='Synced')].status"
+// +kubebuilder:printcolumn:name="STEP",type="string",JSONPath=".status.atProvider.attempt.step"
+// +kubebuilder:printcolumn:name="AGE",type="date",JSONPath=".metadata.creationTimestamp"
+type Updater struct {
+	metav1.TypeMeta   `json:",inline"`
+	metav1.ObjectMeta `json:"metadata,omitempty"`
+
+	Spec   UpdaterSpec   `json:"spec"`
+	Status UpdaterStatus `json:"status,omitempty"`
+}
+
+// UpdaterSpec is the desired state of an Updater.
+type UpdaterSpec struct {
+	xpv2.ManagedResourceSpec `json:",inline"`
+
+	// ForProvider is what to keep up to date.
+	ForProvider UpdaterParameters `json:"forProvider"`
+}
+
+// UpdaterParameters are a claim's update policies, and how its environment does.
+type UpdaterParameters struct {
+	// Identity of the environment.
+	Identity Identity `json:"identity"`
+	// Claim that the Updater serves.
+	Claim ClaimReference `json:"claim"`
+	// Targets in the order in which they are updated.
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=17
+	Targets []UpdateTarget `json:"targets"`
+	// PullSecretRef names the tenant's pull Secret in steading-system.
+	// +optional
+	PullSecretRef *steading.LocalSecretReference `json:"pullSecretRef,omitempty"`
+	// Request is the claim's annotation steading.dev/update.
+	// +optional
+	Request string `json:"request,omitempty"`
+	// OnMachine is true if the environment runs on a machine, which backups do not reach.
+	// +optional
+	OnMachine bool `json:"onMachine,omitempty"`
+	// ReadyWithinSeconds is that of the runtime's ready check, which also judges the updates of components. Absent: there is no check.
+	// +optional
+	ReadyWithinSeconds int32 `json:"readyWithinSeconds,omitempty"`
+	// Report on the step of the attempt in the status. Absent while there is nothing to tell.
+	// +optional
+	Report *UpdateReport `json:"report,omitempty"`
+}
+
+// An UpdateTarget is the runtime or a component, with its policy.
+type UpdateTarget struct {
+	// Component by name. Absent for the runtime.
+	// +optional
+	Component string `json:"component,omitempty"`
+	// Claimed is the image or version in the claim. With another, the updates begin anew.
+	Claimed string `json:"claimed"`
+	// From is the build that the claim names.
+	From steading.Build `json:"from"`
+	// Ran is the digest with which a node runs the claim's tag. It is absent once a digest is pinned.
+	// +optional
+	Ran string `json:"ran,omitempty"`
+	// Source is Image for runtime.image, DefaultImage or Chart.
+	Source UpdateSource `json:"source"`
+	// Repository to ask, with its host. Absent until the operator's rules have allowed it.
+	// +optional
+	Repository string `json:"repository,omitempty"`
+	// Settings is a digest of the target's part of the claim. After a change, a build that has failed is tried again.
+	Settings string `json:"settings"`
+	// Policy as the claim has it.
+	Policy steading.UpdatePolicy `json:"policy"`
+}
+
+// UpdateSource says what a target's repository holds.
+// +kubebuilder:validation:Enum=Image;DefaultImage;Chart
+type UpdateSource string
+
+// Sources of updates.
+const (
+	SourceImage        UpdateSource = "Image"
+	SourceDefaultImage UpdateSource = "DefaultImage"
+	SourceChart        UpdateSource = "Chart"
+)
+
+// An UpdateReport says how the environment does with what a step has asked for.
+type UpdateReport struct {
+	// Step is the attempt's number and step, so that a late report is not taken for the next step.
+	Step string `json:"step"`
+	// Outcome in a word.
+	Outcome UpdateOutcome `json:"outcome"`
+	// Message says what is wrong.
+	// +optional
+	Message string `json:"message,omitempty"`
+}
+
+// UpdateOutcome is how a target and the runtime do.
+// +kubebuilder:validation:Enum=Serves;Stopped;Failing;Failed;Refused
+type UpdateOutcome string
+
+// Outcomes of a step.
+const (
+	// OutcomeServes means that both are ready.
+	OutcomeServes UpdateOutcome = "Serves"
+	// OutcomeStopped means that the environment does not run.
+	OutcomeStopped UpdateOutcome = "Stopped"
+	// OutcomeFailing means that one of them does not work, and may recover.
+	OutcomeFailing UpdateOutcome = "Failing"
+	// OutcomeFailed means that the target's build was deployed and given up.
+	OutcomeFailed UpdateOutcome = "Failed"
+	// OutcomeRefused means that the target's build was never deployed, so it has touched no data.
+	OutcomeRefused UpdateOutcome = "Refused"
+)
+
+// UpdaterStatus is the observed state of an Updater.
+type UpdaterStatus struct {
+	xpv2.ManagedResourceStatus `json:",inline"`
+
+	// AtProvider is what should run, and what is newer.
+	// +optional
+	AtProvider UpdaterObservation `json:"atProvider,omitempty"`
+}
+
+// UpdaterObservation is all that is remembered of an environment's updates.
+type UpdaterObservation struct {
+	// Request is the last one for which the registries were asked.
+	// +optional
+	Request string `json:"request,omitempty"`
+	// Parts has an entry for each target whose repository was asked.
+	// +optional
+	// +listType=atomic
+	Parts []UpdatedPart `json:"parts,omitempty"`
+	// Attempts counts the updates that were due.
+	// +optional
+	Attempts int64 `json:"attempts,omitempty"`
+	// Attempt is the update under way.
+	// +optional
+	Attempt *UpdateAttempt `json:"attempt,omitempty"`
+}
+
+// Part returns what is remembered of a component, or of the runtime for "". It is nil if the claim has named something else since.
+func (o *UpdaterObservation) Part(component, claimed string) *UpdatedPart {
+	for i := range o.Parts {
+		if p := &o.Parts[i]; p.Component == component && p.Claimed == claimed {
+			return p
+		}
+	}
+	return nil
+}
+
+// Wanted returns the build that a part should have now.
+func (o *UpdaterObservation) Wanted(p *UpdatedPart) steading.Build {
+	if a := o.Attempt; a != nil && a.Component == p.Component && a.Step == StepTrying {
+		return a.To
+	}
+	return p.Build
+}
+
+// An UpdatedPart is what is remembered of a target.
+type UpdatedPart struct {
+	steading.PartUpdate `json:",inline"`
+
+	// Requested is true until the update that a request has asked for is over.
+	// +optional
+	Requested bool `json:"requested,omitempty"`
+	// Failure of the last attempt.
+	// +optional
+	Failure *UpdateFailure `json:"failure,omitempty"`
+}
+
+// An UpdateFailure keeps a build from being tried again.
+type UpdateFailure struct {
+	// Build that has failed.
+	Build steading.Build `json:"build"`
+	// Settings of the target at that time.
+	Settings string `json:"settings"`
+	// Message says why, and what became of the data.
+	Message string `json:"message"`
+	// RetryAt is set if the build was not to blame.
+	// +optional
+	RetryAt *metav1.Time `json:"retryAt,omitempty"`
+}
+
+// An UpdateAttempt takes one target to a newer build, or back.
+type UpdateAttempt struct {
+	// Component by name. Absent for the runtime.
+	// +optional
+	Component string `json:"component,omitempty"`
+	// To is the newer build.
+	To steading.Build `json:"to"`
+	// Step that it has reached.
+	Step UpdateStep `json:"step"`
+	// Export is the TenantExport with the data from before. Absent: there is none.
+	// +optional
+	Export string `json:"export,omitempty"`
+	// StartBy is the end of the window, after which the export must not begin.
+	// +optional
+	StartBy *metav1.Time `json:"startBy,omitempty"`
+	// Restore is the TenantRestore that brings that data back.
+	// +optional
+	Restore string `json:"restore,omitempty"`
+	// ServesSince is when the newer build last became ready.
+	// +optional
+	ServesSince *metav1.Time `json:"servesSince,omitempty"`
+	// FailingSince is when it first did not work.
+	// +optional
+	FailingSince *metav1.Time `json:"failingSince,omitempty"`
+	// Why it goes back.
+	// +optional
+	Why string `json:"why,omitempty"`
+}
+
+// GoesBack reports whether there is an attempt, and the environment has to stay stopped until it has its data back.
+func (a *UpdateAttempt) GoesBack() bool {
+	return a != nil && (a.Step == StepStopping || a.Step == StepRestoring)
+}
+
+// StepID identifies the present step for an [UpdateReport]. It is empty without an attempt.
+func (o *UpdaterObservation) StepID() string {
+	if o.Attempt == nil {
+		return ""
+	}
+	return fmt.Sprintf("%d/%s", o.Attempts, o.Attempt.Step)
+}
+
+// UpdateStep is how far an attempt is.
+// +kubebuilder:validation:Enum=Waiting;Exporting;Trying;Stopping;Restoring
+type UpdateStep string
+
+// Steps of an attempt, in order. The last two follow a failure, if there is an export.
+const (
+	StepWaiting   UpdateStep = "Waiting"
+	StepExporting UpdateStep = "Exporting"
+	StepTrying    UpdateStep = "Trying"
+	StepStopping  UpdateStep = "Stopping"
+	StepRestoring UpdateStep = "Restoring"
+)
+
+// UpdaterList is a list of Updaters.
+//
+// +kubebuilder:object:root=true
+type UpdaterList struct {
+	metav1.TypeMeta `json:",inline"`
+	metav1.ListMeta `json:"metadata,omitempty"`
+	Items           []Updater `json:"items"`
+}
+
+func init() { SchemeBuilder.Register(&Updater{}, &UpdaterList{}) }

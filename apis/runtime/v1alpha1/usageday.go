@@ -1,0 +1,123 @@
+package v1alpha1
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// A UsageDay holds what a tenant's environments reserved and used on one day of UTC. provider-runtime derives it from usage events and
+// samples, and keeps a copy in the tenant's namespace. A day without either has no object: what was last held goes on.
+//
+// +kubebuilder:object:root=true
+// +kubebuilder:resource:scope=Namespaced
+// +kubebuilder:printcolumn:name="TENANT",type="string",JSONPath=".spec.tenant"
+// +kubebuilder:printcolumn:name="START",type="string",JSONPath=".spec.start"
+type UsageDay struct {
+	metav1.TypeMeta   `json:",inline"`
+	metav1.ObjectMeta `json:"metadata,omitempty"`
+
+	// Spec is the day's record.
+	Spec UsageDaySpec `json:"spec"`
+}
+
+// UsageDaySpec is the record of a day.
+type UsageDaySpec struct {
+	// Tenant by name.
+	Tenant string `json:"tenant"`
+	// TenantUID is the UID of the Tenant. Empty: a tenant that was gone before events carried one.
+	// +optional
+	TenantUID types.UID `json:"tenantUID,omitempty"`
+	// TenantCreated is when the Tenant was created, if that is known.
+	// +optional
+	TenantCreated *metav1.Time `json:"tenantCreated,omitempty"`
+	// Start of the day.
+	Start metav1.Time `json:"start"`
+	// Reservations that occur on this day. Environments refer to them by number, from 1.
+	// +optional
+	// +listType=atomic
+	Reservations []Reservation `json:"reservations,omitempty"`
+	// Environments that existed on this day.
+	// +optional
+	// +listType=atomic
+	Environments []EnvironmentDay `json:"environments,omitempty"`
+}
+
+// A Reservation is what an environment holds for a time.
+type Reservation struct {
+	// Stopped is whether the environment is stopped meanwhile.
+	// +optional
+	Stopped bool `json:"stopped,omitempty"`
+	// MilliCPU is the CPU, in thousandths of a core.
+	// +optional
+	MilliCPU int64 `json:"milliCPU,omitempty"`
+	// Memory in bytes.
+	// +optional
+	Memory int64 `json:"memory,omitempty"`
+	// Storage in bytes.
+	// +optional
+	Storage int64 `json:"storage,omitempty"`
+	// ExtendedResources by name, such as nvidia.com/gpu.
+	// +optional
+	ExtendedResources map[string]int64 `json:"extendedResources,omitempty"`
+}
+
+// An EnvironmentDay is one environment's part of a day.
+type EnvironmentDay struct {
+	// Name of the environment.
+	Name string `json:"name"`
+	// UID of its composite.
+	UID types.UID `json:"uid"`
+	// Context it ran on.
+	// +optional
+	Context string `json:"context,omitempty"`
+	// Held is the number of the reservation that it had when the day began. Absent: it did not exist.
+	// +optional
+	Held int `json:"held,omitempty"`
+	// Changes during the day, in order.
+	// +optional
+	// +listType=atomic
+	Changes []ReservationChange `json:"changes,omitempty"`
+	// Used sums the day's samples. Absent: there were none.
+	// +optional
+	Used *SampledUse `json:"used,omitempty"`
+}
+
+// A ReservationChange begins another reservation.
+type ReservationChange struct {
+	// Second of the day.
+	Second int64 `json:"second"`
+	// Holds is the number of the reservation. Absent: the environment is gone.
+	// +optional
+	Holds int `json:"holds,omitempty"`
+}
+
+// SampledUse sums the samples of an environment.
+type SampledUse struct {
+	// Quarters has a bit for each quarter of an hour that began with a sample. Midnight is the lowest bit of the first byte.
+	Quarters []byte `json:"quarters"`
+	// Sum of the samples.
+	Sum Use `json:"sum"`
+	// Peak has the highest CPU and the highest memory of the samples.
+	Peak Use `json:"peak"`
+}
+
+// Use is CPU and memory that is really used.
+type Use struct {
+	// MilliCPU is the CPU, in thousandths of a core.
+	// +kubebuilder:validation:Minimum=0
+	MilliCPU int64 `json:"milliCPU"`
+	// Memory is the working set, in bytes.
+	// +kubebuilder:validation:Minimum=0
+	Memory int64 `json:"memory"`
+}
+
+// UsageDayList is a list of usage days.
+//
+// +kubebuilder:object:root=true
+type UsageDayList struct {
+	metav1.TypeMeta `json:",inline"`
+	metav1.ListMeta `json:"metadata,omitempty"`
+	Items           []UsageDay `json:"items"`
+}
+
+func init() { SchemeBuilder.Register(&UsageDay{}, &UsageDayList{}) }

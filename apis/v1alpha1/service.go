@@ -1,0 +1,403 @@
+package v1alpha1
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/util/intstr"
+)
+
+// Limits of spec.services. The markers on the fields repeat the counts.
+const (
+	// MostServices is how many services an environment may have.
+	MostServices = 32
+	// MostVolumes is how many volumes its services may have together.
+	MostVolumes = 32
+	// MostServiceVariables is how many variables one service may have.
+	MostServiceVariables = 256
+	// MostServiceFiles is how many files one service may have.
+	MostServiceFiles = 128
+	// MostServiceBytes limits spec.services as JSON, and also what the runtime and all services take from Secrets and ConfigMaps.
+	MostServiceBytes = 256 << 10
+)
+
+// DefaultVolumeSize is the size of a volume that states none.
+const DefaultVolumeSize Bytes = "2Gi"
+
+// Bytes is an amount with a unit, such as 256Mi or 2Gi. It is text, since the rules that bound a quantity cost too much in a list.
+// +kubebuilder:validation:MaxLength=12
+// +kubebuilder:validation:Pattern=`^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$`
+type Bytes string
+
+// Quantity returns the amount, or nil if there is none.
+func (b Bytes) Quantity() *resource.Quantity {
+	q, err := resource.ParseQuantity(string(b))
+	if err != nil {
+		return nil
+	}
+	return &q
+}
+
+// A Service is a container beside the runtime, as a service of a compose file is. It answers to its name on every port.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.ready.port) || has(self.ready.command) || has(self.ports) && size(self.ports) > 0",message="ready has no port to check; set ready.port, or add one to ports"
+// +kubebuilder:validation:XValidation:rule="!self.?once.orValue(false) || !has(self.ready) && !has(self.stores)",message="a service that runs once has neither a ready check nor stores; remove them, or once"
+type Service struct {
+	// Name of the service, and its host name in the environment. A name with _ or a dot belongs in aliases.
+	// +kubebuilder:validation:MaxLength=30
+	// +kubebuilder:validation:Pattern=`^[a-z]([-a-z0-9]*[a-z0-9])?$`
+	// +kubebuilder:validation:XValidation:rule="self != 'devops' && !self.startsWith('devops-') && !self.startsWith('steading-')",message="devops, and what begins with devops- or steading-, are names of the platform's own objects; choose another"
+	Name string `json:"name"`
+
+	// Image to run, from a registry that the operator allows. Each VOLUME that it declares and mounts does not name is kept on the home's volume.
+	// +kubebuilder:validation:MaxLength=512
+	// +kubebuilder:validation:XValidation:rule="self.matches('^([a-z0-9]+([.-]+[a-z0-9]+)*:[0-9]+/)?[a-z0-9]+(([._]|__|-+|/)[a-z0-9]+)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?(@sha256:[0-9a-f]{64})?$')",message="write an image as node:22 or ghcr.io/acme/shop:1.2, with its name in lower case and without https://"
+	Image string `json:"image"`
+
+	// Command replaces the image's entrypoint. Here, in args and in ready.command, $(NAME) stands for the variable NAME if that has from
+	// in env. All else is passed as written. Default: the image's.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=128
+	// +kubebuilder:validation:items:MaxLength=16384
+	Command []string `json:"command,omitempty"`
+
+	// Args are the command's arguments. Default: the image's, or none if command is set.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=128
+	// +kubebuilder:validation:items:MaxLength=16384
+	Args []string `json:"args,omitempty"`
+
+	// WorkingDir is the absolute path in which the command starts. Default: the image's.
+	// +optional
+	// +kubebuilder:validation:MaxLength=255
+	// +kubebuilder:validation:Pattern=`^/`
+	WorkingDir string `json:"workingDir,omitempty"`
+
+	// User that runs the command, as docker takes it: 1000, 1000:1000 or postgres. Default: the image's.
+	// +optional
+	// +kubebuilder:validation:MaxLength=65
+	// +kubebuilder:validation:Pattern=`^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$`
+	User string `json:"user,omitempty"`
+
+	// Env are its variables. They override those of envFrom. Default: none.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=256
+	Env []ServiceVariable `json:"env,omitempty"`
+
+	// EnvFrom are Secrets or ConfigMaps of the tenant's namespace whose keys become variables. Later ones override earlier ones. Changed
+	// data restart the services that use them. Default: none.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	EnvFrom []VariablesFrom `json:"envFrom,omitempty"`
+
+	// Ports are the TCP ports that expose.services and localhost can reach. The first is the default. Within the environment every
+	// port answers, listed or not. Default: none.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=32
+	// +kubebuilder:validation:items:Minimum=1
+	// +kubebuilder:validation:items:Maximum=65535
+	Ports []int32 `json:"ports,omitempty"`
+
+	// Ready is the check that decides whether the service is healthy, and whether a change is rolled back. It never restarts the service.
+	// Default: the service is healthy while it runs.
+	// +optional
+	Ready *ReadyCheck `json:"ready,omitempty"`
+
+	// Once runs the command to its end, once for each change of the service, as for a migration. If it fails it is tried again, and the
+	// deployment fails. Default false: the command is restarted whenever it ends.
+	// +optional
+	Once bool `json:"once,omitempty"`
+
+	Links `json:",inline"`
+
+	// Files of settings, read-only. Changed content restarts the service. Default: none.
+	// +optional
+	// +listType=map
+	// +listMapKey=path
+	// +kubebuilder:validation:MaxItems=128
+	Files []File `json:"files,omitempty"`
+
+	// Share says how much of the size the service gets beside the others, unless it sets cpu and memory: Small for a proxy, Medium, or
+	// Large for a database. status.services has the amounts. Default: Large with stores, or else Medium.
+	// +optional
+	Share ServiceShare `json:"share,omitempty"`
+
+	// CPU is its limit, in cores (2) or millicores (500m). At least 50m are given. Default: by its share.
+	// +optional
+	// +kubebuilder:validation:XIntOrString
+	// +kubebuilder:validation:MaxLength=10
+	// +kubebuilder:validation:Pattern=`^[0-9]{1,6}([.][0-9]{1,3}|m)?$`
+	CPU *intstr.IntOrString `json:"cpu,omitempty"`
+
+	// Memory is its limit, such as 512Mi. At least 64Mi are given. Default: by its share.
+	// +optional
+	Memory Bytes `json:"memory,omitempty"`
+
+	// Stores say how to back up its databases, such as [{name: db, recipe: postgres}]. Their data has to be on a volume of mounts; with
+	// several, the store's volumes names those that the dump replaces. Leave out workload, container and service. Default: its volumes are copied as they are.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=4
+	Stores []Store `json:"stores,omitempty"`
+
+	// Init is as spec.runtime.init.
+	// +optional
+	Init *bool `json:"init,omitempty"`
+
+	// Terminal gives the command a terminal and an open standard input, which keeps a shell from exiting. Default false.
+	// +optional
+	Terminal bool `json:"terminal,omitempty"`
+
+	// StopTimeoutSeconds is how long its processes may take to end, before they are killed. Default: 10.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=600
+	StopTimeoutSeconds int32 `json:"stopTimeoutSeconds,omitempty"`
+
+	// ShmSize is the size of /dev/shm. What is written there counts as the service's memory. Default: 64Mi.
+	// +optional
+	ShmSize Bytes `json:"shmSize,omitempty"`
+}
+
+// Links tie a service, or the runtime, to the environment's services and volumes.
+type Links struct {
+	// Aliases are further host names at which the services and the runtime reach it, such as root_db. Default: none.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MaxLength=128
+	// +kubebuilder:validation:items:Pattern=`^[A-Za-z0-9_][A-Za-z0-9_.-]*$`
+	Aliases []string `json:"aliases,omitempty"`
+
+	// DependsOn are the services that it waits for at each start. Default: none.
+	// +optional
+	// +listType=map
+	// +listMapKey=service
+	// +kubebuilder:validation:MaxItems=32
+	DependsOn []Dependency `json:"dependsOn,omitempty"`
+
+	// Localhost names services whose ports also answer at its 127.0.0.1, as if they shared a network. Default: none.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MaxLength=30
+	Localhost []string `json:"localhost,omitempty"`
+
+	// Mounts are its volumes, and its folders of the clone. Default: none.
+	// +optional
+	// +listType=map
+	// +listMapKey=path
+	// +kubebuilder:validation:MaxItems=32
+	Mounts []Mount `json:"mounts,omitempty"`
+}
+
+// A Dependency is a service that has to come first.
+type Dependency struct {
+	// Service by its name. The runtime is called devops.
+	// +kubebuilder:validation:MaxLength=30
+	Service string `json:"service"`
+	// Until is Started, Healthy (it passes its ready check) or Completed (it has once, and has ended well). Default: Started, or
+	// Completed for a service with once.
+	// +optional
+	Until DependencyCondition `json:"until,omitempty"`
+}
+
+// DependencyCondition is what a service waits for.
+// +kubebuilder:validation:Enum=Started;Healthy;Completed
+type DependencyCondition string
+
+// Conditions of a dependency.
+const (
+	UntilStarted   DependencyCondition = "Started"
+	UntilHealthy   DependencyCondition = "Healthy"
+	UntilCompleted DependencyCondition = "Completed"
+)
+
+// A Mount puts a volume, a part of the clone, or a folder in memory at a path.
+//
+// +kubebuilder:validation:XValidation:rule="(has(self.volume) ? 1 : 0) + (has(self.source) ? 1 : 0) + (self.?temporary.orValue(false) ? 1 : 0) == 1",message="set one of volume, source and temporary"
+// +kubebuilder:validation:XValidation:rule="!has(self.subPath) || has(self.volume)",message="subPath is a folder of a volume; for a folder of the clone, write it in source"
+type Mount struct {
+	// Path in the container.
+	// +kubebuilder:validation:MaxLength=255
+	// +kubebuilder:validation:Pattern=`^(/[^/:\x00-\x1f]+)+$`
+	Path string `json:"path"`
+	// Volume of spec.volumes. Several services may mount it. While it is empty, it is filled with the files that the image has at path.
+	// +optional
+	// +kubebuilder:validation:MaxLength=40
+	Volume string `json:"volume,omitempty"`
+	// SubPath is a folder or file within the volume. Default: all of it.
+	// +optional
+	// +kubebuilder:validation:MaxLength=255
+	SubPath string `json:"subPath,omitempty"`
+	// Source is a folder or file of the clone of spec.repository, such as backend, or "." for all of it.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=255
+	Source string `json:"source,omitempty"`
+	// Temporary is an empty folder in memory, as docker's tmpfs.
+	// +optional
+	Temporary bool `json:"temporary,omitempty"`
+	// ReadOnly forbids writing there. Default false.
+	// +optional
+	ReadOnly bool `json:"readOnly,omitempty"`
+}
+
+// A Volume holds data of services. It outlives stops, and its own removal from the claim.
+type Volume struct {
+	// Name of the volume.
+	// +kubebuilder:validation:MaxLength=40
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	Name string `json:"name"`
+	// Size, which counts in spec.size.storage. It can grow where the storage class allows that, and never shrinks. Default: 2Gi.
+	// +optional
+	Size Bytes `json:"size,omitempty"`
+}
+
+// A ServiceVariable is a variable of a service's processes.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.value) || !has(self.from)",message="set either value or from"
+type ServiceVariable struct {
+	// Name of the variable. Names that begin with STEADING_ are the platform's.
+	// +kubebuilder:validation:MaxLength=128
+	// +kubebuilder:validation:Pattern=`^[A-Za-z_][A-Za-z0-9_.-]*$`
+	Name string `json:"name"`
+	// Value that is not secret, passed as written. Default: empty.
+	// +optional
+	// +kubebuilder:validation:MaxLength=16384
+	Value string `json:"value,omitempty"`
+	// From is the key that holds the value.
+	// +optional
+	From *KeyReference `json:"from,omitempty"`
+}
+
+// A File of settings.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.content) || !has(self.from)",message="set either content or from"
+type File struct {
+	// Path in the container.
+	// +kubebuilder:validation:MaxLength=255
+	// +kubebuilder:validation:Pattern=`^(/[^/:\x00-\x1f]+)+$`
+	Path string `json:"path"`
+	// Content that is not secret. Default: empty.
+	// +optional
+	// +kubebuilder:validation:MaxLength=65536
+	Content string `json:"content,omitempty"`
+	// From is the key that holds the content, which may be binary.
+	// +optional
+	From *KeyReference `json:"from,omitempty"`
+	// Executable lets everybody run the file. Default false.
+	// +optional
+	Executable bool `json:"executable,omitempty"`
+}
+
+// A KeyReference names a key of a Secret or ConfigMap in the tenant's namespace.
+type KeyReference struct {
+	VariablesFrom `json:",inline"`
+
+	// Key in the object.
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[-._A-Za-z0-9]+$`
+	Key string `json:"key"`
+}
+
+// ServiceShare is a service's weight in the split of the size.
+// +kubebuilder:validation:Enum=Small;Medium;Large
+type ServiceShare string
+
+// Shares of a service.
+const (
+	ShareSmall  ServiceShare = "Small"
+	ShareMedium ServiceShare = "Medium"
+	ShareLarge  ServiceShare = "Large"
+)
+
+// ServiceStatus is what is true of a service.
+type ServiceStatus struct {
+	// Name of the service.
+	Name string `json:"name"`
+	// State in a word.
+	State ServiceState `json:"state"`
+	// Message says what the service waits for or why it failed. Absent when all is well.
+	// +optional
+	Message string `json:"message,omitempty"`
+	// CPU is its part of the size. Absent until it was admitted.
+	// +optional
+	CPU *resource.Quantity `json:"cpu,omitempty"`
+	// Memory is its part of the size. Absent until it was admitted.
+	// +optional
+	Memory *resource.Quantity `json:"memory,omitempty"`
+}
+
+// ServiceState is where a service stands.
+// +kubebuilder:validation:Enum=Pending;Waiting;Starting;Running;Completed;Stopped;Failed
+type ServiceState string
+
+// States of a service.
+const (
+	// ServicePending is not admitted or not deployed yet.
+	ServicePending ServiceState = "Pending"
+	// ServiceWaiting waits for a service that it depends on.
+	ServiceWaiting ServiceState = "Waiting"
+	// ServiceStarting is being pulled or started, does not pass its ready check yet, or has once and has not ended.
+	ServiceStarting ServiceState = "Starting"
+	// ServiceRunning runs, and passes its ready check.
+	ServiceRunning ServiceState = "Running"
+	// ServiceCompleted has once, and has ended well.
+	ServiceCompleted ServiceState = "Completed"
+	// ServiceStopped is scaled to zero on purpose.
+	ServiceStopped ServiceState = "Stopped"
+	// ServiceFailed cannot be pulled, crashes, or has not passed its ready check in time.
+	ServiceFailed ServiceState = "Failed"
+)
+
+// ServicesAlone reports whether the environment consists of services, without a runtime.
+func (s EnvironmentSpec) ServicesAlone() bool {
+	return len(s.Services) > 0 && s.Version == "" && (s.Runtime == nil || s.Runtime.Image == "")
+}
+
+// Check returns the service's ready check with its defaults, or nil.
+func (s Service) Check() *ReadyCheck {
+	r := Runtime{Ready: s.Ready}
+	if len(s.Ports) > 0 {
+		r.Ports = []Port{{Port: s.Ports[0]}}
+	}
+	return r.Check()
+}
+
+// References lists the Secrets and ConfigMaps that the service names, each once.
+func (s Service) References() []VariablesFrom {
+	var all []VariablesFrom
+	add := func(key *KeyReference) {
+		if key != nil && !slices.Contains(all, key.VariablesFrom) {
+			all = append(all, key.VariablesFrom)
+		}
+	}
+	for _, from := range s.EnvFrom {
+		add(&KeyReference{VariablesFrom: from})
+	}
+	for _, v := range s.Env {
+		add(v.From)
+	}
+	for _, f := range s.Files {
+		add(f.From)
+	}
+	return all
+}
+
+// MountedVolumes returns the names of the volumes that the service mounts, sorted and each once.
+func (s Service) MountedVolumes() (all []string) {
+	for _, m := range s.Mounts {
+		if m.Volume != "" {
+			all = append(all, m.Volume)
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}

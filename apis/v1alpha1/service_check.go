@@ -1,0 +1,229 @@
+package v1alpha1
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// runtimeName stands for the runtime among the services.
+const runtimeName = "devops"
+
+// hostLabel matches the names that the cluster's DNS can have.
+var hostLabel = regexp.MustCompile(`^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$`)
+
+// InClusterDNS reports whether an alias can be the name of a Kubernetes Service. DNS ignores case.
+func InClusterDNS(alias string) bool { return hostLabel.MatchString(strings.ToLower(alias)) }
+
+// Members returns the services and, as a service called devops, the runtime. It is empty without services and volumes.
+func (s EnvironmentSpec) Members() []Service {
+	if s.ServicesAlone() || len(s.Services)+len(s.Volumes) == 0 {
+		return s.Services
+	}
+	r := cmp.Or(s.Runtime, &Runtime{})
+	runtime := Service{Name: runtimeName, Image: r.Image, Ready: r.Ready, Links: r.Links}
+	for _, p := range r.Ports {
+		runtime.Ports = append(runtime.Ports, p.Port)
+	}
+	return append(slices.Clone(s.Services), runtime)
+}
+
+// Linked reports whether a member's pod needs a second container: for local ports, or for aliases that the cluster's DNS cannot have.
+func (s Service) Linked(members []Service) bool {
+	return len(s.Localhost) > 0 || slices.ContainsFunc(members, func(m Service) bool {
+		return slices.ContainsFunc(m.Aliases, func(alias string) bool { return !InClusterDNS(alias) })
+	})
+}
+
+// ServiceProblems lists what is wrong with the services and volumes beyond what the API server checks, each with its remedy.
+func (s EnvironmentSpec) ServiceProblems(tenant string) []string {
+	c := serviceCheck{spec: s, tenant: tenant, members: s.Members(), hosts: map[string]string{}}
+	if raw, err := json.Marshal(s.Services); err == nil && len(raw) > MostServiceBytes {
+		return []string{fmt.Sprintf("spec.services has %d KiB, and may have %d: move files to a ConfigMap", len(raw)>>10, MostServiceBytes>>10)}
+	}
+	c.runtime()
+	for _, m := range c.members {
+		c.hosts[m.Name] = m.Name
+	}
+	for _, m := range c.members {
+		for _, check := range []func(Service){c.names, c.order, c.localhost, c.mounts, c.variables, c.stores} {
+			check(m)
+		}
+	}
+	for _, m := range c.members {
+		if circle := c.circle([]string{m.Name}, map[string]bool{}); circle != nil {
+			return append(c.problems, fmt.Sprintf("services wait for each other (%s): remove one from dependsOn", strings.Join(circle, ", ")))
+		}
+	}
+	return c.problems
+}
+
+type serviceCheck struct {
+	spec    EnvironmentSpec
+	tenant  string
+	members []Service
+	// hosts has the member that answers to each name.
+	hosts    map[string]string
+	problems []string
+}
+
+func (c *serviceCheck) refuse(m Service, format string, args ...any) {
+	who := "service " + m.Name
+	if m.Name == runtimeName {
+		who = "spec.runtime"
+	}
+	c.problems = append(c.problems, who+": "+fmt.Sprintf(format, args...))
+}
+
+func (c *serviceCheck) member(name string) (Service, bool) {
+	if i := slices.IndexFunc(c.members, func(m Service) bool { return m.Name == name }); i >= 0 {
+		return c.members[i], true
+	}
+	return Service{}, false
+}
+
+func (c *serviceCheck) runtime() {
+	r, runtime := c.spec.Runtime, Service{Name: runtimeName}
+	if c.spec.ServicesAlone() && c.spec.Docker.Enabled {
+		c.problems = append(c.problems, "the docker sidecar needs a runtime: set spec.runtime.image, or turn spec.docker off")
+	}
+	if r == nil {
+		return
+	}
+	home := cmp.Or(cmp.Or(r.Home, &HomeVolume{}).Path, "/home/steading")
+	if slices.ContainsFunc(r.Mounts, func(m Mount) bool { return m.Path == home }) {
+		c.refuse(runtime, "%s is its home and a mount: remove the mount, or set another home.path", home)
+	}
+	if c.spec.ServicesAlone() {
+		// The home holds the clone, and the VOLUMEs of images.
+		rest := *r
+		rest.Home = nil
+		if raw, err := json.Marshal(rest); err == nil && string(raw) != "{}" {
+			c.refuse(runtime, "nothing would run: set its image, or leave only home")
+		}
+	}
+	if len(c.members) == 0 && len(r.Aliases)+len(r.DependsOn)+len(r.Localhost)+len(r.Mounts) > 0 {
+		c.refuse(runtime, "aliases, dependsOn, localhost and mounts need spec.services or spec.volumes: add those, or remove these")
+	}
+}
+
+func (c *serviceCheck) names(m Service) {
+	// A service with ports has the Service <tenant>-<name>, as these have.
+	r := cmp.Or(c.spec.Runtime, &Runtime{})
+	taken := slices.ContainsFunc(c.spec.Components, func(o Component) bool { return o.Name == m.Name }) ||
+		len(m.Ports) > 0 && (slices.ContainsFunc(r.Ports, func(p Port) bool { return p.Name == m.Name }) || m.Name == "mcp" && r.Image == "" && !c.spec.ServicesAlone())
+	if taken && m.Name != runtimeName {
+		c.refuse(m, "a component or a port of the runtime has the same name: rename one")
+	}
+	for i, written := range append([]string{m.Name}, m.Aliases...) {
+		host := strings.ToLower(written)
+		rest, prefixed := strings.CutPrefix(host, c.tenant+"-")
+		other, exists := c.member(rest)
+		switch owner := cmp.Or(c.hosts[host], m.Name); {
+		case owner != m.Name:
+			c.refuse(m, "%s answers to %s too: remove that alias", owner, written)
+		case prefixed && exists && len(other.Ports) > 0, i > 0 && (strings.HasPrefix(host, "steading-") || strings.HasPrefix(host, runtimeName+"-") || host == "localhost"):
+			c.refuse(m, "the name %s is the platform's: choose another", written)
+		}
+		c.hosts[host] = cmp.Or(c.hosts[host], m.Name)
+	}
+}
+
+func (c *serviceCheck) order(m Service) {
+	for _, d := range m.DependsOn {
+		switch other, exists := c.member(d.Service); {
+		case !exists:
+			c.refuse(m, "it depends on %s, which is no service: correct dependsOn", d.Service)
+		case d.Until == UntilCompleted && !other.Once:
+			c.refuse(m, "it waits until %s has completed, which never ends: set once there, or wait until it is Healthy", d.Service)
+		case d.Until == UntilHealthy && other.Once:
+			c.refuse(m, "it waits until %s is healthy, which runs once: wait until it is Completed", d.Service)
+		}
+	}
+}
+
+// circle returns a chain of dependencies that leads from the trail's last service back to its first, or nil.
+func (c *serviceCheck) circle(trail []string, seen map[string]bool) []string {
+	m, _ := c.member(trail[len(trail)-1])
+	for _, d := range m.DependsOn {
+		next := append(slices.Clone(trail), d.Service)
+		if d.Service == trail[0] {
+			return next
+		}
+		if !seen[d.Service] {
+			seen[d.Service] = true
+			if found := c.circle(next, seen); found != nil {
+				return found
+			}
+		}
+	}
+	return nil
+}
+
+func (c *serviceCheck) localhost(m Service) {
+	taken := slices.Clone(m.Ports)
+	for _, name := range m.Localhost {
+		other, _ := c.member(name)
+		if len(other.Ports) == 0 {
+			c.refuse(m, "localhost names %s, which is no service with ports: list its ports, or correct the name", name)
+		}
+		for _, port := range other.Ports {
+			if slices.Contains(taken, port) {
+				c.refuse(m, "port %d of %s is taken on localhost: remove it from the ports of one", port, name)
+			}
+			taken = append(taken, port)
+		}
+	}
+}
+
+func (c *serviceCheck) mounts(m Service) {
+	var paths []string
+	for _, f := range m.Files {
+		paths = append(paths, f.Path)
+	}
+	for _, mount := range m.Mounts {
+		inner := cmp.Or(mount.Source, mount.SubPath)
+		switch {
+		case slices.Contains(paths, mount.Path):
+			c.refuse(m, "%s is a file and a mount: remove one", mount.Path)
+		case mount.Volume != "" && !slices.ContainsFunc(c.spec.Volumes, func(v Volume) bool { return v.Name == mount.Volume }):
+			c.refuse(m, "there is no volume %s: add it to spec.volumes", mount.Volume)
+		case mount.Source != "" && c.spec.Repository == nil:
+			c.refuse(m, "%s is a part of the clone, and there is none: set spec.repository", mount.Path)
+		case path.IsAbs(inner) || slices.Contains(strings.Split(inner, "/"), ".."):
+			c.refuse(m, "%s leads out of its volume or clone: write a relative path without two dots", inner)
+		}
+		paths = append(paths, mount.Path)
+	}
+	for _, p := range paths {
+		if p != path.Clean(p) || strings.HasPrefix(p+"/", "/.steading/") {
+			c.refuse(m, "nothing can be mounted at %s: write a plain path outside /.steading", p)
+		}
+	}
+}
+
+func (c *serviceCheck) variables(m Service) {
+	for _, v := range m.Env {
+		if strings.HasPrefix(v.Name, "STEADING_") {
+			c.refuse(m, "variables that begin with STEADING_ are set by the platform: rename %s", v.Name)
+		}
+	}
+}
+
+func (c *serviceCheck) stores(m Service) {
+	mounted := m.MountedVolumes()
+	for _, s := range m.Stores {
+		switch {
+		case len(mounted) == 0:
+			c.refuse(m, "store %s needs its data on a volume: add one to mounts", s.Name)
+		case s.Workload != "" || s.Container != "" || s.Service != "":
+			c.refuse(m, "store %s is the service's own: remove its workload, container and service", s.Name)
+		case len(s.Volumes) == 0 && len(mounted) > 1, slices.ContainsFunc(s.Volumes, func(v string) bool { return !slices.Contains(mounted, v) }):
+			c.refuse(m, "a backup leaves out the volumes that store %s replaces: list those of %s in its volumes", s.Name, strings.Join(mounted, ", "))
+		}
+	}
+}

@@ -1,0 +1,44 @@
+package v1alpha1
+
+import (
+	"cmp"
+	"time"
+)
+
+// A SetupStep is a command that prepares the runtime.
+type SetupStep struct {
+	// Name of the step, in the log and in messages.
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9][A-Za-z0-9_.-]*$`
+	Name string `json:"name"`
+	// Command that has to exit with 0. It runs without a shell, and is passed as written.
+	// +listType=atomic
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=32
+	// +kubebuilder:validation:items:MaxLength=4096
+	Command []string `json:"command"`
+	// When is EachStart or Once. Once is for a step whose results are in the home: it runs until it has succeeded for this home, and
+	// again when its command changes. Default: EachStart.
+	// +optional
+	When SetupTime `json:"when,omitempty"`
+	// TimeoutSeconds is how long the step may take before it is killed and has failed. Default: 900.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=7200
+	TimeoutSeconds int32 `json:"timeoutSeconds,omitempty"`
+}
+
+// SetupTime says how often a step runs.
+// +kubebuilder:validation:Enum=EachStart;Once
+type SetupTime string
+
+// Times of a step.
+const (
+	SetupEachStart SetupTime = "EachStart"
+	SetupOnce      SetupTime = "Once"
+)
+
+// Timeout is TimeoutSeconds, or its default.
+func (s SetupStep) Timeout() time.Duration {
+	return time.Duration(cmp.Or(s.TimeoutSeconds, 900)) * time.Second
+}

@@ -1,0 +1,146 @@
+package install
+
+import (
+	"context"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"helm.sh/helm/v3/pkg/chart"
+	"helm.sh/helm/v3/pkg/chartutil"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/dynamic"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	builder "github.com/steading-dev/steading/package/build"
+	"github.com/steading-dev/steading/package/setup"
+)
+
+const (
+	withPackages = "packages: {install: true}\n"
+	planID       = "v1 ConfigMap crossplane-system steading-setup"
+)
+
+// hook returns the objects of the chart's hook, and its plan.
+func hook(t *testing.T, c *chart.Chart, values string) (objects map[string]any, plan setup.Plan) {
+	t.Helper()
+	files, err := renderFiles(c, values)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if objects, err = byIdentity([]byte(files["steading/templates/setup.yaml"])); err != nil {
+		t.Fatal(err)
+	}
+	text, _, _ := unstructured.NestedString(objects, planID, "data", "plan.json")
+	if err := yaml.UnmarshalStrict([]byte(text), &plan); err != nil {
+		t.Fatal(err)
+	}
+	return objects, plan
+}
+
+func TestThePlanNamesWhatTheBuilderPublishes(t *testing.T) {
+	for _, registry := range []string{public, "10.0.0.7:5000/a.b/c_d/e", "steading.internal", "docker.io/acme", "r.io/" + strings.Repeat("long/", 9) + "x"} {
+		o, c := options(registry, "v0.3.0"), loadChart(t)
+		c.Metadata.Annotations = map[string]string{"steading.dev/built-for": registry, "steading.dev/flat": strconv.FormatBool(o.Registry == "docker.io")}
+		_, plan := hook(t, c, withPackages+"registry: "+registry)
+		var got []string
+		for _, p := range plan.Packages {
+			folder := strings.TrimSuffix(path.Base(p.Source), ":"+c.AppVersion())
+			got = append(got, folder)
+			if name, err := o.InstalledName(folder); err != nil || p.Kind != "Configuration" && p.Name != name {
+				t.Errorf("%s is named %s, and Crossplane would name it %s: %v", p.Source, p.Name, name, err)
+			}
+		}
+		if want := append(slices.Sorted(slices.Values(processes(t))), "configuration-steading"); !slices.Equal(got, want) {
+			t.Errorf("the plan has %q, want %q", got, want)
+		}
+		example, err := builder.Settings(o)
+		var want struct{ Spec map[string]any }
+		if err != nil || yaml.Unmarshal([]byte(example), &want) != nil {
+			t.Fatal(err)
+		}
+		want.Spec["gate"] = map[string]any{}
+		if diff := cmp.Diff(want.Spec, plan.Settings[0].Defaults); diff != "" {
+			t.Errorf("%s: -make settings, +chart:\n%s", registry, diff)
+		}
+	}
+}
+
+func TestThePackagesComeOnRequest(t *testing.T) {
+	c := loadChart(t)
+	// Null is what --reuse-values makes of values that an earlier chart lacked.
+	for _, values := range []string{"", "{packages: null, settings: null}"} {
+		if objects, _ := hook(t, c, values); len(objects) > 0 {
+			t.Errorf("%q: the chart has a hook", values)
+		}
+	}
+	if _, err := renderFiles(c, "settings: {runtime: {gate: {}}}"); err == nil || !strings.Contains(err.Error(), "packages.install=true") {
+		t.Errorf("settings that nobody would apply: got %v", err)
+	}
+	objects, plan := hook(t, c, `{registry: copies.internal/s, packages: {install: true, pullSecrets: [login]}, settings: {backup: {maxPause: 1m}},
+ login: {url: "https://login.example.com", issuer: i, clientID: c, clientSecretName: s}}`)
+	runtimeChart, err := chartutil.LoadChartfile("../../package/charts/runtime/Chart.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	all := oneLine(t, objects) + oneLine(t, plan)
+	for _, want := range []string{
+		"rewriteImage: prefix: copies.internal/s/", "image: copies.internal/s/setup:v", "imagePullSecrets: - name: login", "pullSecrets: - login",
+		"source: " + public + "/provider-runtime:v", "agentImage: copies.internal/s/agent", "loginURL: https://login.example.com",
+		"repository: copies.internal/s/charts/runtime version: " + runtimeChart.Version, "given: maxPause: 1m provider: backup",
+	} {
+		if !strings.Contains(all, want) {
+			t.Errorf("want %q in:\n%s", want, all)
+		}
+	}
+}
+
+// runHook does what the chart's Job would, with its account and rights: KWOK runs no pod. test/release runs the Job itself.
+func (s *site) runHook(t *testing.T, values string, edit func(*setup.Plan)) error {
+	t.Helper()
+	objects, plan := hook(t, s.pullChart(t), withPackages+values)
+	for _, o := range objects {
+		fields, _ := o.(map[string]any)
+		if u := (&unstructured.Unstructured{Object: fields}); u.GetKind() != "Job" {
+			s.apply(t, u)
+			defer func() { _ = s.plane.Client().Delete(t.Context(), u) }()
+		}
+	}
+	config := s.plane.Config()
+	config.Impersonate.UserName = "system:serviceaccount:crossplane-system:steading-setup"
+	edit(&plan)
+	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
+	defer cancel()
+	return setup.Setup{Client: dynamic.NewForConfigOrDie(config), Say: func(line string) { t.Log(line) }}.Run(ctx, plan)
+}
+
+// takeOver moves the packages that were installed by hand to the chart's version, and gives the platform its settings.
+func (s *site) takeOver(t *testing.T) {
+	t.Helper()
+	elsewhere := func(p *setup.Plan) {
+		p.Packages[len(p.Packages)-1].Source = s.registry + "/other/configuration-steading:v0.1.0"
+	}
+	if err := s.runHook(t, "", elsewhere); err == nil || !strings.Contains(err.Error(), "was installed from "+s.registry) {
+		t.Errorf("a chart of another registry: got %v", err)
+	}
+	if err := s.runHook(t, "settings: {runtime: {dnsPolicy: never}}", func(*setup.Plan) {}); err == nil || !strings.Contains(err.Error(), "spec.dnsPolicy") {
+		t.Errorf("a wrong setting: got %v", err)
+	}
+	config := &runtimev1.ClusterProviderConfig{}
+	for _, allowed := range []string{"docker.io/library", "ghcr.io/acme"} {
+		if err := s.runHook(t, "settings: {runtime: {allowedImages: ["+allowed+"]}}", func(*setup.Plan) {}); err != nil {
+			t.Fatal(err)
+		}
+		err := s.plane.Client().Get(t.Context(), client.ObjectKey{Name: "default"}, config)
+		if err != nil || !slices.Equal(config.Spec.AllowedImages, []string{allowed}) || config.Spec.CanonicalImage != s.registry+"/devops" {
+			t.Errorf("the settings are %+v: %v", config.Spec, err)
+		}
+	}
+	s.waitHealthy(t, mirror, versions[0])
+}

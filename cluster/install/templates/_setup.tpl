@@ -1,0 +1,53 @@
+{{- /* The version of the runtime chart, and of the images agent, gate and unit. It is no value, which --reuse-values would keep. */ -}}
+{{- define "steading.runtimeChartVersion" -}}0.3.0{{- end -}}
+
+{{- /* The settings of a new platform, by provider. */ -}}
+{{- define "steading.defaults" -}}
+{{- $registry := .Values.registry -}}
+{{- $flat := eq (index .Chart.Annotations "steading.dev/flat") "true" -}}
+runtime:
+  runtimeChart:
+    repository: {{ $registry }}/{{ ternary "runtime-chart" "charts/runtime" $flat }}
+    version: {{ include "steading.runtimeChartVersion" . }}
+  canonicalImage: {{ $registry }}/devops
+  {{- if ne $registry (index .Chart.Annotations "steading.dev/built-for") }}
+  agentImage: {{ $registry }}/agent
+  {{- end }}
+  allowedImages: [docker.io/library]
+  components:
+  - prefix: {{ $registry }}{{ ternary "" "/components" $flat }}
+  gate: { {{- with (.Values.login | default dict).url }}loginURL: {{ quote . }}{{ end -}} }
+forgejo:
+  runnerImage: code.forgejo.org/forgejo/runner:12
+{{- end -}}
+
+{{- /* The plan of package/setup. The Configuration comes last, and finds its dependencies under the names that Crossplane would give them. */ -}}
+{{- define "steading.plan" -}}
+{{- $builtFor := index .Chart.Annotations "steading.dev/built-for" -}}
+{{- $packages := list -}}
+{{- range list "function-steading" "provider-backup" "provider-engine" "provider-forgejo" "provider-runtime" "configuration-steading" -}}
+{{- $kind := splitList "-" . | first | title -}}
+{{- $name := append (splitList "/" $builtFor | rest) . | join "-" | replace "." "-" | trunc 63 | replace "_" "" | trimAll "-" -}}
+{{- $source := printf "%s/%s:%s" $builtFor . $.Chart.AppVersion -}}
+{{- $packages = append $packages (dict "kind" $kind "name" (ternary . $name (eq $kind "Configuration")) "source" $source) -}}
+{{- end -}}
+{{- $defaults := include "steading.defaults" . | fromYaml -}}
+{{- $settings := list -}}
+{{- range list "runtime" "forgejo" "engine" "backup" -}}
+{{- $given := get ($.Values.settings | default dict) . | default dict -}}
+{{- if or $given (hasKey $defaults .) -}}
+{{- $settings = append $settings (dict "provider" . "defaults" (get $defaults . | default dict) "given" $given) -}}
+{{- end -}}
+{{- end -}}
+{{ toPrettyJson (dict "packages" $packages "pullSecrets" (.Values.packages.pullSecrets | default list) "settings" $settings) }}
+{{- end -}}
+
+{{- /* The metadata of a hook's object. Its rights exist only while it runs. */ -}}
+{{- define "steading.hook" -}}
+name: steading-setup
+labels: {app.kubernetes.io/part-of: steading}
+annotations:
+  helm.sh/hook: post-install,post-upgrade,post-rollback
+  helm.sh/hook-weight: {{ quote . }}
+  helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+{{- end -}}

@@ -1,0 +1,23 @@
+# Tells kustomize which fields of Steading's claims name a Secret or a ConfigMap, so that they follow the names that it generates.
+nameReference:
+- kind: Secret
+  version: v1
+  fieldSpecs:
+  - {group: steading.dev, kind: Environment, path: spec/components/valuesFrom/name}
+  - {group: steading.dev, kind: Environment, path: spec/runtime/envFrom/name}
+  - {group: steading.dev, kind: Environment, path: spec/services/envFrom/name}
+  - {group: steading.dev, kind: Environment, path: spec/services/env/from/name}
+  - {group: steading.dev, kind: Environment, path: spec/services/files/from/name}
+  - {group: steading.dev, kind: Environment, path: spec/from/keySecretRef/name}
+  - {group: steading.dev, kind: Environment, path: spec/repository/secretRef/name}
+  - {group: steading.dev, kind: Context, path: spec/credentials/secretRef/name}
+  - {group: steading.dev, kind: RunnerPool, path: spec/forgejo/tokenSecretRef/name}
+  - {group: steading.dev, kind: Tenant, path: spec/registry/pullSecretRef/name}
+- kind: ConfigMap
+  version: v1
+  fieldSpecs:
+  - {group: steading.dev, kind: Environment, path: spec/components/valuesFrom/name}
+  - {group: steading.dev, kind: Environment, path: spec/runtime/envFrom/name}
+  - {group: steading.dev, kind: Environment, path: spec/services/envFrom/name}
+  - {group: steading.dev, kind: Environment, path: spec/services/env/from/name}
+  - {group: steading.dev, kind: Environment, path: spec/services/files/from/name}

@@ -1,0 +1,27 @@
+# An application with a migration and a database. preview.yaml runs it for each pull request.
+name: shop
+services:
+  web:
+    build: .
+    ports: ["3000:3000"]
+    environment: &database
+      DATABASE_URL: postgres://postgres:${DB_PASSWORD:?}@db/postgres
+    healthcheck:
+      test: [CMD, curl, -fs, "http://localhost:3000/healthz"]
+    depends_on:
+      migrate: {condition: service_completed_successfully}
+  migrate:
+    build: .
+    command: npm run migrate
+    environment: *database
+    depends_on:
+      db: {condition: service_healthy}
+  db:
+    image: postgres:17
+    environment:
+      POSTGRES_PASSWORD: ${DB_PASSWORD:?}
+    volumes: ["data:/var/lib/postgresql/data"]
+    healthcheck:
+      test: [CMD, pg_isready, -h, localhost]
+volumes:
+  data:

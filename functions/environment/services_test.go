@@ -1,0 +1,54 @@
+package environment
+
+import (
+	"slices"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+func TestServicesAloneRunExposeNothingAndKeepTheirVolumes(t *testing.T) {
+	spec := steading.EnvironmentSpec{
+		Type: steading.TypeRuntime, State: steading.StateRunning, Expose: mcp(),
+		Services: []steading.Service{{Name: "web", Image: "nginx", Ports: []int32{80}}}, Volumes: []steading.Volume{{Name: "data"}},
+	}
+	l := begin(t, spec)
+	edit(t, l.in, placement, func(p *runtimev1.Placement) {
+		exposable(p)
+		p.Status.AtProvider.Grant.Workspace = &runtimev1.GrantedWorkspace{
+			Digest: p.Spec.ForProvider.Request.Workspace.Digest, Services: &[]runtimev1.GrantedService{{Name: "web", Memory: resource.MustParse("1Gi")}},
+		}
+	})
+	l.run()
+	edit(t, l.in, boundary, func(b *runtimev1.Boundary) {
+		ready(b)
+		b.Status.AtProvider.KeptVolumes = []steading.KeptVolume{{Name: "acme-devops-volume-data"}, {Name: "acme-devops-volume-old"}}
+	})
+	edit(t, l.in, release, func(r *runtimev1.Release) {
+		deployed(r)
+		r.Status.AtProvider.Workspace = &runtimev1.WorkspaceObservation{Services: &[]steading.ServiceStatus{{Name: "web", State: steading.ServiceRunning}}}
+	})
+	st := l.run().want(steading.EnvironmentRunning, true, placement, boundary, release).status()
+	if len(st.Services) != 1 || st.Services[0].State != steading.ServiceRunning || st.Services[0].Memory.String() != "1Gi" {
+		t.Errorf("services %+v", st.Services)
+	}
+
+	// Until a change is admitted, what runs stays, and so its volume cannot be purged.
+	spec.Volumes, spec.Expose.Services = nil, []string{"web"}
+	l.in.Composite = composite(t, spec, st)
+	kept := l.run().status().KeptVolumes
+	if stack := l.parameters().Workspace.GetStack(); !stack.Alone || len(stack.Volumes) != 1 || l.out.Children[edge].Object == nil {
+		t.Errorf("deployed is %+v, with the Edge %v", stack, l.out.Children[edge].Object)
+	}
+	if len(kept) != 1 || kept[0].Name != "acme-devops-volume-old" {
+		t.Errorf("kept volumes %+v", kept)
+	}
+
+	spec.ContextRef = &steading.ContextReference{Name: "forge"}
+	if refused := (&stages{env: &steading.Environment{Spec: spec}}).clusterOnly(); !slices.Equal(refused, []string{"spec.services"}) {
+		t.Errorf("a machine refuses %q", refused)
+	}
+}

@@ -1,0 +1,148 @@
+package build
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os/exec"
+	"regexp"
+	"strings"
+	"sync"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// atOnce is how many images are built at the same time.
+const atOnce = 4
+
+// A Builder makes images for the nodes of one context.
+type Builder struct {
+	// Platforms of the nodes, such as linux/amd64.
+	Platforms []string
+	// Afresh builds also what the registry has, from the newest base images.
+	Afresh bool
+	// Log gets docker's output, each line after its recipe's name.
+	Log io.Writer
+
+	mu sync.Mutex
+}
+
+// Build returns the image of each recipe, by its name. The first failure ends the other builds.
+func (b *Builder) Build(ctx context.Context, recipes []Recipe) (map[string]string, error) {
+	images := make([]string, len(recipes))
+	all, ctx := errgroup.WithContext(ctx)
+	all.SetLimit(atOnce)
+	for i, r := range recipes {
+		all.Go(func() (err error) {
+			log := &lines{builder: b, name: r.Name}
+			defer log.flush()
+			images[i], err = b.ensure(ctx, r, log)
+			return err
+		})
+	}
+	if err := all.Wait(); err != nil {
+		return nil, err
+	}
+	named := map[string]string{}
+	for i, r := range recipes {
+		named[r.Name] = images[i]
+	}
+	return named, nil
+}
+
+// Tags returns what the image of each recipe is called once it is built. It asks neither docker nor the registry.
+func (b *Builder) Tags(ctx context.Context, recipes []Recipe) (map[string]string, error) {
+	named := map[string]string{}
+	for _, r := range recipes {
+		tag, err := r.Tag(ctx, b.Platforms)
+		if err != nil {
+			return nil, err
+		}
+		named[r.Name] = r.Repository + ":" + tag
+	}
+	return named, nil
+}
+
+func (b *Builder) ensure(ctx context.Context, r Recipe, log io.Writer) (string, error) {
+	tag, err := r.Tag(ctx, b.Platforms)
+	if err != nil {
+		return "", err
+	}
+	tagged := r.Repository + ":" + tag
+	if !b.Afresh && !r.Always && !r.remote() {
+		if digest := digestOf(ctx, tagged); digest != "" {
+			_, _ = fmt.Fprintln(log, "unchanged:", tagged)
+			return r.Repository + "@" + digest, nil
+		}
+	}
+	_, _ = fmt.Fprintln(log, "building", tagged, "for", strings.Join(b.Platforms, " and "))
+	digest, err := b.push(ctx, r, tagged, log)
+	if err != nil {
+		return "", fmt.Errorf("cannot build %s: %w", r.Name, err)
+	}
+	// A file that was saved during the build may or may not be in the image, and the next build must not rely on the tag.
+	if after, err := r.Tag(ctx, b.Platforms); err == nil && after != tag {
+		_, _ = fmt.Fprintln(log, "files changed during the build: run up again, with --build if you undo that change")
+	}
+	if digest == "" {
+		return tagged, nil
+	}
+	return r.Repository + "@" + digest, nil
+}
+
+// push returns the digest, or "" if neither docker nor the registry tells it.
+func (b *Builder) push(ctx context.Context, r Recipe, tagged string, log io.Writer) (digest string, err error) {
+	if _, err := exec.LookPath("docker"); err != nil {
+		return "", errors.New("docker is not on your PATH: install it, or name an image that CI has built with --image " + r.Name + "=IMAGE")
+	}
+	parts := map[string]string{}
+	for _, platform := range b.Platforms {
+		j := job{Recipe: r, platform: platform, image: tagged, afresh: b.Afresh, log: log}
+		if len(b.Platforms) > 1 {
+			j.image += "-" + strings.ReplaceAll(platform, "/", "-")
+		}
+		if digest, err = j.run(ctx); err != nil {
+			return "", err
+		}
+		parts[platform] = j.image
+	}
+	switch {
+	case len(parts) > 1:
+		return join(ctx, tagged, parts)
+	case digest == "":
+		return digestOf(ctx, tagged), nil
+	default:
+		return digest, nil
+	}
+}
+
+// lines passes whole lines on, so that those of several builds do not mix.
+type lines struct {
+	builder *Builder
+	name    string
+	rest    []byte
+}
+
+func (l *lines) Write(p []byte) (int, error) {
+	l.builder.mu.Lock()
+	defer l.builder.mu.Unlock()
+	l.rest = append(l.rest, p...)
+	for {
+		end := bytes.IndexAny(l.rest, "\r\n")
+		if end < 0 {
+			return len(p), nil
+		}
+		if line := colors.ReplaceAllString(string(l.rest[:end]), ""); strings.TrimSpace(line) != "" {
+			_, _ = fmt.Fprintf(l.builder.Log, "%s | %s\n", l.name, caller.Plain(line))
+		}
+		l.rest = l.rest[end+1:]
+	}
+}
+
+func (l *lines) flush() { _, _ = l.Write([]byte("\n")) }
+
+var colors = regexp.MustCompile("\x1b\\[[0-9;]*m")

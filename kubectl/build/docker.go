@@ -1,0 +1,157 @@
+package build
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"os/exec"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+)
+
+// A job makes one image for one platform.
+type job struct {
+	Recipe
+	platform, image string
+	// afresh asks for the newest base images.
+	afresh bool
+	log    io.Writer
+}
+
+var pushedDigest = regexp.MustCompile(`digest: (sha256:[0-9a-f]{64})`)
+
+// run builds and pushes. It returns the digest, if docker prints one.
+func (j job) run(ctx context.Context) (string, error) {
+	first := j.image
+	if len(j.Copies) > 0 {
+		first = j.Repository + ":base-" + strings.ReplaceAll(j.platform, "/", "-") // One name, so that old bases can be pruned.
+	}
+	if err := j.build(ctx, first); err != nil {
+		return "", err
+	}
+	user, err := j.inspect(ctx, first)
+	if err == nil && len(j.Copies) > 0 {
+		err = j.layOver(ctx, first, user)
+	}
+	if err != nil {
+		return "", err
+	}
+	said, push := &bytes.Buffer{}, j.command(ctx, "docker", "push", j.image)
+	push.Stdout = said
+	if err := push.Run(); err != nil {
+		host, _, _ := strings.Cut(j.Repository, "/")
+		return "", fmt.Errorf("docker push failed (%w): run docker login %s, or name another registry with --registry", err, host)
+	}
+	if found := pushedDigest.FindSubmatch(said.Bytes()); found != nil {
+		return string(found[1]), nil
+	}
+	return "", nil
+}
+
+func (j job) build(ctx context.Context, image string) error {
+	if j.DevContainer != "" {
+		return j.buildFeatures(ctx, image)
+	}
+	args := slices.Concat([]string{"build", "--platform=" + j.platform, "--tag=" + image}, j.Settings, j.Aids)
+	if j.afresh {
+		args = append(args, "--pull")
+	}
+	for _, name := range slices.Sorted(maps.Keys(j.Contexts)) {
+		if strings.HasPrefix(j.Contexts[name], "service:") {
+			return fmt.Errorf("its context %s is another service's image: make that a stage of the Dockerfile, or pass --image %s=IMAGE", name, j.Name)
+		}
+		args = append(args, "--build-context="+name+"="+j.Contexts[name])
+	}
+	text := j.Inline
+	switch {
+	case j.Context == "":
+		text = "FROM " + j.From + "\n"
+	case text != "":
+		args = append(args, "--file=-")
+	case j.dockerfile() != "":
+		args = append(args, "--file="+j.dockerfile())
+	}
+	cmd := j.command(ctx, "docker", append(args, "--", cmp.Or(j.Context, "-"))...)
+	cmd.Stdin = strings.NewReader(text)
+	return j.explain(cmd.Run())
+}
+
+func (j job) buildFeatures(ctx context.Context, image string) error {
+	if _, err := exec.LookPath("devcontainer"); err != nil {
+		return errors.New("its features need the devcontainer CLI: run npm install -g @devcontainers/cli, or pass --image " + j.Name + "=IMAGE")
+	}
+	args := []string{"build", "--workspace-folder", j.Workspace, "--config", j.DevContainer, "--image-name", image}
+	if j.platform != "linux/"+runtime.GOARCH { // The flag needs BuildKit, and does not go with a compose file.
+		args = append(args, "--platform", j.platform)
+	}
+	if err := j.command(ctx, "devcontainer", args...).Run(); err != nil {
+		return fmt.Errorf("devcontainer build failed (%w): see its output above", err)
+	}
+	return nil
+}
+
+func (j job) explain(err error) error {
+	switch {
+	case err == nil:
+		return nil
+	case j.platform != "linux/"+runtime.GOARCH:
+		return fmt.Errorf("docker build failed (%w): see its output above. The nodes are %s, for which docker needs emulation here", err, j.platform)
+	default:
+		return fmt.Errorf("docker build failed (%w): see its output above", err)
+	}
+}
+
+// inspect returns an image's user. It refuses another architecture, which docker's older builder may take from its cache.
+func (j job) inspect(ctx context.Context, image string) (user string, _ error) {
+	cmd := j.command(ctx, "docker", "image", "inspect", `--format={{.Os}}/{{.Architecture}} {{json .Config}}`, image)
+	cmd.Stdout = nil
+	out, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("docker image inspect failed: %w", err)
+	}
+	platform, text, _ := strings.Cut(string(out), " ")
+	if !strings.HasPrefix(j.platform+"/", platform+"/") {
+		return "", fmt.Errorf("docker made an image for %s, and the nodes are %s: install docker's buildx, and use a base image that exists for them",
+			platform, j.platform)
+	}
+	var config struct {
+		User string `json:"User"`
+	}
+	err = json.Unmarshal([]byte(text), &config)
+	return config.User, err
+}
+
+func (j job) layOver(ctx context.Context, base, user string) error {
+	input, output := io.Pipe()
+	written := make(chan error, 1)
+	go func() {
+		err := writeCopies(ctx, output, base, user, j.Copies)
+		output.CloseWithError(err)
+		written <- err
+	}()
+	cmd := j.command(ctx, "docker", "build", "--platform="+j.platform, "--tag="+j.image, "-")
+	cmd.Stdin = input
+	failed := cmd.Run()
+	_ = input.Close() // It cannot fail.
+	if err := <-written; err != nil && !errors.Is(err, io.ErrClosedPipe) {
+		return fmt.Errorf("cannot copy the working tree: %w", err)
+	}
+	return j.explain(failed)
+}
+
+func (j job) command(ctx context.Context, program string, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, program, args...) //nolint:gosec // The caller's docker, on the caller's project.
+	// An attestation has the time of the build, and would give the same image a new digest.
+	cmd.Env = slices.Concat(os.Environ(), j.Env, []string{"BUILDX_NO_DEFAULT_ATTESTATIONS=1", "DOCKER_CLI_HINTS=false"})
+	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = j.log, j.log, 5*time.Second
+	return cmd
+}

@@ -1,0 +1,130 @@
+package build
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/moby/patternmatcher"
+	"github.com/moby/patternmatcher/ignorefile"
+)
+
+// A file is a regular one, a folder or a link.
+type file struct {
+	// path is on this computer. name is below the folder that was listed, with slashes.
+	path, name string
+	info       fs.FileInfo
+	link       string
+}
+
+// mode keeps what git keeps, so that a umask changes no tag.
+func (f file) mode() fs.FileMode {
+	if f.info.Mode().IsRegular() && f.info.Mode()&0o100 == 0 {
+		return 0o644
+	}
+	return f.info.Mode().Type() | 0o755
+}
+
+// walk lists what is at or below root, in order. Leave says whether to leave a file out, and may return [fs.SkipDir].
+func walk(root string, leave func(name string, folder bool) (bool, error)) ([]file, error) {
+	root, err := filepath.EvalSymlinks(root)
+	if err != nil {
+		return nil, err
+	}
+	var files []file
+	err = filepath.WalkDir(root, func(at string, entry fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		f := file{path: at, name: strings.TrimPrefix(filepath.ToSlash(at[len(root):]), "/")}
+		if f.name != "" {
+			if left, err := leave(f.name, entry.IsDir()); left || err != nil {
+				return err
+			}
+		}
+		if f.info, err = entry.Info(); err == nil && entry.Type() == fs.ModeSymlink {
+			f.link, err = os.Readlink(at)
+		}
+		if entry.Type()&^(fs.ModeDir|fs.ModeSymlink) == 0 {
+			files = append(files, f)
+		}
+		return err
+	})
+	return files, err
+}
+
+// contextFiles lists what docker would send. A Dockerfile's own ignore file goes before the folder's.
+func contextFiles(folder, ownIgnores string) ([]file, error) {
+	text, err := os.ReadFile(ownIgnores) //nolint:gosec // A file of the caller's project.
+	if err != nil {
+		text, err = os.ReadFile(filepath.Join(folder, ".dockerignore")) //nolint:gosec // The same.
+	}
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	patterns, err := ignorefile.ReadAll(bytes.NewReader(text))
+	if err != nil {
+		return nil, fmt.Errorf(".dockerignore: %w", err)
+	}
+	matcher, err := patternmatcher.New(patterns)
+	if err != nil {
+		return nil, fmt.Errorf(".dockerignore: %w", err)
+	}
+	return walk(folder, func(name string, folder bool) (bool, error) {
+		ignored, err := matcher.MatchesOrParentMatches(name)
+		if ignored && folder && !slices.ContainsFunc(matcher.Patterns(), func(p *patternmatcher.Pattern) bool { return bringsBack(p, name) }) {
+			return true, fs.SkipDir
+		}
+		return ignored, err
+	})
+}
+
+// bringsBack reports whether a pattern could make an exception below a folder.
+func bringsBack(p *patternmatcher.Pattern, folder string) bool {
+	pattern := filepath.ToSlash(p.String())
+	if i := strings.IndexAny(pattern, `*?[\`); i >= 0 && strings.HasPrefix(folder+"/", pattern[:i]) {
+		return p.Exclusion() && (strings.Contains(pattern, "**") || strings.Count(pattern, "/") > strings.Count(folder, "/"))
+	}
+	return p.Exclusion() && strings.HasPrefix(pattern, folder+"/")
+}
+
+// files lists what goes into the image. A registry is no place for .git, for what git ignores, or for a .env that is not in git.
+func (c Copy) files(ctx context.Context) ([]file, error) {
+	ignored, tracked := map[string]bool{}, map[string]bool{}
+	ask := func(folder string) {
+		at := filepath.Join(c.From, folder)
+		if exec.CommandContext(ctx, "git", "-C", at, "check-ignore", "--quiet", "any-file").Run() == nil { //nolint:gosec // The project's folder.
+			return // The folder was named although git ignores it.
+		}
+		listByGit(ctx, at, folder, ignored, "--others", "--ignored", "--exclude-standard", "--directory")
+		listByGit(ctx, at, folder, tracked, "--", ".env", "*/.env")
+	}
+	ask("")
+	return walk(c.From, func(name string, folder bool) (bool, error) {
+		base := path.Base(name)
+		left := base == ".git" || ignored[name] || slices.Contains(c.Without, name) || base == ".env" && !folder && !tracked[name]
+		if left && folder {
+			return true, fs.SkipDir
+		}
+		if _, err := os.Lstat(filepath.Join(c.From, name, ".git")); err == nil {
+			ask(name) // A submodule ignores files of its own.
+		}
+		return left, nil
+	})
+}
+
+// listByGit adds the names that git ls-files gives. Without git or a repository there are none.
+func listByGit(ctx context.Context, at, prefix string, into map[string]bool, args ...string) {
+	out, _ := exec.CommandContext(ctx, "git", append([]string{"-C", at, "ls-files", "-z"}, args...)...).Output() //nolint:gosec // Fixed arguments.
+	for name := range strings.SplitSeq(string(out), "\x00") {
+		into[path.Join(prefix, name)] = true
+	}
+}

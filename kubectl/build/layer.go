@@ -1,0 +1,67 @@
+package build
+
+import (
+	"archive/tar"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"path"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+// plainUser is a user that can stand in a Dockerfile as it is.
+var plainUser = regexp.MustCompile(`^[\w.-]+(:[\w.-]+)?$`)
+
+// writeCopies writes the context of a build that lays the copies over an image. They belong to its user, who may want to change them.
+func writeCopies(ctx context.Context, to io.Writer, image, user string, copies []Copy) error {
+	archive, dockerfile, owner := tar.NewWriter(to), []byte("FROM "+image+"\n"), ""
+	if plainUser.MatchString(user) {
+		owner = "--chown=" + user + " "
+	}
+	for i, c := range copies {
+		paths, _ := json.Marshal([]string{strconv.Itoa(i), literal.Replace(c.To)}) //nolint:errchkjson // They are text.
+		dockerfile = fmt.Appendf(dockerfile, "COPY %s%s\n", owner, paths)
+	}
+	// Docker takes its input for an archive only if that begins with a plain header.
+	if err := archive.WriteHeader(&tar.Header{Name: "Dockerfile", Mode: 0o644, Size: int64(len(dockerfile))}); err != nil {
+		return err
+	}
+	if _, err := archive.Write(dockerfile); err != nil {
+		return err
+	}
+	for i, c := range copies {
+		files, err := c.files(ctx)
+		if err != nil {
+			return err
+		}
+		for _, f := range files {
+			if err := writeFile(archive, path.Join(strconv.Itoa(i), f.name), f); err != nil {
+				return err
+			}
+		}
+	}
+	return archive.Close()
+}
+
+// literal keeps a Dockerfile from reading variables and quotes in a path.
+var literal = strings.NewReplacer(`\`, `\\`, `$`, `\$`, `"`, `\"`, `'`, `\'`)
+
+func writeFile(archive *tar.Writer, name string, f file) error {
+	// BuildKit takes a file with the same size and time for unchanged.
+	h := &tar.Header{Name: name, Mode: int64(f.mode().Perm()), ModTime: f.info.ModTime(), Format: tar.FormatPAX}
+	switch {
+	case f.info.IsDir():
+		h.Typeflag = tar.TypeDir
+	case f.link != "":
+		h.Typeflag, h.Linkname = tar.TypeSymlink, f.link
+	default:
+		h.Size = f.info.Size()
+	}
+	if err := archive.WriteHeader(h); err != nil || h.Size == 0 {
+		return err
+	}
+	return copyFile(archive, f.path)
+}

@@ -1,0 +1,158 @@
+// Package build makes images with the caller's docker, and pushes them under a tag that is made from their content.
+//
+// A tag that the registry has is not built again. A claim names the image by its digest. So a change that docker's cache finds
+// unused restarts nothing, and no node runs an earlier image of the same tag.
+package build
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// A Recipe says how an image is made. Its paths are absolute.
+type Recipe struct {
+	// Name is for people, and Repository is where the image goes.
+	Name, Repository string
+
+	// From is the image to start with, if there is no Context.
+	From string
+	// Context is a folder or a URL. Dockerfile defaults to the one in the context, and Inline stands in its place.
+	Context, Dockerfile, Inline string
+	// Contexts are further ones, by name.
+	Contexts map[string]string
+	// Settings are flags of docker build that decide what the image holds. Aids are those that do not, or differ between computers.
+	Settings, Aids []string
+	// Env are further variables of docker, for secrets.
+	Env []string
+	// Always builds also what the registry has.
+	Always bool
+
+	// DevContainer is a devcontainer.json with features. The reference CLI then builds in docker's place, for the folder Workspace.
+	DevContainer, Workspace string
+
+	// Copies are laid over the image.
+	Copies []Copy
+}
+
+// A Copy puts a file or folder of the working tree into an image.
+type Copy struct {
+	From, To string
+	// Without are paths below From, with slashes.
+	Without []string
+}
+
+// Tag is the same for the same content, on any computer and at any time. It does not know what a base image's tag stands for.
+func (r Recipe) Tag(ctx context.Context, platforms []string) (string, error) {
+	sum := sha256.New()
+	describe(sum, platforms, r.From, r.Inline, r.Settings)
+	if err := r.describeContexts(sum); err != nil {
+		return "", fmt.Errorf("cannot read what %s is built from: %w", r.Name, err)
+	}
+	for _, c := range r.Copies {
+		describe(sum, c.To)
+		files, err := c.files(ctx)
+		if err == nil {
+			err = describeFiles(sum, files)
+		}
+		if err != nil {
+			return "", fmt.Errorf("cannot read the files for %s: %w", r.Name, err)
+		}
+	}
+	return hex.EncodeToString(sum.Sum(nil)[:12]), nil
+}
+
+func (r Recipe) describeContexts(to io.Writer) error {
+	if r.DevContainer != "" {
+		if err := describeFile(to, r.DevContainer); err != nil {
+			return err
+		}
+		// Local features lie beside the file.
+		if folder := filepath.Dir(r.DevContainer); folder != r.Workspace {
+			if err := describeContext(to, folder, ""); err != nil {
+				return err
+			}
+		}
+	}
+	if r.Inline == "" && filepath.IsAbs(r.Context) {
+		if err := describeFile(to, r.dockerfile()); err != nil {
+			return err
+		}
+	}
+	if err := describeContext(to, r.Context, r.dockerfile()+".dockerignore"); err != nil {
+		return err
+	}
+	for _, name := range slices.Sorted(maps.Keys(r.Contexts)) {
+		describe(to, name)
+		if err := describeContext(to, r.Contexts[name], ""); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r Recipe) dockerfile() string {
+	if filepath.IsAbs(r.Dockerfile) || !filepath.IsAbs(r.Context) {
+		return r.Dockerfile
+	}
+	return filepath.Join(r.Context, cmp.Or(r.Dockerfile, "Dockerfile"))
+}
+
+// remote reports whether the recipe has a context whose content cannot be known here.
+func (r Recipe) remote() bool {
+	return slices.ContainsFunc(append(slices.Collect(maps.Values(r.Contexts)), r.Context), func(c string) bool {
+		return c != "" && !filepath.IsAbs(c) && !strings.HasPrefix(c, "docker-image://")
+	})
+}
+
+// describe writes values so that no two lists look alike.
+func describe(to io.Writer, values ...any) { _, _ = fmt.Fprintf(to, "%q\n", values) }
+
+func describeContext(to io.Writer, folder, ownIgnores string) error {
+	if !filepath.IsAbs(folder) {
+		describe(to, folder)
+		return nil
+	}
+	files, err := contextFiles(folder, ownIgnores)
+	if err != nil {
+		return err
+	}
+	return describeFiles(to, files)
+}
+
+func describeFiles(to io.Writer, files []file) error {
+	for _, f := range files {
+		describe(to, f.name, f.mode().String(), f.link)
+		if f.info.Mode().IsRegular() {
+			if err := describeFile(to, f.path); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func describeFile(to io.Writer, path string) error {
+	sum := sha256.New()
+	err := copyFile(sum, path)
+	describe(to, sum.Sum(nil))
+	return err
+}
+
+func copyFile(to io.Writer, path string) error {
+	f, err := os.Open(path) //nolint:gosec // A file of the caller's project.
+	if err != nil {
+		return err
+	}
+	defer f.Close() //nolint:errcheck // It was only read.
+	_, err = io.Copy(to, f)
+	return err
+}

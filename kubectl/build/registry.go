@@ -1,0 +1,71 @@
+package build
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/google/go-containerregistry/pkg/authn"
+	"github.com/google/go-containerregistry/pkg/name"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
+	"github.com/google/go-containerregistry/pkg/v1/empty"
+	"github.com/google/go-containerregistry/pkg/v1/mutate"
+	"github.com/google/go-containerregistry/pkg/v1/remote"
+)
+
+// patience is how long the registry may take to say whether it has an image.
+const patience = 10 * time.Second
+
+// asDocker uses the logins of docker login.
+func asDocker(ctx context.Context) []remote.Option {
+	return []remote.Option{remote.WithContext(ctx), remote.WithAuthFromKeychain(authn.DefaultKeychain)}
+}
+
+// digestOf returns "" unless the registry has the image. Docker may reach a registry that this program cannot, and explains it if not.
+func digestOf(ctx context.Context, image string) string {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	ref, err := name.ParseReference(image)
+	if err != nil {
+		return ""
+	}
+	found, err := remote.Head(ref, asDocker(ctx)...)
+	if err != nil {
+		return ""
+	}
+	return found.Digest.String()
+}
+
+// join pushes an index of the images of several platforms, and returns its digest.
+func join(ctx context.Context, image string, parts map[string]string) (string, error) {
+	var index v1.ImageIndex = empty.Index
+	for _, text := range slices.Sorted(maps.Keys(parts)) {
+		part, err := fetch(ctx, parts[text], text)
+		if err != nil {
+			return "", fmt.Errorf("cannot read %s back: %w", parts[text], err)
+		}
+		index = mutate.AppendManifests(index, part)
+	}
+	ref, err := name.ParseReference(image)
+	if err == nil {
+		err = remote.WriteIndex(ref, index, asDocker(ctx)...)
+	}
+	if err != nil {
+		return "", fmt.Errorf("cannot push %s: %w", image, err)
+	}
+	digest, err := index.Digest()
+	return digest.String(), err
+}
+
+func fetch(ctx context.Context, image, platform string) (part mutate.IndexAddendum, err error) {
+	if part.Platform, err = v1.ParsePlatform(platform); err != nil {
+		return part, err
+	}
+	ref, err := name.ParseReference(image)
+	if err == nil {
+		part.Add, err = remote.Image(ref, append(asDocker(ctx), remote.WithPlatform(*part.Platform))...)
+	}
+	return part, err
+}

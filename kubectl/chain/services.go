@@ -1,0 +1,76 @@
+package chain
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// KindService is a part that stands for an entry of spec.services.
+const KindService = "Service"
+
+var serviceStates = map[steading.ServiceState]State{
+	steading.ServiceRunning: Good, steading.ServiceCompleted: Good, steading.ServiceStopped: Off, steading.ServiceFailed: Broken,
+}
+
+// services puts each service below the part that deploys it, and gives it a line with its image, ports and part of the size.
+func (r *reading) services(e *steading.Environment) {
+	parent := r.runtimePart()
+	for _, s := range e.Status.Services {
+		state := cmp.Or(serviceStates[s.State], Waiting)
+		parent.Parts = append(parent.Parts, Part{Kind: KindService, Name: s.Name, State: state, Reason: string(s.State), Message: s.Message})
+	}
+	for _, s := range e.Spec.Services {
+		image, _, _ := strings.Cut(s.Image, "@")
+		words := []string{s.Name + ": " + image}
+		for _, port := range s.Ports {
+			words = append(words, fmt.Sprintf("port %d", port))
+		}
+		for _, seen := range e.Status.Services {
+			if seen.Name == s.Name && seen.CPU != nil && seen.Memory != nil {
+				words = append(words, seen.CPU.String()+" CPU", Short(seen.Memory)+" memory")
+			}
+		}
+		r.fact("Services", words...)
+	}
+}
+
+// serviceOn returns the service that a path leads through, or "".
+func serviceOn(path []Part) string {
+	if i := slices.IndexFunc(path, func(p Part) bool { return p.Kind == KindService }); i >= 0 {
+		return path[i].Name
+	}
+	return ""
+}
+
+// adviseOnService replaces advice that is about the runtime, if a service is the cause.
+func adviseOnService(cause *Cause, s Summary) {
+	name := serviceOn(cause.Path)
+	logs := "kubectl steading logs " + s.Tenant + "/" + s.Name + " " + name
+	switch reason := cause.Reason; {
+	case name == "":
+	case slices.Contains([]string{string(steading.ReasonContainerCrashing), string(steading.ServiceFailed), "CrashLoopBackOff", "Error"}, reason):
+		cause.Advice = "Read its log: " + logs
+	case reason == string(steading.ReasonCheckFailing):
+		cause.Advice = "If service " + name + " is not just starting, correct its ready check or read its log: " + logs
+	case slices.Contains([]string{string(steading.ReasonImagePull), "ErrImagePull", "ImagePullBackOff"}, reason):
+		cause.Advice = "Check the name and tag of the image of service " + name + ", and whether its registry needs a login."
+	case reason == "OOMKilled":
+		cause.Advice = "Raise the memory of service " + name + ", or spec.size.memory."
+	}
+}
+
+// Enter returns a service to name in exec and logs, or "" if the claim has a runtime.
+func (c *Chain) Enter() string {
+	if e, ok := c.Claim.(*steading.Environment); ok && e.Spec.ServicesAlone() {
+		for _, s := range e.Spec.Services {
+			if !s.Once {
+				return s.Name
+			}
+		}
+	}
+	return ""
+}

@@ -1,0 +1,247 @@
+package compose
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/compose-spec/compose-go/v2/types"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// maxBytesOfBinds is how much all bind mounts together send along. The rest of the Secret is for variables and secrets.
+const maxBytesOfBinds = steading.MostServiceBytes * 3 / 4
+
+// A bindKind says what a bind mount is for.
+type bindKind int
+
+const (
+	// bindSettings is a file or a small folder, which goes along in the Secret.
+	bindSettings bindKind = iota
+	// bindData becomes an empty volume.
+	bindData
+	// bindSource is laid over the service's image.
+	bindSource
+	// bindClock only sets the time zone.
+	bindClock
+	// bindHost reaches into the host.
+	bindHost
+	// bindForeign is a file outside the repository.
+	bindForeign
+)
+
+// A bind is a bind mount with its kind.
+type bind struct {
+	types.ServiceVolumeConfig
+	kind bindKind
+	// why completes "because" for data and source.
+	why string
+	// files are those of settings, which may be a folder.
+	files  []localFile
+	folder bool
+}
+
+// A localFile is a file that goes along.
+type localFile struct {
+	// path on this computer, and below the mount with slashes. The latter is empty if the file itself is mounted.
+	path, below string
+	executable  bool
+}
+
+var (
+	clockPaths = []string{"/etc/localtime", "/etc/timezone", "/etc/TZ", "/usr/share/zoneinfo"}
+	// hostFolders are the kernel's and the host's own, with all below them.
+	hostFolders = []string{
+		"/proc", "/sys", "/dev", "/run", "/var/run", "/boot", "/lib/modules", "/usr/lib/modules", "/usr/src", "/var/lib/docker",
+		"/var/log/journal", "/tmp/.X11-unix",
+	}
+	// hostPaths are the host's own, but people keep their data below them.
+	hostPaths = []string{"/", "/etc", "/var", "/var/log", "/usr", "/etc/passwd", "/etc/group", "/etc/machine-id", "/etc/os-release", "/etc/hostname"}
+	// databaseFolders hold data, whatever a copy on this computer looks like.
+	databaseFolders = []string{"/var/lib/postgresql", "/var/lib/mysql", "/data/db", "/usr/share/elasticsearch/data", "/var/lib/rabbitmq", "/var/opt/mssql"}
+	dataNames       = []string{"data", "storage", "uploads", "logs", "cache", "backups"}
+)
+
+// sortBinds finds the kind of each bind mount. Nothing outside the repository is read: somebody else's file could name ~/.ssh.
+func (p *Project) sortBinds(ctx context.Context) {
+	p.binds = map[string][]bind{}
+	room, sent := int64(maxBytesOfBinds), map[string]bool{}
+	for _, name := range p.ServiceNames() {
+		s := p.Services[name]
+		files := len(s.Secrets) + len(s.Configs)
+		for _, mount := range p.mountsOf(s) {
+			if mount.Type != types.VolumeTypeBind {
+				continue
+			}
+			b := bind{ServiceVolumeConfig: mount}
+			if p.holds(b.Source) {
+				p.sortInside(ctx, s, &b)
+			} else {
+				sortOutside(&b)
+			}
+			if b.kind == bindSettings {
+				var size int64
+				var small bool
+				if b.files, size, small = smallFiles(b.Source); sent[b.Source] {
+					size = 0
+				}
+				if small && size <= room && files+len(b.files) <= steading.MostServiceFiles {
+					room, files, sent[b.Source] = room-size, files+len(b.files), true
+				} else {
+					b.kind, b.why = bindSource, "it is too large for the Secret"
+				}
+			}
+			p.binds[name] = append(p.binds[name], b)
+		}
+	}
+}
+
+// mountsOf returns a service's mounts, with those of volumes_from. A volume without a name gets its service and path as its source.
+func (p *Project) mountsOf(s types.ServiceConfig) []types.ServiceVolumeConfig {
+	var all []types.ServiceVolumeConfig
+	add := func(mount types.ServiceVolumeConfig) {
+		if !slices.ContainsFunc(all, func(m types.ServiceVolumeConfig) bool { return m.Target == mount.Target }) {
+			all = append(all, mount)
+		}
+	}
+	for _, mount := range s.Volumes {
+		if mount.Target = path.Clean(mount.Target); mount.Type == types.VolumeTypeVolume && mount.Source == "" {
+			mount.Source = s.Name + ":" + mount.Target
+		}
+		add(mount)
+	}
+	for _, from := range s.VolumesFrom { // The library has refused circles.
+		name, mode, _ := strings.Cut(from, ":")
+		for _, mount := range p.mountsOf(p.Services[name]) {
+			mount.ReadOnly = mount.ReadOnly || mode == "ro"
+			add(mount)
+		}
+	}
+	return all
+}
+
+func sortOutside(b *bind) {
+	source := path.Clean(filepath.ToSlash(b.Source))
+	info, err := os.Stat(b.Source)
+	switch {
+	case belowAny(source, clockPaths):
+		b.kind = bindClock
+	case belowAny(source, hostFolders), slices.Contains(hostPaths, source), path.Ext(source) == ".sock":
+		b.kind = bindHost
+	case err == nil && !info.IsDir():
+		b.kind = bindForeign
+	default:
+		b.kind, b.why = bindData, "it is outside the repository"
+	}
+}
+
+func (p *Project) sortInside(ctx context.Context, s types.ServiceConfig, b *bind) {
+	info, err := os.Stat(b.Source)
+	folder := err == nil && info.IsDir()
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		b.kind, b.why = bindData, "it does not exist"
+	case err == nil && !folder && !info.Mode().IsRegular():
+		b.kind = bindHost
+	case folder && belowAny(b.Target, databaseFolders):
+		b.kind, b.why = bindData, "it is a database's folder"
+	case folder && isEmpty(b.Source):
+		b.kind, b.why = bindData, "it is empty"
+	case folder && !b.ReadOnly && ignored(ctx, b.Source):
+		b.kind, b.why = bindData, "git ignores it; with :ro its files go along"
+	case folder && s.Build != nil && (inside(s.Build.Context, b.Source) || inside(b.Source, s.Build.Context)), folder && inside(b.Source, p.WorkingDir):
+		b.kind, b.why = bindSource, "it is the source tree"
+	case folder && !b.ReadOnly && slices.Contains(dataNames, path.Base(b.Target)):
+		b.kind, b.why = bindData, "its path names data; with :ro its files go along"
+	default:
+		b.kind, b.folder = bindSettings, folder
+	}
+}
+
+// smallFiles lists the files at or below a path, unless they are more than one mount may send along.
+func smallFiles(source string) (files []localFile, size int64, small bool) {
+	if resolved, err := filepath.EvalSymlinks(source); err == nil {
+		source = resolved
+	}
+	small = true
+	_ = filepath.WalkDir(source, func(name string, entry fs.DirEntry, err error) error { // What cannot be read is listed, and refused later.
+		if err == nil && entry.IsDir() {
+			return nil
+		}
+		file := localFile{path: name, below: filepath.ToSlash(strings.TrimPrefix(name[len(source):], string(filepath.Separator)))}
+		if info, failure := os.Stat(name); failure == nil && err == nil {
+			// Only an image can hold a link to a folder.
+			size, file.executable, small = size+info.Size(), info.Mode()&0o100 != 0, info.Mode().IsRegular()
+		}
+		files = append(files, file)
+		if small = small && len(files) <= steading.MostServiceFiles && size <= maxBytesOfBinds; !small {
+			return filepath.SkipAll
+		}
+		return nil
+	})
+	return files, size, small
+}
+
+// holds reports whether a path is in the repository, also after links are followed.
+func (p *Project) holds(name string) bool {
+	resolved, err := filepath.EvalSymlinks(name)
+	root, failure := filepath.EvalSymlinks(p.root)
+	if err != nil || failure != nil {
+		return inside(p.root, name)
+	}
+	return inside(root, resolved)
+}
+
+// inside reports whether a path of this computer is a folder or below it.
+func inside(folder, name string) bool {
+	relative, err := filepath.Rel(folder, name)
+	return err == nil && filepath.IsLocal(relative)
+}
+
+// below is [inside] for the paths of containers.
+func below(name, folder string) bool {
+	return name == folder || strings.HasPrefix(name, strings.TrimSuffix(folder, "/")+"/")
+}
+
+func belowAny(name string, folders []string) bool {
+	return slices.ContainsFunc(folders, func(folder string) bool { return below(name, folder) })
+}
+
+// isEmpty is also true of a folder that only a container's user may read.
+func isEmpty(folder string) bool {
+	entries, _ := os.ReadDir(folder)
+	return !slices.ContainsFunc(entries, func(e fs.DirEntry) bool {
+		return !slices.Contains([]string{".gitkeep", ".keep", ".gitignore", ".DS_Store"}, e.Name())
+	})
+}
+
+// ignored reports whether git ignores a folder, or any file that could be in it. Without git it is false.
+func ignored(ctx context.Context, folder string) bool {
+	cmd := exec.CommandContext(ctx, "git", "check-ignore", "--quiet", "any-file")
+	cmd.Dir = folder
+	return cmd.Run() == nil
+}
+
+// shown is a path as people write it in a compose file. It is the same in every checkout, since volumes are named after it.
+func (p *Project) shown(name string) string {
+	relative, err := filepath.Rel(p.WorkingDir, name)
+	upward := slices.ContainsFunc(p.origins.upward, func(written string) bool { return filepath.Clean(written) == relative })
+	switch {
+	case err != nil, !upward && !inside(p.root, name):
+		if home, err := os.UserHomeDir(); err == nil && inside(home, name) {
+			name = "~" + strings.TrimPrefix(name, home)
+		}
+		return filepath.ToSlash(name)
+	case relative != "." && filepath.IsLocal(relative):
+		return "./" + filepath.ToSlash(relative)
+	default:
+		return filepath.ToSlash(relative)
+	}
+}

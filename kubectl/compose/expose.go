@@ -1,0 +1,55 @@
+package compose
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/steading-dev/steading/apis/names"
+)
+
+// notHTTP are the usual ports of servers that no address can lead to: SSH, mail, DNS, databases and queues.
+var notHTTP = []int32{22, 25, 53, 1433, 3306, 5432, 5672, 6379, 9092, 11211, 27017}
+
+func (t *translation) expose(services []*service) {
+	for _, text := range t.options.Expose {
+		name, number, _ := strings.Cut(text, ":")
+		s := find(services, name)
+		if s == nil {
+			t.Report.Add(Refused, "", "--expose", fmt.Sprintf("there is no service %q: name one of %s", name, strings.Join(t.project.ServiceNames(), ", ")))
+			continue
+		}
+		switch port := s.portFor(number); {
+		case port == 0:
+			s.refuse("--expose", "it lists no such port: add it to ports or expose, and write %s:PORT", name)
+		case slices.Contains(notHTTP, port):
+			s.refuse("--expose", "an address leads only to HTTP: reach port %d with open", port)
+		case name == t.options.Runtime:
+			t.Spec.Expose.Services = append(t.Spec.Expose.Services, names.ComposePort(port))
+		default:
+			t.Spec.Expose.Services = append(t.Spec.Expose.Services, fmt.Sprintf("%s:%d", s.out.Name, port))
+		}
+	}
+}
+
+// portFor returns the container's port for either side of a mapping, or zero. The default is 80, or else the first.
+func (s *service) portFor(number string) int32 {
+	for _, port := range s.out.Ports {
+		if strconv.Itoa(int(port)) == cmp.Or(number, "80") {
+			return port
+		}
+	}
+	for _, port := range s.out.Ports {
+		for _, mapping := range s.in.Ports {
+			if number != "" && mapping.Published == number && int64(mapping.Target) == int64(port) {
+				return port
+			}
+		}
+	}
+	if number == "" {
+		return cmp.Or(s.out.Ports...)
+	}
+	return 0
+}

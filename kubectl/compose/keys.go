@@ -1,0 +1,157 @@
+package compose
+
+import (
+	"bytes"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/compose-spec/compose-go/v2/types"
+)
+
+// translated are the keys of a service that the steps of [Translate] look at. They are kept unless a step says otherwise.
+var translated = []string{
+	"build", "command", "configs", "container_name", "cpus", "depends_on", "deploy", "entrypoint", "env_file", "environment", "expose",
+	"extends", "healthcheck", "hostname", "image", "init", "links", "mem_limit", "network_mode", "networks", "ports", "profiles", "restart",
+	"scale", "secrets", "shm_size", "stdin_open", "stop_grace_period", "tmpfs", "tty", "user", "volumes", "volumes_from", "working_dir",
+}
+
+// A rule is the verdict on keys that have no place in a claim.
+type rule struct {
+	verdict Verdict
+	text    string
+	keys    []string
+}
+
+const closed = "the host is closed to environments: remove it"
+
+var rules = []rule{
+	{Refused, "no service gets privileges: remove it", []string{"privileged"}},
+	{Refused, closed, []string{"devices", "device_cgroup_rules", "use_api_socket", "credential_spec"}},
+	{Refused, "services get no GPU or model: remove it", []string{"gpus", "models"}},
+	{Refused, "a plugin of docker runs it: give the service an image", []string{"provider"}},
+	{Refused, "hooks do not run: make it a service that others wait for, with service_completed_successfully", []string{"pre_start", "post_start"}},
+	{Changed, "the hook does not run", []string{"pre_stop"}},
+	{Changed, "has no effect", []string{
+		"annotations", "attach", "labels", "label_file", "domainname", "mac_address", "isolation", "storage_opt", "volume_driver", "cgroup_parent",
+		"group_add", "umask", "net", "dockerfile",
+	}},
+	{Changed, "has no effect; only cpus and mem_limit set limits", []string{
+		"blkio_config", "cpu_count", "cpu_percent", "cpu_period", "cpu_quota", "cpu_rt_period", "cpu_rt_runtime", "cpuset", "cpu_shares",
+		"mem_reservation", "memswap_limit", "mem_swappiness", "oom_kill_disable", "oom_score_adj", "pids_limit",
+	}},
+	{Changed, "has no effect; the node's settings hold", []string{"ulimits", "sysctls"}},
+	{Changed, "has no effect; the platform's confinement holds", []string{"cap_drop", "read_only", "security_opt"}},
+	{Changed, "has no effect; the cluster's DNS answers, and knows none of these names", []string{"extra_hosts", "external_links"}},
+	{Changed, "has no effect; the cluster's DNS answers", []string{"dns", "dns_opt", "dns_search"}},
+	{Changed, "has no effect; read the output with logs", []string{"logging", "log_driver", "log_opt"}},
+	{Changed, "has no effect; the node and the environment's class decide", []string{"platform", "runtime"}},
+	{Changed, "has no effect; a new tag or digest pulls a new image", []string{"pull_policy", "pull_refresh_after"}},
+	{Changed, "has no effect; run up again after an edit", []string{"develop"}},
+	{Changed, "has no effect; it gets its image's stop signal, or SIGTERM", []string{"stop_signal"}},
+}
+
+// otherKeys gives a verdict on each key that has none yet.
+func (s *service) otherKeys() {
+	s.capabilities()
+	for key, mode := range map[string]string{"pid": s.in.Pid, "ipc": s.in.Ipc, "uts": s.in.Uts, "cgroup": s.in.Cgroup, "userns_mode": s.in.UserNSMode} {
+		switch mode {
+		case "":
+		case "host":
+			s.refuse(key, closed)
+		default:
+			s.changed(key, "has no effect; each service has namespaces of its own")
+		}
+	}
+	for _, key := range keysOf(s.in) {
+		i := slices.IndexFunc(rules, func(r rule) bool { return slices.Contains(r.keys, key) })
+		switch {
+		case s.Report.has(s.in.Name, key):
+		case slices.Contains(translated, key), key == "cap_add":
+			s.Report.Add(Kept, s.in.Name, key, "")
+		case i >= 0:
+			s.Report.Add(rules[i].verdict, s.in.Name, key, rules[i].text)
+		default:
+			s.refuse(key, unknownKey)
+		}
+	}
+}
+
+const unknownKey = "Steading does not know this key: remove it"
+
+// keysOf returns the keys that a service sets.
+func keysOf(s types.ServiceConfig) []string {
+	if network, only := s.Networks["default"]; only && len(s.Networks) == 1 && network == nil {
+		s.Networks = nil // The library has added it.
+	}
+	var keys map[string]json.RawMessage
+	if raw, err := json.Marshal(s); err != nil || json.Unmarshal(raw, &keys) != nil {
+		return []string{"cpus"} // Only a number can be what JSON cannot say.
+	}
+	maps.DeleteFunc(keys, func(_ string, value json.RawMessage) bool { return string(value) == "null" })
+	return slices.Sorted(maps.Keys(keys))
+}
+
+var (
+	// usualCapabilities are those that every container has.
+	usualCapabilities = []string{
+		"AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "MKNOD", "NET_BIND_SERVICE", "SETFCAP", "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT",
+	}
+	// optionalCapabilities are asked for by programs that usually run without them.
+	optionalCapabilities = []string{"IPC_LOCK", "NET_RAW", "SYS_NICE", "SYS_PTRACE", "SYS_RESOURCE"}
+)
+
+func (s *service) capabilities() {
+	for _, written := range s.in.CapAdd {
+		switch name := strings.TrimPrefix(strings.ToUpper(written), "CAP_"); {
+		case slices.Contains(usualCapabilities, name):
+		case slices.Contains(optionalCapabilities, name):
+			s.changed("cap_add", "%s is not added", name)
+		default:
+			s.refuse("cap_add", "no service gets %s: remove it", name)
+		}
+	}
+}
+
+// topKeys gives the verdicts on what belongs to no service.
+func (t *translation) topKeys() {
+	p, used := t.project, map[string]bool{}
+	for _, s := range p.running() {
+		for name := range s.Networks {
+			used[name] = true
+		}
+	}
+	if len(used) > 1 {
+		t.Report.Add(Changed, "", "networks", "all services share one network")
+	}
+	for _, name := range slices.Sorted(maps.Keys(used)) {
+		switch network := p.Networks[name]; {
+		case bool(network.External):
+			t.Report.Add(Changed, "", "networks", name+" has only this environment's services")
+		case network.Internal:
+			t.Report.Add(Changed, "", "networks", name+" is not internal; --isolated narrows what all services reach")
+		case network.Driver != "" && network.Driver != "bridge", len(network.Ipam.Config)+len(network.DriverOpts) > 0:
+			t.Report.Add(Changed, "", "networks", "the driver and the addresses of "+name+" have no effect")
+		}
+	}
+	if len(p.Jobs) > 0 {
+		t.Report.Add(Changed, "", "jobs", "they do not run")
+	}
+}
+
+// extensionKey holds what a compose file has no key for. Docker ignores it.
+const extensionKey = "x-steading"
+
+// extension reads x-steading into a struct, and refuses what that has no field for.
+func (t *translation) extension(service string, all types.Extensions, into any, example string) {
+	if all[extensionKey] == nil {
+		return
+	}
+	raw, err := json.Marshal(all[extensionKey])
+	decoder := json.NewDecoder(bytes.NewReader(raw))
+	decoder.DisallowUnknownFields()
+	if err != nil || decoder.Decode(into) != nil {
+		t.Report.Add(Refused, service, extensionKey, "write it as "+example)
+	}
+}

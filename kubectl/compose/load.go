@@ -1,0 +1,159 @@
+package compose
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/compose-spec/compose-go/v2/cli"
+	"github.com/compose-spec/compose-go/v2/types"
+	"github.com/sirupsen/logrus"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// maxComposeFile is the size in bytes of the largest compose file that is read.
+const maxComposeFile = 1 << 20
+
+// ErrNoFile means that neither the folder nor one above it has a compose file.
+var ErrNoFile = errors.New("there is no compose.yaml or docker-compose.yml in this folder or above it")
+
+// A Source says what to read, as the flags of docker compose do. The zero value reads what docker compose would read.
+type Source struct {
+	// Dir is the project's folder. Default: that of the first file, which is looked for from the working directory upwards.
+	Dir string
+	// Files are merged in order. Default: COMPOSE_FILE, or the usual file with its override.
+	Files []string
+	// Profiles are enabled. Default: COMPOSE_PROFILES.
+	Profiles []string
+	// EnvFiles have the values for interpolation. Default: COMPOSE_ENV_FILES, or .env.
+	EnvFiles []string
+}
+
+// A Project is what docker compose config prints, and where its values came from.
+type Project struct {
+	*types.Project
+	// Warnings are those that docker compose would print.
+	Warnings []string
+
+	// written are the services before env_file is read.
+	written types.Services
+	origins *origins
+	// envFiles were read for interpolation.
+	envFiles []string
+	// root is the repository's folder, or else the project's.
+	root string
+	// binds are each service's bind mounts, sorted by kind.
+	binds map[string][]bind
+}
+
+// Load reads compose files. It also reads the process's variables, and the files that the compose files name.
+func Load(ctx context.Context, s Source) (*Project, error) {
+	p := &Project{origins: newOrigins()}
+	var err error
+	p.Warnings = warningsOf(func() { err = p.load(ctx, s) })
+	switch {
+	case errors.Is(err, ErrNoFile):
+		return nil, err
+	case err != nil:
+		return nil, fmt.Errorf("cannot read the compose file: %w", err)
+	}
+	p.root = repositoryOf(p.WorkingDir)
+	if len(p.Services) <= steading.MostServices { // More are refused without a look at their folders.
+		p.sortBinds(ctx)
+	}
+	return p, nil
+}
+
+func (p *Project) load(ctx context.Context, s Source) (err error) {
+	defer func() { // The library asserts the types of some values that its schema lets through.
+		if cause := recover(); cause != nil {
+			err = fmt.Errorf("a value has the wrong type; check the file with docker compose config: %v", cause)
+		}
+	}()
+	if list := os.Getenv("COMPOSE_ENV_FILES"); len(s.EnvFiles) == 0 && list != "" {
+		s.EnvFiles = strings.Split(list, ",")
+	}
+	// As in docker compose, .env is read twice: that of the working directory may name the files, whose folder may have another.
+	options, err := cli.NewProjectOptions(s.Files, cli.WithWorkingDirectory(s.Dir), cli.WithOsEnv,
+		cli.WithEnvFiles(s.EnvFiles...), cli.WithDotEnv, cli.WithConfigFileEnv, cli.WithDefaultConfigPath,
+		cli.WithEnvFiles(s.EnvFiles...), cli.WithDotEnv, cli.WithDefaultProfiles(s.Profiles...),
+		cli.WithoutEnvironmentResolution, cli.WithLoadOptions(p.origins.watch))
+	if err != nil {
+		return err
+	}
+	if err := checkFiles(options.ConfigPaths); err != nil {
+		return err
+	}
+	for _, name := range options.EnvFiles {
+		if name, err := filepath.Abs(name); err == nil {
+			p.envFiles = append(p.envFiles, name)
+		}
+	}
+	written, err := options.LoadProject(ctx)
+	if err != nil {
+		return err
+	}
+	p.written = written.Services
+	p.Project, err = written.WithServicesEnvironmentResolved(false)
+	return err
+}
+
+func checkFiles(paths []string) error {
+	if len(paths) == 0 {
+		return ErrNoFile
+	}
+	for _, path := range paths {
+		if info, err := os.Stat(path); err == nil && info.Size() > maxComposeFile { //nolint:gosec,nolintlint // The user's own file.
+			return fmt.Errorf("%s is larger than %d MiB: name a compose file with -f", path, maxComposeFile>>20)
+		}
+	}
+	return nil
+}
+
+// repositoryOf returns the folder with .git at or above dir, or else dir. A home that is itself kept in git does not count.
+func repositoryOf(dir string) string {
+	home, _ := os.UserHomeDir()
+	for at := dir; at != home && at != filepath.Dir(at); at = filepath.Dir(at) {
+		if _, err := os.Lstat(filepath.Join(at, ".git")); err == nil {
+			return at
+		}
+	}
+	if filepath.Base(dir) == ".devcontainer" {
+		return filepath.Dir(dir)
+	}
+	return dir
+}
+
+// logging guards the global logger, which is the only way in which the library warns.
+var logging sync.Mutex
+
+// warningsOf returns what the library logs during a call, sorted.
+func warningsOf(call func()) []string {
+	logging.Lock()
+	defer logging.Unlock()
+	logger, heard := logrus.StandardLogger(), &warnings{}
+	defer logger.SetOutput(logger.Out)
+	defer logger.ReplaceHooks(logger.ReplaceHooks(logrus.LevelHooks{logrus.WarnLevel: {heard}}))
+	logger.SetOutput(io.Discard)
+	call()
+	slices.Sort(heard.messages)
+	return slices.Compact(heard.messages)
+}
+
+type warnings struct{ messages []string }
+
+func (*warnings) Levels() []logrus.Level { return []logrus.Level{logrus.WarnLevel} }
+
+func (w *warnings) Fire(entry *logrus.Entry) error {
+	if !strings.Contains(entry.Message, "`version` is obsolete") {
+		w.messages = append(w.messages, entry.Message)
+	}
+	return nil
+}

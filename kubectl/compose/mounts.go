@@ -1,0 +1,213 @@
+package compose
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+
+	"github.com/compose-spec/compose-go/v2/types"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+func (s *service) mounts() {
+	for _, mount := range s.project.mountsOf(s.in) {
+		switch mount.Type {
+		case types.VolumeTypeBind:
+		case types.VolumeTypeVolume:
+			s.volume(mount)
+		case types.VolumeTypeTmpfs:
+			s.mount("volumes", steading.Mount{Path: mount.Target, Temporary: true})
+		default:
+			s.refuse("volumes", "%s has the type %s: use volume, bind or tmpfs", mount.Target, mount.Type)
+		}
+	}
+	for _, b := range s.project.binds[s.in.Name] {
+		s.bind(b)
+	}
+	for _, text := range s.in.Tmpfs {
+		target, options, _ := strings.Cut(text, ":")
+		if s.mount("tmpfs", steading.Mount{Path: path.Clean(target), Temporary: true}); options != "" {
+			s.changed("tmpfs", "its options have no effect")
+		}
+	}
+	if slices.ContainsFunc(s.in.VolumesFrom, func(from string) bool { return strings.HasPrefix(from, types.ContainerPrefix) }) {
+		s.refuse("volumes_from", "there is no other container here: name a service")
+	}
+}
+
+var mountPath = regexp.MustCompile(`^(/[^/:\x00-\x1f]+)+$`)
+
+// free reports whether something can be put at a path. The first that is put there stays.
+func (s *service) free(key, target string) bool {
+	if !mountPath.MatchString(target) || !fits(target, 255) {
+		s.refuse(key, "nothing can be mounted at %q: write an absolute path without a colon", target)
+		return false
+	}
+	return !slices.ContainsFunc(s.out.Mounts, func(m steading.Mount) bool { return m.Path == target }) &&
+		!slices.ContainsFunc(s.out.Files, func(f steading.File) bool { return f.Path == target })
+}
+
+func (s *service) mount(key string, m steading.Mount) {
+	if !s.free(key, m.Path) {
+		return
+	}
+	s.out.Mounts = append(s.out.Mounts, m)
+	if m.Volume != "" && !slices.ContainsFunc(s.Spec.Volumes, func(v steading.Volume) bool { return v.Name == m.Volume }) {
+		s.Spec.Volumes = append(s.Spec.Volumes, steading.Volume{Name: m.Volume})
+	}
+}
+
+var volumeSize = regexp.MustCompile(`^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$`)
+
+func (s *service) volume(mount types.ServiceVolumeConfig) {
+	declared, named := s.project.Volumes[mount.Source]
+	kind := declared.DriverOpts["type"]
+	switch {
+	case !named && slices.ContainsFunc(s.project.binds[s.in.Name], func(b bind) bool { return b.kind == bindSource && below(mount.Target, b.Target) }):
+		return // It only keeps the image's files, such as node_modules, from being hidden. A copy hides nothing.
+	case kind == "tmpfs":
+		s.mount("volumes", steading.Mount{Path: mount.Target, Temporary: true})
+		s.changed("volumes", "%s is a folder in memory, of each service its own", mount.Source)
+		return
+	case cmp.Or(declared.Driver, "local") != "local", kind != "" && kind != "none" && kind != "bind":
+		s.refuse("volumes", "%s needs a driver or a server of its own: remove its driver and driver_opts", mount.Source)
+	case bool(declared.External), len(declared.DriverOpts) > 0:
+		s.changed("volumes", "%s is a volume of the environment, without the data that it has on this computer", mount.Source)
+	}
+	options := cmp.Or(mount.Volume, &types.ServiceVolumeVolume{})
+	if options.NoCopy {
+		s.changed("volumes", "%s is filled from the image despite nocopy", mount.Target)
+	}
+	name := names.ComposeVolume(mount.Source)
+	s.mount("volumes", steading.Mount{Path: mount.Target, Volume: name, SubPath: options.Subpath, ReadOnly: mount.ReadOnly})
+
+	var extension struct {
+		Size string `json:"size"`
+	}
+	s.extension("", declared.Extensions, &extension, "{size: 10Gi}")
+	switch i := slices.IndexFunc(s.Spec.Volumes, func(v steading.Volume) bool { return v.Name == name }); {
+	case extension.Size == "", i < 0:
+	case volumeSize.MatchString(extension.Size):
+		s.Spec.Volumes[i].Size = steading.Bytes(extension.Size)
+	default:
+		s.Report.Add(Refused, "", extensionKey, "write the size of volume "+mount.Source+" with a unit, as in {size: 10Gi}")
+	}
+}
+
+func (s *service) bind(b bind) {
+	source := s.project.shown(b.Source)
+	switch b.kind {
+	case bindClock:
+		s.changed("volumes", "%s is left out; set TZ for the time zone", source)
+	case bindHost:
+		s.refuse("volumes", "%s belongs to the host, which is closed to environments: remove the mount", source)
+	case bindForeign:
+		s.refuse("volumes", "%s is outside the repository, and is not sent: copy it there, or name it under secrets", source)
+	case bindData:
+		s.mount("volumes", steading.Mount{Path: b.Target, Volume: names.ComposeVolume(source), ReadOnly: b.ReadOnly})
+		s.changed("volumes", "%s is a new volume, because %s", source, b.why)
+	case bindSource:
+		if s.in.Name == s.options.Runtime {
+			return
+		}
+		s.changed("volumes", "%s has to be in the image, because %s; edits arrive with the next up, and what is written there is not kept", source, b.why)
+		for _, name := range s.project.secretFiles(b.Source) {
+			relative, _ := filepath.Rel(b.Source, name) // It is below.
+			s.sendAlong(localFile{path: name}, path.Join(b.Target, filepath.ToSlash(relative)))
+		}
+	case bindSettings:
+		if b.folder { // It hides the image's files, as under docker.
+			s.mount("volumes", steading.Mount{Path: b.Target, Temporary: true})
+		}
+		for _, file := range b.files {
+			s.sendAlong(file, path.Join(b.Target, file.below))
+		}
+		if !b.ReadOnly && b.folder {
+			s.changed("volumes", "%s goes along as read-only files; what is added there is not kept", source)
+		} else if !b.ReadOnly {
+			s.changed("volumes", "%s goes along as a read-only file", source)
+		}
+	}
+}
+
+func (s *service) sendAlong(file localFile, target string) {
+	if !s.project.holds(file.path) {
+		s.refuse("volumes", "%s leads out of the repository, and is not sent: copy the file there", s.project.shown(file.path))
+		return
+	}
+	s.sendFile("volumes", file, target)
+}
+
+// sendFile puts a file of this computer into the Secret. Any file may hold a password.
+func (s *service) sendFile(key string, file localFile, target string) {
+	source := s.project.shown(file.path)
+	content, err := readSmall(file.path)
+	if failure := new(*fs.PathError); errors.As(err, failure) {
+		err = (*failure).Err
+	}
+	// Windows has no bit for that.
+	file.executable = file.executable || runtime.GOOS == "windows" && bytes.HasPrefix(content, []byte("#!"))
+	if err != nil {
+		s.refuse(key, "cannot read %s: %v", source, err)
+	} else if s.free(key, target) {
+		s.out.Files = append(s.out.Files, steading.File{Path: target, From: s.hide(names.ComposeFileKey(source), content), Executable: file.executable})
+	}
+}
+
+// readSmall reads at most one byte more than the Secret may have, which the limits then refuse.
+func readSmall(name string) ([]byte, error) {
+	f, err := os.Open(name) //nolint:gosec // The user's own.
+	if err != nil {
+		return nil, err
+	}
+	content, err := io.ReadAll(io.LimitReader(f, steading.MostServiceBytes+1))
+	return content, errors.Join(err, f.Close())
+}
+
+// secrets mounts the service's secrets and configs.
+func (s *service) secrets() {
+	for _, use := range s.in.Secrets {
+		s.fileObject("secrets", "/run/secrets", types.FileReferenceConfig(use), types.FileObjectConfig(s.project.Secrets[use.Source]))
+	}
+	for _, use := range s.in.Configs {
+		s.fileObject("configs", "/", types.FileReferenceConfig(use), types.FileObjectConfig(s.project.Configs[use.Source]))
+	}
+}
+
+func (s *service) fileObject(key, folder string, use types.FileReferenceConfig, object types.FileObjectConfig) {
+	target := path.Clean(cmp.Or(use.Target, use.Source))
+	if !path.IsAbs(target) {
+		target = path.Join(folder, target)
+	}
+	executable := use.Mode != nil && *use.Mode&0o111 != 0
+	if use.UID+use.GID != "" || use.Mode != nil && *use.Mode&0o004 == 0 {
+		s.changed(key, "every user of the container can read %s", target)
+	}
+	_, set := s.project.Environment[object.Environment]
+	switch {
+	case bool(object.External), object.Driver != "":
+		s.refuse(key, "%s is kept outside the project: give it a file or an environment variable", use.Source)
+	case object.File != "":
+		info, err := os.Stat(object.File)
+		s.sendFile(key, localFile{path: object.File, executable: executable || err == nil && info.Mode()&0o100 != 0}, target)
+	case object.Environment != "" && object.Content == "" && !set:
+		s.refuse(key, "%s takes the variable %s, which is not set: set it in .env or in the shell", use.Source, object.Environment)
+	case !s.free(key, target):
+	case key == "configs" && object.Environment == "" && !s.project.origins.made(object.Content) && fits(object.Content, maxValue):
+		s.out.Files = append(s.out.Files, steading.File{Path: target, Content: object.Content, Executable: executable})
+	default:
+		from := s.hide(names.ComposeFileKey(key+":"+use.Source), []byte(object.Content))
+		s.out.Files = append(s.out.Files, steading.File{Path: target, From: from, Executable: executable})
+	}
+}

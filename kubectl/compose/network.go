@@ -1,0 +1,122 @@
+package compose
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/compose-spec/compose-go/v2/types"
+)
+
+// ports lists those that can be exposed. All others answer too, so nothing is lost where the list is cut.
+func (s *service) ports() {
+	add := func(port uint64, protocol string) {
+		if port > 0 && port <= math.MaxUint16 && cmp.Or(protocol, "tcp") == "tcp" && !slices.Contains(s.out.Ports, int32(port)) && len(s.out.Ports) < maxPorts {
+			s.out.Ports = append(s.out.Ports, int32(port))
+		}
+	}
+	for _, port := range s.in.Ports {
+		add(uint64(port.Target), port.Protocol)
+		if cmp.Or(port.Protocol, "tcp") != "tcp" {
+			s.changed("ports", "UDP answers only within the environment")
+		} else {
+			s.changed("ports", "not published on this computer: reach them with open, or give one an address with --expose")
+		}
+	}
+	for _, text := range s.in.Expose {
+		numbers, protocol, _ := strings.Cut(text, "/")
+		first, _, _ := strings.Cut(numbers, "-")
+		port, _ := strconv.ParseUint(first, 10, 16)
+		add(port, protocol)
+	}
+	if len(s.out.Ports) == 0 {
+		add(uint64(productOf(s.in).port), "")
+	}
+}
+
+func (s *service) aliases() {
+	if !strings.EqualFold(s.in.Name, s.out.Name) {
+		s.out.Aliases = append(s.out.Aliases, s.in.Name)
+	}
+	s.alias(s, "container_name", s.in.ContainerName)
+	for _, name := range slices.Sorted(maps.Keys(s.in.Networks)) {
+		network := cmp.Or(s.in.Networks[name], &types.ServiceNetworkConfig{})
+		for _, alias := range network.Aliases {
+			s.alias(s, "networks", alias)
+		}
+		if network.Ipv4Address+network.Ipv6Address+network.MacAddress != "" || len(network.LinkLocalIPs) > 0 {
+			s.changed("networks", "it gets no fixed address: reach it by its name")
+		}
+	}
+	if s.alias(s, "hostname", s.in.Hostname) && !strings.EqualFold(s.in.Hostname, s.out.Name) {
+		s.changed("hostname", "others reach it by that name, but the container calls itself otherwise")
+	}
+}
+
+var hostName = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}$`)
+
+// alias lets a service answer to a name that one of this service's keys gives it.
+func (s *service) alias(target *service, key, name string) (answers bool) {
+	host := strings.ToLower(name)
+	switch owner := s.hosts[host]; {
+	case name == "":
+	case owner == target.in.Name:
+		return true
+	case owner != "":
+		s.changed(key, "the name %s leads to %s alone", name, owner)
+	case !hostName.MatchString(name), host == "localhost":
+		s.changed(key, "%q cannot be its host name", name)
+	case len(target.out.Aliases) == maxAliases:
+		s.refuse(key, "%s may have %d further names: remove some", target.in.Name, maxAliases)
+	default:
+		s.hosts[host], target.out.Aliases = target.in.Name, append(target.out.Aliases, name)
+		return true
+	}
+	return false
+}
+
+func (s *service) links(services []*service) {
+	for _, link := range s.in.Links {
+		name, alias, _ := strings.Cut(link, ":")
+		if other := find(services, name); other != nil {
+			s.alias(other, "links", alias)
+		}
+	}
+}
+
+// network lets services that share a network reach each other's ports on localhost.
+func (s *service) network(services []*service) {
+	switch mode := s.in.NetworkMode; {
+	case mode == "host":
+		s.refuse("network_mode", "the host's network is closed to environments: remove it, and reach the service by its name")
+	case strings.HasPrefix(mode, types.ContainerPrefix):
+		s.refuse("network_mode", "there is no other container here: write service:NAME")
+	case mode == "none":
+		s.changed("network_mode", "it is on the environment's network all the same")
+	case strings.HasPrefix(mode, types.ServicePrefix):
+		s.changed("network_mode", "it has a network of its own; the ports that the others list answer on its localhost")
+	}
+	taken := slices.Clone(s.out.Ports)
+	for _, other := range services {
+		clash := slices.ContainsFunc(other.out.Ports, func(port int32) bool { return slices.Contains(taken, port) })
+		if other != s && other.networkOwner() == s.networkOwner() && len(other.out.Ports) > 0 && !clash {
+			s.out.Localhost, taken = append(s.out.Localhost, other.out.Name), append(taken, other.out.Ports...)
+		}
+	}
+}
+
+func (s *service) networkOwner() string {
+	name := s.in.Name
+	for range s.project.Services { // No chain is longer.
+		next, shared := strings.CutPrefix(s.project.Services[name].NetworkMode, types.ServicePrefix)
+		if !shared {
+			break
+		}
+		name = next
+	}
+	return name
+}

@@ -1,0 +1,75 @@
+package compose
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/compose-spec/compose-go/v2/types"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// chore matches the names that people give to services that end.
+var chore = regexp.MustCompile(`(?i)(^|[-_.])(init|setup|seed(er)?|bootstrap|migrat(e|or|ions?)|create[-_]?buckets?)($|[-_.])`)
+
+// once decides whether a service ends. A compose file says that only if another service waits for the end.
+func (s *service) once() {
+	var extension struct {
+		Once *bool `json:"once"`
+	}
+	s.extension(s.in.Name, s.in.Extensions, &extension, "{once: true}")
+	always := s.in.Restart == types.RestartPolicyAlways || s.in.Restart == types.RestartPolicyUnlessStopped
+	switch {
+	case s.in.Name == s.options.Runtime:
+	case extension.Once != nil:
+		s.out.Once = *extension.Once
+	case s.awaited(types.ServiceConditionCompletedSuccessfully):
+		s.out.Once = true
+	case chore.MatchString(s.in.Name) && !always && len(s.in.Ports)+len(s.in.Expose) == 0 && s.in.HealthCheck == nil && !s.awaited(types.ServiceConditionHealthy):
+		s.out.Once = true
+		s.changed("restart", "by its name it runs once, to its end; if it should keep running, add x-steading: {once: false}")
+	}
+	switch {
+	case s.out.Once && always:
+		s.changed("restart", "it runs once for each change")
+	case !s.out.Once && !always && s.in.Restart != "":
+		s.changed("restart", "it is restarted whenever it ends; if it should end, add x-steading: {once: true}")
+	}
+}
+
+// awaited reports whether another service depends on this one with a condition.
+func (s *service) awaited(condition string) bool {
+	return slices.ContainsFunc(s.project.running(), func(other types.ServiceConfig) bool { return other.DependsOn[s.in.Name].Condition == condition })
+}
+
+var conditions = map[string]steading.DependencyCondition{
+	types.ServiceConditionStarted:               steading.UntilStarted,
+	types.ServiceConditionHealthy:               steading.UntilHealthy,
+	types.ServiceConditionCompletedSuccessfully: steading.UntilCompleted,
+}
+
+func (s *service) order(services []*service) {
+	for _, name := range slices.Sorted(maps.Keys(s.in.DependsOn)) {
+		other, dependency := find(services, name), s.in.DependsOn[name]
+		if other == nil { // It is not required, or has no replica.
+			continue
+		}
+		until := conditions[dependency.Condition]
+		switch {
+		case until == steading.UntilHealthy && other.out.Once:
+			until = steading.UntilCompleted
+		case until == steading.UntilHealthy && other.out.Ready == nil && len(other.out.Ports) > 0 && other.in.Name != s.options.Runtime:
+			other.out.Ready = &steading.ReadyCheck{Port: other.out.Ports[0]}
+			other.changed("healthcheck", "the file has none, so it is healthy once port %d answers", other.out.Ports[0])
+		case until == steading.UntilHealthy && other.out.Ready == nil:
+			other.changed("healthcheck", "the file has none, so it is healthy while it runs")
+		}
+		// The library also sets restart where it derives a dependency.
+		if dependency.Restart && len(s.in.Links) == 0 && !strings.HasPrefix(s.in.NetworkMode, types.ServicePrefix) {
+			s.changed("depends_on", "it is not restarted when %s changes", name)
+		}
+		s.out.DependsOn = append(s.out.DependsOn, steading.Dependency{Service: other.out.Name, Until: until})
+	}
+}

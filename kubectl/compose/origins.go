@@ -1,0 +1,125 @@
+package compose
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/compose-spec/compose-go/v2/loader"
+	"github.com/compose-spec/compose-go/v2/template"
+	"github.com/compose-spec/compose-go/v2/tree"
+	"github.com/compose-spec/compose-go/v2/types"
+)
+
+// privatePaths are where a variable's value is kept out of the claim.
+var privatePaths = []tree.Path{
+	"services.*.environment.*", "services.*.command", "services.*.command.*", "services.*.entrypoint", "services.*.entrypoint.*",
+	"services.*.healthcheck.test", "services.*.healthcheck.test.*", "configs.*.content",
+}
+
+// publicPaths are where it has to stand in the claim.
+var publicPaths = []tree.Path{
+	"services.*.image", "services.*.ports.*", "services.*.expose.*", "services.*.container_name", "services.*.hostname",
+	"services.*.user", "services.*.working_dir", "services.*.networks.*.aliases.*", "services.*.volumes.*", "services.*.volumes.*.source",
+}
+
+// origins know which texts were made with a variable of .env or of the shell. The library forgets that, so they watch it interpolate.
+type origins struct {
+	// private has each text of privatePaths that a variable went into, and that text as it was written.
+	private map[string]string
+	// literal has the other texts of privatePaths.
+	literal map[string]bool
+	// public has the names of the variables that went into publicPaths.
+	public map[string]bool
+	// upward has the sources of mounts that are written with a leading "..". The library makes them absolute.
+	upward []string
+	// scopes look variables up. An included file has a .env of its own.
+	scopes []template.Mapping
+}
+
+func newOrigins() *origins {
+	return &origins{private: map[string]string{}, literal: map[string]bool{}, public: map[string]bool{}}
+}
+
+// watch hooks into a load. Only a cast learns a text's path, and the library calls it right after the substitution.
+func (o *origins) watch(options *loader.Options) {
+	if options.Interpolate == nil {
+		return
+	}
+	var written string
+	var used []string
+	options.Interpolate.Substitute = func(text string, scope template.Mapping) (string, error) {
+		written, used, o.scopes = text, nil, append(o.scopes, scope)
+		return template.Substitute(text, func(name string) (string, bool) {
+			value, ok := scope(name)
+			if value != "" {
+				used = append(used, name)
+			}
+			return value, ok
+		})
+	}
+	casts := maps.Clone(options.Interpolate.TypeCastMapping)
+	for _, path := range privatePaths {
+		casts[path] = func(text string) (any, error) {
+			if len(used) > 0 {
+				o.private[text] = written
+			} else {
+				o.literal[text] = true
+			}
+			return text, nil
+		}
+	}
+	for _, path := range publicPaths {
+		casts[path] = func(text string) (any, error) {
+			for _, name := range used {
+				o.public[name] = true
+			}
+			if source, _, _ := strings.Cut(text, ":"); strings.HasPrefix(source, "..") {
+				o.upward = append(o.upward, source)
+			}
+			return text, nil
+		}
+	}
+	options.Interpolate.TypeCastMapping = casts
+}
+
+// gave reports whether a variable of a service has a value that is not written in the compose file.
+func (o *origins) gave(name, value string) bool {
+	if o.made(value) || o.made(name+"="+value) {
+		return true
+	}
+	// A variable that is only named inherits its value.
+	return !o.literal[value] && !o.literal[name+"="+value] && slices.ContainsFunc(o.scopes, func(scope template.Mapping) bool {
+		inherited, _ := scope(name)
+		return inherited == value
+	})
+}
+
+func (o *origins) made(text string) bool {
+	_, ok := o.private[text]
+	return ok
+}
+
+// privateWords reports of each word of a command whether a variable went into it. The command may have been written as one string.
+func (o *origins) privateWords(command []string) []bool {
+	private := make([]bool, len(command))
+	for i, word := range command {
+		private[i] = o.made(word)
+	}
+	for line, written := range o.private {
+		if slices.Equal(split(line), command) {
+			literal := split(strings.ReplaceAll(written, "$$", "$"))
+			for i, word := range command {
+				private[i] = private[i] || !slices.Contains(literal, word)
+			}
+		}
+	}
+	return private
+}
+
+// split a line into words as the library does. It returns none for a line that is no command.
+func split(line string) []string {
+	var words types.ShellCommand
+	_ = words.DecodeMapstructure(line)
+	return words
+}

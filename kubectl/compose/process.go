@@ -1,0 +1,152 @@
+package compose
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/compose-spec/compose-go/v2/types"
+	"github.com/distribution/reference"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+func (s *service) image() {
+	given := s.options.Images[s.in.Name]
+	if s.in.Build == nil || given != "" {
+		s.out.Image = cmp.Or(given, s.in.Image)
+	}
+	if _, err := reference.ParseNormalizedNamed(s.out.Image); err != nil && s.out.Image != "" {
+		s.refuse("image", "%q is no image: write one such as postgres:17, and set the variables that it uses", s.out.Image)
+	}
+}
+
+var (
+	variableName = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_.-]{0,127}$`)
+	// secretName and secretValue find the secrets that are written in the compose file itself.
+	secretName  = regexp.MustCompile(`(?i)(passw(or)?d|passphrase|secret|token|(^|_)(pass|pwd?|key|salt)$|(api|private|access)_?key)`)
+	secretValue = regexp.MustCompile(`(?i)://[^/@\s]*:[^/@\s]+@|password=`)
+)
+
+func (s *service) variables() {
+	written := s.project.written[s.in.Name].Environment
+	for _, name := range slices.Sorted(maps.Keys(s.in.Environment)) {
+		switch value := s.in.Environment[name]; {
+		case value == nil: // Named without a value, and set nowhere.
+		case !variableName.MatchString(name):
+			s.refuse("environment", "a variable cannot be called %q: use letters, digits, _, . and -", name[:min(len(name), 20)])
+		case *value != "" && (written[name] == nil || s.project.origins.gave(name, *value) || looksSecret(name, *value) || !fits(*value, maxValue)):
+			s.hideVariable(name, *value)
+		default:
+			s.out.Env = append(s.out.Env, steading.ServiceVariable{Name: name, Value: *value})
+		}
+	}
+}
+
+func looksSecret(name, value string) bool {
+	return secretName.MatchString(name) && !strings.HasSuffix(name, "_FILE") || secretValue.MatchString(value)
+}
+
+func fits(text string, most int) bool { return len(text) <= most && utf8.ValidString(text) }
+
+func (s *service) hideVariable(name, value string) {
+	s.out.Env = append(s.out.Env, steading.ServiceVariable{Name: name, From: s.hide(names.ComposeVariableKey(s.out.Name, name), []byte(value))})
+}
+
+// words returns a command for the claim. A word that is secret, or too long, is replaced by a variable.
+func (s *service) words(key string, command []string, longest int) []string {
+	words := slices.Clone(command)
+	for i, private := range s.project.origins.privateWords(command) {
+		if !private && fits(words[i], longest) {
+			continue
+		}
+		if s.in.Name == s.options.Runtime {
+			s.refuse(key, "the runtime's commands stand in the claim: set the value in environment, and write $$NAME in a shell command")
+			return nil
+		}
+		name := fmt.Sprintf("COMPOSE_%s_%d", strings.ToUpper(key), i)
+		s.hideVariable(name, words[i])
+		words[i] = "$(" + name + ")"
+	}
+	return words
+}
+
+func (s *service) command() {
+	s.out.Command, s.out.Args = s.words("entrypoint", s.in.Entrypoint, maxValue), s.words("command", s.in.Command, maxValue)
+	cleared := s.in.Entrypoint != nil && strings.Join(s.in.Entrypoint, "") == ""
+	switch {
+	case cleared && len(s.in.Command) == 0:
+		s.refuse("entrypoint", "an empty one needs a command: set command")
+	case cleared:
+		s.out.Command, s.out.Args = s.out.Args, nil
+	case s.in.Command != nil && len(s.in.Command) == 0 && s.in.Entrypoint == nil:
+		s.changed("command", "an empty one leaves the image's; set entrypoint to clear it")
+	}
+}
+
+var userName = regexp.MustCompile(`^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]{0,31})(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]{0,31}))?$`)
+
+// maxStopSeconds is the longest time that a service may take to stop.
+const maxStopSeconds = 600
+
+func (s *service) process() {
+	s.out.WorkingDir, s.out.User, s.out.Init = s.in.WorkingDir, strings.TrimSuffix(s.in.User, ":"), s.in.Init
+	s.out.Terminal = s.in.Tty || s.in.StdinOpen
+	if s.out.WorkingDir != "" && !path.IsAbs(s.out.WorkingDir) {
+		s.refuse("working_dir", "write an absolute path")
+	}
+	if s.out.User != "" && !userName.MatchString(s.out.User) {
+		s.refuse("user", "%q is no user: write a name or a number, such as postgres or 1000:1000", s.out.User)
+	}
+	if s.in.StopGracePeriod != nil {
+		if s.out.StopTimeoutSeconds = seconds(time.Duration(*s.in.StopGracePeriod), 1, maxStopSeconds); time.Duration(*s.in.StopGracePeriod) > maxStopSeconds*time.Second {
+			s.changed("stop_grace_period", "is ten minutes, which is the most")
+		}
+	}
+}
+
+func seconds(d time.Duration, least, most int32) int32 {
+	return int32(min(max(math.Ceil(d.Seconds()), float64(least)), float64(most)))
+}
+
+// Bounds of a ready check, in seconds.
+const (
+	leastWithin, mostWithin = 120, 1500
+	checkTimeout            = 10
+)
+
+func (s *service) health() {
+	h := s.in.HealthCheck
+	switch {
+	case h == nil, h.Disable, len(h.Test) > 0 && h.Test[0] == "NONE":
+		return
+	case s.out.Once:
+		s.changed("healthcheck", "has no effect on a service that runs once")
+		return
+	case len(h.Test) < 2:
+		s.changed("healthcheck", "the image's own check is not used; write it as test")
+		return
+	}
+	command := s.words("healthcheck", h.Test[1:], maxWordOfCheck)
+	if h.Test[0] == "CMD-SHELL" {
+		command = []string{"/bin/sh", "-c", strings.Join(command[:min(len(command), 1)], "")}
+	}
+	or := func(d *types.Duration, fallback time.Duration) time.Duration {
+		return min(cmp.Or(time.Duration(*cmp.Or(d, new(types.Duration))), fallback), time.Hour)
+	}
+	retries := min(cmp.Or(*cmp.Or(h.Retries, new(uint64)), 3), mostWithin)
+	// Docker's defaults. It calls a container unhealthy after this time at the latest.
+	patience := or(h.StartPeriod, 0) + time.Duration(retries)*(or(h.Interval, 30*time.Second)+or(h.Timeout, 30*time.Second))
+	s.out.Ready = &steading.ReadyCheck{Command: command, WithinSeconds: seconds(patience, leastWithin, mostWithin)}
+	if or(h.Timeout, 0) > checkTimeout*time.Second {
+		s.changed("healthcheck", "its timeout is ten seconds")
+	}
+}

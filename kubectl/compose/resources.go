@@ -1,0 +1,43 @@
+package compose
+
+import (
+	"cmp"
+	"fmt"
+	"reflect"
+
+	"github.com/compose-spec/compose-go/v2/types"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// resources keeps the limits that the file states. The platform splits the rest of the size by the shares.
+func (s *service) resources() {
+	deploy := *cmp.Or(s.in.Deploy, &types.DeployConfig{})
+	limits, reserved := *cmp.Or(deploy.Resources.Limits, &types.Resource{}), *cmp.Or(deploy.Resources.Reservations, &types.Resource{})
+	s.out.Share = productOf(s.in).share
+	s.out.Memory, s.out.ShmSize = mebibytes(cmp.Or(limits.MemoryBytes, s.in.MemLimit)), mebibytes(s.in.ShmSize)
+	if cores := float64(cmp.Or(limits.NanoCPUs.Value(), s.in.CPUS)); cores > 0 {
+		s.out.CPU = new(intstr.FromString(fmt.Sprintf("%.0fm", min(max(cores*1000, 1), 999_000))))
+	}
+	if n := s.in.GetScale(); n > 1 && s.in.Scale != nil {
+		s.changed("scale", "one replica runs, not %d", n)
+	} else if n > 1 {
+		s.changed("deploy", "one replica runs, not %d", n)
+	}
+	if len(reserved.Devices)+len(reserved.GenericResources) > 0 {
+		s.refuse("deploy", "services get no GPU or other device: remove the reservation")
+	}
+	deploy.Replicas, deploy.Resources, deploy.Extensions = nil, types.Resources{}, nil
+	if !reflect.ValueOf(deploy).IsZero() || reserved.MemoryBytes != 0 || reserved.NanoCPUs != 0 || limits.Pids != 0 {
+		s.changed("deploy", "only the limits of cpus and memory have an effect")
+	}
+}
+
+// mebibytes rounds up, since the claim takes no smaller unit. It is empty for no amount.
+func mebibytes(bytes types.UnitBytes) steading.Bytes {
+	if bytes <= 0 {
+		return ""
+	}
+	return steading.Bytes(fmt.Sprintf("%dMi", min((bytes-1)>>20+1, 999_999)))
+}

@@ -1,0 +1,47 @@
+package compose
+
+import (
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// runtimeName stands for the runtime among the services.
+const runtimeName = "devops"
+
+// Limits of spec.runtime.
+const maxRuntimePorts, maxRuntimeVariables, maxRuntimeValue = 16, 64, 4096
+
+// becomeRuntime makes the service spec.runtime, which has fewer fields.
+func (s *service) becomeRuntime() {
+	out := s.out
+	r := &steading.Runtime{
+		Image: out.Image, Command: out.Command, Args: out.Args, WorkingDir: out.WorkingDir, Ready: out.Ready, Init: out.Init,
+		StopTimeoutSeconds: out.StopTimeoutSeconds, ShmSize: out.ShmSize.Quantity(), Links: out.Links,
+	}
+	s.Spec.Runtime = r
+	if len(s.project.running()) == 1 { // Nobody is there to call it by another name.
+		r.Aliases = nil
+	}
+	for _, port := range out.Ports[:min(len(out.Ports), maxRuntimePorts)] {
+		r.Ports = append(r.Ports, steading.Port{Name: names.ComposePort(port), Port: port})
+	}
+	for _, v := range out.Env {
+		switch {
+		case v.From != nil:
+			s.SetRuntimeSecret(v.Name, string(s.Secret[v.From.Key]))
+		case len(r.Env) == maxRuntimeVariables, len(v.Value) > maxRuntimeValue:
+			s.SetRuntimeSecret(v.Name, v.Value)
+		default:
+			r.Env = append(r.Env, steading.Variable{Name: v.Name, Value: v.Value})
+		}
+	}
+	for _, f := range out.Files {
+		s.changed("volumes", "%s is left out: the runtime gets no single files", f.Path)
+	}
+	if out.User != "" {
+		s.changed("user", "the runtime runs as its image's user")
+	}
+	if out.CPU != nil || out.Memory != "" {
+		s.changed("deploy", "the runtime gets what the services leave of the size")
+	}
+}

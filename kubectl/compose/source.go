@@ -1,0 +1,31 @@
+package compose
+
+import (
+	"slices"
+
+	"github.com/compose-spec/compose-go/v2/types"
+)
+
+// TakeSource removes the bind mount by which a service sees a folder, for a caller that brings the folder itself. The results are empty
+// if the service has none.
+func (p *Project) TakeSource(service, folder string) (source, target string) {
+	i := slices.IndexFunc(p.binds[service], func(b bind) bool { return inside(b.Source, folder) })
+	if i < 0 {
+		return "", ""
+	}
+	taken := p.binds[service][i]
+	p.binds[service] = slices.Delete(p.binds[service], i, i+1)
+	return taken.Source, taken.Target
+}
+
+// CopyOf returns the copy of a folder, without the project's secrets and data. The project may be nil.
+func (p *Project) CopyOf(folder, to string) Copy {
+	c := Copy{From: folder, To: to}
+	if p != nil {
+		c.Without = p.without(types.ServiceConfig{}, bind{ServiceVolumeConfig: types.ServiceVolumeConfig{Source: folder, Target: to}})
+	}
+	return c
+}
+
+// LooksSecret reports whether a variable that is written in a file has to stay out of the claim all the same.
+func LooksSecret(name, value string) bool { return value != "" && looksSecret(name, value) }

@@ -1,0 +1,105 @@
+package compose
+
+import (
+	"bytes"
+	"maps"
+	"slices"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// A Stack is what a project becomes.
+type Stack struct {
+	// Spec has the services, the volumes, and the runtime if there is one.
+	Spec steading.EnvironmentSpec
+	// Secret has the data that services refer to, for the Secret of [names.ComposeSecret].
+	Secret map[string][]byte
+	// RuntimeSecret has the runtime's secret variables, for the Secret of [names.ComposeRuntimeSecret].
+	RuntimeSecret map[string][]byte
+	// Names has each service's name in the claim.
+	Names  map[string]string
+	Report Report
+
+	environment string
+}
+
+// NewStack returns an empty stack for an environment.
+func NewStack(environment string) *Stack {
+	return &Stack{environment: environment, Secret: map[string][]byte{}, RuntimeSecret: map[string][]byte{}, Names: map[string]string{}}
+}
+
+// SetRuntimeSecret gives Spec.Runtime, which has to be set, a variable that stays out of the claim.
+func (s *Stack) SetRuntimeSecret(name, value string) {
+	s.RuntimeSecret[name] = []byte(value)
+	r, from := s.Spec.Runtime, steading.VariablesFrom{Kind: "Secret", Name: names.ComposeRuntimeSecret(s.environment)}
+	r.Env = slices.DeleteFunc(r.Env, func(v steading.Variable) bool { return v.Name == name })
+	if !slices.Contains(r.EnvFrom, from) {
+		r.EnvFrom = append(r.EnvFrom, from)
+	}
+}
+
+// hide puts a value into the Secret.
+func (s *Stack) hide(key string, value []byte) *steading.KeyReference {
+	s.Secret[key] = value
+	return &steading.KeyReference{VariablesFrom: steading.VariablesFrom{Kind: "Secret", Name: names.ComposeSecret(s.environment)}, Key: key}
+}
+
+// dropUnused removes what only the runtime had referred to.
+func (s *Stack) dropUnused() {
+	used := References(s.Spec.Services, names.ComposeSecret(s.environment))
+	maps.DeleteFunc(s.Secret, func(key string, _ []byte) bool {
+		return !slices.ContainsFunc(used, func(r *steading.KeyReference) bool { return r.Key == key })
+	})
+}
+
+// Beside renames the Secret's keys so that none overwrites stored data with another value. A changed value is then a change of the
+// claim like any other: it restarts its services once, can be waited for, and a rollback still finds the old one.
+func (s *Stack) Beside(stored map[string][]byte) {
+	renamed, secret := map[string]string{}, map[string][]byte{}
+	for key, value := range s.Secret {
+		renamed[key] = keyBeside(stored, key, value)
+		secret[renamed[key]] = value
+	}
+	s.Secret = secret
+	for _, reference := range References(s.Spec.Services, names.ComposeSecret(s.environment)) {
+		reference.Key = renamed[reference.Key]
+	}
+}
+
+// keyBeside returns the revision of a key that has the value, or else the first that is free.
+func keyBeside(stored map[string][]byte, key string, value []byte) string {
+	var found string
+	for candidate, data := range stored {
+		if names.IsComposeRevision(candidate, key) && bytes.Equal(data, value) && (found == "" || candidate < found) {
+			found = candidate
+		}
+	}
+	for revision := 0; found == ""; revision++ {
+		if _, taken := stored[names.ComposeRevision(key, revision)]; !taken {
+			found = names.ComposeRevision(key, revision)
+		}
+	}
+	return found
+}
+
+// References returns those of services to the keys of a Secret.
+func References(services []steading.Service, secret string) []*steading.KeyReference {
+	var all []*steading.KeyReference
+	for _, s := range services {
+		for _, v := range s.Env {
+			all = append(all, v.From)
+		}
+		for _, f := range s.Files {
+			all = append(all, f.From)
+		}
+	}
+	return slices.DeleteFunc(all, func(r *steading.KeyReference) bool { return r == nil || r.Kind != "Secret" || r.Name != secret })
+}
+
+func sizeOf(data map[string][]byte) (size int) {
+	for key, value := range data {
+		size += len(key) + len(value)
+	}
+	return size
+}

@@ -1,0 +1,80 @@
+package devcontainer
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/compose"
+)
+
+// longestWord is what a claim takes as one argument or value.
+const longestWord = 4096
+
+// commands turns the lifecycle commands into set-up steps. A start makes a new container, as a rebuild does under docker, so the
+// commands of its creation run at each.
+func (t *translation) commands() {
+	for _, c := range []struct {
+		key string
+		command
+	}{{"onCreateCommand", t.OnCreate}, {"updateContentCommand", t.UpdateContent}, {"postCreateCommand", t.PostCreate}} {
+		switch script, local := t.script(c.command); {
+		case script == "":
+		case slices.Contains(t.Customizations.Steading.Once, c.key):
+			t.step(c.key, script, local, steading.SetupOnce)
+		default:
+			t.step(c.key, script, local, "")
+			t.say(compose.Changed, c.key, "it runs at each start, which keeps only %s. If its results are there, name it in customizations.steading.once", t.home)
+		}
+	}
+	start, local := t.script(t.PostStart)
+	attach, alsoLocal := t.script(t.PostAttach)
+	if start != "" && t.WaitFor == "postStartCommand" {
+		t.step("postStartCommand", start, local, "")
+		start = ""
+	}
+	// An editor waits for neither, so they may run a server.
+	var later []string
+	for _, script := range []string{start, attach} {
+		if script != "" {
+			later = append(later, "/bin/sh -c "+quote(script))
+		}
+	}
+	if len(later) > 0 {
+		t.step("in-the-background", strings.Join(later, " && ")+" &", local || alsoLocal, "")
+	}
+	if attach != "" {
+		t.say(compose.Changed, "postAttachCommand", "it runs at each start, in the background and without a terminal")
+	}
+}
+
+// script returns a command as a script of sh, or "". Local is as of [Plan.expand].
+func (t *translation) script(c command) (script string, local bool) {
+	expand := func(text string) string {
+		expanded, isLocal := t.expand(text)
+		local = local || isLocal
+		return expanded
+	}
+	var parts, waits []string
+	for _, word := range c.words {
+		parts = append(parts, quote(expand(word)))
+	}
+	for i, name := range slices.Sorted(maps.Keys(c.parallel)) {
+		one, isLocal := t.script(c.parallel[name])
+		parts, local = append(parts, fmt.Sprintf("/bin/sh -c %s & p%d=$!;", quote(one), i)), local || isLocal
+		waits = append(waits, fmt.Sprintf("wait $p%d", i))
+	}
+	script = strings.Join(append(parts, expand(c.line), strings.Join(waits, " && ")), " ")
+	return strings.TrimSpace(script), local
+}
+
+func (t *translation) step(name, script string, local bool, when steading.SetupTime) {
+	script = t.preamble + script
+	if local || t.localPreamble || len(script) > longestWord {
+		key := "DEVCONTAINER_" + strings.ToUpper(strings.ReplaceAll(name, "-", "_"))
+		t.secret[key], script = script, `eval "$`+key+`"`
+	}
+	t.runtime.Setup = append(t.runtime.Setup, steading.SetupStep{Name: name, Command: []string{"/bin/sh", "-c", script}, When: when})
+}

@@ -1,0 +1,158 @@
+// Package devcontainer turns a devcontainer.json into an Environment's runtime. It talks to no cluster, and runs none of the file's commands.
+//
+// [Load] reads the file, and [File.Plan] decides where the source goes. [Plan.Apply] writes the runtime, and says of every key whether it
+// was kept, changed or refused. The specification is at https://containers.dev/implementors/json_reference.
+package devcontainer
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/tailscale/hujson"
+)
+
+// largestFile is in bytes.
+const largestFile = 1 << 20
+
+// ErrNoFile means that a folder has no devcontainer.json.
+var ErrNoFile = errors.New("there is no .devcontainer/devcontainer.json or .devcontainer.json in this folder")
+
+// A File is a devcontainer.json. Its texts still have their variables.
+type File struct {
+	// Path of the file, and of the folder that an editor would open.
+	Path, Workspace string
+
+	keys map[string]json.RawMessage
+	config
+}
+
+type config struct {
+	Image string `json:"image"`
+	Build struct {
+		Dockerfile string            `json:"dockerfile"`
+		Context    string            `json:"context"`
+		Target     string            `json:"target"`
+		Args       map[string]scalar `json:"args"`
+		CacheFrom  texts             `json:"cacheFrom"`
+		Options    []string          `json:"options"`
+	} `json:"build"`
+	// Dockerfile and Context are the older spelling.
+	Dockerfile string `json:"dockerFile"`
+	Context    string `json:"context"`
+
+	ComposeFiles texts    `json:"dockerComposeFile"`
+	Service      string   `json:"service"`
+	RunServices  []string `json:"runServices"`
+
+	Features        map[string]json.RawMessage `json:"features"`
+	WorkspaceFolder string                     `json:"workspaceFolder"`
+	WorkspaceMount  *mount                     `json:"workspaceMount"`
+	Mounts          []mount                    `json:"mounts"`
+	ContainerEnv    map[string]scalar          `json:"containerEnv"`
+	RemoteEnv       map[string]*scalar         `json:"remoteEnv"`
+	ForwardPorts    []scalar                   `json:"forwardPorts"`
+	OverrideCommand *bool                      `json:"overrideCommand"`
+	Init            *bool                      `json:"init"`
+	Privileged      bool                       `json:"privileged"`
+	RunArgs         []string                   `json:"runArgs"`
+
+	OnCreate      command `json:"onCreateCommand"`
+	UpdateContent command `json:"updateContentCommand"`
+	PostCreate    command `json:"postCreateCommand"`
+	PostStart     command `json:"postStartCommand"`
+	PostAttach    command `json:"postAttachCommand"`
+	WaitFor       string  `json:"waitFor"`
+
+	Customizations struct {
+		Steading struct {
+			// Once names the commands whose results are all in the workspace.
+			Once []string `json:"once"`
+		} `json:"steading"`
+	} `json:"customizations"`
+}
+
+// Find returns the devcontainer.json of a folder, or [ErrNoFile].
+func Find(folder string) (string, error) {
+	for _, name := range []string{".devcontainer/devcontainer.json", ".devcontainer.json"} {
+		if _, err := os.Stat(filepath.Join(folder, name)); err == nil {
+			return filepath.Join(folder, name), nil
+		}
+	}
+	switch found, _ := fs.Glob(os.DirFS(folder), ".devcontainer/*/devcontainer.json"); len(found) { // The pattern is fixed.
+	case 0:
+		return "", ErrNoFile
+	case 1:
+		return filepath.Join(folder, found[0]), nil
+	default:
+		return "", fmt.Errorf("there are several dev containers: choose one with --devcontainer=%s", strings.Join(found, " or --devcontainer="))
+	}
+}
+
+// Load reads a devcontainer.json.
+func Load(path string) (*File, error) {
+	path, err := filepath.Abs(path)
+	if err != nil {
+		return nil, err
+	}
+	opened, err := os.Open(path) //nolint:gosec // The caller's own file.
+	if err != nil {
+		return nil, err
+	}
+	defer opened.Close() //nolint:errcheck // It was only read.
+	text, err := io.ReadAll(io.LimitReader(opened, largestFile+1))
+	f := &File{Path: path, Workspace: workspaceOf(path)}
+	if err == nil {
+		err = f.parse(text)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("cannot read %s: %w", path, err)
+	}
+	return f, nil
+}
+
+func workspaceOf(path string) string {
+	folder := filepath.Dir(path)
+	for _, at := range []string{folder, filepath.Dir(folder)} {
+		if filepath.Base(at) == ".devcontainer" {
+			return filepath.Dir(at)
+		}
+	}
+	return folder
+}
+
+func (f *File) parse(text []byte) error {
+	const mostBrackets = 10000 // The parser recurses.
+	if len(text) > largestFile || bytes.Count(text, []byte("["))+bytes.Count(text, []byte("{")) > mostBrackets {
+		return errors.New("it is larger than 1 MiB, or has more than 10000 lists and objects")
+	}
+	// The line break ends a comment on the last line.
+	text, err := hujson.Standardize(append(bytes.TrimPrefix(text, []byte("\ufeff")), '\n'))
+	if err != nil {
+		return errors.New(strings.TrimPrefix(err.Error(), "hujson: "))
+	}
+	if json.Unmarshal(text, &f.keys) != nil {
+		return errors.New("it has to be one object in braces")
+	}
+	if err := json.Unmarshal(text, &f.config); err != nil {
+		if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
+			return fmt.Errorf("%s cannot be of the type %s: see https://containers.dev/implementors/json_reference", wrong.Field, wrong.Value)
+		}
+		return err
+	}
+	switch {
+	case len(f.ComposeFiles) > 0 && f.Service == "":
+		return errors.New("it has dockerComposeFile: name the service to work in with service")
+	case len(f.ComposeFiles) == 0 && f.Image+f.Build.Dockerfile+f.Dockerfile == "":
+		return errors.New("it says nothing to run: set image, build.dockerfile or dockerComposeFile")
+	case bytes.Contains(text, []byte("${templateOption:")):
+		return errors.New("it is a template: replace each ${templateOption:...} by a value")
+	}
+	return nil
+}

@@ -1,0 +1,72 @@
+package devcontainer
+
+import (
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/steading-dev/steading/kubectl/compose"
+)
+
+// kept are the keys that work as they do under docker, unless the report says otherwise. The first ones only describe.
+var kept = []string{
+	"$schema", "name", "image", "build", "dockerFile", "context", "dockerComposeFile", "service", "runServices", "workspaceFolder",
+	"workspaceMount", "mounts", "containerEnv", "remoteEnv", "overrideCommand", "init", "privileged", "runArgs", "waitFor", "features",
+	"overrideFeatureInstallOrder", "onCreateCommand", "updateContentCommand", "postCreateCommand", "postStartCommand", "postAttachCommand",
+	"forwardPorts", "customizations",
+}
+
+const (
+	ofTheEditor = "the editor comes by SSH and does not read it; list extensions in .vscode/extensions.json"
+	ofTheUser   = "all runs as the image's own user; to change that, end a Dockerfile with USER"
+	ofRights    = "it has no effect: the container has the default capabilities and system calls"
+)
+
+// differences say what becomes of the keys that have no counterpart.
+var differences = map[string]string{
+	"remoteUser": ofTheUser, "containerUser": ofTheUser, "capAdd": ofRights, "securityOpt": ofRights,
+	"extensions": ofTheEditor, "settings": ofTheEditor,
+	"initializeCommand": "it is not run; if the build needs it, run it yourself first",
+	"appPort":           "nothing is published on this computer: kubectl steading open reaches every port",
+	"hostRequirements":  "it has no effect: set the size with --cpu, --memory and --storage",
+	"shutdownAction":    "closing the editor stops nothing; use --stop-after-idle",
+	"secrets":           "nobody asks for them: pass each in containerEnv as ${localEnv:NAME}",
+}
+
+// otherKeys gives each key of the file a finding.
+func (t *translation) otherKeys() {
+	if t.Privileged {
+		t.say(compose.Refused, "privileged", "it opens the host, which is closed to environments: remove it")
+	}
+	if len(t.ForwardPorts) > 0 {
+		t.say(compose.Changed, "forwardPorts", "the editor forwards what listens, and kubectl steading open reaches every port, such as %s", t.ForwardPorts[0])
+	}
+	if len(t.Build.Options) > 0 {
+		t.say(compose.Changed, "build", "its options have no effect")
+	}
+	if strings.Contains(string(t.keys["customizations"]), `"vscode"`) {
+		t.say(compose.Changed, "customizations", ofTheEditor)
+	}
+	for feature := range t.Features {
+		if strings.Contains(feature, "docker-in-docker") || strings.Contains(feature, "-of-docker") || strings.Contains(feature, "docker-from-docker") {
+			t.say(compose.Changed, "features", "docker's feature starts no daemon; set spec.docker.enabled, if the Tenant allows it")
+		}
+	}
+	if t.HasFeatures() {
+		t.say(compose.Changed, "features", "the devcontainer CLI installs them into the image; their entrypoints, mounts and lifecycle commands are left out")
+	}
+	for _, key := range slices.Sorted(maps.Keys(t.keys)) {
+		switch {
+		case slices.ContainsFunc(t.stack.Report, func(f compose.Finding) bool { return f.Service == filepath.Base(t.Path) && f.Key == key }):
+		case t.options.SkipCommands && strings.HasSuffix(key, "Command") && key != "overrideCommand":
+			t.say(compose.Changed, key, "it is skipped")
+		case slices.Contains(kept, key):
+			t.say(compose.Kept, key, "")
+		case differences[key] != "":
+			t.say(compose.Changed, key, "%s", differences[key])
+		default:
+			t.say(compose.Changed, key, "it has no effect")
+		}
+	}
+}

@@ -1,0 +1,171 @@
+package devcontainer
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+
+	"github.com/compose-spec/compose-go/v2/types"
+
+	"github.com/steading-dev/steading/kubectl/compose"
+)
+
+// defaultHome holds the source, unless the file names a place that can be kept.
+const defaultHome = "/workspaces"
+
+// Options say how the source gets into the environment.
+type Options struct {
+	// Copy lays the working tree over the image, in place of a clone.
+	Copy bool
+	// Secret of the tenant with the repository's credential.
+	Secret string
+	// SkipCommands leaves the lifecycle commands out, so that one can get in and try them.
+	SkipCommands bool
+}
+
+// A Plan is a file, with the place of its source.
+type Plan struct {
+	*File
+	// Project is nil without a compose file.
+	Project *compose.Project
+	// Runtime is the name by which people call the container.
+	Runtime string
+	// Folder is the workspace in the container.
+	Folder string
+
+	options Options
+	origin  origin
+	// wanted is where the file has the repository in the container, and root is where it will be. Home is what is kept.
+	wanted, root, home string
+	// mounted is whether root is a mount of the clone, which itself is in the home.
+	mounted bool
+}
+
+// Plan reads the compose files and asks git. Of from it uses the profiles and the files of variables.
+func (f *File) Plan(ctx context.Context, o Options, from compose.Source) (*Plan, error) {
+	p := &Plan{File: f, Runtime: "dev", options: o, origin: originOf(ctx, f.Workspace)}
+	below, _ := filepath.Rel(p.origin.root, f.Workspace) // One holds the other.
+	p.wanted = path.Join(defaultHome, filepath.Base(p.origin.root))
+	p.Folder = cmp.Or(p.text(f.WorkspaceFolder), path.Join(p.wanted, filepath.ToSlash(below)))
+	if m := f.WorkspaceMount; m != nil && m.Target != "" {
+		p.wanted = p.rootBelow(p.text(m.Source), p.text(m.Target))
+	}
+	if len(f.ComposeFiles) > 0 {
+		if err := p.loadProject(ctx, from); err != nil {
+			return nil, err
+		}
+	}
+	if f.WorkspaceFolder == "" {
+		p.Folder = path.Join(p.wanted, filepath.ToSlash(below))
+	}
+	p.place()
+	return p, nil
+}
+
+// rootBelow returns where a mount of a local folder has the repository. Any other mount stands for the repository.
+func (p *Plan) rootBelow(source, target string) string {
+	if below, err := filepath.Rel(source, p.origin.root); err == nil && filepath.IsLocal(below) {
+		return path.Join(target, filepath.ToSlash(below))
+	}
+	return path.Clean(target)
+}
+
+func (p *Plan) loadProject(ctx context.Context, from compose.Source) (err error) {
+	from.Dir, from.Files = "", nil
+	for _, name := range p.ComposeFiles {
+		from.Files = append(from.Files, p.local(name))
+	}
+	if p.Project, err = compose.Load(ctx, from); err != nil {
+		return err
+	}
+	if _, found := p.Project.Services[p.Service]; !found {
+		return fmt.Errorf("%s names the service %s, which its compose files lack or keep under a profile: correct it, or pass --profile", p.Path, p.Service)
+	}
+	if len(p.RunServices) > 0 {
+		if p.Project.Project, err = p.Project.WithSelectedServices(append(slices.Clone(p.RunServices), p.Service)); err != nil {
+			return fmt.Errorf("cannot use runServices of %s: %w", p.Path, err)
+		}
+	}
+	p.Runtime = p.Service
+	if source, target := p.Project.TakeSource(p.Service, p.Workspace); target != "" {
+		p.wanted = p.rootBelow(source, target)
+	}
+	return nil
+}
+
+// homePath is what a claim takes as the home.
+var homePath = regexp.MustCompile(`^/\w[\w.-]*(/[.]?\w[\w.-]*)*$`)
+
+// place puts the repository where the file has it, if it can be kept there.
+func (p *Plan) place() {
+	p.root, p.home = p.wanted, path.Dir(p.wanted)
+	switch name := path.Base(p.wanted); {
+	case p.copies() && p.home == defaultHome:
+	case p.copies() && homePath.MatchString(p.wanted):
+		p.home = p.wanted
+	case p.copies():
+		p.root, p.home = path.Join(defaultHome, name), defaultHome
+	case name == p.origin.folder() && p.home == defaultHome:
+	case p.Project != nil && len(p.Project.Services) > 1 && p.home != defaultHome && p.wanted != defaultHome:
+		p.home, p.mounted = defaultHome, true
+	default:
+		p.root, p.home = path.Join(defaultHome, p.origin.folder()), defaultHome
+	}
+	if within(p.Folder, p.wanted) {
+		p.Folder = p.root + p.Folder[len(p.wanted):]
+	} else {
+		p.Folder = p.root
+	}
+}
+
+func (p *Plan) copies() bool { return p.options.Copy || p.origin.url == "" }
+
+func within(name, folder string) bool {
+	return name == folder || len(name) > len(folder) && name[:len(folder)+1] == folder+"/"
+}
+
+// HasFeatures reports whether the runtime's image has to be built by the reference CLI.
+func (p *Plan) HasFeatures() bool { return len(p.Features) > 0 }
+
+// Builds returns the images to make, the runtime's among them.
+func (p *Plan) Builds() []compose.Build {
+	var others []compose.Build
+	own := compose.Build{Service: p.Runtime, Image: p.text(p.Image), Config: p.buildConfig()}
+	if p.Project != nil {
+		s := p.Project.Services[p.Service]
+		own.Image, own.Config = s.Image, s.Build
+		for _, b := range p.Project.Builds() {
+			if b.Service == p.Runtime {
+				own.Copies = b.Copies
+			} else {
+				others = append(others, b)
+			}
+		}
+	}
+	if p.copies() {
+		own.Copies = append([]compose.Copy{p.Project.CopyOf(p.origin.root, p.root)}, own.Copies...)
+	}
+	if own.Config == nil && len(own.Copies) == 0 && !p.HasFeatures() {
+		return others
+	}
+	return append(others, own)
+}
+
+func (p *Plan) buildConfig() *types.BuildConfig {
+	dockerfile := cmp.Or(p.Build.Dockerfile, p.Dockerfile)
+	if dockerfile == "" {
+		return nil
+	}
+	c := &types.BuildConfig{
+		Dockerfile: p.local(dockerfile), Context: p.local(cmp.Or(p.Build.Context, p.Context, path.Dir(dockerfile))),
+		Target: p.text(p.Build.Target), CacheFrom: []string(p.Build.CacheFrom), Args: types.MappingWithEquals{},
+	}
+	for name, value := range p.Build.Args {
+		c.Args[name] = new(p.text(string(value)))
+	}
+	return c
+}

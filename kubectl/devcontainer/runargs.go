@@ -1,0 +1,45 @@
+package devcontainer
+
+import (
+	"os"
+	"strings"
+
+	"github.com/docker/go-units"
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/steading-dev/steading/kubectl/compose"
+)
+
+// runArgs reads the flags of docker run that have a counterpart, and reports the others.
+func (t *translation) runArgs() {
+	const key = "runArgs"
+	for args := t.RunArgs; len(args) > 0; args = args[1:] {
+		flag, value, joined := strings.Cut(args[0], "=")
+		if !joined && len(args) > 1 && !strings.HasPrefix(args[1], "-") {
+			args = args[1:]
+			value = args[0]
+		}
+		switch name, written, set := strings.Cut(value, "="); {
+		case flag == "--init":
+			t.runtime.Init = new(value != "false")
+		case (flag == "-e" || flag == "--env") && set:
+			t.variable(key, name, written)
+		case flag == "-e" || flag == "--env":
+			if _, known := os.LookupEnv(name); known {
+				t.variable(key, name, "${localEnv:"+name+"}")
+			}
+		case flag == "--shm-size":
+			bytes, err := units.RAMInBytes(value)
+			if err != nil || bytes <= 0 {
+				t.say(compose.Refused, key, "write --shm-size as a size, such as 1g")
+			}
+			t.runtime.ShmSize = resource.NewQuantity((max(bytes-1, 0)>>20+1)<<20, resource.BinarySI)
+		case flag == "--privileged" && value != "false", flag == "--device":
+			t.say(compose.Refused, key, "%s opens the host, which is closed to environments: remove it", flag)
+		case flag == "--gpus":
+			t.say(compose.Changed, key, "--gpus has no effect: choose a class with GPUs by --class")
+		default:
+			t.say(compose.Changed, key, "%s has no effect", flag)
+		}
+	}
+}

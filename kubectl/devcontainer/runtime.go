@@ -1,0 +1,156 @@
+package devcontainer
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/compose"
+)
+
+// mostVariables is how many a claim's runtime may have. Further ones go into the Secret.
+const mostVariables = 64
+
+// A translation is a runtime while it is put together.
+type translation struct {
+	*Plan
+	stack   *compose.Stack
+	runtime *steading.Runtime
+	// secret has the variables that stay out of the claim.
+	secret map[string]string
+	// preamble comes before each command. It may have values of the caller's variables.
+	preamble      string
+	localPreamble bool
+}
+
+// Apply makes the dev container the stack's runtime, or completes the one that the compose file gave. An image takes the place of the file's.
+func (p *Plan) Apply(stack *compose.Stack, image string) {
+	if stack.Spec.Runtime == nil {
+		stack.Spec.Runtime = &steading.Runtime{Image: p.text(p.Image)}
+	}
+	t := &translation{Plan: p, stack: stack, runtime: stack.Spec.Runtime, secret: map[string]string{}}
+	t.runtime.Image = cmp.Or(image, t.runtime.Image)
+	for _, step := range []func(){t.source, t.process, t.variables, t.mounts, t.runArgs} {
+		step()
+	}
+	if !p.options.SkipCommands {
+		t.commands()
+	}
+	t.otherKeys()
+	for _, name := range slices.Sorted(maps.Keys(t.secret)) {
+		stack.SetRuntimeSecret(name, t.secret[name])
+	}
+}
+
+func (t *translation) say(verdict compose.Verdict, key, format string, args ...any) {
+	t.stack.Report.Add(verdict, filepath.Base(t.Path), key, fmt.Sprintf(format, args...))
+}
+
+func (t *translation) source() {
+	const key = "workspaceFolder"
+	t.runtime.WorkingDir, t.runtime.Home = t.Folder, &steading.HomeVolume{Path: t.home}
+	if t.root != t.wanted {
+		t.say(compose.Changed, key, "the repository is at %s, not at %s", t.root, t.wanted)
+	}
+	if t.copies() {
+		t.say(compose.Changed, key, "it is a copy of this folder, without .git, .env and what git ignores. The next up brings what you changed here and not there")
+		return
+	}
+	repository := &steading.Repository{URL: t.origin.url, Ref: t.origin.ref}
+	t.stack.Spec.Repository = repository
+	if t.options.Secret != "" {
+		repository.SecretRef = &steading.LocalSecretReference{Name: t.options.Secret}
+	} else if overSSH.MatchString(repository.URL) {
+		t.say(compose.Refused, key, "a clone of %s needs a key: name its Secret with --repository-secret, or send this folder with --copy", repository.URL)
+	}
+	if t.origin.unpushed {
+		t.say(compose.Changed, key, "it is a clone of %s, without what you have not pushed; --copy sends this folder instead", repository.URL)
+	}
+	if t.mounted {
+		t.runtime.Mounts = append(t.runtime.Mounts, steading.Mount{Path: t.root, Source: "."})
+		t.preamble = "cd " + quote(t.Folder) + " || exit; "
+	}
+}
+
+func (t *translation) process() {
+	if ptr.Deref(t.OverrideCommand, t.Project == nil) {
+		t.runtime.Command, t.runtime.Args = []string{"/bin/sh", "-c", "while sleep 86400; do :; done"}, nil
+	}
+	if ptr.Deref(t.Init, false) {
+		t.runtime.Init = t.Init
+	}
+}
+
+var variableName = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_.-]{0,127}$`)
+
+func (t *translation) variables() {
+	for _, name := range slices.Sorted(maps.Keys(t.ContainerEnv)) {
+		t.variable("containerEnv", name, string(t.ContainerEnv[name]))
+	}
+	for _, name := range slices.Sorted(maps.Keys(t.RemoteEnv)) {
+		if value := t.RemoteEnv[name]; value != nil {
+			t.variable("remoteEnv", name, string(*value))
+		}
+	}
+}
+
+func (t *translation) variable(key, name, written string) {
+	value, local := t.expand(written)
+	if local {
+		t.say(compose.Changed, key, "%s has a value of this computer, which goes into a Secret", name)
+	}
+	switch {
+	case !variableName.MatchString(name), strings.HasPrefix(name, "STEADING_"):
+		t.say(compose.Refused, key, "a variable cannot be called %.40q: use letters, digits and _, and do not begin with STEADING_", name)
+	case strings.Contains(written, "${containerEnv:") && shellName.MatchString(name):
+		t.preamble, t.localPreamble = t.preamble+name+"="+inShell(value)+"; export "+name+"; ", t.localPreamble || local
+		t.say(compose.Changed, key, "%s builds on the image's variables, so only the lifecycle commands get it; for shells, set it with ENV in a Dockerfile", name)
+	case local, compose.LooksSecret(name, value), len(value) > longestWord, len(t.runtime.Env) >= mostVariables:
+		t.secret[name] = value
+	default:
+		delete(t.secret, name)
+		t.runtime.Env = slices.DeleteFunc(t.runtime.Env, func(v steading.Variable) bool { return v.Name == name })
+		t.runtime.Env = append(t.runtime.Env, steading.Variable{Name: name, Value: value})
+	}
+}
+
+func (t *translation) mounts() {
+	// A volume within the source, as for node_modules, is kept there anyway. Mounted, it would be in the way of the clone.
+	t.runtime.Mounts = slices.DeleteFunc(t.runtime.Mounts, func(m steading.Mount) bool {
+		shared := slices.ContainsFunc(t.stack.Spec.Services, func(s steading.Service) bool {
+			return slices.ContainsFunc(s.Mounts, func(o steading.Mount) bool { return o.Volume == m.Volume })
+		})
+		return m.Volume != "" && !shared && (within(m.Path, t.root) || m.Path == t.home)
+	})
+	t.stack.Spec.Volumes = slices.DeleteFunc(t.stack.Spec.Volumes, func(v steading.Volume) bool {
+		return !slices.ContainsFunc(append(slices.Clone(t.stack.Spec.Services), steading.Service{Links: t.runtime.Links}), func(s steading.Service) bool {
+			return slices.ContainsFunc(s.Mounts, func(m steading.Mount) bool { return m.Volume == v.Name })
+		})
+	})
+	for _, m := range t.Mounts {
+		switch source, target := t.text(m.Source), strings.TrimSuffix(t.text(m.Target), "/"); {
+		case m.Type == "bind":
+			t.say(compose.Changed, "mounts", "%s is left out: an environment cannot see this computer", target)
+		case within(target, t.home), within(target, t.root): // It is kept there anyway.
+		case slices.ContainsFunc(t.runtime.Mounts, func(o steading.Mount) bool { return o.Path == target }):
+		case !strings.HasPrefix(target, "/"):
+			t.say(compose.Refused, "mounts", "%q is no absolute path: correct the mount's target", target)
+		case m.Type == "tmpfs":
+			t.say(compose.Changed, "mounts", "%s is an ordinary folder, which a stop empties", target)
+		default:
+			volume := steading.Volume{Name: names.ComposeVolume(cmp.Or(source, target))}
+			t.runtime.Mounts = append(t.runtime.Mounts, steading.Mount{Path: target, Volume: volume.Name})
+			if !slices.ContainsFunc(t.stack.Spec.Volumes, func(v steading.Volume) bool { return v.Name == volume.Name }) {
+				t.stack.Spec.Volumes = append(t.stack.Spec.Volumes, volume)
+			}
+		}
+	}
+}

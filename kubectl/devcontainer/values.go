@@ -1,0 +1,83 @@
+package devcontainer
+
+import (
+	"bytes"
+	"encoding/json"
+	"regexp"
+	"strings"
+)
+
+// A scalar is a text, which people also write as a number or a truth value.
+type scalar string
+
+func (s *scalar) UnmarshalJSON(text []byte) error {
+	if !bytes.ContainsAny(text[:1], `"{[n`) {
+		*s = scalar(text)
+		return nil
+	}
+	return json.Unmarshal(text, (*string)(s))
+}
+
+// texts are one text or a list.
+type texts []string
+
+func (t *texts) UnmarshalJSON(text []byte) error {
+	if text[0] == '"' {
+		text = []byte("[" + string(text) + "]")
+	}
+	return json.Unmarshal(text, (*[]string)(t))
+}
+
+// A mount is an object, or the text of docker's --mount.
+type mount struct {
+	Type   string `json:"type"`
+	Source string `json:"source"`
+	Target string `json:"target"`
+}
+
+func (m *mount) UnmarshalJSON(text []byte) error {
+	var line string
+	if json.Unmarshal(text, &line) != nil {
+		type fields mount
+		return json.Unmarshal(text, (*fields)(m))
+	}
+	for field := range strings.SplitSeq(line, ",") {
+		switch key, value, _ := strings.Cut(strings.TrimSpace(field), "="); key {
+		case "type":
+			m.Type = value
+		case "source", "src":
+			m.Source = value
+		case "target", "destination", "dst":
+			m.Target = value
+		}
+	}
+	return nil
+}
+
+// A command is a line of shell, a program with its arguments, or several of those that run at the same time.
+type command struct {
+	line     string
+	words    []string
+	parallel map[string]command
+}
+
+func (c *command) UnmarshalJSON(text []byte) error {
+	switch text[0] {
+	case '[':
+		return json.Unmarshal(text, &c.words)
+	case '{':
+		return json.Unmarshal(text, &c.parallel)
+	default:
+		return json.Unmarshal(text, &c.line)
+	}
+}
+
+var plainWord = regexp.MustCompile(`^[A-Za-z0-9_./:@+-]+$`)
+
+// quote makes a text one word of a shell.
+func quote(text string) string {
+	if plainWord.MatchString(text) {
+		return text
+	}
+	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
+}

@@ -1,0 +1,67 @@
+package devcontainer
+
+import (
+	"cmp"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"strings"
+)
+
+var variable = regexp.MustCompile(`\$\{([A-Za-z]+)(?::([^:{}]*)(?::([^{}]*))?)?\}`)
+
+// expand replaces the specification's variables, except for containerEnv. Any other is the shell's, and stays. Local reports whether
+// a value came from the caller's own variables, which may be secret.
+func (p *Plan) expand(text string) (expanded string, local bool) {
+	expanded = variable.ReplaceAllStringFunc(text, func(whole string) string {
+		switch parts := variable.FindStringSubmatch(whole); parts[1] {
+		case "localEnv", "env":
+			value := os.Getenv(parts[2])
+			local = local || value != ""
+			return cmp.Or(value, parts[3])
+		case "localWorkspaceFolder":
+			return p.Workspace
+		case "localWorkspaceFolderBasename":
+			return filepath.Base(p.Workspace)
+		case "containerWorkspaceFolder":
+			return p.Folder
+		case "containerWorkspaceFolderBasename":
+			return path.Base(p.Folder)
+		case "devcontainerId": // Each environment has volumes of its own.
+			return "dev"
+		default:
+			return whole
+		}
+	})
+	return expanded, local
+}
+
+// text is [Plan.expand] for images, paths and names, which are not secret.
+func (p *Plan) text(text string) string {
+	expanded, _ := p.expand(text)
+	return expanded
+}
+
+// local resolves a path of the file.
+func (p *Plan) local(name string) string {
+	if name = filepath.FromSlash(p.text(name)); filepath.IsAbs(name) {
+		return name
+	}
+	return filepath.Join(filepath.Dir(p.Path), name)
+}
+
+// inShell returns a word of shell that has the container's variables in place of containerEnv.
+func inShell(text string) string {
+	var word strings.Builder
+	done := 0
+	for _, at := range variable.FindAllStringIndex(text, -1) {
+		if parts := variable.FindStringSubmatch(text[at[0]:at[1]]); parts[1] == "containerEnv" && shellName.MatchString(parts[2]) {
+			word.WriteString(quote(text[done:at[0]]) + `${` + parts[2] + `:-` + quote(parts[3]) + `}`)
+			done = at[1]
+		}
+	}
+	return word.String() + quote(text[done:])
+}
+
+var shellName = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*$`)

@@ -1,0 +1,110 @@
+// Package doctor finds out what a cluster lacks for Steading. It only reads.
+package doctor
+
+import (
+	"context"
+	"fmt"
+	"sync"
+
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/version"
+)
+
+// A finding is the answer of one check.
+type finding struct {
+	state chain.State
+	text  string
+}
+
+func good(format string, args ...any) finding {
+	return finding{chain.Good, fmt.Sprintf(format, args...)}
+}
+
+// broken keeps Steading, or a feature that is set up, from working.
+func broken(format string, args ...any) finding {
+	return finding{chain.Broken, fmt.Sprintf(format, args...)}
+}
+
+// doubtful needs a person's judgement.
+func doubtful(format string, args ...any) finding {
+	return finding{chain.Waiting, fmt.Sprintf(format, args...)}
+}
+
+// absent is optional, or not installed yet.
+func absent(format string, args ...any) finding {
+	return finding{chain.Off, fmt.Sprintf(format, args...)}
+}
+
+// unread is no absence: a check that could not be made must not look harmless.
+func unread(what string, err error) finding {
+	if kerrors.IsForbidden(err) {
+		return doubtful("you may not read %s: run this as a cluster administrator", what)
+	}
+	return doubtful("cannot read %s: %v", what, err)
+}
+
+// A cluster has what several checks need.
+type cluster struct {
+	*caller.Caller
+	kubernetes string
+}
+
+// Examine makes all checks. It fails only if the cluster does not answer.
+func Examine(ctx context.Context, c *caller.Caller) ([]version.Check, error) {
+	kubernetes, err := version.Kubernetes(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	at := cluster{Caller: c, kubernetes: kubernetes}
+	all := []struct {
+		name  string
+		check func(context.Context) finding
+	}{
+		{"Kubernetes", at.checkKubernetes}, {"Crossplane", at.checkCrossplane}, {"Storage", at.checkStorage},
+		{"Network policies", at.checkPolicies}, {"Packages", at.checkPackages}, {"Settings", at.checkSettings},
+		{"Relay", at.checkRelay}, {"Ingress", at.checkIngress}, {"Bucket", at.checkBucket},
+	}
+	checks := make([]version.Check, len(all))
+	var running sync.WaitGroup
+	for i, one := range all {
+		running.Go(func() {
+			f := one.check(ctx)
+			checks[i] = version.Check{Name: one.name, State: f.state, Message: f.text}
+		})
+	}
+	running.Wait()
+	return checks, ctx.Err()
+}
+
+func ref(group, version, resource string) caller.Ref {
+	return caller.Ref{Resource: schema.GroupVersionResource{Group: group, Version: version, Resource: resource}}
+}
+
+func named(r caller.Ref, namespace, name string) caller.Ref {
+	r.Namespace, r.Name = namespace, name
+	return r
+}
+
+// settingsOf is a provider's ClusterProviderConfig.
+func settingsOf(provider string) caller.Ref {
+	return named(ref(provider+".steading.dev", "v1alpha1", "clusterproviderconfigs"), "", names.DefaultProviderConfig)
+}
+
+// A workload repeats a part of Deployment and DaemonSet, whose package would make the plugin larger.
+type workload struct {
+	metav1.ObjectMeta `json:"metadata"`
+	Spec              struct {
+		Template corev1.PodTemplateSpec `json:"template"`
+	} `json:"spec"`
+	Status struct {
+		AvailableReplicas int `json:"availableReplicas"`
+		NumberReady       int `json:"numberReady"`
+	} `json:"status"`
+}

@@ -1,0 +1,130 @@
+package doctor
+
+import (
+	"maps"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"strings"
+	"testing"
+
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/yaml"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/chain"
+)
+
+const (
+	deployments = "/apis/apps/v1/namespaces/crossplane-system/deployments"
+	daemonSets  = "/apis/apps/v1/daemonsets"
+	classes     = "/apis/storage.k8s.io/v1/storageclasses"
+	pods        = "/api/v1/namespaces/crossplane-system/pods"
+	relay       = pods + "/https:p:9443/proxy/apis/relay.runtime.steading.dev/v1alpha1"
+	trust       = "/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication"
+	about       = "/api/v1/namespaces/steading-system/configmaps/steading-about"
+	settings    = "/apis/runtime.steading.dev/v1alpha1/clusterproviderconfigs/default"
+	readyPod    = "items: [{metadata: {name: p}, status: {conditions: [{type: Ready, status: 'True'}]}}]"
+)
+
+// answers of an API server by path, as YAML or as one of the codes. test/release asks a real cluster.
+type answers map[string]string
+
+var codes = map[string]int{"": http.StatusNotFound, "forbidden": http.StatusForbidden, "unreachable": http.StatusServiceUnavailable}
+
+func (a answers) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if code, ok := codes[a[r.URL.Path]]; ok || r.Method != http.MethodGet {
+		w.WriteHeader(max(code, http.StatusBadRequest))
+		return
+	}
+	text, _ := yaml.YAMLToJSON([]byte(a[r.URL.Path]))
+	w.Header().Set("Content-Type", "application/json")
+	_, _ = w.Write(text)
+}
+
+func crossplane(version, available string) string {
+	return "items: [{metadata: {name: crossplane, labels: {app.kubernetes.io/version: " + version + "}}, status: {availableReplicas: 1}}," +
+		" {metadata: {name: crossplane-rbac-manager}, status: {availableReplicas: " + available + "}}]"
+}
+
+func daemons(names ...string) string {
+	lines := []string{"items:"}
+	for _, name := range names {
+		lines = append(lines, "- {metadata: {name: "+name+"}, status: {numberReady: 1}}")
+	}
+	return strings.Join(lines, "\n")
+}
+
+func TestEachLackIsNamedWithItsRemedy(t *testing.T) {
+	fit := answers{
+		"/version": "gitVersion: v1.34.3-eks-1", deployments: crossplane("2.4.1", "1"), daemonSets: daemons("kube-proxy", "cilium"), pods: "items: []",
+		classes: "items: [{metadata: {name: gp3, annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}}]",
+		trust:   "data: {requestheader-client-ca-file: pem}",
+	}
+	const exposed = "spec: {platformCluster: {exposure: {zone: example.com, ingress: {className: nginx}}}}"
+	for _, tc := range []struct {
+		with  answers
+		check string
+		state chain.State
+		says  string
+	}{
+		{nil, "Packages", chain.Off, "not installed yet"},
+		{nil, "Bucket", chain.Off, "no backups"},
+		{nil, "Relay", chain.Off, "shows once provider-runtime runs"},
+		{answers{"/version": "gitVersion: v1.31.9"}, "Kubernetes", chain.Broken, "upgrade it to 1.32"},
+		{answers{deployments: "items: []"}, "Crossplane", chain.Broken, "install Crossplane 2.4"},
+		{answers{deployments: crossplane("2.4.0", "0")}, "Crossplane", chain.Broken, "no pod of crossplane-rbac-manager"},
+		{answers{deployments: crossplane("2.10.0", "1")}, "Crossplane", chain.Waiting, "deprecated claims"},
+		{answers{deployments: crossplane("1.20.1", "1")}, "Crossplane", chain.Broken, "too old"},
+		{answers{classes: "items: [{metadata: {name: gp2}}]"}, "Storage", chain.Broken, "Choose among gp2"},
+		{answers{classes: "forbidden"}, "Storage", chain.Waiting, "as a cluster administrator"},
+		{answers{daemonSets: daemons("kube-flannel-ds")}, "Network policies", chain.Broken, "Flannel ignores"},
+		{answers{daemonSets: daemons("aws-node")}, "Network policies", chain.Broken, "enableNetworkPolicy"},
+		{answers{daemonSets: daemons("aws-node", "calico-node")}, "Network policies", chain.Good, "calico-node"},
+		{answers{daemonSets: daemons("kindnet")}, "Network policies", chain.Waiting, "make sure"},
+		{answers{daemonSets: "items: []", "/version": "gitVersion: v1.33.1+k3s1"}, "Network policies", chain.Good, "k3s"},
+		{answers{about: "data: {}"}, "Settings", chain.Broken, "packages.install=true"},
+		{answers{trust: "data: {}"}, "Relay", chain.Broken, "no aggregation layer"},
+		{answers{pods: readyPod, relay: "{}"}, "Relay", chain.Good, "reaches port 9443"},
+		{answers{pods: readyPod, relay: "unreachable"}, "Relay", chain.Broken, "relay.enabled=false"},
+		{answers{settings: exposed}, "Ingress", chain.Broken, "IngressClass nginx, which does not exist"},
+		{answers{"/apis/networking.k8s.io/v1/ingressclasses": "items: [{metadata: {name: traefik}}]"}, "Ingress", chain.Off, "with IngressClass traefik"},
+		{answers{"/apis/backup.steading.dev/v1alpha1/clusterproviderconfigs/default": "{apiVersion: v1, kind: C, spec: {keysSecretRef: {name: lost}}}"},
+			"Bucket", chain.Broken, "its Secrets"},
+	} {
+		all := maps.Clone(fit)
+		maps.Copy(all, tc.with)
+		server := httptest.NewServer(all)
+		checks, err := Examine(t.Context(), caller.For(&rest.Config{Host: server.URL}, ""))
+		server.Close()
+		if err != nil {
+			t.Fatal(err)
+		}
+		found := false
+		for _, c := range checks {
+			found = found || c.Name == tc.check && c.State == tc.state && strings.Contains(c.Message, tc.says)
+			if c.Name != tc.check && c.State == chain.Broken {
+				t.Errorf("with %q another check is broken: %+v", tc.with, c)
+			}
+		}
+		if !found {
+			t.Errorf("with %q: want %s to be %s with %q, got %+v", tc.with, tc.check, tc.state, tc.says, checks)
+		}
+	}
+}
+
+func TestTheTestedVersionsAgree(t *testing.T) {
+	for file, want := range map[string]string{
+		"Makefile":                                       "OLDEST := " + Kubernetes.Oldest + ".",
+		"cluster/install/Chart.yaml":                     `kubeVersion: ">=` + Kubernetes.Oldest + ".",
+		"local/tools/kubernetes/go.mod":                  "k8s.io/kubernetes v" + Kubernetes.Newest + ".",
+		"local/tools/crossplane/go.mod":                  "crossplane/v2 v" + Crossplane.Newest + ".",
+		"package/configuration-steading/crossplane.yaml": `">=v` + Crossplane.Oldest + ".",
+		"docs/operate/install.md":                        "| Kubernetes | " + Kubernetes.Oldest + " to " + Kubernetes.Newest + " |",
+		"docs/operate/upgrade.md":                        "| " + Kubernetes.Oldest + " to " + Kubernetes.Newest + " | " + Crossplane.Newest + " |",
+	} {
+		if text, err := os.ReadFile("../../" + file); err != nil || !strings.Contains(string(text), want) {
+			t.Errorf("want %q in %s: %v", want, file, err)
+		}
+	}
+}

@@ -1,0 +1,65 @@
+package doctor
+
+import (
+	"context"
+	"strings"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+type exposure struct {
+	Zone    string                  `json:"zone"`
+	Ingress steading.ContextIngress `json:"ingress"`
+}
+
+var (
+	ingressClasses = ref("networking.k8s.io", "v1", "ingressclasses")
+	gateways       = ref("gateway.networking.k8s.io", "v1", "gateways")
+)
+
+func (c cluster) checkIngress(ctx context.Context) finding {
+	s, err := caller.Get[runtimeSettings](ctx, c.Caller, settingsOf("runtime"))
+	if err != nil && !kerrors.IsNotFound(err) {
+		return unread("ClusterProviderConfigs", err)
+	}
+	if err != nil || s.Spec.PlatformCluster.Exposure == nil {
+		return c.offerIngress(ctx)
+	}
+	e := s.Spec.PlatformCluster.Exposure
+	what, wanted := "IngressClass "+e.Ingress.ClassName, named(ingressClasses, "", e.Ingress.ClassName)
+	if g := e.Ingress.GatewayRef; g != nil {
+		what, wanted = "Gateway "+g.Namespace+"/"+g.Name, named(gateways, g.Namespace, g.Name)
+	}
+	switch _, err := caller.Get[metav1.PartialObjectMetadata](ctx, c.Caller, wanted); {
+	case kerrors.IsNotFound(err):
+		return broken("the settings name %s, which does not exist: install it, or correct platformCluster.exposure.ingress", what)
+	case err != nil:
+		return unread(what, err)
+	}
+	return good("host names below %s go through %s", e.Zone, what)
+}
+
+// offerIngress names what could serve host names.
+func (c cluster) offerIngress(ctx context.Context) finding {
+	var offers []string
+	for _, kind := range []struct {
+		name string
+		ref  caller.Ref
+	}{{"IngressClass", ingressClasses}, {"Gateway", gateways}} {
+		all, err := caller.List[metav1.PartialObjectMetadata](ctx, c.Caller, kind.ref)
+		if err != nil && !kerrors.IsNotFound(err) {
+			return unread(kind.ref.Resource.Resource, err)
+		}
+		for _, o := range all {
+			offers = append(offers, kind.name+" "+strings.TrimPrefix(o.Namespace+"/"+o.Name, "/"))
+		}
+	}
+	if len(offers) == 0 {
+		return absent("there is no IngressClass and no Gateway: environments here can have no host names")
+	}
+	return absent("environments here have no host names yet: set platformCluster.exposure, with %s", strings.Join(offers, " or "))
+}

@@ -1,0 +1,68 @@
+package doctor
+
+import (
+	"context"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/version"
+)
+
+var notInstalled = absent("Steading is not installed yet")
+
+// about reads the ConfigMap that the chart and the kustomization install.
+func (c cluster) about(ctx context.Context) (*corev1.ConfigMap, error) {
+	return caller.Get[corev1.ConfigMap](ctx, c.Caller, named(ref("", "v1", "configmaps"), names.SystemNamespace, names.About))
+}
+
+func (c cluster) checkPackages(ctx context.Context) finding {
+	about, err := c.about(ctx)
+	if err != nil {
+		about = &corev1.ConfigMap{}
+	}
+	packages, check := version.ReadPackages(ctx, c.Caller, about.Data["version"])
+	unhealthy := slices.IndexFunc(packages, func(p version.Package) bool { return !p.Healthy })
+	switch {
+	case len(packages) == 0 && kerrors.IsNotFound(err):
+		return notInstalled
+	case unhealthy >= 0:
+		return broken("%s is not healthy: %s", packages[unhealthy].Name, packages[unhealthy].Message)
+	case check.State == chain.Off:
+		return doubtful("%s", check.Message)
+	case check.State == chain.Good:
+		return good("all are healthy, at %s", packages[0].Version)
+	}
+	return finding{check.State, check.Message}
+}
+
+// runtimeSettings repeats a part of provider-runtime's ClusterProviderConfig.
+type runtimeSettings struct {
+	Spec struct {
+		RuntimeChart struct {
+			Repository string `json:"repository"`
+			Version    string `json:"version"`
+		} `json:"runtimeChart"`
+		PlatformCluster struct {
+			Exposure *exposure `json:"exposure"`
+		} `json:"platformCluster"`
+	} `json:"spec"`
+}
+
+func (c cluster) checkSettings(ctx context.Context) finding {
+	s, err := caller.Get[runtimeSettings](ctx, c.Caller, settingsOf("runtime"))
+	switch {
+	case kerrors.IsNotFound(err):
+		if _, err := c.about(ctx); kerrors.IsNotFound(err) {
+			return notInstalled
+		}
+		return broken("there is no ClusterProviderConfig default of runtime.steading.dev: upgrade the chart with --set packages.install=true, or apply your own")
+	case err != nil:
+		return unread("ClusterProviderConfigs", err)
+	}
+	return good("environments run the chart %s:%s", s.Spec.RuntimeChart.Repository, s.Spec.RuntimeChart.Version)
+}

@@ -1,0 +1,50 @@
+package doctor
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/chain"
+)
+
+// enforcers are the DaemonSets, by name, of the network plugins that enforce NetworkPolicies unless they are told not to.
+var enforcers = []string{
+	"anetd", "antrea-agent", "azure-npm", "calico-node", "canal", "cilium", "kube-network-policies", "kube-ovn-cni", "kube-router",
+	"ovnkube-node", "rke2-canal", "weave-net",
+}
+
+// checkPolicies goes by the network plugin. No API says whether policies are enforced, and a trial would have to run pods.
+func (c cluster) checkPolicies(ctx context.Context) finding {
+	const risk = "Without enforcement, tenants reach each other's pods"
+	all, err := caller.List[workload](ctx, c.Caller, ref("apps", "v1", "daemonsets"))
+	if err != nil {
+		return unread("DaemonSets", err)
+	}
+	answer := doubtful("found no network plugin that is known to enforce them: make sure that yours does. %s", risk)
+	for _, w := range all {
+		enforces := slices.Contains(enforcers, w.Name) || w.Name == "aws-node" && hasArgument(w, "--enable-network-policy=true")
+		switch {
+		case enforces && w.Status.NumberReady > 0:
+			return good("%s runs, which enforces them unless you turned that off", w.Name)
+		case enforces:
+			answer = broken("no pod of DaemonSet %s/%s is ready. %s", w.Namespace, w.Name, risk)
+		case answer.state == chain.Broken:
+		case w.Name == "aws-node":
+			answer = broken("the AWS VPC CNI ignores them: set its enableNetworkPolicy to true. %s", risk)
+		case strings.HasPrefix(w.Name, "kube-flannel"):
+			answer = broken("Flannel ignores them: add a plugin such as Calico or kube-network-policies. %s", risk)
+		}
+	}
+	if answer.state != chain.Broken && strings.Contains(c.kubernetes, "+k3s") {
+		return good("k3s enforces them unless it runs with --disable-network-policy")
+	}
+	return answer
+}
+
+func hasArgument(w workload, argument string) bool {
+	return slices.ContainsFunc(w.Spec.Template.Spec.Containers, func(c corev1.Container) bool { return slices.Contains(c.Args, argument) })
+}

@@ -1,0 +1,77 @@
+package doctor
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+const (
+	relayPort = "9443"
+	// relayPatience ends a request that a firewall drops.
+	relayPatience = 10 * time.Second
+	withoutRelay  = "set relay.enabled=false in the chart"
+)
+
+func (c cluster) checkRelay(ctx context.Context) finding {
+	ours := named(caller.Ref{Resource: caller.Pods, Labels: "app.kubernetes.io/name=" + names.ProviderRuntime}, crossplaneNamespace, "")
+	pods, err := caller.List[corev1.Pod](ctx, c.Caller, ours)
+	if err != nil {
+		return unread("pods", err)
+	}
+	if slices.ContainsFunc(pods, relayIsOff) {
+		return absent("it is turned off: logs and shells work only on clusters that their users reach")
+	}
+	trust, err := caller.Get[corev1.ConfigMap](ctx, c.Caller, named(ref("", "v1", "configmaps"), metav1.NamespaceSystem, "extension-apiserver-authentication"))
+	switch {
+	case kerrors.IsNotFound(err), err == nil && trust.Data["requestheader-client-ca-file"] == "":
+		return broken("the API server has no aggregation layer: give it --requestheader-client-ca-file, or %s", withoutRelay)
+	case err != nil:
+		return unread("the API server's settings", err)
+	}
+	i := slices.IndexFunc(pods, isReady)
+	if i < 0 {
+		return absent("the API server has the aggregation layer; whether it reaches the relay shows once %s runs", names.ProviderRuntime)
+	}
+	return c.knock(ctx, named(ours, crossplaneNamespace, "https:"+pods[i].Name+":"+relayPort))
+}
+
+// knock has the API server send a request to the relay's port, over the network that a relayed shell takes. That registers nothing:
+// an APIService that cannot be reached would block the deletion of namespaces.
+func (c cluster) knock(ctx context.Context, pod caller.Ref) finding {
+	client, err := c.REST()
+	if err != nil {
+		return unread("pods", err)
+	}
+	ctx, cancel := context.WithTimeout(ctx, relayPatience)
+	defer cancel()
+	var code int
+	err = client.Get().AbsPath(pod.Path(), "proxy", names.RelayPath(names.ClusterRelay)).MaxRetries(0).Do(ctx).StatusCode(&code).Error()
+	switch code {
+	case http.StatusOK:
+		return good("the API server reaches port %s of the providers", relayPort)
+	case http.StatusForbidden, http.StatusNotFound:
+		return unread("pods/proxy", err)
+	}
+	return broken("the API server does not reach port %s of pods in %s: open it in the firewall, or %s", relayPort, crossplaneNamespace, withoutRelay)
+}
+
+func relayIsOff(p corev1.Pod) bool {
+	return slices.ContainsFunc(p.Spec.Containers, func(c corev1.Container) bool {
+		return slices.Contains(c.Env, corev1.EnvVar{Name: "RELAY_ADDRESS", Value: "0"})
+	})
+}
+
+func isReady(p corev1.Pod) bool {
+	return p.DeletionTimestamp == nil && slices.ContainsFunc(p.Status.Conditions, func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
+	})
+}

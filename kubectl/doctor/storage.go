@@ -1,0 +1,47 @@
+package doctor
+
+import (
+	"context"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+type storageClass struct {
+	metav1.ObjectMeta    `json:"metadata"`
+	Provisioner          string `json:"provisioner"`
+	AllowVolumeExpansion bool   `json:"allowVolumeExpansion"`
+}
+
+const defaultClass = "storageclass.kubernetes.io/is-default-class"
+
+func (c cluster) checkStorage(ctx context.Context) finding {
+	all, err := caller.List[storageClass](ctx, c.Caller, ref("storage.k8s.io", "v1", "storageclasses"))
+	if err != nil {
+		return unread("StorageClasses", err)
+	}
+	var (
+		chosen *storageClass
+		others []string
+	)
+	for _, s := range all {
+		isDefault := s.Annotations[defaultClass] == "true" || s.Annotations["storageclass.beta.kubernetes.io/is-default-class"] == "true"
+		if isDefault && (chosen == nil || chosen.CreationTimestamp.Before(&s.CreationTimestamp)) { // Kubernetes takes the newest.
+			chosen = &s
+		}
+		others = append(others, s.Name)
+	}
+	switch {
+	case len(all) == 0:
+		return broken("there is no StorageClass, so no environment here gets its home: install a volume provisioner")
+	case chosen == nil:
+		return broken("no StorageClass is the default. Choose among %s: kubectl annotate storageclass NAME %s=true", strings.Join(others, ", "), defaultClass)
+	case chosen.Provisioner == "kubernetes.io/no-provisioner":
+		return doubtful("the default class %s makes no volumes: each environment waits until you create one", chosen.Name)
+	case !chosen.AllowVolumeExpansion:
+		return good("the default class is %s; its volumes cannot grow", chosen.Name)
+	}
+	return good("the default class is %s", chosen.Name)
+}

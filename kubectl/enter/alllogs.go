@@ -1,0 +1,81 @@
+package enter
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/url"
+	"sync"
+)
+
+// longestLine is what is held back of a line that does not end.
+const longestLine = 64 << 10
+
+// allLogs prints the logs of all services, each line after its service's name. It follows them together, or else prints one after
+// another. It fails only if no service has a log.
+func (n *namespace) allLogs(ctx context.Context, query url.Values, out io.Writer) error {
+	var (
+		mu       sync.Mutex
+		all      sync.WaitGroup
+		width    int
+		services = serviceNames(n.env)
+		failures = make([]error, len(services))
+	)
+	for _, name := range services {
+		width = max(width, len(name))
+	}
+	for i, name := range services {
+		one := *n.visit
+		one.service = name
+		all.Go(func() {
+			lines := &prefixed{mu: &mu, to: out, prefix: fmt.Sprintf("%-*s | ", width, name)}
+			one.stderr = lines
+			err := (&namespace{visit: &one, login: n.login}).logs(ctx, query, lines)
+			if failures[i] = errors.Join(err, lines.flush()); err != nil && ctx.Err() == nil && !errors.As(err, new(lackError)) && !errors.Is(err, errSimulated) {
+				one.say("%v", err)
+			}
+		})
+		if query.Get("follow") != "true" {
+			all.Wait()
+		}
+	}
+	all.Wait()
+	for _, err := range failures {
+		if err == nil {
+			return nil
+		}
+	}
+	return failures[0]
+}
+
+// prefixed writes whole lines, so that those of several logs do not mix.
+type prefixed struct {
+	mu     *sync.Mutex
+	to     io.Writer
+	prefix string
+	rest   []byte
+}
+
+func (p *prefixed) Write(text []byte) (int, error) {
+	for line := range bytes.Lines(text) {
+		if p.rest = append(p.rest, line...); line[len(line)-1] == '\n' || len(p.rest) > longestLine {
+			if err := p.flush(); err != nil {
+				return 0, err
+			}
+		}
+	}
+	return len(text), nil
+}
+
+func (p *prefixed) flush() error {
+	if len(p.rest) == 0 {
+		return nil
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	_, err := fmt.Fprintf(p.to, "%s%s\n", p.prefix, bytes.TrimRight(p.rest, "\r\n"))
+	p.rest = p.rest[:0]
+	return err
+}

@@ -1,0 +1,144 @@
+package enter
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+func (ch *choice) addServiceFlag(cmd *cobra.Command) {
+	cmd.Flags().StringVar(&ch.service, "service", "", "Use this service instead of the runtime")
+}
+
+// serviceAndCommand accepts ENVIRONMENT [SERVICE] [-- COMMAND...].
+func serviceAndCommand(cmd *cobra.Command, args []string) error {
+	if cmd.ArgsLenAtDash() == 2 || cmd.ArgsLenAtDash() < 0 && len(args) == 2 {
+		return nil
+	}
+	return environmentAndCommand(cmd, args)
+}
+
+// takeService chooses the service that follows the environment's name, if any. It returns what follows --.
+func (ch *choice) takeService(cmd *cobra.Command, args []string) (command []string) {
+	if dash := cmd.ArgsLenAtDash(); dash > 0 {
+		args, command = args[:dash], args[dash:]
+	}
+	if len(args) > 1 {
+		ch.service = args[1]
+	}
+	return command
+}
+
+// completeService completes an environment's name, and then those of its services.
+func completeService(c *caller.Caller) cobra.CompletionFunc {
+	return func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+		if len(args) != 1 {
+			return c.CompleteEnvironment(cmd, args, typed)
+		}
+		ctx, cancel := context.WithTimeout(cmd.Context(), 10*time.Second)
+		defer cancel()
+		var offers []string
+		if env, err := c.Environment(ctx, args[0]); err == nil {
+			offers = slices.DeleteFunc(serviceNames(env), func(name string) bool { return !strings.HasPrefix(name, typed) })
+		}
+		return offers, cobra.ShellCompDirectiveNoFileComp
+	}
+}
+
+func serviceNames(env *steading.Environment) []string {
+	var all []string
+	for _, s := range env.Spec.Services {
+		all = append(all, s.Name)
+	}
+	return all
+}
+
+// memberCalled finds a service or the runtime by its name or an alias, since people know it by the name in their compose file.
+func memberCalled(env *steading.Environment, name string) (steading.Service, bool) {
+	for _, m := range env.Spec.Members() {
+		if slices.ContainsFunc(append([]string{m.Name}, m.Aliases...), func(host string) bool { return strings.EqualFold(host, name) }) {
+			return m, true
+		}
+	}
+	return steading.Service{}, false
+}
+
+// resolveService replaces the service that was asked for by its own name, or by "" for the runtime.
+func (v *visit) resolveService() error {
+	switch m, found := memberCalled(v.env, v.service); {
+	case v.service == "":
+	case v.component != "":
+		return errors.New("name a service or a component, not both")
+	case m.Name == names.RuntimeContainer:
+		v.service = ""
+	case found:
+		v.service = m.Name
+	case len(v.env.Spec.Services) == 0:
+		return fmt.Errorf("environment %s has no services: name one environment, and put -- before a command", v.env.Name)
+	default:
+		return fmt.Errorf("environment %s has no service %s; it has %s", v.env.Name, v.service, listOf(serviceNames(v.env)))
+	}
+	return nil
+}
+
+// chosenService returns the service to enter. Its name is empty for the runtime.
+func (v *visit) chosenService() (steading.Service, error) {
+	if v.service != "" || !v.env.Spec.ServicesAlone() {
+		m, _ := memberCalled(v.env, v.service)
+		return m, nil
+	}
+	lasting := slices.DeleteFunc(slices.Clone(v.env.Spec.Services), func(s steading.Service) bool { return s.Once })
+	if len(v.env.Spec.Services) == 1 {
+		return v.env.Spec.Services[0], nil
+	}
+	if len(lasting) != 1 {
+		return steading.Service{}, fmt.Errorf("environment %s has no runtime: name one of its services: %s", v.env.Name, listOf(serviceNames(v.env)))
+	}
+	return lasting[0], nil
+}
+
+// checkLasting refuses a service that leaves no container to enter.
+func (v *visit) checkLasting() error {
+	if s, _ := memberCalled(v.env, v.service); s.Once {
+		return fmt.Errorf("service %s runs once and ends, so it cannot be entered: run kubectl steading logs %s %[1]s", s.Name, v.name())
+	}
+	return nil
+}
+
+// serviceTarget returns the service and the port that a target of open means. The name is empty if it means none.
+func serviceTarget(env *steading.Environment, service, port string) (name, number string, _ error) {
+	m, found := memberCalled(env, service)
+	if service == "" && env.Spec.ServicesAlone() {
+		having := slices.DeleteFunc(slices.Clone(env.Spec.Services), func(s steading.Service) bool {
+			return len(env.Spec.Services) > 1 && !slices.ContainsFunc(s.Ports, func(p int32) bool { return strconv.Itoa(int(p)) == port })
+		})
+		if len(having) != 1 {
+			return "", "", fmt.Errorf("environment %s has no runtime: write SERVICE:%s, with one of %s", env.Name, port, listOf(serviceNames(env)))
+		}
+		m, found = having[0], true
+	}
+	// A port of the runtime may have its alias as its name.
+	if !found || slices.ContainsFunc(runtimePorts(env), func(p steading.Port) bool { return p.Name == service && m.Name == names.RuntimeContainer }) {
+		return "", "", nil
+	}
+	switch n, err := strconv.ParseUint(port, 10, 16); {
+	case err == nil && n > 0:
+		return m.Name, port, nil
+	case port != "" || len(m.Ports) == 0:
+		return "", "", fmt.Errorf("name a port of service %s by its number, as in %[1]s:8080", service)
+	case slices.Contains(m.Ports, 80):
+		return m.Name, "80", nil
+	default:
+		return m.Name, strconv.Itoa(int(m.Ports[0])), nil
+	}
+}

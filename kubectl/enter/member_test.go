@@ -1,0 +1,76 @@
+package enter
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"sync"
+	"testing"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+const (
+	stack       = `services: [{name: web, ports: [3000, 80]}, {name: root-db, aliases: [root_db], ports: [5432]}, {name: seed, once: true}]`
+	withRuntime = `{runtime: {image: a, aliases: [app], ports: [{name: http, port: 8000}]}, ` + stack + `}`
+)
+
+func environment(t *testing.T, spec string) *steading.Environment {
+	t.Helper()
+	return &steading.Environment{Spec: decode[steading.EnvironmentSpec](t, spec)}
+}
+
+func TestTheServiceThatIsEntered(t *testing.T) {
+	for _, c := range []struct{ spec, asked, want string }{
+		{stack, "Root_DB", "<root-db>"},
+		{stack, "", "name one of its services: web, root-db, seed"},
+		{stack, "cache", "no service cache; it has web, root-db, seed"},
+		{stack, "seed", "runs once"},
+		{`services: [{name: web}, {name: seed, once: true}]`, "", "<web>"},
+		{withRuntime, "", "<>"},
+		{withRuntime, "app", "<>"},
+		{`version: "1"`, "ls", "put -- before a command"},
+	} {
+		v, s := &visit{choice: choice{service: c.asked}, env: environment(t, c.spec)}, steading.Service{}
+		err := v.resolveService()
+		if err == nil {
+			err = v.checkLasting()
+		}
+		if err == nil {
+			s, err = v.chosenService()
+		}
+		if got := fmt.Sprintf("<%s> %v", s.Name, err); !strings.Contains(got, c.want) || (err == nil) != strings.HasPrefix(c.want, "<") {
+			t.Errorf("%q in %s: got %s, want %s", c.asked, c.spec, got, c.want)
+		}
+	}
+}
+
+func TestOpenReachesEveryPortOfAService(t *testing.T) {
+	for _, c := range []struct{ spec, service, port, want string }{
+		{stack, "web", "", "web:80 <nil>"},
+		{stack, "root_db", "", "root-db:5432 <nil>"},
+		{stack, "web", "9229", "web:9229 <nil>"},
+		{stack, "", "5432", "root-db:5432 <nil>"},
+		{stack, "", "9229", "write SERVICE:9229"},
+		{stack, "seed", "", "by its number"},
+		{withRuntime, "", "5432", ": <nil>"},
+		{withRuntime, "http", "", ": <nil>"},
+		{withRuntime, "app", "", "devops:8000 <nil>"},
+	} {
+		name, port, err := serviceTarget(environment(t, c.spec), c.service, c.port)
+		if got := fmt.Sprintf("%s:%s %v", name, port, err); got != c.want && (err == nil || !strings.Contains(got, c.want)) {
+			t.Errorf("%s:%s: got %s, want %s", c.service, c.port, got, c.want)
+		}
+	}
+}
+
+func TestTheLinesOfTwoLogsDoNotMix(t *testing.T) {
+	out, mu := &strings.Builder{}, &sync.Mutex{}
+	a, b := &prefixed{mu: mu, to: out, prefix: "a | "}, &prefixed{mu: mu, to: out, prefix: "b | "}
+	_, _ = io.WriteString(a, "one\r\ntw")
+	_, _ = io.WriteString(b, "x\n")
+	_, _ = io.WriteString(a, "o\nend")
+	if err := a.flush(); err != nil || out.String() != "a | one\nb | x\na | two\na | end\n" {
+		t.Errorf("got %q, %v", out, err)
+	}
+}

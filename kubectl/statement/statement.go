@@ -1,0 +1,110 @@
+// Package statement reads what tenants reserved and used in a period, for kubectl steading usage and for the page.
+package statement
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/apis/usage"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+var usageDays = v1alpha1.GroupVersion.WithResource("usagedays")
+
+// A Statement has the sums of a period.
+type Statement struct {
+	Period
+	Tenants []*usage.Tenant `json:"tenants"`
+}
+
+// New sums the days.
+func New(days []v1alpha1.UsageDay, p Period) Statement {
+	return Statement{Period: p, Tenants: usage.Sum(days, p.From, p.To)}
+}
+
+// Days reads a period's days. Operators get the originals, which include deleted tenants. Owners get their tenants' copies.
+func Days(ctx context.Context, c *caller.Caller, scope caller.Scope, p Period) ([]v1alpha1.UsageDay, error) {
+	ref := caller.Ref{Resource: usageDays, Namespace: names.SystemNamespace, Labels: usage.Between(p.From, p.To)}
+	if !scope.All {
+		tenants := make([]string, len(scope.Namespaces))
+		for i, namespace := range scope.Namespaces {
+			tenants[i], _ = names.TenantOf(namespace)
+		}
+		ref.Labels += "," + names.LabelTenant + " in (" + strings.Join(tenants, ",") + ")"
+	}
+	days, err := caller.List[v1alpha1.UsageDay](ctx, c, ref)
+	if kerrors.IsNotFound(err) {
+		return nil, fmt.Errorf("this platform keeps no sums of usage: ask its operator to upgrade it: %w", err)
+	}
+	if !kerrors.IsForbidden(err) || scope.All {
+		return days, err
+	}
+	for _, namespace := range scope.Namespaces {
+		copies, err := Copies(ctx, c, namespace, p)
+		if err != nil {
+			return nil, err
+		}
+		days = append(days, copies...)
+	}
+	return days, nil
+}
+
+// Copies reads a period's days in a tenant's namespace.
+func Copies(ctx context.Context, c *caller.Caller, namespace string, p Period) ([]v1alpha1.UsageDay, error) {
+	return caller.List[v1alpha1.UsageDay](ctx, c, caller.Ref{Resource: usageDays, Namespace: namespace, Labels: usage.Between(p.From, p.To)})
+}
+
+// Only drops the other environments from the days.
+func Only(days []v1alpha1.UsageDay, environment string) {
+	for i := range days {
+		d := &days[i].Spec
+		d.Environments = slices.DeleteFunc(d.Environments, func(e v1alpha1.EnvironmentDay) bool { return e.Name != environment })
+	}
+}
+
+// Extended returns the names of the extended resources that were held, sorted.
+func (s Statement) Extended() []string {
+	var all []string
+	for _, t := range s.Tenants {
+		for name := range t.Extended {
+			all = append(all, name)
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// Number is a figure for people: with two decimals, and never 0 for a little.
+func Number(n float64) string {
+	if n > 0 && n < 0.005 {
+		return "<0.01"
+	}
+	return strconv.FormatFloat(n, 'f', 2, 64)
+}
+
+// Beside says what an environment really used, beside what it had on average while it ran: "0.20, peak 1.10, of 4".
+func Beside(e *usage.Environment) (cpu, memory string) {
+	if e.Used == nil {
+		return "-", "-"
+	}
+	say := func(mean, peak, hours float64) string {
+		return fmt.Sprintf("%s, peak %s, of %g", Number(mean), Number(peak), math.Round(100*hours/e.Running)/100)
+	}
+	return say(e.Used.MeanCPU, e.Used.PeakCPU, e.RunningCPU), say(e.Used.MeanMemory, e.Used.PeakMemory, e.RunningMemory)
+}
+
+// Gap says how much of an environment's running time has no samples.
+func Gap(e *usage.Environment) string {
+	if e.Unmeasured == 0 {
+		return "none"
+	}
+	return fmt.Sprintf("%s of %s hours without figures", Number(e.Unmeasured), Number(e.Running))
+}

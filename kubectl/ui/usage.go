@@ -1,0 +1,127 @@
+package ui
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/apis/usage"
+	"github.com/steading-dev/steading/kubectl/statement"
+)
+
+const (
+	chartDays = 30
+	// maxUsers is how many environments the table below the charts lists.
+	maxUsers = 10
+	// usageInterval is the time between two readings of a live page's usage.
+	usageInterval = time.Minute
+)
+
+// A usageView is the last days of a tenant or an environment, in the time zone of this computer.
+type usageView struct {
+	// Name is the argument of kubectl steading usage.
+	Name   string
+	Err    error
+	From   time.Time
+	Charts []chart
+	// Users hold the most CPU, and More are left out.
+	Users []user
+	More  int
+}
+
+type chart struct {
+	Title, Total, Most string
+	Bars               []bar
+}
+
+// A bar is one day. Its height is in percent of the highest.
+type bar struct {
+	Day    time.Time
+	Value  string
+	Height float64
+}
+
+// Y is the bar's top, since SVG counts downwards.
+func (b bar) Y() float64 { return 100 - b.Height }
+
+type user struct {
+	Name, Hours, CPU, Memory, Gap string
+	Deleted                       bool
+}
+
+// readUsage returns nil for a page that has no usage.
+func (s *server) readUsage(ctx context.Context, req request) *usageView {
+	if req.claim == nil || req.kind != tenants && req.kind != environments {
+		return nil
+	}
+	tenant, environment := req.claim.Name, ""
+	if req.kind == environments {
+		tenant, _ = names.TenantOf(req.claim.Namespace)
+		environment = req.claim.Name
+	}
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	now := time.Now()
+	// The copies have no earlier tenant of the name.
+	days, err := statement.Copies(ctx, s.caller, names.TenantNamespace(tenant), statement.Period{From: dayOf(now, 0), To: now})
+	if environment != "" {
+		statement.Only(days, environment)
+		tenant += "/" + environment
+	}
+	v := newUsageView(days, now)
+	v.Name, v.Err = tenant, err
+	return v
+}
+
+// dayOf returns the start of the chart's nth day.
+func dayOf(now time.Time, n int) time.Time {
+	return statement.Midnight(time.Date(now.Year(), now.Month(), now.Day()+n+1-chartDays, 0, 0, 0, 0, time.UTC), now.Location())
+}
+
+func newUsageView(days []v1alpha1.UsageDay, now time.Time) *usageView {
+	v := &usageView{From: dayOf(now, 0)}
+	var all []*usage.Environment
+	for _, t := range usage.Sum(days, v.From, now) {
+		all = append(all, t.Environments...)
+	}
+	if len(all) == 0 {
+		return v
+	}
+	var cpu, memory, storage [chartDays]float64
+	for n := range chartDays {
+		end := now
+		if n < chartDays-1 {
+			end = dayOf(now, n+1)
+		}
+		for _, t := range usage.Sum(days, dayOf(now, n), end) {
+			cpu[n], memory[n], storage[n] = cpu[n]+t.CPU, memory[n]+t.Memory, storage[n]+t.Storage
+		}
+	}
+	v.Charts = []chart{newChart("CPU hours", cpu[:], now), newChart("Memory, Gi hours", memory[:], now), newChart("Storage, Gi hours", storage[:], now)}
+
+	slices.SortStableFunc(all, func(a, b *usage.Environment) int { return cmp.Compare(b.CPU, a.CPU) })
+	v.More = max(0, len(all)-maxUsers)
+	for _, e := range all[:len(all)-v.More] {
+		u := user{Name: e.Name, Hours: statement.Number(e.CPU), Gap: statement.Gap(e), Deleted: !e.Deleted.IsZero()}
+		u.CPU, u.Memory = statement.Beside(e)
+		v.Users = append(v.Users, u)
+	}
+	return v
+}
+
+func newChart(title string, values []float64, now time.Time) chart {
+	most, total := slices.Max(values), 0.0
+	c := chart{Title: title, Most: statement.Number(most)}
+	for n, value := range values {
+		b := bar{Day: dayOf(now, n), Value: statement.Number(value)}
+		if value > 0 {
+			b.Height = max(1, 100*value/most)
+		}
+		c.Bars, total = append(c.Bars, b), total+value
+	}
+	c.Total = statement.Number(total)
+	return c
+}

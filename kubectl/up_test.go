@@ -1,0 +1,66 @@
+package kubectl
+
+import (
+	"os"
+	"strings"
+	"testing"
+)
+
+func inFolderWith(t *testing.T, files map[string]string) {
+	t.Helper()
+	t.Chdir(t.TempDir())
+	for name, content := range files {
+		if err := os.WriteFile(name, []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+func TestUpWritesAManifestWithoutClusterAndSecrets(t *testing.T) {
+	inFolderWith(t, map[string]string{".env": "WORD=hush", "compose.yaml": `name: my_shop
+services:
+  web: {build: ., ports: ["8080:80"], environment: [WORD], labels: [a=b]}
+  db: {image: "postgres:17", volumes: ["db:/var/lib/postgresql/data"], labels: [a=b]}
+volumes: {db: }
+`})
+	out, code := execute(t.Context(), t, "up -d -n tenant-acme --dry-run=client -o yaml --image web=shop:1 --expose web --memory 3Gi")
+	report, manifest, _ := strings.Cut(out, "apiVersion:")
+	e, err := readManifest(strings.NewReader("apiVersion:" + manifest))
+	if code != 0 || err != nil || strings.Contains(out, "hush") {
+		t.Fatalf("exit code %d, %v:\n%s", code, err, out)
+	}
+	if e.Name != "my-shop" || e.Spec.Services[1].Image != "shop:1" || e.Spec.Expose.Services[0] != "web:80" || e.Spec.Size.Storage.String() != "7Gi" {
+		t.Errorf("the manifest:\n%s", manifest)
+	}
+	for _, phrase := range []string{"db: image, volumes", "labels of db, web: has no effect", "--secret-only"} {
+		if !strings.Contains(report, phrase) {
+			t.Errorf("the report lacks %q:\n%s", phrase, report)
+		}
+	}
+}
+
+func TestUpSaysWhatIsWrong(t *testing.T) {
+	inFolderWith(t, map[string]string{
+		"compose.yaml": "services: {web: {image: x}}",
+		"host.yaml":    "services: {web: {image: x, privileged: true, pid: host}}",
+		"typo.yaml":    "services: {web: {imgae: x}}",
+	})
+	const up = "up -n tenant-acme --dry-run=client "
+	for line, want := range map[string]string{
+		up + "web":                 "web is a service",
+		up + "a b":                 "at most one name",
+		up + "--image x:1":         "SERVICE=IMAGE, for one of web",
+		up + "--memory 4GB":        "512Mi or 4Gi",
+		up + "--secret-only":       "never printed",
+		up + "-f host.yaml":        "privileged of web",
+		up + "-f typo.yaml":        "imgae",
+		up + "-f missing.yaml":     "missing.yaml",
+		"down -f missing.yaml":     "give the environment's name",
+		"up --dry-run=server -A":   "set KUBECONFIG",
+		up + "--expose web:banana": "no such port",
+	} {
+		if out, code := execute(t.Context(), t, line); code != 1 || !strings.Contains(out, want) {
+			t.Errorf("%q: exit code %d, want 1 and %q:\n%s", line, code, want, out)
+		}
+	}
+}

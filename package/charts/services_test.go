@@ -1,0 +1,151 @@
+package charts
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/yaml"
+
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/imagefacts"
+	"github.com/steading-dev/steading/providers/runtime/stack"
+)
+
+// shop is the documented example.
+func shop(t *testing.T) steading.EnvironmentSpec {
+	t.Helper()
+	example, err := os.ReadFile("../../docs/examples/services.yaml")
+	e := steading.Environment{}
+	if claim, _, _ := strings.Cut(string(example), "---\n"); err != nil || yaml.UnmarshalStrict([]byte(claim), &e) != nil {
+		t.Fatalf("cannot read the example: %v", err)
+	}
+	return e.Spec
+}
+
+// besideRuntime is the example with a runtime that is tied to it in every way.
+func besideRuntime(t *testing.T) steading.EnvironmentSpec {
+	t.Helper()
+	spec := shop(t)
+	spec.Services = spec.Services[:1]
+	spec.Repository = &steading.Repository{URL: "https://git.example.com/acme/shop.git"}
+	db := &spec.Services[0]
+	db.Ports, db.Aliases, db.User = []int32{5432}, []string{"DB", "Database"}, "postgres"
+	db.Mounts, db.Stores = []steading.Mount{{Path: "/docker-entrypoint-initdb.d", Source: "sql"}}, nil
+	spec.Runtime = &steading.Runtime{Image: "node:22", Links: steading.Links{
+		Aliases: []string{"app"}, DependsOn: []steading.Dependency{{Service: "db"}}, Localhost: []string{"db"},
+		Mounts: []steading.Mount{{Path: "/data", Volume: "uploads"}},
+	}}
+	return spec
+}
+
+// withServices returns the values that the provider writes for a claim, whose Secret has this password.
+func withServices(t *testing.T, spec steading.EnvironmentSpec, password string) map[string]any {
+	t.Helper()
+	if problems := spec.ServiceProblems("acme"); len(problems) > 0 {
+		t.Fatal(problems)
+	}
+	in := stack.Input{
+		Tenant: "acme", Environment: "dev", Settings: map[string]stack.Settings{},
+		Facts: map[string]imagefacts.Facts{"db": {Image: "postgres:17", Volumes: []string{"/var/lib/postgresql/data"}, Cmd: []string{"postgres"}}},
+		Workspace: runtimev1.Workspace{
+			Runtime: spec.Runtime, Repository: spec.Repository, Share: *steading.MustResources("4", "16Gi", "2Gi"),
+			Stack: &runtimev1.Stack{Services: spec.Services, Volumes: spec.Volumes, Alone: spec.ServicesAlone()},
+		},
+	}
+	secrets := map[steading.VariablesFrom]stack.Object{{Kind: "Secret", Name: "shop"}: {Data: map[string][]byte{"password": []byte(password)}}}
+	for _, s := range spec.Services {
+		var err error
+		if in.Settings[s.Name], err = stack.SettingsOf(s, secrets); err != nil {
+			t.Fatal(err)
+		}
+		share := runtimev1.GrantedService{Name: s.Name, CPU: resource.MustParse("1"), Memory: resource.MustParse("1Gi")}
+		in.Workspace.Stack.Shares = append(in.Workspace.Stack.Shares, share)
+	}
+	built, err := stack.Build(in)
+	if err != nil {
+		t.Fatal(err)
+	}
+	v, err := built.Map()
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := map[string]any{"enabled": true, "ordinary": true, "volumes": []any{map[string]any{"path": "/data", "folder": "data"}}}
+	if spec.Repository != nil {
+		w["repository"] = map[string]any{"url": spec.Repository.URL, "ref": ""}
+	}
+	return values(set("stack", v["stack"]), set("workspace", w))
+}
+
+func deployments(t *testing.T, v map[string]any) map[string]appsv1.Deployment {
+	t.Helper()
+	objects, err := render(t, v)
+	if err != nil {
+		t.Fatal(err)
+	}
+	all := map[string]appsv1.Deployment{}
+	for _, o := range objects {
+		d := appsv1.Deployment{}
+		if o.GetKind() != "Deployment" {
+			continue
+		}
+		if err := runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(o.Object, &d, true); err != nil {
+			t.Fatal(err)
+		}
+		all[strings.TrimPrefix(d.Name, "acme-devops-service-")] = d
+	}
+	return all
+}
+
+func TestAChangeRestartsOnlyTheServicesThatItTouches(t *testing.T) {
+	before := deployments(t, withServices(t, shop(t), "old"))
+	for want, change := range map[string]func(*steading.EnvironmentSpec, *string){
+		"db migrate": func(_ *steading.EnvironmentSpec, password *string) { *password = "new" },
+		"migrate":    func(s *steading.EnvironmentSpec, _ *string) { s.Services[1].Files[0].Content = "SELECT 1" },
+		"db":         func(s *steading.EnvironmentSpec, _ *string) { s.Services[0].Image = "postgres:18" },
+		"cache": func(s *steading.EnvironmentSpec, _ *string) {
+			s.Services = append(s.Services, steading.Service{Name: "cache", Image: "redis", Links: steading.Links{DependsOn: []steading.Dependency{{Service: "web"}}}})
+		},
+		"acme-devops": func(s *steading.EnvironmentSpec, _ *string) {
+			s.Repository = &steading.Repository{URL: "https://git.example.com/a"}
+		},
+	} {
+		spec, password := shop(t), "old"
+		change(&spec, &password)
+		var changed []string
+		for name, d := range deployments(t, withServices(t, spec, password)) {
+			if !equality.Semantic.DeepEqual(d.Spec, before[name].Spec) {
+				changed = append(changed, name)
+			}
+		}
+		if slices.Sort(changed); strings.Join(changed, " ") != want {
+			t.Errorf("%q restart, want %s", changed, want)
+		}
+	}
+}
+
+// FuzzAServicesTextStaysText is as [FuzzTextStaysText], and only a secret variable is left for the kubelet to expand.
+func FuzzAServicesTextStaysText(f *testing.F) {
+	for _, text := range []string{"", "no", "a\n---\nkind: Pod", `{{ fail "x" }}`, "$(HOME) $$", "<no value>", `\<"/`, "\x7f\u0085\u2028\ufeffé😀"} {
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		if !utf8.ValidString(text) || len(text) > 16384 || strings.Contains(text, "POSTGRES_PASSWORD") {
+			return
+		}
+		spec := shop(t)
+		db := &spec.Services[0]
+		db.Args, db.Env = []string{text + "$(POSTGRES_PASSWORD)"}, append(db.Env, steading.ServiceVariable{Name: "A", Value: text})
+		c, want := deployments(t, withServices(t, spec, "x"))["db"].Spec.Template.Spec.Containers[0], strings.ReplaceAll(text, "$", "$$")
+		if variable := c.Env[len(c.Env)-1].Value; !slices.Equal(c.Args, []string{want + "$(POSTGRES_PASSWORD)"}) || variable != want {
+			t.Errorf("arguments %q, variable %q, want %q", c.Args, variable, want)
+		}
+	})
+}

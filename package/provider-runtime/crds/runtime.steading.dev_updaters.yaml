@@ -1,0 +1,559 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.20.0
+  name: updaters.runtime.steading.dev
+spec:
+  group: runtime.steading.dev
+  names:
+    categories:
+    - crossplane
+    - managed
+    - steading
+    - runtime
+    kind: Updater
+    listKind: UpdaterList
+    plural: updaters
+    singular: updater
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.conditions[?(@.type=='Ready')].status
+      name: READY
+      type: string
+    - jsonPath: .status.conditions[?(@.type=='Synced')].status
+      name: SYNCED
+      type: string
+    - jsonPath: .status.atProvider.attempt.step
+      name: STEP
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: AGE
+      type: date
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          An Updater watches the registries for an environment that has an update policy, and says which builds it should run. It takes one
+          update at a time through its steps. The function deploys what the status asks for, and reports the outcome in the spec.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: UpdaterSpec is the desired state of an Updater.
+            properties:
+              forProvider:
+                description: ForProvider is what to keep up to date.
+                properties:
+                  claim:
+                    description: Claim that the Updater serves.
+                    properties:
+                      name:
+                        description: Name of the claim.
+                        type: string
+                      namespace:
+                        description: Namespace of the claim.
+                        type: string
+                    required:
+                    - name
+                    - namespace
+                    type: object
+                  identity:
+                    description: Identity of the environment.
+                    properties:
+                      environment:
+                        description: Environment by name. Empty for what belongs to
+                          the tenant as a whole.
+                        type: string
+                      tenant:
+                        description: Tenant by name.
+                        type: string
+                      uid:
+                        description: UID of the composite.
+                        type: string
+                    required:
+                    - tenant
+                    - uid
+                    type: object
+                  onMachine:
+                    description: OnMachine is true if the environment runs on a machine,
+                      which backups do not reach.
+                    type: boolean
+                  pullSecretRef:
+                    description: PullSecretRef names the tenant's pull Secret in steading-system.
+                    properties:
+                      name:
+                        description: Name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  readyWithinSeconds:
+                    description: 'ReadyWithinSeconds is that of the runtime''s ready
+                      check, which also judges the updates of components. Absent:
+                      there is no check.'
+                    format: int32
+                    type: integer
+                  report:
+                    description: Report on the step of the attempt in the status.
+                      Absent while there is nothing to tell.
+                    properties:
+                      message:
+                        description: Message says what is wrong.
+                        type: string
+                      outcome:
+                        description: Outcome in a word.
+                        enum:
+                        - Serves
+                        - Stopped
+                        - Failing
+                        - Failed
+                        - Refused
+                        type: string
+                      step:
+                        description: Step is the attempt's number and step, so that
+                          a late report is not taken for the next step.
+                        type: string
+                    required:
+                    - outcome
+                    - step
+                    type: object
+                  request:
+                    description: Request is the claim's annotation steading.dev/update.
+                    type: string
+                  targets:
+                    description: Targets in the order in which they are updated.
+                    items:
+                      description: An UpdateTarget is the runtime or a component,
+                        with its policy.
+                      properties:
+                        claimed:
+                          description: Claimed is the image or version in the claim.
+                            With another, the updates begin anew.
+                          type: string
+                        component:
+                          description: Component by name. Absent for the runtime.
+                          type: string
+                        from:
+                          description: From is the build that the claim names.
+                          properties:
+                            digest:
+                              description: Digest of the manifest. Absent while it
+                                is not known.
+                              type: string
+                            version:
+                              description: Version is an image's tag or a chart's
+                                version.
+                              type: string
+                          required:
+                          - version
+                          type: object
+                        policy:
+                          description: Policy as the claim has it.
+                          properties:
+                            range:
+                              description: |-
+                                Range of the versions that may be taken, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its form: 16.2-alpine moves
+                                to 16.3-alpine. With runtime.image, a new image under the same tag is an update too. Default: only that.
+                              maxLength: 128
+                              type: string
+                              x-kubernetes-validations:
+                              - message: write a range such as 1.4.x, ^1.4 or '>=1.4
+                                  <3'; to follow a tag such as latest, leave range
+                                  out
+                                rule: self.matches('^[-<>=!~^ ]*v?[0-9xX*][-0-9A-Za-z.+*<>=!~^|,
+                                  ]*$')
+                            when:
+                              description: |-
+                                When is Immediately, InWindow or OnRequest. OnRequest only shows an update in status.updates, until kubectl steading update or
+                                a new value of the annotation steading.dev/update asks for it. Default OnRequest.
+                              enum:
+                              - Immediately
+                              - InWindow
+                              - OnRequest
+                              type: string
+                            window:
+                              description: 'Window in which an update may begin. A
+                                stopped environment is not started for it. Default:
+                                none.'
+                              properties:
+                                durationSeconds:
+                                  description: DurationSeconds of the window, from
+                                    a minute to a week.
+                                  format: int32
+                                  maximum: 604800
+                                  minimum: 60
+                                  type: integer
+                                start:
+                                  description: 'Start of the window, as a cron expression:
+                                    "0 8 * * 1-5", "0 8 * * SAT-SUN" or "@daily".
+                                    Sunday is 0 or 7.'
+                                  maxLength: 128
+                                  type: string
+                                  x-kubernetes-validations:
+                                  - message: write a cron expression, such as '0 8
+                                      * * 1-5' for 8:00 from Monday to Friday
+                                    rule: size(self) >= 9 || self.startsWith('@')
+                                timeZone:
+                                  description: TimeZone of start, by its name in the
+                                    IANA database. Default UTC.
+                                  maxLength: 64
+                                  type: string
+                              required:
+                              - durationSeconds
+                              - start
+                              type: object
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'when: InWindow and window go together; set both
+                              or neither'
+                            rule: has(self.window) == (has(self.when) && self.when
+                              == 'InWindow')
+                        ran:
+                          description: Ran is the digest with which a node runs the
+                            claim's tag. It is absent once a digest is pinned.
+                          type: string
+                        repository:
+                          description: Repository to ask, with its host. Absent until
+                            the operator's rules have allowed it.
+                          type: string
+                        settings:
+                          description: Settings is a digest of the target's part of
+                            the claim. After a change, a build that has failed is
+                            tried again.
+                          type: string
+                        source:
+                          description: Source is Image for runtime.image, DefaultImage
+                            or Chart.
+                          enum:
+                          - Image
+                          - DefaultImage
+                          - Chart
+                          type: string
+                      required:
+                      - claimed
+                      - from
+                      - policy
+                      - settings
+                      - source
+                      type: object
+                    maxItems: 17
+                    type: array
+                    x-kubernetes-list-type: atomic
+                required:
+                - claim
+                - identity
+                - targets
+                type: object
+              managementPolicies:
+                default:
+                - '*'
+                description: |-
+                  THIS IS A BETA FIELD. It is on by default but can be opted out
+                  through a Crossplane feature flag.
+                  ManagementPolicies specify the array of actions Crossplane is allowed to
+                  take on the managed and external resources.
+                  See the design doc for more information: https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
+                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md
+                items:
+                  description: |-
+                    A ManagementAction represents an action that the Crossplane controllers
+                    can take on an external resource.
+                  enum:
+                  - Observe
+                  - Create
+                  - Update
+                  - Delete
+                  - LateInitialize
+                  - '*'
+                  type: string
+                type: array
+              providerConfigRef:
+                default:
+                  kind: ClusterProviderConfig
+                  name: default
+                description: |-
+                  ProviderConfigReference specifies how the provider that will be used to
+                  create, observe, update, and delete this managed resource should be
+                  configured.
+                properties:
+                  kind:
+                    description: Kind of the referenced object.
+                    type: string
+                  name:
+                    description: Name of the referenced object.
+                    type: string
+                required:
+                - kind
+                - name
+                type: object
+              writeConnectionSecretToRef:
+                description: |-
+                  WriteConnectionSecretToReference specifies the namespace and name of a
+                  Secret to which any connection details for this managed resource should
+                  be written. Connection details frequently include the endpoint, username,
+                  and password required to connect to the managed resource.
+                properties:
+                  name:
+                    description: Name of the secret.
+                    type: string
+                required:
+                - name
+                type: object
+            required:
+            - forProvider
+            type: object
+          status:
+            description: UpdaterStatus is the observed state of an Updater.
+            properties:
+              atProvider:
+                description: AtProvider is what should run, and what is newer.
+                properties:
+                  attempt:
+                    description: Attempt is the update under way.
+                    properties:
+                      component:
+                        description: Component by name. Absent for the runtime.
+                        type: string
+                      export:
+                        description: 'Export is the TenantExport with the data from
+                          before. Absent: there is none.'
+                        type: string
+                      failingSince:
+                        description: FailingSince is when it first did not work.
+                        format: date-time
+                        type: string
+                      restore:
+                        description: Restore is the TenantRestore that brings that
+                          data back.
+                        type: string
+                      servesSince:
+                        description: ServesSince is when the newer build last became
+                          ready.
+                        format: date-time
+                        type: string
+                      startBy:
+                        description: StartBy is the end of the window, after which
+                          the export must not begin.
+                        format: date-time
+                        type: string
+                      step:
+                        description: Step that it has reached.
+                        enum:
+                        - Waiting
+                        - Exporting
+                        - Trying
+                        - Stopping
+                        - Restoring
+                        type: string
+                      to:
+                        description: To is the newer build.
+                        properties:
+                          digest:
+                            description: Digest of the manifest. Absent while it is
+                              not known.
+                            type: string
+                          version:
+                            description: Version is an image's tag or a chart's version.
+                            type: string
+                        required:
+                        - version
+                        type: object
+                      why:
+                        description: Why it goes back.
+                        type: string
+                    required:
+                    - step
+                    - to
+                    type: object
+                  attempts:
+                    description: Attempts counts the updates that were due.
+                    format: int64
+                    type: integer
+                  parts:
+                    description: Parts has an entry for each target whose repository
+                      was asked.
+                    items:
+                      description: An UpdatedPart is what is remembered of a target.
+                      properties:
+                        available:
+                          description: Available is the newest build in the range,
+                            if that is another.
+                          properties:
+                            digest:
+                              description: Digest of the manifest. Absent while it
+                                is not known.
+                              type: string
+                            version:
+                              description: Version is an image's tag or a chart's
+                                version.
+                              type: string
+                          required:
+                          - version
+                          type: object
+                        claimed:
+                          description: Claimed is the image or the version in the
+                            claim from which the updates began.
+                          type: string
+                        component:
+                          description: Component by name. Absent for the runtime.
+                          type: string
+                        digest:
+                          description: Digest of the manifest. Absent while it is
+                            not known.
+                          type: string
+                        failure:
+                          description: Failure of the last attempt.
+                          properties:
+                            build:
+                              description: Build that has failed.
+                              properties:
+                                digest:
+                                  description: Digest of the manifest. Absent while
+                                    it is not known.
+                                  type: string
+                                version:
+                                  description: Version is an image's tag or a chart's
+                                    version.
+                                  type: string
+                              required:
+                              - version
+                              type: object
+                            message:
+                              description: Message says why, and what became of the
+                                data.
+                              type: string
+                            retryAt:
+                              description: RetryAt is set if the build was not to
+                                blame.
+                              format: date-time
+                              type: string
+                            settings:
+                              description: Settings of the target at that time.
+                              type: string
+                          required:
+                          - build
+                          - message
+                          - settings
+                          type: object
+                        message:
+                          description: Message says what an update waits for, what
+                            it does, or why it failed.
+                          type: string
+                        requested:
+                          description: Requested is true until the update that a request
+                            has asked for is over.
+                          type: boolean
+                        state:
+                          description: State is Current, Available, Updating, Failed,
+                            or Unknown if the registry or the policy cannot be read.
+                          enum:
+                          - Current
+                          - Available
+                          - Updating
+                          - Failed
+                          - Unknown
+                          type: string
+                        version:
+                          description: Version is an image's tag or a chart's version.
+                          type: string
+                      required:
+                      - claimed
+                      - state
+                      - version
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  request:
+                    description: Request is the last one for which the registries
+                      were asked.
+                    type: string
+                type: object
+              conditions:
+                description: Conditions of the resource.
+                items:
+                  description: A Condition that may apply to a resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        LastTransitionTime is the last time this condition transitioned from one
+                        status to another.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        A Message containing details about this condition's last transition from
+                        one status to another, if any.
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        ObservedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      type: integer
+                    reason:
+                      description: A Reason for this condition's last transition from
+                        one status to another.
+                      type: string
+                    status:
+                      description: Status of this condition; is it currently True,
+                        False, or Unknown?
+                      type: string
+                    type:
+                      description: |-
+                        Type of this condition. At most one of each condition type may apply to
+                        a resource at any point in time.
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              lastHandledReconcileAt:
+                description: |-
+                  LastHandledReconcileAt holds the value of the most recent
+                  reconcile-requested-at annotation token that the controller has
+                  processed. Users can compare this to the annotation to determine
+                  whether a reconcile request has been handled.
+                type: string
+              observedGeneration:
+                description: |-
+                  ObservedGeneration is the latest metadata.generation
+                  which resulted in either a ready state, or stalled due to error
+                  it can not recover from without human intervention.
+                format: int64
+                type: integer
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

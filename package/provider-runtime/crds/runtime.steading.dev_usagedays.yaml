@@ -1,0 +1,200 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.20.0
+  name: usagedays.runtime.steading.dev
+spec:
+  group: runtime.steading.dev
+  names:
+    kind: UsageDay
+    listKind: UsageDayList
+    plural: usagedays
+    singular: usageday
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.tenant
+      name: TENANT
+      type: string
+    - jsonPath: .spec.start
+      name: START
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          A UsageDay holds what a tenant's environments reserved and used on one day of UTC. provider-runtime derives it from usage events and
+          samples, and keeps a copy in the tenant's namespace. A day without either has no object: what was last held goes on.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: Spec is the day's record.
+            properties:
+              environments:
+                description: Environments that existed on this day.
+                items:
+                  description: An EnvironmentDay is one environment's part of a day.
+                  properties:
+                    changes:
+                      description: Changes during the day, in order.
+                      items:
+                        description: A ReservationChange begins another reservation.
+                        properties:
+                          holds:
+                            description: 'Holds is the number of the reservation.
+                              Absent: the environment is gone.'
+                            type: integer
+                          second:
+                            description: Second of the day.
+                            format: int64
+                            type: integer
+                        required:
+                        - second
+                        type: object
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    context:
+                      description: Context it ran on.
+                      type: string
+                    held:
+                      description: 'Held is the number of the reservation that it
+                        had when the day began. Absent: it did not exist.'
+                      type: integer
+                    name:
+                      description: Name of the environment.
+                      type: string
+                    uid:
+                      description: UID of its composite.
+                      type: string
+                    used:
+                      description: 'Used sums the day''s samples. Absent: there were
+                        none.'
+                      properties:
+                        peak:
+                          description: Peak has the highest CPU and the highest memory
+                            of the samples.
+                          properties:
+                            memory:
+                              description: Memory is the working set, in bytes.
+                              format: int64
+                              minimum: 0
+                              type: integer
+                            milliCPU:
+                              description: MilliCPU is the CPU, in thousandths of
+                                a core.
+                              format: int64
+                              minimum: 0
+                              type: integer
+                          required:
+                          - memory
+                          - milliCPU
+                          type: object
+                        quarters:
+                          description: Quarters has a bit for each quarter of an hour
+                            that began with a sample. Midnight is the lowest bit of
+                            the first byte.
+                          format: byte
+                          type: string
+                        sum:
+                          description: Sum of the samples.
+                          properties:
+                            memory:
+                              description: Memory is the working set, in bytes.
+                              format: int64
+                              minimum: 0
+                              type: integer
+                            milliCPU:
+                              description: MilliCPU is the CPU, in thousandths of
+                                a core.
+                              format: int64
+                              minimum: 0
+                              type: integer
+                          required:
+                          - memory
+                          - milliCPU
+                          type: object
+                      required:
+                      - peak
+                      - quarters
+                      - sum
+                      type: object
+                  required:
+                  - name
+                  - uid
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
+              reservations:
+                description: Reservations that occur on this day. Environments refer
+                  to them by number, from 1.
+                items:
+                  description: A Reservation is what an environment holds for a time.
+                  properties:
+                    extendedResources:
+                      additionalProperties:
+                        format: int64
+                        type: integer
+                      description: ExtendedResources by name, such as nvidia.com/gpu.
+                      type: object
+                    memory:
+                      description: Memory in bytes.
+                      format: int64
+                      type: integer
+                    milliCPU:
+                      description: MilliCPU is the CPU, in thousandths of a core.
+                      format: int64
+                      type: integer
+                    stopped:
+                      description: Stopped is whether the environment is stopped meanwhile.
+                      type: boolean
+                    storage:
+                      description: Storage in bytes.
+                      format: int64
+                      type: integer
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
+              start:
+                description: Start of the day.
+                format: date-time
+                type: string
+              tenant:
+                description: Tenant by name.
+                type: string
+              tenantCreated:
+                description: TenantCreated is when the Tenant was created, if that
+                  is known.
+                format: date-time
+                type: string
+              tenantUID:
+                description: 'TenantUID is the UID of the Tenant. Empty: a tenant
+                  that was gone before events carried one.'
+                type: string
+            required:
+            - start
+            - tenant
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources: {}

@@ -1,0 +1,81 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.20.0
+  name: usagesamples.runtime.steading.dev
+spec:
+  group: runtime.steading.dev
+  names:
+    kind: UsageSample
+    listKind: UsageSampleList
+    plural: usagesamples
+    singular: usagesample
+  scope: Namespaced
+  versions:
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          A UsageSample holds what the environments of the tenant in its label used at one moment. The provider that reaches them creates it.
+          provider-runtime adds it to the UsageDay, and deletes it.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: Spec has the figures.
+            properties:
+              environments:
+                description: Environments that had figures.
+                items:
+                  description: EnvironmentUse is what one environment uses.
+                  properties:
+                    memory:
+                      description: Memory is the working set, in bytes.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    milliCPU:
+                      description: MilliCPU is the CPU, in thousandths of a core.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    uid:
+                      description: UID of its composite.
+                      type: string
+                  required:
+                  - memory
+                  - milliCPU
+                  - uid
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
+              time:
+                description: 'Time of the sample: the start of a quarter of an hour.'
+                format: date-time
+                type: string
+            required:
+            - environments
+            - time
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true

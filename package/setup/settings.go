@@ -1,0 +1,68 @@
+package setup
+
+import (
+	"context"
+	"fmt"
+	"maps"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+)
+
+const (
+	settingsName = "default"
+	// annotationDefaults marks settings that the chart created. Only those get its defaults.
+	annotationDefaults = "steading.dev/chart-defaults"
+	runtimeChart       = "runtimeChart"
+)
+
+// Settings are the spec of a provider's ClusterProviderConfig. The API server checks the fields.
+type Settings struct {
+	// Provider is the first word of the API group.
+	Provider string         `json:"provider"`
+	Defaults map[string]any `json:"defaults"`
+	// Given are the operator's values. Each replaces the default of its name.
+	Given map[string]any `json:"given"`
+}
+
+func (s Settings) resource() schema.GroupVersionResource {
+	return schema.GroupVersionResource{Group: s.Provider + ".steading.dev", Version: "v1alpha1", Resource: "clusterproviderconfigs"}
+}
+
+// over returns what to apply over the existing object, which may be nil. Settings that an operator wrote keep their meaning: a
+// default must not allow images that they refuse. They only get the new version of the runtime chart, if they use ours.
+func (s Settings) over(existing *unstructured.Unstructured) *unstructured.Unstructured {
+	spec := map[string]any{}
+	o := object(s.resource(), "ClusterProviderConfig", settingsName, spec)
+	ours := text(&unstructured.Unstructured{Object: s.Defaults}, runtimeChart, "repository")
+	switch {
+	case existing == nil || existing.GetAnnotations()[annotationDefaults] == "true":
+		maps.Copy(spec, s.Defaults)
+		o.SetAnnotations(map[string]string{annotationDefaults: "true"})
+	case ours != "" && ours == text(existing, "spec", runtimeChart, "repository"):
+		spec[runtimeChart] = s.Defaults[runtimeChart]
+	}
+	maps.Copy(spec, s.Given)
+	return o
+}
+
+func (s Setup) configure(ctx context.Context, settings Settings) error {
+	s.Say("applying the settings of provider-" + settings.Provider)
+	var existing *unstructured.Unstructured
+	err := persist(ctx, func() error {
+		// A list tells a kind that is not served yet from an object that does not exist.
+		all, err := s.Client.Resource(settings.resource()).List(ctx, metav1.ListOptions{FieldSelector: "metadata.name=" + settingsName})
+		if err == nil && len(all.Items) > 0 {
+			existing = &all.Items[0]
+		}
+		return err
+	})
+	if err == nil {
+		err = s.apply(ctx, settings.resource(), settings.over(existing))
+	}
+	if err != nil {
+		return fmt.Errorf("cannot apply the chart's value settings.%s: %w", settings.Provider, err)
+	}
+	return nil
+}

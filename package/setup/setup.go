@@ -1,0 +1,125 @@
+// Package setup installs or upgrades Steading's packages, and then applies their settings. The chart runs it as a hook, because Helm
+// alone cannot: the settings' kinds exist only once the packages do, and a package that Helm owned would take every claim with it
+// when the chart is uninstalled.
+package setup
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/dynamic"
+)
+
+const (
+	fieldManager = "steading-chart"
+	pause        = time.Second
+	// writePatience outlasts the moments in which the API server does not know a new kind, field or role yet.
+	writePatience = 30 * time.Second
+)
+
+// A Plan is what the chart renders.
+type Plan struct {
+	// Packages are applied in this order.
+	Packages []Package `json:"packages"`
+	// PullSecrets are in Crossplane's namespace.
+	PullSecrets []string   `json:"pullSecrets"`
+	Settings    []Settings `json:"settings"`
+}
+
+// A Setup carries a plan out. It may run again at any time.
+type Setup struct {
+	Client dynamic.Interface
+	// Say gets a line for each step, and for each new reason to wait.
+	Say func(string)
+}
+
+// Run returns once the platform takes claims.
+func (s Setup) Run(ctx context.Context, plan Plan) error {
+	packages, err := s.adopt(ctx, plan.Packages)
+	if err != nil {
+		return err
+	}
+	for _, p := range packages {
+		if err := s.install(ctx, p, plan.PullSecrets); err != nil {
+			return err
+		}
+	}
+	for _, p := range packages {
+		if err := s.await(ctx, p.Source, func(ctx context.Context) (string, error) { return s.unhealthy(ctx, p) }); err != nil {
+			return err
+		}
+		if err := s.touch(ctx, p); err != nil {
+			return err
+		}
+	}
+	for _, settings := range plan.Settings {
+		if err := s.configure(ctx, settings); err != nil {
+			return err
+		}
+	}
+	if err := s.await(ctx, "the kinds of claims", s.notOffered); err != nil {
+		return err
+	}
+	s.Say("the platform takes claims")
+	return nil
+}
+
+// await asks until there is no obstacle. It gives up early only when its rights are gone, as they are after Helm's timeout.
+func (s Setup) await(ctx context.Context, what string, obstacle func(context.Context) (string, error)) error {
+	var last string
+	err := wait.PollUntilContextCancel(ctx, pause, true, func(ctx context.Context) (bool, error) {
+		now, err := obstacle(ctx)
+		if kerrors.IsForbidden(err) || kerrors.IsUnauthorized(err) || ctx.Err() != nil {
+			return false, err
+		}
+		if err != nil {
+			now = err.Error()
+		}
+		if now != "" && now != last {
+			s.Say("waiting for " + what + ": " + now)
+		}
+		last = now
+		return now == "", nil
+	})
+	if err != nil {
+		return fmt.Errorf("gave up waiting for %s (%s): %w", what, last, err)
+	}
+	return nil
+}
+
+// persist repeats a request for a while, and returns its last error.
+func persist(ctx context.Context, request func() error) error {
+	var last error
+	err := wait.PollUntilContextTimeout(ctx, pause, writePatience, true, func(context.Context) (bool, error) {
+		last = request()
+		return last == nil || kerrors.IsInvalid(last), nil
+	})
+	if last != nil {
+		return last
+	}
+	return err
+}
+
+func (s Setup) apply(ctx context.Context, resource schema.GroupVersionResource, o *unstructured.Unstructured) error {
+	return persist(ctx, func() error {
+		_, err := s.Client.Resource(resource).Apply(ctx, o.GetName(), o, metav1.ApplyOptions{FieldManager: fieldManager, Force: true})
+		return err
+	})
+}
+
+func object(resource schema.GroupVersionResource, kind, name string, spec map[string]any) *unstructured.Unstructured {
+	return &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": resource.GroupVersion().String(), "kind": kind, "metadata": map[string]any{"name": name}, "spec": spec,
+	}}
+}
+
+func text(o *unstructured.Unstructured, path ...string) string {
+	value, _, _ := unstructured.NestedString(o.Object, path...)
+	return value
+}

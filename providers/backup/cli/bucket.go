@@ -1,0 +1,102 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"text/tabwriter"
+
+	"github.com/steading-dev/steading/providers/backup/bundle"
+)
+
+// each opens the bundles below a folder. It passes refusals to visit, and stops at any other error.
+func (c *session) each(ctx context.Context, dir string, visit func(e bundle.Entry, b *bundle.Bundle, refused error)) error {
+	d, err := c.destination(ctx)
+	if err != nil {
+		return err
+	}
+	entries, err := bundle.List(ctx, d.Bucket, dir)
+	for _, e := range entries {
+		b, err := bundle.Open(ctx, d.Bucket, d.Keys, e.ID)
+		if err != nil && bundle.ReasonOf(err) == "" {
+			return err
+		}
+		visit(e, b, err)
+	}
+	return err
+}
+
+type listCommand struct {
+	Folder string
+}
+
+func (l listCommand) run(ctx context.Context, c *session) error {
+	table := tabwriter.NewWriter(c.out, 0, 0, 3, ' ', 0)
+	_, _ = fmt.Fprintln(table, "BUNDLE\tSTATE\tSIZE\tTENANT UID")
+	err := c.each(ctx, l.Folder, func(e bundle.Entry, b *bundle.Bundle, refused error) {
+		if refused != nil {
+			_, _ = fmt.Fprintf(table, "%s\t%s\t-\t-\n", e.ID, bundle.ReasonOf(refused))
+			return
+		}
+		_, _ = fmt.Fprintf(table, "%s\tSigned\t%s\t%s\n", e.ID, bundle.FormatSize(b.Size()), b.TenantUID)
+	})
+	if err != nil {
+		return err
+	}
+	return table.Flush()
+}
+
+type verifyCommand struct {
+	Folder string
+}
+
+func (v verifyCommand) run(ctx context.Context, c *session) error {
+	var good, bad int
+	err := c.each(ctx, v.Folder, func(e bundle.Entry, b *bundle.Bundle, err error) {
+		if err == nil {
+			err = b.Verify(ctx)
+		}
+		switch {
+		case !e.Complete:
+			c.sayf("%s: skipped: it is being written, or was broken off", e.ID)
+		case err != nil:
+			bad++
+			c.sayf("%s: %v", e.ID, err)
+		default:
+			good++
+			c.sayf("%s: intact", e.ID)
+		}
+	})
+	switch {
+	case err != nil:
+		return err
+	case bad > 0:
+		return fmt.Errorf("%d of %d bundles failed", bad, good+bad)
+	case good == 0:
+		return fmt.Errorf("there is no complete bundle in %q", v.Folder)
+	}
+	return nil
+}
+
+type deleteCommand struct {
+	Bundle string
+}
+
+func (x deleteCommand) run(ctx context.Context, c *session) error {
+	d, err := c.destination(ctx)
+	if err != nil {
+		return err
+	}
+	entries, err := bundle.List(ctx, d.Bucket, x.Bundle)
+	if err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(entries, func(e bundle.Entry) bool { return e.ID == x.Bundle }) {
+		return fmt.Errorf("there is no bundle %q: name one as list prints it", x.Bundle)
+	}
+	if err := bundle.Remove(ctx, d.Bucket, x.Bundle); err != nil {
+		return err
+	}
+	c.sayf("deleted %s", x.Bundle)
+	return nil
+}

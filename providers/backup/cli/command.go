@@ -1,0 +1,104 @@
+// Package cli has the operator's commands for keys, for bundles as files, and for a lost control plane: docs/operate/recovery.md.
+// They are kubectl steading bundles, and the program steading-backup.
+package cli
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	"k8s.io/client-go/rest"
+)
+
+// Command returns the parent of the commands. Those that need the platform call config.
+func Command(config func() (*rest.Config, error)) *cobra.Command {
+	c := &session{config: config}
+	parent := &cobra.Command{
+		Use:   "bundles",
+		Short: "Make the keys of backups, check and move the bucket's bundles, and rebuild a lost platform",
+		Example: `  # Make the keys, once
+  kubectl steading bundles keys | kubectl create -f -
+
+  # Read a tenant's bundles back in full
+  kubectl steading bundles verify acme
+
+  # Prepare for the loss of the control plane, and rebuild it
+  kubectl steading bundles kit kit.age --recipient age1...
+  kubectl steading bundles recover --kit kit.age -i kit.key`,
+		// Without these, a mistyped command would print the help and succeed.
+		Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return fmt.Errorf("name a command: see %s --help", cmd.CommandPath())
+		},
+	}
+	parent.AddCommand(c.keyCommands()...)
+	parent.AddCommand(c.bucketCommands()...)
+	parent.AddCommand(c.fileCommands()...)
+	parent.AddCommand(c.kitCommands()...)
+	flags := parent.PersistentFlags()
+	flags.StringVar(&c.KitFile, "kit", "", "Take the bucket and the keys from this kit, not from the platform")
+	flags.StringVarP(&c.Identity, "identity", "i", "", "File with the age identity that opens the kit")
+	flags.StringVar(&c.Endpoint, "endpoint", "", "Where this machine reaches the S3 server, if not where the provider does")
+	// The plugin's help hides inherited flags, so each command gets these as its own.
+	for _, cmd := range parent.Commands() {
+		flags.VisitAll(func(f *pflag.Flag) { cmd.Flags().VarP(f.Value, f.Name, f.Shorthand, f.Usage) })
+	}
+	return parent
+}
+
+type runner interface {
+	run(ctx context.Context, c *session) error
+}
+
+// command stores a command's arguments in into, and runs it. The first required ones have to be given.
+func (c *session) command(r runner, use, short string, required int, into ...*string) *cobra.Command {
+	return &cobra.Command{Use: use, Short: short, RunE: func(cmd *cobra.Command, args []string) error {
+		if len(args) < required || len(args) > len(into) {
+			return fmt.Errorf("write it as: %s", cmd.UseLine())
+		}
+		for i, arg := range args {
+			*into[i] = arg
+		}
+		c.out = cmd.OutOrStdout()
+		return r.run(cmd.Context(), c)
+	}}
+}
+
+func (c *session) keyCommands() []*cobra.Command {
+	k := &keysCommand{}
+	keys := c.command(k, "keys", "Print a Secret with new keys, for kubectl create", 0)
+	keys.Flags().StringVar(&k.Name, "name", "backup-keys", "Name of the Secret")
+	return []*cobra.Command{keys, c.command(publicCommand{}, "public", "Print the platform's recipient and public signing key", 0)}
+}
+
+func (c *session) bucketCommands() []*cobra.Command {
+	l, v, d := &listCommand{}, &verifyCommand{}, &deleteCommand{}
+	return []*cobra.Command{
+		c.command(l, "list [TENANT[/EXPORT]]", "List the bundles in the bucket", 0, &l.Folder),
+		c.command(v, "verify [TENANT[/EXPORT] | BUNDLE]", "Read bundles back in full", 0, &v.Folder),
+		c.command(d, "delete BUNDLE", "Delete one bundle from the bucket, for good", 1, &d.Bundle),
+	}
+}
+
+func (c *session) fileCommands() []*cobra.Command {
+	e, i := &exportCommand{}, &importCommand{}
+	exporting := c.command(e, "export BUNDLE FILE", "Write a bundle as one file", 2, &e.Bundle, &e.File)
+	exporting.Flags().StringSliceVarP(&e.Recipient, "recipient", "r", nil, "Who can open the file (default: those who can open the bundle)")
+	importing := c.command(i, "import FILE", "Verify a file of export, and put it into the bucket", 1, &i.File)
+	importing.Flags().StringVar(&i.Signer, "signer", "", "Public signing key of the platform that wrote the file, if that is another")
+	importing.Flags().BoolVar(&i.DryRun, "dry-run", false, "Only verify the file")
+	return []*cobra.Command{exporting, importing}
+}
+
+func (c *session) kitCommands() []*cobra.Command {
+	k, r := &kitCommand{}, &recoverCommand{}
+	kit := c.command(k, "kit FILE", "Write what a new control plane needs into an encrypted file", 1, &k.File)
+	kit.Flags().StringSliceVarP(&k.Recipient, "recipient", "r", nil, "Who can open the kit. Keep the identity outside the platform")
+	utilruntime.Must(kit.MarkFlagRequired("recipient"))
+	recovering := c.command(r, "recover", "Create the objects of --kit on a new control plane", 0)
+	recovering.Flags().DurationVar(&r.Timeout, "timeout", 5*time.Minute, "How long to wait for a tenant's namespace")
+	return []*cobra.Command{kit, recovering}
+}

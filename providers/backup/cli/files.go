@@ -1,0 +1,97 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/backup/bundle"
+)
+
+type exportCommand struct {
+	Bundle    string
+	File      string
+	Recipient []string
+}
+
+func (x exportCommand) run(ctx context.Context, c *session) error {
+	d, err := c.destination(ctx)
+	if err != nil {
+		return err
+	}
+	b, err := bundle.Open(ctx, d.Bucket, d.Keys, x.Bundle)
+	if err != nil {
+		return err
+	}
+	if len(x.Recipient) == 0 {
+		x.Recipient = b.Recipients
+	}
+	if err := writeNew(x.File, func(w io.Writer) error { return b.WriteFile(ctx, w, x.Recipient) }); err != nil {
+		return err
+	}
+	c.sayf("wrote %s; another platform imports it with --signer %s", x.File, d.Keys.PublicKey())
+	return nil
+}
+
+type importCommand struct {
+	File   string
+	Signer string
+	DryRun bool
+}
+
+func (x importCommand) run(ctx context.Context, c *session) error {
+	d, err := c.destination(ctx)
+	if err != nil {
+		return err
+	}
+	file, err := os.Open(x.File)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = file.Close() }()
+	b, err := x.verify(ctx, file, d.Keys)
+	if err != nil {
+		return err
+	}
+	if x.DryRun {
+		c.sayf("%s: intact", b.ID)
+		return nil
+	}
+	entries, err := bundle.List(ctx, d.Bucket, b.ID)
+	if err != nil {
+		return err
+	}
+	if slices.Contains(entries, bundle.Entry{ID: b.ID, Complete: true}) {
+		return fmt.Errorf("the bucket has bundle %s already: to replace it, delete it first", b.ID)
+	}
+	if err := b.Copy(ctx, d.Bucket, d.Recipients); err != nil {
+		return err
+	}
+	c.sayf("imported %s\na Tenant adopts it with the annotation %s: %q\nits claim was: %s", b.ID, names.AnnotationAdoptFrom, b.TenantUID, b.Claim)
+	return nil
+}
+
+func (x importCommand) verify(ctx context.Context, file *os.File, keys *bundle.Keys) (*bundle.Bundle, error) {
+	if x.Signer != "" {
+		if err := keys.Trust(x.Signer); err != nil {
+			return nil, fmt.Errorf("--signer: %w", err)
+		}
+	}
+	info, err := file.Stat()
+	if err != nil {
+		return nil, err
+	}
+	switch b, err := bundle.OpenFile(ctx, file, info.Size(), keys); {
+	case err == nil:
+		return b, b.Verify(ctx)
+	case bundle.ReasonOf(err) == bundle.WrongKey:
+		return nil, fmt.Errorf("this platform cannot open %s: export it again with --recipient %s", x.File, keys.Recipient())
+	case bundle.ReasonOf(err) == bundle.UnknownSigner:
+		return nil, fmt.Errorf("%s is signed by an unknown key: give --signer as the export printed it", x.File)
+	default:
+		return nil, err
+	}
+}

@@ -1,0 +1,40 @@
+package cli
+
+import (
+	"context"
+
+	"sigs.k8s.io/yaml"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/backup/bundle"
+)
+
+type keysCommand struct {
+	Name string
+}
+
+func (k keysCommand) run(_ context.Context, c *session) error {
+	entries, err := bundle.GenerateKeys()
+	if err != nil {
+		return err
+	}
+	secret, err := yaml.Marshal(map[string]any{
+		"apiVersion": "v1", "kind": "Secret", "metadata": map[string]string{"name": k.Name, "namespace": names.SystemNamespace}, "data": entries,
+	})
+	if err != nil {
+		return err
+	}
+	_, err = c.out.Write(secret)
+	return err
+}
+
+type publicCommand struct{}
+
+func (publicCommand) run(ctx context.Context, c *session) error {
+	d, err := c.destination(ctx)
+	if err != nil {
+		return err
+	}
+	c.sayf("recipient: %s\nsigner: %s", d.Keys.Recipient(), d.Keys.PublicKey())
+	return nil
+}

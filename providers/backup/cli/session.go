@@ -1,0 +1,80 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+
+	"filippo.io/age"
+	"k8s.io/client-go/dynamic"
+	"k8s.io/client-go/rest"
+
+	"github.com/steading-dev/steading/providers/backup/recovery"
+)
+
+// A session is what all commands share: where the bucket's address and the keys come from, and where the output goes.
+type session struct {
+	KitFile, Identity, Endpoint string
+
+	config func() (*rest.Config, error)
+	out    io.Writer
+}
+
+func (c *session) sayf(format string, args ...any) { _, _ = fmt.Fprintf(c.out, format+"\n", args...) }
+
+func (c *session) cluster() (recovery.Cluster, error) {
+	config, err := c.config()
+	if err != nil {
+		return recovery.Cluster{}, err
+	}
+	client, err := dynamic.NewForConfig(config)
+	return recovery.Cluster{Interface: client}, err
+}
+
+func (c *session) kit() (*recovery.Kit, error) {
+	if c.KitFile == "" || c.Identity == "" {
+		return nil, errors.New("give both --kit and the --identity that opens it")
+	}
+	text, err := os.ReadFile(c.Identity)
+	if err != nil {
+		return nil, err
+	}
+	identities, err := age.ParseIdentities(bytes.NewReader(text))
+	if err != nil {
+		return nil, fmt.Errorf("%s holds no identity as age-keygen writes it", c.Identity)
+	}
+	file, err := os.Open(c.KitFile)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = file.Close() }()
+	return recovery.Read(file, identities)
+}
+
+func (c *session) destination(ctx context.Context) (_ *recovery.Destination, err error) {
+	var from recovery.Getter
+	if c.KitFile != "" || c.Identity != "" {
+		from, err = c.kit()
+	} else {
+		from, err = c.cluster()
+	}
+	if err != nil {
+		return nil, err
+	}
+	return recovery.OpenDestination(ctx, from, c.Endpoint)
+}
+
+// writeNew overwrites no file, and leaves none after a failure.
+func writeNew(path string, write func(io.Writer) error) error {
+	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) //nolint:gosec // The user chooses the path.
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(write(file), file.Sync(), file.Close()); err != nil {
+		return errors.Join(err, os.Remove(path))
+	}
+	return nil
+}

@@ -1,0 +1,39 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"k8s.io/client-go/rest"
+
+	"github.com/steading-dev/steading/providers/backup/bucket"
+	"github.com/steading-dev/steading/providers/backup/recovery"
+)
+
+// Errors of [TryBucket] that need not be faults.
+var (
+	ErrNotSetUp    = recovery.ErrNoDestination
+	ErrNotFromHere = errors.New("this computer cannot try the bucket")
+)
+
+const tryPatience = 10 * time.Second
+
+// TryBucket reads a platform's settings and keys, and lists a folder of its bucket. It writes nothing.
+func TryBucket(ctx context.Context, config func() (*rest.Config, error)) error {
+	d, err := (&session{config: config}).destination(ctx)
+	if err != nil {
+		return err
+	}
+	if d.PodIdentity {
+		return fmt.Errorf("%w, for which the provider uses its pods' identity", ErrNotFromHere)
+	}
+	ctx, cancel := context.WithTimeout(ctx, tryPatience)
+	defer cancel()
+	// No tenant has this name, so the answer is short.
+	if _, err = d.Bucket.List(ctx, "no-tenant"); err != nil && !errors.Is(err, bucket.ErrAnswered) {
+		return fmt.Errorf("%w: %w", ErrNotFromHere, err)
+	}
+	return err
+}

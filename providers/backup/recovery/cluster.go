@@ -1,0 +1,26 @@
+package recovery
+
+import (
+	"context"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/dynamic"
+)
+
+// A Cluster is a platform's API server. It is reached without controller-runtime and the providers' Go types, because this package
+// is part of the plugin, whose every start they would slow down.
+type Cluster struct{ dynamic.Interface }
+
+// in relies on the regular plurals of a kit's kinds.
+func (c Cluster) in(kind schema.GroupVersionKind, namespace string) dynamic.ResourceInterface {
+	resource, _ := meta.UnsafeGuessKindToResource(kind)
+	return c.Resource(resource).Namespace(namespace)
+}
+
+// Get reads an object.
+func (c Cluster) Get(ctx context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error) {
+	return c.in(kind, namespace).Get(ctx, name, metav1.GetOptions{})
+}

@@ -1,0 +1,49 @@
+package recovery
+
+import (
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/bucket"
+)
+
+// providerConfig repeats a part of provider-backup's ClusterProviderConfig: see [Cluster]. A test keeps the two alike.
+type providerConfig struct {
+	Spec struct {
+		Destination   destinationConfig             `json:"destination"`
+		KeysSecretRef steading.LocalSecretReference `json:"keysSecretRef"`
+		Recipients    []string                      `json:"recipients"`
+	} `json:"spec"`
+}
+
+type destinationConfig struct {
+	Endpoint             string                        `json:"endpoint"`
+	UnitEndpoint         string                        `json:"unitEndpoint"`
+	Region               string                        `json:"region"`
+	Bucket               string                        `json:"bucket"`
+	Prefix               string                        `json:"prefix"`
+	VirtualHosted        bool                          `json:"virtualHosted"`
+	CABundle             string                        `json:"caBundle"`
+	CredentialsSecretRef steading.LocalSecretReference `json:"credentialsSecretRef"`
+	PodIdentity          bool                          `json:"podIdentity"`
+	MaxParts             int64                         `json:"maxParts"`
+	Lock                 *struct {
+		Mode   string          `json:"mode"`
+		Period steading.Period `json:"period"`
+	} `json:"lock"`
+}
+
+func (d destinationConfig) bucket(credential *corev1.Secret) bucket.Config {
+	entry := func(key string) string { return strings.TrimSpace(string(credential.Data[key])) }
+	c := bucket.Config{
+		Endpoint: d.Endpoint, UnitEndpoint: d.UnitEndpoint, Region: d.Region, Bucket: d.Bucket, Prefix: d.Prefix,
+		CA: []byte(d.CABundle), VirtualHosted: d.VirtualHosted, PodIdentity: d.PodIdentity, MaxParts: d.MaxParts,
+		AccessKeyID: entry("accessKeyID"), SecretAccessKey: entry("secretAccessKey"), SessionToken: entry("sessionToken"),
+	}
+	if d.Lock != nil {
+		c.Lock = bucket.Lock{Mode: strings.ToUpper(d.Lock.Mode), Period: d.Lock.Period.Duration()}
+	}
+	return c
+}

@@ -1,0 +1,85 @@
+// Package sampling writes down what environments really use, at each quarter of an hour. Where there are no figures it writes nothing,
+// and the sums show a gap.
+package sampling
+
+import (
+	"context"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/apis/usage"
+)
+
+const (
+	// patience is how long all clusters or machines together have to answer.
+	patience = 5 * time.Minute
+	// implausible bounds a figure, since a tenant's own cluster may report anything. A day's sum stays exact in JSON.
+	implausible = 1 << 46
+)
+
+// A Figure is what one environment uses.
+type Figure struct {
+	Identity v1alpha1.Identity
+	// Cluster or machine that it runs on.
+	Cluster string
+	Use     v1alpha1.Use
+}
+
+// A Sampler runs in the leader of a provider.
+type Sampler struct {
+	Client client.Writer
+	Clock  clock.Clock
+	Log    logging.Logger
+	// Measure returns the figures that it got. Its error says why others are missing.
+	Measure func(ctx context.Context) ([]Figure, error)
+}
+
+// Start samples until ctx is done.
+func (s Sampler) Start(ctx context.Context) error {
+	for {
+		at := s.Clock.Now().Truncate(usage.SampleInterval).Add(usage.SampleInterval)
+		timer := s.Clock.NewTimer(at.Sub(s.Clock.Now()))
+		select {
+		case <-ctx.Done():
+			timer.Stop()
+			return nil
+		case <-timer.C():
+			s.sample(ctx, at)
+		}
+	}
+}
+
+func (s Sampler) sample(ctx context.Context, at time.Time) {
+	limited, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	figures, err := s.Measure(limited)
+	if err != nil {
+		s.Log.Info("Cannot measure every environment; kubectl steading usage shows the gap", "error", err)
+	}
+	samples := map[string]*v1alpha1.UsageSample{}
+	for _, f := range figures {
+		if min(f.Use.MilliCPU, f.Use.Memory) < 0 || max(f.Use.MilliCPU, f.Use.Memory) > implausible {
+			continue
+		}
+		name := names.UsageSample(f.Identity.Tenant, f.Cluster, at)
+		if samples[name] == nil {
+			samples[name] = &v1alpha1.UsageSample{
+				ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: name, Labels: map[string]string{names.LabelTenant: f.Identity.Tenant}},
+				Spec:       v1alpha1.UsageSampleSpec{Time: metav1.NewTime(at)},
+			}
+		}
+		spec := &samples[name].Spec
+		spec.Environments = append(spec.Environments, v1alpha1.EnvironmentUse{UID: f.Identity.UID, Use: f.Use})
+	}
+	for name, sample := range samples {
+		if err := client.IgnoreAlreadyExists(s.Client.Create(ctx, sample)); err != nil {
+			s.Log.Info("Cannot write a sample; kubectl steading usage shows the gap", "sample", name, "error", err)
+		}
+	}
+}

@@ -1,0 +1,21 @@
+// Package setupplan tells the agent about a claim's set-up steps. It keeps the API's types out of the agent.
+package setupplan
+
+import (
+	"cmp"
+	"encoding/json"
+
+	"github.com/steading-dev/steading/agent/setup"
+	"github.com/steading-dev/steading/agent/volumes"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// Encode returns the agent's argument for a claim's steps. An empty home is the default one.
+func Encode(home string, steps []steading.SetupStep) string {
+	p := setup.Plan{Home: cmp.Or(home, volumes.DefaultHome)}
+	for _, s := range steps {
+		p.Steps = append(p.Steps, setup.Step{Name: s.Name, Command: s.Command, Once: s.When == steading.SetupOnce, Seconds: int(s.Timeout().Seconds())})
+	}
+	text, _ := json.Marshal(p) //nolint:errchkjson // It holds only text and whole numbers.
+	return string(text)
+}

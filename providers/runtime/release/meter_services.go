@@ -1,0 +1,90 @@
+package release
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/steading-dev/steading/agent/activity"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/stack"
+)
+
+// A sampled pod is one of an environment with services.
+type sampled struct {
+	pod       *corev1.Pod
+	container string
+	inside    activity.Inside
+	check     activity.Check
+}
+
+// sampledOf returns the pods whose use counts: all but those that have run once, and the one that only keeps the clone.
+func sampledOf(w *v1alpha1.Workspace, running []corev1.Pod) (all []sampled) {
+	var addresses []string
+	for _, pod := range running {
+		for _, ip := range pod.Status.PodIPs {
+			addresses = append(addresses, ip.IP)
+		}
+	}
+	members := stack.Members(w)
+	for _, m := range members {
+		s, label := sampled{container: names.ServiceContainer, inside: activity.Inside{Pods: addresses}}, m.Name
+		if m.Name == names.RuntimeContainer {
+			s.container, label = m.Name, ""
+		}
+		i := slices.IndexFunc(running, func(p corev1.Pod) bool { return p.Labels[names.LabelService] == label })
+		if i < 0 || m.Once {
+			continue
+		}
+		s.pod, s.check = &running[i], checkOf(&v1alpha1.Workspace{Runtime: &steading.Runtime{Ready: m.Ready}})
+		for _, other := range members {
+			for _, port := range other.Ports {
+				if slices.Contains(m.Localhost, other.Name) {
+					s.inside.Forwarded = append(s.inside.Forwarded, uint64(port)) //nolint:gosec // A port is positive.
+				}
+			}
+		}
+		all = append(all, s)
+	}
+	return all
+}
+
+// measureAll is [external.measure] for an environment with services, which is in use while any of its pods is.
+func (e *external) measureAll(ctx context.Context, mg *v1alpha1.Release, running []corev1.Pod, every time.Duration) meter {
+	m := meter{at: e.o.Clock.Now(), samples: map[types.UID]activity.Sample{}}
+	all := sampledOf(mg.Spec.ForProvider.Workspace, running)
+	for _, s := range all {
+		m.pod += s.pod.UID
+		if m.problem = unmeasurable(mg, s.pod); m.problem != "" {
+			return m
+		}
+	}
+	stored, _ := e.meters.byRelease.Load(keyOf(mg))
+	before, _ := stored.(meter)
+	elapsed := m.at.Sub(before.at)
+	if before.pod == m.pod && elapsed < every {
+		return before
+	}
+	var members []activity.Member
+	for _, s := range all {
+		now, err := e.cluster.sample(ctx, s.pod, s.container, s.inside)
+		if err != nil {
+			if m.problem = notSampled; before.problem == "" {
+				e.o.Claims.Event(ctx, claimOf(mg), event.Warning("UseUnknown", err))
+			}
+			break
+		}
+		m.samples[s.pod.UID], members = now, append(members, activity.Member{Before: before.samples[s.pod.UID], Now: now, Check: s.check})
+	}
+	if m.follows(before) {
+		m.count(before, activity.UseOf(members, elapsed))
+	}
+	e.meters.byRelease.Store(keyOf(mg), m)
+	return m
+}

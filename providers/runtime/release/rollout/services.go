@@ -1,0 +1,188 @@
+package rollout
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/pods"
+)
+
+// A standing is a service's status, and what that means for the rollout if it has failed or may fail.
+type standing struct {
+	steading.ServiceStatus
+	progress Progress
+}
+
+func (s *standing) fail(r Progress) standing {
+	s.State, s.Message = steading.ServiceFailed, kit.CleanMessage(r.Message)
+	r.Failing, r.Message = true, fmt.Sprintf("service %s: %s", s.Name, r.Message)
+	s.progress = r
+	return *s
+}
+
+// Services returns the status of each service, without its part of the size.
+func (w Workloads) Services(now time.Time) (all []steading.ServiceStatus) {
+	for _, s := range w.standings(now) {
+		all = append(all, s.ServiceStatus)
+	}
+	return all
+}
+
+func (w Workloads) standings(now time.Time) []standing {
+	all, upcoming := make([]standing, len(w.services)), w.upcoming()
+	for i, s := range w.services {
+		all[i] = standingOf(s, w.deploymentOf(s.Name), podsOf(upcoming, s.Name), now)
+	}
+	// A pod tells only that it is being prepared. The others show what for.
+	for i, s := range w.services {
+		var awaited []string
+		for _, d := range s.DependsOn {
+			j := slices.IndexFunc(all, func(o standing) bool { return o.Name == d.Service })
+			if j >= 0 && all[j].State != steading.ServiceRunning && all[j].State != steading.ServiceCompleted {
+				awaited = append(awaited, d.Service)
+			}
+		}
+		switch {
+		case all[i].State != steading.ServiceWaiting:
+		case len(awaited) > 0:
+			all[i].Message = "waiting for " + strings.Join(awaited, ", ")
+		default:
+			all[i].State = steading.ServiceStarting
+		}
+	}
+	return all
+}
+
+// deploymentOf returns the Deployment of a service, or for "" the runtime's. It may be nil.
+func (w Workloads) deploymentOf(service string) *appsv1.Deployment {
+	if i := slices.IndexFunc(w.deployments, func(d appsv1.Deployment) bool { return d.Labels[names.LabelService] == service }); i >= 0 {
+		return &w.deployments[i]
+	}
+	return nil
+}
+
+// podsOf returns the pods of a service, or for "" those of no service.
+func podsOf(all []corev1.Pod, service string) []corev1.Pod {
+	return slices.DeleteFunc(slices.Clone(all), func(p corev1.Pod) bool { return p.Labels[names.LabelService] != service })
+}
+
+func standingOf(s steading.Service, d *appsv1.Deployment, own []corev1.Pod, now time.Time) standing {
+	st := standing{ServiceStatus: steading.ServiceStatus{Name: s.Name, State: steading.ServiceWaiting}}
+	switch {
+	case d == nil:
+		st.State = steading.ServicePending
+	case ptr.Deref(d.Spec.Replicas, 1) == 0:
+		st.State = steading.ServiceStopped
+	case d.Status.ObservedGeneration < d.Generation || len(own) == 0:
+	default:
+		// A pod that was evicted stays beside its successor.
+		return st.by(s, slices.MaxFunc(own, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) }), now)
+	}
+	return st
+}
+
+func (s *standing) by(service steading.Service, pod corev1.Pod, now time.Time) standing {
+	var main corev1.ContainerStatus
+	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+		switch {
+		case pods.NotPulled(c):
+			return s.fail(Progress{Reason: steading.ReasonImagePull, Message: withoutContainer(pods.PullFailure(c), c)})
+		case c.State.Waiting != nil && slices.Contains(crashReasons, c.State.Waiting.Reason) && !reportsVolumes(c):
+			return s.fail(Progress{Reason: steading.ReasonContainerCrashing, Message: crash(service, pod, c)})
+		case c.Name == names.ServiceContainer:
+			main = c
+		}
+	}
+	ready := slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue })
+	switch check := service.Check(); {
+	case ready && service.Once:
+		s.State = steading.ServiceCompleted
+	case ready:
+		s.State, s.Message = steading.ServiceRunning, OutOfMemory(pod, main)
+	case main.State.Running != nil && check != nil:
+		left := time.Duration(check.WithinSeconds)*time.Second - now.Sub(main.State.Running.StartedAt.Time)
+		if left <= 0 {
+			return s.fail(Progress{Reason: steading.ReasonCheckFailing, Message: fmt.Sprintf(
+				"it runs, but its ready check does not pass (%s): read its logs, correct its ready, or raise withinSeconds", describe(*check))})
+		}
+		s.State, s.progress.Recheck = steading.ServiceStarting, left
+	case main.State.Running != nil, main.State.Terminated != nil:
+		s.State = steading.ServiceStarting
+	}
+	return *s
+}
+
+// reportsVolumes is true of a container that ended only to have further VOLUMEs mounted.
+func reportsVolumes(c corev1.ContainerStatus) bool {
+	report, _ := volumes.ParseReport(cmp.Or(c.LastTerminationState.Terminated, &corev1.ContainerStateTerminated{}).Message)
+	return c.Name == volumes.Container && len(report.Missing) > 0
+}
+
+func crash(s steading.Service, pod corev1.Pod, c corev1.ContainerStatus) string {
+	last := cmp.Or(c.LastTerminationState.Terminated, &corev1.ContainerStateTerminated{ExitCode: -1})
+	own := c.Name == names.ServiceContainer && last.Message == ""
+	switch why := OutOfMemory(pod, c); {
+	case why != "":
+		return why
+	case own && last.ExitCode == 0:
+		return "its command ends at once, and is started again: set once if it is meant to end, or terminal for a shell"
+	case own && last.ExitCode > 0 && s.Once:
+		return fmt.Sprintf("its command failed with exit code %d, and is tried again: read its logs", last.ExitCode)
+	case own && last.ExitCode > 0:
+		return fmt.Sprintf("it keeps crashing with exit code %d: read its logs", last.ExitCode)
+	default:
+		return withoutContainer(pods.Crash(c), c)
+	}
+}
+
+// withoutContainer drops the name of a container that people know as their service.
+func withoutContainer(message string, c corev1.ContainerStatus) string {
+	if rest, ok := strings.CutPrefix(message, "container "+c.Name); ok && (c.Name == names.ServiceContainer || c.Name == volumes.Container) {
+		if cause, isCause := strings.CutPrefix(rest, ": "); isCause {
+			return cause
+		}
+		return "it" + rest
+	}
+	return message
+}
+
+func (w Workloads) failedServices(_ string, now time.Time) (Progress, bool) {
+	for _, s := range w.standings(now) {
+		if s.progress.Failing {
+			return s.progress, true
+		}
+	}
+	return Progress{}, false
+}
+
+// startingServices names the services that the rollout waits for.
+func (w Workloads) startingServices(_ string, now time.Time) (Progress, bool) {
+	r := Progress{Reason: steading.ReasonRollingOut}
+	var starting []string
+	for _, s := range w.standings(now) {
+		if s.State == steading.ServiceStarting {
+			starting = append(starting, s.Name)
+		}
+		if again := s.progress.Recheck; again > 0 {
+			r.Recheck = min(cmp.Or(r.Recheck, again), again)
+		}
+	}
+	r.Message = "starting service " + strings.Join(starting, ", ")
+	return r, len(starting) > 0
+}
+
+// Running returns the pods that run, of the runtime and of all services.
+func (w Workloads) Running() []corev1.Pod {
+	return slices.DeleteFunc(w.upcoming(), func(p corev1.Pod) bool { return p.Status.Phase != corev1.PodRunning })
+}

@@ -1,0 +1,52 @@
+package rollout
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/yaml"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+func TestEachServiceSaysWhereItStands(t *testing.T) {
+	const crashed = `{containerStatuses: [{name: service, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: %s}}]}`
+	const runs = `{containerStatuses: [{name: service, state: {running: {startedAt: "2026-01-01T00:%s:00Z"}}}]}`
+	for status, want := range map[string]string{
+		`{}`:                    "db Starting , web Waiting waiting for db, false starting service db",
+		fmt.Sprintf(runs, "09"): "db Starting , web Waiting waiting for db, false starting service db",
+		fmt.Sprintf(runs, "01"): "true service db: it runs, but its ready check does not pass (port 5432)",
+		`{conditions: [{type: Ready, status: "True"}]}`:                                                           "db Running , web Starting , false starting service web",
+		fmt.Sprintf(crashed, "{exitCode: 2}"):                                                                     "true service db: it keeps crashing with exit code 2",
+		fmt.Sprintf(crashed, "{exitCode: 0}"):                                                                     "set once if it is meant to end",
+		fmt.Sprintf(crashed, "{exitCode: 137, reason: OOMKilled}"):                                                "db Failed it ran out of its 256Mi of memory: set memory: 512Mi for db in spec.services",
+		`{initContainerStatuses: [{name: prepare, image: x, state: {waiting: {reason: ErrImagePull}}}]}`:          "true service db: cannot pull image x",
+		`{initContainerStatuses: [{name: prepare, state: {terminated: {message: '{"missingVolumes":["/v"]}'}}}]}`: "false mounting the image's volumes /v",
+	} {
+		w := Workloads{services: []steading.Service{
+			{Name: "db", Ports: []int32{5432}, Ready: &steading.ReadyCheck{}},
+			{Name: "web", Links: steading.Links{DependsOn: []steading.Dependency{{Service: "db"}}}},
+		}}
+		for _, s := range w.services {
+			meta := metav1.ObjectMeta{Name: s.Name, Labels: map[string]string{names.LabelService: s.Name}, Annotations: map[string]string{names.AnnotationMemory: "256Mi"}}
+			w.deployments, w.pods = append(w.deployments, appsv1.Deployment{ObjectMeta: meta}), append(w.pods, corev1.Pod{ObjectMeta: meta})
+		}
+		if err := yaml.UnmarshalStrict([]byte(status), &w.pods[0].Status); err != nil {
+			t.Fatal(err)
+		}
+		r, err := w.Judge(2, steading.PowerRunning, time.Date(2026, 1, 1, 0, 10, 0, 0, time.UTC))
+		var states strings.Builder
+		for _, s := range r.Services {
+			fmt.Fprintf(&states, "%s %s %s, ", s.Name, s.State, s.Message)
+		}
+		if got := states.String() + fmt.Sprint(r.Failing, " ", r.Message); err != nil || !strings.Contains(got, want) {
+			t.Errorf("%s: %q, %v; want %q", status, got, err, want)
+		}
+	}
+}

@@ -1,0 +1,172 @@
+package stack
+
+import (
+	"cmp"
+	"fmt"
+	"net/url"
+	"path"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/agent"
+	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// The chart gives each pod these two volumes.
+const (
+	homeVolume  = "home"
+	agentVolume = "agent"
+)
+
+// dataFolder of a volume is what services see. Databases refuse a folder that has lost+found in it.
+const dataFolder = "data"
+
+// parts are what a member's links add to its pod.
+type parts struct {
+	plan    service.Plan
+	volumes []corev1.Volume
+	// mounts are those of the member's own container, and whole those of the container that prepares it.
+	mounts, whole []corev1.VolumeMount
+	// link is the container that keeps names and local ports, if one is needed.
+	link []corev1.Container
+}
+
+func agentMount() corev1.VolumeMount {
+	return corev1.VolumeMount{Name: agentVolume, MountPath: path.Dir(agent.Program), ReadOnly: true}
+}
+
+func ownMounts() []corev1.VolumeMount {
+	return []corev1.VolumeMount{agentMount(), {Name: homeVolume, MountPath: service.HomeMount}}
+}
+
+func (b builder) parts(m steading.Service) *parts {
+	p := &parts{plan: service.Plan{Wait: b.waits(m)}, whole: ownMounts()}
+	for i, mount := range m.Mounts {
+		own := corev1.VolumeMount{MountPath: mount.Path, ReadOnly: mount.ReadOnly}
+		switch {
+		case mount.Temporary:
+			own.Name = fmt.Sprint("temporary-", i)
+			p.volumes = append(p.volumes, emptyVolume(own.Name, corev1.EmptyDirVolumeSource{Medium: corev1.StorageMediumMemory}))
+		case mount.Source != "":
+			own.Name, own.SubPath, p.plan.Clone = homeVolume, path.Join(b.cloneFolder(), mount.Source), b.cloned()
+		default:
+			own.Name, own.SubPath = names.PodVolume(mount.Volume), path.Join(dataFolder, mount.SubPath)
+			p.claim(own.Name, names.VolumeClaim(b.Tenant, mount.Volume), mount)
+		}
+		p.mounts = append(p.mounts, own)
+	}
+	if m.Linked(b.members) {
+		p.addLink(b.link(m))
+	}
+	return p
+}
+
+func (p *parts) claim(name, claim string, mount steading.Mount) {
+	fill := volumes.Folders{Volume: "/.steading/" + name, Folder: dataFolder}
+	if mount.SubPath == "" {
+		fill.Path = mount.Path
+	}
+	p.plan.Fill = append(p.plan.Fill, fill)
+	if !slices.ContainsFunc(p.volumes, func(v corev1.Volume) bool { return v.Name == name }) {
+		p.volumes, p.whole = append(p.volumes, claimed(name, claim)), append(p.whole, corev1.VolumeMount{Name: name, MountPath: fill.Volume})
+	}
+}
+
+// keep mounts a folder of the home's volume that is the service's alone. It is filled from the image's path, if that is given.
+func (p *parts) keep(of, at, from string) {
+	folder := path.Join(service.OwnFolder, "of", of, url.PathEscape(at[1:]))
+	p.plan.Fill = append(p.plan.Fill, volumes.Folders{Volume: service.HomeMount, Folder: folder, Path: from})
+	p.mounts = append(p.mounts, corev1.VolumeMount{Name: homeVolume, MountPath: at, SubPath: folder})
+}
+
+func (p *parts) has(at string) bool {
+	return slices.ContainsFunc(p.mounts, func(m corev1.VolumeMount) bool { return m.MountPath == at })
+}
+
+func (b builder) link(m steading.Service) service.Link {
+	l := service.Link{Aliases: map[string][]string{}, Local: map[string][]int32{}}
+	for _, other := range b.members {
+		if odd := slices.DeleteFunc(slices.Clone(other.Aliases), steading.InClusterDNS); len(odd) > 0 {
+			l.Aliases[names.ServiceHost(other.Name)] = odd
+		}
+	}
+	for _, name := range m.Localhost {
+		l.Local[names.ServiceHost(name)] = b.member(name).Ports
+	}
+	return l
+}
+
+func (p *parts) addLink(l service.Link) {
+	// An init container that keeps running is there before the command, also before one that runs once.
+	c := agentContainer(names.LinkContainer, v1alpha1.LinkLimits())
+	c.Command, c.RestartPolicy = literal(agent.Program, service.LinkCommand, service.Argument(l)), new(corev1.ContainerRestartPolicyAlways)
+	c.VolumeMounts = []corev1.VolumeMount{agentMount()}
+	if len(l.Aliases) > 0 {
+		folder := corev1.VolumeMount{Name: names.HostsVolume, MountPath: path.Dir(service.HostsFile)}
+		p.volumes = append(p.volumes, emptyVolume(folder.Name, corev1.EmptyDirVolumeSource{}))
+		p.plan.Link.Aliases, p.whole, c.VolumeMounts = l.Aliases, append(p.whole, folder), append(c.VolumeMounts, folder)
+		p.mounts = append(p.mounts, corev1.VolumeMount{Name: folder.Name, MountPath: "/etc/hosts", SubPath: path.Base(service.HostsFile)})
+	}
+	p.link = []corev1.Container{c}
+}
+
+// prepare runs as root in the member's image, where it can copy the image's files with their owners.
+func (p *parts) prepare(name, image string, limits steading.Resources) corev1.Container {
+	return corev1.Container{
+		Name: name, Image: image, Command: literal(agent.Program, service.PrepareCommand, service.Argument(p.plan)),
+		Resources: resources(limits), VolumeMounts: p.whole,
+		SecurityContext: &corev1.SecurityContext{RunAsUser: new(int64(0)), RunAsGroup: new(int64(0)), SeccompProfile: seccomp()},
+	}
+}
+
+// cloneFolder is where the runtime chart puts the clone on the home's volume.
+func (b builder) cloneFolder() string {
+	last := path.Base(cmp.Or(b.Workspace.Repository, &steading.Repository{}).URL)
+	folder := strings.TrimSuffix(last[strings.LastIndex(last, ":")+1:], ".git")
+	if b.stack.Alone || b.Workspace.Image() != "" {
+		return path.Join(volumes.Folder(volumes.DefaultHome, volumes.DefaultHome), folder)
+	}
+	return folder
+}
+
+// cloned identifies what is to be checked out. It is empty without a repository.
+func (b builder) cloned() string {
+	if r := b.Workspace.Repository; r != nil {
+		return digest(b.cloneFolder(), r.URL, r.Ref)
+	}
+	return ""
+}
+
+// runtime returns nothing for a runtime that is tied to no service, so that it starts no later for their sake.
+func (b builder) runtime(m steading.Service) Runtime {
+	p := b.parts(m)
+	if b.stack.Alone { // The pod only keeps the clone.
+		p = &parts{whole: ownMounts()}
+	}
+	if p.plan.Clone = ""; slices.ContainsFunc(b.stack.Services, usesSource) {
+		p.plan.Cloned = b.cloned()
+	}
+	r := Runtime{InitContainers: p.link, Mounts: p.mounts, Volumes: p.volumes}
+	if service.Argument(p.plan) != service.Argument(service.Plan{}) {
+		r.InitContainers = slices.Insert(r.InitContainers, 0, p.prepare(names.RuntimeWaitContainer, "", b.Workspace.Share))
+	}
+	return r
+}
+
+func usesSource(s steading.Service) bool {
+	return slices.ContainsFunc(s.Mounts, func(m steading.Mount) bool { return m.Source != "" })
+}
+
+func claimed(name, claim string) corev1.Volume {
+	return corev1.Volume{Name: name, VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: claim}}}
+}
+
+func emptyVolume(name string, source corev1.EmptyDirVolumeSource) corev1.Volume {
+	return corev1.Volume{Name: name, VolumeSource: corev1.VolumeSource{EmptyDir: &source}}
+}

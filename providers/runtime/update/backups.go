@@ -1,0 +1,87 @@
+package update
+
+import (
+	"context"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/update/decide"
+)
+
+// keepFor is how long the backup from before an update stays.
+const keepFor steading.Period = "7d"
+
+// readBackups reads what the attempt's step needs to know of backups.
+func (e *external) readBackups(ctx context.Context, mg *v1alpha1.Updater, f *decide.Facts) (err error) {
+	p, a := mg.Spec.ForProvider, mg.Status.AtProvider.Attempt
+	switch {
+	case a == nil, p.OnMachine:
+	case a.Step == v1alpha1.StepWaiting:
+		f.Backups, err = e.backupsSetUp(ctx)
+	case a.Step == v1alpha1.StepExporting:
+		f.Transfer, err = e.export(ctx, p.Claim, a)
+	case a.Step == v1alpha1.StepRestoring:
+		f.Transfer, err = e.restore(ctx, p.Claim, a)
+	}
+	return err
+}
+
+func (e *external) backupsSetUp(ctx context.Context) (bool, error) {
+	err := e.uncached.Get(ctx, client.ObjectKey{Name: names.DefaultProviderConfig}, &backupv1.ClusterProviderConfig{})
+	if kerrors.IsNotFound(err) || meta.IsNoMatchError(err) {
+		return false, nil
+	}
+	return true, errors.Wrap(err, "cannot tell whether backups are set up")
+}
+
+func (e *external) export(ctx context.Context, claim v1alpha1.ClaimReference, a *v1alpha1.UpdateAttempt) (decide.Transfer, error) {
+	x := &backupv1.TenantExport{ObjectMeta: metav1.ObjectMeta{Namespace: claim.Namespace, Name: a.Export}}
+	err := e.uncached.Get(ctx, client.ObjectKeyFromObject(x), x)
+	if kerrors.IsNotFound(err) {
+		x.Spec = backupv1.TenantExportSpec{Environments: []string{claim.Name}, Trigger: backupv1.TriggerRequest, KeepFor: keepFor}
+		if a.StartBy != nil {
+			x.Annotations = map[string]string{backupv1.AnnotationStartBy: a.StartBy.UTC().Format(time.RFC3339)}
+		}
+		e.missing = x
+		return decide.Transfer{}, nil
+	}
+	if err != nil || len(x.Status.Environments) == 0 {
+		return decide.Transfer{}, errors.Wrapf(err, "cannot read TenantExport %s", a.Export)
+	}
+	return transferOf(x.Status.Environments[0].Progress), nil
+}
+
+func (e *external) restore(ctx context.Context, claim v1alpha1.ClaimReference, a *v1alpha1.UpdateAttempt) (decide.Transfer, error) {
+	r := &backupv1.TenantRestore{ObjectMeta: metav1.ObjectMeta{Namespace: claim.Namespace, Name: a.Restore}}
+	err := e.uncached.Get(ctx, client.ObjectKeyFromObject(r), r)
+	if kerrors.IsNotFound(err) {
+		environment := kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
+		err := e.client.Get(ctx, client.ObjectKey(claim), environment)
+		r.Spec = backupv1.TenantRestoreSpec{Environment: claim.Name, EnvironmentUID: environment.UID, From: steading.BackupSource{Export: a.Export}}
+		e.missing = r
+		return decide.Transfer{}, errors.Wrapf(err, "cannot read Environment %s", claim.Name)
+	}
+	t := transferOf(r.Status.Progress)
+	t.Safety = r.Status.SafetyExport
+	return t, errors.Wrapf(err, "cannot read TenantRestore %s", a.Restore)
+}
+
+func transferOf(p backupv1.Progress) decide.Transfer {
+	states := map[backupv1.Phase]decide.TransferState{backupv1.Complete: decide.Complete, backupv1.Failed: decide.Failed, backupv1.Skipped: decide.NoData}
+	return decide.Transfer{State: states[p.Phase], Message: p.Message}
+}
+
+// Apply creates the export or the restore that the status names.
+func (e *external) Apply(ctx context.Context, _ *v1alpha1.Updater) error {
+	return errors.Wrapf(client.IgnoreAlreadyExists(e.client.Create(ctx, e.missing)), "cannot ask provider-backup for %s", e.missing.GetName())
+}

@@ -1,0 +1,170 @@
+// Package catalog asks registries for tags and digests on behalf of all environments. Each question is asked once in an [Interval],
+// however many want the answer, and a registry that limits requests is left alone for as long as it says.
+package catalog
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"net/http"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/utils/clock"
+
+	"github.com/steading-dev/steading/providers/runtime/oci"
+)
+
+const (
+	// Interval is how long an answer holds.
+	Interval = 15 * time.Minute
+	// afterFailure is how long a failure holds.
+	afterFailure = 2 * time.Minute
+	// longestLimit bounds what a registry can ask for.
+	longestLimit = 24 * time.Hour
+)
+
+// A Catalog remembers answers. Only those who ask with the same credentials share them, so no tenant learns what only another can read.
+type Catalog struct {
+	clock clock.PassiveClock
+
+	mu sync.Mutex
+	// answers has an *answer for each question, and limits a time.Time for each caller.
+	answers, limits *cache.Expiring
+}
+
+// New returns an empty Catalog.
+func New(c clock.Clock) *Catalog {
+	return &Catalog{clock: c, answers: cache.NewExpiringWithClock(c), limits: cache.NewExpiringWithClock(c)}
+}
+
+// A caller is a registry and the digest of the credentials for it, which is what registries count requests by.
+type caller struct {
+	host        string
+	credentials [sha256.Size]byte
+}
+
+// A question asks for a tag's digest, or without a tag for all tags.
+type question struct {
+	caller
+	repository, tag string
+}
+
+type answer struct {
+	// turn is held while the registry is asked, so that the others wait for this answer.
+	turn      chan struct{}
+	values    []string
+	err       error
+	at, until time.Time
+}
+
+// A Reader asks about one repository.
+type Reader struct {
+	Catalog    *Catalog
+	Client     oci.Client
+	Repository string
+	// Since is the earliest time at which an answer may have been asked for. Zero: any answer that holds will do.
+	Since time.Time
+
+	until time.Time
+}
+
+// Until returns when the first of the answers that were read ends. It is zero if none was read.
+func (r *Reader) Until() time.Time { return r.until }
+
+// Tags returns the repository's tags. The slice is shared and must not be modified.
+func (r *Reader) Tags(ctx context.Context) ([]string, error) {
+	return r.read(ctx, "", func(c oci.Client) ([]string, error) { return c.Tags(ctx, r.Repository) })
+}
+
+// Digest returns what a tag stands for. It is asked by HEAD, which Docker Hub does not count as a pull.
+func (r *Reader) Digest(ctx context.Context, tag string) (string, error) {
+	values, err := r.read(ctx, tag, func(c oci.Client) ([]string, error) {
+		digest, err := c.Digest(ctx, r.Repository+":"+tag)
+		return []string{digest}, err
+	})
+	if err != nil {
+		return "", err
+	}
+	return values[0], nil
+}
+
+func (r *Reader) read(ctx context.Context, tag string, ask func(oci.Client) ([]string, error)) ([]string, error) {
+	c, q := r.Catalog, question{caller: r.caller(), repository: r.Repository, tag: tag}
+	a := c.answerTo(q)
+	select {
+	case a.turn <- struct{}{}:
+		defer func() { <-a.turn }()
+	case <-ctx.Done():
+		return nil, errors.New("the registry does not answer in time")
+	}
+	if now := c.clock.Now(); !now.Before(a.until) || a.at.Before(r.Since) {
+		if until, limited := c.limit(q.caller); limited {
+			r.endsAt(until)
+			return nil, limitError(until)
+		}
+		a.values, a.err = ask(r.Client.OnLimit(func(retryAfter string) { c.setLimit(q.caller, retryAfter) }))
+		a.at, a.until = now, now.Add(Interval)
+		if until, limited := c.limit(q.caller); a.err != nil && limited {
+			a.err, a.until = limitError(until), until
+		} else if a.err != nil {
+			a.until = now.Add(afterFailure)
+		}
+	}
+	r.endsAt(a.until)
+	return a.values, a.err
+}
+
+func (r *Reader) caller() caller {
+	host, path, _ := strings.Cut(r.Repository, "/")
+	hash := sha256.New()
+	for _, login := range r.Client.Credentials.For(host, path) {
+		_, _ = fmt.Fprintf(hash, "%q%q", login.Username, login.Password) // A hash takes every write.
+	}
+	return caller{host: host, credentials: [sha256.Size]byte(hash.Sum(nil))}
+}
+
+func (r *Reader) endsAt(t time.Time) {
+	if r.until.IsZero() || t.Before(r.until) {
+		r.until = t
+	}
+}
+
+// answerTo returns the place of a question's answer. One that nobody reads any more is forgotten.
+func (c *Catalog) answerTo(q question) *answer {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	kept, _ := c.answers.Get(q)
+	a, ok := kept.(*answer)
+	if !ok {
+		a = &answer{turn: make(chan struct{}, 1)}
+	}
+	c.answers.Set(q, a, 2*Interval)
+	return a
+}
+
+func (c *Catalog) limit(of caller) (until time.Time, limited bool) {
+	kept, _ := c.limits.Get(of)
+	until, limited = kept.(time.Time)
+	return until, limited
+}
+
+// setLimit reads Retry-After, which is seconds or a date. Without it, the registry is left alone for an interval.
+func (c *Catalog) setLimit(of caller, retryAfter string) {
+	now, wait := c.clock.Now(), Interval
+	if seconds, err := strconv.ParseUint(retryAfter, 10, 32); err == nil {
+		wait = time.Duration(seconds) * time.Second
+	} else if at, err := http.ParseTime(retryAfter); err == nil {
+		wait = at.Sub(now)
+	}
+	wait = min(max(wait, time.Second), longestLimit)
+	c.limits.Set(of, now.Add(wait), wait)
+}
+
+func limitError(until time.Time) error {
+	return fmt.Errorf("the registry limits requests, and is asked again at %s", until.UTC().Format(time.RFC3339))
+}

@@ -1,0 +1,233 @@
+// Package decide says which builds an environment should run, and takes an update through its steps. It does no I/O.
+//
+//	Waiting ──▶ Exporting ──▶ Trying ──▶ done
+//	                            └─ failed ──▶ Stopping ──▶ Restoring ──▶ back
+//
+// The way back stops the environment. The old version then never starts on data that the new one has migrated, and no rollback of
+// Helm can put the new one on the data that was restored.
+package decide
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/window"
+)
+
+// Facts are what is known beside the Updater itself.
+type Facts struct {
+	Now time.Time
+	// Offers of the registries, by component. A target without a repository has none.
+	Offers map[string]Offer
+	// Backups is whether the platform can export the environment.
+	Backups bool
+	// Transfer is how far the export or the restore of the attempt's step is.
+	Transfer Transfer
+}
+
+// An Offer is what a target's repository has.
+type Offer struct {
+	// Digest for which the version that runs stands now.
+	Digest string
+	// Newest build in the range, which may be the one that runs.
+	Newest steading.Build
+	// Problem says why the rest is not known.
+	Problem string
+}
+
+// A Transfer is an export or a restore.
+type Transfer struct {
+	State   TransferState
+	Message string
+	// Safety names the export with what a restore has replaced.
+	Safety string
+}
+
+// TransferState is how far a transfer is.
+type TransferState int
+
+// States of a transfer.
+const (
+	UnderWay TransferState = iota
+	Complete
+	Failed
+	// NoData ends an export that had nothing to copy.
+	NoData
+)
+
+// Next returns an Updater's next status, and the time at which it may change although the facts do not. That time may be zero.
+func Next(p v1alpha1.UpdaterParameters, before v1alpha1.UpdaterObservation, f Facts) (v1alpha1.UpdaterObservation, time.Time) {
+	d := &decision{p: p, st: *before.DeepCopy(), Facts: f}
+	if r := p.Report; r != nil && r.Step == before.StepID() {
+		d.report = *r
+	}
+	d.takeOffers()
+	d.advance()
+	if a := d.st.Attempt; a == nil || a.Step == v1alpha1.StepWaiting {
+		d.choose()
+	}
+	for _, t := range p.Targets {
+		if part := d.part(t); part != nil {
+			part.State, part.Message = d.describe(t, part)
+		}
+	}
+	return d.st, d.again
+}
+
+type decision struct {
+	Facts
+	p  v1alpha1.UpdaterParameters
+	st v1alpha1.UpdaterObservation
+	// report is about the step that the attempt had before this decision, or zero.
+	report v1alpha1.UpdateReport
+	again  time.Time
+}
+
+func (d *decision) part(t v1alpha1.UpdateTarget) *v1alpha1.UpdatedPart {
+	return d.st.Part(t.Component, t.Claimed)
+}
+
+// reached reports whether a time has come, and otherwise asks for a decision then.
+func (d *decision) reached(t time.Time) bool {
+	if t.After(d.Now) && (d.again.IsZero() || t.Before(d.again)) {
+		d.again = t
+	}
+	return !t.After(d.Now)
+}
+
+// takeOffers keeps a part for each target, and notes what is available. The claim wins: once it names something else, the part
+// begins anew, and an attempt on it ends unless the data is on its way back.
+func (d *decision) takeOffers() {
+	var parts []v1alpha1.UpdatedPart
+	attempted := false
+	for _, t := range d.p.Targets {
+		offer, asked := d.Offers[t.Component]
+		part := d.part(t)
+		attempted = attempted || part != nil && d.attempts(t)
+		if part == nil && !asked {
+			continue
+		}
+		part = cmp.Or(part, &v1alpha1.UpdatedPart{PartUpdate: steading.PartUpdate{Component: t.Component, Claimed: t.Claimed, Build: t.From}})
+		if asked {
+			d.takeOffer(t, part, offer)
+		}
+		parts = append(parts, *part)
+	}
+	if d.st.Parts, d.st.Request = parts, d.p.Request; !attempted && !d.st.Attempt.GoesBack() {
+		d.st.Attempt = nil
+	}
+}
+
+func (d *decision) takeOffer(t v1alpha1.UpdateTarget, part *v1alpha1.UpdatedPart, offer Offer) {
+	if offer.Digest != "" { // An image that only the node has cannot be named by a digest.
+		part.Digest = cmp.Or(part.Digest, t.Ran, offer.Digest)
+	}
+	if offer.Problem == "" {
+		part.Available = nil
+		if offer.Newest.Version != part.Version || t.Source == v1alpha1.SourceImage && offer.Newest.Digest != part.Digest {
+			part.Available = &offer.Newest
+		}
+	}
+	if Requests(d.p, d.st) && offer.Problem == "" {
+		part.Requested, part.Failure = true, nil
+	}
+	part.Requested = part.Requested && part.Available != nil
+	if f := part.Failure; f != nil && (part.Available == nil || *part.Available != f.Build || f.Settings != t.Settings || f.RetryAt != nil && d.reached(f.RetryAt.Time)) {
+		part.Failure = nil
+	}
+}
+
+// Requests reports whether there is a request that has not been answered. It needs offers that are newer than itself.
+func Requests(p v1alpha1.UpdaterParameters, st v1alpha1.UpdaterObservation) bool {
+	return p.Request != "" && p.Request != st.Request
+}
+
+// attempts reports whether the attempt is on this target.
+func (d *decision) attempts(t v1alpha1.UpdateTarget) bool {
+	return d.st.Attempt != nil && d.st.Attempt.Component == t.Component
+}
+
+// choose lets the first update that is due wait for the environment. One that was requested comes before the others.
+func (d *decision) choose() {
+	due := slices.DeleteFunc(slices.Clone(d.p.Targets), func(t v1alpha1.UpdateTarget) bool { _, due := d.due(t); return !due })
+	if len(due) == 0 {
+		d.st.Attempt = nil
+		return
+	}
+	t := due[max(0, slices.IndexFunc(due, func(t v1alpha1.UpdateTarget) bool { return d.part(t).Requested }))]
+	if to := *d.part(t).Available; !d.attempts(t) || d.st.Attempt.To != to {
+		d.st.Attempts++
+		d.st.Attempt, d.report = &v1alpha1.UpdateAttempt{Component: t.Component, To: to, Step: v1alpha1.StepWaiting}, v1alpha1.UpdateReport{}
+	}
+}
+
+// due reports whether a target's update may begin, and when its window closes.
+func (d *decision) due(t v1alpha1.UpdateTarget) (until time.Time, _ bool) {
+	switch part := d.part(t); {
+	case part == nil, part.Available == nil, part.Failure != nil:
+		return time.Time{}, false
+	case part.Requested:
+		return time.Time{}, true
+	case d.Offers[t.Component].Problem != "": // The build could not be pulled either, and would take the blame.
+		return time.Time{}, false
+	case t.Policy.Window == nil:
+		return time.Time{}, t.Policy.When == steading.UpdateImmediately
+	}
+	w, err := window.Parse(*t.Policy.Window)
+	if err != nil {
+		return time.Time{}, false
+	}
+	until, open := w.Open(d.Now)
+	d.reached(cmp.Or(until, w.Next(d.Now)))
+	return until, open
+}
+
+// describe returns the state and the message of a part.
+func (d *decision) describe(t v1alpha1.UpdateTarget, part *v1alpha1.UpdatedPart) (steading.UpdateState, string) {
+	a := d.st.Attempt
+	next, problem := d.nextWindow(t)
+	switch problem = cmp.Or(problem, d.Offers[t.Component].Problem); {
+	case d.attempts(t) && (a.Step != v1alpha1.StepWaiting || d.report.Outcome == ""):
+		return steading.UpdateUpdating, d.doing(part)
+	case d.attempts(t) && d.report.Outcome == v1alpha1.OutcomeStopped:
+		return steading.UpdateAvailable, fmt.Sprintf("%s is available, and waits until the environment runs", a.To)
+	case d.attempts(t):
+		return steading.UpdateAvailable, fmt.Sprintf("%s is available, and waits until the environment works; kubectl steading update takes it anyway", a.To)
+	case part.Failure != nil:
+		return steading.UpdateFailed, part.Failure.Message
+	case problem != "":
+		return steading.UpdateUnknown, problem
+	case part.Available == nil:
+		return steading.UpdateCurrent, ""
+	}
+	switch _, due := d.due(t); {
+	case due && part.Requested:
+		return steading.UpdateUpdating, fmt.Sprintf("%s waits for the update before it", part.Available)
+	case due:
+		return steading.UpdateAvailable, fmt.Sprintf("%s is available, and waits for the update before it", part.Available)
+	case next != "":
+		return steading.UpdateAvailable, fmt.Sprintf("%s is available, and waits for the window at %s", part.Available, next)
+	default:
+		return steading.UpdateAvailable, fmt.Sprintf("%s is available; kubectl steading update takes it", part.Available)
+	}
+}
+
+// nextWindow returns when a target's window next opens, or why it never does. Both are empty without a window.
+func (d *decision) nextWindow(t v1alpha1.UpdateTarget) (at, problem string) {
+	if t.Policy.Window == nil {
+		return "", ""
+	}
+	w, err := window.Parse(*t.Policy.Window)
+	if err != nil {
+		return "", fmt.Sprintf("update.window cannot be read: %v", err)
+	}
+	next := w.Next(d.Now)
+	if next.IsZero() {
+		return "", "update.window never opens; correct its start"
+	}
+	return next.Format(time.RFC3339), ""
+}

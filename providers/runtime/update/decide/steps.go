@@ -1,0 +1,186 @@
+package decide
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+)
+
+const (
+	// steady is how long a new build has to serve, so that one that crashes at once does not pass.
+	steady = 10 * time.Second
+	// steadyUnderCheck holds for a component if the runtime has a ready check: the kubelet needs three probes to see that fail.
+	steadyUnderCheck = 45 * time.Second
+	// patience is how long a new build may fail to work. A Release gives up sooner, and keeps the failed container's log.
+	patience = 90 * time.Second
+	// exportAgain is how long after a failed export the update is due again.
+	exportAgain = time.Hour
+)
+
+// advance takes the attempt at most one step further, so that each step is in the status before anything is done for it.
+func (d *decision) advance() {
+	a := d.st.Attempt
+	if a == nil {
+		return
+	}
+	// On the way back, the claim may have dropped the target or left nothing to update. Then nothing is remembered of the failure.
+	t, part := v1alpha1.UpdateTarget{}, &v1alpha1.UpdatedPart{}
+	if i := slices.IndexFunc(d.p.Targets, d.attempts); i >= 0 {
+		t = d.p.Targets[i]
+		if p := d.part(t); p != nil && (p.Available != nil || !a.GoesBack()) {
+			part = p
+		}
+	}
+	s := step{decision: d, UpdateAttempt: a, target: t, part: part}
+	switch a.Step {
+	case v1alpha1.StepWaiting:
+		s.wait()
+	case v1alpha1.StepExporting:
+		s.export()
+	case v1alpha1.StepTrying:
+		s.try()
+	case v1alpha1.StepStopping:
+		s.stop()
+	case v1alpha1.StepRestoring:
+		s.restore()
+	}
+}
+
+type step struct {
+	*decision
+	*v1alpha1.UpdateAttempt
+	target v1alpha1.UpdateTarget
+	part   *v1alpha1.UpdatedPart
+}
+
+// wait begins with an environment that works, since a failure could not be blamed on the update otherwise. A request also begins
+// with one that does not: the update may be what mends it.
+func (s step) wait() {
+	until, due := s.due(s.target)
+	runs := s.report.Outcome != "" && s.report.Outcome != v1alpha1.OutcomeStopped
+	if begins := s.report.Outcome == v1alpha1.OutcomeServes || runs && s.part.Requested; !begins || !due || *s.part.Available != s.To {
+		return
+	}
+	if s.Step = v1alpha1.StepTrying; s.Backups {
+		s.Step, s.Export = v1alpha1.StepExporting, names.UpdateExport(s.p.Claim.Name, s.Now)
+		if !until.IsZero() {
+			s.StartBy = stamp(until)
+		}
+	}
+}
+
+func (s step) export() {
+	switch s.Transfer.State {
+	case Complete:
+		s.Step = v1alpha1.StepTrying
+	case NoData:
+		s.Step, s.Export = v1alpha1.StepTrying, ""
+	case Failed:
+		s.fail(fmt.Sprintf("the update to %s was not made, because TenantExport %s failed: %s. It is due again after an hour", s.To, s.Export, s.Transfer.Message))
+		s.part.Failure.RetryAt = stamp(s.Now.Add(exportAgain))
+		s.reached(s.part.Failure.RetryAt.Time)
+	case UnderWay:
+	}
+}
+
+// try has no deadline of its own. While the environment cannot be seen, it may well serve, and a restore would take its work away.
+func (s step) try() {
+	if s.report.Outcome != v1alpha1.OutcomeServes {
+		s.ServesSince = nil
+	}
+	switch s.report.Outcome {
+	case v1alpha1.OutcomeServes:
+		if s.ServesSince = cmp.Or(s.ServesSince, stamp(s.Now)); s.reached(s.ServesSince.Add(s.steady())) {
+			s.part.Build = s.To
+			if s.part.Available != nil && *s.part.Available == s.To {
+				s.part.Available = nil
+			}
+			s.part.Requested, s.st.Attempt = false, nil
+		}
+	case v1alpha1.OutcomeFailing:
+		if s.FailingSince = cmp.Or(s.FailingSince, stamp(s.Now)); s.reached(s.FailingSince.Add(s.patience())) {
+			s.goBack()
+		}
+	case v1alpha1.OutcomeFailed:
+		s.goBack()
+	case v1alpha1.OutcomeRefused:
+		s.fail(fmt.Sprintf("%s was refused, and %s goes on: %s", s.To, s.part.Build, s.report.Message))
+	case v1alpha1.OutcomeStopped:
+		s.FailingSince = nil
+	}
+}
+
+func (s step) steady() time.Duration {
+	if s.Component != "" && s.p.ReadyWithinSeconds > 0 {
+		return steadyUnderCheck
+	}
+	return steady
+}
+
+// patience is the check's own on a machine, which reports it as failing from the start.
+func (s step) patience() time.Duration {
+	if s.p.OnMachine && s.p.ReadyWithinSeconds > 0 {
+		return time.Duration(s.p.ReadyWithinSeconds) * time.Second
+	}
+	return patience
+}
+
+func (s step) goBack() {
+	if s.Step, s.Why = v1alpha1.StepStopping, s.report.Message; s.Export == "" {
+		s.back("with the data as the update left it, since there was no backup")
+	}
+}
+
+func (s step) stop() {
+	switch s.report.Outcome {
+	case v1alpha1.OutcomeStopped:
+		s.Step, s.Restore = v1alpha1.StepRestoring, names.UpdateRestore(s.p.Claim.Name, s.Now)
+	case v1alpha1.OutcomeFailed, v1alpha1.OutcomeRefused:
+		s.fail(fmt.Sprintf("%s failed: %s. %s could not be brought back: %s. Backup %s has the data from before",
+			s.To, s.Why, s.part.Build, s.report.Message, s.Export))
+	default:
+	}
+}
+
+func (s step) restore() {
+	switch s.Transfer.State {
+	case Complete:
+		s.back(fmt.Sprintf("with the data of backup %s; what was written since is in backup %s", s.Export, s.Transfer.Safety))
+	case Failed, NoData:
+		s.back(fmt.Sprintf("but not its data: %s. To try that again: kubectl steading restore %s --from %s", s.Transfer.Message, s.p.Claim.Name, s.Export))
+	case UnderWay:
+	}
+}
+
+func (s step) back(data string) {
+	s.fail(fmt.Sprintf("%s failed: %s. %s is back, %s", s.To, s.Why, s.part.Build, data))
+}
+
+// fail ends the attempt, and keeps its build from being tried again.
+func (s step) fail(message string) {
+	s.part.Failure = &v1alpha1.UpdateFailure{Build: s.To, Settings: s.target.Settings, Message: message}
+	s.part.Requested, s.st.Attempt = false, nil
+}
+
+// doing says what the attempt does. It leaves a transfer's progress out: each change of the message runs the composition.
+func (d *decision) doing(part *v1alpha1.UpdatedPart) string {
+	switch a := d.st.Attempt; a.Step {
+	case v1alpha1.StepExporting:
+		return fmt.Sprintf("updating to %s, after TenantExport %s", a.To, a.Export)
+	case v1alpha1.StepStopping:
+		return fmt.Sprintf("%s failed: %s. Stopping, to go back to %s", a.To, a.Why, part.Build)
+	case v1alpha1.StepRestoring:
+		return fmt.Sprintf("%s failed: %s. TenantRestore %s brings the data back", a.To, a.Why, a.Restore)
+	default:
+		return fmt.Sprintf("updating to %s", a.To)
+	}
+}
+
+// stamp returns a time in whole seconds, as the API server stores it.
+func stamp(t time.Time) *metav1.Time { return new(metav1.NewTime(t.Truncate(time.Second))) }

@@ -1,0 +1,108 @@
+package update
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/oci"
+	"github.com/steading-dev/steading/providers/runtime/update/catalog"
+	"github.com/steading-dev/steading/providers/runtime/update/decide"
+)
+
+// justNow is how old the digest may be that a tag is first pinned to. Its image may have been pushed a moment ago, and environments
+// that are created together still share the answer.
+const justNow = 5 * time.Second
+
+// readOffers asks about each target, and returns when the first answer ends.
+func (e *external) readOffers(ctx context.Context, mg *v1alpha1.Updater, f *decide.Facts) (expiry time.Time, _ error) {
+	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
+	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.client, mg)
+	if err != nil {
+		return expiry, err
+	}
+	platform, errPlatform := e.credentials(ctx, config.PullSecretRef)
+	tenant, errTenant := e.credentials(ctx, p.PullSecretRef)
+	if err := errors.Join(errPlatform, errTenant); err != nil {
+		return expiry, err
+	}
+	// Each is asked with the credentials that will pull it.
+	credentials := map[v1alpha1.UpdateSource]oci.Credentials{
+		v1alpha1.SourceImage: tenant, v1alpha1.SourceDefaultImage: tenant.Over(platform), v1alpha1.SourceChart: platform,
+	}
+	var since time.Time
+	if decide.Requests(p, *st) {
+		since = e.clock.Now()
+	}
+	f.Offers = map[string]decide.Offer{}
+	for _, t := range p.Targets {
+		if t.Repository == "" {
+			continue
+		}
+		r := &catalog.Reader{
+			Catalog: e.catalog, Repository: t.Repository, Since: since,
+			Client: oci.Client{Credentials: credentials[t.Source], Insecure: config.InsecureRegistries},
+		}
+		runs := t.From
+		if part := st.Part(t.Component, t.Claimed); part != nil {
+			runs = part.Build
+		} else if t.Source == v1alpha1.SourceImage && since.IsZero() {
+			r.Since = e.clock.Now().Add(-justNow)
+		}
+		offer, err := offerOf(ctx, r, t, runs)
+		if err != nil {
+			offer.Problem = kit.CleanMessage(err.Error())
+		}
+		f.Offers[t.Component], expiry = offer, earliest(expiry, r.Until())
+	}
+	return expiry, nil
+}
+
+func offerOf(ctx context.Context, r *catalog.Reader, t v1alpha1.UpdateTarget, runs steading.Build) (offer decide.Offer, err error) {
+	digestOf := func(version string) (string, error) {
+		digest, err := r.Digest(ctx, strings.ReplaceAll(version, "+", "_")) // As Helm writes a version as a tag.
+		return digest, errors.Wrapf(err, "cannot look up %s:%s", t.Repository, version)
+	}
+	if runs.Digest == "" {
+		if offer.Digest, err = digestOf(runs.Version); err != nil {
+			return offer, err
+		}
+	}
+	offer.Newest.Version = runs.Version
+	if t.Policy.Range != "" {
+		tags, err := r.Tags(ctx)
+		if err != nil {
+			return offer, fmt.Errorf("cannot list the tags of %s: %w", t.Repository, err)
+		}
+		if offer.Newest.Version, err = decide.Newest(t.Source, runs.Version, t.Policy.Range, tags); err != nil {
+			return offer, err
+		}
+	}
+	if offer.Newest.Version != runs.Version || t.Source == v1alpha1.SourceImage {
+		offer.Newest.Digest, err = digestOf(offer.Newest.Version)
+	}
+	return offer, err
+}
+
+// credentials reads a pull Secret in steading-system. Without a usable one, registries are read anonymously, as for a Release.
+func (e *external) credentials(ctx context.Context, ref *steading.LocalSecretReference) (oci.Credentials, error) {
+	s := &corev1.Secret{}
+	if ref != nil {
+		if err := e.uncached.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: ref.Name}, s); client.IgnoreNotFound(err) != nil {
+			return nil, errors.Wrapf(err, "cannot read Secret %s/%s", names.SystemNamespace, ref.Name)
+		}
+	}
+	if c, err := oci.ParseCredentials(s.Data[corev1.DockerConfigJsonKey]); err == nil {
+		return c, nil
+	}
+	return oci.Credentials{}, nil
+}

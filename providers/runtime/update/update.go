@@ -1,0 +1,87 @@
+// Package update is the controller of Updaters. It gathers what the registries offer and how far exports and restores are, and lets
+// package decide take the next step.
+package update
+
+import (
+	"context"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/update/catalog"
+	"github.com/steading-dev/steading/providers/runtime/update/decide"
+)
+
+// transferPoll is how often an export or a restore is read. They are not watched, because a platform may lack provider-backup.
+const transferPoll = 2 * time.Second
+
+// Setup adds the controller.
+func Setup(mgr manager.Manager, o kit.Options) error {
+	answers := catalog.New(o.Clock)
+	return kit.Managed[*v1alpha1.Updater]{
+		Claim: func(mg *v1alpha1.Updater) kit.Claim { return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim) },
+		Share: func(mg *v1alpha1.Updater) string { return mg.Spec.ForProvider.Identity.Tenant },
+		Connect: func(context.Context, *v1alpha1.Updater) (kit.External[*v1alpha1.Updater], error) {
+			return &external{client: mgr.GetClient(), uncached: mgr.GetAPIReader(), catalog: answers, clock: o.Clock}, nil
+		},
+	}.Setup(mgr, o)
+}
+
+type external struct {
+	kit.Requeue
+	client   client.Client
+	uncached client.Reader
+	catalog  *catalog.Catalog
+	clock    clock.PassiveClock
+	// missing is the export or restore that the attempt's step needs, or nil.
+	missing client.Object
+}
+
+// Observe moves the status on.
+func (e *external) Observe(ctx context.Context, mg *v1alpha1.Updater) (kit.State, error) {
+	if meta.WasDeleted(mg) {
+		return kit.Missing, nil
+	}
+	f := decide.Facts{}
+	if err := e.readBackups(ctx, mg, &f); err != nil {
+		return kit.Unknown, err
+	}
+	expiry, err := e.readOffers(ctx, mg, &f)
+	if err != nil {
+		return kit.Unknown, err
+	}
+	f.Now = e.clock.Now()
+	before := mg.Status.AtProvider
+	next, again := decide.Next(mg.Spec.ForProvider, before, f)
+	mg.Status.AtProvider = next
+	kit.MarkReady(mg)
+
+	switch a := next.Attempt; {
+	case next.StepID() != before.StepID():
+		e.RequeueNow()
+		return kit.Current, nil
+	case a != nil && (a.Step == v1alpha1.StepExporting || a.Step == v1alpha1.StepRestoring):
+		e.RequeueAfter(transferPoll)
+	default:
+		if at := earliest(expiry, again); !at.IsZero() {
+			e.RequeueAfter(max(at.Sub(f.Now), time.Millisecond))
+		}
+	}
+	return kit.CurrentIf(e.missing == nil), nil
+}
+
+// Delete has nothing to do: an export or a restore that has begun goes on.
+func (*external) Delete(context.Context, *v1alpha1.Updater) error { return nil }
+
+// earliest takes the zero time for never.
+func earliest(a, b time.Time) time.Time {
+	if a.IsZero() || !b.IsZero() && b.Before(a) {
+		return b
+	}
+	return a
+}

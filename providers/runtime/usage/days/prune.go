@@ -1,0 +1,59 @@
+package days
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+)
+
+const (
+	// pruneEvery is the time between two looks for old events.
+	pruneEvery = time.Hour
+	// pruneAtOnce bounds the deletions of one reconcile, so that the first pruning leaves requests for other controllers.
+	pruneAtOnce = 200
+)
+
+func (r *Reconciler) prune(ctx context.Context, s *sources) (reconcile.Result, error) {
+	config := &v1alpha1.ClusterProviderConfig{}
+	err := r.Client.Get(ctx, client.ObjectKey{Name: names.DefaultProviderConfig}, config)
+	keep := config.Spec.KeepUsageEvents.Duration()
+	if keep == 0 || len(s.events.Items) == 0 {
+		return reconcile.Result{}, client.IgnoreNotFound(err)
+	}
+	old := s.prunable(r.Clock.Now().Add(-keep))
+	for _, e := range old[:min(len(old), pruneAtOnce)] {
+		if err := r.Client.Delete(ctx, e.DeepCopy()); client.IgnoreNotFound(err) != nil {
+			return reconcile.Result{}, errors.Wrapf(err, "cannot prune usage event %s", e.Name)
+		}
+	}
+	if len(old) > pruneAtOnce {
+		return reconcile.Result{RequeueAfter: gather}, nil
+	}
+	return reconcile.Result{RequeueAfter: pruneEvery}, nil
+}
+
+// prunable returns the events before a time, oldest first. A living environment keeps its last Provisioned, from which its Deleted is
+// made, and the events of the same second, without which it would count differently.
+func (s *sources) prunable(before time.Time) (old []*v1alpha1.UsageEvent) {
+	provisioned := map[types.UID]int64{}
+	for i := range s.events.Items {
+		if e := &s.events.Items[i].Spec; e.Transition == v1alpha1.TransitionProvisioned && s.living[e.Identity.UID] {
+			provisioned[e.Identity.UID] = max(provisioned[e.Identity.UID], e.Time.Unix())
+		}
+	}
+	for i := range s.events.Items {
+		if e := &s.events.Items[i]; e.Spec.Time.Time.Before(before) && e.Spec.Time.Unix() != provisioned[e.Spec.Identity.UID] {
+			old = append(old, e)
+		}
+	}
+	slices.SortFunc(old, func(a, b *v1alpha1.UsageEvent) int { return a.Spec.Time.Compare(b.Spec.Time.Time) })
+	return old
+}

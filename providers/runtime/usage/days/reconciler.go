@@ -1,0 +1,127 @@
+package days
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/apis/usage"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// fresh is how long after its creation an event may still be uncounted, although a later day exists.
+const fresh = time.Hour
+
+// A Reconciler keeps the days of the tenants of one name.
+type Reconciler struct {
+	Client client.Client
+	// Uncached reads days. A year of them would not fit into a cache, and only the last are needed.
+	Uncached client.Reader
+	Clock    clock.PassiveClock
+}
+
+// sources are what a tenant's days derive from. They belong to the cache, and must not be changed.
+type sources struct {
+	// tenant is nil if none has the name now.
+	tenant  *steading.Tenant
+	events  v1alpha1.UsageEventList
+	samples v1alpha1.UsageSampleList
+	// living has the composites that have a Placement.
+	living map[types.UID]bool
+}
+
+// Reconcile deletes a sample or an event only after its day is written.
+func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
+	s, err := r.read(ctx, req.Name)
+	if err != nil {
+		return reconcile.Result{}, err
+	}
+	if err := r.count(ctx, req.Name, s); err != nil {
+		return reconcile.Result{}, err
+	}
+	for i := range s.samples.Items {
+		if err := r.Client.Delete(ctx, s.samples.Items[i].DeepCopy()); client.IgnoreNotFound(err) != nil {
+			return reconcile.Result{}, errors.Wrap(err, "cannot delete a sample that is counted")
+		}
+	}
+	return r.prune(ctx, s)
+}
+
+func (r *Reconciler) read(ctx context.Context, tenant string) (*sources, error) {
+	s, placements := &sources{living: map[types.UID]bool{}}, &v1alpha1.PlacementList{}
+	// Events come first: an environment has its Placement before it has one.
+	for _, list := range []client.ObjectList{&s.events, &s.samples, placements} {
+		err := r.Client.List(ctx, list, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: tenant}, client.UnsafeDisableDeepCopy)
+		if err != nil {
+			return nil, errors.Wrapf(err, "cannot read the usage of tenant %s", tenant)
+		}
+	}
+	for i := range placements.Items {
+		s.living[placements.Items[i].Spec.ForProvider.Identity.UID] = true
+	}
+	claim := &steading.Tenant{}
+	err := r.Client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: tenant}, claim)
+	if err == nil {
+		s.tenant = claim
+	}
+	return s, errors.Wrapf(client.IgnoreNotFound(err), "cannot read tenant %s", tenant)
+}
+
+func (r *Reconciler) count(ctx context.Context, tenant string, s *sources) error {
+	now := r.Clock.Now()
+	since := s.uncountedSince(now)
+	var copies shelf
+	if s.tenant != nil {
+		var err error
+		if copies, err = r.shelf(ctx, names.TenantNamespace(tenant), tenant, since); err != nil {
+			return err
+		}
+		since = copies.completeUntil(s.tenant.UID, since)
+	}
+	originals, err := r.shelf(ctx, names.SystemNamespace, tenant, since)
+	if err != nil {
+		return err
+	}
+
+	h := usage.NewHistory(tenant, s.tenant, since, originals.days)
+	h.Count(s.events.Items)
+	for i := range s.samples.Items {
+		h.Sample(s.samples.Items[i].Spec)
+	}
+	h.End(now, func(composite types.UID) bool { return s.living[composite] })
+	days := h.Days()
+
+	if err := r.write(ctx, originals, days); err != nil || s.tenant == nil {
+		return err
+	}
+	err = r.write(ctx, copies, slices.DeleteFunc(days, func(d v1alpha1.UsageDay) bool { return d.Spec.TenantUID != s.tenant.UID }))
+	if namespaceGone(err) {
+		return nil
+	}
+	return err
+}
+
+// uncountedSince returns the earliest time that may be missing from the days. A recovery creates events that are months old.
+func (s *sources) uncountedSince(now time.Time) time.Time {
+	recently := now.Add(-fresh)
+	since := recently
+	for i := range s.events.Items {
+		if e := &s.events.Items[i]; e.CreationTimestamp.After(recently) && e.Spec.Time.Time.Before(since) {
+			since = e.Spec.Time.Time
+		}
+	}
+	for i := range s.samples.Items {
+		if at := s.samples.Items[i].Spec.Time.Time; at.Before(since) {
+			since = at
+		}
+	}
+	return since
+}

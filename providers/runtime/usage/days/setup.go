@@ -1,0 +1,52 @@
+// Package days keeps the UsageDays of each tenant: it counts usage events and samples into them, copies them into the tenant's
+// namespace for its owners, and then prunes what it has counted. While no event or sample comes, it writes nothing.
+package days
+
+import (
+	"context"
+	"time"
+
+	"k8s.io/client-go/util/workqueue"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/kit"
+)
+
+// gather is how long an event waits for others, so that a tenant's environments that stop together cost few writes.
+const gather = time.Second
+
+// Setup adds the controller to the manager. Its requests name a tenant, which need not exist any more.
+func Setup(mgr manager.Manager, o kit.Options) error {
+	r := &Reconciler{Client: mgr.GetClient(), Uncached: mgr.GetAPIReader(), Clock: o.Clock}
+	soon := handler.Funcs{CreateFunc: func(ctx context.Context, e event.CreateEvent, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
+		for _, request := range kit.ToTenant(ctx, e.Object) {
+			q.AddAfter(request, gather)
+		}
+	}}
+	return kit.Controller[*v1alpha1.UsageSample]{Name: "usage", ByTenant: true, Reconciler: r, Watches: []source.Source{
+		source.Kind[client.Object](mgr.GetCache(), &v1alpha1.UsageEvent{}, soon),
+		kit.Watch(mgr, &v1alpha1.Placement{}, kit.ToTenant, kit.Gone()),
+		kit.Watch(mgr, &v1alpha1.ClusterProviderConfig{}, r.tenantsToPrune, predicate.GenerationChangedPredicate{}),
+	}}.Setup(mgr, o)
+}
+
+// tenantsToPrune returns the tenants that have events, if the config prunes.
+func (r *Reconciler) tenantsToPrune(ctx context.Context, changed client.Object) (all []reconcile.Request) {
+	if config, ok := changed.(*v1alpha1.ClusterProviderConfig); !ok || config.Spec.KeepUsageEvents == "" {
+		return nil
+	}
+	events := &v1alpha1.UsageEventList{}
+	_ = r.Client.List(ctx, events, client.InNamespace(names.SystemNamespace), client.UnsafeDisableDeepCopy) // The cache fails only when the manager stops.
+	for i := range events.Items {
+		all = append(all, kit.ToTenant(ctx, &events.Items[i])...)
+	}
+	return all
+}

@@ -1,0 +1,36 @@
+package figures
+
+import (
+	"fmt"
+	"strings"
+)
+
+const goalStackFactor, goalStackAdded = 1.5, 5.0 // and seconds
+
+// Stack is a compose file on a real node. Outside is docker compose up --wait on a docker host.
+type Stack struct {
+	Circumstances
+	Rounds int `json:"rounds"`
+	// First creates it, and Again starts it after down. Both end when its last service is healthy.
+	First Latency `json:"first"`
+	Again Latency `json:"again"`
+}
+
+func (s *Stack) goals(t *strings.Builder) {
+	if s == nil {
+		return
+	}
+	compare := func(what string, l Latency) {
+		row(t, "real node, p50: "+what+", against docker compose up --wait", "<= 1.5 times + 5 s",
+			fmt.Sprintf("%s against %s", seconds(l.Platform.P50), seconds(l.Outside.P50)), l.Platform.P50 <= goalStackFactor*l.Outside.P50+goalStackAdded)
+	}
+	compare("a stack's first up", s.First)
+	compare("its up after down", s.Again)
+}
+
+func (s *Stack) details(t *strings.Builder) {
+	if s != nil {
+		t.WriteString("\n## A compose file on a real node\n")
+		s.circumstances(t, fmt.Sprintf("%d, with the image on the node and no build", s.Rounds))
+	}
+}

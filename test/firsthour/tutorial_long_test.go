@@ -1,0 +1,75 @@
+//go:build node && long
+
+package firsthour
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/google/go-containerregistry/pkg/name"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
+	"github.com/google/go-containerregistry/pkg/v1/mutate"
+	"github.com/google/go-containerregistry/pkg/v1/remote"
+
+	"github.com/steading-dev/steading/local/host"
+	"github.com/steading-dev/steading/test/databases"
+)
+
+// standIn is read beside the tutorial's file. It makes up for what the official image of PostgreSQL does as root.
+const standIn = `services: {db: {tmpfs: [/var/run/postgresql], environment: {PGDATA: /var/lib/postgresql/data/pg}}, worker: {user: "0"}}`
+
+// TestTheTutorial runs the page's blocks that are called sh, in one shell, with images that are made here.
+func TestTheTutorial(t *testing.T) {
+	must(t, host.CanRunContainers(t.Context()))
+	page, err := os.ReadFile("../../docs/tutorial.md")
+	must(t, err)
+	dir := t.TempDir()
+	sh := &shell{profile: fmt.Sprintf("platform() { %[1]s/steading-local --state-dir=%[1]s/state \"$@\"; }\n", dir)}
+	sh.want(t, "go build -buildvcs=false -o "+dir+" ../../local/cmd/steading-local")
+	t.Cleanup(func() { sh.want(t, "platform down") })
+	up := sh.want(t, "platform up --node=containerd --timeout=10m")
+	sh.profile += strings.Join(regexp.MustCompile(`(?m)^export .*\n`).FindAllString(up, -1), "")
+	registry := strings.TrimSpace(sh.want(t, "echo $STEADING_REGISTRY"))
+
+	var script strings.Builder
+	for _, block := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllSubmatch(page, -1) {
+		script.Write(block[1])
+	}
+	text := strings.NewReplacer(
+		"postgres:17", pushPostgresOnBusybox(t, registry), "busybox:1", registry+"/local/busybox:1",
+		"kubectl steading up ", "echo '"+standIn+"' >compose.override.yaml\nkubectl steading up ",
+	).Replace(script.String())
+	file := filepath.Join(dir, "tutorial.sh")
+	must(t, os.WriteFile(file, []byte(text), 0o600))
+	t.Log(sh.want(t, "TMPDIR="+dir+" XDG_CACHE_HOME="+dir+" timeout 20m bash -e "+file,
+		"CREATE TABLE", "Buy milk", "Backup good is complete", "does not exist", "BUY MILK\nAbout us\n"))
+}
+
+// pushPostgresOnBusybox returns an image that has the worker's sleep and mv too.
+func pushPostgresOnBusybox(t *testing.T, registry string) string {
+	t.Helper()
+	get := func(text string) v1.Image {
+		tag, err := name.NewTag(text)
+		must(t, err)
+		image, err := remote.Image(tag)
+		must(t, err)
+		return image
+	}
+	postgres := get(databases.PushPostgres(t, registry))
+	layers, err := postgres.Layers()
+	must(t, err)
+	config, err := postgres.ConfigFile()
+	must(t, err)
+	image, err := mutate.AppendLayers(get(registry+"/local/busybox:1"), layers...)
+	must(t, err)
+	image, err = mutate.Config(image, config.Config)
+	must(t, err)
+	tag, err := name.NewTag(registry + "/local/postgres:15")
+	must(t, err)
+	must(t, remote.Write(tag, image))
+	return tag.String()
+}

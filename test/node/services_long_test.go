@@ -1,0 +1,129 @@
+//go:build node && long
+
+package node
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/test/backups"
+	"github.com/steading-dev/steading/test/fakes/githost"
+	"github.com/steading-dev/steading/test/harness"
+)
+
+func TestServices(t *testing.T) { //nolint:tparallel // Other tests change the settings that it needs.
+	for name, test := range map[string]func(*testing.T){
+		"backups": servicesAreBackedUp, "failures": servicesRollBack, "runtime": servicesBesideARuntime, "source": servicesServeTheClone,
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			test(t)
+		})
+	}
+}
+
+// servicesAreBackedUp, cloned without a second migration, and restored in place.
+func servicesAreBackedUp(t *testing.T) {
+	d := backups.SetUp(t, &suite)
+	s := newShop(t, "stacksaved")
+	s.await(steading.PowerRunning)
+	export := backups.NewExport("first", s.e)
+	d.Run(t, export, backupv1.Complete)
+	var stores []string
+	for _, store := range export.Status.Environments[0].Stores {
+		stores = append(stores, store.Kind+" "+store.Name)
+	}
+	if got := strings.Join(stores, ", "); !strings.Contains(got, "postgres db") || !strings.Contains(got, "volume-pages") || strings.Contains(got, "volume-data") {
+		t.Errorf("the backup has %s", got)
+	}
+	d.AwaitResumed(t, s.e)
+
+	clone := shop{t, backups.ClaimOf(t, export)}
+	clone.e.Name = "copy"
+	d.Run(t, clone.e, backupv1.Complete)
+	clone.await(steading.PowerRunning)
+	clone.wantOneRun()
+	suite.Delete(t, clone.e)
+
+	if _, err := s.run("db", "psql", "-U", "app", "-c", "INSERT INTO runs VALUES (2)"); err != nil {
+		t.Fatal(err)
+	}
+	d.Run(t, backups.NewRestore("undo", "first", s.e), backupv1.Complete)
+	d.AwaitResumed(t, s.e)
+	s.wantOneRun()
+}
+
+// servicesRollBack when a migration fails, or a service runs out of memory. Idleness then stops them.
+func servicesRollBack(t *testing.T) {
+	s := newShop(t, "stackback")
+	s.await(steading.PowerRunning)
+	says := func(words string) {
+		t.Helper()
+		suite.WaitFor(t, s.e, "says "+words, func(e *steading.Environment) bool { return strings.Contains(e.Status.Message, words) })
+	}
+	good := s.e.DeepCopy().Spec.Services
+	harness.Change(t, &suite, s.e, func(e *steading.Environment) { e.Spec.Services[1].Files[0].Content = "NO SQL;" })
+	says("rolled back to version " + s.e.Status.DeployedVersion + ": ContainerCrashing: service migrate: its command failed with exit code 3")
+	harness.Change(t, &suite, s.e, func(e *steading.Environment) {
+		e.Spec.Services = append(slices.Clone(good), steading.Service{Name: "hog", Image: good[3].Image, Memory: "64Mi", Init: new(false), Command: []string{"perl", "-e", `$x = "x" x 4e8`}})
+	})
+	says("set memory: 128Mi for hog in spec.services")
+	harness.Change(t, &suite, s.e, func(e *steading.Environment) { e.Spec.Services = good })
+	suite.WaitFor(t, s.e, "mended", harness.Ready)
+	s.wantOneRun()
+	harness.Change(t, &suite, s.e, func(e *steading.Environment) { e.Spec.StopAfterIdle = "20s" })
+	suite.WaitFor(t, s.e, "idle", stoppedAsIdle)
+}
+
+// servicesBesideARuntime share a volume with it, and answer on its localhost.
+func servicesBesideARuntime(t *testing.T) {
+	suite.NewTenant(t, "stackdev", steading.TenantSpec{})
+	e, image := harness.Environment("stackdev", "dev"), pushDebian(t)
+	e.Spec.Version, e.Spec.Size, e.Spec.Volumes = "", steading.MustResources("600m", "1Gi", "4Gi"), []steading.Volume{{Name: "pages"}}
+	pages := []steading.Mount{{Volume: "pages", Path: "/srv"}}
+	e.Spec.Services = []steading.Service{{
+		Name: "web", Image: image, Command: []string{"perl", "-e", webServer}, WorkingDir: "/srv", Ports: []int32{3000}, Ready: &steading.ReadyCheck{Path: "/"},
+		Links: steading.Links{Mounts: pages},
+	}}
+	e.Spec.Runtime = &steading.Runtime{Image: image, Links: steading.Links{
+		DependsOn: []steading.Dependency{{Service: "web", Until: steading.UntilHealthy}}, Localhost: []string{"web"}, Mounts: pages,
+	}}
+	suite.Create(t, e)
+	shop{t, e}.await(steading.PowerRunning)
+	const get = `open(F, ">", "/srv/page") or die $!; print F "shared"; close F;
+socket(S, 2, 1, 0); connect(S, pack("SnC4x8", 2, 3000, 127, 0, 0, 1)) or die $!; syswrite(S, "GET / HTTP/1.0\r\n\r\n"); print <S>`
+	if page, err := kubectlIn(t, e, "exec", "deployment/stackdev-devops", "--", "perl", "-e", get).Output(); !strings.HasSuffix(string(page), "1000 shared") {
+		t.Errorf("the page is %q, %v", page, err)
+	}
+}
+
+// servicesServeTheClone without a runtime, and follow its ref.
+func servicesServeTheClone(t *testing.T) {
+	suite.NewTenant(t, "stacksource", steading.TenantSpec{})
+	host := githost.Start(t, suite.Plane.Address())
+	first := githost.Commit(t, host.Dir, "site/page", "one")
+	githost.Commit(t, host.Dir, "site/page", "two")
+	e := harness.Environment("stacksource", "site")
+	e.Spec.Version, e.Spec.Size = "", steading.MustResources("600m", "512Mi", "2Gi")
+	e.Spec.Repository = &steading.Repository{URL: host.URL, SecretRef: &steading.LocalSecretReference{Name: "git"}}
+	e.Spec.Services = []steading.Service{{
+		Name: "web", Image: pushDebian(t), Command: []string{"perl", "-e", webServer}, WorkingDir: "/srv", Ports: []int32{3000}, Ready: &steading.ReadyCheck{},
+		Env: []steading.ServiceVariable{{Name: "GREETING", Value: "$(runs)"}}, Links: steading.Links{Mounts: []steading.Mount{{Source: "site", Path: "/srv"}}},
+	}}
+	git := map[string]string{"password": githost.Token, "ca.crt": host.CA}
+	suite.Create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: "git"}, StringData: git}, e)
+	s := shop{t, e}
+	s.await(steading.PowerRunning)
+	s.wantPage("two")
+	before := e.Status.DeployedVersion
+	harness.Change(t, &suite, e, func(e *steading.Environment) { e.Spec.Repository.Ref = first })
+	suite.WaitFor(t, e, "changed", func(e *steading.Environment) bool { return e.Status.DeployedVersion != before })
+	s.await(steading.PowerRunning)
+	s.wantPage("one")
+}

@@ -1,0 +1,152 @@
+//go:build node && long
+
+package release
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/test/databases"
+	"github.com/steading-dev/steading/test/harness"
+)
+
+// A shell is an operator's, in a folder outside the clone and with a home of its own. It has helm, crane and kubectl.
+type shell struct {
+	dir string
+	env []string
+}
+
+func (s shell) try(ctx context.Context, script string) (string, error) {
+	cmd := exec.CommandContext(ctx, "bash", "-euo", "pipefail", "-c", script)
+	cmd.Dir, cmd.Env = s.dir, s.env
+	out, err := cmd.CombinedOutput()
+	if err != nil {
+		err = fmt.Errorf("%s: %w\n%s", script, err, out)
+	}
+	return string(out), err
+}
+
+// run runs a script, whose output has to have the phrases.
+func (s shell) run(t *testing.T, script string, phrases ...string) string {
+	t.Helper()
+	out, err := s.try(t.Context(), script)
+	if err != nil {
+		state, _ := s.try(t.Context(), "kubectl logs -n crossplane-system job/steading-setup --tail=30 || true; kubectl get pkg,pods -A")
+		t.Fatalf("%v\n%s", err, state)
+	}
+	t.Logf("$ %s\n%s", script, out)
+	for _, phrase := range phrases {
+		if !strings.Contains(strings.Join(strings.Fields(out), " "), phrase) {
+			t.Errorf("%s: want %q in its output", script, phrase)
+		}
+	}
+	return out
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// makeRelease builds for the public registry, as a real release is. The test's registry is then a mirror.
+func makeRelease(t *testing.T, version, dir string) {
+	t.Helper()
+	here := "linux/" + runtime.GOARCH
+	cmd := exec.CommandContext(t.Context(), "make", "-C", "../..", "release", "VERSION="+version, "PLATFORMS="+here, "PLUGIN_PLATFORMS="+here, "RELEASE_DIR="+dir)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+}
+
+func start(t *testing.T, dir string) shell {
+	t.Helper()
+	say := func(line string) { t.Log(line) }
+	tools, err := local.BuildTools(t.Context(), say, local.Kubectl)
+	must(t, err)
+	path := []string{dir, databases.Conda(t, "kubernetes-helm=4.2.0"), databases.Conda(t, "crane=0.21.6"), filepath.Dir(tools.Path(local.Kubectl)), "/usr/bin", "/bin"}
+	plane, err := local.Start(t.Context(), local.Options{Name: "release", Node: local.NodeContainerd, Crossplane: true, Progress: say})
+	must(t, err)
+	t.Cleanup(func() { must(t, plane.Stop()) })
+	must(t, plane.Registry().PushBusybox(t.Context(), say))
+	return shell{dir: dir, env: []string{
+		"PATH=" + strings.Join(path, ":"), "HOME=" + dir, "KUBECONFIG=" + plane.Kubeconfig(),
+		"HOST=" + plane.Registry().Host(), "REGISTRY=" + plane.Registry().Host() + "/copies",
+	}}
+}
+
+const tenant = `kubectl apply -f - <<EOF
+apiVersion: steading.dev/v1alpha1
+kind: Tenant
+metadata: {name: globex, namespace: steading-system}
+spec: {owners: [{kind: Group, name: globex-admins}]}
+EOF
+kubectl wait tenants.steading.dev/globex -n steading-system --for=condition=Ready --timeout=5m`
+
+// shop gets a variable from one of kustomize's generators.
+const shop = `mkdir -p shop; cp first/kustomize-names.yaml shop; cd shop
+cat >kustomization.yaml <<EOF
+namespace: tenant-globex
+resources: [shop.yaml]
+configurations: [kustomize-names.yaml]
+secretGenerator: [{name: keys, literals: [GREETING=hello]}]
+EOF
+kubectl steading create globex/shop --image $HOST/local/busybox:1 --cpu 200m --memory 256Mi --storage 2Gi --env-from secret/keys \
+  --dry-run=client -o yaml -- sleep 100000 >shop.yaml
+kubectl apply -k .`
+
+func TestTheFilesOfAReleaseAreEnough(t *testing.T) {
+	if err := local.CanRunNode(t.Context(), func(line string) { t.Log(line) }); err != nil {
+		if os.Getenv("CI") == "true" {
+			t.Fatal(err)
+		}
+		t.Skip(err)
+	}
+	changelog, err := os.ReadFile("../../CHANGELOG.md")
+	must(t, err)
+	_, newest, _ := strings.Cut(string(changelog), "\n## ")
+	dir, version := t.TempDir(), strings.Fields(newest)[0]
+	makeRelease(t, version+"-rc.1", dir+"/first")
+	makeRelease(t, version, dir+"/second")
+	s := start(t, dir)
+
+	s.run(t, `for release in first second; do (cd $release; sha256sum --check --quiet checksums.txt; sh push.sh $REGISTRY >/dev/null 2>&1
+  while read -r _ repository tag digest; do test "$(crane digest $REGISTRY/$repository:$tag)" = $digest; done <artifacts.txt); done
+tar xzf first/kubectl-steading_*.tar.gz; ls first`, ".cdx.json", "notes.md")
+	s.run(t, "grep -o 'pkg:golang/helm.sh/[^@]*' first/*.cdx.json", "helm/v3")
+	s.run(t, "kubectl steading doctor", "✓ Crossplane 2.", "✓ Storage", "✓ Network policies", "Steading is not installed yet")
+
+	const helm = "steading oci://$REGISTRY/charts/steading --plain-http --namespace crossplane-system --timeout 15m --version "
+	s.run(t, "helm install "+helm+version[1:]+`-rc.1 --set packages.install=true --set registry=$REGISTRY \
+  --set "settings.runtime.insecureRegistries={$HOST}" --set "settings.runtime.allowedImages={$HOST}"`, "takes claims")
+	s.run(t, "kubectl steading doctor", "✓ Packages all are healthy, at "+version+"-rc.1", "✓ Settings", "✓ Relay", "- Bucket")
+	s.run(t, "! kubectl get clusterrole steading-setup", "NotFound")
+
+	s.run(t, tenant)
+	harness.Eventually(t, "the tenant's quota knows the kinds of claims", func(ctx context.Context) error {
+		_, err := s.try(ctx, shop)
+		return err
+	})
+	s.run(t, "kubectl wait environment/shop -n tenant-globex --for=condition=Ready --timeout=5m || { kubectl steading why globex/shop; false; }")
+	s.run(t, "kubectl steading exec globex/shop -- env", "GREETING=hello")
+	const container = "kubectl get pods -n globex-shop -o jsonpath='{..containerStatuses[*].containerID}'"
+	before := s.run(t, container, "containerd://")
+
+	s.run(t, "helm upgrade "+helm+version[1:]+" --reset-then-reuse-values --set runtimes.provider-engine.replicas=1")
+	s.run(t, "kubectl steading doctor", "✓ Packages all are healthy, at "+version+" ")
+	s.run(t, container, before)
+	s.run(t, "kubectl steading restart globex/shop; kubectl steading exec globex/shop -- env", "GREETING=hello")
+
+	s.run(t, `kubectl get environment shop -n tenant-globex -o yaml | sed 's/^  name: shop$/  name: copy/' >saved.yaml
+! kubectl apply -f saved.yaml --as ann --as-group globex-admins`, "Take these out of the manifest: spec.resourceRef")
+	s.run(t, "kubectl steading bundles keys | kubectl create -f -", "secret/backup-keys created")
+	s.run(t, "helm uninstall steading --namespace crossplane-system; kubectl get environment shop -n tenant-globex", "shop")
+}
