@@ -113,6 +113,13 @@ func TestRunsAndGrantsSurviveACrash(t *testing.T) {
 	equal(t, "the command's id", x.Status.AtProvider.ID, id)
 }
 
+// powerOff ends processes and their shims, as a reboot does. A shim that lives on would report the exit to the next daemon, while that
+// daemon starts the container again.
+const powerOff = `for pid; do
+  kill -KILL "$(awk '/^PPid:/ {print $2}' /proc/$pid/status)" $pid
+  while grep -qs '^State:.[^Z]' /proc/$pid/status; do sleep 0.1; done
+done`
+
 // TestProcessesDieWithTheirDaemon is what a reboot does to a docker host.
 func TestProcessesDieWithTheirDaemon(t *testing.T) {
 	web, job := deploy(t, connect(t, "reboot").Name, "web"), newWorkload("reboot", "job")
@@ -123,11 +130,15 @@ func TestProcessesDieWithTheirDaemon(t *testing.T) {
 	port := web.Status.AtProvider.Ports[0]
 
 	must(t, host.Supervisor.Stop(hosts.Dockerd))
-	shell(t, `kill -KILL "$@"`, strconv.Itoa(before.State.Pid), strconv.Itoa(ran.Pid))
+	shell(t, powerOff, strconv.Itoa(before.State.Pid), strconv.Itoa(ran.Pid))
 	must(t, host.Supervisor.Resume(t.Context(), hosts.Dockerd))
 
 	says(t, job, xpv2.TypeReady, v1alpha1.ReasonExited, "")
 	equal(t, "start of the single run", inspect(t, job).State.StartedAt, ran.StartedAt)
+	until(t, web, "the container runs again", func() bool {
+		now := inspect(t, web).State
+		return now.Running && now.StartedAt != before.State.StartedAt
+	})
 	equal(t, "same process", ask(t, web, "/run") == process, false)
 	equal(t, "container", inspect(t, web).ID, before.ID)
 	equal(t, "port", web.Status.AtProvider.Ports[0], port)
