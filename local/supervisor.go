@@ -67,8 +67,8 @@ func NewSupervisor(logs string) (*Supervisor, error) {
 // the kernel's default slack of 50 µs, that costs a platform an eighth of two cores.
 const timerSlack = 5 * time.Millisecond
 
-// urgentNice gives a thread three times the usual share. On a crowded machine an API server with the usual share has let TLS
-// handshakes time out, since its clients together took more of the processor than it did.
+// urgentNice gives a thread three times the usual share. With the usual share, an API server's many clients can take the
+// processor from it on a crowded machine, until their TLS handshakes time out.
 const urgentNice = -5
 
 // spawner starts all children. The kernel sends a child its parent-death signal
