@@ -64,14 +64,12 @@ func (w world) keptVolumesAreFoundAndPurged(t *testing.T) {
 	first := removeVault()
 	in := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: "keeps-dev", Name: name} }
 	password := harness.Get(t, &suite, &corev1.Secret{ObjectMeta: in("password")})
-	if harness.Thorough {
-		export := NewExport("kept", e)
-		w.Run(t, export, backupv1.Complete)
-		if stores := export.Status.Environments[0].Stores; len(stores) != 3 || !slices.ContainsFunc(stores, func(s backupv1.StoreProgress) bool {
-			return s.Describe() == "volume vault/data-0"
-		}) {
-			t.Errorf("the export has %+v", stores)
-		}
+	export := NewExport("kept", e)
+	w.Run(t, export, backupv1.Complete)
+	if stores := export.Status.Environments[0].Stores; len(stores) != 3 || !slices.ContainsFunc(stores, func(s backupv1.StoreProgress) bool {
+		return s.Describe() == "volume vault/data-0"
+	}) {
+		t.Errorf("the export has %+v", stores)
 	}
 
 	harness.Change(t, &suite, e, func(e *steading.Environment) { e.Spec.Components = components })

@@ -89,10 +89,8 @@ func (w world) ownKeysAloneOpenABundle(t *testing.T) {
 
 	w.Run(t, NewRestore("keyless", "locked", e), backupv1.Failed, "the platform cannot open", "no data was changed")
 	me.Want("restore dev --passphrase-file "+wrong, 1, "the passphrase is wrong")
-	if harness.Thorough {
-		me.Want("restore dev --passphrase-file "+right, 0, "restored from")
-		w.wantData(t, e, "one")
-	}
+	me.Want("restore dev --passphrase-file "+right, 0, "restored from")
+	w.wantData(t, e, "one")
 
 	file := filepath.Join(dir, "dev.tar")
 	me.Want("download dev --from locked -f "+file+" --passphrase-file "+right, 0, "has backup locked")
