@@ -473,3 +473,33 @@ func asJSON(t *testing.T, value any) string {
 	}
 	return string(text)
 }
+
+func TestAMigrationFromADatabasesImageIsNoDatabase(t *testing.T) {
+	s := translate(t, files{"compose.yaml": "services: {migrate: {image: postgres:17, command: psql}}"})
+	if got := s.Spec.Services[0]; !got.Once || got.Share != "" || len(got.Ports) > 0 {
+		t.Errorf("once is %t, with the share %q and the ports %v", got.Once, got.Share, got.Ports)
+	}
+}
+
+func TestAMistakeIsNamedWithItsFile(t *testing.T) {
+	for override, want := range map[string]string{
+		"services: {web: {enviroment: {}}}": "compose.override.yaml: services.web.enviroment is not a key", //nolint:misspell // The mistake.
+		"services:\n\tweb: {}":              "compose.override.yaml: yaml: ",
+	} {
+		dir := files{"compose.yaml": "services: {web: {image: x, ports: !reset []}}", "compose.override.yaml": override}.write(t)
+		if _, err := Load(t.Context(), Source{Dir: dir}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: got %v, want %q", override, err, want)
+		}
+	}
+}
+
+func TestAProfileThatNoServiceHasGivesAWarning(t *testing.T) {
+	dir := files{"compose.yaml": "services: {a: {image: x, profiles: [debug]}, b: {image: x, profiles: [tools]}}"}.write(t)
+	p, err := Load(t.Context(), Source{Dir: dir, Profiles: []string{"debug", "tool"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff([]string{`No service has the profile "tool". The files have debug, tools.`}, p.Warnings); diff != "" {
+		t.Error(diff)
+	}
+}

@@ -10,8 +10,10 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// notHTTP are the usual ports of servers that no address can lead to: SSH, mail, DNS, databases and queues.
-var notHTTP = []int32{22, 25, 53, 1433, 3306, 5432, 5672, 6379, 9092, 11211, 27017}
+// NotHTTP is true of the usual ports of servers that no link can lead to: SSH, mail, DNS, databases and queues.
+func NotHTTP(port int32) bool {
+	return slices.Contains([]int32{22, 25, 53, 1433, 3306, 5432, 5672, 6379, 9092, 11211, 27017}, port)
+}
 
 func (t *translation) expose(services []*service) {
 	for _, text := range t.options.Expose {
@@ -24,7 +26,7 @@ func (t *translation) expose(services []*service) {
 		switch port := s.portFor(number); {
 		case port == 0:
 			s.refuse("--expose", "it lists no such port: add it to ports or expose, and write %s:PORT", name)
-		case slices.Contains(notHTTP, port):
+		case NotHTTP(port):
 			s.refuse("--expose", "an address leads only to HTTP: reach port %d with open", port)
 		case name == t.options.Runtime:
 			t.Spec.Expose.Services = append(t.Spec.Expose.Services, names.ComposePort(port))

@@ -39,7 +39,7 @@ type Source struct {
 // A Project is what docker compose config prints, and where its values came from.
 type Project struct {
 	*types.Project
-	// Warnings are those that docker compose would print.
+	// Warnings are those that docker compose would print, and those about profiles.
 	Warnings []string
 
 	// written are the services before env_file is read.
@@ -64,6 +64,7 @@ func Load(ctx context.Context, s Source) (*Project, error) {
 	case err != nil:
 		return nil, fmt.Errorf("cannot read the compose file: %w", err)
 	}
+	p.Warnings = append(p.Warnings, p.unusedProfiles()...)
 	p.root = repositoryOf(p.WorkingDir)
 	if len(p.Services) <= steading.MostServices { // More are refused without a look at their folders.
 		p.sortBinds(ctx)
@@ -98,7 +99,7 @@ func (p *Project) load(ctx context.Context, s Source) (err error) {
 	}
 	written, err := options.LoadProject(ctx)
 	if err != nil {
-		return err
+		return explain(err, options.ConfigPaths)
 	}
 	p.written = written.Services
 	p.Project, err = written.WithServicesEnvironmentResolved(false)

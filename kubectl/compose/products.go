@@ -66,6 +66,18 @@ func productOf(s types.ServiceConfig) product {
 	return products[name]
 }
 
+// product is what a service runs. One that runs once serves nothing, and of a database's image it uses only the client.
+func (s *service) product() product {
+	switch p := productOf(s.in); {
+	case !s.out.Once:
+		return p
+	case p.recipe != "":
+		return product{}
+	default:
+		return product{share: p.share}
+	}
+}
+
 func nameAndTag(image string) (name, tag string) {
 	image, _, _ = strings.Cut(image, "@")
 	name, tag, _ = strings.Cut(path.Base(image), ":")

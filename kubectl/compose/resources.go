@@ -15,7 +15,7 @@ import (
 func (s *service) resources() {
 	deploy := *cmp.Or(s.in.Deploy, &types.DeployConfig{})
 	limits, reserved := *cmp.Or(deploy.Resources.Limits, &types.Resource{}), *cmp.Or(deploy.Resources.Reservations, &types.Resource{})
-	s.out.Share = productOf(s.in).share
+	s.out.Share = s.product().share
 	s.out.Memory, s.out.ShmSize = mebibytes(cmp.Or(limits.MemoryBytes, s.in.MemLimit)), mebibytes(s.in.ShmSize)
 	if cores := float64(cmp.Or(limits.NanoCPUs.Value(), s.in.CPUS)); cores > 0 {
 		s.out.CPU = new(intstr.FromString(fmt.Sprintf("%.0fm", min(max(cores*1000, 1), 999_000))))

@@ -55,8 +55,8 @@ func Translate(p *Project, o Options) *Stack {
 	}
 	services := t.name(running)
 	for _, step := range []func(*service){
-		(*service).image, (*service).variables, (*service).command, (*service).process, (*service).knownCommand, (*service).ports,
-		(*service).once, (*service).health, (*service).resources, (*service).mounts, (*service).secrets, (*service).store, (*service).aliases,
+		(*service).image, (*service).variables, (*service).command, (*service).process, (*service).knownCommand, (*service).once,
+		(*service).ports, (*service).health, (*service).resources, (*service).mounts, (*service).secrets, (*service).store, (*service).aliases,
 	} {
 		for _, s := range services {
 			step(s)

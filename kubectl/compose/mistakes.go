@@ -1,0 +1,47 @@
+package compose
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v2"
+)
+
+// explain rewords the library's errors for the two most common mistakes: a misspelt key, and broken YAML, for which it names no file.
+func explain(err error, files []string) error {
+	if place, ok := strings.CutSuffix(err.Error(), " false schema"); ok {
+		return fmt.Errorf("%s is not a key of compose files: check its spelling and its indentation", strings.TrimPrefix(place, "validating "))
+	}
+	if strings.HasPrefix(err.Error(), "yaml: ") {
+		if i := slices.IndexFunc(files, isBrokenYAML); i >= 0 {
+			return fmt.Errorf("%s: %w", files[i], err)
+		}
+	}
+	return err
+}
+
+func isBrokenYAML(file string) bool {
+	if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() { // A pipe cannot be read again.
+		return false
+	}
+	text, err := os.ReadFile(file) //nolint:gosec // The user's own file.
+	return err == nil && yaml.Unmarshal(text, new(any)) != nil
+}
+
+// unusedProfiles warns of enabled profiles that no service has, which docker takes in silence.
+func (p *Project) unusedProfiles() (warnings []string) {
+	known := p.AllServices().GetProfiles()
+	slices.Sort(known)
+	for _, name := range p.Profiles {
+		if name != "" && name != "*" && !slices.Contains(known, name) {
+			warning := fmt.Sprintf("No service has the profile %q.", name)
+			if len(known) > 0 {
+				warning += " The files have " + strings.Join(known, ", ") + "."
+			}
+			warnings = append(warnings, warning)
+		}
+	}
+	return warnings
+}
