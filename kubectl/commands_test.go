@@ -112,6 +112,7 @@ func TestMistakesSayWhatToDo(t *testing.T) {
 		create + "--allow 10.0.0.1":   "10.0.8.0/24",
 		create + "--allow 10.0.0.0/8": "needs --isolated",
 		create + "--access all":       "Owners, SignedIn, Public",
+		"logs":                        "logs ENVIRONMENT",
 		"delete":                      "give a name",
 		create + "--ref main":         "needs --repository",
 		create + "--\x1b[2J":          `--\x1b[2J`,

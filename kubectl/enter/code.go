@@ -30,7 +30,7 @@ func codeCommand(c *caller.Caller) *cobra.Command {
 
   # Open another folder, in an editor that is built on VS Code
   kubectl steading code dev /srv --editor cursor`,
-		Args:              cobra.RangeArgs(1, 2),
+		Args:              environmentAndPart,
 		ValidArgsFunction: c.CompleteEnvironment,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			program, err := exec.LookPath(editor)

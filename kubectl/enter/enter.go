@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"net/url"
+	"strings"
 
 	"github.com/spf13/cobra"
 	corev1 "k8s.io/api/core/v1"
@@ -66,7 +67,11 @@ type visit struct {
 }
 
 func (ch *choice) visit(cmd *cobra.Command, c *caller.Caller, name string) (*visit, error) {
-	return ch.find(cmd.Context(), c, name, cmd.ErrOrStderr())
+	v, err := ch.find(cmd.Context(), c, name, cmd.ErrOrStderr())
+	if err != nil && strings.Contains(cmd.Use, "ENVIRONMENT [SERVICE") {
+		err = explainService(cmd.Context(), c, cmd.Name(), err)
+	}
+	return v, err
 }
 
 func (ch *choice) find(ctx context.Context, c *caller.Caller, name string, stderr io.Writer) (*visit, error) {

@@ -32,7 +32,7 @@ func logsCommand(c *caller.Caller) *cobra.Command {
 
   # See why the component db crashed
   kubectl steading logs dev --component db --previous`,
-		Args:              cobra.RangeArgs(1, 2),
+		Args:              environmentAndPart,
 		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if since < 0 {

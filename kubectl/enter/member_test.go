@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
 )
 
 const (
@@ -72,5 +73,25 @@ func TestTheLinesOfTwoLogsDoNotMix(t *testing.T) {
 	_, _ = io.WriteString(a, "o\nend")
 	if err := a.flush(); err != nil || out.String() != "a | one\nb | x\na | two\na | end\n" {
 		t.Errorf("got %q, %v", out, err)
+	}
+}
+
+func TestOpenTellsAWebServerFromADatabase(t *testing.T) {
+	env := environment(t, `services: [{name: db, ports: [5432]}, {name: seed, once: true, ports: [9200]}, {name: web, ports: [8000]}]`)
+	if got := firstService(env); got != "web" {
+		t.Errorf("the default is %s, want web", got)
+	}
+	if db, web := schemeOf(env, "db", ""), schemeOf(env, "web", ""); db != "" || web != "http://" {
+		t.Errorf("the address of db begins with %q, and that of web with %q", db, web)
+	}
+}
+
+func TestAServiceAloneLeadsToItsEnvironment(t *testing.T) {
+	shop, plain := environment(t, stack), environment(t, `version: "1"`)
+	shop.Namespace, shop.Name = "tenant-acme", "shop"
+	for service, want := range map[string]string{"web": "kubectl steading logs acme/shop web", "cache": ""} {
+		if got := strings.Join(commandsFor([]caller.Claim{plain, shop}, "logs", service), ", "); got != want {
+			t.Errorf("%s: got %q, want %q", service, got, want)
+		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/compose"
 )
 
 // mcp is the port of the default image, and the default of spec.expose.services.
@@ -33,7 +34,7 @@ func openCommand(c *caller.Caller) *cobra.Command {
 
   # Reach the service db at 127.0.0.1:5432
   kubectl steading open dev db --port 5432`,
-		Args:              cobra.RangeArgs(1, 2),
+		Args:              environmentAndPart,
 		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			v, err := ch.visit(cmd, c, args[0])
@@ -76,10 +77,19 @@ func (v *visit) open(cmd *cobra.Command, target string, localPort uint16) error 
 		return err
 	}
 	v.say("Forwarding to %s of environment %s until Ctrl-C.", target, v.env.Name)
-	if _, err := fmt.Fprintf(cmd.OutOrStdout(), "http://%s\n", l.Addr()); err != nil {
+	if _, err := fmt.Fprintf(cmd.OutOrStdout(), "%s%s\n", schemeOf(v.env, service, port), l.Addr()); err != nil {
 		return err
 	}
 	return v.forward(ctx, l, carry)
+}
+
+// schemeOf is empty for a service such as a database, whose clients take a bare address.
+func schemeOf(env *steading.Environment, service, port string) string {
+	_, number, _ := serviceTarget(env, service, port)
+	if n, err := strconv.ParseInt(number, 10, 32); err == nil && len(env.Spec.Services) > 0 && compose.NotHTTP(int32(n)) {
+		return ""
+	}
+	return "http://"
 }
 
 // parseTarget reads SERVICE, SERVICE:PORT or a port's number.
@@ -104,10 +114,12 @@ func firstService(env *steading.Environment) string {
 	}
 	database := ""
 	for _, s := range env.Spec.Services {
-		if len(s.Ports) > 0 && len(s.Stores) == 0 {
-			return s.Name
-		} else if len(s.Ports) > 0 {
+		switch {
+		case len(s.Ports) == 0, s.Once:
+		case len(s.Stores) > 0, compose.NotHTTP(s.Ports[0]):
 			database = cmp.Or(database, s.Name)
+		default:
+			return s.Name
 		}
 	}
 	return database
