@@ -57,6 +57,7 @@ func TestUpSaysWhatIsWrong(t *testing.T) {
 		up + "-f missing.yaml":     "missing.yaml",
 		"down -f missing.yaml":     "give the environment's name",
 		"up --dry-run=server -A":   "set KUBECONFIG",
+		up + "--expose wbe":        "correct --expose",
 		up + "--expose web:banana": "no such port",
 	} {
 		if out, code := execute(t.Context(), t, line); code != 1 || !strings.Contains(out, want) {

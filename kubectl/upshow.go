@@ -42,6 +42,9 @@ func showReport(cmd *cobra.Command, src *source, report compose.Report) error {
 	if err := s.flush(); err != nil || len(refused) == 0 {
 		return err
 	}
+	if !slices.ContainsFunc(report.With(compose.Refused), func(f compose.Finding) bool { return f.Key != "--expose" }) {
+		return errors.New("nothing was started: correct --expose")
+	}
 	return errors.New("nothing was started: correct what is refused, here or in a further file for -f, where KEY: !reset null removes a key")
 }
 
@@ -87,11 +90,14 @@ func (o *up) awaitServices(cmd *cobra.Command, e *steading.Environment, start po
 		if now, ok := c.Claim.(*steading.Environment); ok {
 			e = now
 		}
+		// Until the change reaches a service, their states are still those of the version before.
+		begun := len(shown) > 0 || runs(c) ||
+			slices.ContainsFunc(e.Status.Services, func(s steading.ServiceStatus) bool { return serviceMarks[s.State] != chain.Good })
 		s, table := newScreen(cmd.ErrOrStderr()), rows{}
 		for _, service := range e.Status.Services {
 			state, underWay := serviceMarks[service.State]
 			line := strings.TrimSuffix(fmt.Sprintf("  %s %s %s: %s", marks[state], service.Name, service.State, service.Message), ": ")
-			if underWay && shown[service.Name] != line {
+			if underWay && begun && shown[service.Name] != line {
 				shown[service.Name] = line
 				table.add(fmt.Sprintf("%5s", s.age(began)), line)
 			}
