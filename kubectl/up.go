@@ -117,7 +117,7 @@ func (o *up) run(cmd *cobra.Command, args []string) error {
 	}
 	builds := slices.DeleteFunc(slices.Clone(src.builds), func(b compose.Build) bool { return images[b.Service] != "" || o.secretOnly })
 	if len(builds)+len(stack.Report.With(compose.Refused)) > 0 {
-		o.askAboutImages(cmd.Context(), e, stack)
+		o.askAboutImages(cmd, e, stack)
 	}
 	if err := showReport(cmd, src, stack.Report); err != nil {
 		return err

@@ -1,6 +1,7 @@
 package kubectl
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -139,11 +140,15 @@ func (o *up) showPlan(cmd *cobra.Command, e *steading.Environment) error {
 	return p.show(cmd, e, steps)
 }
 
-// imagePatience is how long up waits for a hint that the real claim would also give.
-const imagePatience = 15 * time.Second
+const (
+	// imagePatience is how long up waits for a hint that the real claim would also give.
+	imagePatience = 3 * time.Minute
+	// imageSilence is how long it waits without saying so.
+	imageSilence = 5 * time.Second
+)
 
 // askAboutImages adds the platform's refusal of images to the report, so that it comes with the others, and before a build.
-func (o *up) askAboutImages(ctx context.Context, e *steading.Environment, stack *compose.Stack) {
+func (o *up) askAboutImages(cmd *cobra.Command, e *steading.Environment, stack *compose.Stack) {
 	probe := &steading.Environment{ObjectMeta: e.ObjectMeta, Spec: steading.EnvironmentSpec{Type: steading.TypeRuntime}}
 	for _, s := range stack.Spec.Services {
 		if s.Image != "" {
@@ -153,7 +158,9 @@ func (o *up) askAboutImages(ctx context.Context, e *steading.Environment, stack 
 	if o.dryRun == dryRunClient || o.secretOnly || len(probe.Spec.Services) == 0 {
 		return
 	}
-	steps, _ := o.planner(imagePatience).ask(ctx, probe)
+	slow := time.AfterFunc(imageSilence, func() { cmd.PrintErrln("asking the platform whether the images are allowed") })
+	defer slow.Stop()
+	steps, _ := o.planner(min(cmp.Or(o.timeout, imagePatience), imagePatience)).ask(cmd.Context(), probe)
 	for _, step := range steps {
 		if message, denied := strings.CutPrefix(step, "refuse ("+string(steading.ReasonImageDenied)+"): "); denied {
 			stack.Report.Add(compose.Refused, "", "image", message)
