@@ -226,7 +226,7 @@ func (s *site) upgradeChart(t *testing.T) {
 	if err := c.Get(t.Context(), client.ObjectKeyFromObject(reserved), reserved); err != nil || reserved.Data["names"] != "www" {
 		t.Errorf("reserved names after the upgrade: %v, %v", reserved.Data, err)
 	}
-	within(t, time.Minute, "one provider runs", func(ctx context.Context) error {
+	harness.Eventually(t, "one provider runs", func(ctx context.Context) error {
 		for _, d := range s.deployments(ctx, t, "provider-runtime") {
 			if *d.Spec.Replicas != 1 {
 				s.touchRevisions(t)
@@ -306,7 +306,7 @@ func (s *site) upgrade(t *testing.T, pkg client.Object, name string) {
 // waitHealthy until all packages of that version are installed and healthy.
 func (s *site) waitHealthy(t *testing.T, repository, version string) {
 	t.Helper()
-	within(t, 3*time.Minute, "packages of "+version+" are healthy", func(ctx context.Context) error {
+	harness.Eventually(t, "packages of "+version+" are healthy", func(ctx context.Context) error {
 		for name, pkg := range map[string]xppkgv1.Package{
 			"configuration-steading":                    &xppkgv1.Configuration{},
 			dependency(repository, "function-steading"): &xppkgv1.Function{},
@@ -356,7 +356,7 @@ func (s *site) checkFunctionIsCalled(t *testing.T) {
 		t.Fatal(err)
 	}
 	compositions := &xpextensionsv1.CompositionList{}
-	within(t, time.Minute, "all Compositions are there", func(ctx context.Context) error {
+	harness.Eventually(t, "all Compositions are there", func(ctx context.Context) error {
 		if err := s.plane.Client().List(ctx, compositions); err != nil {
 			return err
 		}
@@ -372,7 +372,7 @@ func (s *site) checkFunctionIsCalled(t *testing.T) {
 			}
 		}
 	}
-	within(t, time.Minute, "claims are taken", func(ctx context.Context) error {
+	harness.Eventually(t, "claims are taken", func(ctx context.Context) error {
 		for _, claims := range []string{"tenants", "contexts", "environments"} {
 			if err := s.plane.Client().Get(ctx, client.ObjectKey{Name: claims + ".steading.dev"}, &apiextensionsv1.CustomResourceDefinition{}); err != nil {
 				return err
@@ -445,11 +445,11 @@ func (s *site) uninstallPackages(t *testing.T, repository string) {
 		if err := c.Delete(t.Context(), pkg, client.PropagationPolicy(metav1.DeletePropagationForeground)); err != nil {
 			t.Fatal(err)
 		}
-		within(t, 2*time.Minute, pkg.GetName()+" is gone", func(ctx context.Context) error {
+		harness.Eventually(t, pkg.GetName()+" is gone", func(ctx context.Context) error {
 			return gone(c.Get(ctx, client.ObjectKeyFromObject(pkg), pkg))
 		})
 	}
-	within(t, time.Minute, "all kinds of ours are gone", func(ctx context.Context) error {
+	harness.Eventually(t, "all kinds of ours are gone", func(ctx context.Context) error {
 		crds := &apiextensionsv1.CustomResourceDefinitionList{}
 		if err := c.List(ctx, crds); err != nil {
 			return err
@@ -461,7 +461,7 @@ func (s *site) uninstallPackages(t *testing.T, repository string) {
 		}
 		return nil
 	})
-	within(t, time.Minute, "nothing of the processes is left", func(ctx context.Context) error {
+	harness.Eventually(t, "nothing of the processes is left", func(ctx context.Context) error {
 		deployments := &appsv1.DeploymentList{}
 		if err := c.List(ctx, deployments, client.InNamespace(local.CrossplaneNamespace)); err != nil {
 			return err
@@ -505,7 +505,7 @@ func (s *site) uninstallChart(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	within(t, time.Minute, "what the chart installed is gone", func(ctx context.Context) error {
+	harness.Eventually(t, "what the chart installed is gone", func(ctx context.Context) error {
 		for id, o := range installed {
 			object, ok := o.(map[string]any)
 			if !ok {
@@ -526,22 +526,4 @@ func gone(err error) error {
 		return errors.New("it is there")
 	}
 	return client.IgnoreNotFound(err)
-}
-
-// within a time far longer than it should take, wait until done.
-func within(t *testing.T, limit time.Duration, what string, done func(context.Context) error) {
-	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), limit)
-	defer cancel()
-	for {
-		err := done(ctx)
-		if err == nil {
-			return
-		}
-		select {
-		case <-ctx.Done():
-			t.Fatalf("%s: still not: %v", what, err)
-		case <-time.After(200 * time.Millisecond):
-		}
-	}
 }

@@ -2,17 +2,18 @@ package install
 
 import (
 	"context"
+	"errors"
 	"path"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chartutil"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/dynamic"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
@@ -20,6 +21,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	builder "github.com/steading-dev/steading/package/build"
 	"github.com/steading-dev/steading/package/setup"
+	"github.com/steading-dev/steading/test/harness"
 )
 
 const (
@@ -115,7 +117,7 @@ func (s *site) runHook(t *testing.T, values string, edit func(*setup.Plan)) erro
 	config := s.plane.Config()
 	config.Impersonate.UserName = "system:serviceaccount:crossplane-system:steading-setup"
 	edit(&plan)
-	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), harness.Within)
 	defer cancel()
 	return setup.Setup{Client: dynamic.NewForConfigOrDie(config), Say: func(line string) { t.Log(line) }}.Run(ctx, plan)
 }
@@ -132,12 +134,17 @@ func (s *site) takeOver(t *testing.T) {
 	if err := s.runHook(t, "settings: {runtime: {dnsPolicy: never}}", func(*setup.Plan) {}); err == nil || !strings.Contains(err.Error(), "spec.dnsPolicy") {
 		t.Errorf("a wrong setting: got %v", err)
 	}
+	scheme := runtime.NewScheme()
+	c, err := client.New(s.plane.Config(), client.Options{Scheme: scheme})
+	if err := errors.Join(err, runtimev1.AddToScheme(scheme)); err != nil {
+		t.Fatal(err)
+	}
 	config := &runtimev1.ClusterProviderConfig{}
 	for _, allowed := range []string{"docker.io/library", "ghcr.io/acme"} {
 		if err := s.runHook(t, "settings: {runtime: {allowedImages: ["+allowed+"]}}", func(*setup.Plan) {}); err != nil {
 			t.Fatal(err)
 		}
-		err := s.plane.Client().Get(t.Context(), client.ObjectKey{Name: "default"}, config)
+		err := c.Get(t.Context(), client.ObjectKey{Name: "default"}, config)
 		if err != nil || !slices.Equal(config.Spec.AllowedImages, []string{allowed}) || config.Spec.CanonicalImage != s.registry+"/devops" {
 			t.Errorf("the settings are %+v: %v", config.Spec, err)
 		}
