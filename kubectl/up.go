@@ -1,7 +1,6 @@
 package kubectl
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -24,6 +23,8 @@ type up struct {
 	devContainer      devContainer
 	images, expose    []string
 	secretOnly, force bool
+	// largest bounds the amounts of a size that the flags leave open. It is nil if it is not known.
+	largest *steading.Resources
 }
 
 func upCommand(c *caller.Caller) *cobra.Command {
@@ -108,6 +109,7 @@ func (o *up) run(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
+	o.largest = o.askLargestSize(cmd.Context(), e)
 	stack, err := o.translate(src, e, images)
 	if err != nil {
 		return err
@@ -200,20 +202,8 @@ func (o *up) describe(e *steading.Environment, src *source, stack *compose.Stack
 	if from.Size != nil {
 		spec.Size = from.Size
 	}
-	if s := o.settings; s.cpu+s.memory+s.storage != "" && spec.Size == nil && e.Status.Caps == nil {
-		spec.Size = sizeFor(spec)
+	if o.guessesSize(e) {
+		spec.Size = sizeFor(spec, o.largest)
 	}
 	return o.settings.apply(e)
-}
-
-// sizeFor completes a size of which the flags name a part: 1 CPU and 1Gi for each container, and room for the volumes.
-func sizeFor(spec *steading.EnvironmentSpec) *steading.Resources {
-	size := *steading.MustResources("0", "0", "5Gi")
-	for range max(len(spec.Members()), 1) {
-		size = size.Add(*steading.MustResources("1", "1Gi", "0"))
-	}
-	for _, v := range spec.Volumes {
-		size.Storage.Add(*cmp.Or(v.Size, steading.DefaultVolumeSize).Quantity())
-	}
-	return &size
 }
