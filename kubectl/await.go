@@ -69,6 +69,8 @@ func progress(c *chain.Chain) string {
 		return line
 	case c.Cause.Reason == "" && c.Cause.State == chain.Waiting: // Between two steps, the message is a guess or an old note.
 		return line
+	case c.Phase == "Deleting": // The message is about what ran. What holds a deletion up has a phase of its own.
+		return line
 	case c.Phase == chain.Stopping && c.Cause.State != chain.Broken: // The message would repeat the phase.
 		return line
 	default:
