@@ -14,6 +14,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -30,6 +31,11 @@ type ingress struct {
 }
 
 func (p *Platform) startIngress(ctx context.Context) error {
+	// The server needs no class, but kubectl steading doctor looks for the one that the settings name.
+	class := &networkingv1.IngressClass{ObjectMeta: metav1.ObjectMeta{Name: ingressClass}, Spec: networkingv1.IngressClassSpec{Controller: "steading.dev/local"}}
+	if err := p.Plane.Client().Create(ctx, class); client.IgnoreAlreadyExists(err) != nil {
+		return fmt.Errorf("cannot create the IngressClass %s: %w", ingressClass, err)
+	}
 	port, err := p.Plane.ReservePort()
 	if err != nil {
 		return err
