@@ -111,22 +111,10 @@ func (o *restore) carryOut(cmd *cobra.Command, e *steading.Environment, from ste
 		return nil, err
 	default:
 		if r.Status.Phase == phaseComplete {
-			o.awaitResumed(cmd, e, r.Name)
+			awaitResumed(ctx, o.caller, e, "TenantRestore "+r.Name, "the data is back", cmd.ErrOrStderr())
 		}
 		return &r.Status, nil
 	}
-}
-
-// awaitResumed waits until a restore's pause has ended, so that the next command finds the environment running.
-func (o *restore) awaitResumed(cmd *cobra.Command, e *steading.Environment, restore string) {
-	ref := caller.Ref{Resource: caller.Environments, Namespace: e.Namespace, Name: e.Name}
-	// The data is back whatever becomes of this wait.
-	_, _ = follow(cmd.Context(), o.caller, ref, cmd.ErrOrStderr(), func(e *steading.Environment) progress {
-		if strings.Contains(e.Status.GetCondition(steading.ConditionPaused).Message+",", "TenantRestore "+restore+",") {
-			return progress{Phase: phasePending, Message: "the data is back; waiting for the environment to resume"}
-		}
-		return progress{Phase: phaseComplete}
-	})
 }
 
 func (o *restore) report(cmd *cobra.Command, e *steading.Environment, status restoreStatus) error {
