@@ -58,9 +58,11 @@ func (s *stages) updateTargets() (all []runtimev1.UpdateTarget) {
 		if c.Update == nil {
 			continue
 		}
+		settings := c
+		settings.Update = nil
 		t := runtimev1.UpdateTarget{
 			Component: c.Name, Claimed: spec.Claimed(c.Name), From: steading.Build{Version: c.Version},
-			Source: runtimev1.SourceChart, Settings: settingsOf(c), Policy: *c.Update,
+			Source: runtimev1.SourceChart, Settings: settingsOf(settings), Policy: *c.Update,
 		}
 		if g := s.grant().Component(c.Name); g != nil && g.ChartName == c.Chart {
 			t.Repository = g.Chart.Repository
@@ -70,7 +72,7 @@ func (s *stages) updateTargets() (all []runtimev1.UpdateTarget) {
 	if spec.Update == nil {
 		return all
 	}
-	t := runtimev1.UpdateTarget{Claimed: spec.Claimed(""), Settings: settingsOf(spec.Runtime, spec.Size, spec.Update), Policy: *spec.Update}
+	t := runtimev1.UpdateTarget{Claimed: spec.Claimed(""), Settings: settingsOf(spec.Runtime, spec.Size), Policy: *spec.Update}
 	if spec.Runtime == nil || spec.Runtime.Image == "" {
 		t.Source, t.From, t.Repository = runtimev1.SourceDefaultImage, steading.Build{Version: spec.Version}, s.defaultRepository()
 		return append(all, t)
@@ -83,6 +85,7 @@ func (s *stages) updateTargets() (all []runtimev1.UpdateTarget) {
 	return append(all, t)
 }
 
+// settingsOf is given what may mend a build that has failed. The policy cannot, so a new window brings no second failure.
 func settingsOf(settings ...any) string {
 	raw, _ := json.Marshal(settings) //nolint:errchkjson // They were read from JSON.
 	return fmt.Sprintf("%.8x", sha256.Sum256(raw))

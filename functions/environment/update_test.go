@@ -175,3 +175,20 @@ func TestNoRegistryIsAskedThatTheOperatorHasNotAllowed(t *testing.T) {
 		t.Errorf("the target is %+v", target)
 	}
 }
+
+func TestAnotherPolicyIsNoReasonToTryAFailedBuildAgain(t *testing.T) {
+	settings := func(when steading.UpdateTime, command string) (component, runtime string) {
+		policy, spec := &steading.UpdatePolicy{Range: "*", When: when}, ofImage("node:22")
+		spec.Runtime.Command = []string{command}
+		spec.Update, spec.Components = policy, []steading.Component{{Name: "db", Chart: "postgres", Version: "22", Update: policy}}
+		targets := begin(t, spec).want(steading.EnvironmentPending, false, placement).admit().updaterParameters().Targets
+		return targets[0].Settings, targets[1].Settings
+	}
+	component, runtime := settings(steading.UpdateOnRequest, "serve")
+	if c, r := settings(steading.UpdateImmediately, "serve"); c != component || r != runtime {
+		t.Errorf("the policy changes the settings from %s and %s to %s and %s", component, runtime, c, r)
+	}
+	if c, r := settings(steading.UpdateOnRequest, "mended"); c != component || r == runtime {
+		t.Errorf("the runtime's command changes the settings from %s and %s to %s and %s", component, runtime, c, r)
+	}
+}
