@@ -3,6 +3,7 @@ package reporter
 import (
 	"context"
 	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"net/http"
@@ -40,6 +41,9 @@ func post(ctx context.Context, to v1alpha1.ReportSettings, sent *v1alpha1.SentRe
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 	answer, err := client.Do(request)
+	if errors.As(err, &x509.UnknownAuthorityError{}) {
+		return 0, errors.New("the receiver's certificate is from an unknown authority: put that authority's certificate in spec.report.caBundle")
+	}
 	if err != nil {
 		return 0, fmt.Errorf("cannot reach the receiver: %w", err)
 	}

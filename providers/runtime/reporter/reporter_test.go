@@ -169,7 +169,7 @@ func TestWhatPreventsAReportIsSaid(t *testing.T) {
 			t.Errorf("%+v after %d requests, want %s and %q", a, len(w.received), outcome, words)
 		}
 	}
-	want(v1alpha1.ReportSettings{URL: w.to.URL}, v1alpha1.ReportFailed, "certificate")
+	want(v1alpha1.ReportSettings{URL: w.to.URL}, v1alpha1.ReportFailed, "certificate in spec.report.caBundle")
 	want(v1alpha1.ReportSettings{URL: w.to.URL, CABundle: "none"}, v1alpha1.ReportFailed, "spec.report.caBundle")
 	if err := w.Update(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: names.ReportKey}}); err != nil {
 		t.Fatal(err)
