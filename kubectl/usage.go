@@ -47,12 +47,13 @@ Deleted environments are included. A stopped one counts with what it still holds
 			if err != nil {
 				return err
 			}
-			s, err := readUsage(cmd, c, strings.Join(args, ""), period)
+			name := strings.TrimPrefix(strings.Join(args, ""), "tenant/") // As status takes it. No tenant may have that name.
+			s, err := readUsage(cmd, c, name, period)
 			if err != nil {
 				return err
 			}
 			if len(s.Tenants) == 0 {
-				say(cmd.ErrOrStderr(), nothingUsed(args, period))
+				say(cmd.ErrOrStderr(), nothingUsed(name, period))
 			}
 			switch format {
 			case formatTable:
@@ -99,14 +100,14 @@ func ofTenant(tenant string) string {
 	return " of tenant " + tenant
 }
 
-func nothingUsed(args []string, p statement.Period) string {
+func nothingUsed(name string, p statement.Period) string {
 	switch {
-	case len(args) == 0:
+	case name == "":
 		return "Nothing was reserved " + during(p) + "."
-	case strings.Contains(args[0], "/"):
-		return "No environment " + args[0] + " existed " + during(p) + "."
+	case strings.Contains(name, "/"):
+		return "No environment " + name + " existed " + during(p) + "."
 	default:
-		return "No tenant " + args[0] + " had an environment " + during(p) + ". Name an environment as TENANT/ENVIRONMENT."
+		return "No tenant " + name + " had an environment " + during(p) + ". Name an environment as TENANT/ENVIRONMENT."
 	}
 }
 

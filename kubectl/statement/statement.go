@@ -14,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/apis/usage"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
 )
 
@@ -57,9 +58,22 @@ func Days(ctx context.Context, c *caller.Caller, scope caller.Scope, p Period) (
 	return days, nil
 }
 
-// Copies reads a period's days in a tenant's namespace.
+// Copies reads a period's days in a tenant's namespace. It leaves out those of an earlier tenant, from which the namespace was adopted.
 func Copies(ctx context.Context, c *caller.Caller, namespace string, p Period) ([]v1alpha1.UsageDay, error) {
-	return caller.List[v1alpha1.UsageDay](ctx, c, caller.Ref{Resource: usageDays, Namespace: namespace, Labels: usage.Between(p.From, p.To)})
+	days, err := caller.List[v1alpha1.UsageDay](ctx, c, caller.Ref{Resource: usageDays, Namespace: namespace, Labels: usage.Between(p.From, p.To)})
+	if err != nil || len(days) == 0 {
+		return nil, err
+	}
+	name, _ := names.TenantOf(namespace)
+	tenant, err := caller.Get[steading.Tenant](ctx, c, caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace, Name: name})
+	switch {
+	case kerrors.IsForbidden(err): // A custom role may cover the namespace alone.
+		return days, nil
+	case err != nil:
+		return nil, err
+	default:
+		return slices.DeleteFunc(days, func(d v1alpha1.UsageDay) bool { return d.Spec.TenantUID != tenant.UID }), nil
+	}
 }
 
 // Only drops the other environments from the days.

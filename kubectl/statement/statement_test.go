@@ -2,12 +2,18 @@ package statement
 
 import (
 	"encoding/csv"
+	"io"
+	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
 	_ "time/tzdata"
 
+	"k8s.io/client-go/rest"
+
 	"github.com/steading-dev/steading/apis/usage"
+	"github.com/steading-dev/steading/kubectl/caller"
 )
 
 var now = time.Date(2026, 12, 26, 7, 0, 0, 0, time.UTC)
@@ -88,5 +94,21 @@ func TestCSVHasAFigureOrNothingUnderEachName(t *testing.T) {
 		if have[name] != want {
 			t.Errorf("%s: %q, want %q", name, have[name], want)
 		}
+	}
+}
+
+func TestAnAdoptedNamespaceBringsNoUsageOfTheEarlierTenant(t *testing.T) {
+	answers := map[string]string{
+		"/apis/runtime.steading.dev/v1alpha1/namespaces/tenant-acme/usagedays": `{"items": [{"spec": {"tenantUID": "earlier"}}, {"spec": {"tenantUID": "later"}}]}`,
+		"/apis/steading.dev/v1alpha1/namespaces/steading-system/tenants/acme":  `{"metadata": {"uid": "later"}}`,
+	}
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Type", "application/json")
+		_, _ = io.WriteString(w, answers[r.URL.Path])
+	}))
+	defer server.Close()
+	days, err := Copies(t.Context(), caller.For(&rest.Config{Host: server.URL}, ""), "tenant-acme", Period{From: now.AddDate(0, -1, 0), To: now})
+	if err != nil || len(days) != 1 || days[0].Spec.TenantUID != "later" {
+		t.Errorf("got %+v, want the later tenant's day: %v", days, err)
 	}
 }
