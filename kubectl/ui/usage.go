@@ -65,7 +65,6 @@ func (s *server) readUsage(ctx context.Context, req request) *usageView {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	now := time.Now()
-	// The copies have no earlier tenant of the name.
 	days, err := statement.Copies(ctx, s.caller, names.TenantNamespace(tenant), statement.Period{From: dayOf(now, 0), To: now})
 	if environment != "" {
 		statement.Only(days, environment)
@@ -100,7 +99,11 @@ func newUsageView(days []v1alpha1.UsageDay, now time.Time) *usageView {
 			cpu[n], memory[n], storage[n] = cpu[n]+t.CPU, memory[n]+t.Memory, storage[n]+t.Storage
 		}
 	}
-	v.Charts = []chart{newChart("CPU hours", cpu[:], now), newChart("Memory, Gi hours", memory[:], now), newChart("Storage, Gi hours", storage[:], now)}
+	v.Charts = []chart{
+		newChart("CPU hours reserved", cpu[:], now),
+		newChart("Memory reserved, Gi hours", memory[:], now),
+		newChart("Storage reserved, Gi hours", storage[:], now),
+	}
 
 	slices.SortStableFunc(all, func(a, b *usage.Environment) int { return cmp.Compare(b.CPU, a.CPU) })
 	v.More = max(0, len(all)-maxUsers)
