@@ -3,7 +3,7 @@ package kubectl
 import (
 	"errors"
 	"fmt"
-	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -57,9 +57,16 @@ func (o *update) run(cmd *cobra.Command, args []string) error {
 	if !o.wait || o.dryRun != dryRunNone {
 		return o.report(cmd, e, "annotated")
 	}
+	told := ""
 	_, err = await(cmd, o.caller, e, o.timeout, func(c *chain.Chain) bool {
 		if now, ok := c.Claim.(*steading.Environment); ok {
 			e = now
+		}
+		// While the environment stops and starts on the way back, its own progress does not say why.
+		if step := updateStep(e.Status.Updates); step != "" && step != told {
+			if told = step; !strings.Contains(progress(c), step) {
+				say(cmd.ErrOrStderr(), "       "+step)
+			}
 		}
 		return updatesAreOver(e, request) && c.State != chain.Waiting
 	})
@@ -92,8 +99,19 @@ func canUpdate(e *steading.Environment) error {
 	}
 }
 
-func isUpdating(s *steading.UpdatesStatus) bool {
-	return s != nil && slices.ContainsFunc(s.Parts, func(p steading.PartUpdate) bool { return p.State == steading.UpdateUpdating })
+func isUpdating(s *steading.UpdatesStatus) bool { return updateStep(s) != "" }
+
+// updateStep says what the first update under way does, or is "".
+func updateStep(s *steading.UpdatesStatus) string {
+	if s == nil {
+		return ""
+	}
+	for _, p := range s.Parts {
+		if p.State == steading.UpdateUpdating {
+			return p.Subject() + ": " + p.Message
+		}
+	}
+	return ""
 }
 
 func updatesAreOver(e *steading.Environment, request string) bool {
