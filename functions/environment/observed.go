@@ -8,10 +8,10 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// observedCondition says that the status is about the present spec. While a failure in the status may be that of an earlier spec, it
+// observedCondition says that the status is about the present spec. While a failure, now or soon, may be that of an earlier spec, it
 // returns nothing, and Crossplane keeps the earlier condition.
 func (s *stages) observedCondition(out compose.Output) ([]xpv2.Condition, error) {
-	if s.mayHaveFailed() {
+	if s.mayHaveFailed() || s.mayStillFail() {
 		for _, name := range s.deciders() {
 			if answered, err := compose.Answered(s.in, name, out.Children[name].Object); err != nil || !answered {
 				return nil, err
@@ -38,6 +38,12 @@ func (s *stages) mayHaveFailed() bool {
 		failed = failed || reason != "" && !inProgress[reason] && reason != string(steading.ReasonWaitingForBoundary)
 	}
 	return failed
+}
+
+// mayStillFail reports whether the rollout of a spec that was observed is unfinished. One that crashes looks so at each restart.
+func (s *stages) mayStillFail() bool {
+	return s.release != nil && s.release.Status.AtProvider.Reason == string(steading.ReasonRollingOut) &&
+		s.env.Status.GetCondition(steading.ConditionObserved).Reason != ""
 }
 
 // deciders are the names of the children that can refuse or fail a change.

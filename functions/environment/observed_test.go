@@ -30,3 +30,30 @@ func TestAnEarlierRefusalIsNotSaidOfANewSpec(t *testing.T) {
 		t.Errorf("got %q, %q, %q and %q, want only the first and another last", first, changed, undecided, decided)
 	}
 }
+
+// The earlier version could crash again before the provider sees the correction, which would then look failed.
+func TestACorrectionBetweenTwoCrashesWaitsForItsAnswer(t *testing.T) {
+	l := provisioned(t)
+	rollOut := func(r *runtimev1.Release) {
+		r.Status.AtProvider.State, r.Status.AtProvider.Reason = runtimev1.ReleaseRollingOut, string(steading.ReasonRollingOut)
+		r.SetConditions(xpv2.Unavailable().WithObservedGeneration(r.Generation))
+	}
+	earlier, spec := l.status(), running()
+	earlier.SetConditions(condition(l.out, steading.ConditionObserved))
+	spec.Version = "1.4.3"
+	observe := func() string {
+		l.in.Composite = composite(t, spec, earlier)
+		return condition(l.run().out, steading.ConditionObserved).Message
+	}
+	edit(t, l.in, release, rollOut)
+	undecided := observe()
+	edit(t, l.in, placement, func(p *runtimev1.Placement) {
+		grant(p)
+		p.SetConditions(xpv2.ReconcileSuccess().WithObservedGeneration(p.Generation))
+	})
+	decided := observe()
+	edit(t, l.in, release, rollOut)
+	if answered := observe(); undecided+decided != "" || answered == "" {
+		t.Errorf("got %q, %q and %q, want only the last", undecided, decided, answered)
+	}
+}
