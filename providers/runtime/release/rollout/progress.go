@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/cli-utils/pkg/kstatus/status"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/pods"
 	"github.com/steading-dev/steading/providers/runtime/imagefacts"
@@ -102,7 +103,11 @@ func (w Workloads) waiting() (string, error) {
 		if err != nil {
 			return "", errors.Wrapf(err, "cannot read the status of %s", obj.GetName())
 		}
-		if result.Status != status.CurrentStatus {
+		switch service := obj.GetLabels()[names.LabelService]; {
+		case result.Status == status.CurrentStatus:
+		case service != "":
+			return "starting service " + service, nil
+		default:
 			return fmt.Sprintf("%s %s is rolling out", obj.GetObjectKind().GroupVersionKind().Kind, obj.GetName()), nil
 		}
 	}
