@@ -4,6 +4,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"github.com/steading-dev/steading/kubectl/chain"
 )
 
 func inFolderWith(t *testing.T, files map[string]string) {
@@ -62,6 +64,17 @@ func TestUpSaysWhatIsWrong(t *testing.T) {
 	} {
 		if out, code := execute(t.Context(), t, line); code != 1 || !strings.Contains(out, want) {
 			t.Errorf("%q: exit code %d, want 1 and %q:\n%s", line, code, want, out)
+		}
+	}
+}
+
+func TestAFailureIsExplainedInTheWordsOfTheFiles(t *testing.T) {
+	for message, want := range map[string]string{
+		"correct its ready, or raise withinSeconds":    "start_period",
+		"read the log, and correct spec.runtime.setup": "--skip-setup",
+	} {
+		if got := inWordsOfFiles(&chain.Cause{Message: message}); !strings.Contains(got, want) {
+			t.Errorf("%q: got %q, want %q in it", message, got, want)
 		}
 	}
 }

@@ -118,8 +118,22 @@ func (o *up) awaitServices(cmd *cobra.Command, e *steading.Environment, start po
 	s := newScreen(cmd.ErrOrStderr())
 	s.blocks = []string{""}
 	s.why(last)
-	s.block(wrap, rows{{"The environment stays. Correct the cause, and run up again."}})
+	s.block(wrap, rows{{inWordsOfFiles(last.Cause) + "The environment stays. Correct the cause, and run up again."}})
 	return nil, errors.Join(s.flush(), caller.Exit(1))
+}
+
+// inWordsOfFiles explains the fields of the claim that a cause names, since the caller has written other files.
+func inWordsOfFiles(cause *chain.Cause) string {
+	switch {
+	case cause == nil:
+		return ""
+	case strings.Contains(cause.Message, "withinSeconds"):
+		return "In a compose file, ready is healthcheck, and start_period adds to withinSeconds. "
+	case strings.Contains(cause.Message, "spec.runtime.setup"):
+		return "The set-up steps are the commands of devcontainer.json; up --skip-setup lets you in to try them. "
+	default:
+		return ""
+	}
 }
 
 // refusesChange is also true while the environment runs on as it was.

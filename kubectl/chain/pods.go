@@ -21,7 +21,7 @@ func (r *reading) pods(ctx context.Context, e *steading.Environment) {
 	pods := list[*corev1.Pod](ctx, r, caller.Ref{Resource: caller.Pods, Namespace: e.Status.Namespace})
 	// A service's own line says all about a pod that is well.
 	pods = slices.DeleteFunc(pods, func(pod *corev1.Pod) bool {
-		p := podPart(pod)
+		p := r.podWithStep(pod)
 		return r.deployerOf(pod).Kind == KindService && p.State != Broken && p.Message == ""
 	})
 	slices.SortStableFunc(pods, func(a, b *corev1.Pod) int { return podPart(b).State.Urgency() - podPart(a).State.Urgency() })
@@ -30,12 +30,17 @@ func (r *reading) pods(ctx context.Context, e *steading.Environment) {
 		pods = pods[:maxPods]
 	}
 	for _, pod := range pods {
-		parent, p := r.deployerOf(pod), podPart(pod)
-		if p.isPendingPod() && p.Message == "" {
-			p.Message = stepOf(pod, r.Events)
-		}
-		parent.Parts = append(parent.Parts, p)
+		parent := r.deployerOf(pod)
+		parent.Parts = append(parent.Parts, r.podWithStep(pod))
 	}
+}
+
+func (r *reading) podWithStep(pod *corev1.Pod) Part {
+	p := podPart(pod)
+	if p.isPendingPod() && p.Message == "" {
+		p.Message = stepOf(pod, r.Events)
+	}
+	return p
 }
 
 func (p Part) isPendingPod() bool { return p.Kind == "Pod" && p.Reason == string(corev1.PodPending) }
@@ -101,17 +106,25 @@ func podState(pod *corev1.Pod) (state State, reason, message string) {
 	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		switch w, ended := c.State.Waiting, c.State.Terminated; {
 		case w != nil && w.Reason != "ContainerCreating" && w.Reason != "PodInitializing":
-			return Broken, w.Reason, "container " + c.Name + ": " + cmp.Or(exitOf(c.LastTerminationState.Terminated), w.Message)
+			return Broken, w.Reason, containerOf(pod, c) + ": " + cmp.Or(exitOf(c.LastTerminationState.Terminated), w.Message)
 		case ended != nil && ended.ExitCode != 0:
-			return Broken, ended.Reason, "container " + c.Name + ": " + exitOf(ended)
+			return Broken, ended.Reason, containerOf(pod, c) + ": " + exitOf(ended)
 		case c.RestartCount > 0:
-			message = fmt.Sprintf("container %s, restart %d: %s", c.Name, c.RestartCount, exitOf(c.LastTerminationState.Terminated))
+			message = fmt.Sprintf("%s, restart %d: %s", containerOf(pod, c), c.RestartCount, exitOf(c.LastTerminationState.Terminated))
 		}
 	}
 	if state == Waiting && pod.Status.Phase == corev1.PodRunning {
 		return Waiting, "NotReady", message
 	}
 	return state, string(pod.Status.Phase), message
+}
+
+// containerOf names a container as people know it. That of every service has the same name.
+func containerOf(pod *corev1.Pod, c corev1.ContainerStatus) string {
+	if service := pod.Labels[names.LabelService]; service != "" && c.Name == names.ServiceContainer {
+		return "service " + service
+	}
+	return "container " + c.Name
 }
 
 func exitOf(t *corev1.ContainerStateTerminated) string {

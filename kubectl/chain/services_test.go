@@ -4,6 +4,10 @@ import (
 	"strings"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
@@ -20,5 +24,20 @@ func TestTheCauseIsTheServiceThatOthersWaitFor(t *testing.T) {
 		if cause := causeOf(r.Summary, []Part{deployed}, r.Root); !strings.HasSuffix(cause.Advice, "kubectl steading logs acme/shop db") {
 			t.Errorf("%s: %+v", state, cause)
 		}
+	}
+}
+
+func TestAServicesPodSaysWhatHoldsItUp(t *testing.T) {
+	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "db-1", Labels: map[string]string{names.LabelService: "db"}}}
+	pod.Status.Phase = corev1.PodPending
+	r := &reading{Chain: Chain{Events: []Event{{Object: "Pod/db-1", Reason: "Pulling", Message: `Pulling image "postgres:17"`}}}}
+	if got := r.podWithStep(pod).Message; got != "pulling image postgres:17" {
+		t.Errorf("during the pull: %q", got)
+	}
+	pod.Status.ContainerStatuses = []corev1.ContainerStatus{
+		{Name: names.ServiceContainer, State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 3}}},
+	}
+	if got := r.podWithStep(pod).Message; got != "service db: exit code 3" {
+		t.Errorf("after a crash: %q", got)
 	}
 }
