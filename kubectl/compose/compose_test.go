@@ -166,8 +166,8 @@ services:
   stopTimeoutSeconds: 60
 volumes: [{name: db, size: 10Gi}, {name: uploads}]
 `)
-	s.want(t, Changed, "made with TAG", "root_db name: commands call it root-db", "web ports: UDP")
-	s.want(t, Kept, "web deploy", "web init", "root_db healthcheck")
+	s.want(t, Changed, "made with TAG", "root_db name: commands call it root-db", "web ports: UDP", "root_db healthcheck: it runs each second")
+	s.want(t, Kept, "web deploy", "web init", "web depends_on", "root_db volumes")
 }
 
 func TestTheSameFilesGiveTheSameBytesInAnyFolder(t *testing.T) {

@@ -64,7 +64,11 @@ func (s *service) otherKeys() {
 			s.changed(key, "has no effect; each service has namespaces of its own")
 		}
 	}
-	for _, key := range keysOf(s.in) {
+	written := s.in
+	if network, only := written.Networks["default"]; only && len(written.Networks) == 1 && network == nil {
+		written.Networks = nil // The library has added it.
+	}
+	for _, key := range keysOf(written) {
 		i := slices.IndexFunc(rules, func(r rule) bool { return slices.Contains(r.keys, key) })
 		switch {
 		case s.Report.has(s.in.Name, key):
@@ -80,13 +84,10 @@ func (s *service) otherKeys() {
 
 const unknownKey = "Steading does not know this key: remove it"
 
-// keysOf returns the keys that a service sets.
-func keysOf(s types.ServiceConfig) []string {
-	if network, only := s.Networks["default"]; only && len(s.Networks) == 1 && network == nil {
-		s.Networks = nil // The library has added it.
-	}
+// keysOf returns the keys that a service, or a part of one, sets.
+func keysOf(part any) []string {
 	var keys map[string]json.RawMessage
-	if raw, err := json.Marshal(s); err != nil || json.Unmarshal(raw, &keys) != nil {
+	if raw, err := json.Marshal(part); err != nil || json.Unmarshal(raw, &keys) != nil {
 		return []string{"cpus"} // Only a number can be what JSON cannot say.
 	}
 	maps.DeleteFunc(keys, func(_ string, value json.RawMessage) bool { return string(value) == "null" })
@@ -131,8 +132,10 @@ func (t *translation) topKeys() {
 			t.Report.Add(Changed, "", "networks", name+" has only this environment's services")
 		case network.Internal:
 			t.Report.Add(Changed, "", "networks", name+" is not internal; --isolated narrows what all services reach")
-		case network.Driver != "" && network.Driver != "bridge", len(network.Ipam.Config)+len(network.DriverOpts) > 0:
+		case network.Driver != "" && network.Driver != "bridge", len(network.Ipam.Config)+len(network.DriverOpts) > 0, network.EnableIPv6 != nil, network.EnableIPv4 != nil:
 			t.Report.Add(Changed, "", "networks", "the driver and the addresses of "+name+" have no effect")
+		case len(network.Labels) > 0:
+			t.Report.Add(Changed, "", "networks", "the labels of "+name+" have no effect")
 		}
 	}
 	if len(p.Jobs) > 0 {

@@ -28,6 +28,9 @@ func (s *service) mounts() {
 			s.volume(mount)
 		case types.VolumeTypeTmpfs:
 			s.mount("volumes", steading.Mount{Path: mount.Target, Temporary: true})
+			if mount.ReadOnly || mount.Tmpfs != nil {
+				s.changed("volumes", "the options of %s have no effect", mount.Target)
+			}
 		default:
 			s.refuse("volumes", "%s has the type %s: use volume, bind or tmpfs", mount.Target, mount.Type)
 		}
@@ -82,12 +85,15 @@ func (s *service) volume(mount types.ServiceVolumeConfig) {
 		return
 	case cmp.Or(declared.Driver, "local") != "local", kind != "" && kind != "none" && kind != "bind":
 		s.refuse("volumes", "%s needs a driver or a server of its own: remove its driver and driver_opts", mount.Source)
-	case bool(declared.External), len(declared.DriverOpts) > 0:
+	case bool(declared.External), len(declared.DriverOpts) > 0, named && declared.Name != s.project.Name+"_"+mount.Source:
 		s.changed("volumes", "%s is a volume of the environment, without the data that it has on this computer", mount.Source)
 	}
 	options := cmp.Or(mount.Volume, &types.ServiceVolumeVolume{})
 	if options.NoCopy {
 		s.changed("volumes", "%s is filled from the image despite nocopy", mount.Target)
+	}
+	if len(declared.Labels)+len(options.Labels) > 0 {
+		s.changed("volumes", "the labels of %s have no effect", mount.Source)
 	}
 	name := names.ComposeVolume(mount.Source)
 	s.mount("volumes", steading.Mount{Path: mount.Target, Volume: name, SubPath: options.Subpath, ReadOnly: mount.ReadOnly})
@@ -131,7 +137,9 @@ func (s *service) bind(b bind) {
 			s.mount("volumes", steading.Mount{Path: b.Target, Temporary: true})
 		}
 		for _, file := range b.files {
-			s.sendAlong(file, path.Join(b.Target, file.below))
+			if target := path.Join(b.Target, file.below); !s.hiddenIn(b, target) {
+				s.sendAlong(file, target)
+			}
 		}
 		if !b.ReadOnly && b.folder {
 			s.changed("volumes", "%s goes along as read-only files; what is added there is not kept", source)
@@ -139,6 +147,13 @@ func (s *service) bind(b bind) {
 			s.changed("volumes", "%s goes along as a read-only file", source)
 		}
 	}
+}
+
+// hiddenIn reports whether a mount within a bind mount covers a path of it.
+func (s *service) hiddenIn(b bind, target string) bool {
+	return slices.ContainsFunc(s.project.mountsOf(s.in), func(m types.ServiceVolumeConfig) bool {
+		return m.Target != b.Target && below(m.Target, b.Target) && below(target, m.Target)
+	})
 }
 
 func (s *service) sendAlong(file localFile, target string) {
@@ -161,8 +176,12 @@ func (s *service) sendFile(key string, file localFile, target string) {
 	if err != nil {
 		s.refuse(key, "cannot read %s: %v", source, err)
 	} else if s.free(key, target) {
-		s.out.Files = append(s.out.Files, steading.File{Path: target, From: s.hide(names.ComposeFileKey(source), content), Executable: file.executable})
+		s.addFile(key, steading.File{Path: target, From: s.hide(names.ComposeFileKey(source), content), Executable: file.executable})
 	}
+}
+
+func (s *service) addFile(key string, f steading.File) {
+	s.out.Files, s.fileKeys[f.Path] = append(s.out.Files, f), key
 }
 
 // readSmall reads at most one byte more than the Secret may have, which the limits then refuse.
@@ -175,7 +194,7 @@ func readSmall(name string) ([]byte, error) {
 	return content, errors.Join(err, f.Close())
 }
 
-// secrets mounts the service's secrets and configs.
+// secrets mounts the service's secrets and configs. They come before the bind mounts, whose files they hide.
 func (s *service) secrets() {
 	for _, use := range s.in.Secrets {
 		s.fileObject("secrets", "/run/secrets", types.FileReferenceConfig(use), types.FileObjectConfig(s.project.Secrets[use.Source]))
@@ -205,9 +224,9 @@ func (s *service) fileObject(key, folder string, use types.FileReferenceConfig, 
 		s.refuse(key, "%s takes the variable %s, which is not set: set it in .env or in the shell", use.Source, object.Environment)
 	case !s.free(key, target):
 	case key == "configs" && object.Environment == "" && !s.project.origins.made(object.Content) && fits(object.Content, maxValue):
-		s.out.Files = append(s.out.Files, steading.File{Path: target, Content: object.Content, Executable: executable})
+		s.addFile(key, steading.File{Path: target, Content: object.Content, Executable: executable})
 	default:
 		from := s.hide(names.ComposeFileKey(key+":"+use.Source), []byte(object.Content))
-		s.out.Files = append(s.out.Files, steading.File{Path: target, From: from, Executable: executable})
+		s.addFile(key, steading.File{Path: target, From: from, Executable: executable})
 	}
 }

@@ -51,6 +51,9 @@ func (s *service) aliases() {
 		if network.Ipv4Address+network.Ipv6Address+network.MacAddress != "" || len(network.LinkLocalIPs) > 0 {
 			s.changed("networks", "it gets no fixed address: reach it by its name")
 		}
+		if network.InterfaceName != "" || len(network.DriverOpts) > 0 || network.Priority != 0 || network.GatewayPriority != 0 {
+			s.changed("networks", "it has one interface, whose name, priority and options are the cluster's")
+		}
 	}
 	if s.alias(s, "hostname", s.in.Hostname) && !strings.EqualFold(s.in.Hostname, s.out.Name) {
 		s.changed("hostname", "others reach it by that name, but the container calls itself otherwise")
@@ -95,10 +98,10 @@ func (s *service) network(services []*service) {
 		s.refuse("network_mode", "the host's network is closed to environments: remove it, and reach the service by its name")
 	case strings.HasPrefix(mode, types.ContainerPrefix):
 		s.refuse("network_mode", "there is no other container here: write service:NAME")
-	case mode == "none":
-		s.changed("network_mode", "it is on the environment's network all the same")
 	case strings.HasPrefix(mode, types.ServicePrefix):
 		s.changed("network_mode", "it has a network of its own; the ports that the others list answer on its localhost")
+	case mode != "":
+		s.changed("network_mode", "it is on the environment's network all the same")
 	}
 	taken := slices.Clone(s.out.Ports)
 	for _, other := range services {

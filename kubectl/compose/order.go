@@ -34,6 +34,8 @@ func (s *service) once() {
 	switch {
 	case s.out.Once && always:
 		s.changed("restart", "it runs once for each change")
+	case s.out.Once && s.in.Restart != "" && s.in.Restart != types.RestartPolicyOnFailure:
+		s.changed("restart", "if it fails, it is tried again and again")
 	case !s.out.Once && !always && s.in.Restart != "":
 		s.changed("restart", "it is restarted whenever it ends; if it should end, add x-steading: {once: true}")
 	}
@@ -66,10 +68,18 @@ func (s *service) order(services []*service) {
 		case until == steading.UntilHealthy && other.out.Ready == nil:
 			other.changed("healthcheck", "the file has none, so it is healthy while it runs")
 		}
-		// The library also sets restart where it derives a dependency.
-		if dependency.Restart && len(s.in.Links) == 0 && !strings.HasPrefix(s.in.NetworkMode, types.ServicePrefix) {
+		if dependency.Restart && !s.tiedTo(name) {
 			s.changed("depends_on", "it is not restarted when %s changes", name)
+		}
+		if !dependency.Required {
+			s.changed("depends_on", "it waits for %s, although that is not required", name)
 		}
 		s.out.DependsOn = append(s.out.DependsOn, steading.Dependency{Service: other.out.Name, Until: until})
 	}
+}
+
+// tiedTo reports whether another key names a service. The library derives a dependency with restart from that.
+func (s *service) tiedTo(name string) bool {
+	linked := slices.ContainsFunc(s.in.Links, func(link string) bool { return strings.HasPrefix(link+":", name+":") })
+	return linked || slices.Contains([]string{s.in.NetworkMode, s.in.Ipc, s.in.Pid, s.in.Uts, s.in.Cgroup}, types.ServicePrefix+name)
 }

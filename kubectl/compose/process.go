@@ -120,7 +120,6 @@ func seconds(d time.Duration, least, most int32) int32 {
 // Bounds of a ready check, in seconds.
 const (
 	leastWithin, mostWithin = 120, 1500
-	checkTimeout            = 10
 )
 
 func (s *service) health() {
@@ -146,7 +145,10 @@ func (s *service) health() {
 	// Docker's defaults. It calls a container unhealthy after this time at the latest.
 	patience := or(h.StartPeriod, 0) + time.Duration(retries)*(or(h.Interval, 30*time.Second)+or(h.Timeout, 30*time.Second))
 	s.out.Ready = &steading.ReadyCheck{Command: command, WithinSeconds: seconds(patience, leastWithin, mostWithin)}
-	if or(h.Timeout, 0) > checkTimeout*time.Second {
-		s.changed("healthcheck", "its timeout is ten seconds")
+	if cmp.Or(h.Interval, h.Timeout, h.StartPeriod, h.StartInterval) != nil || h.Retries != nil {
+		s.changed("healthcheck", "it runs each second until it passes, then every ten, and may take ten; its times and retries only say how long a start may take")
+	}
+	if patience > mostWithin*time.Second {
+		s.changed("healthcheck", "a start may take %d minutes, which is the most", mostWithin/60)
 	}
 }

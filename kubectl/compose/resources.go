@@ -11,14 +11,24 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
+// The platform raises lower limits to these.
+const leastMemory, leastCores = 64 << 20, 0.05
+
 // resources keeps the limits that the file states. The platform splits the rest of the size by the shares.
 func (s *service) resources() {
 	deploy := *cmp.Or(s.in.Deploy, &types.DeployConfig{})
 	limits, reserved := *cmp.Or(deploy.Resources.Limits, &types.Resource{}), *cmp.Or(deploy.Resources.Reservations, &types.Resource{})
 	s.out.Share = s.product().share
-	s.out.Memory, s.out.ShmSize = mebibytes(cmp.Or(limits.MemoryBytes, s.in.MemLimit)), mebibytes(s.in.ShmSize)
-	if cores := float64(cmp.Or(limits.NanoCPUs.Value(), s.in.CPUS)); cores > 0 {
+	memory, cores := cmp.Or(limits.MemoryBytes, s.in.MemLimit), float64(cmp.Or(limits.NanoCPUs.Value(), s.in.CPUS))
+	s.out.Memory, s.out.ShmSize = mebibytes(memory), mebibytes(s.in.ShmSize)
+	if cores > 0 {
 		s.out.CPU = new(intstr.FromString(fmt.Sprintf("%.0fm", min(max(cores*1000, 1), 999_000))))
+	}
+	if memory > 0 && memory < leastMemory {
+		s.changed(s.memoryKey(), "it gets 64Mi, which is the least")
+	}
+	if cores > 0 && cores < leastCores {
+		s.changed(s.cpuKey(), "it gets 0.05 CPU, which is the least")
 	}
 	if n := s.in.GetScale(); n > 1 && s.in.Scale != nil {
 		s.changed("scale", "one replica runs, not %d", n)
@@ -32,6 +42,21 @@ func (s *service) resources() {
 	if !reflect.ValueOf(deploy).IsZero() || reserved.MemoryBytes != 0 || reserved.NanoCPUs != 0 || limits.Pids != 0 {
 		s.changed("deploy", "only the limits of cpus and memory have an effect")
 	}
+}
+
+// memoryKey is the key that states the service's limit of memory.
+func (s *service) memoryKey() string {
+	if s.in.MemLimit != 0 {
+		return "mem_limit"
+	}
+	return "deploy"
+}
+
+func (s *service) cpuKey() string {
+	if s.in.CPUS != 0 {
+		return "cpus"
+	}
+	return "deploy"
 }
 
 // mebibytes rounds up, since the claim takes no smaller unit. It is empty for no amount.

@@ -35,13 +35,28 @@ func (s *service) becomeRuntime() {
 			r.Env = append(r.Env, steading.Variable{Name: v.Name, Value: v.Value})
 		}
 	}
-	for _, f := range out.Files {
-		s.changed("volumes", "%s is left out: the runtime gets no single files", f.Path)
+	s.lostOnRuntime()
+}
+
+// lostOnRuntime reports the keys for which spec.runtime has no field.
+func (s *service) lostOnRuntime() {
+	for _, f := range s.out.Files {
+		s.changed(s.fileKeys[f.Path], "%s is left out: the runtime gets no single files", f.Path)
 	}
-	if out.User != "" {
-		s.changed("user", "the runtime runs as its image's user")
+	if s.out.User != "" {
+		s.changed("user", "the runtime runs as its image's user; to change that, end a Dockerfile with USER %s", s.out.User)
 	}
-	if out.CPU != nil || out.Memory != "" {
-		s.changed("deploy", "the runtime gets what the services leave of the size")
+	const rest, noTerminal = "the runtime gets what the services leave of the size", "the runtime's command gets no terminal and no input; shells do"
+	if s.out.CPU != nil {
+		s.changed(s.cpuKey(), rest)
+	}
+	if s.out.Memory != "" {
+		s.changed(s.memoryKey(), rest)
+	}
+	if s.in.Tty {
+		s.changed("tty", noTerminal)
+	}
+	if s.in.StdinOpen {
+		s.changed("stdin_open", noTerminal)
 	}
 }

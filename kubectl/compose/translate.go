@@ -39,6 +39,8 @@ type service struct {
 	*translation
 	in  types.ServiceConfig
 	out steading.Service
+	// fileKeys has the key from which each file comes, by its path.
+	fileKeys map[string]string
 }
 
 // Translate a project. The stack is complete only if its report refuses nothing.
@@ -55,8 +57,8 @@ func Translate(p *Project, o Options) *Stack {
 	}
 	services := t.name(running)
 	for _, step := range []func(*service){
-		(*service).image, (*service).variables, (*service).command, (*service).process, (*service).knownCommand, (*service).once,
-		(*service).ports, (*service).health, (*service).resources, (*service).mounts, (*service).secrets, (*service).store, (*service).aliases,
+		(*service).image, (*service).build, (*service).variables, (*service).command, (*service).process, (*service).knownCommand, (*service).once,
+		(*service).ports, (*service).health, (*service).resources, (*service).secrets, (*service).mounts, (*service).store, (*service).aliases,
 	} {
 		for _, s := range services {
 			step(s)
@@ -90,7 +92,7 @@ func (t *translation) name(running []types.ServiceConfig) []*service {
 	}
 	var all []*service
 	for _, in := range running {
-		s := &service{translation: t, in: in}
+		s := &service{translation: t, in: in, fileKeys: map[string]string{}}
 		s.out.Name = names.ComposeService(in.Name, func(name string) bool { return cmp.Or(t.hosts[name], in.Name) != in.Name })
 		switch {
 		case in.Name == t.options.Runtime:

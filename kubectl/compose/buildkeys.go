@@ -1,0 +1,49 @@
+package compose
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/compose-spec/compose-go/v2/types"
+)
+
+// buildKeys are the keys below build that docker gets.
+var buildKeys = []string{
+	"additional_contexts", "args", "cache_from", "cache_to", "context", "dockerfile", "dockerfile_inline", "entitlements", "extra_hosts",
+	"labels", "network", "no_cache", "no_cache_filter", "pull", "secrets", "shm_size", "ssh", "target", "ulimits",
+}
+
+// insteadOfBuildKeys says what holds in place of a key that docker does not get.
+var insteadOfBuildKeys = map[string]string{
+	"platforms": "; the image is built for the nodes, or for --platform",
+	"tags":      "; the image's tag is made from its content",
+}
+
+// build gives the verdicts on the keys that say where the image comes from.
+func (s *service) build() {
+	given := s.options.Images[s.in.Name] != ""
+	switch {
+	case s.in.Image != "" && given:
+		s.changed("image", "--image takes its place")
+	case s.in.Image != "" && s.in.Build != nil:
+		s.changed("image", "what is built goes to the tenant's registry, and does not get this name")
+	}
+	if s.in.Build == nil {
+		return
+	}
+	if given {
+		s.changed("build", "--image takes its place")
+		return
+	}
+	for _, key := range keysOf(s.in.Build) {
+		if !slices.Contains(buildKeys, key) {
+			s.changed("build", "its key %s has no effect%s", key, insteadOfBuildKeys[key])
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(s.in.Build.AdditionalContexts)) {
+		if strings.HasPrefix(s.in.Build.AdditionalContexts[name], types.ServicePrefix) {
+			s.refuse("build", "its context %s is another service's image: make that a stage of the Dockerfile, or pass --image %s=IMAGE", name, s.in.Name)
+		}
+	}
+}

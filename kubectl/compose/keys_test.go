@@ -1,0 +1,89 @@
+package compose
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+func TestAKeyIsKeptOnlyIfAllBelowItHasItsEffect(t *testing.T) {
+	const others = "\n  b: {image: x}\n  c: {image: x}\nvolumes: {plain: {}, shared: {name: all}, marked: {labels: [a=b]}}"
+	for keys, want := range map[string]string{
+		"build: {context: ., platforms: [linux/arm64]}":                            "build: its key platforms has no effect; the image is built for the nodes",
+		"build: {context: ., tags: [a]}":                                           "build: its key tags has no effect",
+		"build: {context: ., privileged: true}":                                    "build: its key privileged has no effect",
+		"build: {context: ., sbom: true}":                                          "build: its key sbom has no effect",
+		"build: .":                                                                 "image: what is built goes to the tenant's registry",
+		"healthcheck: {test: a, interval: 1s}":                                     "healthcheck: it runs each second",
+		"healthcheck: {test: a, timeout: 1s}":                                      "healthcheck: it runs each second",
+		"healthcheck: {test: a, retries: 1}":                                       "healthcheck: it runs each second",
+		"healthcheck: {test: a, start_period: 1h}":                                 "healthcheck: a start may take 25 minutes",
+		"depends_on: {b: {condition: service_started, required: false}}":           "depends_on: it waits for b",
+		"depends_on: {b: {condition: service_started, restart: true}}, links: [c]": "depends_on: it is not restarted when b changes",
+		"volumes: [{type: tmpfs, target: /a, tmpfs: {size: 1m}}]":                  "volumes: the options of /a have no effect",
+		"volumes: [shared:/a]":                                                     "volumes: shared is a volume of the environment",
+		"volumes: [marked:/a]":                                                     "volumes: the labels of marked have no effect",
+		"deploy: {resources: {limits: {memory: 10m}}}":                             "deploy: it gets 64Mi",
+		"deploy: {restart_policy: {condition: none}}":                              "deploy: only the limits",
+		"cpus: 0.01":           "cpus: it gets 0.05 CPU",
+		"network_mode: bridge": "network_mode: it is on the environment's network",
+		"networks: {default: {interface_name: lan}}": "networks: it has one interface",
+		`restart: "no", x-steading: {once: true}`:    "restart: if it fails, it is tried again",
+		"ports: [80]": "ports: not published",
+	} {
+		t.Run(keys, func(t *testing.T) {
+			s := translate(t, files{"compose.yaml": "services:\n  a: {image: x, " + keys + "}" + others})
+			s.want(t, Changed, "a "+want)
+			if key, _, _ := strings.Cut(want, ":"); strings.Contains(s.text(Kept), "a "+key+":") {
+				t.Errorf("%s is also kept", key)
+			}
+		})
+	}
+	s := translate(t, files{"compose.yaml": `services:
+  a:
+    build: {context: ., target: dev, args: [A=b], no_cache: true}
+    healthcheck: {test: a}
+    links: ["b:other"]
+    volumes: [plain:/a, {type: tmpfs, target: /b}]
+    deploy: {resources: {limits: {memory: 64m, cpus: "0.05"}}}` + others})
+	if s.want(t, Kept, "a build", "a healthcheck", "a depends_on", "a volumes", "a deploy"); s.text(Changed) != "" {
+		t.Errorf("changed:\n%s", s.text(Changed))
+	}
+}
+
+func TestAGivenImageTakesThePlaceOfABuild(t *testing.T) {
+	p := load(t, files{"compose.yaml": `services: {a: {build: {context: ., additional_contexts: {base: "service:b"}}}, b: {build: .}}`}.write(t))
+	Translate(p, Options{Name: "shop"}).want(t, Refused, "a build: its context base is another service's image")
+	Translate(p, Options{Name: "shop", Images: map[string]string{"a": "x"}}).want(t, Changed, "a build: --image takes its place")
+}
+
+func TestWhatTheRuntimeLacksIsNotKept(t *testing.T) {
+	s := Translate(load(t, files{"compose.yaml": `
+services:
+  app: {image: x, tty: true, stdin_open: true, user: ada, cpus: 1, mem_limit: 1g, secrets: [a], configs: [b], volumes: ["./a:/a:ro"]}
+secrets: {a: {file: a}}
+configs: {b: {content: b}}
+`, "a": "a"}.write(t)), Options{Name: "shop", Runtime: "app"})
+	s.want(t, Changed, "app secrets: /run/secrets/a is left out", "app configs: /b is left out", "app volumes: /a is left out", "USER ada")
+	if got := s.text(Kept); got != "app image: " {
+		t.Errorf("kept:\n%s", got)
+	}
+}
+
+func TestAMountWithinAFolderHidesItsFiles(t *testing.T) {
+	s := translate(t, files{"compose.yaml": `
+services:
+  a: {image: x, volumes: ["./conf:/conf:ro", "./mine:/conf/a:ro", /conf/state], secrets: [{source: key, target: /conf/key}]}
+secrets: {key: {file: key}}
+`, "conf/a": "hidden", "conf/b": "b", "conf/key": "hidden", "conf/state/c": "hidden", "mine": "mine", "key": "key"})
+	var got []string
+	for _, f := range s.Spec.Services[0].Files {
+		got = append(got, f.Path+" "+string(s.Secret[f.From.Key]))
+	}
+	slices.Sort(got)
+	if diff := cmp.Diff([]string{"/conf/a mine", "/conf/b b", "/conf/key key"}, got); diff != "" {
+		t.Error(diff)
+	}
+}
