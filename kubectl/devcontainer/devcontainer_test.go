@@ -68,14 +68,16 @@ func TestAFileAsPeopleSaveIt(t *testing.T) {
 		"image": "node:${localEnv:UNSET_VERSION:22}", /* old: "node:20" */
 		"containerEnv": {"PORT": 3000, "URL": "http://a//b", "NPM": "${localEnv:NPM}", "DB_PASSWORD": "hidden-3",},
 		"postCreateCommand": "login ${localEnv:NPM}",
-		"mounts": ["source=history,target=/history,type=volume", {"source": "~/.ssh", "target": "/root/.ssh", "type": "bind"}],
+		"mounts": ["source=history,target=/history,type=volume,readonly", {"source": "~/.ssh", "target": "/root/.ssh", "type": "bind"}],
 		"runArgs": ["--shm-size=1g", "--cap-add", "SYS_PTRACE", "-e", "A=b"], "remoteUser": "node", "unheardOf": 1,
+		"customizations": {"jetbrains": {}}, "remoteEnv": {"GONE": null},
 	} // The end`)
 	p, stack := translate(t, folder)
 	claim, report := string(must(yaml.Marshal(stack.Spec))), fmt.Sprint(stack.Report)
 	wantIn(t, claim, "image: node:22", `value: "3000"`, "http://a//b", "url: "+shopURL, "ref: main", "workingDir: /workspaces/shop",
-		"path: /workspaces\n", "shmSize: 1Gi", "volume: history", "name: A")
-	wantIn(t, report, "/root/.ssh is left out", "--cap-add has no effect", "remoteUser all runs as", "unheardOf it has no effect", "not pushed")
+		"path: /workspaces\n", "shmSize: 1Gi", "volume: history", "readOnly: true", "name: A")
+	wantIn(t, report, "/root/.ssh is left out", "--cap-add has no effect", "remoteUser all runs as", "unheardOf it has no effect", "not pushed",
+		"those for jetbrains have no effect", "null does not unset GONE")
 	wantIn(t, fmt.Sprintf("%s", stack.RuntimeSecret), "login hidden-1", "NPM:hidden-1", "hidden-3")
 	if strings.Contains(claim+report, "hidden") || len(p.Builds()) > 0 {
 		t.Errorf("a secret is shown, or there are builds: %s %s %v", claim, report, p.Builds())
@@ -83,6 +85,38 @@ func TestAFileAsPeopleSaveIt(t *testing.T) {
 	for key := range p.keys {
 		if !slices.ContainsFunc(stack.Report, func(f compose.Finding) bool { return f.Key == key }) {
 			t.Errorf("nothing is said of %s", key)
+		}
+	}
+}
+
+func TestAnotherUserComesWithWhatToWrite(t *testing.T) {
+	const (
+		built   = `"build": {"dockerfile": "Dockerfile"}`
+		stacked = `"dockerComposeFile": "compose.yaml", "service": "app"`
+		images  = "mcr.microsoft.com/devcontainers/"
+	)
+	for _, c := range []struct{ keys, dockerfile, want string }{
+		{`"image": "node:22", "remoteUser": "node"`, "", `"FROM node:22" and "USER node", and name it in build.dockerfile`},
+		{stacked + `, "containerUser": "node"`, "", `"FROM node:24" and "USER node", and name it in the service's build`},
+		{built + `, "remoteUser": "ada"`, "FROM a\nUSER ada\nFROM b", `end .devcontainer/Dockerfile with "USER ada"`},
+		{built + `, "remoteUser": "ada"`, "FROM a\r\nuser ada:staff\r\n", ""},
+		{`"build": {"dockerfile": "Dockerfile", "target": "dev"}, "remoteUser": "ada"`, "FROM a AS dev\nFROM dev\nUSER ada", "end the stage dev of"},
+		{`"image": "` + images + `typescript-node:22"`, "", `devcontainer.metadata is not read, so all runs as the image's own user, often root. To work as node`},
+		{built, "FROM --platform=linux/amd64 " + images + "go:1", "To work as vscode"},
+		{built, "FROM " + images + "go:1 AS base\nUSER vscode\nFROM base", ""},
+		{`"image": "` + images + `go:1", "remoteUser": "root"`, "", ""},
+		{`"image": "debian"`, "", ""},
+	} {
+		_, stack := translate(t, repository(t, shopURL, fileName, "{"+c.keys+"}", ".devcontainer/Dockerfile", c.dockerfile,
+			".devcontainer/compose.yaml", `services: {app: {image: "node:24"}}`))
+		var got string
+		for _, f := range stack.Report.With(compose.Changed) {
+			if strings.HasSuffix(f.Key, "User") {
+				got = f.Text
+			}
+		}
+		if !strings.Contains(got, c.want) || c.want == "" && got != "" {
+			t.Errorf("%s with %q: got %q, want %q", c.keys, c.dockerfile, got, c.want)
 		}
 	}
 }

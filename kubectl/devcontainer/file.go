@@ -61,6 +61,8 @@ type config struct {
 	OverrideCommand *bool                      `json:"overrideCommand"`
 	Init            *bool                      `json:"init"`
 	Privileged      bool                       `json:"privileged"`
+	RemoteUser      string                     `json:"remoteUser"`
+	ContainerUser   string                     `json:"containerUser"`
 	RunArgs         []string                   `json:"runArgs"`
 
 	OnCreate      command `json:"onCreateCommand"`

@@ -1,6 +1,7 @@
 package devcontainer
 
 import (
+	"encoding/json"
 	"maps"
 	"path/filepath"
 	"slices"
@@ -14,18 +15,17 @@ var kept = []string{
 	"$schema", "name", "image", "build", "dockerFile", "context", "dockerComposeFile", "service", "runServices", "workspaceFolder",
 	"workspaceMount", "mounts", "containerEnv", "remoteEnv", "overrideCommand", "init", "privileged", "runArgs", "waitFor", "features",
 	"overrideFeatureInstallOrder", "onCreateCommand", "updateContentCommand", "postCreateCommand", "postStartCommand", "postAttachCommand",
-	"forwardPorts", "customizations",
+	"forwardPorts", "customizations", "remoteUser", "containerUser",
 }
 
 const (
 	ofTheEditor = "the editor comes by SSH and does not read it; list extensions in .vscode/extensions.json"
-	ofTheUser   = "all runs as the image's own user; to change that, end a Dockerfile with USER"
 	ofRights    = "it has no effect: the container has the default capabilities and system calls"
 )
 
 // differences say what becomes of the keys that have no counterpart.
 var differences = map[string]string{
-	"remoteUser": ofTheUser, "containerUser": ofTheUser, "capAdd": ofRights, "securityOpt": ofRights,
+	"capAdd": ofRights, "securityOpt": ofRights,
 	"extensions": ofTheEditor, "settings": ofTheEditor,
 	"initializeCommand": "it is not run; if the build needs it, run it yourself first",
 	"appPort":           "nothing is published on this computer: kubectl steading open reaches every port",
@@ -45,8 +45,14 @@ func (t *translation) otherKeys() {
 	if len(t.Build.Options) > 0 {
 		t.say(compose.Changed, "build", "its options have no effect")
 	}
-	if strings.Contains(string(t.keys["customizations"]), `"vscode"`) {
-		t.say(compose.Changed, "customizations", ofTheEditor)
+	var tools map[string]json.RawMessage
+	_ = json.Unmarshal(t.keys["customizations"], &tools) // It is absent, or was read as an object before.
+	for _, tool := range slices.Sorted(maps.Keys(tools)) {
+		if tool == "vscode" {
+			t.say(compose.Changed, "customizations", ofTheEditor)
+		} else if tool != "steading" {
+			t.say(compose.Changed, "customizations", "those for %.40s have no effect", tool)
+		}
 	}
 	for feature := range t.Features {
 		if strings.Contains(feature, "docker-in-docker") || strings.Contains(feature, "-of-docker") || strings.Contains(feature, "docker-from-docker") {

@@ -38,7 +38,7 @@ func (p *Plan) Apply(stack *compose.Stack, image string) {
 	}
 	t := &translation{Plan: p, stack: stack, runtime: stack.Spec.Runtime, secret: map[string]string{}}
 	t.runtime.Image = cmp.Or(image, t.runtime.Image)
-	for _, step := range []func(){t.source, t.process, t.variables, t.mounts, t.runArgs} {
+	for _, step := range []func(){t.source, t.process, t.user, t.variables, t.mounts, t.runArgs} {
 		step()
 	}
 	if !p.options.SkipCommands {
@@ -98,6 +98,8 @@ func (t *translation) variables() {
 	for _, name := range slices.Sorted(maps.Keys(t.RemoteEnv)) {
 		if value := t.RemoteEnv[name]; value != nil {
 			t.variable("remoteEnv", name, string(*value))
+		} else {
+			t.say(compose.Changed, "remoteEnv", "null does not unset %.40s", name)
 		}
 	}
 }
@@ -147,7 +149,7 @@ func (t *translation) mounts() {
 			t.say(compose.Changed, "mounts", "%s is an ordinary folder, which a stop empties", target)
 		default:
 			volume := steading.Volume{Name: names.ComposeVolume(cmp.Or(source, target))}
-			t.runtime.Mounts = append(t.runtime.Mounts, steading.Mount{Path: target, Volume: volume.Name})
+			t.runtime.Mounts = append(t.runtime.Mounts, steading.Mount{Path: target, Volume: volume.Name, ReadOnly: m.readOnly})
 			if !slices.ContainsFunc(t.stack.Spec.Volumes, func(v steading.Volume) bool { return v.Name == volume.Name }) {
 				t.stack.Spec.Volumes = append(t.stack.Spec.Volumes, volume)
 			}

@@ -33,6 +33,8 @@ type mount struct {
 	Type   string `json:"type"`
 	Source string `json:"source"`
 	Target string `json:"target"`
+
+	readOnly bool
 }
 
 func (m *mount) UnmarshalJSON(text []byte) error {
@@ -49,6 +51,8 @@ func (m *mount) UnmarshalJSON(text []byte) error {
 			m.Source = value
 		case "target", "destination", "dst":
 			m.Target = value
+		case "readonly", "ro":
+			m.readOnly = value != "false" && value != "0"
 		}
 	}
 	return nil
