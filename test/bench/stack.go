@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -18,56 +19,71 @@ import (
 	"github.com/steading-dev/steading/test/hosts"
 )
 
-const stackTenant = "stack"
+const (
+	stackTenant = "stack"
+	// stackPatience is how long one command may take.
+	stackPatience = 5 * time.Minute
+)
 
-// stackFile starts a database, a migration and a web server in turn. The server is healthy once it serves what the migration wrote.
+// stackFile starts a database, a migration and a web server in turn. The server is built, and is healthy once it serves what the migration
+// wrote to their volume.
 const stackFile = `
-x-common: &common {image: "${IMAGE}", init: true}
+name: shop
 services:
   db:
-    <<: *common
-    command: [httpd, -f, -p, "5000", -h, /bin]
-    healthcheck: {test: [CMD, wget, -qO, /dev/null, "http://127.0.0.1:5000/sh"], interval: 1s, retries: 60}
+    image: IMAGE
+    init: true
+    command: [httpd, -f, -p, "5000", -h, /etc]
+    healthcheck: {test: [CMD, wget, -qO, /dev/null, "http://127.0.0.1:5000/passwd"], interval: 1s, retries: 60}
   migrate:
-    <<: *common
-    command: [wget, -qO, /data/page, "http://db:5000/sh"]
+    image: IMAGE
+    command: [wget, -qO, /data/users, "http://db:5000/passwd"]
     volumes: ["data:/data"]
     depends_on: {db: {condition: service_healthy}}
   web:
-    <<: *common
-    command: [httpd, -f, -p, "8080", -h, /data]
-    volumes: ["data:/data"]
-    healthcheck: {test: [CMD, wget, -qO, /dev/null, "http://127.0.0.1:8080/page"], interval: 1s, retries: 60}
+    build: .
+    init: true
+    command: [httpd, -f, -p, "8080", -h, /www]
+    expose: [8080]
+    volumes: ["data:/www/data"]
+    healthcheck: {test: [CMD, wget, -qO, /dev/null, "http://127.0.0.1:8080/data/users"], interval: 1s, retries: 60}
     depends_on: {migrate: {condition: service_completed_successfully}}
 volumes: {data: {}}
 `
 
+// askWeb prints the page that was built into the web server.
+const askWeb = " wget -qO- http://127.0.0.1:8080/page"
+
 type stackOptions struct {
 	Rounds  int    `name:"stack-rounds" default:"5" help:"How often a compose file is brought up."`
-	Compose string `default:"docker-compose" help:"The program of docker compose."`
+	Compose string `help:"The program of docker compose. Default: conda-forge's, which micromamba installs."`
 }
 
 // A stackTool brings the file in a folder up and down.
 type stackTool struct {
 	program string
 	env     []string
-	// up, down and remove are arguments, with NAME for the project.
-	up, down, remove string
-	first, again     []time.Duration
+	// up, ask, down and remove are arguments, with NAME for the project.
+	up, ask, down, remove string
+	// first and again are the times of a new stack, and of one after down.
+	first, again stackTimes
 }
+
+// stackTimes count from the start of up.
+type stackTimes struct{ up, answer []time.Duration }
 
 // measureStack says so and goes on where it cannot run, unless it was asked for alone.
 func (o *options) measureStack(ctx context.Context, r *figures.Run) error {
 	progress := func(line string) { say("%s", line) }
-	compose, err := exec.LookPath(o.Stack.Compose)
+	if o.Stack.Rounds < 1 {
+		return fmt.Errorf("cannot measure a compose file in %d rounds: give at least one", o.Stack.Rounds)
+	}
+	compose, err := findCompose(ctx, o.Stack.Compose)
 	if err = errors.Join(err, local.CanRunNode(ctx, progress)); err != nil && o.Only != onlyStack {
 		say("a compose file is not measured: %v", err)
 		return nil
 	} else if err != nil {
 		return err
-	}
-	if o.Stack.Rounds < 1 {
-		return fmt.Errorf("cannot measure a compose file in %d rounds: give at least one", o.Stack.Rounds)
 	}
 	host, err := hosts.StartDocker(ctx, progress)
 	if err != nil {
@@ -84,27 +100,34 @@ func (o *options) measureStack(ctx context.Context, r *figures.Run) error {
 		return err
 	}
 	user, err := harness.NewPluginUser(ctx, p.Plane, "bench", "system:masters")
-	folder := p.Plane.Dir()
-	if err := errors.Join(err, makeTenant(ctx, admin, stackTenant), p.Registry.PushBusybox(ctx, progress), host.Registry.PushBusybox(ctx, progress),
-		os.WriteFile(filepath.Join(folder, "compose.yaml"), []byte(stackFile), 0o600)); err != nil {
+	if err := errors.Join(err, makeTenant(ctx, admin, stackTenant), p.Registry.PushBusybox(ctx, progress), shareRegistry(ctx, host, p.Registry)); err != nil {
 		return err
 	}
+	// Both build with the same daemon, and with its own builder, which needs no buildx.
+	docker := []string{"DOCKER_HOST=" + host.Socket, "DOCKER_CONFIG=" + filepath.Join(p.Plane.Dir(), "docker-config"), "DOCKER_BUILDKIT=0", "COMPOSE_BAKE=false"}
 	ours := &stackTool{
-		program: user.Program, env: []string{"KUBECONFIG=" + user.Kubeconfig, "IMAGE=" + p.Registry.Host() + "/local/busybox:1"},
-		up: "up stack/NAME --cpu 2 --memory 1Gi --storage 5Gi", down: "down stack/NAME", remove: "down stack/NAME --volumes --yes",
+		program: user.Program, env: slices.Concat(docker, []string{"KUBECONFIG=" + user.Kubeconfig}),
+		up:  "up stack/NAME --cpu 2 --memory 1Gi --storage 5Gi --registry " + p.Registry.Host() + "/stack --platform linux/" + runtime.GOARCH,
+		ask: "exec stack/NAME web --" + askWeb, down: "down stack/NAME", remove: "down stack/NAME --volumes --yes",
 	}
 	theirs := &stackTool{
-		program: compose, env: []string{"DOCKER_HOST=" + host.Socket, "DOCKER_CONFIG=" + folder, "IMAGE=" + host.Registry.Host() + "/local/busybox:1"},
-		up: "-p NAME up --wait", down: "-p NAME down", remove: "-p NAME down --volumes",
+		program: compose, env: docker,
+		up: "-p NAME up --wait", ask: "-p NAME exec -T web" + askWeb, down: "-p NAME down", remove: "-p NAME down --volumes",
 	}
 	c, err := circumstances(ctx, p)
 	if err != nil {
 		return err
 	}
-	for round := range o.Stack.Rounds + 1 { // The first only brings the images.
+	version, err := theirs.run(ctx, "", "version --short")
+	if err != nil {
+		return err
+	}
+	c.Versions["Docker Compose"] = version
+	for round := range o.Stack.Rounds + 1 { // The first only brings the base image.
 		say("round %d of %d", round, o.Stack.Rounds)
-		for _, tool := range []*stackTool{theirs, ours} {
-			if err := tool.live(ctx, folder, fmt.Sprint("round", round)); err != nil {
+		for i, tool := range []*stackTool{theirs, ours} {
+			name := fmt.Sprintf("round%d-%d", round, i)
+			if err := tool.live(ctx, filepath.Join(p.Plane.Dir(), "stacks", name), p.Registry.Host()+"/local/busybox:1"); err != nil {
 				return err
 			}
 		}
@@ -112,22 +135,57 @@ func (o *options) measureStack(ctx context.Context, r *figures.Run) error {
 	c.Machine.LoadAtEnd = loadAverage()
 	r.Stack = &figures.Stack{
 		Circumstances: c, Rounds: o.Stack.Rounds,
-		First: figures.LatencyOf(0, ours.first[1:], theirs.first[1:]), Again: figures.LatencyOf(0, ours.again[1:], theirs.again[1:]),
+		First: figures.LatencyOf(0, ours.first.answer[1:], theirs.first.up[1:]), Again: figures.LatencyOf(0, ours.again.answer[1:], theirs.again.up[1:]),
 	}
 	return nil
 }
 
-func (s *stackTool) live(ctx context.Context, folder, name string) error {
-	var took []time.Duration
-	for _, line := range []string{s.up, s.down, s.up, s.remove} {
-		cmd := exec.CommandContext(ctx, s.program, strings.Fields(strings.ReplaceAll(line, "NAME", name))...) //nolint:gosec // The benchmark's own.
-		cmd.Dir, cmd.Env = folder, slices.Concat(os.Environ(), s.env)
-		began := time.Now()
-		if out, err := cmd.CombinedOutput(); err != nil {
-			return fmt.Errorf("%s: %w: %s", cmd, err, out)
-		}
-		took = append(took, time.Since(began))
+// live takes a new project through its life. Its page is its name, so that no build finds another's in docker's cache.
+func (s *stackTool) live(ctx context.Context, folder, image string) error {
+	write := func(name, text string) error {
+		return os.WriteFile(filepath.Join(folder, name), []byte(strings.ReplaceAll(text, "IMAGE", image)), 0o600)
 	}
-	s.first, s.again = append(s.first, took[0]), append(s.again, took[2])
-	return nil
+	if err := errors.Join(os.MkdirAll(folder, 0o700), write("compose.yaml", stackFile), write("Dockerfile", "FROM IMAGE\nCOPY page /www/page\n"),
+		write("page", filepath.Base(folder))); err != nil {
+		return err
+	}
+	if err := s.visit(ctx, folder, &s.first, s.down); err != nil {
+		return err
+	}
+	return s.visit(ctx, folder, &s.again, s.remove)
+}
+
+// visit brings the project up, asks for its page, and ends it.
+func (s *stackTool) visit(ctx context.Context, folder string, times *stackTimes, end string) error {
+	began := time.Now()
+	if _, err := s.run(ctx, folder, s.up); err != nil {
+		return err
+	}
+	up := time.Since(began)
+	page, err := s.run(ctx, folder, s.ask)
+	answer := time.Since(began)
+	if err != nil {
+		return err
+	}
+	if page != filepath.Base(folder) {
+		return fmt.Errorf("the web server of %s answers %q", filepath.Base(folder), page)
+	}
+	say("%s: up after %.1fs, answer after %.1fs", filepath.Base(s.program), up.Seconds(), answer.Seconds())
+	times.up, times.answer = append(times.up, up), append(times.answer, answer)
+	_, err = s.run(ctx, folder, end)
+	return err
+}
+
+// run returns the standard output.
+func (s *stackTool) run(ctx context.Context, folder, line string) (string, error) {
+	ctx, cancel := context.WithTimeout(ctx, stackPatience)
+	defer cancel()
+	var said strings.Builder
+	cmd := exec.CommandContext(ctx, s.program, strings.Fields(strings.ReplaceAll(line, "NAME", filepath.Base(folder)))...) //nolint:gosec // The benchmark's own.
+	cmd.Dir, cmd.Env, cmd.Stderr = folder, slices.Concat(os.Environ(), s.env), &said
+	out, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("%s: %w: %s%s", cmd, err, out, &said)
+	}
+	return strings.TrimSpace(string(out)), nil
 }

@@ -11,7 +11,7 @@ const goalStackFactor, goalStackAdded = 1.5, 5.0 // and seconds
 type Stack struct {
 	Circumstances
 	Rounds int `json:"rounds"`
-	// First creates it, and Again starts it after down. Both end when its last service is healthy.
+	// First creates it, and Again starts it after down. The platform's times end with the web server's first answer.
 	First Latency `json:"first"`
 	Again Latency `json:"again"`
 }
@@ -24,13 +24,13 @@ func (s *Stack) goals(t *strings.Builder) {
 		row(t, "real node, p50: "+what+", against docker compose up --wait", "<= 1.5 times + 5 s",
 			fmt.Sprintf("%s against %s", seconds(l.Platform.P50), seconds(l.Outside.P50)), l.Platform.P50 <= goalStackFactor*l.Outside.P50+goalStackAdded)
 	}
-	compare("a stack's first up", s.First)
-	compare("its up after down", s.Again)
+	compare("a stack with a build, from up to the first answer", s.First)
+	compare("the same after down", s.Again)
 }
 
 func (s *Stack) details(t *strings.Builder) {
 	if s != nil {
 		t.WriteString("\n## A compose file on a real node\n")
-		s.circumstances(t, fmt.Sprintf("%d, with the image on the node and no build", s.Rounds))
+		s.circumstances(t, fmt.Sprintf("%d, with the base image at hand, and a build of one new layer", s.Rounds))
 	}
 }
