@@ -326,6 +326,61 @@ func TestLimits(t *testing.T) {
 	}
 }
 
+func TestEachStatedLimitIsExact(t *testing.T) {
+	list := func(n int, format string) string {
+		var all []string
+		for i := range n {
+			all = append(all, fmt.Sprintf(format, i))
+		}
+		return strings.Join(all, ", ")
+	}
+	for _, c := range []struct {
+		most int
+		file func(n int) string
+		want string
+	}{
+		{32, func(n int) string { return "services: {" + list(n, "s%d: {image: x}") + "}" }, "services: there are 33"},
+		{32, func(n int) string {
+			return "services: {a: {image: x, volumes: [/a]}, b: {image: x, volumes: [" + list(n-1, "/v%d") + "]}}"
+		}, "volumes: there are 33"},
+		{256, func(n int) string { return "services: {a: {image: x, environment: [" + list(n, "V%d=a") + "]}}" }, "it has 257 variables"},
+		{32, func(n int) string { return "services: {a: {image: x, tmpfs: [" + list(n, "/t%d") + "]}}" }, "it has 33 mounts"},
+		{128, func(n int) string {
+			return "{configs: {c: {content: c}}, services: {a: {image: x, configs: [" + list(n, "{source: c, target: /f%d}") + "]}}}"
+		}, "it has 129 files"},
+	} {
+		translate(t, files{"compose.yaml": c.file(c.most)}).want(t, Kept)
+		translate(t, files{"compose.yaml": c.file(c.most + 1)}).want(t, Refused, c.want)
+	}
+}
+
+func TestAnchorsThatMultiplyAreRefused(t *testing.T) {
+	text := "services: {a: {image: x}}\nx-0: &a0 [x]\n"
+	for i := range 12 {
+		text += fmt.Sprintf("x-%d: &a%[1]d [%s]\n", i+1, strings.Repeat(fmt.Sprintf("*a%d, ", i), 10)) //nolint:perfsprint // A few lines.
+	}
+	if _, err := Load(t.Context(), Source{Dir: files{"compose.yaml": text}.write(t)}); err == nil {
+		t.Error("a file of a trillion values is read")
+	}
+}
+
+func TestNumbersAnchorsAndQuotesMeanWhatTheyDoToDocker(t *testing.T) {
+	translate(t, files{
+		"docker-compose.yml": `version: "3.8"
+x-base: &base {image: x, environment: &env {A: 1, B: true}}
+services:
+  a: {<<: *base, ports: [80, 22:22, "${PORT}"], expose: [3000], environment: {<<: *env, DOUBLE: , SINGLE: }}
+`,
+		".env": "export PORT=81 # a comment\nDOUBLE=\"a # b\"\nSINGLE='\"$x\"'\n",
+	}).wantSpec(t, `
+services:
+- name: a
+  image: x
+  ports: [80, 22, 81, 3000]
+  env: [{name: A, value: "1"}, {name: B, value: "true"}, {name: DOUBLE, from: {key: "a # b"}}, {name: SINGLE, from: {key: '"$x"'}}]
+`)
+}
+
 func TestServicesKeepTheirNamesAndNetworks(t *testing.T) {
 	s := translate(t, files{"compose.yaml": `
 services:

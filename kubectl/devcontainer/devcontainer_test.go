@@ -192,6 +192,17 @@ func TestAComposeFileOfOneService(t *testing.T) {
 	}
 }
 
+func TestNoValueOfDotEnvIsInTheRuntime(t *testing.T) {
+	_, stack := translate(t, repository(t, shopURL, fileName, `{"dockerComposeFile": "compose.yaml", "service": "app"}`,
+		".devcontainer/.env", "A=hidden-1", ".devcontainer/app.env", "B=hidden-2", ".devcontainer/compose.yaml",
+		`services: {app: {image: a, environment: [A], env_file: app.env, command: "run ${A}", healthcheck: {test: "check ${A}"}}}`))
+	wantIn(t, fmt.Sprintf("%s", stack.RuntimeSecret), "A:hidden-1", "B:hidden-2")
+	wantIn(t, fmt.Sprint(stack.Report.With(compose.Refused)), "command the runtime's commands stand in the claim", "healthcheck the runtime's")
+	if public := string(must(yaml.Marshal(stack.Spec))) + fmt.Sprint(stack.Report); strings.Contains(public, "hidden") {
+		t.Errorf("a value is public:\n%s", public)
+	}
+}
+
 func TestAllRefusalsComeAtOnce(t *testing.T) {
 	_, stack := translate(t, repository(t, "git@git.example.com:acme/shop.git", fileName,
 		`{"image": "a", "privileged": true, "runArgs": ["--device", "/dev/kvm"], "containerEnv": {"a b": ""}}`))
