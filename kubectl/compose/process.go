@@ -148,7 +148,7 @@ func (s *service) health() {
 	if cmp.Or(h.Interval, h.Timeout, h.StartPeriod, h.StartInterval) != nil || h.Retries != nil {
 		s.changed("healthcheck", "it runs each second until it passes, then every ten, and may take ten; its times and retries only say how long a start may take")
 	}
-	if patience > mostWithin*time.Second {
+	if patience-time.Duration(retries)*or(h.Timeout, 30*time.Second) > mostWithin*time.Second { // Few checks use their timeout up.
 		s.changed("healthcheck", "a start may take %d minutes, which is the most", mostWithin/60)
 	}
 }
