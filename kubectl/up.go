@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -22,6 +23,7 @@ type up struct {
 	building          building
 	devContainer      devContainer
 	images, expose    []string
+	dataFrom          string
 	secretOnly, force bool
 	// largest bounds the amounts of a size that the flags leave open. It is nil if it is not known.
 	largest *steading.Resources
@@ -45,6 +47,9 @@ The environment is called as the project. Run it again after a change: only what
   # With other files, a profile, and an image that CI has built
   kubectl steading up -f compose.yaml -f compose.ci.yaml --profile debug --image web=ghcr.io/acme/shop:1.2
 
+  # With a copy of the data in the newest backup of shop-main
+  kubectl steading up globex/shop-pr-7 --data-from shop-main
+
   # The dev container of a folder that has a compose file too
   kubectl steading up --devcontainer
 
@@ -60,6 +65,10 @@ The environment is called as the project. Run it again after a change: only what
 	o.fileFlags(cmd)
 	f.StringArrayVar(&o.images, "image", nil, "Image that a service runs, and is not built for, as `SERVICE=IMAGE` (repeatable)")
 	f.StringSliceVar(&o.expose, "expose", nil, "`SERVICE[:PORT]` that gets an address outside, for HTTP (repeatable)")
+	f.StringVar(&o.dataFrom, "data-from", "", "`ENVIRONMENT` of the same tenant whose newest backup a new environment starts with")
+	utilruntime.Must(cmd.RegisterFlagCompletionFunc("data-from", func(cmd *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
+		return c.CompleteEnvironment(cmd, nil, typed)
+	}))
 	o.building.flags(cmd)
 	o.devContainer.flags(cmd)
 	ofCreate := &cobra.Command{}
@@ -110,6 +119,9 @@ func (o *up) run(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	o.largest = o.askLargestSize(cmd.Context(), e)
+	if err := o.copyData(cmd, e); err != nil {
+		return err
+	}
 	stack, err := o.translate(src, e, images)
 	if err != nil {
 		return err

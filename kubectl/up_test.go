@@ -1,6 +1,9 @@
 package kubectl
 
 import (
+	"io"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"strings"
 	"testing"
@@ -41,6 +44,36 @@ volumes: {db: }
 	}
 }
 
+func TestOnlyANewEnvironmentGetsCopiedData(t *testing.T) {
+	inFolderWith(t, map[string]string{"compose.yaml": "services: {web: {image: x}}"})
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch {
+		case strings.HasSuffix(r.URL.Path, "/tenantexports"):
+			_, _ = io.WriteString(w, `{"items": [{"metadata": {"name": "nightly"}, "status": {"environments": [
+				{"name": "main", "phase": "Complete"}, {"name": "locked", "phase": "Complete", "encryption": {}}, {"name": "broken", "phase": "Failed"}]}}]}`)
+		case strings.HasSuffix(r.URL.Path, "/environments/old"):
+			_, _ = io.WriteString(w, `{"metadata": {"name": "old", "namespace": "tenant-acme", "uid": "1"}, "spec": {"type": "runtime"}}`)
+		case r.Method == http.MethodGet:
+			w.WriteHeader(http.StatusNotFound)
+		default:
+			_, _ = io.Copy(w, r.Body)
+		}
+	}))
+	defer server.Close()
+	for line, want := range map[string]string{
+		"acme/new --data-from main":      "from:\n    environment: main\n    export: nightly",
+		"acme/new --data-from acme/main": "Its data comes from backup nightly",
+		"acme/new --data-from locked":    "the platform has no key",
+		"acme/new --data-from broken":    "broken has no backup",
+		"acme/old --data-from main":      "old exists, and keeps its own data",
+	} {
+		out, _ := execute(t.Context(), t, "up --force --wait=false -o yaml --server "+server.URL+" "+line)
+		if !strings.Contains(out, want) || strings.HasPrefix(line, "acme/old") && strings.Contains(out, "from:") {
+			t.Errorf("%s: want %q in:\n%s", line, want, out)
+		}
+	}
+}
+
 func TestUpSaysWhatIsWrong(t *testing.T) {
 	inFolderWith(t, map[string]string{
 		"compose.yaml": "services: {web: {image: x}}",
@@ -60,6 +93,7 @@ func TestUpSaysWhatIsWrong(t *testing.T) {
 		"down -f missing.yaml":     "give the environment's name",
 		"up --dry-run=server -A":   "set KUBECONFIG",
 		up + "--expose wbe":        "correct --expose",
+		up + "--data-from other/a": "an environment of acme",
 		up + "--expose web:banana": "no such port",
 	} {
 		if out, code := execute(t.Context(), t, line); code != 1 || !strings.Contains(out, want) {

@@ -31,7 +31,8 @@ func TestTheWorkflowOfPreviews(t *testing.T) {
 	}
 	line := regexp.MustCompile(`up "(.*\\\n)*.*`).FindString(string(workflow))
 	line = strings.NewReplacer(`"$PREVIEW"`, "acme/shop-pr-7", `"$IMAGE"`, "registry.example.com/acme/shop:1", `\`, "").Replace(line)
-	out := wantClaim(t, line, "image: registry.example.com/acme/shop:1", "isolated: true", "access: Owners", "once: true", "recipe: postgres")
+	out := wantClaim(t, line, "image: registry.example.com/acme/shop:1", "isolated: true", "access: Owners", "once: true", "recipe: postgres",
+		"from:\n    environment: shop-main")
 	if strings.Contains(out, "hidden") {
 		t.Errorf("the password is printed:\n%s", out)
 	}

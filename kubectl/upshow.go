@@ -104,7 +104,7 @@ func (o *up) awaitServices(cmd *cobra.Command, e *steading.Environment, start po
 		}
 		s.block(cut, table)
 		_ = s.flush() // The command goes on without its progress.
-		return runs(c) || c.Failed() || refusesChange(e)
+		return runs(c) || c.Failed() || refusesChange(e) || bundleRefused(c)
 	})
 	if err != nil {
 		return nil, err

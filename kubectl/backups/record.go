@@ -146,6 +146,13 @@ func choose(ctx context.Context, c *caller.Caller, e *steading.Environment, expo
 	return all[i], nil
 }
 
+// Newest returns the backup that a restore of an environment would take. The environment need not exist any more.
+func Newest(ctx context.Context, c *caller.Caller, namespace, name string) (Backup, error) {
+	e := &steading.Environment{}
+	e.Namespace, e.Name = namespace, name
+	return choose(ctx, c, e, "", io.Discard)
+}
+
 // chooseForPath leaves the choice to the platform, which looks for the newest backup that has the path, unless that needs a key.
 func chooseForPath(ctx context.Context, c *caller.Caller, e *steading.Environment, export string) (Backup, error) {
 	b, err := choose(ctx, c, e, export, nil)

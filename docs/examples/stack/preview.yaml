@@ -39,7 +39,7 @@ jobs:
       run: |
         docker push "$IMAGE"
         kubectl steading up "$PREVIEW" --image web="$IMAGE" --image migrate="$IMAGE" \
-          --cpu 2 --memory 2Gi --storage 5Gi --isolated \
+          --data-from shop-main --cpu 2 --memory 2Gi --storage 5Gi --isolated \
           --expose web --access Owners --wake --stop-after-idle 2h --expire-after 30d
     - name: Down
       if: github.event.action == 'closed'
