@@ -6,6 +6,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/steading-dev/steading/kubectl/chain"
@@ -70,6 +71,25 @@ func TestOnlyANewEnvironmentGetsCopiedData(t *testing.T) {
 		out, _ := execute(t.Context(), t, "up --force --wait=false -o yaml --server "+server.URL+" "+line)
 		if !strings.Contains(out, want) || strings.HasPrefix(line, "acme/old") && strings.Contains(out, "from:") {
 			t.Errorf("%s: want %q in:\n%s", line, want, out)
+		}
+	}
+}
+
+func TestThePlatformIsAskedOnlyAboutNewImages(t *testing.T) {
+	inFolderWith(t, map[string]string{"compose.yaml": "services: {a: {image: old, privileged: true}}"})
+	var asked atomic.Int32
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodPost && strings.HasSuffix(r.URL.Path, "/environments") {
+			asked.Add(1)
+			w.WriteHeader(http.StatusForbidden)
+		}
+		_, _ = io.WriteString(w, `{"metadata": {"name": "shop", "namespace": "tenant-acme", "uid": "1"}, "spec": {"services": [{"name": "a", "image": "old"}]}}`)
+	}))
+	defer server.Close()
+	for image, want := range map[string]int32{"old": 0, "new": 1} {
+		out, _ := execute(t.Context(), t, "up acme/shop --force --image a="+image+" --server "+server.URL)
+		if got := asked.Swap(0); got != want || !strings.Contains(out, "privileged of a") {
+			t.Errorf("it was asked %d times about %s, want %d:\n%s", got, image, want, out)
 		}
 	}
 }

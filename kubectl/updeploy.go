@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -151,7 +152,9 @@ const (
 func (o *up) askAboutImages(cmd *cobra.Command, e *steading.Environment, stack *compose.Stack) {
 	probe := &steading.Environment{ObjectMeta: e.ObjectMeta, Spec: steading.EnvironmentSpec{Type: steading.TypeRuntime}}
 	for _, s := range stack.Spec.Services {
-		if s.Image != "" {
+		// A stack with a build would otherwise wait for this answer at each up.
+		admitted := !refusesChange(e) && slices.ContainsFunc(e.Spec.Services, func(old steading.Service) bool { return old.Image == s.Image })
+		if s.Image != "" && !admitted {
 			probe.Spec.Services = append(probe.Spec.Services, steading.Service{Name: s.Name, Image: s.Image})
 		}
 	}
