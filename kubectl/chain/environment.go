@@ -90,12 +90,18 @@ func (c *Chain) Failed() bool {
 	case steading.EnvironmentPending:
 		return broken(steading.ConditionAdmitted) || broken(steading.ConditionPlaced)
 	case steading.EnvironmentFailed:
-		return broken(steading.ConditionDeployed) || broken(steading.ConditionRestored)
+		return broken(steading.ConditionDeployed) || broken(steading.ConditionRestored) || checkIsOverdue(e)
 	default:
 		return e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRolledBack ||
 			e.Status.GetCondition(steading.ConditionBoundaryReady).Reason == steading.ReasonForeignNamespace ||
 			slices.ContainsFunc(e.Status.Components, func(c steading.ComponentStatus) bool { return c.State == steading.ComponentFailed })
 	}
+}
+
+// checkIsOverdue reports whether a ready check has used up its time. The reason alone is also that of one that may yet pass.
+func checkIsOverdue(claim caller.Claim) bool {
+	e, ok := claim.(*steading.Environment)
+	return ok && e.Status.Phase == steading.EnvironmentFailed && e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonCheckFailing
 }
 
 // NotKept says which of an environment's files do not outlive a stop. It is a note, and no fault.

@@ -16,6 +16,9 @@ import (
 
 const maxPods = 20
 
+// reasonNotReady is that of a pod that runs, and is not ready.
+const reasonNotReady = "NotReady"
+
 // pods puts the most urgent pods below the parts that deployed them.
 func (r *reading) pods(ctx context.Context, e *steading.Environment) {
 	pods := list[*corev1.Pod](ctx, r, caller.Ref{Resource: caller.Pods, Namespace: e.Status.Namespace})
@@ -37,10 +40,24 @@ func (r *reading) pods(ctx context.Context, e *steading.Environment) {
 
 func (r *reading) podWithStep(pod *corev1.Pod) Part {
 	p := podPart(pod)
-	if p.isPendingPod() && p.Message == "" {
+	switch {
+	case p.Message != "":
+	case p.isPendingPod():
 		p.Message = stepOf(pod, r.Events)
+	case p.Reason == reasonNotReady && pod.Labels[names.LabelService] != "":
+		p.Message = answerOfCheck(pod, r.Events)
 	}
 	return p
+}
+
+// answerOfCheck returns what a pod's check printed when it last failed, or "".
+func answerOfCheck(pod *corev1.Pod, events []Event) string {
+	for _, e := range events {
+		if _, answer, ok := strings.Cut(e.Message, "probe failed: "); ok && e.Object == "Pod/"+pod.Name {
+			return "its check says: " + strings.Join(strings.Fields(answer), " ")
+		}
+	}
+	return ""
 }
 
 func (p Part) isPendingPod() bool { return p.Kind == "Pod" && p.Reason == string(corev1.PodPending) }
@@ -114,7 +131,7 @@ func podState(pod *corev1.Pod) (state State, reason, message string) {
 		}
 	}
 	if state == Waiting && pod.Status.Phase == corev1.PodRunning {
-		return Waiting, "NotReady", message
+		return Waiting, reasonNotReady, message
 	}
 	return state, string(pod.Status.Phase), message
 }

@@ -29,6 +29,9 @@ func read(ctx context.Context, c *caller.Caller, claim caller.Claim) *reading {
 	s, status := summarize(claim)
 	r := &reading{Chain: Chain{Summary: s, Claim: claim}, caller: c, sources: []caller.Ref{caller.RefOf(claim)}}
 	conditions := conditionParts(status, claim.GetDeletionTimestamp() != nil)
+	if i := slices.IndexFunc(conditions, func(p Part) bool { return p.Name == string(steading.ConditionDeployed) }); i >= 0 && checkIsOverdue(claim) {
+		conditions[i].State = Broken
+	}
 	r.Root = Part{Kind: s.Kind, Namespace: claim.GetNamespace(), Name: s.Name, State: s.State, Reason: s.Phase, Parts: r.composites(ctx)}
 	if len(r.Root.Parts) == 0 {
 		r.Root.Parts = slices.Clone(conditions)

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -34,10 +35,24 @@ func TestAServicesPodSaysWhatHoldsItUp(t *testing.T) {
 	if got := r.podWithStep(pod).Message; got != "pulling image postgres:17" {
 		t.Errorf("during the pull: %q", got)
 	}
+	pod.Status.Phase, r.Events[0].Message = corev1.PodRunning, "Startup probe failed: no response\n"
+	if got := r.podWithStep(pod).Message; got != "its check says: no response" {
+		t.Errorf("while its check fails: %q", got)
+	}
 	pod.Status.ContainerStatuses = []corev1.ContainerStatus{
 		{Name: names.ServiceContainer, State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 3}}},
 	}
 	if got := r.podWithStep(pod).Message; got != "service db: exit code 3" {
 		t.Errorf("after a crash: %q", got)
+	}
+}
+
+func TestACheckFailsTheWaitOnceItsTimeIsUp(t *testing.T) {
+	for phase, want := range map[steading.EnvironmentPhase]bool{steading.EnvironmentProvisioning: false, steading.EnvironmentFailed: true} {
+		e := &steading.Environment{Status: steading.EnvironmentStatus{Phase: phase}}
+		e.Status.SetConditions(xpv2.Condition{Type: steading.ConditionDeployed, Status: corev1.ConditionFalse, Reason: steading.ReasonCheckFailing})
+		if got := (&Chain{Summary: Summarize(e), Claim: e}).Failed(); got != want {
+			t.Errorf("in phase %s, Failed is %t", phase, got)
+		}
 	}
 }
