@@ -63,7 +63,7 @@ func (o *update) run(cmd *cobra.Command, args []string) error {
 			e = now
 		}
 		// While the environment stops and starts on the way back, its own progress does not say why.
-		if step := updateStep(e.Status.Updates); step != "" && step != told {
+		if step := updateStep(e.Status.Updates); step != "" && step != told && c.State != chain.Good {
 			if told = step; !strings.Contains(progress(c), step) {
 				say(cmd.ErrOrStderr(), "       "+step)
 			}
