@@ -90,9 +90,9 @@ func (o *up) awaitServices(cmd *cobra.Command, e *steading.Environment, start po
 		if now, ok := c.Claim.(*steading.Environment); ok {
 			e = now
 		}
-		// Until the change reaches a service, their states are still those of the version before.
+		// Until a service starts, their states are still those of the version before.
 		begun := len(shown) > 0 || runs(c) ||
-			slices.ContainsFunc(e.Status.Services, func(s steading.ServiceStatus) bool { return serviceMarks[s.State] != chain.Good })
+			slices.ContainsFunc(e.Status.Services, func(s steading.ServiceStatus) bool { return s.State == steading.ServiceStarting })
 		s, table := newScreen(cmd.ErrOrStderr()), rows{}
 		for _, service := range e.Status.Services {
 			state, underWay := serviceMarks[service.State]
