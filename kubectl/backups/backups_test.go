@@ -128,3 +128,15 @@ func TestADownloadOutlastsBrokenConnections(t *testing.T) {
 		t.Errorf("have %v", err)
 	}
 }
+
+func TestACopyStaysInItsProject(t *testing.T) {
+	source := &steading.Environment{}
+	source.UID, source.Annotations = "1", map[string]string{names.AnnotationProject: "shop", names.AnnotationUpBy: "ada"}
+	e, err := claimOfCopy(source, Backup{}, "copy")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(e.Annotations) != 1 || e.Annotations[names.AnnotationProject] != "shop" {
+		t.Errorf("got the annotations %v, want only the project", e.Annotations)
+	}
+}

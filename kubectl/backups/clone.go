@@ -1,6 +1,7 @@
 package backups
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -11,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
 )
@@ -72,10 +74,14 @@ func claimOfCopy(source *steading.Environment, b Backup, name string) (*steading
 	case source.UID == "":
 		return nil, fmt.Errorf("backup %s does not show the claim of %s: write one with spec.from", b.Export, source.Name)
 	}
+	project := cmp.Or(e.Annotations[names.AnnotationProject], source.Annotations[names.AnnotationProject])
 	maps.DeleteFunc(e.Labels, isMark)
 	maps.DeleteFunc(e.Annotations, isMark)
 	e.Spec.From, e.Spec.State, e.Spec.ExpireAt = &steading.BackupSource{Export: b.Export, Environment: source.Name}, "", nil
 	meta := metav1.ObjectMeta{Namespace: source.Namespace, Name: name, Labels: e.Labels, Annotations: e.Annotations}
+	if project != "" { // So that up and down take the copy.
+		metav1.SetMetaDataAnnotation(&meta, names.AnnotationProject, project)
+	}
 	return &steading.Environment{ObjectMeta: meta, Spec: e.Spec}, nil
 }
 
