@@ -2,6 +2,7 @@ package admission
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -110,6 +111,10 @@ func (d *decider) needing(a Applicant, want steading.Resources, resource string)
 	overhead := ""
 	if q := amountOf(a.overhead, resource); !q.IsZero() {
 		overhead = fmt.Sprintf(" with the class's overhead of %s a pod", show(q))
+	}
+	linked := slices.ContainsFunc(a.stack().Services, func(s v1alpha1.ServiceRequest) bool { return s.Linked })
+	if q := amountOf(v1alpha1.LinkLimits(), resource); linked && !q.IsZero() {
+		overhead += fmt.Sprintf(" (%s a pod is for localhost, or for aliases with _ or a dot)", show(q))
 	}
 	if len(parts) == 1 {
 		return runtime + " needs" + overhead

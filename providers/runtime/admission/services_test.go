@@ -38,7 +38,8 @@ func splitFor(a *Applicant, image string, services ...v1alpha1.ServiceRequest) s
 
 func TestTheSplitOfTheSize(t *testing.T) {
 	db, web, proxy := serviceOf("db", steading.ShareLarge), serviceOf("web", steading.ShareMedium), serviceOf("proxy", steading.ShareSmall)
-	fixed := web
+	fixed, linked := web, web
+	linked.Linked = true
 	fixed.Memory = new(resource.MustParse("700Mi"))
 	large, tight := asks("dev", noSize), asks("dev", sized(sizeOf("1", "1Gi", "4Gi")))
 	for i, step := range [][2]string{
@@ -49,6 +50,7 @@ func TestTheSplitOfTheSize(t *testing.T) {
 		{splitFor(&tight, "", db, web, proxy), "0/0, db 570m/576Mi, web 310m/320Mi, proxy 110m/128Mi"},
 		{splitFor(&tight, "", db, web), "0/0, db 570m/576Mi, web 310m/320Mi"},
 		{splitFor(&tight, "", fixed, fixed), "memory 1Gi is below the 1400Mi that spec.services needs, 376Mi short: raise spec.size.memory"},
+		{splitFor(new(asks("dev", sized(sizeOf("200m", "1Gi", "4Gi")))), "", linked, linked), "cpu 200m is below the 300m that spec.services needs (100m a pod is for"},
 		{splitFor(&tight, "", serviceOf("a/b", ""), db, serviceOf("c/d", "")), "image docker.io/a/b of service a/b, docker.io/c/d of service c/d is in none"},
 		{splitFor(new(asks("dev", sized(sizeOf("1", "1Gi", "3Gi")))), "", db), "storage 3Gi is below the 4Gi that the home (2Gi) and spec.volumes (2Gi) need"},
 	} {
