@@ -114,13 +114,22 @@ func (w Workloads) waiting() (string, error) {
 	return "", nil
 }
 
+// makingRoom is how long a stack's pod may be over the quota. A new service's part is taken from others, whose pods have to end first,
+// and its ReplicaSet tries again after about 20, 41 and 82 seconds.
+const makingRoom = 90 * time.Second
+
 // rejectedPods detects pods that admission rejected, for example by quota or Pod Security.
-func (w Workloads) rejectedPods(string, time.Time) (Progress, bool) {
+func (w Workloads) rejectedPods(_ string, now time.Time) (Progress, bool) {
 	for _, rs := range w.current() {
 		for _, c := range rs.Status.Conditions {
-			if c.Type == appsv1.ReplicaSetReplicaFailure && c.Status == corev1.ConditionTrue {
-				return rejectedPod(c.Message), true
+			if c.Type != appsv1.ReplicaSetReplicaFailure || c.Status != corev1.ConditionTrue {
+				continue
 			}
+			r := rejectedPod(c.Message)
+			if left := c.LastTransitionTime.Add(makingRoom).Sub(now); left > 0 && len(w.services) > 0 && r.Reason == steading.ReasonQuotaExceeded {
+				r = Progress{Reason: steading.ReasonRollingOut, Message: "waiting for other pods to make room", Recheck: left}
+			}
+			return r, true
 		}
 	}
 	return Progress{}, false

@@ -13,6 +13,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
 func TestEachServiceSaysWhereItStands(t *testing.T) {
@@ -47,6 +48,21 @@ func TestEachServiceSaysWhereItStands(t *testing.T) {
 		}
 		if got := states.String() + fmt.Sprint(r.Failing, " ", r.Message); err != nil || !strings.Contains(got, want) {
 			t.Errorf("%s: %q, %v; want %q", status, got, err, want)
+		}
+	}
+}
+
+func TestANewServiceMayWaitForTheOthersToMakeRoom(t *testing.T) {
+	for ago, failing := range map[time.Duration]bool{5 * time.Second: false, makingRoom: true} {
+		w := Workloads{
+			services: []steading.Service{{Name: "web"}}, deployments: []appsv1.Deployment{fixture.Deployment()},
+			replicaSets: []appsv1.ReplicaSet{fixture.ReplicaSet("new", "1", appsv1.ReplicaSetCondition{
+				Type: appsv1.ReplicaSetReplicaFailure, Status: corev1.ConditionTrue, Message: "exceeded quota",
+				LastTransitionTime: metav1.NewTime(fixture.Now.Add(-ago)),
+			})},
+		}
+		if r, err := w.Judge(1, steading.PowerRunning, fixture.Now); err != nil || r.Failing != failing || r.Recheck != makingRoom-ago {
+			t.Errorf("rejected %s ago: %+v, %v", ago, r, err)
 		}
 	}
 }
