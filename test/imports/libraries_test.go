@@ -15,7 +15,7 @@ var unknownTo = map[string][]string{
 	"kubectl": {
 		"helm.sh/", module + "functions", module + "local", "github.com/crossplane/function-sdk-go", "sigs.k8s.io/controller-runtime/pkg/client",
 		module + "providers/runtime", module + "providers/engine", module + "providers/forgejo", module + "providers/internal/kit",
-		module + "providers/backup/mover", // It builds for Linux alone.
+		module + "providers/backup/mover",                  // It builds for Linux alone.
 		"github.com/moby/moby", "github.com/docker/docker", // Builds run the caller's docker.
 	},
 }
