@@ -54,7 +54,7 @@ func (l Link) WriteHosts(ctx context.Context, dns DNS, hosts Hosts) error {
 	before, _ := os.ReadFile(hosts.Own) // There is none at first.
 	lines := []string{strings.TrimSpace(string(base)) + "\n"}
 	for _, host := range slices.Sorted(maps.Keys(l.Aliases)) {
-		rest := "\t" + strings.Join(l.Aliases[host], " ") + "\n"
+		rest := l.afterAddress(host)
 		addresses := dns.addresses(ctx, host)
 		for _, address := range addresses {
 			lines = append(lines, address+rest)
@@ -81,6 +81,11 @@ func (l Link) WriteHosts(ctx context.Context, dns DNS, hosts Hosts) error {
 		_, err = f.WriteString(now)
 	}
 	return errors.Join(err, f.Close())
+}
+
+// afterAddress is the rest of a host's line in the hosts file.
+func (l Link) afterAddress(host string) string {
+	return "\t" + strings.Join(l.Aliases[host], " ") + "\n"
 }
 
 func forwardLocal(ctx context.Context, port, to string) error {

@@ -4,10 +4,13 @@ package service
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"github.com/steading-dev/steading/agent/volumes"
 )
@@ -53,7 +56,20 @@ func (p Plan) Run(ctx context.Context, pod Pod) (missing []string, _ error) {
 	if err := pod.DNS.Await(ctx, p.Wait, pod.Log); err != nil {
 		return nil, err
 	}
-	return nil, p.Link.WriteHosts(ctx, pod.DNS, pod.Hosts)
+	return nil, p.awaitAliases(ctx, pod)
+}
+
+// awaitAliases writes the hosts file until it has the aliases of all awaited services. A busy DNS server may leave a question unanswered.
+func (p Plan) awaitAliases(ctx context.Context, pod Pod) error {
+	var failure error
+	err := until(ctx, func() bool {
+		failure = p.Link.WriteHosts(ctx, pod.DNS, pod.Hosts)
+		written, _ := os.ReadFile(pod.Hosts.Own) // There is none without aliases.
+		return failure != nil || !slices.ContainsFunc(p.Wait, func(w Wait) bool {
+			return len(p.Link.Aliases[w.Host]) > 0 && !strings.Contains(string(written), p.Link.afterAddress(w.Host))
+		})
+	})
+	return errors.Join(failure, err)
 }
 
 func holds(file, text string) bool {

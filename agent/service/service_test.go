@@ -79,6 +79,17 @@ func TestAliasesFollowTheirServiceAndOutlastItsAbsence(t *testing.T) {
 	}
 }
 
+func TestAServiceStartsWithTheAliasesOfWhatItAwaited(t *testing.T) {
+	z, answers := zone{names: map[string]string{}}, []string{"10.0.0.1", "", "10.0.0.1"}
+	z.asked = func(name string) { z.names[name], answers = answers[0], answers[1:] }
+	pod := Pod{DNS: DNS{Resolver: z}, Log: io.Discard, Hosts: Hosts{Kubelet: os.DevNull, Own: filepath.Join(t.TempDir(), "hosts")}}
+	_, err := Plan{Wait: []Wait{{Host: "db"}}, Link: Link{Aliases: map[string][]string{"db": {"root_db"}}}}.Run(t.Context(), pod)
+	check(t, err)
+	if got, err := os.ReadFile(pod.Hosts.Own); !strings.Contains(string(got), "10.0.0.1\troot_db\n") {
+		t.Errorf("the hosts file has %q, %v", got, err)
+	}
+}
+
 func TestALocalPortCarriesBothHalves(t *testing.T) {
 	server, err := net.Listen("tcp", "127.0.0.1:0")
 	check(t, err)

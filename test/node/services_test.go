@@ -128,7 +128,8 @@ func servicesStartInOrder(t *testing.T) {
 		s.wantOneRun()
 		restarts, err := kubectlIn(t, s.e, "get", "pods", "-o", "jsonpath={..restartCount}").Output()
 		if err != nil || strings.Trim(string(restarts), "0 ") != "" {
-			t.Errorf("restarts: %s, %v", restarts, err)
+			logs, _ := kubectlIn(t, s.e, "logs", "--previous", "--all-containers", "--prefix", "--ignore-errors", "-l", names.LabelService).Output()
+			t.Errorf("restarts: %s, %v\n%s", restarts, err, logs)
 		}
 	}
 	wantInOrder()
