@@ -60,7 +60,7 @@ func answerOfCheck(pod *corev1.Pod, events []Event) string {
 	return ""
 }
 
-func (p Part) isPendingPod() bool { return p.Kind == "Pod" && p.Reason == string(corev1.PodPending) }
+func (p *Part) isPendingPod() bool { return p.Kind == "Pod" && p.Reason == string(corev1.PodPending) }
 
 // stepOf names the slow step that a pending pod is in, or returns "". The events come latest first.
 func stepOf(pod *corev1.Pod, events []Event) string {
