@@ -22,7 +22,7 @@ import (
 
 // busyApp fills its home with $1 folders of $2 files of $3 bytes, and then keeps writing a log.
 const busyApp = `cd; for folder in $(seq $1); do
-  mkdir $folder; head -c $(($2 * $3)) /dev/urandom | split -b $3 - $folder/
+  mkdir -p $folder; for file in $(seq $2); do head -c $3 /dev/urandom >$folder/$file; done
 done; sync; touch /dev/shm/filled; while sleep 0.1; do date >>log; done`
 
 // measurePause exports an app on the real node for the first time. It returns nil where no node can run.
@@ -60,8 +60,8 @@ func (o backupsOptions) measurePause(ctx context.Context) (*figures.Pause, error
 			return done(), err
 		})
 	}
-	if err := run(e, func() bool { return harness.Ready(e) }); err != nil {
-		return nil, fmt.Errorf("the app does not start: %w: %s", err, e.Status.Message)
+	if err := run(e, func() bool { return harness.Ready(e) || e.Status.Phase == steading.EnvironmentFailed }); err != nil || !harness.Ready(e) {
+		return nil, errors.Join(err, fmt.Errorf("the app does not start: %s", e.Status.Message))
 	}
 	export, began := backups.NewExport("first", e), time.Now()
 	var copied time.Duration
