@@ -112,7 +112,7 @@ func (b *Backups) details(t *strings.Builder) {
 		return
 	}
 	t.WriteString("\n## Backups\n")
-	b.circumstances(t, fmt.Sprintf("%d pairs", b.Pairs))
+	b.circumstances(t, fmt.Sprintf("%d, each a pair", b.Pairs))
 	if r := b.Restic; r != nil {
 		fmt.Fprintf(t, "\nA file that changes in place is copied whole. After a change to 1%% of one with %d MiB, the ratio to restic is\n%s for time, and %s for bytes.\n",
 			r.LargeMiB, r.Large.times(), r.Large.sizes())
