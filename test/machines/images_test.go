@@ -7,8 +7,11 @@ import (
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	enginev1 "github.com/steading-dev/steading/apis/engine/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/harness"
 )
@@ -129,9 +132,11 @@ func testSetup(t *testing.T) {
 	inside(t, e, "touch ~/go")
 	powered(t, e, steading.PowerRunning)
 	turn(t, e, steading.PowerStopped)
-	change(t, e, func(s *settings) {
-		s.Runtime.Setup[1].Command[2], s.State = "echo -n ,changed >>~/runs", steading.StateRunning
-	})
-	powered(t, e, steading.PowerRunning)
+	const changed = "echo -n ,changed >>~/runs"
+	change(t, e, func(s *settings) { s.Runtime.Setup[1].Command[2] = changed })
+	// A start does not wait for admission, so it could still run the earlier steps.
+	w := &enginev1.Workload{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: workloadOf(e)}}
+	until(t, w, "the change is admitted", func() bool { return (*w.Spec.ForProvider.Environment.Setup)[1].Command[2] == changed })
+	turn(t, e, steading.PowerRunning)
 	equal(t, "the runs", inside(t, e, "cat ~/runs"), "once,each,changed")
 }
