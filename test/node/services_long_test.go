@@ -20,6 +20,7 @@ import (
 func TestServices(t *testing.T) { //nolint:tparallel // Other tests change the settings that it needs.
 	for name, test := range map[string]func(*testing.T){
 		"backups": servicesAreBackedUp, "failures": servicesRollBack, "runtime": servicesBesideARuntime, "source": servicesServeTheClone,
+		"hours": servicesKeepHours,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -79,6 +80,24 @@ func servicesRollBack(t *testing.T) {
 	s.wantOneRun()
 	harness.Change(t, &suite, s.e, func(e *steading.Environment) { e.Spec.StopAfterIdle = "20s" })
 	suite.WaitFor(t, s.e, "idle", stoppedAsIdle)
+}
+
+// servicesKeepHours stop when a window ends, and come back in order with their data when the next begins.
+func servicesKeepHours(t *testing.T) {
+	s := newShop(t, "stackhours")
+	s.wantInOrder()
+	const pods = "jsonpath={.items[*].metadata.uid}"
+	before, err := kubectlIn(t, s.e, "get", "pods", "--field-selector=status.phase=Running", "-o", pods).Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	takeABreak(t, s.e)
+	suite.WaitFor(t, s.e, "outside its hours", func(e *steading.Environment) bool { return e.Status.Power != steading.PowerRunning })
+	s.wantInOrder()
+	after, err := kubectlIn(t, s.e, "get", "pods", "--field-selector=status.phase=Running", "-o", pods).Output()
+	if err != nil || slices.ContainsFunc(strings.Fields(string(after)), func(pod string) bool { return strings.Contains(string(before), pod) }) {
+		t.Errorf("pods ran outside the hours: %s before, %s after, %v", before, after, err)
+	}
 }
 
 // servicesBesideARuntime share a volume with it, and answer on its localhost.

@@ -119,25 +119,27 @@ func (s shop) wantOneRun() {
 	}
 }
 
+// wantInOrder waits until the shop runs, and expects that no service has crashed by starting too early.
+func (s shop) wantInOrder() {
+	s.t.Helper()
+	s.await(steading.PowerRunning)
+	s.wantOneRun()
+	restarts, err := kubectlIn(s.t, s.e, "get", "pods", "-o", "jsonpath={..restartCount}").Output()
+	if err != nil || strings.Trim(string(restarts), "0 ") != "" {
+		logs, _ := kubectlIn(s.t, s.e, "logs", "--previous", "--all-containers", "--prefix", "--ignore-errors", "-l", names.LabelService).Output()
+		s.t.Errorf("restarts: %s, %v\n%s", restarts, err, logs)
+	}
+}
+
 // servicesStartInOrder, also after a stop, which keeps their data and runs no migration again.
 func servicesStartInOrder(t *testing.T) {
 	s := newShop(t, "stack")
-	wantInOrder := func() {
-		t.Helper()
-		s.await(steading.PowerRunning)
-		s.wantOneRun()
-		restarts, err := kubectlIn(t, s.e, "get", "pods", "-o", "jsonpath={..restartCount}").Output()
-		if err != nil || strings.Trim(string(restarts), "0 ") != "" {
-			logs, _ := kubectlIn(t, s.e, "logs", "--previous", "--all-containers", "--prefix", "--ignore-errors", "-l", names.LabelService).Output()
-			t.Errorf("restarts: %s, %v\n%s", restarts, err, logs)
-		}
-	}
-	wantInOrder()
+	s.wantInOrder()
 	if status, err := s.run("worker", "cat", "/proc/1/status"); !strings.Contains(status, "Uid:\t999\t") {
 		t.Errorf("the worker does not run as postgres: %s, %v", status, err)
 	}
 	harness.Change(t, &suite, s.e, func(e *steading.Environment) { e.Spec.State = steading.StateStopped })
 	s.await(steading.PowerStopped)
 	harness.Change(t, &suite, s.e, func(e *steading.Environment) { e.Spec.State = steading.StateRunning })
-	wantInOrder()
+	s.wantInOrder()
 }
