@@ -5,10 +5,17 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/client-go/kubernetes"
+	watchtools "k8s.io/client-go/tools/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -26,13 +33,20 @@ func (o gateOptions) measureWakes(ctx context.Context, g *figures.Gate) error {
 		say("wakes are not measured: %v", err)
 		return nil
 	}
-	p, err := platform.Start(ctx, platform.Options{Name: "wake", Node: local.NodeContainerd, Addresses: true, Progress: progress})
+	p, err := platform.Start(ctx, platform.Options{
+		Name: "wake", Node: local.NodeContainerd, Addresses: true, Progress: progress,
+		// The environment stops and starts twice a minute. Crossplane's circuit breaker would take that for a composite that never settles.
+		CrossplaneArgs: []string{"--circuit-breaker-burst=10000"},
+	})
 	if err != nil {
 		return err
 	}
 	defer p.Stop() //nolint:errcheck // What is left ends with the process.
 	s := &sleeper{env: harness.Environment(imagesTenant, "sleeper")}
 	if s.admin, err = harness.Client(p.Plane.Config()); err != nil {
+		return err
+	}
+	if s.cluster, err = kubernetes.NewForConfig(p.Plane.Config()); err != nil {
 		return err
 	}
 	if err := s.create(ctx, p.Registry); err != nil {
@@ -45,11 +59,12 @@ func (o gateOptions) measureWakes(ctx context.Context, g *figures.Gate) error {
 			if err := s.sleep(ctx); err != nil {
 				return err
 			}
-			began := time.Now()
-			if err := rouse(ctx); err != nil {
+			whole, kubelet, err := s.time(ctx, rouse)
+			if err != nil {
 				return err
 			}
-			took[i] = append(took[i], time.Since(began))
+			say("%s, of which the pod took %s", whole.Round(time.Millisecond), kubelet.Round(time.Millisecond))
+			took[i] = append(took[i], whole-kubelet)
 			if err := s.await(ctx, steading.PowerRunning); err != nil {
 				return err
 			}
@@ -62,7 +77,8 @@ func (o gateOptions) measureWakes(ctx context.Context, g *figures.Gate) error {
 // A sleeper is a web server that is soon idle, and that a request wakes.
 type sleeper struct {
 	realNode
-	env *steading.Environment
+	cluster kubernetes.Interface
+	env     *steading.Environment
 }
 
 func (s *sleeper) create(ctx context.Context, registry *local.Registry) error {
@@ -91,6 +107,39 @@ func (s *sleeper) await(ctx context.Context, power steading.Power) error {
 		return fmt.Errorf("the environment is not %s: %s: %w", power, harness.Describe(s.env), err)
 	}
 	return nil
+}
+
+// time returns how long a way to rouse the sleeper takes, and how much of that lies between the pod's creation and its readiness.
+// That part is the kubelet's. It is the same work for both ways, and varies by more than a wake may add.
+func (s *sleeper) time(ctx context.Context, rouse func(context.Context) error) (whole, kubelet time.Duration, err error) {
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
+	defer cancel()
+	pods, err := s.cluster.CoreV1().Pods(s.env.Status.Namespace).Watch(ctx, metav1.ListOptions{})
+	if err != nil {
+		return 0, 0, err
+	}
+	var watching errgroup.Group
+	watching.Go(func() error {
+		var created time.Time
+		_, err := watchtools.UntilWithoutRetry(ctx, pods, func(e watch.Event) (bool, error) {
+			if created.IsZero() {
+				created = time.Now()
+			}
+			pod, ok := e.Object.(*corev1.Pod)
+			return ok && slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+				return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
+			}), nil
+		})
+		kubelet = time.Since(created)
+		return err
+	})
+	began := time.Now()
+	if err := rouse(ctx); err != nil {
+		return 0, 0, err
+	}
+	whole = time.Since(began)
+	err = watching.Wait()
+	return whole, kubelet, err
 }
 
 func (s *sleeper) keepAwake(ctx context.Context, until string) error {

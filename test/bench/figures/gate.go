@@ -26,6 +26,7 @@ type Gate struct {
 	MiB   float64 `json:"mib"`
 	Hosts int     `json:"hosts"`
 	// Wake is from a request to an idle environment to its answer, on a real node. Outside is a start until the claim is ready.
+	// Both are without the time from the pod's creation to its readiness.
 	Wake  *Latency `json:"wake,omitempty"`
 	Wakes int      `json:"wakes,omitempty"`
 }
@@ -42,7 +43,8 @@ func (g *Gate) goals(t *strings.Builder) {
 	row(t, fmt.Sprintf("gate: memory with %d hosts", g.Hosts), "< 64 MiB", fmt.Sprintf("%.0f MiB", g.MiB), g.MiB < goalGateMiB)
 	if w := g.Wake; w != nil {
 		row(t, "real node, p50: added to a start by a wake", "< 1 s",
-			fmt.Sprintf("%s (%s against %s)", seconds(w.Added.P50), seconds(w.Platform.P50), seconds(w.Outside.P50)), w.Added.P50 < goalWakeAdded)
+			fmt.Sprintf("%s (%s against %s without the pod's own start; p95 %s)", seconds(w.Added.P50), seconds(w.Platform.P50), seconds(w.Outside.P50), seconds(w.Added.P95)),
+			w.Added.P50 < goalWakeAdded)
 	}
 }
 
