@@ -152,19 +152,9 @@ test-previews: ## Test environments for pull requests with Argo CD, Gitea and a 
 	$(GO) test -count=1 -timeout 60m -tags long,node -run TestEachPullRequest $(TESTFLAGS) ./test/argocd
 
 .PHONY: test-long
-test-long: tools ## Run the long tests: every seed of faults, real Argo CD, upgrades, and mutants.
-	$(GO) test -count=1 -timeout 80m -tags long $(TESTFLAGS) ./...
-	$(GO) test -timeout 120m -tags 'node long' -count=1 ./test/node
-	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestThroughTheProvider ./test/process
-	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestUpdatesOnAMachine ./test/machines
-	@$(RUN_TESTS) upgrade $(TESTFLAGS) -rollback
-	@$(RUN_TESTS) upgrade $(TESTFLAGS) -first
-	$(GO) test -timeout 60m -tags 'node long' -count=1 ./providers/backup/recipe/servers
-	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestPage ./test/kubectl/scale
-	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestWithDocker ./kubectl/build
-	$(GO) test -timeout 60m -tags 'node long' -count=1 -run TestTheTutorial ./test/firsthour
-	$(MAKE) test-previews test-release lint-workflows
-	$(GO) run ./test/mutants/cmd
+test-long: tools ## Run the long tests: every seed of faults, real Argo CD, upgrades, a release, and mutants. Needs root on Debian 12.
+	@$(RUN_TESTS) long $(TESTFLAGS)
+	$(if $(ONLY),,$(MAKE) lint-workflows mutants)
 
 # Which mutants to hunt, as a regular expression.
 MUTANTS ?=

@@ -44,7 +44,7 @@ func (r *run) goTest(ctx context.Context, root string, s Suite, more ...string) 
 	if s.Tags != "" {
 		args = append(args, "-tags="+s.Tags)
 	}
-	cmd := exec.CommandContext(ctx, r.Go, slices.Concat(args, []string{"./" + s.Dir}, r.Flags, more)...) //nolint:gosec // The user's own flags.
+	cmd := exec.CommandContext(ctx, r.Go, slices.Concat(args, []string{"./" + s.Dir}, s.Flags, r.Flags, more)...) //nolint:gosec // The user's own flags.
 	cmd.Dir = root
 	cmd.Env = append(cmd.Environ(), CloneVariable+"="+r.Root)
 	// The go command does not pass signals on to the test, so the whole group gets them.

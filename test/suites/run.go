@@ -29,6 +29,8 @@ type Suite struct {
 	Dir string
 	// Tags to build with, separated by commas.
 	Tags string
+	// Flags for go test that belong to the suite. Unlike those of [Options] they leave it a record of its own.
+	Flags []string
 	// Timeout of all its tests together. Zero is none.
 	Timeout time.Duration
 	// OwnTestsOnly leaves the test files of other packages out of the suite's copy of the tree.
@@ -36,6 +38,9 @@ type Suite struct {
 	// SystemPrograms count as inputs. Those that a test function finds by PATH need not be named.
 	SystemPrograms []string
 }
+
+// String is the folder with the flags, since one package may be several suites.
+func (s Suite) String() string { return strings.Join(append([]string{s.Dir}, s.Flags...), " ") }
 
 // Options of a run.
 type Options struct {
@@ -107,7 +112,7 @@ func Run(ctx context.Context, o Options, suites []Suite) (Counts, error) {
 func (r *run) plan(suites []Suite) (jobs []job) {
 	for _, s := range suites {
 		files := r.tree.visibleTo(s)
-		name := strings.ReplaceAll(s.Dir, "/", "-") + "-" + hash(recordFormat, s.Dir, s.Tags, strconv.FormatBool(s.OwnTestsOnly), hash(s.SystemPrograms...))[:8]
+		name := strings.ReplaceAll(s.Dir, "/", "-") + "-" + hash(recordFormat, s.String(), s.Tags, strconv.FormatBool(s.OwnTestsOnly), hash(s.SystemPrograms...))[:8]
 		j := job{
 			Suite: s, records: records(filepath.Join(r.Cache, "suites", name)),
 			now: state{files: files, folders: files.folders(), settings: r.settings, programs: &r.programs},
@@ -124,7 +129,7 @@ func (r *run) plan(suites []Suite) (jobs []job) {
 		case len(changes) > 0:
 			j.why = "changed: " + strings.Join(changes, ", ")
 		default:
-			r.printf("skip  %s: passed at %s with the same %d inputs\n", s.Dir, pass.Time.Format("2006-01-02 15:04"), len(pass.Inputs))
+			r.printf("skip  %s: passed at %s with the same %d inputs\n", s, pass.Time.Format("2006-01-02 15:04"), len(pass.Inputs))
 			r.total.Skipped += pass.Tests
 			continue
 		}
@@ -164,7 +169,7 @@ func (r *run) runOne(ctx context.Context, j job) {
 	if ctx.Err() != nil {
 		return
 	}
-	r.printf("run   %s: %s\n", j.Dir, j.why)
+	r.printf("run   %s: %s\n", j.Suite, j.why)
 	began := time.Now()
 	var res result
 	var err error
@@ -186,13 +191,13 @@ func (r *run) runOne(ctx context.Context, j job) {
 	if err != nil {
 		note = "; not recorded: " + err.Error()
 	}
-	r.printf("%s%-5s %s: %s in %s%s\n", res.explanation(), verdict, j.Dir, res.Counts, time.Since(began).Round(100*time.Millisecond), note)
+	r.printf("%s%-5s %s: %s in %s%s\n", res.explanation(), verdict, j.Suite, res.Counts, time.Since(began).Round(100*time.Millisecond), note)
 
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.total = Counts{r.total.Passed + res.Passed, r.total.Failed + res.Failed, r.total.Skipped + res.Skipped}
 	if res.Failed > 0 {
-		r.failed = append(r.failed, j.Dir)
+		r.failed = append(r.failed, j.String())
 	}
 }
 

@@ -57,8 +57,10 @@ func group(ctx context.Context, goCommand, name string) ([]suites.Suite, error) 
 		}, nil
 	case "page":
 		return []suites.Suite{{Dir: "test/page", Tags: "node", Timeout: timeout, OwnTestsOnly: true, SystemPrograms: []string{"/usr/lib/chromium/chromium"}}}, nil
+	case "long":
+		return long(), nil
 	default:
-		return nil, fmt.Errorf("there is no group %q: name unit, suites, node, firsthour, engine, process, recipes, git, page or upgrade", name)
+		return nil, fmt.Errorf("there is no group %q: name unit, suites, node, firsthour, engine, process, recipes, git, page, upgrade or long", name)
 	}
 }
 
