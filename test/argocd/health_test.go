@@ -149,6 +149,18 @@ func TestHealthOfEnvironments(t *testing.T) {
 			[]edit{field("Stopped", "spec", "state"), field("Stopped", "status", "power")},
 			health{healthy, "Running"},
 		},
+		"its port is still silent": {
+			[]edit{says("Listening", "False", "NotListening", "nothing listens on port 3000")},
+			health{healthy, "Running: nothing listens on port 3000"},
+		},
+		"some files are not kept": {
+			[]edit{says("DataKept", "False", "NotKept", "files in /root do not outlive a stop")},
+			health{healthy, "Running: files in /root do not outlive a stop"},
+		},
+		"its ready check never passed": {
+			[]edit{waits, says("Deployed", "False", "CheckFailing", "it does not pass"), field("Failed", "status", "phase")},
+			health{degraded, "it does not pass"},
+		},
 		"not exposed though asked for": {
 			[]edit{says("Exposed", "False", "HostTaken", "another has the name")},
 			health{healthy, "Running: another has the name"},

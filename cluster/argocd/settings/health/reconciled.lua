@@ -7,11 +7,14 @@ local waiting = {
   PendingDecision = true, WaitingForPlacement = true, WaitingForBoundary = true, WaitingForDependents = true, WaitingForQueue = true,
   TenantNotReady = true, Restoring = true, Working = true,
   NotAdmitted = true, RollingOut = true, Exposing = true, Issuing = true, NotExposed = true, DefinitionsNotReady = true,
-  CredentialPending = true, Expired = true, Pulling = true, Updating = true,
+  CredentialPending = true, Expired = true, Pulling = true, Updating = true, SettingUp = true, Exporting = true,
 }
 
 -- These do not hold readiness back. What is wrong there is said, and no more.
-local aside = { BackedUp = true, Exposed = true, GateReady = true, CertificateReady = true, Guarded = true, Responsive = true, VariablesCurrent = true, RepositoryCurrent = true, Updated = true }
+local aside = {
+  BackedUp = true, Exposed = true, GateReady = true, CertificateReady = true, Guarded = true, Responsive = true,
+  VariablesCurrent = true, RepositoryCurrent = true, Updated = true, Listening = true, DataKept = true,
+}
 -- These are looked at by themselves, and a pause is no fault.
 local apart = { Paused = true, Synced = true, Ready = true, DeletionBlocked = true }
 
@@ -22,12 +25,13 @@ for _, c in ipairs(status.conditions or {}) do
 end
 local synced, ready = conditions.Synced, conditions.Ready
 
--- A pod without a node is waited for until its release fails.
+-- A pod without a node, and a ready check that does not pass, are waited for until the release fails.
 local state = (status.atProvider or {}).state
 waiting.Unschedulable = spec.type == "runtime" and status.phase ~= "Failed" or state == "RollingOut" or state == "Deploying"
 for _, c in ipairs(status.components or {}) do
   waiting.Unschedulable = waiting.Unschedulable and c.state ~= "Failed"
 end
+waiting.CheckFailing = waiting.Unschedulable
 
 local function is(code, ...)
   local words = {}
