@@ -57,11 +57,12 @@ func readSettings(ctx context.Context, o Options) (map[string]string, error) {
 }
 
 // prebuiltTools returns the folders of downloaded tools, whose names follow from their checksums. A platform prefers them to
-// compiled ones. Those need not count: they follow from the version of Go and from files of the tree.
+// compiled ones. Those need not count: they follow from the version of Go and from files of the tree. Nor does Gitea, which
+// has one source, and which a long suite installs in the middle of a run.
 func prebuiltTools(cache string) (folders []string) {
 	entries, _ := os.ReadDir(filepath.Join(cache, "tools")) // Without the folder there are none.
 	for _, e := range entries {
-		if e.IsDir() && !strings.Contains(e.Name(), "-build-") && path.Ext(e.Name()) != ".partial" {
+		if e.IsDir() && !strings.Contains(e.Name(), "-build-") && !strings.HasPrefix(e.Name(), "gitea-") && path.Ext(e.Name()) != ".partial" {
 			folders = append(folders, e.Name())
 		}
 	}

@@ -162,6 +162,7 @@ func TestASuiteRunsAgainWhenAnInputChanges(t *testing.T) {
 		})
 	}
 	write(t, m.dir, "cache/tools/argocd-build-1/argocd", "")
+	write(t, m.dir, "cache/tools/gitea-conda-1/gitea", "")
 	m.run(t, "", skipped, "\n0 passed, 0 failed, 2 skipped")
 	write(t, m.dir, "cache/tools/kubernetes-release-2/kube-apiserver", "")
 	write(t, m.dir, "bin/tiny-program", "")
