@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -82,22 +83,23 @@ func servicesRollBack(t *testing.T) {
 	suite.WaitFor(t, s.e, "idle", stoppedAsIdle)
 }
 
-// servicesKeepHours stop when a window ends, and come back in order with their data when the next begins.
+// servicesKeepHours stop outside their hours, and come back in order with their data when these begin.
 func servicesKeepHours(t *testing.T) {
 	s := newShop(t, "stackhours")
 	s.wantInOrder()
-	const pods = "jsonpath={.items[*].metadata.uid}"
-	before, err := kubectlIn(t, s.e, "get", "pods", "--field-selector=status.phase=Running", "-o", pods).Output()
-	if err != nil {
-		t.Fatal(err)
+	hoursBeginIn := func(d time.Duration) {
+		t.Helper()
+		daily := steading.Window{Start: time.Now().UTC().Add(d).Format("4 15 * * *"), DurationSeconds: 3600}
+		harness.Change(t, &suite, s.e, func(e *steading.Environment) { e.Spec.Hours = []steading.Window{daily} })
 	}
-	takeABreak(t, s.e)
-	suite.WaitFor(t, s.e, "outside its hours", func(e *steading.Environment) bool { return e.Status.Power != steading.PowerRunning })
+	hoursBeginIn(12 * time.Hour)
+	s.await(steading.PowerStopped)
+	running, err := kubectlIn(t, s.e, "get", "pods", "--field-selector=status.phase=Running", "-o", "name").Output()
+	if err != nil || len(running) > 0 || !s.e.Status.Schedule.Is(steading.ScheduleOutsideHours) {
+		t.Errorf("the schedule is %+v, and these pods run: %s, %v", s.e.Status.Schedule, running, err)
+	}
+	hoursBeginIn(70 * time.Second)
 	s.wantInOrder()
-	after, err := kubectlIn(t, s.e, "get", "pods", "--field-selector=status.phase=Running", "-o", pods).Output()
-	if err != nil || slices.ContainsFunc(strings.Fields(string(after)), func(pod string) bool { return strings.Contains(string(before), pod) }) {
-		t.Errorf("pods ran outside the hours: %s before, %s after, %v", before, after, err)
-	}
 }
 
 // servicesBesideARuntime share a volume with it, and answer on its localhost.

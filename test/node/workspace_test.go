@@ -100,9 +100,10 @@ func failedChangesRollBack(t *testing.T, e *steading.Environment) {
 	wantPage(t, e, " 1000 ")
 }
 
-// takeABreak sets hours that end in 20 seconds, and begin again at a full minute, 30 to 90 seconds after that.
-func takeABreak(t *testing.T, e *steading.Environment) {
-	t.Helper()
+func hoursEndAndBegin(t *testing.T, e *steading.Environment) {
+	suite.Create(t, e)
+	suite.WaitFor(t, e, "ready", harness.Ready)
+	// A window that ends in 20 seconds, and one that begins at a full minute, 30 to 90 seconds after that.
 	now := time.Now().UTC()
 	opened, opens := now.Add(-time.Hour).Truncate(time.Minute), now.Add(110*time.Second)
 	harness.Change(t, &suite, e, func(e *steading.Environment) {
@@ -110,12 +111,6 @@ func takeABreak(t *testing.T, e *steading.Environment) {
 			{Start: opened.Format("4 15 * * *"), DurationSeconds: int32(now.Sub(opened).Seconds()) + 20}, {Start: opens.Format("4 15 * * *"), DurationSeconds: 3600},
 		}
 	})
-}
-
-func hoursEndAndBegin(t *testing.T, e *steading.Environment) {
-	suite.Create(t, e)
-	suite.WaitFor(t, e, "ready", harness.Ready)
-	takeABreak(t, e)
 	suite.WaitFor(t, e, "stopped", func(e *steading.Environment) bool { return harness.Ready(e) && e.Status.Power == steading.PowerStopped })
 	// More often than WaitFor, so that a short drop of Ready is seen.
 	err := wait.PollUntilContextTimeout(t.Context(), 100*time.Millisecond, harness.Within, true, func(ctx context.Context) (bool, error) {
