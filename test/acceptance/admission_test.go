@@ -138,21 +138,19 @@ func TestRoomForOne(t *testing.T) {
 		rooms[tenant] = of(tenant)
 		rooms[tenant].prepare(t, tenant)
 	}
+	// Rooms and disturbances take turns. Their numbers have no common divisor, so that every pair comes up.
+	tenants := slices.Sorted(maps.Keys(rooms))
 	for round := range rounds {
-		d, in := disturbances[round%len(disturbances)], rooms
-		if !everyRoom {
-			tenant := slices.Sorted(maps.Keys(rooms))[round%len(rooms)]
-			in = map[string]scarcity{tenant: rooms[tenant]}
-		}
-		t.Run(fmt.Sprintf("%d %s", round, d.name), func(t *testing.T) { d.round(t, round, in) })
+		d, tenant := disturbances[round%len(disturbances)], tenants[round%len(tenants)]
+		t.Run(fmt.Sprintf("%d %s", round, d.name), func(t *testing.T) { d.round(t, round, tenant, rooms[tenant]) })
 	}
 	for _, s := range rooms {
 		s.putAway(t)
 	}
 }
 
-// round in which the rivals for each of the rooms are created at once.
-func (d disturbance) round(t *testing.T, round int, rooms map[string]scarcity) {
+// round in which the rivals for a tenant's room are created at once.
+func (d disturbance) round(t *testing.T, round int, tenant string, s scarcity) {
 	t.Helper()
 	t.Log(d.reason)
 	if d.standby != nil {
@@ -163,15 +161,10 @@ func (d disturbance) round(t *testing.T, round int, rooms map[string]scarcity) {
 	}
 	var wg sync.WaitGroup
 	wg.Go(func() { d.meanwhile(t) })
-	rivals := map[string][]*steading.Environment{}
-	for tenant, s := range rooms {
-		rivals[tenant] = s.compete(t, tenant, round)
-	}
+	es := s.compete(t, tenant, round)
 	wg.Wait()
-	for tenant, s := range rooms {
-		s.wantOne(t, tenant, rivals[tenant])
-	}
-	clearField(t, slices.Concat(slices.Collect(maps.Values(rivals))...))
+	s.wantOne(t, tenant, es)
+	clearField(t, es)
 }
 
 // takesOver is how long a provider that does not lead may take to notice that nobody does, with room to spare.

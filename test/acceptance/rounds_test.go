@@ -2,9 +2,5 @@
 
 package acceptance
 
-const (
-	// rounds of [TestRoomForOne].
-	rounds = 5
-	// everyRoom is competed for in each round. Else they take turns.
-	everyRoom = false
-)
+// rounds of [TestRoomForOne].
+const rounds = 5
