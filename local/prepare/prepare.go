@@ -27,6 +27,9 @@ var ours = []string{
 // withContainers are the tools of a platform with a real node.
 var withContainers = slices.Concat(toolchain.AllTools, toolchain.NodeTools, []toolchain.Tool{toolchain.S3})
 
+// forTests are the tools of make test. A suite that compiled one itself would wait for it in silence, starved by other suites.
+var forTests = slices.Concat(toolchain.AllTools, []toolchain.Tool{toolchain.Crank, toolchain.S3, toolchain.ArgoCDHealth})
+
 // Main runs the command, and exits if it fails.
 func Main() {
 	if err := run(); err != nil {
@@ -52,8 +55,7 @@ func run() error {
 	case "up kwok":
 		return prepareUp(ctx, progress, toolchain.AllTools)
 	case "tests":
-		tools := slices.Concat(toolchain.AllTools, []toolchain.Tool{toolchain.Crank, toolchain.S3})
-		_, err := toolchain.Get(ctx, toolchain.Options{Progress: progress}, tools...)
+		_, err := toolchain.Get(ctx, toolchain.Options{Progress: progress}, forTests...)
 		return err
 	default:
 		return errors.New("say what to prepare: tests, or up NODE; NODE is auto, containerd or kwok")

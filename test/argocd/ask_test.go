@@ -2,6 +2,7 @@ package argocd
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"os"
 	"os/exec"
@@ -70,9 +71,7 @@ func settings(t *testing.T) map[string]string {
 
 // runner is the program that asks Argo CD's code. It is built once.
 var runner = sync.OnceValues(func() (string, error) {
-	ctx, cancel := buildTimeout()
-	defer cancel()
-	tools, err := local.BuildTools(ctx, nil, local.ArgoCDHealth)
+	tools, err := local.BuildTools(context.Background(), nil, local.ArgoCDHealth)
 	if err != nil {
 		return "", err
 	}

@@ -1,12 +1,10 @@
 package argocd
 
 import (
-	"context"
 	"os"
 	"path/filepath"
 	"slices"
 	"testing"
-	"time"
 
 	xpextensionsv1 "github.com/crossplane/crossplane/apis/v2/apiextensions/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -16,10 +14,6 @@ import (
 
 	"github.com/steading-dev/steading/local"
 )
-
-func buildTimeout() (context.Context, context.CancelFunc) {
-	return context.WithTimeout(context.Background(), 20*time.Minute)
-}
 
 // TestEveryKindHasHealth: every kind that we define, and every one of Crossplane's that brings ours, has a check under its
 // very name, for only such a kind counts when its object is missing, or is not looked at.
