@@ -115,8 +115,9 @@ func (h *Systemd) boot(ctx context.Context, image string) error {
 	if err := h.writeKeys(); err != nil {
 		return err
 	}
-	// KVM is left out, since it is often missing or broken where tests run.
-	err = s.Supervisor.Start(ctx, local.Component{Name: "qemu", Path: qemuProgram, Dir: image, Args: []string{
+	// KVM is left out, since it is often missing or broken where tests run. An emulated machine with only its share of
+	// a busy processor misses the deadlines that the provider gives a real one.
+	err = s.Supervisor.Start(ctx, local.Component{Name: "qemu", Path: qemuProgram, Dir: image, Urgent: true, Args: []string{
 		"-accel", "tcg", "-cpu", "qemu64,+rdrand", "-m", "1024", "-nodefaults", "-display", "none", "-serial", "stdio",
 		"-kernel", "kernel", "-append", kernelArguments,
 		"-drive", "file=disk,format=raw,if=none,id=disk,snapshot=on", "-device", "nvme,drive=disk,serial=disk",
