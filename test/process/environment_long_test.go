@@ -43,7 +43,7 @@ func environment(t *testing.T) {
 	suite.Create(t, e)
 	suite.WaitFor(t, e, "ready", harness.Ready)
 	until(t, e, "listens", func() bool { return e.Status.GetCondition(steading.ConditionListening).Status == corev1.ConditionTrue })
-	contains(t, shell(t, "busybox ps"), "agent init 30 "+guest.Path)
+	contains(t, shell(t, "busybox ps"), "agent init 10 "+guest.Path)
 	direct := &http.Client{Transport: &http.Transport{DialContext: root.DialContext, DisableKeepAlives: true}}
 	await(t, "it answers at its address", func() bool {
 		resp, err := direct.Get("http://" + e.Status.Address + "/limits")
