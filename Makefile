@@ -60,11 +60,15 @@ load: ## Copy IMAGE, a file of docker save or a name in a registry, into the pla
 build: ## Compile everything.
 	$(GO) build ./...
 
+# The GetItems methods in these files import all types of Kubernetes, so package/build leaves them out of the plugin.
+NOT_IN_PLUGIN := $(addprefix apis/runtime/v1alpha1/zz_generated.,managedlist.go pculist.go)
+
 .PHONY: generate
 generate: ## Generate deep copies, CRDs, XRDs, the chart's floor, contexts' admission policies and the documents' tables from their sources.
 	rm -rf $(BUILD)/crds && mkdir -p $(BUILD)/crds $(PROVIDERS:%=package/provider-%/crds)
 	$(GO) tool -modfile=apis/generators.mod controller-gen object paths=./apis/...
 	for p in $(PROVIDERS); do $(GO) tool -modfile=apis/generators.mod angryjet generate-methodsets ./apis/$$p/...; done
+	for f in $(NOT_IN_PLUGIN); do { printf '//go:build !steading_plugin\n\n'; cat $$f; } >$(BUILD)/tagged && cp $(BUILD)/tagged $$f; done
 	$(GO) tool -modfile=apis/generators.mod controller-gen crd paths=./apis/v1alpha1 output:crd:dir=$(BUILD)/crds
 	rm -f $(PROVIDERS:%=package/provider-%/crds/*.yaml)
 	for p in $(PROVIDERS); do $(GO) tool -modfile=apis/generators.mod controller-gen crd paths=./apis/$$p/v1alpha1 output:crd:dir=package/provider-$$p/crds; done

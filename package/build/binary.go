@@ -6,8 +6,10 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 
 	v1 "github.com/google/go-containerregistry/pkg/v1"
@@ -28,8 +30,11 @@ func (o Options) binary(ctx context.Context, pkg string, p v1.Platform) ([]byte,
 	defer os.RemoveAll(dir) //nolint:errcheck // A temporary folder.
 	out := filepath.Join(dir, "binary")
 	// Unlike go build, go run caches the linked program. With -exec=cp it copies the program and does not run it.
-	args := append([]string{"run", "-exec=cp", "-trimpath", "-buildvcs=false", "-ldflags=-s -w"}, o.BuildFlags...)
-	cmd := exec.CommandContext(ctx, "go", append(args, pkg, out)...) //nolint:gosec // G204: a package of ours.
+	args := []string{"run", "-exec=cp", "-trimpath", "-buildvcs=false", "-ldflags=-s -w"}
+	if path.Base(pkg) == pluginName {
+		args = append(args, "-tags="+pluginTag)
+	}
+	cmd := exec.CommandContext(ctx, "go", slices.Concat(args, o.BuildFlags, []string{pkg, out})...) //nolint:gosec // G204: a package of ours.
 	cmd.Dir = o.RepoDir
 	cmd.Env = goEnvironment(cmd.Environ(), p)
 	if log, err := cmd.CombinedOutput(); err != nil {

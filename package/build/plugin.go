@@ -19,7 +19,11 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-const pluginName = "kubectl-steading"
+const (
+	pluginName = "kubectl-steading"
+	// pluginTag leaves out methods of apis that only providers call. Their imports would be a third of the plugin.
+	pluginTag = "steading_plugin"
+)
 
 // Plugin describes a release of kubectl steading.
 type Plugin struct {

@@ -31,6 +31,14 @@ func TestPluginArchiveRunsAndMatchesItsManifest(t *testing.T) {
 			t.Errorf("the manifest lacks %q: %v\n%s", want, err, manifest)
 		}
 	}
+	// A program has the names of its functions, and so of the packages that it links.
+	program, err := os.ReadFile(filepath.Join(dir, pluginName))
+	if err != nil || !bytes.Contains(program, []byte("k8s.io/client-go/rest.")) {
+		t.Fatalf("the program does not name its packages: %v", err)
+	}
+	if bytes.Contains(program, []byte("k8s.io/client-go/kubernetes/scheme.")) {
+		t.Errorf("the plugin links all types of Kubernetes: look for the import in go list -deps -tags %s", pluginTag)
+	}
 }
 
 func TestPluginRefusesBadOptions(t *testing.T) {
