@@ -46,7 +46,7 @@ func TestEveryJobRunsOnceThroughKills(t *testing.T) {
 	for i := range burstJobs {
 		w.queue(fmt.Sprintf("job-%d", i), "sleep: 1s\nlog: [working]\nresult: success\n")
 	}
-	suite.Create(t, pool)
+	w.fill(pool, peak)
 	w.killMeanwhile(burstKills)
 
 	w.wait("every job has run", func(context.Context) error {
@@ -233,6 +233,22 @@ func (w *runners) watchChildren() func() []string {
 		defer mu.Unlock()
 		return most
 	}
+}
+
+// fill creates the pool, and lets no runner fetch a job until the pool is full. On a busy machine the first runners would end before the
+// last ones begin.
+func (w *runners) fill(pool *steading.RunnerPool, peak func() []string) {
+	for _, route := range []forgejo.Route{forgejo.RouteFetchTask, forgejo.RouteFetchSingleTask} {
+		w.must(w.server.SetFault(forgejo.Fault{Route: route, Kind: forgejo.FaultUnavailable}))
+		defer w.server.UnsetFaults(route, forgejo.FaultUnavailable)
+	}
+	suite.Create(w.T, pool)
+	w.wait("the pool is full", func(context.Context) error {
+		if have := len(peak()); have < burstMax {
+			return fmt.Errorf("it has %d children: %s", have, w.progress())
+		}
+		return nil
+	})
 }
 
 // killMeanwhile kills the provider's pods and the master in turns, each after as many more jobs have run as the seed says.

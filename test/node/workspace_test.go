@@ -95,7 +95,10 @@ func failedChangesRollBack(t *testing.T, e *steading.Environment) {
 	harness.Change(t, &suite, e, func(e *steading.Environment) { e.Spec.Runtime.Home = nil })
 	suite.WaitFor(t, e, "ready again", harness.Ready)
 
-	harness.Change(t, &suite, e, func(e *steading.Environment) { e.Spec.Runtime.Command = []string{"sh", "-c", "exit 3"} })
+	// Without a check the change counts as ready if a busy kubelet needs more than five seconds to report the exit.
+	harness.Change(t, &suite, e, func(e *steading.Environment) {
+		e.Spec.Runtime.Command, e.Spec.Runtime.Ready = []string{"sh", "-c", "exit 3"}, &steading.ReadyCheck{Port: 3000}
+	})
 	suite.WaitFor(t, e, "rolled back", messageHas("was rolled back to version 12: ContainerCrashing"))
 	wantPage(t, e, " 1000 ")
 }
