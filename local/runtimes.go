@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -18,6 +19,9 @@ import (
 
 // healthyTimeout is how long Crossplane may take to install a package.
 const healthyTimeout = 4 * time.Minute
+
+// whileInstalling outlasts the writes with which Crossplane installs a revision. On a busy machine they win many times in a row.
+var whileInstalling = wait.Backoff{Duration: 100 * time.Millisecond, Jitter: 1, Steps: 600}
 
 // runtimes points package revisions at the local processes that replace their pods. With --package-runtime=External, Crossplane
 // expects somebody else to do that for each revision.
@@ -208,7 +212,7 @@ func (r *runtimes) connectOne(ctx context.Context, rev xppkgv1.PackageRevisionWi
 	if !ours {
 		return nil
 	}
-	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
+	err := retry.RetryOnConflict(whileInstalling, func() error {
 		if err := r.plane.client.Get(ctx, client.ObjectKeyFromObject(rev), rev); err != nil {
 			return err
 		}
