@@ -69,7 +69,11 @@ func (s *Suite) Run(m *testing.M, o platform.Options) int {
 		return 1
 	}
 	fmt.Printf("%6.1fs the platform takes claims\n", time.Since(started).Seconds())
-	return m.Run()
+	code := m.Run()
+	if code != 0 {
+		s.tellRestarts()
+	}
+	return code
 }
 
 // NoPolling returns provider flags that delay polls and deletion retries by an hour, so that tests depend on watches alone.

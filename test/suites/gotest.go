@@ -33,8 +33,12 @@ type result struct {
 	Counts
 	// started is whether a test began.
 	started bool
+	// shown is whether the output was printed as it came.
+	shown bool
 	// said is the output of the package, and of the tests that have not passed.
 	said []event
+	// failedTests are in the order of their ends, so subtests come before their parents.
+	failedTests []string
 }
 
 // goTest runs a suite in the module at root.
@@ -61,7 +65,10 @@ func (r *run) goTest(ctx context.Context, root string, s Suite, more ...string) 
 	res := r.readEvents(from)
 	if err != nil && res.Failed == 0 {
 		res.Failed = 1
-		res.add(event{Output: fmt.Sprintf("go test: %v\n", err)})
+		e := event{Output: fmt.Sprintf("go test: %v\n", err)}
+		if res.add(e); res.shown {
+			r.printf("%s", e.Output)
+		}
 	}
 	if res.Counts == (Counts{}) {
 		res.Skipped = 1
@@ -78,7 +85,7 @@ func (r *run) readEvents(from io.Reader) (res result) {
 		}
 		if r.mode.verbose || r.mode.json {
 			r.printf("%s", e.Output)
-			e.Output = ""
+			res.shown = true
 		}
 		res.add(e)
 		if err != nil {
@@ -101,6 +108,7 @@ func (res *result) add(e event) {
 		res.said = slices.DeleteFunc(res.said, func(s event) bool { return s.Test == e.Test })
 	case "fail":
 		res.Failed++
+		res.failedTests = append(res.failedTests, e.Test)
 	case "skip":
 		res.Skipped++
 	}
@@ -108,6 +116,9 @@ func (res *result) add(e event) {
 
 // explanation is the output that says why tests failed or were skipped, and their coverage if it was asked for.
 func (res *result) explanation() string {
+	if res.shown {
+		return ""
+	}
 	var b strings.Builder
 	for _, e := range res.said {
 		closing := e.Output == "PASS\n" || strings.HasPrefix(e.Output, "ok  \t")

@@ -66,6 +66,7 @@ type run struct {
 	mu     sync.Mutex // guards Out and what follows
 	total  Counts
 	failed []string
+	recaps []string
 }
 
 // A job is a suite that has to run.
@@ -97,7 +98,7 @@ func Run(ctx context.Context, o Options, suites []Suite) (Counts, error) {
 	if ctx.Err() != nil {
 		return r.total, errors.New("interrupted; the suites that have passed stay recorded")
 	}
-	r.printf("\n")
+	r.printf("\n%s", strings.Join(r.recaps, ""))
 	if passedBefore > 0 {
 		r.printf("%d of the skipped tests passed before with the same inputs; TESTFLAGS=-count=1 runs them again\n", passedBefore)
 	}
@@ -198,6 +199,9 @@ func (r *run) runOne(ctx context.Context, j job) {
 	r.total = Counts{r.total.Passed + res.Passed, r.total.Failed + res.Failed, r.total.Skipped + res.Skipped}
 	if res.Failed > 0 {
 		r.failed = append(r.failed, j.String())
+		if !r.mode.json {
+			r.recaps = append(r.recaps, res.recap(j.Suite))
+		}
 	}
 }
 

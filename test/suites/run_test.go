@@ -190,6 +190,29 @@ func TestOnlyAWholePassIsRecorded(t *testing.T) {
 	}
 }
 
+func TestARunEndsWithWhatFailedTestsSaidLast(t *testing.T) {
+	m := newMachine(t)
+	write(t, m.clone, "suite/more_test.go", `package suite
+import "testing"
+func TestParent(t *testing.T) {
+	t.Run("fine", func(t *testing.T) { t.Log("all is well") })
+	t.Run("child", func(t *testing.T) {
+		for i := range 100 { t.Log("step", i) }
+		t.Fatal("the cause")
+	})
+}
+`)
+	for _, flags := range []string{"", "-v"} {
+		var out strings.Builder
+		_, err := Run(t.Context(), m.options(&out, flags), []Suite{tiny})
+		must(t, err)
+		_, end, _ := strings.Cut(out.String(), "\nFAIL  suite:")
+		if !strings.Contains(end, "--- FAIL: TestParent/child") || !strings.Contains(end, "the cause") || strings.Contains(end, "step 0") || strings.Contains(end, "all is well") {
+			t.Errorf("with the flags %q the run ends with:%s", flags, end)
+		}
+	}
+}
+
 func TestASuiteThatDoesNotCompileFails(t *testing.T) {
 	m := newMachine(t)
 	write(t, m.clone, "suite/broken.go", "package suite\nvar _ = nothing\n")
