@@ -34,11 +34,14 @@ func TestTheFirewallConfinesWorkloads(t *testing.T) {
 		"the host":                host.Address + ":8080",
 		"the gateway":             inspect(t, a).NetworkSettings.Networks[names.ContainerNetwork(string(a.UID))].Gateway.String() + ":8080",
 		"another workload's port": b.Status.AtProvider.Ports[0].Address,
+		"another workload":        inspect(t, b).NetworkSettings.Networks[names.ContainerNetwork(string(b.UID))].IPAddress.String() + ":8080",
 	}
 	open := func(what, at string) {
 		until(t, a, what+" is open", func() bool { return ask(t, a, "/dial?"+at) == "open" })
 	}
-	shell(t, "iptables -w -t mangle -F STEADING")
+	// Docker's own rules are set aside, as they are for a moment while it creates a network.
+	shell(t, "iptables -w -t mangle -F STEADING; iptables -w -t mangle -F FORWARD; iptables -w -I FORWARD -j ACCEPT")
+	defer shell(t, "iptables -w -D FORWARD -j ACCEPT")
 	for what, at := range closed {
 		open(what, at)
 	}
