@@ -1,7 +1,6 @@
 package suites
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -35,6 +34,8 @@ type Suite struct {
 	Timeout time.Duration
 	// OwnTestsOnly leaves the test files of other packages out of the suite's copy of the tree.
 	OwnTestsOnly bool
+	// Platform is true if it starts a whole platform or a machine, which keeps a core busy.
+	Platform bool
 	// SystemPrograms count as inputs. Those that a test function finds by PATH need not be named.
 	SystemPrograms []string
 }
@@ -94,7 +95,7 @@ func Run(ctx context.Context, o Options, suites []Suite) (Counts, error) {
 	jobs := r.plan(suites)
 	passedBefore := r.total.Skipped
 	r.compile(ctx, jobs)
-	r.runAll(ctx, jobs)
+	sideBySide(jobs, limitsFor(runtime.GOMAXPROCS(0), r.mode.parallel), func(j job) { r.runOne(ctx, j) })
 	if ctx.Err() != nil {
 		return r.total, errors.New("interrupted; the suites that have passed stay recorded")
 	}
@@ -150,20 +151,6 @@ func (r *run) compile(ctx context.Context, jobs []job) {
 		args = append(args, "./"+j.Dir)
 	}
 	_, _ = output(ctx, r.Root, r.Go, args...) // A suite that does not compile says so itself.
-}
-
-// runAll runs one suite more than there are cores, since suites often wait.
-func (r *run) runAll(ctx context.Context, jobs []job) {
-	slots := make(chan struct{}, max(1, cmp.Or(r.mode.parallel, runtime.GOMAXPROCS(0)+1)))
-	var running sync.WaitGroup
-	for _, j := range jobs {
-		slots <- struct{}{}
-		running.Go(func() {
-			defer func() { <-slots }()
-			r.runOne(ctx, j)
-		})
-	}
-	running.Wait()
 }
 
 func (r *run) runOne(ctx context.Context, j job) {

@@ -34,18 +34,18 @@ func group(ctx context.Context, goCommand, name string) ([]suites.Suite, error) 
 	case "suites":
 		var all []suites.Suite
 		for _, dir := range platforms {
-			all = append(all, suites.Suite{Dir: dir, Timeout: timeout, OwnTestsOnly: true})
+			all = append(all, suites.Suite{Dir: dir, Timeout: timeout, Platform: true, OwnTestsOnly: true})
 		}
 		return all, nil
 	case "node", "upgrade", "firsthour":
-		return []suites.Suite{{Dir: "test/" + name, Tags: "node", Timeout: time.Hour, OwnTestsOnly: true, SystemPrograms: nodePrograms}}, nil
+		return []suites.Suite{{Dir: "test/" + name, Tags: "node", Timeout: time.Hour, Platform: true, OwnTestsOnly: true, SystemPrograms: nodePrograms}}, nil
 	case "process":
-		return []suites.Suite{{Dir: "test/process", Tags: "node", Timeout: time.Hour, OwnTestsOnly: true, SystemPrograms: []string{"/usr/bin/qemu-system-x86_64"}}}, nil
+		return []suites.Suite{{Dir: "test/process", Tags: "node", Timeout: time.Hour, Platform: true, OwnTestsOnly: true, SystemPrograms: []string{"/usr/bin/qemu-system-x86_64"}}}, nil
 	case "engine":
 		programs := append([]string{"/usr/sbin/dockerd"}, nodePrograms...)
 		return []suites.Suite{
-			{Dir: "test/engine", Tags: "node", Timeout: timeout, OwnTestsOnly: true, SystemPrograms: programs},
-			{Dir: "test/machines", Tags: "node", Timeout: timeout, OwnTestsOnly: true, SystemPrograms: programs},
+			{Dir: "test/engine", Tags: "node", Timeout: timeout, Platform: true, OwnTestsOnly: true, SystemPrograms: programs},
+			{Dir: "test/machines", Tags: "node", Timeout: timeout, Platform: true, OwnTestsOnly: true, SystemPrograms: programs},
 		}, nil
 	case "recipes":
 		programs := []string{"/usr/lib/postgresql/15/bin/postgres", "/usr/sbin/mariadbd", "/usr/bin/doveadm", "/usr/bin/age"}
@@ -56,7 +56,7 @@ func group(ctx context.Context, goCommand, name string) ([]suites.Suite, error) 
 			{Dir: "agent/session", Tags: "node", Timeout: timeout, SystemPrograms: []string{"/usr/bin/ssh", "/usr/bin/rsync"}},
 		}, nil
 	case "page":
-		return []suites.Suite{{Dir: "test/page", Tags: "node", Timeout: timeout, OwnTestsOnly: true, SystemPrograms: []string{"/usr/lib/chromium/chromium"}}}, nil
+		return []suites.Suite{{Dir: "test/page", Tags: "node", Timeout: timeout, Platform: true, OwnTestsOnly: true, SystemPrograms: []string{"/usr/lib/chromium/chromium"}}}, nil
 	case "long":
 		return long(), nil
 	default:

@@ -33,7 +33,7 @@ func long() []suites.Suite {
 		{Dir: "package/build", Tags: simulated, Flags: []string{"-run=TestTwoClonesMakeTheSamePackages"}},
 	}
 	for i := range all {
-		all[i].Timeout = 4 * time.Hour
+		all[i].Timeout, all[i].Platform = 4*time.Hour, true
 		if all[i].Tags != simulated {
 			all[i].SystemPrograms = nodePrograms
 		}
