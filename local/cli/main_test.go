@@ -32,7 +32,14 @@ func TestPlatformOfAPerson(t *testing.T) {
 	}
 	c := newCommand(t)
 
-	out, code := c.run("up", "--node=kwok", "--timeout=20s", "--examples="+c.broken)
+	var out string
+	var code int
+	// On a busy machine the wait can end before the platform has judged the example.
+	for end := time.Now().Add(15 * time.Minute); time.Now().Before(end); {
+		if out, code = c.run("up", "--node=kwok", "--timeout=20s", "--examples="+c.broken); !strings.Contains(out, "waited 20s") || strings.Contains(out, "BelowFloor") {
+			break
+		}
+	}
 	if want := "Environment tenant-globex/tiny is not ready: "; code != 1 || !strings.Contains(out, want) || !strings.Contains(out, "BelowFloor") {
 		t.Fatalf("up with a broken example: got exit code %d, want 1, with %q and reason BelowFloor in:\n%s", code, want, out)
 	}

@@ -22,7 +22,7 @@ import (
 func destroyDatabase(t *testing.T, d backups.Destination, e *steading.Environment) {
 	t.Helper()
 	// The command may end with its container.
-	ended := kubectlIn(t, e, "exec", "deployment/saved-db", "--", "sh", "-c", `rm -r "$PGDATA/global" "$PGDATA/base" && kill -QUIT 1`).Run()
+	ended := kubectlIn(t, e, "exec", "deployment/saved-db", "--", "sh", "-c", `rm -r "$PGDATA/global" "$PGDATA/base"; kill -QUIT 1`).Run()
 	harness.Eventually(t, "the database crashes", func(ctx context.Context) error {
 		l := &corev1.PodList{}
 		err := suite.Admin.List(ctx, l, client.InNamespace(e.Status.Namespace), client.MatchingLabels{names.LabelComponent: "db"})
