@@ -2,6 +2,7 @@ package acceptance
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -223,7 +224,13 @@ func wantTheClassToHold(t *testing.T, namespace string) {
 	spec.NodeSelector, spec.Tolerations = map[string]string{"pool": "gpu"}, []corev1.Toleration{{Key: "pool", Value: "sandbox"}}
 	wantRefused(&corev1.Pod{ObjectMeta: meta, Spec: spec}, "may not tolerate pool=sandbox")
 	spec.Tolerations, spec.Containers[0].Resources.Limits = nil, corev1.ResourceList{gpu: resource.MustParse("1")}
-	wantRefused(&corev1.Pod{ObjectMeta: meta, Spec: spec}, "limited: ")
+	// Kubernetes recounts a quota from a cache, so the count can lag behind the pods.
+	harness.Eventually(t, "a third GPU is over the quota", func(ctx context.Context) error {
+		if err := kube.Create(ctx, &corev1.Pod{ObjectMeta: meta, Spec: spec}); err == nil || !strings.Contains(err.Error(), "limited: ") {
+			return errors.Join(errors.New("the quota did not refuse it"), err)
+		}
+		return nil
+	})
 }
 
 func testSandbox(t *testing.T) {
