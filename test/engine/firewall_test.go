@@ -34,7 +34,7 @@ func TestTheFirewallConfinesWorkloads(t *testing.T) {
 		"the host":                host.Address + ":8080",
 		"the gateway":             inspect(t, a).NetworkSettings.Networks[names.ContainerNetwork(string(a.UID))].Gateway.String() + ":8080",
 		"another workload's port": b.Status.AtProvider.Ports[0].Address,
-		"another workload":        inspect(t, b).NetworkSettings.Networks[names.ContainerNetwork(string(b.UID))].IPAddress.String() + ":8080",
+		"another workload":        containerAddress(t, b),
 	}
 	open := func(what, at string) {
 		until(t, a, what+" is open", func() bool { return ask(t, a, "/dial?"+at) == "open" })

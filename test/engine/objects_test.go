@@ -132,6 +132,12 @@ func ask(t *testing.T, w *v1alpha1.Workload, path string) (answer string) {
 	return answer
 }
 
+// containerAddress is where a workload listens on its own network.
+func containerAddress(t *testing.T, w *v1alpha1.Workload) string {
+	t.Helper()
+	return inspect(t, w).NetworkSettings.Networks[names.ContainerNetwork(string(w.UID))].IPAddress.String() + ":8080"
+}
+
 func inspect(t *testing.T, w *v1alpha1.Workload) container.InspectResponse {
 	t.Helper()
 	got, err := daemon.ContainerInspect(t.Context(), names.Container(w.Namespace, w.Name), moby.ContainerInspectOptions{})

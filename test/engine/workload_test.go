@@ -15,7 +15,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
-	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/harness"
@@ -123,7 +122,7 @@ func TestWorkloadsAreConfined(t *testing.T) {
 	t.Parallel()
 	a := deploy(t, connect(t, "confined").Name, "a")
 	b := deploy(t, "confined", "b")
-	at := inspect(t, b).NetworkSettings.Networks[names.ContainerNetwork(string(b.UID))].IPAddress.String() + ":8080"
+	at := containerAddress(t, b)
 	equal(t, "b from itself", ask(t, b, "/dial?"+at), "open")
 	equal(t, "b from a", ask(t, a, "/dial?"+at), "closed")
 	for _, want := range []string{"NoNewPrivs:\t1", "CapBnd:\t00000000a80405fb"} { // Docker's default, less NET_RAW.
