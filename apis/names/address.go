@@ -9,11 +9,11 @@ import (
 const (
 	// VariableURL has the scheme, the host and any port, without a final slash.
 	VariableURL = "STEADING_URL"
-	// VariableHost has the host name alone.
-	VariableHost = "STEADING_HOST"
+	// VariableHostname has the host name alone.
+	VariableHostname = "STEADING_HOSTNAME"
 )
 
-// AddressVariable is [VariableURL] or [VariableHost] for an exposed service, such as STEADING_URL_MY_API for my-api.
+// AddressVariable is [VariableURL] or [VariableHostname] for an exposed service, such as STEADING_URL_MY_API for my-api.
 func AddressVariable(variable, service string) string {
 	return variable + "_" + strings.ToUpper(strings.ReplaceAll(service, "-", "_"))
 }
@@ -21,7 +21,7 @@ func AddressVariable(variable, service string) string {
 // AddressReference is how a claim's variables, commands and files refer to such a variable.
 func AddressReference(variable string) string { return "$(" + variable + ")" }
 
-var addressReference = regexp.MustCompile(`[$][(](STEADING_(?:URL|HOST)(?:_[A-Z0-9_]+)?)[)]`)
+var addressReference = regexp.MustCompile(`[$][(](STEADING_(?:URL|HOSTNAME)(?:_[A-Z0-9_]+)?)[)]`)
 
 // AddressesIn returns the variables to which a text has an [AddressReference].
 func AddressesIn(text string) (variables []string) {

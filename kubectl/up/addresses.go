@@ -43,7 +43,7 @@ func (o *Options) showAddresses(p *project.Project, e *steading.Environment) err
 func checkAddresses(spec *steading.EnvironmentSpec, stack *compose.Stack) error {
 	var known []string
 	hosts := spec.Expose.Hosts()
-	for _, variable := range []string{names.VariableURL, names.VariableHost} {
+	for _, variable := range []string{names.VariableURL, names.VariableHostname} {
 		if r := spec.Runtime; r != nil && len(r.Ports) > 0 || slices.ContainsFunc(hosts, func(h string) bool { return h != "mcp" }) {
 			known = append(known, variable)
 		}

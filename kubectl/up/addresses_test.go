@@ -11,12 +11,12 @@ func TestAComposeFileUsesAddressesAndFlagsRoutePaths(t *testing.T) {
 	plugintest.InFolderWith(t, map[string]string{"compose.yaml": `
 services:
   web: {image: web, ports: ["80"], environment: {API: "${STEADING_URL_MY_API:-http://localhost:81}/v1"}}
-  my_api: {image: api, ports: ["81"], command: [serve, "--host=${STEADING_HOST}"]}`})
-	t.Setenv("STEADING_HOST", "of.the.environment.that.runs.up")
+  my_api: {image: api, ports: ["81"], command: [serve, "--host=${STEADING_HOSTNAME}"]}`})
+	t.Setenv("STEADING_HOSTNAME", "of.the.environment.that.runs.up")
 	const up = "up acme/shop --dry-run=client -o yaml --expose web"
 	for line, want := range map[string]string{
 		up + ",my_api":                         "value: $(STEADING_URL_MY_API)/v1",
-		up + ",my_api --access Owners":         "- --host=$(STEADING_HOST)",
+		up + ",my_api --access Owners":         "- --host=$(STEADING_HOSTNAME)",
 		up:                                     "uses STEADING_URL_MY_API, and the environment has no such address",
 		up + ",my_api --public my_api":         "- access: Public host: my-api path: /",
 		up + ",my_api --route /api/=my_api:81": "- host: web path: /api service: my-api:81",

@@ -29,7 +29,7 @@ func Variables(e *observed.Environment, x Exposure, chart runtimev1.Chart) *map[
 	}
 	all, certified := map[string]string{}, seen.Certificates || ingressOf(e).Flat()
 	for i, s := range exposedServices(e, x) {
-		for variable, value := range map[string]string{names.VariableHost: s.Host, names.VariableURL: seen.Exposure.Link(s.Host, certified, x.BehindLogin())} {
+		for variable, value := range map[string]string{names.VariableHostname: s.Host, names.VariableURL: seen.Exposure.Link(s.Host, certified, x.BehindLogin())} {
 			all[names.AddressVariable(variable, s.Name)] = value
 			if i == 0 {
 				all[variable] = value
