@@ -455,6 +455,10 @@ ServerBroken:
   conditions: [BackedUp]
   means: A database did not answer at its environment's last export, so its files were copied as they were.
   do: Mend the database, or restore an earlier export. The next export that dumps it clears this.
+HookFailed:
+  conditions: [BackedUp]
+  means: A hook `beforeBackup` failed at its environment's last export, so the data was copied without it.
+  do: Mend the hook. The next export in which it succeeds clears this.
 BundleShrunk:
   conditions: [BackedUp]
   means: An environment's bundle shrank by more than half, so none of its bundles expires.

@@ -73,6 +73,7 @@ const (
 	ReasonBundleShrunk      xpv2.ConditionReason = "BundleShrunk"
 	ReasonNoSchedule        xpv2.ConditionReason = "NoSchedule"
 	ReasonServerBroken      xpv2.ConditionReason = "ServerBroken"
+	ReasonHookFailed        xpv2.ConditionReason = "HookFailed"
 	ReasonOtherAddress      xpv2.ConditionReason = "OtherAddress"
 	ReasonVersionsUnknown   xpv2.ConditionReason = "VersionsUnknown"
 	ReasonOlderVersion      xpv2.ConditionReason = "OlderVersion"

@@ -161,9 +161,10 @@ func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []reco
 	case !busy && due.At.IsZero() && dueAfter(last).Missed > 0:
 		p.failing++
 		p.problem(steading.ReasonWindowMissed, "environment %s has no export since it was last due; create a TenantExport, or wait for the next", c.Name)
-	case last != nil && brokenServer(*last) != nil:
+	case last != nil && last.defect() != nil:
 		p.failing++
-		p.problem(steading.ReasonServerBroken, "TenantExport %s has no %s: %s", last.export.Name, brokenServer(*last).Name, brokenServer(*last).Message)
+		o := last.defect()
+		p.problem(xpv2.ConditionReason(o.Reason), "TenantExport %s has no %s: %s", last.export.Name, o.Name, o.Message)
 	}
 	if good := newest(func(r record) bool { return r.VerifiedAt != nil }); good != nil {
 		p.newest = append(p.newest, *good)
@@ -174,25 +175,27 @@ func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []reco
 	}
 }
 
-// brokenServer returns the first dump that an export had to leave out, or nil.
-func brokenServer(r record) *runtimev1.Omission {
-	if i := slices.IndexFunc(r.NotIncluded, func(o runtimev1.Omission) bool { return o.Reason == string(steading.ReasonServerBroken) }); i >= 0 {
-		return &r.NotIncluded[i]
+// defect returns the first dump or hook that failed in a complete export, or nil.
+func (r record) defect() *runtimev1.Omission {
+	for i, o := range r.NotIncluded {
+		if o.Reason == string(steading.ReasonServerBroken) || o.Reason == string(steading.ReasonHookFailed) {
+			return &r.NotIncluded[i]
+		}
 	}
 	return nil
 }
 
 // expired returns the records that retention drops, and the environments whose bundles have shrunk. Cold copies and dumps differ
-// greatly in size, so they are retained separately.
+// greatly in size, so they are retained separately. So are bundles with a defect, which must not displace good ones.
 func expired(settings steading.TenantBackup, records []record) (gone []record, shrunk []string) {
 	zone, err := time.LoadLocation(settings.TimeZone)
 	if err != nil || settings.Keep == nil {
 		return nil, nil
 	}
 	type series struct {
-		name  string
-		uid   types.UID
-		dumps bool
+		name             string
+		uid              types.UID
+		dumps, defective bool
 	}
 	all, byBundle, failures := map[series][]policy.Backup{}, map[string]record{}, map[string]int{}
 	for _, r := range records {
@@ -203,7 +206,8 @@ func expired(settings steading.TenantBackup, records []record) (gone []record, s
 				gone = append(gone, r)
 			}
 		case !twice:
-			of := series{r.Name, r.UID, slices.ContainsFunc(r.Stores, func(s v1alpha1.StoreProgress) bool { return s.Kind != stores.Volume })}
+			dumps := slices.ContainsFunc(r.Stores, func(s v1alpha1.StoreProgress) bool { return s.Kind != stores.Volume })
+			of := series{r.Name, r.UID, dumps, r.defect() != nil}
 			byBundle[r.Bundle], all[of] = r, append(all[of], policy.Backup{
 				ID: r.Bundle, Time: r.begun(), Size: cmp.Or(r.WholeSize, r.Size), Scheduled: true, Verified: r.VerifiedAt != nil,
 				SizeAccepted: r.export.Annotations[names.AnnotationSizeAccepted] == "true",

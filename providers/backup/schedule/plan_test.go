@@ -48,6 +48,10 @@ func dumped(e *v1alpha1.EnvironmentExport) {
 	e.Stores = []v1alpha1.StoreProgress{{StoreReference: runtimev1.StoreReference{Kind: stores.Postgres}}}
 }
 
+func hookFailed(e *v1alpha1.EnvironmentExport) {
+	e.NotIncluded = []runtimev1.Omission{{Reason: string(steading.ReasonHookFailed)}}
+}
+
 // since makes a bundle the small difference from another.
 func since(base string) func(*v1alpha1.EnvironmentExport) {
 	return func(e *v1alpha1.EnvironmentExport) {
@@ -106,6 +110,7 @@ func TestNothingIsGreenWithoutCover(t *testing.T) {
 	}{
 		"no schedule":       {dev, nightly(2, byHand), steading.ReasonNoSchedule},
 		"the environment's": {own, nightly(2), ""},
+		"a failed hook":     {own, nightly(2, hookFailed), steading.ReasonHookFailed},
 		"a broken database": {own, nightly(2, cold), steading.ReasonServerBroken},
 	} {
 		p := plan{since: at(1, 3), now: at(2, 3), settings: steading.TenantBackup{Window: "4h", MinInterval: "12h"}}
@@ -129,6 +134,7 @@ func TestWhatExpires(t *testing.T) {
 		"not the last of a deleted environment": {exports: exports{nightly(1, predecessor), nightly(2)}},
 		"not a bundle that has two objects":     {exports: exports{nightly(1), nightly(1)}},
 		"old failures, and never the last good": {exports: exports{nightly(1), nightly(2, failed), nightly(3, failed), nightly(4, failed), nightly(5, failed)}, gone: "2"},
+		"no good one for one whose hook failed": {exports: exports{nightly(1), nightly(2, hookFailed), nightly(3, hookFailed)}, gone: "2"},
 		"nothing after the size has halved":     {exports: exports{nightly(1), nightly(2, small)}, shrunk: true},
 		"until somebody accepts that":           {exports: exports{nightly(1), accepted}, gone: "1"},
 		"not a base while it is needed":         {exports: exports{nightly(1), nightly(2, since("1")), nightly(3, since("1"))}, gone: "2"},

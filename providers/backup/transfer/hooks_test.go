@@ -104,6 +104,15 @@ func TestAnExportNamesItsHooksThatFail(t *testing.T) {
 	}
 }
 
+func TestARestoreSaysThatItsBackupsHookFailed(t *testing.T) {
+	w := newWorld(t, &lossy.Line{})
+	w.declareHooks()
+	w.runtime.hookFails = "hook beforeBackup of devops"
+	w.want(w.export("first").Progress, v1alpha1.Complete)
+	w = exported(t, &lossy.Line{}, w.bucket.Objects())
+	w.want(w.restore("undo", "first").Progress, v1alpha1.Complete, "hook beforeBackup of devops failed when the bundle was made")
+}
+
 func TestAStoppedEnvironmentNeedsNoMaintenance(t *testing.T) {
 	w := newWorld(t, &lossy.Line{})
 	w.declareHooks()

@@ -20,9 +20,6 @@ import (
 
 // This file says which hook is due when. Whatever ends a hold, afterBackup follows before the Task is done.
 
-// reasonHookFailed is that of the event about an app that may still be in maintenance.
-const reasonHookFailed = "HookFailed"
-
 // owner is the name under which a claim declares a workload's hooks.
 func (w workload) owner() string { return cmp.Or(w.service(), componentOf(w)) }
 
@@ -140,7 +137,8 @@ func (e *external) leaveMaintenance(ctx context.Context) (left bool, _ error) {
 		err = errors.Join(err, failed)
 		left = left && h.state.Ended()
 		if h.state.State == v1alpha1.HookFailed {
-			e.warn(ctx, event.Warning(reasonHookFailed, fmt.Errorf("%s failed, so it may still be in maintenance: %s", h.state.Describe(), h.state.Message)))
+			cause := fmt.Errorf("%s failed, so it may still be in maintenance: %s", h.state.Describe(), h.state.Message)
+			e.warn(ctx, event.Warning(event.Reason(steading.ReasonHookFailed), cause))
 		}
 	}
 	return left, err

@@ -8,9 +8,6 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// HookFailed is the reason of a restore whose hook has failed, and of the omission of a backup that was made without its hook.
-const HookFailed = "HookFailed"
-
 // Declared are a claim's hooks, by the name of their component or container.
 type Declared = map[string]steading.ComponentHooks
 

@@ -38,8 +38,9 @@ func (c copier) resume(ctx context.Context) error {
 }
 
 // omitHook notes that the bundle is made without a hook. The pause still gives it one moment, and that is better than no backup.
+// Its schedule does not count it as good.
 func (c copier) omitHook(hook runtimev1.HookReference, why string) {
-	o := runtimev1.Omission{Name: hook.Describe(), Reason: decide.HookFailed, Message: why + "; the data was copied without it"}
+	o := runtimev1.Omission{Name: hook.Describe(), Reason: string(steading.ReasonHookFailed), Message: why + "; the data was copied without it"}
 	if !slices.Contains(c.Export.NotIncluded, o) {
 		c.Export.NotIncluded = append(c.Export.NotIncluded, o)
 	}

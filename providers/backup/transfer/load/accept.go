@@ -78,8 +78,11 @@ func Accept(ctx context.Context, r *run.Run, from *Source) error {
 // noteLimits says what the owner has to know about a bundle, although it can be restored.
 func noteLimits(r *run.Run, m bundle.Manifest) {
 	for _, o := range m.NotIncluded {
-		if o.Reason == string(steading.ReasonServerBroken) {
+		switch o.Reason {
+		case string(steading.ReasonServerBroken):
 			r.Status.Note("the bundle has no %s, since its server was broken then; an earlier export may have one", o.Name)
+		case string(steading.ReasonHookFailed):
+			r.Status.Note("%s failed when the bundle was made, so the data lacks what that hook does", o.Name)
 		}
 	}
 	if m.Tenant == r.Tenant() && m.Environment == r.Claim.Name {

@@ -22,7 +22,7 @@ func (l Loader) rehearsal() bool { return l.Claim.Labels[names.LabelRehearsal] !
 func (l Loader) hooksFit() error {
 	for _, h := range l.Inventory().Hooks {
 		if h.Problem != "" && !l.rehearsal() {
-			return failure.New(decide.HookFailed, "the hooks of %s cannot run: %s", h.Of, h.Problem)
+			return failure.New(steading.ReasonHookFailed, "the hooks of %s cannot run: %s", h.Of, h.Problem)
 		}
 	}
 	return nil
@@ -44,7 +44,7 @@ func (l Loader) Hooks(ctx context.Context) error {
 			l.Status.Wait(cmp.Or(l.Task.Says(), "running "+h.Describe()))
 			return nil
 		case seen.State == runtimev1.HookFailed:
-			return failure.New(decide.HookFailed, "%s failed: %s", h.Describe(), seen.Message)
+			return failure.New(steading.ReasonHookFailed, "%s failed: %s", h.Describe(), seen.Message)
 		}
 	}
 	return l.record(ctx)
