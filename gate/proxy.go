@@ -8,6 +8,7 @@ import (
 	"net"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/rest"
@@ -28,6 +29,8 @@ type Proxy struct {
 	Drain time.Duration
 	// Dial connects to a backend in place of the network, as for simulated pods.
 	Dial proxy.DialFunc
+	// Metrics registers the metrics. Optional.
+	Metrics prometheus.Registerer
 	// Ready is called once the routes are read.
 	Ready func()
 	Log   *slog.Logger
@@ -50,7 +53,7 @@ func (p Proxy) Run(ctx context.Context) error {
 	defer stop()
 	starting := context.AfterFunc(ctx, stop)
 	routes := routeMaps{client.Resource(configMaps).Namespace(names.GateNamespace)}
-	g := proxy.New(proxy.Options{Cluster: routes, CookieKey: key, Hold: p.Hold, Dial: p.Dial, Log: log})
+	g := proxy.New(proxy.Options{Cluster: routes, CookieKey: key, Hold: p.Hold, Dial: p.Dial, Metrics: p.Metrics, Log: log})
 	_, err = watch(behind, routes.client, names.LabelGateRoute+"=true", cache.InformerOptions{
 		Handler: follower{g, log}, Transform: only([]string{"data", route.Field}),
 	})

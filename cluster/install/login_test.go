@@ -24,7 +24,7 @@ func TestTheLoginIsInstalledOnRequest(t *testing.T) {
 		"Off": {},
 		"Ingress": {least + ", ingressClassName: traefik, tlsSecretName: tls, caBundle: ca, groupsPrefix: 'oidc:', scopes: [groups], requiredClaims: {hd: x}", 8, []string{
 			"image: ghcr.io/steading-dev/gate:" + runtimeChart.Version, "host: login.example.com ", "secretName: tls", "secretName: oidc",
-			"--ca-file=", "--groups-prefix=oidc:", "--scope=groups", "--required-claim=hd=x",
+			"--ca-file=", "--groups-prefix=oidc:", "--scope=groups", "--required-claim=hd=x", "containerPort: 8081 name: metrics",
 		}},
 		"Gateway": {least + ", gatewayRef: {namespace: gateways, name: public}", 8, []string{"kind: HTTPRoute", "name: public namespace: gateways"}},
 	} {

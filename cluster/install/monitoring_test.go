@@ -1,6 +1,7 @@
 package install
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -144,7 +145,7 @@ func isServed(ours map[string]metric, filters []metricsql.LabelFilter) error {
 	m, ok := ours[strings.TrimSuffix(name, "_bucket")]
 	switch {
 	case !strings.HasPrefix(name, "steading_"):
-		if !registered(name) {
+		if name != "up" && !registered(name) { // Prometheus itself records up.
 			return fmt.Errorf("no process of ours serves %s", name)
 		}
 		return nil
@@ -208,6 +209,7 @@ func TestAlertsSayWhatTheyAreAbout(t *testing.T) {
 // TestPodsAreFound by the PodMonitors, at the port that Crossplane gives every process.
 func TestPodsAreFound(t *testing.T) {
 	found := map[string]bool{}
+	namespaces := map[string]string{"steading-gate": "steading-gate", "steading-login": "steading-system"}
 	for _, m := range read(t, "monitoring/10-podmonitors.yaml") {
 		spec, ok := m.Object["spec"].(map[string]any)
 		if !ok {
@@ -225,7 +227,8 @@ func TestPodsAreFound(t *testing.T) {
 		if err := json.Unmarshal(b, &s); err != nil {
 			t.Fatal(err)
 		}
-		if !slices.Equal(s.NamespaceSelector.MatchNames, []string{"crossplane-system"}) || len(s.PodMetricsEndpoints) != 1 || s.PodMetricsEndpoints[0].Port != "metrics" {
+		namespace := cmp.Or(namespaces[m.GetName()], "crossplane-system")
+		if !slices.Equal(s.NamespaceSelector.MatchNames, []string{namespace}) || len(s.PodMetricsEndpoints) != 1 || s.PodMetricsEndpoints[0].Port != "metrics" {
 			t.Errorf("PodMonitor %s: %+v", m.GetName(), s)
 		}
 		for _, p := range processes(t) {

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/coreos/go-oidc/v3/oidc"
+	"github.com/prometheus/client_golang/prometheus"
 	"golang.org/x/oauth2"
 
 	"github.com/steading-dev/steading/gate/page"
@@ -47,6 +48,8 @@ type Options struct {
 	Claims   Claims
 	// Session is how long a browser stays signed in at a host.
 	Session time.Duration
+	// Metrics registers the metrics. Optional.
+	Metrics prometheus.Registerer
 }
 
 // Check says what is wrong with the options.
@@ -81,6 +84,7 @@ type login struct {
 	cookies  site.Cookies
 	provider *discovery
 	platform Platform
+	signIns  signIns
 	log      *slog.Logger
 }
 
@@ -92,7 +96,7 @@ func New(o Options, p Platform, log *slog.Logger) (http.Handler, error) {
 	}
 	l := &login{
 		o: o, address: address, cookies: site.Cookies{Plain: address.Scheme == "http"}, platform: p, log: log,
-		provider: &discovery{Provider: o.Provider, redirect: o.URL + CallbackPath},
+		provider: &discovery{Provider: o.Provider, redirect: o.URL + CallbackPath}, signIns: newSignIns(o.Metrics),
 	}
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET "+site.StartPath, l.start)
@@ -151,6 +155,7 @@ func (l *login) callback(w http.ResponseWriter, r *http.Request) {
 		l.fail(w, r, a, err)
 		return
 	}
+	l.signIns.ok.Inc()
 	l.log.Info("Issued a ticket", "user", who.User, "host", back.Hostname())
 	page.Redirect(w, site.Link(back, signed))
 }

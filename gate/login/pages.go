@@ -36,6 +36,9 @@ func (l *login) fail(w http.ResponseWriter, r *http.Request, a attempt, err erro
 	}
 	if refused, ok := errors.AsType[refusedError](err); ok {
 		p.Status, p.Tone, p.Title, p.Text = http.StatusForbidden, page.Locked, "You are not signed in", "The login failed: "+refused.Error()+"."
+		l.signIns.refused.Inc()
+	} else {
+		l.signIns.failed.Inc()
 	}
 	p.Write(w, r)
 }

@@ -80,14 +80,17 @@ func (g *Gate) hold(e *environment) (release func()) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if e.held >= maxHeldEach || g.held.Load() >= maxHeldAll {
+		g.metrics.overflows.Inc()
 		return nil
 	}
 	e.held++
+	g.metrics.held.Inc()
 	g.held.Add(1)
 	return func() {
 		e.mu.Lock()
 		defer e.mu.Unlock()
 		e.held--
+		g.metrics.held.Dec()
 		g.held.Add(-1)
 	}
 }

@@ -149,6 +149,7 @@ func appCookies(lines []string) string {
 }
 
 func (v *visit) prepareResponse(res *http.Response) error {
+	v.gate.metrics.count(outcomePassed)
 	if set, ok := res.Header["Set-Cookie"]; ok {
 		res.Header["Set-Cookie"] = slices.DeleteFunc(set, site.OurCookie)
 	}

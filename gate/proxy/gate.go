@@ -12,6 +12,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
+
 	"github.com/steading-dev/steading/gate/route"
 	"github.com/steading-dev/steading/gate/site"
 )
@@ -42,13 +44,16 @@ type Options struct {
 	Hold time.Duration
 	// Dial connects to a backend. Default: by the network.
 	Dial DialFunc
-	Log  *slog.Logger
+	// Metrics registers the metrics. Optional.
+	Metrics prometheus.Registerer
+	Log     *slog.Logger
 }
 
 // A Gate serves the hosts of its routes. It writes to its cluster only while [Gate.Report] runs.
 type Gate struct {
 	o        Options
 	backends *backends
+	metrics  metrics
 	spent    spent
 	held     atomic.Int32
 	// replica tells this gate's confirmations from those of others.
@@ -66,7 +71,7 @@ func New(o Options) *Gate {
 	o.Hold = cmp.Or(o.Hold, DefaultHold)
 	return &Gate{
 		o: o, backends: newBackends(o.Dial), urgent: make(chan struct{}, 1), replica: rand.Text(),
-		byName: map[string]*environment{}, byHost: map[string]*environment{},
+		byName: map[string]*environment{}, byHost: map[string]*environment{}, metrics: newMetrics(o.Metrics),
 	}
 }
 
@@ -105,6 +110,7 @@ func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	e := g.byHost[host]
 	g.mu.RUnlock()
 	if e == nil {
+		g.metrics.count(outcomeUnknown)
 		unknownHost.Write(w, r)
 		return
 	}

@@ -163,6 +163,9 @@ func (v *visit) show(p page.Page) {
 	if v.visitor != nil {
 		p.User = v.visitor.User
 	}
+	if o, counts := outcomes[p.Status]; counts {
+		v.gate.metrics.count(o)
+	}
 	p.Write(v.w, v.r)
 }
 

@@ -11,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus/testutil"
+
 	"github.com/steading-dev/steading/gate/route"
 	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/local"
@@ -94,9 +96,12 @@ func TestTooManyHeldRequestsAreRefusedAtOnce(t *testing.T) {
 	}
 	w.eventually("all wait", func() bool { return w.gate.held.Load() == maxHeldEach })
 	w.get(web, "/", token).want(http.StatusServiceUnavailable, "Too many")
+	w.wantMetric("held", w.gate.metrics.held, maxHeldEach)
+	w.wantMetric("overflows", w.gate.metrics.overflows, 1)
 	w.gate.Remove("acme-dev")
 	clients.Wait()
 	w.eventually("none waits", func() bool { return w.gate.held.Load() == 0 })
+	w.wantMetric("held", w.gate.metrics.held, 0)
 }
 
 func TestTheWaitingPageLearnsOfProgress(t *testing.T) {
@@ -111,6 +116,8 @@ func TestTheWaitingPageLearnsOfProgress(t *testing.T) {
 		t.Fatalf("the page watches %q", watch)
 	}
 	w.eventually("a start is asked for, though the first write fails", func() bool { return w.writes(route.AnnotationWake) > 0 })
+	w.wantMetric("failed writes", w.gate.metrics.failedWrites, 1)
+	w.eventually("the wake is counted", func() bool { return testutil.ToFloat64(w.gate.metrics.wakes) > 0 })
 	news, r := make(chan answer), w.request(http.MethodGet, web, watch, nil, w.token())
 	go func() { news <- w.do(r) }()
 	w.eventually("the page waits", func() bool { return w.gate.held.Load() == 1 })

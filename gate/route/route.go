@@ -28,7 +28,7 @@ const (
 const (
 	// Port serves visitors, by HTTP/1.1 and by HTTP/2 without TLS.
 	Port = 8080
-	// HealthPort serves /healthz and /readyz.
+	// HealthPort serves /healthz, /readyz and /metrics.
 	HealthPort = 8081
 )
 

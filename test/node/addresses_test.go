@@ -62,6 +62,7 @@ func testLoginAndWaking(t *testing.T) {
 	a.Visitor = harness.NewVisitor(net.JoinHostPort("127.0.0.1", parsed.Port()))
 	a.logIn(t)
 	t.Run("there is no side door", a.noSideDoor)
+	t.Run("the gate serves metrics", gateServesMetrics)
 	t.Run("an eviction of the gate fails no request", a.outlivesAnEviction)
 	t.Run("requests wake it once", a.wakes)
 }

@@ -1,4 +1,4 @@
-# Scrapes the function and the providers. Prometheus must be configured to select PodMonitors in this namespace.
+# Scrapes the function, the providers, the gate and the login. Prometheus must be configured to select PodMonitors in this namespace.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
@@ -66,5 +66,33 @@ spec:
     matchNames: [crossplane-system]
   selector:
     matchLabels: {app.kubernetes.io/name: provider-runtime}
+  podMetricsEndpoints:
+  - port: metrics
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: steading-gate
+  namespace: steading-system
+  labels: {app.kubernetes.io/part-of: steading}
+spec:
+  namespaceSelector:
+    matchNames: [steading-gate]
+  selector:
+    matchLabels: {app.kubernetes.io/name: steading-gate}
+  podMetricsEndpoints:
+  - port: metrics
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: steading-login
+  namespace: steading-system
+  labels: {app.kubernetes.io/part-of: steading}
+spec:
+  namespaceSelector:
+    matchNames: [steading-system]
+  selector:
+    matchLabels: {app.kubernetes.io/name: steading-login}
   podMetricsEndpoints:
   - port: metrics

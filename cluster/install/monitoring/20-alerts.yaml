@@ -162,6 +162,70 @@ spec:
         summary: "A Context's credential is eleven months old."
         description: >-
           Certificates and tokens often expire after a year. Rotate the oldest credential of tenant {{ $labels.tenant }}.
+    - alert: SteadingExportsFail
+      expr: >-
+        sum by (tenant) (increase(steading_backup_exports_total{outcome="failed"}[6h])) >= 2
+      for: 15m
+      labels: {severity: warning}
+      annotations:
+        summary: "Backups of a tenant keep failing."
+        description: >-
+          This counts those by hand, and those before an update or a deletion, too. They say why: kubectl get tenantexports -n tenant-{{ $labels.tenant }}
+    - alert: SteadingExportsPauseLong
+      expr: >-
+        histogram_quantile(1, sum by (tenant, le) (increase(steading_backup_pause_seconds_bucket[6h]))) > 300
+      for: 15m
+      labels: {severity: warning}
+      annotations:
+        summary: "A backup has paused an environment for more than five minutes."
+        description: >-
+          A backup fails when its pause reaches maxPause. The TenantExports of tenant {{ $labels.tenant }} have each pause in pausedSeconds.
+    - alert: SteadingGateDown
+      expr: >-
+        sum by (tenant) (steading_gated_environments{reason="GateDown"}) > 0
+      for: 5m
+      labels: {severity: critical}
+      annotations:
+        summary: "No pod of a gate is ready."
+        description: >-
+          Addresses behind a login are closed, and no request wakes an environment. The condition GateReady of {{ $value }} environments of tenant {{ $labels.tenant }} names the cluster.
+    - alert: SteadingGateCannotWrite
+      expr: >-
+        sum(rate(steading_gate_failed_writes_total[5m])) > 0
+      for: 10m
+      labels: {severity: warning}
+      annotations:
+        summary: "The gate cannot write to the API server."
+        description: >-
+          Requests wake no environment and do not count as use. Its log has the cause: kubectl logs -n steading-gate deployment/steading-gate
+    - alert: SteadingGateOverflows
+      expr: >-
+        sum(rate(steading_gate_overflows_total[5m])) > 0
+      for: 10m
+      labels: {severity: warning}
+      annotations:
+        summary: "The gate turns requests away because too many are waiting."
+        description: >-
+          An environment with many visitors does not start, or its app does not listen: kubectl get environments.steading.dev -A
+    - alert: SteadingLoginDown
+      expr: >-
+        max(up{job="steading-system/steading-login"}) == 0
+      for: 5m
+      labels: {severity: critical}
+      annotations:
+        summary: "No pod of the login answers."
+        description: >-
+          Nobody can sign in at the identity provider. Look at the Deployment steading-login in the namespace steading-system.
+    - alert: SteadingSignInsFail
+      expr: >-
+        sum(increase(steading_login_sign_ins_total{outcome="failed"}[30m])) >= 3
+        unless sum(increase(steading_login_sign_ins_total{outcome="ok"}[30m])) > 0
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "Sign-ins fail, and none has succeeded for half an hour."
+        description: >-
+          The identity provider may be away, or the client's secret may have expired: kubectl logs -n steading-system deployment/steading-login
     - alert: SteadingProviderBehind
       expr: >-
         max by (name) (deriv(workqueue_depth{job=~"steading-system/steading-provider-.*"}[10m])) > 0

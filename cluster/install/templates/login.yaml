@@ -22,14 +22,14 @@ metadata: {{ $metadata }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: steading-login}
 subjects: [{kind: ServiceAccount, name: steading-login, namespace: steading-system}]
 ---
-# It takes requests from any ingress controller, and reaches the API server and the OIDC provider wherever they are.
+# It takes requests from any ingress controller and any Prometheus, and reaches the API server and the OIDC provider wherever they are.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {{ $metadata }}
 spec:
   podSelector: {matchLabels: {app.kubernetes.io/name: steading-login}}
   policyTypes: [Ingress, Egress]
-  ingress: [{ports: [{port: 8080}]}]
+  ingress: [{ports: [{port: 8080}, {port: 8081}]}]
   egress: [{}]
 ---
 apiVersion: v1
@@ -99,6 +99,7 @@ spec:
         - {name: SSL_CERT_DIR, value: /etc/steading/outbound}
         {{- end }}
         {{- end }}
+        ports: [{name: metrics, containerPort: 8081}]
         readinessProbe: {httpGet: {path: /readyz, port: 8081}}
         livenessProbe: {httpGet: {path: /healthz, port: 8081}, timeoutSeconds: 5}
         resources:

@@ -91,3 +91,47 @@ tests:
   promql_expr_test:
   - {expr: 'ALERTS', eval_time: 10m}
   - {expr: 'count(ALERTS{alertname="SteadingProviderBehind",alertstate="firing"})', eval_time: 3h, exp_samples: [{value: 1}]}
+- interval: 1m
+  input_series: [{series: 'steading_backup_exports_total{tenant="acme",outcome="failed"}', values: 0x4 1x20 2x200}]
+  promql_expr_test:
+  - {expr: 'ALERTS', eval_time: 10m}
+  - {expr: 'count(ALERTS{alertname="SteadingExportsFail",alertstate="firing"})', eval_time: 3h, exp_samples: [{value: 1}]}
+- interval: 1m
+  input_series:
+  - {series: 'steading_backup_pause_seconds_bucket{tenant="acme",le="300"}', values: 0x4 1x220}
+  - {series: 'steading_backup_pause_seconds_bucket{tenant="acme",le="600"}', values: 0x4 1x20 2x200}
+  - {series: 'steading_backup_pause_seconds_bucket{tenant="acme",le="+Inf"}', values: 0x4 1x20 2x200}
+  promql_expr_test:
+  - {expr: 'ALERTS', eval_time: 10m}
+  - {expr: 'count(ALERTS{alertname="SteadingExportsPauseLong",alertstate="firing"})', eval_time: 3h, exp_samples: [{value: 1}]}
+- interval: 1m
+  input_series:
+  - {series: 'steading_gated_environments{tenant="acme",reason="GateDown"}', values: 0x10 1x200}
+  - {series: 'steading_gated_environments{tenant="acme",reason="Gated"}', values: 1x10 0x200}
+  promql_expr_test:
+  - {expr: 'ALERTS', eval_time: 10m}
+  - {expr: 'count(ALERTS{alertname="SteadingGateDown",alertstate="firing"})', eval_time: 3h, exp_samples: [{value: 1}]}
+- interval: 1m
+  input_series: [{series: 'steading_gate_failed_writes_total', values: 0x10 1+1x200}]
+  promql_expr_test:
+  - {expr: 'ALERTS', eval_time: 10m}
+  - {expr: 'count(ALERTS{alertname="SteadingGateCannotWrite",alertstate="firing"})', eval_time: 3h, exp_samples: [{value: 1}]}
+- interval: 1m
+  input_series: [{series: 'steading_gate_overflows_total', values: 0x10 1+1x200}]
+  promql_expr_test:
+  - {expr: 'ALERTS', eval_time: 10m}
+  - {expr: 'count(ALERTS{alertname="SteadingGateOverflows",alertstate="firing"})', eval_time: 3h, exp_samples: [{value: 1}]}
+- interval: 1m
+  input_series:
+  - {series: 'up{job="steading-system/steading-login",pod="a"}', values: 0x210}
+  - {series: 'up{job="steading-system/steading-login",pod="b"}', values: 1x10 0x200}
+  promql_expr_test:
+  - {expr: 'ALERTS', eval_time: 10m}
+  - {expr: 'count(ALERTS{alertname="SteadingLoginDown",alertstate="firing"})', eval_time: 3h, exp_samples: [{value: 1}]}
+- interval: 1m
+  input_series:
+  - {series: 'steading_login_sign_ins_total{outcome="failed"}', values: 0+1x210}
+  - {series: 'steading_login_sign_ins_total{outcome="ok"}', values: 0+1x10 10x200}
+  promql_expr_test:
+  - {expr: 'ALERTS', eval_time: 10m}
+  - {expr: 'count(ALERTS{alertname="SteadingSignInsFail",alertstate="firing"})', eval_time: 3h, exp_samples: [{value: 1}]}

@@ -19,6 +19,8 @@ import (
 	"time"
 
 	"github.com/alecthomas/kong"
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promhttp"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/klog/v2"
@@ -32,9 +34,12 @@ import (
 // drain ends before a pod's default grace period.
 const drain = 25 * time.Second
 
+// maxScrapes bounds the memory that readers of the metrics take from visitors.
+const maxScrapes = 4
+
 type command struct {
 	Listen     string `default:":${port}" help:"Address for visitors. It speaks HTTP/1.1 and HTTP/2, without TLS."`
-	Health     string `default:":${healthPort}" help:"Address of /healthz and /readyz."`
+	Health     string `default:":${healthPort}" help:"Address of /healthz, /readyz and /metrics."`
 	Kubeconfig string `type:"existingfile" help:"Kubeconfig to use. Default: the pod's ServiceAccount."`
 
 	Proxy proxyCommand `cmd:"" help:"Serve the routes of this cluster."`
@@ -91,7 +96,7 @@ func (c *command) run(ctx context.Context, name string) error {
 		return err
 	}
 	if name == "proxy" {
-		return gate.Proxy{Config: config, Listener: l, Hold: c.Proxy.Hold, Drain: drain, Ready: ready}.Run(ctx)
+		return gate.Proxy{Config: config, Listener: l, Hold: c.Proxy.Hold, Drain: drain, Metrics: prometheus.DefaultRegisterer, Ready: ready}.Run(ctx)
 	}
 	o, err := c.Login.options()
 	if err != nil {
@@ -115,6 +120,7 @@ func serveHealth(ctx context.Context, address string) (ready func(), _ error) {
 	}
 	var serving atomic.Bool
 	mux := http.NewServeMux()
+	mux.Handle("GET /metrics", promhttp.HandlerFor(prometheus.DefaultGatherer, promhttp.HandlerOpts{MaxRequestsInFlight: maxScrapes}))
 	mux.HandleFunc("GET /healthz", func(http.ResponseWriter, *http.Request) {})
 	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, _ *http.Request) {
 		if !serving.Load() || ctx.Err() != nil {
@@ -131,6 +137,7 @@ func (c *loginCommand) options() (login.Options, error) {
 		Claims: login.Claims{
 			Username: c.UsernameClaim, UsernamePrefix: c.UsernamePrefix, Groups: c.GroupsClaim, GroupsPrefix: c.GroupsPrefix, Required: c.RequiredClaim,
 		},
+		Metrics: prometheus.DefaultRegisterer,
 	}
 	if c.ClientSecretFile != "" {
 		secret, err := os.ReadFile(c.ClientSecretFile)

@@ -147,7 +147,10 @@ func objects(image string, ports address.APIServerPorts) ([]client.Object, error
 		&networkingv1.NetworkPolicy{ObjectMeta: meta(), Spec: networkingv1.NetworkPolicySpec{
 			PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeIngress, networkingv1.PolicyTypeEgress},
 			Ingress: []networkingv1.NetworkPolicyIngressRule{{
-				Ports: []networkingv1.NetworkPolicyPort{{Protocol: new(corev1.ProtocolTCP), Port: new(intstr.FromInt32(route.Port))}},
+				Ports: []networkingv1.NetworkPolicyPort{
+					{Protocol: new(corev1.ProtocolTCP), Port: new(intstr.FromInt32(route.Port))},
+					{Protocol: new(corev1.ProtocolTCP), Port: new(intstr.FromInt32(route.HealthPort))},
+				},
 			}},
 			Egress: address.Egress(ports...),
 		}},
@@ -204,7 +207,7 @@ func deployment(image string) *appsv1.Deployment {
 			},
 			Containers: []corev1.Container{{
 				Name: "gate", Image: image, Args: []string{"proxy"},
-				Ports:          []corev1.ContainerPort{{Name: "http", ContainerPort: route.Port}},
+				Ports:          []corev1.ContainerPort{{Name: "http", ContainerPort: route.Port}, {Name: "metrics", ContainerPort: route.HealthPort}},
 				ReadinessProbe: probe("/readyz", 2, 15), LivenessProbe: probe("/healthz", 10, 6),
 				Resources: corev1.ResourceRequirements{
 					Requests: corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("25m"), corev1.ResourceMemory: resource.MustParse("32Mi")},

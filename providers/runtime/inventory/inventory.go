@@ -1,4 +1,4 @@
-// Package inventory serves the numbers of tenants, components and updates as metrics. It counts in the cache at each scrape.
+// Package inventory serves the numbers of tenants, components, updates and gated environments as metrics. It counts in the cache at each scrape.
 package inventory
 
 import (
@@ -25,6 +25,8 @@ var (
 		"Admitted components by state (Deploying, RollingOut, Deployed, Failed, RolledBack, Deleting).", []string{"tenant", "state"}, nil)
 	updates = prometheus.NewDesc("steading_updates",
 		"Images and charts that are updated automatically, by state (Current, Available, Updating, Failed, Unknown).", []string{"tenant", "state"}, nil)
+	gated = prometheus.NewDesc("steading_gated_environments",
+		"Environments that need a gate, on any cluster, by the reason of GateReady (Gated, Exposing, GateMissing, GateDown, SideDoor).", []string{"tenant", "reason"}, nil)
 )
 
 // Setup makes the leader count, so that sums across replicas are correct.
@@ -41,6 +43,7 @@ func (collector) Describe(to chan<- *prometheus.Desc) {
 	to <- tenants
 	to <- components
 	to <- updates
+	to <- gated
 }
 
 // A series is a metric with the values of its labels.
@@ -53,8 +56,8 @@ type series struct {
 func (c collector) Collect(to chan<- prometheus.Metric) {
 	ctx, cancel := context.WithTimeout(context.Background(), countWithin)
 	defer cancel()
-	homes, releases, updaters := &v1alpha1.HomeList{}, &v1alpha1.ReleaseList{}, &v1alpha1.UpdaterList{}
-	for _, l := range []client.ObjectList{homes, releases, updaters} {
+	homes, releases, updaters, edges := &v1alpha1.HomeList{}, &v1alpha1.ReleaseList{}, &v1alpha1.UpdaterList{}, &v1alpha1.EdgeList{}
+	for _, l := range []client.ObjectList{homes, releases, updaters, edges} {
 		if c.cache.List(ctx, l, client.InNamespace(names.SystemNamespace), client.UnsafeDisableDeepCopy) != nil {
 			return
 		}
@@ -69,6 +72,11 @@ func (c collector) Collect(to chan<- prometheus.Metric) {
 		u := &updaters.Items[i]
 		for _, part := range u.Status.AtProvider.Parts {
 			counts[series{updates, u.Spec.ForProvider.Identity.Tenant, string(part.State)}]++
+		}
+	}
+	for i := range edges.Items {
+		if e := &edges.Items[i]; e.Spec.ForProvider.Gate != nil && e.Status.AtProvider.Gate != nil {
+			counts[series{gated, e.Spec.ForProvider.Identity.Tenant, e.Status.AtProvider.Gate.Reason}]++
 		}
 	}
 	to <- prometheus.MustNewConstMetric(tenants, prometheus.GaugeValue, float64(len(homes.Items)))

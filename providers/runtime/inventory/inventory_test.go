@@ -15,7 +15,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-func TestTenantsComponentsAndUpdatesAreCounted(t *testing.T) {
+func TestTenantsAndWhatTheyRunAreCounted(t *testing.T) {
 	named := func(name string) metav1.ObjectMeta {
 		return metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: name}
 	}
@@ -27,6 +27,10 @@ func TestTenantsComponentsAndUpdatesAreCounted(t *testing.T) {
 	updater := &v1alpha1.Updater{ObjectMeta: named("acme-dev")}
 	updater.Spec.ForProvider.Identity.Tenant = "acme"
 	updater.Status.AtProvider.Parts = []v1alpha1.UpdatedPart{{PartUpdate: steading.PartUpdate{State: steading.UpdateFailed}}}
+	edge := &v1alpha1.Edge{ObjectMeta: named("acme-dev")}
+	edge.Spec.ForProvider.Identity.Tenant = "acme"
+	edge.Spec.ForProvider.Gate = &v1alpha1.EdgeGate{}
+	edge.Status.AtProvider.Gate = &v1alpha1.Verdict{Reason: string(steading.ReasonGateDown)}
 	scheme, chart := runtime.NewScheme(), &v1alpha1.ReleaseComponent{}
 	if err := v1alpha1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)
@@ -34,14 +38,16 @@ func TestTenantsComponentsAndUpdatesAreCounted(t *testing.T) {
 	cache := fake.NewClientBuilder().WithScheme(scheme).WithObjects(
 		&v1alpha1.Home{ObjectMeta: named("acme")}, &v1alpha1.Home{ObjectMeta: named("globex")}, updater, release("runtime", nil, v1alpha1.ReleaseFailed),
 		release("a", chart, v1alpha1.ReleaseFailed), release("b", chart, v1alpha1.ReleaseFailed), release("c", chart, ""),
+		edge, &v1alpha1.Edge{ObjectMeta: named("acme-direct")},
 	).Build()
-	got, err := testutil.CollectAndFormat(collector{cache}, expfmt.TypeTextPlain, "steading_tenants", "steading_components", "steading_updates")
+	got, err := testutil.CollectAndFormat(collector{cache}, expfmt.TypeTextPlain,
+		"steading_tenants", "steading_components", "steading_updates", "steading_gated_environments")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, want := range []string{
 		"steading_tenants 2", `steading_components{state="Failed",tenant="acme"} 2`, `steading_components{state="Deploying",tenant="acme"} 1`,
-		`steading_updates{state="Failed",tenant="acme"} 1`,
+		`steading_updates{state="Failed",tenant="acme"} 1`, `steading_gated_environments{reason="GateDown",tenant="acme"} 1`,
 	} {
 		if !strings.Contains(string(got), "\n"+want+"\n") {
 			t.Errorf("%s is missing in:\n%s", want, got)

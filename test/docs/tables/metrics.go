@@ -21,9 +21,9 @@ type metric struct {
 }
 
 // processes by the folder of what they are made of.
-var processes = map[string]string{"functions": "function", "providers": "provider"}
+var processes = map[string]string{"functions": "function", "providers": "provider", "gate/proxy": "gate", "gate/login": "login"}
 
-// metrics that the sources of functions and providers make, by name.
+// metrics that the sources of those processes make, by name.
 func metrics(top string) ([]metric, error) {
 	var all []metric
 	for folder, process := range processes {

@@ -1,0 +1,61 @@
+package proxy
+
+import (
+	"net/http"
+
+	"github.com/prometheus/client_golang/prometheus"
+)
+
+// An outcome is how the gate has dealt with a request.
+type outcome string
+
+const (
+	outcomePassed      outcome = "passed"
+	outcomeRefused     outcome = "refused"
+	outcomeUnknown     outcome = "unknown"
+	outcomeUnavailable outcome = "unavailable"
+	outcomeUnanswered  outcome = "unanswered"
+)
+
+// outcomes are those of the gate's own pages, by their status.
+var outcomes = map[int]outcome{
+	http.StatusUnauthorized: outcomeRefused, http.StatusForbidden: outcomeRefused, http.StatusNotFound: outcomeUnknown,
+	http.StatusServiceUnavailable: outcomeUnavailable, http.StatusBadGateway: outcomeUnanswered,
+}
+
+// metrics name no tenant and no host, since any pod that reaches the gate can read them.
+type metrics struct {
+	requests                       *prometheus.CounterVec
+	held                           prometheus.Gauge
+	overflows, wakes, failedWrites prometheus.Counter
+}
+
+// newMetrics starts each series at zero, since Prometheus sees no increase in a first value.
+func newMetrics(r prometheus.Registerer) metrics {
+	m := metrics{
+		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
+			Name: "steading_gate_requests_total",
+			Help: "Requests by outcome: passed, refused for lack of access, unknown host, unavailable app, unanswered by the app. Redirects to sign in do not count.",
+		}, []string{"outcome"}),
+		held: prometheus.NewGauge(prometheus.GaugeOpts{Name: "steading_gate_held_requests", Help: "Requests that wait for an app to start."}),
+		overflows: prometheus.NewCounter(prometheus.CounterOpts{
+			Name: "steading_gate_overflows_total", Help: "Requests that were turned away because too many were waiting.",
+		}),
+		wakes: prometheus.NewCounter(prometheus.CounterOpts{
+			Name: "steading_gate_wakes_total", Help: "Times that the gate has asked for the start of an environment.",
+		}),
+		failedWrites: prometheus.NewCounter(prometheus.CounterOpts{
+			Name: "steading_gate_failed_writes_total", Help: "Failed attempts to ask for a start, to report use, or to confirm that an address is held.",
+		}),
+	}
+	m.requests.WithLabelValues(string(outcomePassed))
+	for _, o := range outcomes {
+		m.requests.WithLabelValues(string(o))
+	}
+	if r != nil {
+		r.MustRegister(m.requests, m.held, m.overflows, m.wakes, m.failedWrites)
+	}
+	return m
+}
+
+func (m metrics) count(o outcome) { m.requests.WithLabelValues(string(o)).Inc() }
