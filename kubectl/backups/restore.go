@@ -3,6 +3,7 @@ package backups
 import (
 	"errors"
 	"fmt"
+	"io"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -162,16 +163,21 @@ func (o *restore) report(cmd *cobra.Command, e *steading.Environment, status res
 	terminal.Sayf(cmd.OutOrStdout(), "%s: %s", caller.NameOf(e), strings.TrimSuffix(status.Message, "; "+strings.Join(status.Notes, "; ")))
 	sayNotes(cmd.ErrOrStderr(), status.progress)
 	if status.SafetyExport != "" {
-		only := ""
-		if o.Component != "" {
-			only = " --component " + o.Component
-		} else if o.service != "" {
-			only = " --service " + o.service
-		}
-		if o.consent.ExternalBuckets {
-			only += " --restore-external-buckets"
-		}
-		terminal.Sayf(cmd.ErrOrStderr(), "To undo this: kubectl steading restore %s --from %s%s", caller.NameOf(e), status.SafetyExport, only)
+		o.sayUndo(cmd.ErrOrStderr(), caller.NameOf(e), status.SafetyExport)
 	}
 	return nil
+}
+
+// sayUndo prints the command that restores the same data from the safety copy.
+func (o *restore) sayUndo(w io.Writer, target, safetyExport string) {
+	flags := ""
+	if o.Component != "" {
+		flags = " --component " + o.Component
+	} else if o.service != "" {
+		flags = " --service " + o.service
+	}
+	if o.consent.ExternalBuckets {
+		flags += " --restore-external-buckets"
+	}
+	terminal.Sayf(w, "To undo this: kubectl steading restore %s --from %s%s", target, safetyExport, flags)
 }

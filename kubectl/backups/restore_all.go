@@ -53,7 +53,7 @@ func (o *restore) runAll(cmd *cobra.Command, tenant string) error {
 	if err != nil {
 		return err
 	}
-	return reportAll(cmd.OutOrStdout(), cmd.ErrOrStderr(), tenant, r.Status)
+	return o.reportAll(cmd.OutOrStdout(), cmd.ErrOrStderr(), tenant, r.Status)
 }
 
 // newestCreation returns when the tenant's newest environment was created. Unlike the present, that is by the platform's clock.
@@ -70,11 +70,11 @@ func newestCreation(ctx context.Context, c *caller.Caller, namespace string) (ne
 	return newest, err
 }
 
-func reportAll(out, notes io.Writer, tenant string, status restoreStatus) error {
+func (o *restore) reportAll(out, notes io.Writer, tenant string, status restoreStatus) error {
 	sayOmissions(notes, status.NotIncluded)
 	sayNotes(notes, status.progress)
 	if status.SafetyExport != "" {
-		terminal.Sayf(notes, "To undo this: kubectl steading restore --all %s --from %s", tenant, status.SafetyExport)
+		o.sayUndo(notes, "--all "+tenant, status.SafetyExport)
 	}
 	if status.Phase != phaseComplete {
 		return fmt.Errorf("cannot restore all of %s: %s", tenant, status.Message)

@@ -104,7 +104,8 @@ func TestHooksAndBuckets(t *testing.T) {
 	}
 
 	must(objects.Write(ctx, "uploads", "shop/later", "later"))
-	suite.PluginUser(t, "olga", "steading:operators").Want(t, "restore --all hooked --restore-external-buckets", 0, "hooked: restored shop", "To undo this")
+	suite.PluginUser(t, "olga", "steading:operators").Want(t, "restore --all hooked --restore-external-buckets", 0,
+		"hooked: restored shop", "To undo this", " --restore-external-buckets")
 	d.AwaitResumed(t, s.e)
 	want(s, "log page: left restore shop shop 15 1", "copy/logo.png shop/logo.png")
 
