@@ -45,26 +45,59 @@ type copier struct {
 	dir     string
 }
 
+// startCopier starts a server for backups, and builds the mover.
+func startCopier(ctx context.Context) (*copier, error) {
+	dir, err := os.MkdirTemp("", "steading-bench")
+	if err != nil {
+		return nil, err
+	}
+	c := &copier{dir: dir}
+	if c.program, err = bundles.BuildProgram(ctx, dir); err == nil {
+		c.Destination, err = bundles.Start(ctx, filepath.Join(dir, "s3"))
+	}
+	if err != nil {
+		return nil, errors.Join(err, os.RemoveAll(dir))
+	}
+	return c, nil
+}
+
+func (c *copier) stop() {
+	c.Server.Stop()
+	_ = os.RemoveAll(c.dir)
+}
+
+// backupCircumstances are those of a measurement that begins now.
+func backupCircumstances() (figures.Circumstances, error) {
+	m, err := machine()
+	return figures.Circumstances{Date: time.Now().UTC().Format(time.DateOnly), Machine: m, Versions: map[string]string{"Go": runtime.Version()}}, err
+}
+
+// measurePart renews the figures of a bucket or of the pauses, and keeps the others.
+func (o backupsOptions) measurePart(ctx context.Context, part string, b *figures.Backups) (err error) {
+	switch {
+	case b == nil:
+		err = fmt.Errorf("cannot add %s to backups that were never measured: run --only=backups", part)
+	case part == onlyPauses:
+		err = o.measurePauses(ctx, b)
+	default:
+		b.Rclone, err = o.besideRclone(ctx)
+	}
+	return err
+}
+
 func (o backupsOptions) measure(ctx context.Context) (_ *figures.Backups, err error) {
 	if err := o.valid(); err != nil {
 		return nil, err
 	}
-	b, c := &figures.Backups{MiB: o.MiB, Pairs: o.Pairs}, &copier{}
-	b.Date, b.Versions = time.Now().UTC().Format(time.DateOnly), map[string]string{"Go": runtime.Version()}
-	if b.Machine, err = machine(); err != nil {
+	b := &figures.Backups{MiB: o.MiB, Pairs: o.Pairs}
+	if b.Circumstances, err = backupCircumstances(); err != nil {
 		return nil, err
 	}
-	if c.dir, err = os.MkdirTemp("", "steading-bench"); err != nil {
+	c, err := startCopier(ctx)
+	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = os.RemoveAll(c.dir) }()
-	if c.Destination, err = bundles.Start(ctx, filepath.Join(c.dir, "s3")); err != nil {
-		return nil, err
-	}
-	defer c.Server.Stop()
-	if c.program, err = bundles.BuildProgram(ctx, c.dir); err != nil {
-		return nil, err
-	}
+	defer c.stop()
 	if err := c.fill(o.MiB); err != nil {
 		return nil, err
 	}
@@ -75,7 +108,7 @@ func (o backupsOptions) measure(ctx context.Context) (_ *figures.Backups, err er
 			return nil, err
 		}
 	}
-	if b.Rclone, err = c.besideRclone(ctx, o); err != nil {
+	if b.Rclone, err = o.besideRclone(ctx); err != nil {
 		return nil, err
 	}
 	if b.Restic, err = c.besideRestic(ctx, o); err == nil && o.Pause {

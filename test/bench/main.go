@@ -27,7 +27,7 @@ import (
 )
 
 type options struct {
-	Only    string         `enum:",environments,burst,images,runners,engines,backups,pauses,night,ssh,gate,stack,sync,usage" default:"" help:"Measure only the environments, one burst of them, images, ssh, a stack or the sync on a real node, the gate, the runners, the engines, the sums of usage, the backups, their pauses alone or a night of backups, and leave what was measured of the others as it is."`
+	Only    string         `enum:",environments,burst,images,runners,engines,backups,buckets,pauses,night,ssh,gate,stack,sync,usage" default:"" help:"Measure only the environments, one burst of them, images, ssh, a stack or the sync on a real node, the gate, the runners, the engines, the sums of usage, the backups, those of a bucket or their pauses alone, or a night of backups, and leave what was measured of the others as it is."`
 	Rounds  int            `default:"20" help:"Rounds of each latency."`
 	Idle    []int          `default:"0,100" help:"How many idle environments there are while one at a time is measured, a step each, rising."`
 	Burst   int            `default:"100" help:"How many environments are made at once. The API server of a small machine does not answer in time beyond 100."`
@@ -57,6 +57,7 @@ const (
 	onlyRunners      = "runners"
 	onlyEngines      = "engines"
 	onlyBackups      = "backups"
+	onlyBuckets      = "buckets"
 	onlyPauses       = "pauses"
 	onlyNight        = "night"
 	onlyUsage        = "usage"
@@ -97,11 +98,8 @@ func (o *options) run(ctx context.Context) error {
 			return err
 		}
 	}
-	if o.Only == onlyPauses {
-		if before.Backups == nil {
-			return errors.New("cannot add pauses to backups that were never measured: run --only=backups")
-		}
-		if err := o.Backups.measurePauses(ctx, before.Backups); err != nil {
+	if o.Only == onlyBuckets || o.Only == onlyPauses {
+		if err := o.Backups.measurePart(ctx, o.Only, before.Backups); err != nil {
 			return err
 		}
 	}
@@ -135,7 +133,7 @@ func (o *options) run(ctx context.Context) error {
 			return err
 		}
 	}
-	if slices.Contains([]string{onlyGate, onlySSH, onlyStack, onlySync, onlyImages, onlyEngines, onlyBackups, onlyPauses, onlyNight, onlyUsage}, o.Only) {
+	if slices.Contains([]string{onlyGate, onlySSH, onlyStack, onlySync, onlyImages, onlyEngines, onlyBackups, onlyBuckets, onlyPauses, onlyNight, onlyUsage}, o.Only) {
 		return before.Write(o.Out)
 	}
 	r := &figures.Run{Runners: before.Runners, Engines: before.Engines, Backups: before.Backups, Night: before.Night, Images: before.Images}

@@ -22,7 +22,7 @@ import (
 
 // busyApp fills its home with $1 folders of $2 files of $3 bytes, and then keeps writing a log.
 const busyApp = `cd; for folder in $(seq $1); do
-  mkdir -p $folder; for file in $(seq $2); do head -c $3 /dev/urandom >$folder/$file; done
+  mkdir -p $folder; dd if=/dev/urandom bs=$3 count=$2 status=none | split -b $3 - $folder/
 done; sync; touch /dev/shm/filled; while sleep 0.1; do date >>log; done`
 
 // measurePauses exports an app, and then a stack, on the real node for the first time. It measures nothing where no node can run.
@@ -37,17 +37,25 @@ func (o backupsOptions) measurePauses(ctx context.Context, b *figures.Backups) e
 		return err
 	}
 	defer p.Stop() //nolint:errcheck // What is left ends with the process.
-	n := &realNode{}
-	if n.admin, err = harness.Client(p.Plane.Config()); err != nil {
+	admin, err := harness.Client(p.Plane.Config())
+	if err != nil {
 		return err
 	}
-	if err := cmp.Or(n.push(ctx, p.Registry), p.StartBackups(ctx), makeTenant(ctx, n.admin, imagesTenant)); err != nil {
+	// BusyBox lacks split, and a process for each file would take minutes.
+	image, err := p.Registry.PushPrograms(ctx, progress, "local/busy:1", local.Program{File: "/usr/bin/split"})
+	if err := cmp.Or(err, p.StartBackups(ctx), makeTenant(ctx, admin, imagesTenant)); err != nil {
 		return err
 	}
-	if b.Pause, err = measurePause(ctx, n.admin, o.busyRuntime(n.shell)); err != nil {
+	measured, err := backupCircumstances()
+	if err != nil {
 		return err
 	}
-	b.StackPause, err = measurePause(ctx, n.admin, o.busyStack(n.shell))
+	if b.Pause, err = measurePause(ctx, admin, o.busyRuntime(image)); err != nil {
+		return err
+	}
+	b.StackPause, err = measurePause(ctx, admin, o.busyStack(image))
+	measured.Machine.LoadAtEnd = loadAverage()
+	b.PausesMeasured = &measured
 	return err
 }
 
@@ -94,9 +102,11 @@ func measurePause(ctx context.Context, admin client.Client, e *steading.Environm
 			return done(), err
 		})
 	}
+	say("filling the volumes of %s", e.Name)
 	if err := run(e, func() bool { return harness.Ready(e) || e.Status.Phase == steading.EnvironmentFailed }); err != nil || !harness.Ready(e) {
 		return nil, errors.Join(err, fmt.Errorf("the app does not start: %s", e.Status.Message))
 	}
+	say("exporting %s", e.Name)
 	export, began := backups.NewExport(e.Name, e), time.Now()
 	var copied time.Duration
 	err := run(export, func() bool {
@@ -108,5 +118,7 @@ func measurePause(ctx context.Context, admin client.Client, e *steading.Environm
 	if err != nil || export.Status.Phase != backupv1.Complete || export.Status.Environments[0].Restarted != "" {
 		return nil, errors.Join(err, fmt.Errorf("the export has not frozen the app: %+v", export.Status))
 	}
-	return &figures.Pause{Frozen: float64(export.Status.Environments[0].FrozenMilliseconds) / 1000, Export: copied.Seconds()}, nil
+	pause := &figures.Pause{Frozen: float64(export.Status.Environments[0].FrozenMilliseconds) / 1000, Export: copied.Seconds()}
+	say("%s was frozen for %.2f s of %.2f s", e.Name, pause.Frozen, pause.Export)
+	return pause, nil
 }

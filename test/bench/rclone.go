@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"os/exec"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/minio/minio-go/v7"
@@ -16,18 +18,41 @@ import (
 )
 
 // besideRclone copies an app's bucket into the server of backups and back into an empty bucket, with the mover and with rclone copy.
-func (c *copier) besideRclone(ctx context.Context, o backupsOptions) (*figures.Rclone, error) {
-	server, err := s3.Start(ctx, s3.Options{Dir: filepath.Join(c.dir, "app")})
+func (o backupsOptions) besideRclone(ctx context.Context) (*figures.Rclone, error) {
+	version, err := exec.CommandContext(ctx, "rclone", "version").Output()
+	if err != nil {
+		return nil, fmt.Errorf("cannot measure buckets until rclone is installed: %w", err)
+	}
+	c, err := startCopier(ctx)
 	if err != nil {
 		return nil, err
+	}
+	defer c.stop()
+	r := &figures.Rclone{Objects: o.Objects, LargeMiB: o.MiB}
+	if r.Circumstances, err = backupCircumstances(); err != nil {
+		return nil, err
+	}
+	r.Versions["rclone"], _, _ = strings.Cut(strings.TrimPrefix(string(version), "rclone "), "\n")
+	if err := c.copyBucket(ctx, r); err != nil {
+		return nil, err
+	}
+	r.PeakMiB = float64(c.program.Peak) / (1 << 20)
+	r.Machine.LoadAtEnd = loadAverage()
+	return r, nil
+}
+
+// copyBucket writes the time of each copy into r.
+func (c *copier) copyBucket(ctx context.Context, r *figures.Rclone) error {
+	server, err := s3.Start(ctx, s3.Options{Dir: filepath.Join(c.dir, "app")})
+	if err != nil {
+		return err
 	}
 	defer server.Stop()
 	app, err := bundles.ObjectsAt(server.Endpoint, server.AccessKeyID, server.SecretAccessKey)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	c.program.Env = app.Env
-	r := &figures.Rclone{Objects: o.Objects, LargeMiB: o.MiB}
 	var b *bundle.Bundle
 	var filling float64
 	copied := "backups:" + c.Server.Bucket + "/rclone"
@@ -37,7 +62,7 @@ func (c *copier) besideRclone(ctx context.Context, o backupsOptions) (*figures.R
 		do      func() error
 	}{
 		{"filling the bucket", &filling, func() error {
-			return cmp.Or(app.Fill(ctx, "uploads", o.Objects, int64(o.MiB)<<20),
+			return cmp.Or(app.Fill(ctx, "uploads", r.Objects, int64(r.LargeMiB)<<20),
 				app.MakeBucket(ctx, "by-unit", minio.MakeBucketOptions{}), app.MakeBucket(ctx, "by-rclone", minio.MakeBucketOptions{}))
 		}},
 		{"the backup", &r.Backup.Unit, func() (err error) { b, err = c.Dump(ctx, c.program.Run, app.Outside("uploads", "")); return err }},
@@ -47,15 +72,15 @@ func (c *copier) besideRclone(ctx context.Context, o backupsOptions) (*figures.R
 	} {
 		say("beside rclone: %s", step.what)
 		if err := c.shell(ctx, "sync -f ."); err != nil {
-			return nil, err
+			return err
 		}
 		began := time.Now()
 		if err := step.do(); err != nil {
-			return nil, err
+			return err
 		}
 		*step.seconds = time.Since(began).Seconds()
 	}
-	return r, c.shell(ctx, "diff -rq -x .sgwtmp app/buckets/uploads app/buckets/by-unit")
+	return c.shell(ctx, "diff -rq -x .sgwtmp app/buckets/uploads app/buckets/by-unit")
 }
 
 // rclone copies with metadata, as the mover does, and with as many requests at a time.

@@ -25,6 +25,8 @@ type Backups struct {
 	Pause   *Pause  `json:"pause,omitempty"`
 	// StackPause is that of two services with a volume each, and no dump.
 	StackPause *Pause `json:"stackPause,omitempty"`
+	// PausesMeasured has the circumstances of both pauses.
+	PausesMeasured *Circumstances `json:"pausesMeasured,omitempty"`
 }
 
 // Restic compares the mover with restic, on a volume of many files.
@@ -124,5 +126,13 @@ func (b *Backups) details(t *strings.Builder) {
 	if r := b.Restic; r != nil {
 		fmt.Fprintf(t, "\nA file that changes in place is copied whole. After a change to 1%% of one with %d MiB, the ratio to restic is\n%s for time, and %s for bytes.\n",
 			r.LargeMiB, r.Large.times(), r.Large.sizes())
+	}
+	if b.Rclone != nil {
+		t.WriteString("\n### A bucket beside rclone\n")
+		b.Rclone.circumstances(t, "1")
+	}
+	if b.PausesMeasured != nil {
+		t.WriteString("\n### Pauses\n")
+		b.PausesMeasured.circumstances(t, "1")
 	}
 }

@@ -7,11 +7,14 @@ import (
 
 // Rclone compares the recipe s3 with rclone copy, on a bucket with many small objects and a large one.
 type Rclone struct {
+	Circumstances
 	Objects  int `json:"objects"`
 	LargeMiB int `json:"largeMiB"`
 	// Backup and Restore have rclone's time as ByHand.
 	Backup  Transfer `json:"backup"`
 	Restore Transfer `json:"restore"`
+	// PeakMiB is the most resident memory of the mover.
+	PeakMiB float64 `json:"peakMiB"`
 }
 
 func (r *Rclone) goals(t *strings.Builder) {
@@ -24,4 +27,5 @@ func (r *Rclone) goals(t *strings.Builder) {
 	}
 	timed(fmt.Sprintf("backup of a bucket with %d objects and one of %d MiB", r.Objects, r.LargeMiB), r.Backup)
 	timed("its restore", r.Restore)
+	row(t, "memory of the mover for that bucket", "< 128 MiB", fmt.Sprintf("%.0f MiB", r.PeakMiB), r.PeakMiB < goalBackupMemory)
 }
