@@ -137,8 +137,8 @@ func TestHelmAndKustomizeMakeTheSameObjects(t *testing.T) {
 
 	monitored := template(t, "monitoring: {enabled: true}")
 	monitoring := build(t, "monitoring")
-	if len(monitoring) != 7 {
-		t.Errorf("kustomize builds %d objects of monitoring, want five PodMonitors, alerts and a dashboard", len(monitoring))
+	if len(monitoring) != 9 {
+		t.Errorf("kustomize builds %d objects of monitoring, want seven PodMonitors, alerts and a dashboard", len(monitoring))
 	}
 	for id, o := range monitoring {
 		platform[id] = o
