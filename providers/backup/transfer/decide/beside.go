@@ -53,5 +53,5 @@ func BesideHome(in Inventory, further []v1alpha1.StoreProgress) []v1alpha1.Store
 // knownToRun reports whether a store's server runs. Only the Task's own step waits for a server.
 func knownToRun(in Inventory, s runtimev1.FoundStore) bool {
 	ready := func(v runtimev1.FoundStore) bool { return v.CoveredBy == s.Workload && v.Shared }
-	return s.Host != "" && (s.Kind != stores.Command || slices.ContainsFunc(in.Stores, ready))
+	return s.Declaration.External() || s.Host != "" && (s.Kind != stores.Command || slices.ContainsFunc(in.Stores, ready))
 }

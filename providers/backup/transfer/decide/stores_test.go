@@ -117,6 +117,16 @@ func TestWhichStoresStartBesideTheHome(t *testing.T) {
 	}
 }
 
+func TestABucketOutsideStartsBesideTheHome(t *testing.T) {
+	in := inventoryOf("")
+	bucket := runtimev1.FoundStore{StoreReference: runtimev1.StoreReference{Kind: stores.S3, Component: "web", Name: "uploads"}, Capacity: 1 << 30}
+	bucket.Declaration.Options = map[string]string{"endpoint": "https://s3.example.org"}
+	in.Stores = append(in.Stores, bucket)
+	if beside := BesideHome(in, []v1alpha1.StoreProgress{{StoreReference: bucket.StoreReference}}); len(beside) != 1 {
+		t.Errorf("the pause waits for the start of its pod: %v", beside)
+	}
+}
+
 // stack has the services db and queue, which are dumped, and web with the volume pages.
 func stack() Inventory {
 	var in Inventory
