@@ -4,6 +4,7 @@ package node
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -47,80 +48,107 @@ case $STEADING_NEW_ENVIRONMENT in copy) sql "INSERT INTO runs VALUES (2)";; brok
 	}
 }
 
-// TestHooksAndBuckets takes a stack with both through a backup, a killed provider, three clones and a restore of its tenant.
+// A hookedShop has hooks, a bucket outside, and a first backup.
+type hookedShop struct {
+	backups.Destination
+	e       *steading.Environment
+	objects *bundles.Objects
+	export  *backupv1.TenantExport
+}
+
+// TestHooksAndBuckets takes a stack with both through a backup, a killed provider, a restore of its tenant and three clones.
 func TestHooksAndBuckets(t *testing.T) {
 	beginLong(t)
-	d, ctx := backups.Started(t, &suite), t.Context()
-	must := func(err error) {
-		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
+	d := backups.Started(t, &suite)
 	objects, err := bundles.ObjectsAt(d.Endpoint, d.AccessKeyID, d.SecretAccessKey)
-	must(err)
-	must(objects.MakeBucket(ctx, "uploads", minio.MakeBucketOptions{}))
-	must(objects.Write(ctx, "uploads", "shop/logo.png", "logo"))
-	want := func(s shop, files, keys string) {
-		t.Helper()
-		all, err := objects.Describe(ctx, "uploads")
-		must(err)
-		have := strings.Join(strings.Fields(s.must("worker", "sh", "-c", "cd /out && echo *: && cat log page")), " ")
-		if haveKeys := strings.Join(slices.Sorted(maps.Keys(all)), " "); have != files || haveKeys != keys {
-			t.Errorf("%s has %q and the objects %q, want %q and %q", s.e.Name, have, haveKeys, files, keys)
-		}
-	}
+	must(t, err)
+	must(t, objects.MakeBucket(t.Context(), "uploads", minio.MakeBucketOptions{}))
+	must(t, objects.Write(t.Context(), "uploads", "shop/logo.png", "logo"))
 	s := newShop(t, "hooked", withHooksAndBucket(d))
 	s.await(steading.PowerRunning)
-	export := backups.NewExport("first", s.e)
-	d.Run(t, export, backupv1.Complete)
-	d.AwaitResumed(t, s.e)
-	if first := export.Status.Environments[0]; first.Attempts != 1 || export.Status.Message != "" {
+	h := hookedShop{Destination: d, e: s.e, objects: objects, export: backups.NewExport("first", s.e)}
+	h.Run(t, h.export, backupv1.Complete)
+	h.AwaitResumed(t, h.e)
+	if first := h.export.Status.Environments[0]; first.Attempts != 1 || h.export.Status.Message != "" {
 		t.Errorf("the export is %+v", first)
 	}
-	want(s, "log page: left 1", "shop/logo.png")
+	h.want(t, h.e, "left 1", "shop/logo.png")
 
-	cloneAs := func(name string, edit func(*steading.EnvironmentSpec), phase backupv1.Phase, words ...string) shop {
-		clone := shop{t, backups.ClaimOf(t, export)}
-		clone.e.Name = name
-		edit(&clone.e.Spec)
-		d.Run(t, clone.e, phase, words...)
-		return clone
+	t.Run("a killed provider leaves no maintenance", h.outlivesItsProvider)
+	t.Run("the tenant is restored", h.isRestored)
+	t.Run("a clone gets its own data", h.isCloned)
+	t.Run("a clone whose hook fails stays shut", func(t *testing.T) {
+		h.staysShut(t, h.claim(t, "broken"), "hook afterRestore of db failed: exit code 3: no way with [redacted]")
+	})
+	t.Run("a clone that shares the bucket stays shut", func(t *testing.T) {
+		clone := h.claim(t, "sharing")
+		clone.Spec.Services[2].Stores[0].Options["prefix"] = "shop"
+		h.staysShut(t, clone, "which environment shop uses too")
+	})
+}
+
+// want expects that the worker is not in maintenance, what its log and its page say, and the keys in the bucket.
+func (h hookedShop) want(t *testing.T, e *steading.Environment, logAndPage, keys string) {
+	t.Helper()
+	files := shop{t, e}.must("worker", "sh", "-c", "cd /out && echo * && cat log page")
+	if have, want := strings.Join(strings.Fields(files), " "), "log page "+logAndPage; have != want {
+		t.Errorf("%s has %q, want %q", e.Name, have, want)
 	}
-	clone := cloneAs("copy", func(spec *steading.EnvironmentSpec) { spec.From.RestoreExternalBuckets = true }, backupv1.Complete)
-	clone.await(steading.PowerRunning)
-	want(clone, "log page: left clone shop copy 15 2", "copy/logo.png shop/logo.png") // Its worker has counted the hook's row.
-	suite.Delete(t, clone.e)
-	for name, says := range map[string]string{"broken": "hook afterRestore of db failed: exit code 3: no way with [redacted]", "sharing": "which environment shop uses too"} {
-		shut := cloneAs(name, func(spec *steading.EnvironmentSpec) {
-			if name == "sharing" {
-				spec.Services[2].Stores[0].Options["prefix"] = "shop"
-			}
-		}, backupv1.Failed, says)
-		if shut.e.Status.Power == steading.PowerRunning {
-			t.Errorf("%s runs", name)
-		}
-		suite.Delete(t, shut.e)
+	all, err := h.objects.Describe(t.Context(), "uploads")
+	must(t, err)
+	if have := strings.Join(slices.Sorted(maps.Keys(all)), " "); have != keys {
+		t.Errorf("the bucket has %q, want %q", have, keys)
 	}
+}
 
-	must(objects.Write(ctx, "uploads", "shop/later", "later"))
-	suite.PluginUser(t, "olga", "steading:operators").Want(t, "restore --all hooked --restore-external-buckets", 0,
-		"hooked: restored shop", "To undo this", " --restore-external-buckets")
-	d.AwaitResumed(t, s.e)
-	want(s, "log page: left restore shop shop 15 1", "copy/logo.png shop/logo.png")
-
+func (h hookedShop) outlivesItsProvider(t *testing.T) {
+	s := shop{t, h.e}
 	s.must("worker", "sh", "-c", ": >/out/slow; : >/out/log")
-	killed := backups.NewExport("killed", s.e)
+	killed := backups.NewExport("killed", h.e)
 	suite.Create(t, killed)
 	harness.Eventually(t, "the hook runs", func(context.Context) error {
-		if out, err := s.run("worker", "cat", "/out/maintenance"); err != nil {
-			return fmt.Errorf("%s: %w", out, err)
+		if out, err := s.run("worker", "sh", "-c", "echo /out/*"); err != nil || !strings.Contains(out, "maintenance") {
+			return errors.Join(fmt.Errorf("the worker has %s", out), err)
 		}
 		return nil
 	})
-	must(suite.Admin.DeleteAllOf(ctx, &corev1.Pod{}, client.InNamespace(local.CrossplaneNamespace),
+	must(t, suite.Admin.DeleteAllOf(t.Context(), &corev1.Pod{}, client.InNamespace(local.CrossplaneNamespace),
 		client.MatchingLabels{"app.kubernetes.io/name": names.ProviderRuntime}, client.GracePeriodSeconds(0)))
-	d.Await(t, killed, backupv1.Complete)
-	d.AwaitResumed(t, s.e)
-	want(s, "log page: left left 1", "copy/logo.png shop/logo.png")
+	h.Await(t, killed, backupv1.Complete)
+	h.AwaitResumed(t, h.e)
+	h.want(t, h.e, "left left 1", "shop/logo.png") // Each of its two attempts has left the maintenance.
+}
+
+func (h hookedShop) isRestored(t *testing.T) {
+	must(t, h.objects.Write(t.Context(), "uploads", "shop/later", "later"))
+	suite.PluginUser(t, "olga", "steading:operators").Want(t, "restore --all hooked --from first --restore-external-buckets", 0,
+		"hooked: restored shop", "To undo this", " --restore-external-buckets")
+	h.AwaitResumed(t, h.e)
+	h.want(t, h.e, "left restore shop shop 15 1", "shop/logo.png")
+}
+
+// claim returns the claim of a clone.
+func (h hookedShop) claim(t *testing.T, name string) *steading.Environment {
+	t.Helper()
+	clone := backups.ClaimOf(t, h.export)
+	clone.Name = name
+	return clone
+}
+
+func (h hookedShop) isCloned(t *testing.T) {
+	clone := h.claim(t, "copy")
+	clone.Spec.From.RestoreExternalBuckets = true
+	h.Run(t, clone, backupv1.Complete)
+	shop{t, clone}.await(steading.PowerRunning)
+	h.want(t, clone, "left clone shop copy 15 2", "copy/logo.png shop/logo.png") // Its worker has counted the hook's row.
+	suite.Delete(t, clone)
+}
+
+func (h hookedShop) staysShut(t *testing.T, clone *steading.Environment, why string) {
+	t.Helper()
+	h.Run(t, clone, backupv1.Failed, why)
+	if clone.Status.Power == steading.PowerRunning {
+		t.Errorf("%s runs", clone.Name)
+	}
+	suite.Delete(t, clone)
 }
