@@ -68,11 +68,12 @@ func (o *backup) run(cmd *cobra.Command, args []string) error {
 		terminal.Sayf(cmd.OutOrStdout(), "Backup %s has begun", ref.Name)
 		return nil
 	}
+	lines := startSteps(stderr)
 	b, err := finish(ctx, o.caller, ref, stderr)
 	if err != nil {
 		return err
 	}
-	awaitResumed(ctx, o.caller, e, steading.Holder{Kind: "TenantExport", Name: ref.Name}, "the data is saved", stderr)
+	awaitResumed(ctx, o.caller, e, steading.Holder{Kind: "TenantExport", Name: ref.Name}, "the data is saved", lines)
 	terminal.Sayf(cmd.OutOrStdout(), "Backup %s is complete: %s, paused for %ds", b.Export, terminal.Bytes(b.Size), b.status.PausedSeconds)
 	return nil
 }
@@ -96,7 +97,7 @@ func begin(ctx context.Context, c *caller.Caller, e *steading.Environment, name 
 
 // finish waits until a TenantExport of one environment is complete.
 func finish(ctx context.Context, c *caller.Caller, ref caller.Ref, out io.Writer) (Backup, error) {
-	x, err := follow(ctx, c, ref, out, func(x *Export) progress {
+	x, err := follow(ctx, c, ref, startSteps(out), func(x *Export) progress {
 		if len(x.Status.Environments) == 0 {
 			return progress{}
 		}

@@ -30,10 +30,10 @@ var (
 )
 
 // follow reads an object whenever it changes, until it has ended. Each step gets a line.
-func follow[T any](ctx context.Context, c *caller.Caller, ref caller.Ref, out io.Writer, progressOf func(*T) progress) (*T, error) {
+func follow[T any](ctx context.Context, c *caller.Caller, ref caller.Ref, lines steps, progressOf func(*T) progress) (*T, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	changed, lines, read := make(chan struct{}, 1), steps{out: out, began: time.Now()}, time.Now()
+	changed, read := make(chan struct{}, 1), time.Now()
 	go c.Notify(ctx, ref, changed)
 	for {
 		object, err := caller.Get[T](ctx, c, ref)
@@ -75,6 +75,9 @@ type steps struct {
 	began, said time.Time
 	last        string
 }
+
+// startSteps starts the clock that the lines show.
+func startSteps(out io.Writer) steps { return steps{out: out, began: time.Now()} }
 
 // show prints a new step at once, and the growing amount of a step now and then.
 func (s *steps) show(message string) {

@@ -38,7 +38,9 @@ func ask(cmd *cobra.Command, c *caller.Caller, e *steading.Environment, b Backup
 	}
 	ref.Name = q.Name
 	defer discard(ctx, c, ref) //nolint:errcheck // The provider deletes it otherwise.
-	q, err = follow(ctx, c, ref, cmd.ErrOrStderr(), func(q *bundleRequest) progress { return progress{Phase: q.Status.Phase, Message: q.Status.Message} })
+	q, err = follow(ctx, c, ref, startSteps(cmd.ErrOrStderr()), func(q *bundleRequest) progress {
+		return progress{Phase: q.Status.Phase, Message: q.Status.Message}
+	})
 	if err != nil {
 		return err
 	}

@@ -123,12 +123,13 @@ func (o *restore) choose(cmd *cobra.Command, e *steading.Environment) (Backup, e
 // carryOut returns no status while the restore may still run.
 func (o *restore) carryOut(cmd *cobra.Command, e *steading.Environment, from steading.BackupSource) (*restoreStatus, error) {
 	spec := restoreSpec{selection: o.selection, Environment: e.Name, EnvironmentUID: e.UID, From: from, Service: o.service, Overwrite: o.overwrite}
+	lines := startSteps(cmd.ErrOrStderr())
 	r, err := o.submit(cmd, e.Namespace, e.Name, spec)
 	if r == nil {
 		return nil, err
 	}
 	if r.Status.Phase == phaseComplete {
-		awaitResumed(cmd.Context(), o.caller, e, steading.Holder{Kind: "TenantRestore", Name: r.Name}, "the data is back", cmd.ErrOrStderr())
+		awaitResumed(cmd.Context(), o.caller, e, steading.Holder{Kind: "TenantRestore", Name: r.Name}, "the data is back", lines)
 	}
 	return &r.Status, err
 }
@@ -141,7 +142,7 @@ func (o *restore) submit(cmd *cobra.Command, namespace, name string, spec restor
 		return &tenantRestore{}, err
 	}
 	ref.Name = r.Name
-	r, err := follow(ctx, o.caller, ref, cmd.ErrOrStderr(), func(r *tenantRestore) progress { return r.Status.progress })
+	r, err := follow(ctx, o.caller, ref, startSteps(cmd.ErrOrStderr()), func(r *tenantRestore) progress { return r.Status.progress })
 	switch {
 	case errors.Is(err, errNotBegun): // It would otherwise replace the data when nobody expects it.
 		return &tenantRestore{}, errors.Join(fmt.Errorf("restore of %s: %w", name, err), discard(ctx, o.caller, ref))

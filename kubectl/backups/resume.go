@@ -2,7 +2,6 @@ package backups
 
 import (
 	"context"
-	"io"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -17,18 +16,18 @@ const resumeWithin = 10 * time.Minute
 
 // awaitResumed waits until the pause for holder has ended, so that the next command finds the environment running.
 // What is done holds whatever becomes of this wait.
-func awaitResumed(ctx context.Context, c *caller.Caller, e *steading.Environment, holder steading.Holder, done string, out io.Writer) {
+func awaitResumed(ctx context.Context, c *caller.Caller, e *steading.Environment, holder steading.Holder, done string, lines steps) {
 	ctx, cancel := context.WithTimeout(ctx, resumeWithin)
 	defer cancel()
 	ref := caller.Ref{Resource: caller.Environments, Namespace: e.Namespace, Name: e.Name}
-	_, err := follow(ctx, c, ref, out, func(e *steading.Environment) progress {
+	_, err := follow(ctx, c, ref, lines, func(e *steading.Environment) progress {
 		if pausedBy(e, holder) {
 			return progress{Phase: phasePending, Message: done + "; waiting for the environment to resume"}
 		}
 		return progress{Phase: phaseComplete}
 	})
 	if err != nil {
-		terminal.Sayf(out, "The environment may still be paused: kubectl steading why %s", caller.NameOf(e))
+		terminal.Sayf(lines.out, "The environment may still be paused: kubectl steading why %s", caller.NameOf(e))
 	}
 }
 

@@ -39,7 +39,7 @@ func TestABackupWaitsForTheEndOfItsOwnPause(t *testing.T) {
 		}))
 		ctx, cancel := context.WithCancel(t.Context())
 		out := &interrupter{cancel: cancel}
-		awaitResumed(ctx, caller.For(&rest.Config{Host: server.URL}, dev.Namespace), dev, steading.Holder{Kind: "TenantExport", Name: "good"}, "saved", out)
+		awaitResumed(ctx, caller.For(&rest.Config{Host: server.URL}, dev.Namespace), dev, steading.Holder{Kind: "TenantExport", Name: "good"}, "saved", startSteps(out))
 		cancel()
 		server.Close()
 		if got := out.String(); strings.Contains(got, "saved; waiting") != waits || strings.Contains(got, "why acme/dev") != waits {

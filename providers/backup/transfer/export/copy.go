@@ -104,11 +104,14 @@ func (c copier) copyLive(ctx context.Context) error {
 	if err := c.orderBeside(ctx, live.Home); err != nil {
 		return err
 	}
-	err := c.Next(ctx)
-	if err == nil && live.Home.Stage == mover.Waiting && c.Task.Want().Hold == nil {
+	if err := c.Next(ctx); err != nil {
+		return err
+	}
+	if live.Home.Stage == mover.Waiting && c.Task.Want().Hold == nil {
 		c.Status.Wait("preparing the other stores: " + c.Task.Says())
 	}
-	return err
+	c.sayRunningHook()
+	return nil
 }
 
 func (c copier) apply(ctx context.Context, p decide.Pause) error {

@@ -37,6 +37,15 @@ func (c copier) resume(ctx context.Context) error {
 	return c.Next(ctx)
 }
 
+// sayRunningHook names a hook that the pause waits for. The home's mover meanwhile reports only its size.
+func (c copier) sayRunningHook() {
+	for _, h := range c.Task.Seen().AllHooks() {
+		if h.Event == steading.BeforeBackup && h.State == runtimev1.HookRunning {
+			c.Status.Wait("running " + h.Describe())
+		}
+	}
+}
+
 // omitHook notes that the bundle is made without a hook. The pause still gives it one moment, and that is better than no backup.
 // Its schedule does not count it as good.
 func (c copier) omitHook(hook runtimev1.HookReference, why string) {

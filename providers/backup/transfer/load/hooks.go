@@ -40,6 +40,9 @@ func (l Loader) Hooks(ctx context.Context) error {
 		switch seen := l.Task.Seen().Hook(h.Of, h.Event); {
 		case i >= len(want.Hooks):
 			return l.askFor(ctx, h)
+		case seen == nil: // The Task may still speak of the hook before.
+			l.Status.Wait(cmp.Or(l.Task.Failure(), "waiting to run "+h.Describe()))
+			return nil
 		case !seen.Ended():
 			l.Status.Wait(cmp.Or(l.Task.Says(), "running "+h.Describe()))
 			return nil
@@ -61,7 +64,7 @@ func (l Loader) askFor(ctx context.Context, h decide.RestoreHook) error {
 	}
 	l.Task.Close(h.Up)
 	l.Task.Want().Hooks = append(l.Task.Want().Hooks, call)
-	l.Status.Wait("running " + h.Describe())
+	l.Status.Wait("waiting to run " + h.Describe())
 	return nil
 }
 

@@ -49,8 +49,12 @@ func (t *Task) Seen() *runtimev1.TaskObservation { return &t.Object.Status.AtPro
 
 // Says returns what the Task waits for, or why it fails.
 func (t *Task) Says() string {
-	failed := strings.TrimPrefix(t.Object.GetCondition(xpv2.TypeSynced).Message, "update failed: ")
-	return cmp.Or(failed, t.Object.GetCondition(xpv2.TypeReady).Message)
+	return cmp.Or(t.Failure(), t.Object.GetCondition(xpv2.TypeReady).Message)
+}
+
+// Failure returns why the Task's last reconcile has failed, or "".
+func (t *Task) Failure() string {
+	return strings.TrimPrefix(t.Object.GetCondition(xpv2.TypeSynced).Message, "update failed: ")
 }
 
 // AwaitInventory is the step List.
