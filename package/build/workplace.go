@@ -44,7 +44,7 @@ func (o Options) workplace(ctx context.Context, p v1.Platform) (v1.Image, error)
 	return image, nil
 }
 
-// stack returns an image with the layers of both. It runs as own does, with the base's variables.
+// stack returns an image with the layers of both. It runs as own does, in the home and with the base's variables.
 func stack(p v1.Platform, base, own v1.Image) (v1.Image, error) {
 	below, errBelow := base.ConfigFile()
 	above, errAbove := own.ConfigFile()
@@ -56,6 +56,7 @@ func stack(p v1.Platform, base, own v1.Image) (v1.Image, error) {
 		return nil, fmt.Errorf("it is for %s, and not for %s: name another, or build for that platform alone", below.Architecture, p.Architecture)
 	}
 	config := above.Config
+	config.WorkingDir = home
 	config.Env = variablesOn(below.Config.Env, config.Env)
 	image, err := platformImage(p, config)
 	if err != nil {

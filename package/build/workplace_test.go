@@ -68,6 +68,9 @@ func TestTheDefaultImageHasItsBasesShellAndAccounts(t *testing.T) {
 	if diff := cmp.Diff(want, config.Config.Env); diff != "" || config.Config.Cmd != nil {
 		t.Errorf("the arguments are %q, and the variables differ:\n%s", config.Config.Cmd, diff)
 	}
+	if config.Config.WorkingDir != home {
+		t.Errorf("commands start in %s, want the home", config.Config.WorkingDir)
+	}
 
 	for want, base := range map[string]string{
 		"neither /bin/sh nor bash": pushBase(t, runtime.GOARCH, entry{name: "program", mode: 0o755}),
