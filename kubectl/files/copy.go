@@ -87,7 +87,7 @@ func (c *copying) all(ctx context.Context, items []item) error {
 	}
 	for _, it := range slices.Backward(made) {
 		if err := c.setAttributes(it.to, it.info); err != nil {
-			return fmt.Errorf("cannot write %s: %w", it.to, bare(err))
+			return fmt.Errorf("cannot write %s: %w", it.to, Cause(err))
 		}
 	}
 	return nil
@@ -100,7 +100,7 @@ func (c *copying) folder(name string) (isNew bool, _ error) {
 	}
 	switch there, missing := c.To.Lstat(name); {
 	case missing != nil:
-		return false, fmt.Errorf("cannot create the folder %s: %w", name, bare(err))
+		return false, fmt.Errorf("cannot create the folder %s: %w", name, Cause(err))
 	case !there.IsDir():
 		return false, fmt.Errorf("cannot copy a folder to %s, which is a file or a link: remove it, or choose another destination", name)
 	default:
@@ -128,7 +128,7 @@ func (c *copying) entry(ctx context.Context, it item) error {
 		write = func(name string) error { return c.To.Symlink(target, name) }
 	}
 	if err := c.place(it, write); err != nil {
-		return fmt.Errorf("cannot copy %s to %s: %w", it.from, it.to, bare(err))
+		return fmt.Errorf("cannot copy %s to %s: %w", it.from, it.to, Cause(err))
 	}
 	c.progress.files.Add(1)
 	return nil
@@ -136,7 +136,7 @@ func (c *copying) entry(ctx context.Context, it item) error {
 
 // skip notes a source that is closed to the user, or gone. Other errors end the copy.
 func (c *copying) skip(it item, cause error) error {
-	err := fmt.Errorf("cannot read %s: %w", it.from, bare(cause))
+	err := fmt.Errorf("cannot read %s: %w", it.from, Cause(cause))
 	if !errors.Is(cause, fs.ErrPermission) && !errors.Is(cause, fs.ErrNotExist) {
 		return err
 	}
@@ -211,8 +211,8 @@ func (m meter) Write(p []byte) (int, error) {
 // sftpFailure matches how the library quotes the other side's error.
 var sftpFailure = regexp.MustCompile(`^sftp: ".*: (.*)" \(SSH_FX_\w+\)$`)
 
-// bare drops the path from an error, where it would be repeated or be that of a partial file.
-func bare(err error) error {
+// Cause drops the path from an error, where it would be repeated or be that of a partial file.
+func Cause(err error) error {
 	if m := sftpFailure.FindStringSubmatch(err.Error()); m != nil {
 		return errors.New(m[1])
 	}

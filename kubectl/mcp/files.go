@@ -14,6 +14,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/pkg/sftp"
+
+	copying "github.com/steading-dev/steading/kubectl/files"
 )
 
 // maxRead bytes of a file or a listing go into one result.
@@ -41,7 +43,7 @@ func (s *server) withFiles(ctx context.Context, at location, use func(files *sft
 	defer context.AfterFunc(ctx, func() { _ = files.Close() })()
 	name := conn.resolve(at.Path)
 	if err := use(files, name); err != nil {
-		return fmt.Errorf("%s: %w", name, err)
+		return fmt.Errorf("%s: %w", name, copying.Cause(err))
 	}
 	return nil
 }
