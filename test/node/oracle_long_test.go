@@ -6,29 +6,21 @@ import (
 	"archive/tar"
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"net"
 	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
-	"slices"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	"github.com/google/go-containerregistry/pkg/name"
-	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/mutate"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
-	"github.com/google/go-containerregistry/pkg/v1/static"
-	"github.com/google/go-containerregistry/pkg/v1/types"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/databases"
@@ -211,22 +203,12 @@ func (d workingDay) answers(path, beginning string) {
 // pushDayImages pushes PostgreSQL, and BusyBox with this machine's Python, Django and nginx.
 func pushDayImages(t *testing.T, registries ...string) {
 	t.Helper()
-	tag := func(text string) name.Tag {
-		parsed, err := name.NewTag(text, name.Insecure)
-		must(t, err)
-		return parsed
-	}
 	const packages = "/usr/lib/python3/dist-packages/"
 	databases.Install(t, map[string]string{packages + "django": "python3-django", packages + "psycopg2": "python3-psycopg2", "/usr/sbin/nginx": "nginx-light"})
 	layer := layerOf(t, "/usr/bin/python3", "/usr/sbin/nginx", "/usr/lib/python3.11", "/usr/share/zoneinfo",
 		packages+"django", packages+"asgiref", packages+"sqlparse", packages+"pytz", packages+"psycopg2")
-	app, err := remote.Image(tag(suite.Registry.Host() + "/local/busybox:1"))
-	must(t, err)
-	app, err = mutate.AppendLayers(app, layer)
-	must(t, err)
-	app, err = mutate.Config(app, v1.Config{Env: []string{"PATH=/usr/sbin:/usr/bin:/bin", "PYTHONUNBUFFERED=1"}})
-	must(t, err)
-	db, err := remote.Image(tag(databases.PushPostgres(t, suite.Registry.Host())))
+	app := busyboxWith(t, layer, "PATH=/usr/sbin:/usr/bin:/bin", "PYTHONUNBUFFERED=1")
+	db, err := remote.Image(tagOf(t, databases.PushPostgres(t, suite.Registry.Host())))
 	must(t, err)
 	// Docker gives a new volume the owner of the image's folder.
 	db, err = mutate.AppendLayers(db, tarLayer(t, func(w *tar.Writer) {
@@ -234,56 +216,7 @@ func pushDayImages(t *testing.T, registries ...string) {
 	}))
 	must(t, err)
 	for _, registry := range registries {
-		must(t, remote.Write(tag(registry+"/library/django:3"), app))
-		must(t, remote.Write(tag(registry+"/library/postgres:15"), db))
+		pushImage(t, registry+"/library/django:3", app)
+		pushImage(t, registry+"/library/postgres:15", db)
 	}
-}
-
-// layerOf has files and folders of this machine with their times, by which Python trusts its caches, and the libraries that they need.
-func layerOf(t *testing.T, paths ...string) v1.Layer {
-	t.Helper()
-	var files, programs []string
-	for _, top := range paths {
-		must(t, filepath.WalkDir(top, func(file string, e fs.DirEntry, err error) error {
-			if err == nil && e.IsDir() && e.Name() == "LC_MESSAGES" {
-				return fs.SkipDir
-			}
-			if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() {
-				if files = append(files, file); strings.HasSuffix(file, ".so") || file == top && info.Mode()&0o100 != 0 {
-					programs = append(programs, file)
-				}
-			}
-			return err
-		}))
-	}
-	linked, err := exec.Command("ldd", programs...).Output()
-	must(t, err)
-	for _, library := range regexp.MustCompile(`(/\S+) \(0x`).FindAllSubmatch(linked, -1) {
-		files = append(files, string(library[1]))
-	}
-	slices.Sort(files)
-	return tarLayer(t, func(w *tar.Writer) {
-		const groups = "root:x:0:\n"
-		must(t, errors.Join(w.WriteHeader(&tar.Header{Name: "tmp/", Mode: 0o1777}), w.WriteHeader(&tar.Header{Name: "etc/group", Mode: 0o644, Size: int64(len(groups))})))
-		_, err := io.WriteString(w, groups)
-		must(t, err)
-		for _, file := range slices.Compact(files) {
-			content, err := os.ReadFile(file)
-			must(t, err)
-			info, err := os.Stat(file)
-			must(t, err)
-			must(t, w.WriteHeader(&tar.Header{Name: file[1:], Mode: 0o755, Size: int64(len(content)), ModTime: info.ModTime().Truncate(time.Second)}))
-			_, err = w.Write(content)
-			must(t, err)
-		}
-	})
-}
-
-func tarLayer(t *testing.T, write func(*tar.Writer)) v1.Layer {
-	t.Helper()
-	layer := &bytes.Buffer{}
-	w := tar.NewWriter(layer)
-	write(w)
-	must(t, w.Close())
-	return static.NewLayer(layer.Bytes(), types.DockerUncompressedLayer)
 }

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -51,6 +52,15 @@ type syncedProject struct {
 	owner harness.PluginUser
 }
 
+func newSyncedProject(t *testing.T, tenant string) syncedProject {
+	t.Helper()
+	suite.NewTenant(t, tenant, steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: tenant + "-owner"}}})
+	p := syncedProject{t, t.TempDir(), suite.PluginUser(t, tenant+"-owner")}
+	t.Setenv("XDG_CACHE_HOME", t.TempDir()) // Only once the plugin is built, since Go's cache is there too.
+	githost.Git(t, p.dir, "init", "--quiet")
+	return p
+}
+
 func (p syncedProject) write(files map[string]string) {
 	for name, content := range files {
 		must(p.t, os.MkdirAll(filepath.Dir(filepath.Join(p.dir, name)), 0o755))
@@ -77,10 +87,7 @@ func (p syncedProject) want(environment, service, script, output string) {
 
 func TestSync(t *testing.T) {
 	beginLong(t)
-	t.Setenv("XDG_CACHE_HOME", t.TempDir())
-	suite.NewTenant(t, "synced", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "sam"}}})
-	p := syncedProject{t, t.TempDir(), suite.PluginUser(t, "sam")}
-	githost.Git(t, p.dir, "init", "--quiet")
+	p := newSyncedProject(t, "synced")
 	p.write(map[string]string{
 		"compose.yaml": strings.ReplaceAll(syncedStack, "IMAGE", pushDev(t, "synced:1", "image")), ".gitignore": "vendor\nruns\n", "vendor/lib": "library",
 		"db/schema": "1", "site/serve": serve, "site/page": "one", "app.db": "", "tool/code": "a", "tool/conf/level": "low",
@@ -124,28 +131,9 @@ func TestSync(t *testing.T) {
 
 // watch edits, breaks and mends the project while up --watch runs.
 func (p syncedProject) watch() {
-	t, log := p.t, filepath.Join(p.t.TempDir(), "log")
-	out, err := os.Create(log)
-	must(t, err)
-	cmd := p.owner.Command(t.Context(), "up", "--watch", "--project-directory", p.dir)
-	cmd.Stdout, cmd.Stderr = out, out
-	must(t, cmd.Start())
-	printed := func() string {
-		text, _ := os.ReadFile(log)
-		return string(text)
-	}
-	defer func() { t.Log(printed()) }()
-	prints := func(phrase string) {
-		t.Helper()
-		harness.Eventually(t, "the watch prints "+phrase, func(context.Context) error {
-			if !strings.Contains(strings.Join(strings.Fields(printed()), " "), phrase) {
-				return fmt.Errorf("it has printed:\n%s", printed())
-			}
-			return nil
-		})
-	}
-	prints("web | serving")
-	address := regexp.MustCompile(`web:8080 +(http://\S+)`).FindStringSubmatch(printed())[1]
+	t, w := p.t, p.startWatch("")
+	w.prints("web | serving")
+	address := regexp.MustCompile(`web:8080 +(http://\S+)`).FindStringSubmatch(w.printed())[1]
 	serves := func(page string) {
 		t.Helper()
 		p.write(map[string]string{"site/page": page})
@@ -164,9 +152,9 @@ func (p syncedProject) watch() {
 	serves("watched")
 
 	p.write(map[string]string{"tool/code": "b"})
-	prints("reloaded b")
+	w.prints("reloaded b")
 	p.write(map[string]string{"tool/conf/level": "high"})
-	prints("tool | started with high")
+	w.prints("tool | started with high")
 	p.want("day", "tool", "cat /data/code", "b")
 
 	p.write(map[string]string{"site/broken": ""})
@@ -175,9 +163,49 @@ func (p syncedProject) watch() {
 	})
 	must(t, os.Remove(filepath.Join(p.dir, "site/broken")))
 	serves("mended")
-	prints("web | broken")
+	w.prints("web | broken")
 
-	must(t, cmd.Process.Signal(os.Interrupt))
-	must(t, cmd.Wait())
+	w.end()
 	suite.WaitFor(t, harness.Environment("synced", "day"), "runs again", harness.Ready)
+}
+
+// A runningWatch is up --watch in the background.
+type runningWatch struct {
+	t   *testing.T
+	cmd *exec.Cmd
+	log string
+}
+
+func (p syncedProject) startWatch(flags string) runningWatch {
+	t := p.t
+	w := runningWatch{t, p.owner.Command(t.Context(), strings.Fields("up --watch "+flags)...), filepath.Join(t.TempDir(), "log")}
+	out, err := os.Create(w.log)
+	must(t, err)
+	w.cmd.Dir = p.dir
+	w.cmd.Stdout, w.cmd.Stderr = out, out
+	must(t, w.cmd.Start())
+	must(t, out.Close())
+	t.Cleanup(func() { t.Log(w.printed()) })
+	return w
+}
+
+func (w runningWatch) printed() string {
+	text, _ := os.ReadFile(w.log)
+	return string(text)
+}
+
+func (w runningWatch) prints(phrase string) {
+	w.t.Helper()
+	harness.Eventually(w.t, "the watch prints "+phrase, func(context.Context) error {
+		if !strings.Contains(strings.Join(strings.Fields(w.printed()), " "), phrase) {
+			return fmt.Errorf("it has printed:\n%s", w.printed())
+		}
+		return nil
+	})
+}
+
+// end presses Ctrl-C.
+func (w runningWatch) end() {
+	must(w.t, w.cmd.Process.Signal(os.Interrupt))
+	must(w.t, w.cmd.Wait())
 }
