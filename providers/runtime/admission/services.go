@@ -17,6 +17,9 @@ import (
 // weights of the shares. A runtime with spec.runtime weighs as a large service.
 var weights = map[steading.ServiceShare]int64{steading.ShareSmall: 1, steading.ShareMedium: 4, steading.ShareLarge: 8}
 
+// receiverWish lets the pod that receives files work at the speed of its one thread. It mostly rests, so no service gives anything up for that.
+var receiverWish = *steading.MustResources("1", "0", "0")
+
 // A measure is CPU or memory, in the units in which it is split.
 type measure struct {
 	of func(steading.Resources) int64
@@ -90,6 +93,8 @@ type taker struct {
 	least, weight int64
 	// greedy takes most of what the others leave.
 	greedy bool
+	// wish is what it is raised to, as far as the others leave room.
+	wish int64
 	// had is its granted part if it has asked for nothing else since, or zero.
 	had int64
 }
@@ -114,6 +119,9 @@ func (d *decider) split(a Applicant, v *verdict, left steading.Resources) {
 			t := taker{least: m.of(leastOf(s))}
 			if !fixed(s) {
 				t.weight = weights[s.Share]
+			}
+			if s.Name == names.SyncService {
+				t.wish = m.of(receiverWish)
 			}
 			for _, g := range had.GetServices() {
 				if g.Name == s.Name && g.Asked == granted[i].Asked {
@@ -181,6 +189,11 @@ func (m measure) byWeight(room int64, takers []taker) []int64 {
 	for i, t := range takers {
 		parts[i] = max(t.least, min(t.least+unit*t.weight, m.most*t.weight)/m.step*m.step)
 		room -= parts[i]
+	}
+	for i, t := range takers {
+		more := max(0, min(t.wish-parts[i], room)) / m.step * m.step
+		parts[i] += more
+		room -= more
 	}
 	if i := slices.IndexFunc(takers, func(t taker) bool { return t.greedy }); i >= 0 && room > 0 {
 		parts[i] += room / 2 / m.step * m.step

@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
@@ -41,6 +42,7 @@ func TestTheSplitOfTheSize(t *testing.T) {
 	fixed, linked := web, web
 	linked.Linked = true
 	fixed.Memory = new(resource.MustParse("700Mi"))
+	receiver := v1alpha1.ServiceRequest{Name: names.SyncService, Share: steading.ShareSmall, Memory: new(resource.MustParse("128Mi"))}
 	large, tight := asks("dev", noSize), asks("dev", sized(sizeOf("1", "1Gi", "4Gi")))
 	for i, step := range [][2]string{
 		{splitFor(&large, "node", db, web), "7/17Gi, db 4/4Gi, web 2/2Gi"},
@@ -49,6 +51,8 @@ func TestTheSplitOfTheSize(t *testing.T) {
 		{splitFor(&tight, "", db, web), "0/0, db 650m/656Mi, web 350m/352Mi"},
 		{splitFor(&tight, "", db, web, proxy), "0/0, db 570m/576Mi, web 310m/320Mi, proxy 110m/128Mi"},
 		{splitFor(&tight, "", db, web), "0/0, db 570m/576Mi, web 310m/320Mi"},
+		{splitFor(new(asks("dev", noSize)), "", web, receiver), "0/0, web 2/2Gi, steading-sync 1/128Mi"},
+		{splitFor(new(asks("dev", sized(sizeOf("1", "1Gi", "4Gi")))), "", web, receiver), "0/0, web 770m/896Mi, steading-sync 230m/128Mi"},
 		{splitFor(&tight, "", fixed, fixed), "memory 1Gi is below the 1400Mi that spec.services needs, 376Mi short: raise spec.size.memory"},
 		{splitFor(new(asks("dev", sized(sizeOf("200m", "1Gi", "4Gi")))), "", linked, linked), "cpu 200m is below the 300m that spec.services needs (100m a pod is for"},
 		{splitFor(&tight, "", serviceOf("a/b", ""), db, serviceOf("c/d", "")), "image docker.io/a/b of service a/b, docker.io/c/d of service c/d is in none"},
@@ -65,7 +69,7 @@ func TestNoSplitExceedsTheRoom(t *testing.T) {
 	for range 5000 {
 		takers, room := make([]taker, 1+r.IntN(8)), r.Int64N(8000)
 		for i := range takers {
-			takers[i] = taker{least: 50 + r.Int64N(3)*333, weight: r.Int64N(9), had: r.Int64N(2) * r.Int64N(3000), greedy: i == 0}
+			takers[i] = taker{least: 50 + r.Int64N(3)*333, weight: r.Int64N(9), had: r.Int64N(2) * r.Int64N(3000), greedy: i == 0, wish: r.Int64N(2) * 1000}
 			room += takers[i].least
 		}
 		left := room
