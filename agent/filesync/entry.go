@@ -5,7 +5,9 @@ import (
 	"hash"
 	"io"
 	"io/fs"
+	"os"
 	"strings"
+	"syscall"
 )
 
 const (
@@ -41,6 +43,16 @@ func KindOf(mode fs.FileMode) Kind {
 	default:
 		return 0
 	}
+}
+
+// List returns what a folder has, in no order. It looks the names up in the open folder, which is faster than by their whole paths.
+func List(folder string) ([]fs.FileInfo, error) {
+	f, err := os.OpenFile(folder, os.O_RDONLY|syscall.O_NONBLOCK, 0) //nolint:gosec // A folder of the project.
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close() //nolint:errcheck // Only read.
+	return f.Readdir(0)
 }
 
 // A Sum identifies a file's content, or a link's target. A folder's is zero.

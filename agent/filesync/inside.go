@@ -4,7 +4,6 @@ package filesync
 
 import (
 	"io/fs"
-	"os"
 	"path"
 	"slices"
 )
@@ -18,7 +17,7 @@ type survey struct {
 
 // inside implements [Client.Inside].
 func (r *round) inside(paths []string) []Change {
-	s := survey{round: r, seen: map[string]bool{}}
+	s := survey{round: r, seen: make(map[string]bool, len(r.record.entries))}
 	for _, name := range paths {
 		if info := r.stat(name); info != nil && !s.seen[name] {
 			s.visit(name, info, true)
@@ -38,10 +37,10 @@ func (s *survey) visit(name string, info fs.FileInfo, asked bool) {
 	switch kind := KindOf(info.Mode()); {
 	case kind == 0, len(s.changes) >= MaxFiles, len(name) > maxText:
 	case kind == Folder && (asked || was.Kind == Folder):
-		entries, _ := os.ReadDir(s.path(name)) // A folder that has just gone has none.
-		for _, e := range entries {
-			if info, err := e.Info(); err == nil && !s.seen[name+"/"+e.Name()] {
-				s.visit(name+"/"+e.Name(), info, false)
+		entries, _ := List(s.path(name)) // A folder that has just gone has none.
+		for _, info := range entries {
+			if child := name + "/" + info.Name(); !s.seen[child] {
+				s.visit(child, info, false)
 			}
 		}
 	case known && kind == File && stampOf(info) == was.stamp:

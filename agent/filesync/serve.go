@@ -136,7 +136,8 @@ func (s *server) put(inPlace bool) error {
 }
 
 func (s *server) putFile(name string, inPlace bool) error {
-	f, err := os.OpenFile(s.round.incoming, os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o600)
+	// Without O_NONBLOCK, Go sets and clears that flag in four more system calls.
+	f, err := os.OpenFile(s.round.incoming, os.O_RDWR|os.O_CREATE|os.O_EXCL|syscall.O_NONBLOCK, 0o600)
 	if err != nil {
 		return err
 	}

@@ -148,6 +148,19 @@ func TestServicesStartOnlyAfterTheWholeFirstCopyAndRestartForTheirOwnFiles(t *te
 	}
 }
 
+func TestDifferencesAreKnownUntilARoundSettlesThem(t *testing.T) {
+	w := newWorld(t, map[string]string{"same": "1", "both": "1", "theirs": "1", "old/file": "1"})
+	w.send()
+	write(t, w.there, map[string]string{"both": "2", "theirs": "2"})
+	write(t, w.here, map[string]string{"both": "3", "new/file": "3"})
+	must(t, os.RemoveAll(filepath.Join(w.here, "old")))
+	names, changes := w.inside()
+	want(t, "changed inside", names, []string{"both", "theirs"})
+	want(t, "unsent", w.Unsent(t.Context(), w.client, w.scan()), []string{"project/both", "project/new/file", "project/old/file"})
+	want(t, "still changed inside", w.send().Spared(changes), changes[1:])
+	want(t, "unsent after a round", len(w.Unsent(t.Context(), w.client, w.scan())), 0)
+}
+
 func TestADamagedRecordLosesNothing(t *testing.T) {
 	w := newWorld(t, map[string]string{"a": "1", "b": "2"})
 	w.send()

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/moby/patternmatcher"
 )
@@ -40,8 +41,8 @@ func isKey(name string) bool {
 	return slices.Contains(keyNames, name) || slices.ContainsFunc(keySuffixes, func(suffix string) bool { return strings.HasSuffix(name, suffix) })
 }
 
-func isDatabase(entries []fs.DirEntry) bool {
-	return slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return slices.Contains(databaseFiles, e.Name()) })
+func isDatabase(entries []fs.FileInfo) bool {
+	return slices.ContainsFunc(entries, func(e fs.FileInfo) bool { return slices.Contains(databaseFiles, e.Name()) })
 }
 
 // reasonFor says why a path below a source is left out whatever git says of it, or is empty.
@@ -65,10 +66,15 @@ func (p *Plan) makesExceptions(s *Source) bool {
 	return p.Ignore != nil && p.Ignore.Exclusions() || s.Ignore != nil && s.Ignore.Exclusions()
 }
 
+// matching is held because a matcher compiles its patterns at their first use.
+var matching sync.Mutex
+
 func matches(m *patternmatcher.PatternMatcher, name string) bool {
 	if m == nil {
 		return false
 	}
+	matching.Lock()
+	defer matching.Unlock()
 	found, _ := m.MatchesOrParentMatches(filepath.FromSlash(name)) // The patterns were checked when they were read.
 	return found
 }

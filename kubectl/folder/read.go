@@ -9,6 +9,7 @@ import (
 	"runtime"
 	"sync"
 	"sync/atomic"
+	"syscall"
 
 	"github.com/steading-dev/steading/agent/filesync"
 )
@@ -25,9 +26,9 @@ type reading struct {
 	count *atomic.Int64
 }
 
-// open refuses a link that has taken the file's place since the scan.
+// open refuses a link that has taken the file's place since the scan, and does not wait for a pipe.
 func open(f file) (*reading, error) {
-	opened, err := os.Open(f.local)
+	opened, err := os.OpenFile(f.local, os.O_RDONLY|syscall.O_NONBLOCK, 0)
 	if err != nil {
 		return nil, err
 	}

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// A Folder is a plan, and what its scans have learned. It is for one goroutine.
+// A Folder is a plan, and what its scans have learned. It is for one goroutine, but [Folder.Inside] may run during a scan.
 type Folder struct {
 	*Plan
 	// modesFromGit is for a computer whose files have no executable bit, and are no links.
@@ -189,7 +189,7 @@ func (w walk) visit(ctx context.Context, at spot, info fs.FileInfo) error {
 	if !info.IsDir() {
 		return w.add(at, info)
 	}
-	entries, err := os.ReadDir(at.local)
+	entries, err := filesync.List(at.local)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil
@@ -199,7 +199,7 @@ func (w walk) visit(ctx context.Context, at spot, info fs.FileInfo) error {
 	case isDatabase(entries):
 		w.leave(at, Database)
 		return nil
-	case !at.ignored && slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return e.Name() == ".git" }):
+	case !at.ignored && slices.ContainsFunc(entries, func(e fs.FileInfo) bool { return e.Name() == ".git" }):
 		if at.git, err = w.repository(ctx, at.local); err != nil {
 			return err
 		}
@@ -215,7 +215,7 @@ func (w walk) visit(ctx context.Context, at spot, info fs.FileInfo) error {
 	return cmp.Or(err, ctx.Err())
 }
 
-func (w walk) child(ctx context.Context, parent spot, e fs.DirEntry) error {
+func (w walk) child(ctx context.Context, parent spot, e fs.FileInfo) error {
 	at := spot{local: parent.local + string(filepath.Separator) + e.Name(), name: parent.name + "/" + e.Name(), git: parent.git}
 	at.ignored = parent.ignored || at.git != nil && at.git.ignored[at.local]
 	why := w.reasonFor(w.source, at.local, at.name)
@@ -232,14 +232,7 @@ func (w walk) child(ctx context.Context, parent spot, e fs.DirEntry) error {
 	case !e.IsDir() && w.source.Include != nil && !matches(w.source.Include, at.name[len(w.source.To)+1:]):
 		return nil
 	}
-	info, err := e.Info()
-	if err == nil {
-		return w.visit(ctx, at, info)
-	}
-	if !errors.Is(err, fs.ErrNotExist) {
-		w.leave(at, Unreadable)
-	}
-	return nil
+	return w.visit(ctx, at, e)
 }
 
 func (w walk) add(at spot, info fs.FileInfo) error {

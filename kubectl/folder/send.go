@@ -1,11 +1,13 @@
 package folder
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
 	"io/fs"
 	"os"
+	"path"
 	"slices"
 
 	"github.com/steading-dev/steading/agent/filesync"
@@ -32,6 +34,17 @@ type Result struct {
 // Touched reports whether a file of a source was sent or removed.
 func (r Result) Touched(s Source) bool {
 	return slices.ContainsFunc(r.Sent, s.Has) || slices.ContainsFunc(r.Removed, s.Has)
+}
+
+// Spared returns those of the changes from before the round that it has not replaced.
+func (r Result) Spared(changes []Change) []Change {
+	replaced := map[string]bool{}
+	for _, name := range slices.Concat(r.Sent, r.Removed) {
+		for ; name != "." && !replaced[name]; name = path.Dir(name) { // A folder that was removed there is back too.
+			replaced[name] = true
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(changes), func(c Change) bool { return replaced[c.Path] })
 }
 
 // Send makes the volume follow a tree, in one round. It compares contents, and never times.
@@ -63,16 +76,27 @@ func (f *Folder) Send(ctx context.Context, c *filesync.Client, t *Tree, o SendOp
 	return r, err
 }
 
-// removeGone leaves alone what the plan has no source for, such as the files of a service under another profile.
-func (f *Folder) removeGone(c *filesync.Client, t *Tree, r *Result) {
-	var gone []string
-	for name := range c.Record {
+// Unsent returns the files and links that Send would send or remove. The client has had a round.
+func (f *Folder) Unsent(ctx context.Context, c *filesync.Client, t *Tree) []string {
+	f.sums.load()
+	return slices.DeleteFunc(append(f.differing(ctx, c.Record, t, nil), f.gone(c.Record, t)...), func(name string) bool {
+		return cmp.Or(t.files[name].Kind, c.Record[name].Kind) == filesync.Folder
+	})
+}
+
+// gone leaves alone what the plan has no source for, such as the files of a service under another profile.
+func (f *Folder) gone(record map[string]filesync.Entry, t *Tree) (names []string) {
+	for name := range record {
 		if _, stays := t.files[name]; !stays && f.sourceOf(name) != nil && !f.holdsPlace(name) && !withinAny(name, t.unread) {
-			gone = append(gone, name)
+			names = append(names, name)
 		}
 	}
-	slices.Sort(gone)
-	for _, name := range slices.Backward(gone) {
+	slices.Sort(names)
+	return names
+}
+
+func (f *Folder) removeGone(c *filesync.Client, t *Tree, r *Result) {
+	for _, name := range slices.Backward(f.gone(c.Record, t)) {
 		if c.Record[name].Kind != filesync.Folder {
 			r.Removed = append(r.Removed, name)
 		}

@@ -19,6 +19,8 @@ import (
 
 const (
 	dialEvery = 200 * time.Millisecond
+	// attempts is how often a command connects. Each attempt goes on where the last was cut off.
+	attempts = 3
 	// afterFailure is how long the pod that receives files may still take once a service has failed.
 	afterFailure = 20 * time.Second
 )
@@ -119,6 +121,20 @@ func (c *connection) await(ctx context.Context) error {
 			return err
 		}
 	}
+}
+
+// attempt waits for a connection, and runs a round. After a failure it connects again.
+func (c *connection) attempt(ctx context.Context, round func() error) (err error) {
+	for range attempts {
+		if err := c.await(ctx); err != nil {
+			return err
+		}
+		if err = round(); err == nil || ctx.Err() != nil {
+			break
+		}
+		c.close()
+	}
+	return err
 }
 
 // start starts the environment as it is stored, if it is stopped or asleep.

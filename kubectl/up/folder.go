@@ -91,14 +91,14 @@ func sayLeavingVolumes(s terminal.Streams, stored, e *steading.Environment) {
 	}
 }
 
-// readFolder scans what is to be sent. Ignored is the flag --send-ignored, or nil.
-func readFolder(ctx context.Context, sync *compose.Sync, e *steading.Environment, ignored *bool) (*projectFolder, error) {
+// newFolder takes the flag --send-ignored, or nil.
+func newFolder(sync *compose.Sync, e *steading.Environment, ignored *bool) *projectFolder {
 	f := &projectFolder{Folder: folder.New(&sync.Plan), sync: sync, answer: e.Annotations[names.AnnotationSendIgnored]}
 	if ignored != nil {
 		f.answer = strconv.FormatBool(*ignored)
 	}
 	f.SendIgnored = f.answer == "true"
-	return f, f.scan(ctx)
+	return f
 }
 
 func (f *projectFolder) scan(ctx context.Context) error {
@@ -147,12 +147,13 @@ func (f *projectFolder) showLeftOut(s terminal.Streams) error {
 }
 
 // survey finds what is to be sent, and refuses what cannot be, before anything is built or written.
-func (o *Options) survey(ctx context.Context, e *steading.Environment, stack *compose.Stack) (err error) {
+func (o *Options) survey(ctx context.Context, e *steading.Environment, stack *compose.Stack) error {
 	o.serviceNames = stack.Names
 	if o.folder = nil; stack.Sync == nil {
 		return nil
 	}
-	if o.folder, err = readFolder(ctx, stack.Sync, e, o.SendIgnored); err != nil {
+	o.folder = newFolder(stack.Sync, e, o.SendIgnored)
+	if err := o.folder.scan(ctx); err != nil {
 		return err
 	}
 	if !o.IsDryRun() && !o.watching {

@@ -19,9 +19,6 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// sendAttempts is how often a command connects. Each attempt goes on where the last was cut off.
-const sendAttempts = 3
-
 // send runs one round with the last scan, and says what it has done.
 func (f *projectFolder) send(ctx context.Context, c *connection, again []string) (folder.Result, error) {
 	began := time.Now()
@@ -69,14 +66,10 @@ func (f *projectFolder) count(paths []string) string {
 
 // deliver waits for a connection, and sends.
 func (f *projectFolder) deliver(ctx context.Context, c *connection, again []string) (r folder.Result, err error) {
-	for range sendAttempts {
-		if err := c.await(ctx); err != nil {
-			return r, err
-		}
-		if r, err = f.send(ctx, c, again); err == nil || ctx.Err() != nil {
-			break
-		}
-	}
+	err = c.attempt(ctx, func() (err error) {
+		r, err = f.send(ctx, c, again)
+		return err
+	})
 	return r, err
 }
 

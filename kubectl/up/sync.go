@@ -12,7 +12,6 @@ import (
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/compose"
-	"github.com/steading-dev/steading/kubectl/folder"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -56,11 +55,10 @@ func (o *Sync) Run(ctx context.Context) error {
 	if err := c.start(ctx); err != nil {
 		return err
 	}
-	_ = c.dial(ctx) // The pod starts the agent during the scan. A failure comes again below.
-	if o.Back {
-		err = o.fetch(ctx, c, &projectFolder{Folder: folder.New(&sync.Plan), sync: sync})
+	if f := newFolder(sync, e, o.SendIgnored); o.Back {
+		err = o.fetch(ctx, c, f)
 	} else {
-		err = o.send(ctx, c, sync)
+		err = o.send(ctx, c, f)
 	}
 	if errors.Is(err, errNoReceiver) {
 		return fmt.Errorf("%w: run kubectl steading why %s", err, caller.NameOf(e))
@@ -93,8 +91,8 @@ func syncOf(p *project.Project, e *steading.Environment) (*compose.Sync, error) 
 	return stack.Sync, nil
 }
 
-func (o *Sync) send(ctx context.Context, c *connection, sync *compose.Sync) error {
-	f, err := readFolder(ctx, sync, c.env, o.SendIgnored)
+func (o *Sync) send(ctx context.Context, c *connection, f *projectFolder) error {
+	changes, err := f.scanBothSides(ctx, c)
 	if err != nil {
 		return err
 	}
@@ -106,9 +104,11 @@ func (o *Sync) send(ctx context.Context, c *connection, sync *compose.Sync) erro
 			return err
 		}
 	}
-	again, err := o.overwritten(ctx, c, f)
-	if err != nil {
-		return err
+	var again []string
+	for _, change := range changes {
+		if o.Overwrite && !change.New {
+			again = append(again, change.Path)
+		}
 	}
 	r, err := f.deliver(ctx, c, again)
 	if err != nil {
@@ -117,28 +117,12 @@ func (o *Sync) send(ctx context.Context, c *connection, sync *compose.Sync) erro
 	if len(r.Sent)+len(r.Removed)+len(r.Failed) == 0 {
 		terminal.Say(o.Err, "Nothing to send")
 	}
-	err = errors.Join(f.react(ctx, c, r, nil), f.sayInside(ctx, c))
+	err = f.react(ctx, c, r, nil)
+	f.sayInside(o.Streams, r.Spared(changes))
 	if err == nil && len(r.Failed) > 0 {
 		return terminal.Exit(1)
 	}
 	return err
-}
-
-// overwritten returns the paths that --overwrite sends again.
-func (o *Sync) overwritten(ctx context.Context, c *connection, f *projectFolder) (paths []string, _ error) {
-	if !o.Overwrite {
-		return nil, nil
-	}
-	if err := c.await(ctx); err != nil {
-		return nil, err
-	}
-	changes, err := f.Inside(ctx, c.client, nil)
-	for _, change := range changes {
-		if !change.New {
-			paths = append(paths, change.Path)
-		}
-	}
-	return paths, err
 }
 
 // checkFits refuses what would fill the volume.
@@ -152,53 +136,4 @@ func (f *projectFolder) checkFits(e *steading.Environment) error {
 			"List some under x-steading.ignore at the top of the compose file, or run up for a larger volume", terminal.Bytes(f.tree.Bytes), f.tree.Largest(f.Plan), size)
 	}
 	return nil
-}
-
-// sayInside names what programs have made or changed, and git would track.
-func (f *projectFolder) sayInside(ctx context.Context, c *connection) error {
-	changes, err := f.Inside(ctx, c.client, nil)
-	if err != nil {
-		return fmt.Errorf("cannot tell what has changed in the environment: %w", err)
-	}
-	var made, changed, removed []string
-	for _, change := range changes {
-		switch shown := f.Shown(change.Path); {
-		case change.New:
-			made = append(made, shown)
-		case change.Kind == 0:
-			removed = append(removed, shown)
-		default:
-			changed = append(changed, shown)
-		}
-	}
-	if len(made) > 0 {
-		terminal.Say(c.Err, "Made in the environment: "+some(made))
-	}
-	if len(changed) > 0 {
-		terminal.Say(c.Err, "Changed in the environment: "+some(changed))
-	}
-	if len(made)+len(changed) > 0 {
-		terminal.Say(c.Err, "kubectl steading sync --back fetches them")
-	}
-	if len(removed) > 0 {
-		terminal.Say(c.Err, "Removed in the environment: "+some(removed)+"; kubectl steading sync --overwrite sends them again")
-	}
-	return nil
-}
-
-// SayMadeInside names the files that programs have made or changed in an environment's copy of the current folder. It is for the end
-// of a command, so it says nothing if the environment has no such copy, or it cannot be reached.
-func SayMadeInside(ctx context.Context, s terminal.Streams, by *caller.Caller, e *steading.Environment) {
-	if steading.SyncedVolume(e.Spec.Volumes) == nil {
-		return
-	}
-	p, err := new(project.Files).Read(ctx)
-	if err != nil || p.Name != e.Annotations[names.AnnotationProject] {
-		return
-	}
-	c := &connection{Writer: change.Writer{Streams: s, Caller: by}, env: e}
-	defer c.close()
-	if sync, err := syncOf(p, e); err == nil && c.dial(ctx) == nil {
-		_ = (&projectFolder{Folder: folder.New(&sync.Plan)}).sayInside(ctx, c)
-	}
 }

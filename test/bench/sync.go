@@ -17,6 +17,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/google/go-containerregistry/pkg/name"
@@ -228,7 +229,9 @@ func (c copies) measure(ctx context.Context, files, rounds int) (figures.Copies,
 		if err := os.Rename(parked, tree); err != nil {
 			return figures.Copies{}, err
 		}
-		time.Sleep(3 * time.Second) // The sync would read files again that have only just been written.
+		// The sync would read files again that have only just been written, and ext4 avoids inodes that have only just been freed.
+		syscall.Sync()
+		time.Sleep(6 * time.Second)
 		for i, step := range steps {
 			began := time.Now()
 			if _, err := step.tool.run(ctx, c.folder, step.line); err != nil {

@@ -1,0 +1,37 @@
+//go:build linux
+
+package folder
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+)
+
+// BenchmarkSync is for profiles of both sides. Each round begins as a new command does.
+func BenchmarkSync(b *testing.B) {
+	files := map[string]string{}
+	for i := range 50_000 {
+		files[fmt.Sprintf("src/package%d/folder%d/file%d.js", i/400, i/20%20, i%20)] = strings.Repeat(fmt.Sprintln("const value =", i), i%400)
+	}
+	w := newWorld(b, files)
+	time.Sleep(2 * time.Second) // The stamps settle.
+	sync := func() {
+		w.Folder = New(w.Plan)
+		w.connect(-1)
+		w.inside()
+		w.send()
+	}
+	b.Run("first", func(b *testing.B) {
+		for b.Loop() {
+			w.volume = w.t.TempDir()
+			sync()
+		}
+	})
+	b.Run("unchanged", func(b *testing.B) {
+		for b.Loop() {
+			sync()
+		}
+	})
+}
