@@ -70,6 +70,11 @@ func layerOf(t *testing.T, paths ...string) v1.Layer {
 	for _, library := range regexp.MustCompile(`(/\S+) \(0x`).FindAllSubmatch(linked, -1) {
 		files = append(files, filepath.Clean(string(library[1])))
 	}
+	for _, loadedLater := range []string{"/lib/*/libgcc_s.so.1", "/lib/*/librt.so.1"} {
+		found, err := filepath.Glob(loadedLater)
+		must(t, err)
+		files = append(files, found...)
+	}
 	slices.Sort(files)
 	return tarLayer(t, func(w *tar.Writer) {
 		const groups = "root:x:0:\n"

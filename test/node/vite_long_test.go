@@ -8,7 +8,6 @@ import (
 	"net/url"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -26,7 +25,9 @@ func TestSyncMakesViteReloadAPage(t *testing.T) {
 	install := exec.CommandContext(t.Context(), programs+"node", programs+"npm", "ci", "--ignore-scripts", "--no-audit", "--no-update-notifier")
 	install.Dir, install.Stderr = p.dir, t.Output()
 	must(t, install.Run())
-	t.Setenv("NODE_IMAGE", pushNode(t, programs))
+	image := suite.Registry.Host() + "/library/node:24"
+	pushImage(t, image, busyboxWith(t, layerOf(t, programs+"node"), "PATH=/bin:"+programs, "NO_COLOR=1"))
+	t.Setenv("NODE_IMAGE", image)
 
 	watch := p.startWatch("--send-ignored --expose web --access Owners --cpu 2 --memory 1Gi --storage 5Gi")
 	watch.prints("ready in")
@@ -52,14 +53,4 @@ func TestSyncMakesViteReloadAPage(t *testing.T) {
 
 	watch.end()
 	p.run("down --volumes --yes")
-}
-
-// pushNode pushes BusyBox with the Node.js of a folder.
-func pushNode(t *testing.T, programs string) string {
-	t.Helper()
-	forBundler, err := filepath.Glob("/lib/*/librt.so.1")
-	must(t, err)
-	image := suite.Registry.Host() + "/library/node:24"
-	pushImage(t, image, busyboxWith(t, layerOf(t, append(forBundler, programs+"node")...), "PATH=/bin:"+programs, "NO_COLOR=1"))
-	return image
 }
