@@ -3,10 +3,25 @@ package up
 import (
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/compose"
 )
+
+func TestNoHoldOfARunOutlivesAStop(t *testing.T) {
+	for power, stays := range map[steading.Power]bool{steading.PowerRunning: true, steading.PowerStopped: false} {
+		e := &steading.Environment{}
+		e.Annotations = map[string]string{names.AnnotationHoldOf("web"): time.Now().Format(time.RFC3339)}
+		e.Status.Power = power
+		annotateForRun(e, compose.NewStack("shop"))
+		if held := len(e.Annotations) > 0; held != stays {
+			t.Errorf("%s: the annotations are %v", power, e.Annotations)
+		}
+	}
+}
 
 func TestAFailureIsExplainedInTheWordsOfTheFiles(t *testing.T) {
 	e := &steading.Environment{

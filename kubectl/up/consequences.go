@@ -49,6 +49,6 @@ func annotateForRun(e *steading.Environment, stack *compose.Stack) {
 	}
 	maps.DeleteFunc(e.Annotations, func(key, value string) bool {
 		since, _ := time.Parse(time.RFC3339, value) // What is no time holds nothing.
-		return strings.HasPrefix(key, names.AnnotationHoldOf("")) && time.Since(since) > service.HoldExpiry
+		return strings.HasPrefix(key, names.AnnotationHoldOf("")) && (time.Since(since) > service.HoldExpiry || e.Status.Power == steading.PowerStopped)
 	})
 }
