@@ -106,10 +106,10 @@ func (ch *choice) visitOf(c *caller.Caller, env *steading.Environment, stderr io
 }
 
 // subjectOf reads [ENVIRONMENT] [SERVICE] for a command, also in a project's folder.
-func subjectOf(ctx context.Context, c *caller.Caller, command string, args []string) (project.Subject, error) {
-	s, err := project.Find(ctx, c, args)
+func subjectOf(cmd *cobra.Command, c *caller.Caller, args []string) (project.Subject, error) {
+	s, err := project.Find(cmd.Context(), c, args, cmd.ErrOrStderr())
 	if err != nil {
-		return s, explainService(ctx, c, command, err)
+		return s, explainService(cmd.Context(), c, cmd.Name(), err)
 	}
 	return s, nil
 }

@@ -43,7 +43,7 @@ func execCommand(c *caller.Caller) *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, streams := cmd.Context(), cmdline.Streams(cmd)
 			args, command := cmdline.SplitAtDash(cmd, args)
-			s, err := subjectOf(ctx, c, cmd.Name(), args)
+			s, err := subjectOf(cmd, c, args)
 			if err != nil {
 				return err
 			}

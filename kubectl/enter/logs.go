@@ -52,7 +52,7 @@ func logsCommand(c *caller.Caller) *cobra.Command {
 			if since > 0 {
 				query.Set("sinceSeconds", strconv.Itoa(int(math.Ceil(since.Seconds()))))
 			}
-			s, err := subjectOf(cmd.Context(), c, cmd.Name(), args)
+			s, err := subjectOf(cmd, c, args)
 			if err != nil {
 				return err
 			}

@@ -63,6 +63,7 @@ func Restart(ctx context.Context, c *caller.Caller, env *steading.Environment, o
 		return err
 	}
 	for _, name := range members {
+		n.say("Waiting for the new pod of %s", name)
 		if _, err := n.awaitPod(ctx, name, o.Timeout, func(p pod) bool { return p.restartedAt(asked) }, pod.isReady); err != nil {
 			return err
 		}

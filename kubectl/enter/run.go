@@ -25,6 +25,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/power"
+	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -67,7 +68,7 @@ whose own command waits meanwhile, and which is replaced afterwards.`,
 		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			args, o.command = cmdline.SplitAtDash(cmd, args)
-			s, err := subjectOf(cmd.Context(), c, cmd.Name(), args)
+			s, err := subjectOfRun(cmd, c, args)
 			if err != nil {
 				return err
 			}
@@ -101,6 +102,16 @@ whose own command waits meanwhile, and which is replaced afterwards.`,
 	}
 	ch.addRelayFlag(cmd)
 	return cmd
+}
+
+// subjectOfRun takes a lone argument for the project's service, even if an environment has that name.
+func subjectOfRun(cmd *cobra.Command, c *caller.Caller, args []string) (project.Subject, error) {
+	if len(args) == 1 {
+		if own := project.WithService(cmd.Context(), c, args[0]); own != nil {
+			return project.Subject{Environment: own, Rest: args, InFolder: true}, nil
+		}
+	}
+	return subjectOf(cmd, c, args)
 }
 
 // withOwnValues gives a variable without a value that of this computer, and drops it if there is none.

@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
+	"strings"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -23,11 +25,14 @@ type Subject struct {
 }
 
 // Find reads [ENVIRONMENT] [SERVICE...]. A first argument that names an environment means that environment. Only otherwise is it a
-// service of the project in the current folder.
-func Find(ctx context.Context, c *caller.Caller, args []string) (Subject, error) {
+// service of the project in the current folder. Notes gets a warning if it could be either.
+func Find(ctx context.Context, c *caller.Caller, args []string, notes io.Writer) (Subject, error) {
 	var notFound error
 	if len(args) > 0 {
 		e, err := c.Environment(ctx, args[0])
+		if err == nil {
+			warnOfNamesake(ctx, c, args[0], e, notes)
+		}
 		_, invalid := caller.ParseEnvironment(args[0])
 		if invalid == nil && !errors.As(err, new(*caller.NotFoundError)) {
 			return Subject{Environment: e, Rest: args[1:]}, err
@@ -45,6 +50,25 @@ func Find(ctx context.Context, c *caller.Caller, args []string) (Subject, error)
 	}
 	e, err := p.environment(ctx, c)
 	return Subject{Environment: e, Rest: args, InFolder: true}, err
+}
+
+func warnOfNamesake(ctx context.Context, c *caller.Caller, name string, e *steading.Environment, notes io.Writer) {
+	if own := WithService(ctx, c, name); own != nil && own.Name != e.Name {
+		terminal.Sayf(notes, "Warning: %s means the environment %s. For this project's service, write: %s %[1]s", name, caller.NameOf(e), own.Name)
+	}
+}
+
+// WithService returns the caller's environment of the project in the current folder if that has the service, or else nil.
+func WithService(ctx context.Context, c *caller.Caller, service string) *steading.Environment {
+	if strings.Contains(service, "/") {
+		return nil
+	}
+	p, err := new(Files).Read(ctx)
+	if err != nil || !p.has(service) {
+		return nil
+	}
+	e, _ := p.environment(ctx, c)
+	return e
 }
 
 func (p *Project) has(service string) bool {

@@ -26,12 +26,27 @@ type Target struct {
 
 // Empty returns the environment without a spec and a UID. It does not look whether the environment exists.
 func (t Target) Empty(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
-	return c.NewEnvironment(ctx, cmp.Or(t.Name, names.ComposeEnvironment(t.Project)))
+	return c.NewEnvironment(ctx, t.name())
 }
+
+// locate is [Target.Empty], but a caller with several tenants need not name the one in which their environment of the project is.
+func (t Target) locate(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
+	empty, err := t.Empty(ctx, c)
+	if err == nil {
+		return empty, nil
+	}
+	e, missing := c.Environment(ctx, t.name())
+	if missing != nil || e.Annotations[names.AnnotationProject] != t.Project || c.Colleague(ctx, e) != "" {
+		return nil, err
+	}
+	return c.NewEnvironment(ctx, caller.ArgumentFor(e))
+}
+
+func (t Target) name() string { return cmp.Or(t.Name, names.ComposeEnvironment(t.Project)) }
 
 // ToChange returns the environment as it is stored, or else [Target.Empty]. It refuses one that is not the caller's to change.
 func (t Target) ToChange(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
-	empty, err := t.Empty(ctx, c)
+	empty, err := t.locate(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -58,7 +73,7 @@ func (t Target) ToChange(ctx context.Context, c *caller.Caller) (*steading.Envir
 // ForSecrets returns [Target.Empty], for a command that writes only the Secrets. The claim may be git's, or not exist yet, but a
 // colleague's has to be named.
 func (t Target) ForSecrets(ctx context.Context, c *caller.Caller, notes io.Writer) (*steading.Environment, error) {
-	empty, err := t.Empty(ctx, c)
+	empty, err := t.locate(ctx, c)
 	if err != nil {
 		return nil, err
 	}

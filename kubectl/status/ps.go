@@ -43,7 +43,7 @@ func (p process) isCalled(name string) bool {
 
 // Run lists the services of an environment, also those that do not run.
 func (o *PS) Run(ctx context.Context) error {
-	subject, err := project.Find(ctx, o.Caller, o.Args)
+	subject, err := project.Find(ctx, o.Caller, o.Args, o.Err)
 	if err != nil {
 		return err
 	}

@@ -178,7 +178,7 @@ func shopPlatform(t *testing.T, by string) (flags string) {
 		case "shop":
 			answer = shop
 		case "environments":
-			answer = `{"items": [` + shop + `]}`
+			answer = `{"items": [` + shop + `, {"metadata": {"name": "api", "namespace": "tenant-acme"}}]}`
 		case "selfsubjectreviews", "selfsubjectaccessreviews":
 			answer = `{"status": {"allowed": true, "userInfo": {"username": "ada"}}}`
 		case "pods":
@@ -226,6 +226,28 @@ func TestCommandsInTheProjectsFolderNeedNoEnvironment(t *testing.T) {
 	} {
 		if out, _ := plugintest.Execute(t.Context(), t, line); !strings.Contains(strings.Join(strings.Fields(out), " "), want) {
 			t.Errorf("%s: want %q in:\n%s", line, want, out)
+		}
+	}
+}
+
+func TestAServiceWithTheNameOfAnEnvironment(t *testing.T) {
+	plugintest.InFolderWith(t, map[string]string{"compose.yaml": "{name: shop, services: {api: {image: api}}}"})
+	flags := shopPlatform(t, "ada")
+	for line, want := range map[string]string{
+		"logs api": "api means the environment acme/api. For this project's service, write: shop api",
+		"run api":  "shop has no service api",
+	} {
+		if out, _ := plugintest.Execute(t.Context(), t, line+flags); !strings.Contains(out, want) {
+			t.Errorf("%s: want %q in:\n%s", line, want, out)
+		}
+	}
+}
+
+func TestOnesOwnEnvironmentIsFoundAmongSeveralTenants(t *testing.T) {
+	plugintest.InFolderWith(t, map[string]string{"compose.yaml": shopFile})
+	for by, want := range map[string]string{"ada": "acme/shop has no copy", "bob": "say which tenant"} {
+		if out, _ := plugintest.Execute(t.Context(), t, "sync"+strings.TrimPrefix(shopPlatform(t, by), " -n tenant-acme")); !strings.Contains(out, want) {
+			t.Errorf("that of %s: want %q in:\n%s", by, want, out)
 		}
 	}
 }
