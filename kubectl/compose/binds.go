@@ -31,6 +31,8 @@ const (
 	bindSource
 	// bindClock only sets the time zone.
 	bindClock
+	// bindRandom only gives random numbers, which every container has.
+	bindRandom
 	// bindHost reaches into the host.
 	bindHost
 	// bindForeign is a file outside the repository.
@@ -99,7 +101,7 @@ func (p *Project) sortBinds(ctx context.Context) {
 				if small && size <= room && files+len(b.files) <= steading.MostServiceFiles {
 					room, files, sent[b.Source] = room-size, files+len(b.files), true
 				} else {
-					b.kind, b.why = bindSource, "it is too large for the Secret"
+					b.kind, b.why = bindSource, "it is too large for the Secret, or has links or odd names"
 				}
 			}
 			p.binds[name] = append(p.binds[name], b)
@@ -137,6 +139,8 @@ func sortOutside(b *bind) {
 	switch {
 	case belowAny(source, clockPaths):
 		b.kind = bindClock
+	case source == "/dev/urandom", source == "/dev/random":
+		b.kind = bindRandom
 	case belowAny(source, hostFolders), slices.Contains(hostPaths, source), path.Ext(source) == ".sock":
 		b.kind = bindHost
 	case err == nil && !info.IsDir():
@@ -185,6 +189,7 @@ func smallFiles(source string) (files []localFile, size int64, small bool) {
 			size, file.executable, small = size+info.Size(), info.Mode()&0o100 != 0, info.Mode().IsRegular()
 		}
 		files = append(files, file)
+		small = small && mountPath.MatchString(path.Join("/folder", file.below)) // Only an image can hold a name with a colon.
 		if small = small && len(files) <= steading.MostServiceFiles && size <= maxBytesOfBinds; !small {
 			return filepath.SkipAll
 		}

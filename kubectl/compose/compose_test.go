@@ -250,7 +250,7 @@ func TestBindMountsAreSettingsDataOrSource(t *testing.T) {
 services:
   app: {build: app, volumes: [./app:/src, /src/node_modules, ./state:/src/state]}
   proxy: {image: x, volumes: ["./conf:/etc/conf:ro", ./site:/srv, ./missing:/missing, /mnt/media:/media, /etc/localtime:/etc/localtime]}
-  db: {image: x, volumes: [./pg:/var/lib/postgresql/data]}
+  db: {image: x, volumes: [./pg:/var/lib/postgresql/data, /dev/urandom:/dev/random]}
 `,
 		"app/main.js": "", "app/.env": "KEY=1", "conf/a.conf": "a", "conf/sub/b.conf": "b", "site/video": strings.Repeat("x", 300<<10),
 		"pg/PG_VERSION": "17", "state/file": "1", ".gitignore": "state/",
@@ -261,7 +261,8 @@ services:
 	p := load(t, dir)
 	s := Translate(p, Options{Name: "shop", Images: map[string]string{"app": "built"}})
 	s.want(t, Changed, "./app has to be in the image, because it is the source tree", "./site has to be in the image, because it is too large",
-		"./state is a new volume, because git ignores it", "./missing is a new volume", "/mnt/media is a new volume", "./pg is a new volume", "/etc/localtime is left out")
+		"./state is a new volume, because git ignores it", "./missing is a new volume", "/mnt/media is a new volume", "./pg is a new volume", "/etc/localtime is left out",
+		"/dev/urandom is left out")
 	var got []string
 	for _, service := range s.Spec.Services {
 		for _, m := range service.Mounts {

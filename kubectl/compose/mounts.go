@@ -119,6 +119,8 @@ func (s *service) bind(b bind) {
 	switch b.kind {
 	case bindClock:
 		s.changed("volumes", "%s is left out; set TZ for the time zone", source)
+	case bindRandom:
+		s.changed("volumes", "%s is left out; the container has its own", source)
 	case bindHost:
 		s.refuse("volumes", "%s belongs to the host, which is closed to environments: remove the mount", source)
 	case bindForeign:

@@ -167,6 +167,6 @@ func (t *translation) limits() {
 		t.Report.Add(Refused, "", "services", problem)
 	}
 	if public := slices.Sorted(maps.Keys(t.project.origins.public)); len(public) > 0 {
-		t.Report.Add(Changed, "", "variables", "images, ports, names and paths stand in the claim, and they are made with "+strings.Join(public, ", "))
+		t.Report.Add(Changed, "", "variables", "whoever may read the environment sees the images, ports, names and paths that are made with "+strings.Join(public, ", "))
 	}
 }
