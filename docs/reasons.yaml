@@ -289,7 +289,7 @@ ForeignRelease:
 NamespaceBlocked:
   conditions: [DeletionBlocked]
   means: Objects or finalizers hold up the namespace.
-  do: Remove those that the message names.
+  do: Most go by themselves. If those that the message names stay for minutes, remove them.
 WaitingForDependents:
   conditions: [DeletionBlocked]
   means: Something still depends on it.

@@ -67,7 +67,12 @@ func (f *Folder) adopt(c *filesync.Client, change Change, content []byte) error 
 	case change.Kind == filesync.Link:
 		c.PutLink(change.Path, string(content))
 	default:
-		mode := f.sourceOf(change.Path).modeOf(change.Path, change.Mode)
+		var mode fs.FileMode
+		for _, s := range f.Sources { // A scan joins their modes too.
+			if s.Has(change.Path) {
+				mode |= s.modeOf(change.Path, change.Mode)
+			}
+		}
 		_, err = c.PutFile(change.Path, mode, f.isPlace(change.Path), bytes.NewReader(content))
 	}
 	if err == nil {

@@ -67,6 +67,12 @@ func TestWhatIsLeftOutIsNamed(t *testing.T) {
 	want(t, "taken back", filesOf(t, w.there), sent)
 }
 
+func TestWhatAnotherSourceSendsIsNotCalledLeftOut(t *testing.T) {
+	w := newWorld(t, map[string]string{"assets/draft": "1"})
+	w.Add(Source{Local: filepath.Join(w.here, "assets"), To: "services/worker", OverImage: true, Hidden: []string{"services/worker/draft"}})
+	want(t, "left out", w.scan().Left, map[Reason][]string{Git: {".git"}})
+}
+
 func TestAMountThatNamesAnIgnoredKeySendsIt(t *testing.T) {
 	w := newWorld(t, map[string]string{".gitignore": ".aws", ".aws/config": ""})
 	w.Add(Source{Local: filepath.Join(w.here, ".aws"), To: "project/.aws", Named: true, ReadOnly: true})
@@ -159,6 +165,18 @@ func TestDifferencesAreKnownUntilARoundSettlesThem(t *testing.T) {
 	want(t, "unsent", w.Unsent(t.Context(), w.client, w.scan()), []string{"project/both", "project/new/file", "project/old/file"})
 	want(t, "still changed inside", w.send().Spared(changes), changes[1:])
 	want(t, "unsent after a round", len(w.Unsent(t.Context(), w.client, w.scan())), 0)
+}
+
+func TestAFetchedFileIsNotSentAgain(t *testing.T) {
+	w := newWorld(t, map[string]string{"db/first": "1"})
+	w.Add(Source{Local: filepath.Join(w.here, "db"), To: "project/db", ReadOnly: true})
+	w.send()
+	write(t, w.there, map[string]string{"db/second": "2"})
+	_, changes := w.inside()
+	refused, err := w.Fetch(t.Context(), w.client, changes[0], BackOptions{})
+	must(t, err)
+	must(t, refused)
+	want(t, "sent", w.send().Sent, nil)
 }
 
 func TestADamagedRecordLosesNothing(t *testing.T) {

@@ -22,6 +22,9 @@ type Change struct {
 	New bool
 }
 
+// Within reports whether the change is at or below a path of this computer.
+func (c Change) Within(local string) bool { return inside(local, c.Local) }
+
 // Inside returns the changes that this computer's git would track, by their paths. Named are paths of this computer that count even if
 // git would ignore them.
 func (f *Folder) Inside(ctx context.Context, c *filesync.Client, named []string) ([]Change, error) {

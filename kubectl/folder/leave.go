@@ -15,17 +15,20 @@ type Reason string
 
 // Reasons to leave a path out.
 const (
-	Git        Reason = "as git's own"
+	Git        Reason = "since git's history is never sent"
 	Hidden     Reason = "since another mount hides it"
 	Database   Reason = "as a database's or a volume's own files"
 	Listed     Reason = "as the compose file says"
 	Key        Reason = "as keys or logins, unless a mount names them"
 	Ignored    Reason = "since git ignores it"
+	Special    Reason = "since it is a socket, a pipe or a device"
 	Unreadable Reason = "since it cannot be read"
 )
 
 // Reasons lists them in the order in which they are shown.
-func Reasons() []Reason { return []Reason{Git, Hidden, Database, Listed, Key, Ignored, Unreadable} }
+func Reasons() []Reason {
+	return []Reason{Git, Hidden, Database, Listed, Key, Ignored, Special, Unreadable}
+}
 
 var (
 	keyNames = []string{

@@ -116,7 +116,7 @@ func (f *Folder) scan(ctx context.Context) (*Tree, error) {
 		t.Bytes += roomOf(file.Size)
 	}
 	for name, why := range t.left {
-		if _, sent := t.files[name]; !sent { // Another source may have it.
+		if !f.sendsElsewhere(t, name) {
 			t.Left[why] = append(t.Left[why], f.Shown(name))
 		}
 	}
@@ -125,6 +125,14 @@ func (f *Folder) scan(ctx context.Context) (*Tree, error) {
 	}
 	t.Ignored = slices.Compact(slices.Sorted(slices.Values(t.Ignored)))
 	return t, nil
+}
+
+// sendsElsewhere reports whether a path that one source leaves out is sent for another.
+func (f *Folder) sendsElsewhere(t *Tree, name string) bool {
+	local := f.sourceOf(name).localOf(name)
+	return slices.ContainsFunc(f.Sources, func(s Source) bool {
+		return inside(s.Local, local) && t.files[s.To+filepath.ToSlash(local[len(s.Local):])].Kind != 0
+	})
 }
 
 func (w walk) begin(ctx context.Context) error {
@@ -238,6 +246,7 @@ func (w walk) child(ctx context.Context, parent spot, e fs.FileInfo) error {
 func (w walk) add(at spot, info fs.FileInfo) error {
 	f := file{Entry: filesync.Entry{Kind: filesync.KindOf(info.Mode())}, local: at.local}
 	if f.Kind == 0 {
+		w.leave(at, Special)
 		return nil
 	}
 	if f.Kind != filesync.Folder {

@@ -24,10 +24,16 @@ func WithTimeout(ctx context.Context, timeout time.Duration) (context.Context, c
 func Await(
 	ctx context.Context, c *caller.Caller, claim caller.Claim, timeout time.Duration, steps io.Writer, done func(*chain.Chain) bool,
 ) (*chain.Chain, error) {
+	return AwaitSince(ctx, time.Now(), c, claim, timeout, steps, done)
+}
+
+// AwaitSince is [Await] for a command that waits more than once, and shows one clock.
+func AwaitSince(
+	ctx context.Context, began time.Time, c *caller.Caller, claim caller.Claim, timeout time.Duration, steps io.Writer, done func(*chain.Chain) bool,
+) (*chain.Chain, error) {
 	ctx, cancel := WithTimeout(ctx, timeout)
 	defer cancel()
 	var last *chain.Chain
-	began := time.Now()
 	err := chain.Until(ctx, c, caller.RefOf(claim), func(now *chain.Chain) bool {
 		if last == nil || Progress(now) != Progress(last) {
 			s := terminal.NewScreen(steps)

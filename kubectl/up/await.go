@@ -21,10 +21,10 @@ var serviceMarks = map[steading.ServiceState]chain.State{
 }
 
 // awaitServices prints each service's steps until all run, and returns the claim as it then is.
-func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environment, start power.Change) (*steading.Environment, error) {
-	began, shown := time.Now(), map[string]string{}
+func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environment, start power.Change, began time.Time) (*steading.Environment, error) {
+	shown := map[string]string{}
 	runs := func(c *chain.Chain) bool { return c.State == chain.Good && start.Reached(c) }
-	last, err := show.Await(ctx, o.Caller, e, o.Timeout, o.Err, func(c *chain.Chain) bool {
+	last, err := show.AwaitSince(ctx, began, o.Caller, e, o.Timeout, o.Err, func(c *chain.Chain) bool {
 		if now, ok := c.Claim.(*steading.Environment); ok {
 			e = now
 		}

@@ -34,11 +34,13 @@ func (o *Sync) fetch(ctx context.Context, c *connection, f *projectFolder) error
 		return err
 	}
 	changes = slices.DeleteFunc(changes, func(change folder.Change) bool {
-		asked := slices.ContainsFunc(named, func(name string) bool {
-			return filesync.Within(filepath.ToSlash(change.Local), filepath.ToSlash(name))
-		})
-		return change.Kind == 0 || len(named) > 0 && !asked
+		return change.Kind == 0 || len(named) > 0 && !slices.ContainsFunc(named, change.Within)
 	})
+	for i, name := range named {
+		if _, err := os.Lstat(name); err != nil && !slices.ContainsFunc(changes, func(change folder.Change) bool { return change.Within(name) }) {
+			return fmt.Errorf("%s is neither here nor among the files made in the environment: check the path, which begins in this folder", o.Paths[i])
+		}
+	}
 	if len(changes) == 0 {
 		terminal.Say(o.Err, "Nothing to fetch")
 	}
@@ -52,9 +54,9 @@ func (o *Sync) fetch(ctx context.Context, c *connection, f *projectFolder) error
 		case err != nil:
 			return fmt.Errorf("cannot fetch %s: %w", shown, err)
 		case refused == nil:
-			terminal.Say(o.Out, shown)
+			terminal.Say(o.Out, "Fetched "+shown)
 		case errors.Is(refused, folder.ErrActedOn):
-			terminal.Sayf(o.Err, "Not fetched: %s, since %v. To see its diff first, name it: kubectl steading sync --back -- PATH", shown, refused)
+			terminal.Sayf(o.Err, "Not fetched: %s, since %v. To see its diff first, name it: %s --back -- PATH", shown, refused, c.syncCommand())
 		default:
 			terminal.Sayf(o.Err, "Not fetched: %s, since %v", shown, refused)
 		}

@@ -57,7 +57,11 @@ func (o *Options) keepBuiltImages(p *project.Project, e *steading.Environment, i
 func (o *Options) build(ctx context.Context, p *project.Project, e *steading.Environment, builds []compose.Build) (map[string]string, error) {
 	b := o.Build
 	if err := o.askTenant(ctx, &b, e); err != nil {
-		return nil, fmt.Errorf("%s needs a build, but %w, or pass --image %[1]s=IMAGE", builds[0].Service, err)
+		purpose := ""
+		if len(builds[0].Copies) > 0 {
+			purpose = " that copies this folder's files into its image"
+		}
+		return nil, fmt.Errorf("%s needs a build%s, but %w, or pass --image %[1]s=IMAGE", builds[0].Service, purpose, err)
 	}
 	var recipes []build.Recipe
 	for _, one := range builds {

@@ -44,6 +44,8 @@ func (c *connection) close() {
 	}
 }
 
+func (c *connection) syncCommand() string { return "kubectl steading sync " + caller.NameOf(c.env) }
+
 // logIn fails with an error of [enter.Lacks] while there is no namespace to log in to.
 func (c *connection) logIn(ctx context.Context) (err error) {
 	if c.stack == nil {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -25,7 +26,7 @@ import (
 
 // deploy writes the Secrets and then the claim, and waits.
 func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steading.Environment, stack *compose.Stack) error {
-	ctx, secrets := ctx, composeSecrets{o.Caller, stored}
+	secrets := composeSecrets{o.Caller, stored}
 	if o.SecretOnly {
 		return o.writeOnlySecrets(ctx, secrets, stack)
 	}
@@ -66,11 +67,12 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 	if err := secrets.add(ctx, stack); err != nil {
 		return err
 	}
+	began := time.Now()
 	if err := o.writeAndSend(ctx, stored, e); err != nil || !o.Wait {
 		return err
 	}
 	var err error
-	if e, err = o.awaitServices(ctx, stored, e, start); err != nil {
+	if e, err = o.awaitServices(ctx, stored, e, start, began); err != nil {
 		return err
 	}
 	if err := secrets.prune(ctx); err != nil {

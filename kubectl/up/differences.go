@@ -35,9 +35,9 @@ func SayDifferences(ctx context.Context, s terminal.Streams, by *caller.Caller, 
 	if err != nil {
 		return
 	}
-	f.sayInside(s, changes)
+	f.sayInside(c, changes)
 	if unsent := f.Unsent(ctx, c.client, f.tree); len(unsent) > 0 {
-		terminal.Sayf(s.Err, "Warning: the command has not seen your edits of %s. kubectl steading sync sends them.", f.count(unsent))
+		terminal.Sayf(c.Err, "Warning: the command has not seen your edits of %s. %s sends them.", f.count(unsent), c.syncCommand())
 	}
 }
 
@@ -60,7 +60,7 @@ func (f *projectFolder) inside(ctx context.Context, c *connection) (changes []fo
 }
 
 // sayInside names what programs have made, changed or removed.
-func (f *projectFolder) sayInside(s terminal.Streams, changes []folder.Change) {
+func (f *projectFolder) sayInside(c *connection, changes []folder.Change) {
 	var made, changed, removed []string
 	for _, change := range changes {
 		switch shown := f.Shown(change.Path); {
@@ -73,15 +73,15 @@ func (f *projectFolder) sayInside(s terminal.Streams, changes []folder.Change) {
 		}
 	}
 	if len(made) > 0 {
-		terminal.Say(s.Err, "Made in the environment: "+some(made))
+		terminal.Say(c.Err, "Made in the environment: "+some(made))
 	}
 	if len(changed) > 0 {
-		terminal.Say(s.Err, "Changed in the environment: "+some(changed))
+		terminal.Say(c.Err, "Changed in the environment: "+some(changed))
 	}
 	if len(made)+len(changed) > 0 {
-		terminal.Say(s.Err, "kubectl steading sync --back fetches them")
+		terminal.Say(c.Err, c.syncCommand()+" --back fetches them; scripts and dotfiles only by name")
 	}
 	if len(removed) > 0 {
-		terminal.Say(s.Err, "Removed in the environment: "+some(removed)+"; kubectl steading sync --overwrite sends them again")
+		terminal.Say(c.Err, "Removed in the environment: "+some(removed)+"; "+c.syncCommand()+" --overwrite sends them again")
 	}
 }

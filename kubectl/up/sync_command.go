@@ -17,7 +17,8 @@ func SyncCommand(c *caller.Caller) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "sync [[TENANT/]NAME] [--back [-- PATH...]] [flags]",
 		Short: "Send this folder's edits to its environment, or fetch what was made there",
-		Long: `Send what has changed in this folder to the environment that up has made of it. No image is built, and no service restarts.
+		Long: `Send what has changed in this folder to the environment that up has made of it. No image is built.
+A service restarts only if it has crashed, or if a rule of develop.watch says so.
 
 Only what was sent is ever replaced or deleted. Files that programs have made or changed there stay, and are named.`,
 		Example: `  # Send the edits once. up --watch goes on sending them
