@@ -113,6 +113,6 @@ func TestADevContainersStopIsNoRebuild(t *testing.T) {
 		"set-up step onCreateCommand runs at each start, since it writes /data/tool")
 	says("id -u; echo and dev >>note; echo mine >env; echo kept >~/note", "1000")
 	owner.Want(t, "restart shop-dev", 0)
-	says("cat note env ~/note ~/runs ~/settings /data/tool", "of root and dev mine kept made 1 tool")
+	says("cat note env ~/note ~/runs ~/settings /data/tool", "of root and dev mine kept made 1tool")
 	owner.Want(t, "down devstop/shop-dev --volumes --yes", 0)
 }
