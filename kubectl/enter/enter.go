@@ -161,7 +161,7 @@ type lackError struct{ error }
 
 // lacks explains why the environment does not have something.
 func (v *visit) lacks(what string) error {
-	if v.env.Status.Power == steading.PowerStopped {
+	if stopped(v.env) {
 		return lackError{fmt.Errorf("environment %s is stopped: run kubectl steading start %s", v.env.Name, v.name())}
 	}
 	return lackError{fmt.Errorf("environment %s has no %s: run kubectl steading why %s", v.env.Name, what, v.name())}

@@ -48,7 +48,7 @@ func Restart(ctx context.Context, c *caller.Caller, env *steading.Environment, o
 	if err != nil {
 		return err
 	}
-	if env.Status.Power == steading.PowerStopped {
+	if stopped(env) {
 		return v.lacks("pod")
 	}
 	if err := v.annotate(ctx, annotations, o.DryRun); err != nil {

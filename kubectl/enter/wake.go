@@ -26,6 +26,11 @@ func asleep(e *steading.Environment) bool {
 	return e.Spec.State == steading.StateRunning && e.DeletionTimestamp == nil && power.Asleep(e)
 }
 
+// stopped is false once a start is asked for. The status says Stopped until that has succeeded.
+func stopped(e *steading.Environment) bool {
+	return e.Status.Power == steading.PowerStopped && (e.Spec.State != steading.StateRunning || power.Asleep(e))
+}
+
 // starting reports whether waiting may give an environment a running container.
 func starting(e *steading.Environment, woken bool) bool {
 	switch {
