@@ -91,6 +91,9 @@ func (d DNS) holds(ctx context.Context, w Wait) bool {
 // Await returns when each service has been seen as it is asked for.
 func (d DNS) Await(ctx context.Context, all []Wait, log io.Writer) error {
 	for _, w := range all {
+		if d.holds(ctx, w) {
+			continue
+		}
 		_, _ = fmt.Fprintln(log, "waiting for service", w.Host)
 		if err := until(ctx, func() bool { return d.holds(ctx, w) }); err != nil {
 			return err
