@@ -8,7 +8,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/class"
+	"github.com/steading-dev/steading/providers/internal/class"
 )
 
 // These are the minimum resources of any image.

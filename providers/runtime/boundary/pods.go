@@ -10,8 +10,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/class"
 	"github.com/steading-dev/steading/providers/internal/repository"
-	"github.com/steading-dev/steading/providers/runtime/class"
 )
 
 // wantedNamespace returns the desired namespace, with what the admission policies hold its pods to: the class and the allowed images.

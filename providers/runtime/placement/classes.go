@@ -13,9 +13,9 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/class/offer"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/runtime/admission"
-	"github.com/steading-dev/steading/providers/runtime/class/offer"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 

@@ -13,9 +13,9 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/class"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/runtime/admission"
-	"github.com/steading-dev/steading/providers/runtime/class"
 )
 
 // writePlacements writes the decisions to the Placements. It returns false after a conflict, which calls for a new decision.

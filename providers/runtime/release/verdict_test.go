@@ -16,7 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/class"
+	"github.com/steading-dev/steading/providers/internal/class"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"

@@ -12,7 +12,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"helm.sh/helm/v3/pkg/chart"
 
-	"github.com/steading-dev/steading/providers/runtime/class"
+	"github.com/steading-dev/steading/providers/internal/class"
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/class"
+	"github.com/steading-dev/steading/providers/internal/class"
 )
 
 // Nodes are read in pages, until one suits. Kubernetes supports 5000 nodes.

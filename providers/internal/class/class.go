@@ -1,6 +1,6 @@
-// Package class puts pods and volumes into an environment's class. It knows no client.
+// Package class puts pods and volumes into one of the operator's classes. It knows no client.
 //
-// A class holds in two steps. Steading adds it to whatever it deploys, with [Pod] and [Volume]. The admission policy
+// An environment's class holds in two steps. Steading adds it to whatever it deploys, with [Pod] and [Volume]. The admission policy
 // refuse-leaving-classes then refuses what does not have it, by the annotations that [Mark] puts on the namespace.
 package class
 

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/class"
+	"github.com/steading-dev/steading/providers/internal/class"
 )
 
 // Find returns what a cluster adds to the pods of a class. The error says what the cluster lacks, or what could not be read.
