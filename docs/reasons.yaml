@@ -360,8 +360,8 @@ Suspended:
   do: Undo that.
 JobNamespaceRefused:
   conditions: [RunnersMade]
-  means: The job namespace is missing or not this tenant's.
-  do: Have an operator create it with the label `steading.dev/runners-for`.
+  means: The job namespace is missing, is not this tenant's, or names a class that the pool cannot have.
+  do: Have an operator create it with the label `steading.dev/runners-for`, or correct its label `steading.dev/class`.
 TemplateRefused:
   conditions: [RunnersMade]
   means: The template is invalid or asks for too much.

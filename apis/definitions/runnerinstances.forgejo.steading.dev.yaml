@@ -23,6 +23,68 @@ schema:
                   - Any
                   - Targeted
                   type: string
+                class:
+                  properties:
+                    addedTolerations:
+                      items:
+                        type: string
+                      type: array
+                    extendedResources:
+                      additionalProperties:
+                        type: integer
+                      maxProperties: 8
+                      type: object
+                    name:
+                      type: string
+                    nodeSelector:
+                      additionalProperties:
+                        maxLength: 63
+                        type: string
+                      maxProperties: 16
+                      type: object
+                    overheadCPU: {}
+                    overheadMemory: {}
+                    podAnnotations:
+                      additionalProperties:
+                        type: string
+                      maxProperties: 16
+                      type: object
+                    runtimeClassName:
+                      maxLength: 253
+                      type: string
+                    runtimeResources:
+                      additionalProperties:
+                        type: integer
+                      type: object
+                    storageClassName:
+                      maxLength: 253
+                      type: string
+                    tolerations:
+                      items:
+                        properties:
+                          effect:
+                            enum:
+                            - NoSchedule
+                            - PreferNoSchedule
+                            - NoExecute
+                            type: string
+                          key:
+                            maxLength: 317
+                            type: string
+                          operator:
+                            enum:
+                            - Equal
+                            - Exists
+                            type: string
+                          value:
+                            maxLength: 63
+                            type: string
+                        type: object
+                      maxItems: 16
+                      type: array
+                    userNamespace:
+                      type: boolean
+                  type: object
                 engine:
                   properties:
                     env:

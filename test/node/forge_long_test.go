@@ -7,7 +7,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -20,7 +19,6 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/local/gitea"
 	"github.com/steading-dev/steading/test/harness"
 )
@@ -30,7 +28,7 @@ func TestForgeRunsWorkflows(t *testing.T) {
 	beginLong(t)
 	typed(t, "platform forge")
 	t.Run("SideBySide", func(t *testing.T) {
-		sideBySide(t, map[string]func(*testing.T){"Cache": forgeCache, "CutShort": forgeCutShort, "Docker": forgeDocker})
+		sideBySide(t, map[string]func(*testing.T){"Cache": forgeCache, "CutShort": forgeCutShort, "Docker": dockerDaemons})
 	})
 	t.Run("Kills", forgeKills)
 }
@@ -66,6 +64,7 @@ func newProject(t *testing.T, name string, edit func(*steading.RunnerPoolSpec)) 
 	labels := map[string]string{names.LabelRunnersFor: name, "pod-security.kubernetes.io/enforce": "baseline"}
 	if p.pool.Spec.Pod.Docker != nil {
 		labels["pod-security.kubernetes.io/enforce"] = "privileged"
+		labels[names.LabelClass] = dockerClass
 	}
 	suite.NewTenant(t, name, steading.TenantSpec{})
 	suite.Create(t,
@@ -217,59 +216,4 @@ jobs:
 	p.want("success", "success", "success", "failure")
 	waitForEnds(t, p.pool, forgejov1.RunnerConsumed, 4)
 	deletePool(t, p.pool)
-}
-
-// forgeDocker runs a job in its label's image beside a service, one in a container of its own, and one that builds.
-func forgeDocker(t *testing.T) {
-	daemon := pushDocker(t)
-	p := newProject(t, "docked", func(s *steading.RunnerPoolSpec) {
-		s.Labels, s.MaxRunners = []string{"docked", "boxed"}, 1
-		s.Images = []steading.LabelImage{{Label: "boxed", Image: suite.Forge.Image}}
-		s.Pod.Docker = &steading.RunnerDocker{Image: daemon, Args: []string{"--insecure-registry=" + suite.Registry.Host()}}
-		s.Pod.Template.Raw = fmt.Appendf(nil, `{"spec": {"containers": [{"name": "job", "image": %q}]}}`, daemon)
-	})
-	p.must(p.PushWorkflow(t.Context(), fmt.Sprintf(`on: push
-defaults: {run: {shell: sh}}
-jobs:
-  services:
-    runs-on: boxed
-    services:
-      web: {image: %[1]q, cmd: [httpd, -f, -h, /etc]}
-    steps:
-    - run: curl -fsS --retry 20 --retry-connrefused http://web/passwd
-    - run: git ls-remote "https://x:${{ github.token }}@${GITHUB_SERVER_URL#https://}/$GITHUB_REPOSITORY"
-  container:
-    runs-on: docked
-    container: %[1]q
-    steps:
-    - run: test -x /usr/bin/git && test ! -e /steading/credentials/runner.json
-  build:
-    runs-on: docked
-    steps:
-    - run: |
-        printf 'FROM %[2]s/local/busybox:1\nRUN echo built >/file\n' >Dockerfile
-        docker build -t app .
-        docker run --rm -v "$PWD:/out" app cp /file /out
-        grep built file
-`, suite.Forge.Image, suite.Registry.Host())))
-	p.want("success", "success", "success")
-	deletePool(t, p.pool)
-}
-
-// pushDocker pushes an image of Debian's docker daemon and client.
-func pushDocker(t *testing.T) string {
-	t.Helper()
-	programs := []local.Program{
-		{File: "/usr/sbin/dockerd", Debian: "docker.io"}, {File: "/usr/bin/docker"}, {File: "/usr/bin/docker-init"},
-		{File: "/usr/bin/containerd"}, {File: "/usr/bin/containerd-shim-runc-v2"}, {File: "/usr/sbin/runc"}, {File: "/usr/sbin/iptables"},
-	}
-	extensions, _ := filepath.Glob("/usr/lib/*/xtables/*.so") // The node has needed iptables too.
-	for _, file := range extensions {
-		programs = append(programs, local.Program{File: file})
-	}
-	image, err := suite.Registry.PushPrograms(t.Context(), func(line string) { t.Log(line) }, "local/docker:1", programs...)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return image
 }

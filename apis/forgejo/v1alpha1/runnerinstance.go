@@ -106,6 +106,9 @@ type RunnerConfig struct {
 	// Outbound is the operator's CA and proxy for that pod.
 	// +optional
 	Outbound steading.Outbound `json:"outbound,omitzero"`
+	// Class of that pod, which the job namespace's label steading.dev/class names. Absent: none.
+	// +optional
+	Class *runtimev1.GrantedClass `json:"class,omitempty"`
 	// VM it runs in.
 	// +optional
 	VM *steading.RunnerVM `json:"vm,omitempty"`

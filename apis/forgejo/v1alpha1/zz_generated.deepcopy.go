@@ -5,6 +5,7 @@
 package v1alpha1
 
 import (
+	runtimev1alpha1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	apisv1alpha1 "github.com/steading-dev/steading/apis/v1alpha1"
 	runtime "k8s.io/apimachinery/pkg/runtime"
 )
@@ -334,6 +335,11 @@ func (in *RunnerConfig) DeepCopyInto(out *RunnerConfig) {
 		(*in).DeepCopyInto(*out)
 	}
 	in.Outbound.DeepCopyInto(&out.Outbound)
+	if in.Class != nil {
+		in, out := &in.Class, &out.Class
+		*out = new(runtimev1alpha1.GrantedClass)
+		(*in).DeepCopyInto(*out)
+	}
 	if in.VM != nil {
 		in, out := &in.VM, &out.VM
 		*out = new(apisv1alpha1.RunnerVM)

@@ -47,6 +47,11 @@ rules:
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get, list, watch]
+# The class that a job namespace names.
+- apiGroups: [runtime.steading.dev]
+  resources: [clusterproviderconfigs]
+  resourceNames: [default]
+  verbs: [get]
 # To watch the runners' workloads. Writing them needs the binding in each job namespace.
 - apiGroups: [batch]
   resources: [jobs]

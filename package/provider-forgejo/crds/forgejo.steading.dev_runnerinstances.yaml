@@ -108,6 +108,131 @@ spec:
                         - Any
                         - Targeted
                         type: string
+                      class:
+                        description: 'Class of that pod, which the job namespace''s
+                          label steading.dev/class names. Absent: none.'
+                        properties:
+                          addedTolerations:
+                            description: AddedTolerations are those of the RuntimeClass,
+                              each as key=value:effect. An asterisk stands for any.
+                            items:
+                              type: string
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          extendedResources:
+                            additionalProperties:
+                              format: int64
+                              type: integer
+                            description: |-
+                              ExtendedResources that each environment has, as whole numbers: {nvidia.com/gpu: 1}. The runtime gets what components leave. They
+                              count in spec.quota.extendedResources of the Tenant. Default: none.
+                            maxProperties: 8
+                            type: object
+                          name:
+                            description: Name of the class.
+                            type: string
+                          nodeSelector:
+                            additionalProperties:
+                              description: A LabelValue is the value of a node's label.
+                              maxLength: 63
+                              pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
+                              type: string
+                            description: 'NodeSelector has the labels of the nodes
+                              that pods run on. A chart may add further labels. Default:
+                              any node.'
+                            maxProperties: 16
+                            type: object
+                          overheadCPU:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: OverheadCPU counts in the quota for each
+                              pod.
+                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                            x-kubernetes-int-or-string: true
+                          overheadMemory:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: OverheadMemory counts in the quota for each
+                              pod.
+                            pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                            x-kubernetes-int-or-string: true
+                          podAnnotations:
+                            additionalProperties:
+                              type: string
+                            description: |-
+                              PodAnnotations that the pods of the runtime, the services and the components have, such as karpenter.sh/do-not-disrupt: "true".
+                              Default: none.
+                            maxProperties: 16
+                            type: object
+                          runtimeClassName:
+                            description: |-
+                              RuntimeClassName names the RuntimeClass of every pod, such as gvisor. Its overhead counts in the environment's size. Default: the
+                              node's own runtime.
+                            maxLength: 253
+                            pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                            type: string
+                          runtimeResources:
+                            additionalProperties:
+                              format: int64
+                              type: integer
+                            description: RuntimeResources is the part of extendedResources
+                              that the runtime's container has.
+                            type: object
+                          storageClassName:
+                            description: |-
+                              StorageClassName names the StorageClass of every volume. An environment keeps the one that it was created with. Default: what
+                              charts name, or else the cluster's default.
+                            maxLength: 253
+                            pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                            type: string
+                          tolerations:
+                            description: 'Tolerations that every pod has. A pod that
+                              asks for others is refused. Default: none.'
+                            items:
+                              description: A Toleration lets pods run on nodes that
+                                have a taint.
+                              properties:
+                                effect:
+                                  description: 'Effect is NoSchedule, PreferNoSchedule
+                                    or NoExecute. Default: all three.'
+                                  enum:
+                                  - NoSchedule
+                                  - PreferNoSchedule
+                                  - NoExecute
+                                  type: string
+                                key:
+                                  description: Key of the taint.
+                                  maxLength: 317
+                                  pattern: ^([a-z0-9][-a-z0-9.]*/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$
+                                  type: string
+                                operator:
+                                  description: Operator is Equal, or Exists for any
+                                    value. Default Equal.
+                                  enum:
+                                  - Equal
+                                  - Exists
+                                  type: string
+                                value:
+                                  description: Value of the taint.
+                                  maxLength: 63
+                                  pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
+                                  type: string
+                              required:
+                              - key
+                              type: object
+                            maxItems: 16
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          userNamespace:
+                            description: |-
+                              UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. Kubernetes has that from
+                              1.33 on. Default false.
+                            type: boolean
+                        required:
+                        - name
+                        type: object
                       engine:
                         description: Engine it runs on. Its runnerImage is the one
                           that applies.

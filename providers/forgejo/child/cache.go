@@ -56,7 +56,7 @@ func CacheFiles(c v1alpha1.RunnerConfig, secret string) map[string][]byte {
 }
 
 // CachePod runs the cache server of the runner's own program. It takes the pull Secrets and the nodes of the pool's template, and
-// meets the Pod Security Standard restricted.
+// the job namespace's class. It meets the Pod Security Standard restricted.
 func CachePod(pool string, c v1alpha1.RunnerConfig) (corev1.PodSpec, error) {
 	t, err := podTemplate(c.Pod)
 	if err != nil {
@@ -76,7 +76,7 @@ func CachePod(pool string, c v1alpha1.RunnerConfig) (corev1.PodSpec, error) {
 		VolumeMounts:    []corev1.VolumeMount{{Name: cacheVolume, MountPath: cacheFolder, ReadOnly: true}, {Name: entriesVolume, MountPath: entriesFolder}},
 	}
 	entries := corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: names.RunnerCache(pool)}}
-	return corev1.PodSpec{
+	pod := corev1.PodTemplateSpec{Spec: corev1.PodSpec{
 		ServiceAccountName:            names.RunnerAccount,
 		AutomountServiceAccountToken:  new(false),
 		TerminationGracePeriodSeconds: new(int64(1)), // The server does not end on SIGTERM.
@@ -88,7 +88,9 @@ func CachePod(pool string, c v1alpha1.RunnerConfig) (corev1.PodSpec, error) {
 		},
 		Containers: []corev1.Container{server},
 		Volumes:    []corev1.Volume{secretVolume(cacheVolume, names.RunnerCacheCredentials(pool)), {Name: entriesVolume, VolumeSource: entries}},
-	}, nil
+	}}
+	err = classify(&pod, c)
+	return pod.Spec, err
 }
 
 // cacheResources are set in case the namespace's quota requires them.

@@ -2,36 +2,29 @@ package child
 
 import (
 	"cmp"
-	"slices"
-	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/internal/dockerd"
 )
 
 const (
 	// dockerName is the daemon's container, and the volume with its images.
-	dockerName   = "steading-docker"
-	dockerImage  = "docker.io/library/docker:28.1.1-dind"
-	dockerFolder = "/var/lib/docker"
+	dockerName  = "steading-docker"
+	dockerImage = "docker.io/library/docker:28.1.1-dind"
 	// sharedVolume has the socket and the job's files. It has one path in both containers, so that steps can bind their files.
 	sharedVolume = "steading-shared"
 	sharedFolder = reservedFolder + "/shared"
-	dockerHost   = "unix://" + sharedFolder + "/docker.sock"
 	// dockerGroup owns the socket, so that the job may run as any user.
 	dockerGroup = 2375
 	// caVolume gives the daemon the server's CA without the runner's credential.
 	caVolume = "steading-ca"
 )
 
-// startDocker gives docker's bridges the pod's MTU. Behind a bridge with a larger one, containers lose large packets.
-const startDocker = `mtu=$(cat /sys/class/net/eth0/mtu) || mtu=1500
-[ "$mtu" -ge 1500 ] || set -- "$@" --mtu="$mtu" --default-network-opt=bridge=com.docker.network.driver.mtu="$mtu"
-exec $(command -v dockerd-entrypoint.sh) "$@"
-`
+var sharedMount = corev1.VolumeMount{Name: sharedVolume, MountPath: sharedFolder}
 
 // addDocker adds the daemon as a native sidecar: the runner starts once the daemon answers, and the pod ends with the runner.
 func addDocker(s *corev1.PodSpec, mg *v1alpha1.RunnerInstance) {
@@ -39,22 +32,12 @@ func addDocker(s *corev1.PodSpec, mg *v1alpha1.RunnerInstance) {
 	if c.Pod.Docker == nil {
 		return
 	}
-	host := corev1.EnvVar{Name: "DOCKER_HOST", Value: dockerHost}
-	shared := corev1.VolumeMount{Name: sharedVolume, MountPath: sharedFolder}
-	daemon := corev1.Container{
-		Name:            dockerName,
-		Image:           cmp.Or(c.Pod.Docker.Image, dockerImage),
-		Command:         []string{"sh", "-c", startDocker, "sh"},
-		Args:            slices.Concat([]string{"dockerd", "--host=" + dockerHost, "--group=" + strconv.Itoa(dockerGroup)}, c.Pod.Docker.Args),
-		Env:             trust([]corev1.EnvVar{host}, c.Forge()),
-		RestartPolicy:   new(corev1.ContainerRestartPolicyAlways),
-		SecurityContext: &corev1.SecurityContext{Privileged: new(true), RunAsUser: new(int64(0)), RunAsNonRoot: new(false)},
-		VolumeMounts:    []corev1.VolumeMount{shared, {Name: dockerName, MountPath: dockerFolder}},
-		StartupProbe: &corev1.Probe{
-			ProbeHandler:  corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: []string{"docker", "version"}}},
-			PeriodSeconds: 1, TimeoutSeconds: 10, FailureThreshold: 120,
-		},
-	}
+	daemon := dockerd.Daemon{Name: dockerName, Image: cmp.Or(c.Pod.Docker.Image, dockerImage), Socket: sharedMount, Group: dockerGroup}.Container()
+	daemon.Args = append(daemon.Args, c.Pod.Docker.Args...)
+	daemon.Env = trust(daemon.Env, c.Forge())
+	daemon.RestartPolicy = new(corev1.ContainerRestartPolicyAlways)
+	daemon.SecurityContext.RunAsNonRoot = new(false) // The template may set it for the whole pod.
+	daemon.StartupProbe = &corev1.Probe{ProbeHandler: dockerd.Answers(), PeriodSeconds: 1, TimeoutSeconds: 10, FailureThreshold: 120}
 	if r := c.Pod.Docker.Resources; r != nil {
 		daemon.Resources.Limits = corev1.ResourceList{corev1.ResourceCPU: r.CPU, corev1.ResourceMemory: r.Memory}
 	}
@@ -67,7 +50,8 @@ func addDocker(s *corev1.PodSpec, mg *v1alpha1.RunnerInstance) {
 	s.InitContainers = append(s.InitContainers, daemon)
 
 	main := container(s, c.Pod.JobContainer)
-	main.VolumeMounts = append(main.VolumeMounts, shared)
+	main.VolumeMounts = append(main.VolumeMounts, sharedMount)
+	host := corev1.EnvVar{Name: "DOCKER_HOST", Value: dockerd.Host(sharedMount)}
 	if variable(main.Env, host.Name) == nil {
 		main.Env = append(main.Env, host)
 	}
@@ -81,7 +65,7 @@ func useDocker(s *settings, c v1alpha1.RunnerConfig) {
 		return
 	}
 	s.Host = &hostSettings{WorkdirParent: sharedFolder + "/work"}
-	s.Container = &containerSettings{DockerHost: dockerHost}
+	s.Container = &containerSettings{DockerHost: dockerd.Host(sharedMount)}
 	if len(c.Forge().CABundle) == 0 {
 		return
 	}

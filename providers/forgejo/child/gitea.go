@@ -52,6 +52,8 @@ func (giteaRunner) configure(s *settings, c v1alpha1.RunnerConfig) {
 	// Once this time has passed after SIGTERM, the runner cancels its job and reports it as a success. So it never passes: the job
 	// ends by itself, or the runner is killed and the server fails the job.
 	s.Runner.ShutdownTimeout = fmt.Sprintf("%ds", c.JobTimeoutSeconds+cleanUpTime)
+	// A spare is there to take a job at once. By default an idle runner slows down, to one request in five seconds.
+	s.Runner.FetchIntervalMax = "2s"
 	switch {
 	case s.Cache.ExternalServer != "":
 	case s.Container != nil || len(c.Images) > 0:

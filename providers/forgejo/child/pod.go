@@ -48,6 +48,9 @@ func job(mg *v1alpha1.RunnerInstance, uuid string) (*batchv1.Job, error) {
 	if err := usableClaims(t.Spec.Volumes, c.JobNamespace); err != nil {
 		return nil, err
 	}
+	if err := classify(t, c); err != nil {
+		return nil, err
+	}
 	merge(t, mg, uuid)
 	return &batchv1.Job{
 		TypeMeta:   metav1.TypeMeta{APIVersion: Job.GroupVersion().String(), Kind: Job.Kind},

@@ -47,9 +47,10 @@ type settings struct {
 }
 
 type runnerSettings struct {
-	File            string `json:"file,omitempty"`
-	Timeout         string `json:"timeout,omitempty"`
-	ShutdownTimeout string `json:"shutdown_timeout,omitempty"`
+	File             string `json:"file,omitempty"`
+	Timeout          string `json:"timeout,omitempty"`
+	ShutdownTimeout  string `json:"shutdown_timeout,omitempty"`
+	FetchIntervalMax string `json:"fetch_interval_max,omitempty"`
 }
 
 type cacheSettings struct {

@@ -16,6 +16,7 @@ import (
 	enginev1 "github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/child"
 	"github.com/steading-dev/steading/providers/forgejo/instance"
 	"github.com/steading-dev/steading/providers/forgejo/namespace"
@@ -45,7 +46,7 @@ func provider(f flags) program.Provider {
 		Name:         name,
 		GroupVersion: v1alpha1.GroupVersion,
 		// KubeVirt's and provider-engine's kinds are in the scheme, but their CRDs are optional.
-		Kinds:   []func(*runtime.Scheme) error{v1alpha1.AddToScheme, kubevirtv1.AddToScheme, enginev1.AddToScheme},
+		Kinds:   []func(*runtime.Scheme) error{v1alpha1.AddToScheme, kubevirtv1.AddToScheme, enginev1.AddToScheme, runtimev1.AddToScheme},
 		Outside: instance.Outside(),
 		Written: map[string][]string{v1alpha1.RunnerKind: {v1alpha1.RunnerInstanceKind}},
 		Setup:   func(mgr manager.Manager, o kit.Options) error { return setup(mgr, o, f) },

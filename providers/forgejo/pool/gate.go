@@ -6,10 +6,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	psa "k8s.io/pod-security-admission/api"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
@@ -69,7 +66,7 @@ func refusal(reason xpv2.ConditionReason, err error) *Gate {
 // listing.
 func (p *reconciliation) checkNamespace(ctx context.Context, config forgejov1.RunnerConfig, id ListingID) *Gate {
 	g := &p.memory.preflight
-	if g.known && g.gate == nil && g.listing == id && id != (ListingID{}) && g.generation == p.pool.Generation {
+	if p.namespace.err == nil && g.known && g.gate == nil && g.listing == id && id != (ListingID{}) && g.generation == p.pool.Generation {
 		return nil
 	}
 	*g = preflight{listing: id, generation: p.pool.Generation, known: true, gate: p.survey(ctx, config)}
@@ -78,7 +75,7 @@ func (p *reconciliation) checkNamespace(ctx context.Context, config forgejov1.Ru
 
 // survey checks the job namespace, the template and the EngineGroup, and then makes sure of the cache.
 func (p *reconciliation) survey(ctx context.Context, config forgejov1.RunnerConfig) *Gate {
-	labels, preflight := p.labels(ctx, config.JobNamespace)
+	labels, preflight := p.labels(ctx)
 	if err := p.check(config, labels); err != nil {
 		return together(preflight, refusal(steading.ReasonTemplateRefused, err))
 	}
@@ -93,16 +90,14 @@ var anyPod = map[string]string{psa.EnforceLevelLabel: string(psa.LevelPrivileged
 
 // labels ensures the job namespace's policies and returns its labels. For an unusable namespace it returns anyPod: the user may
 // pick another, so only errors that hold everywhere are reported for the template.
-func (p *reconciliation) labels(ctx context.Context, name string) (map[string]string, *Gate) {
+func (p *reconciliation) labels(ctx context.Context) (map[string]string, *Gate) {
 	if err := p.policies.Ensure(ctx, p.pool); err != nil {
 		return anyPod, refusal(reasonOf(err), err)
 	}
-	namespace := &metav1.PartialObjectMetadata{}
-	namespace.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Namespace"))
-	if err := p.client.Get(ctx, client.ObjectKey{Name: name}, namespace); err != nil {
-		return anyPod, refusal(steading.ReasonJobNamespaceRefused, errors.Wrapf(err, "cannot read the job namespace %s", name))
+	if p.namespace.err != nil {
+		return anyPod, refusal(steading.ReasonJobNamespaceRefused, p.namespace.err)
 	}
-	return namespace.Labels, nil
+	return p.namespace.labels, nil
 }
 
 // again is the retry delay after a failed dry run. A new RoleBinding takes a moment to work.

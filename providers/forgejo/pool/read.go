@@ -91,12 +91,15 @@ func (p *reconciliation) readState(ctx context.Context) error {
 	p.state = State{
 		Now: p.now, Settings: settings, Generation: p.pool.Generation, Listing: listing, Session: id.Session, Instances: p.instances, Plan: p.memory.plan,
 	}
+	p.namespace = p.readNamespace(ctx)
 	config, err := p.readConfig(ctx)
 	if err != nil {
 		return err
 	}
-	p.state.Config = config
-	p.liftByConfig(config)
+	if p.namespace.err == nil { // Otherwise the class is unknown, and the runners that exist stay.
+		p.state.Config = config
+	}
+	p.liftByConfig(p.state.Config)
 	p.state.Minimum, p.state.BadWindows = minimumAt(settings, p.now)
 	p.state.Gate = p.gate(ctx, config, id)
 	p.ask(ctx, id)
@@ -116,6 +119,7 @@ func (p *reconciliation) readConfig(ctx context.Context) (*forgejov1.RunnerConfi
 	c := configOf(settings, image)
 	if c.Pod != nil {
 		c.Outbound = defaults.Outbound
+		c.Class = p.namespace.class
 	}
 	if c.Pod != nil && c.Pod.RunnerImage == "" || c.Engine != nil && c.Engine.RunnerImage == "" {
 		return nil, nil //nolint:nilnil // The gate reports the missing image.

@@ -113,6 +113,7 @@ type reconciliation struct {
 	session    *server.Session
 	sessionErr error // Why the current token and settings have no session.
 	instances  []forgejov1.RunnerInstance
+	namespace  jobNamespace
 	backoff    Backoff
 	state      State
 	decision   Decision

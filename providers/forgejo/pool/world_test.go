@@ -113,7 +113,7 @@ func newWorld(t *testing.T, edit ...func(*steading.RunnerPoolSpec)) *world {
 	w.url = srv.URL
 
 	s := runtime.NewScheme()
-	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, forgejov1.AddToScheme, steading.AddToScheme, enginev1.AddToScheme} {
+	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, forgejov1.AddToScheme, steading.AddToScheme, enginev1.AddToScheme, runtimev1.AddToScheme} {
 		w.must(add(s))
 	}
 	w.kube = fake.NewClientBuilder().WithScheme(s).

@@ -9,37 +9,26 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/dockerd"
 )
 
-const (
-	dockerContainer = "docker"
-	dockerHost      = "unix:///run/docker/docker.sock"
-)
+const dockerContainer = "docker"
 
-// startDocker passes the pod's MTU on. Behind a bridge with a larger one, containers lose large packets.
-const startDocker = `mtu=$(cat /sys/class/net/eth0/mtu) || mtu=1500
-[ "$mtu" -ge 1500 ] || set -- "$@" --mtu="$mtu" --default-network-opt=bridge=com.docker.network.driver.mtu="$mtu"
-exec $(command -v dockerd-entrypoint.sh) "$@"
-`
+var dockerSocket = corev1.VolumeMount{Name: "docker-socket", MountPath: "/run/docker"}
 
 // addDocker gives the runtime a daemon as a sidecar. The pod has no fsGroup then, which would give all of docker's layers to the group.
 func (p *pod) addDocker() {
-	chart, socket := p.env.Chart, corev1.VolumeMount{Name: "docker-socket", MountPath: "/run/docker"}
-	info := corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: []string{"docker", "info"}}}
-	p.spec.Containers[0].VolumeMounts = append(p.spec.Containers[0].VolumeMounts, socket)
-	p.spec.Containers = append(p.spec.Containers, corev1.Container{
-		Name: dockerContainer, Image: chart.Docker.Image, Resources: chart.Docker.Resources,
-		Command:         []string{"sh", "-c", startDocker, "sh"},
-		Args:            []string{"dockerd", "--host=" + dockerHost, fmt.Sprint("--group=", chart.Runtime.User)},
-		Env:             []corev1.EnvVar{{Name: "DOCKER_HOST", Value: dockerHost}},
-		StartupProbe:    &corev1.Probe{ProbeHandler: info, PeriodSeconds: 2, TimeoutSeconds: 5, FailureThreshold: 30},
-		ReadinessProbe:  &corev1.Probe{ProbeHandler: info, PeriodSeconds: 10, TimeoutSeconds: 5},
-		SecurityContext: &corev1.SecurityContext{Privileged: new(true), RunAsUser: new(int64(0))},
-		// With the home, so that what the runtime binds from there exists.
-		VolumeMounts: append([]corev1.VolumeMount{{Name: "docker", MountPath: "/var/lib/docker"}, socket}, p.homeMounts()...),
-	})
-	p.spec.Volumes = append(p.spec.Volumes, claimed("docker", names.DockerClaim(p.env.Tenant)),
-		emptyVolume(socket.Name, corev1.EmptyDirVolumeSource{SizeLimit: new(resource.MustParse("16Mi"))}))
+	chart := p.env.Chart
+	daemon := dockerd.Daemon{Name: dockerContainer, Image: chart.Docker.Image, Socket: dockerSocket, Group: chart.Runtime.User}.Container()
+	daemon.Resources = chart.Docker.Resources
+	daemon.StartupProbe = &corev1.Probe{ProbeHandler: dockerd.Answers(), PeriodSeconds: 2, TimeoutSeconds: 5, FailureThreshold: 30}
+	daemon.ReadinessProbe = &corev1.Probe{ProbeHandler: dockerd.Answers(), PeriodSeconds: 10, TimeoutSeconds: 5}
+	// With the home, so that what the runtime binds from there exists.
+	daemon.VolumeMounts = append(daemon.VolumeMounts, p.homeMounts()...)
+	p.spec.Containers[0].VolumeMounts = append(p.spec.Containers[0].VolumeMounts, dockerSocket)
+	p.spec.Containers = append(p.spec.Containers, daemon)
+	p.spec.Volumes = append(p.spec.Volumes, claimed(daemon.Name, names.DockerClaim(p.env.Tenant)),
+		emptyVolume(dockerSocket.Name, corev1.EmptyDirVolumeSource{SizeLimit: new(resource.MustParse("16Mi"))}))
 	p.spec.InitContainers = slices.Insert(p.spec.InitContainers, 0, p.openHome())
 	if p.ordinary() {
 		p.spec.SecurityContext.SupplementalGroups = []int64{chart.Runtime.User}

@@ -14,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/agent/volumes"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/dockerd"
 )
 
 const gitVolume = "git"
@@ -73,7 +74,7 @@ func (p *pod) runtimeVariables() []corev1.EnvVar {
 		add("HOME", p.HomePath())
 	}
 	if p.env.Docker {
-		add("DOCKER_HOST", dockerHost)
+		add("DOCKER_HOST", dockerd.Host(dockerSocket))
 	}
 	if p.env.repository() != nil {
 		add("STEADING_REPOSITORY", p.clonePath())

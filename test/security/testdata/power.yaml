@@ -1257,6 +1257,18 @@
   resource: rolebindings
   role: ClusterRole steading:provider-forgejo
 - account: provider-forgejo
+  group: runtime.steading.dev
+  in: all namespaces
+  names:
+  - default
+  rare:
+  - reason: only a job namespace with a class needs it
+    tests: test/node
+    verbs:
+    - get
+  resource: clusterproviderconfigs
+  role: ClusterRole steading:provider-forgejo
+- account: provider-forgejo
   group: steading.dev
   in: all namespaces
   rare:

@@ -112,15 +112,15 @@ spec:
           exec:
             command:
             - docker
-            - version
+            - info
           failureThreshold: 120
           periodSeconds: 1
           timeoutSeconds: 10
         volumeMounts:
-        - mountPath: /steading/shared
-          name: steading-shared
         - mountPath: /var/lib/docker
           name: steading-docker
+        - mountPath: /steading/shared
+          name: steading-shared
       restartPolicy: Never
       securityContext:
         supplementalGroups:
