@@ -140,8 +140,8 @@ test-git: ## Clone from a real sshd, and reach the agent with OpenSSH's clients.
 	@$(RUN_TESTS) git -v $(TESTFLAGS)
 
 .PHONY: test-forge
-test-forge: ## Test runner pools with Gitea and its runner, on a real node. Needs root on Debian 12, and micromamba.
-	$(GO) test -count=1 -timeout 30m -tags node $(TESTFLAGS) ./test/forge
+test-forge: ## Test runner pools with Gitea and its runner, on a real node and in an emulated guest. Needs root on Debian 12, and micromamba.
+	$(GO) test -count=1 -timeout 30m -tags long,node $(TESTFLAGS) ./test/forge
 	$(GO) test -count=1 -timeout 60m -tags long,node -run 'Forge|TestStories/Forge' $(TESTFLAGS) ./test/node
 
 .PHONY: test-argocd

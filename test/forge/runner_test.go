@@ -26,20 +26,29 @@ type guest struct {
 	log string
 }
 
-func boot(t *testing.T, c *api.Client, label string) *guest {
+// register returns a runner of a pool of virtual machines, its ID, and the folder with the files of its disc.
+func register(t *testing.T, c *api.Client, label string) (mg *v1alpha1.RunnerInstance, id int64, disc string) {
 	t.Helper()
 	r, err := c.Register(t.Context(), "guest", "")
 	must(t, err)
-	mg := &v1alpha1.RunnerInstance{}
+	mg = &v1alpha1.RunnerInstance{}
 	mg.Name = "guest"
 	mg.Spec.ForProvider.Config = v1alpha1.RunnerConfig{
-		Gitea: &steading.ForgejoServer{URL: server.URL, CABundle: server.CA}, Labels: []string{label}, JobTimeoutSeconds: 600, VM: &steading.RunnerVM{},
+		Gitea: &steading.ForgejoServer{URL: server.URL, CABundle: server.CA}, Labels: []string{label}, JobTimeoutSeconds: 600,
+		VM: &steading.RunnerVM{CredentialsDisk: "forgejo-runner"},
 	}
-	disc, home := t.TempDir(), t.TempDir()
+	disc = t.TempDir()
 	for name, content := range child.Credentials(mg, child.Registration(r)).Data {
 		must(t, os.WriteFile(filepath.Join(disc, name), content, 0o400))
 	}
-	g := &guest{Cmd: exec.CommandContext(t.Context(), "../../package/images/guest/steading-runner", disc), id: r.ID, log: filepath.Join(home, "log")}
+	return mg, r.ID, disc
+}
+
+func boot(t *testing.T, c *api.Client, label string) *guest {
+	t.Helper()
+	_, id, disc := register(t, c, label)
+	home := t.TempDir()
+	g := &guest{Cmd: exec.CommandContext(t.Context(), "../../package/images/guest/steading-runner", disc), id: id, log: filepath.Join(home, "log")}
 	log, err := os.Create(g.log)
 	must(t, err)
 	defer log.Close() //nolint:errcheck // The runner has its own descriptor.

@@ -1,2 +1,2 @@
-// Package hosts runs the machines that tests and benchmarks drive: a docker daemon, and an emulated machine with systemd.
+// Package hosts runs the machines that tests and benchmarks drive: a docker daemon, and emulated machines with systemd.
 package hosts

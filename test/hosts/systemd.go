@@ -4,16 +4,12 @@ import (
 	"bytes"
 	"context"
 	"crypto/ed25519"
-	"crypto/sha256"
 	_ "embed"
 	"encoding/pem"
 	"errors"
 	"fmt"
 	"net"
 	"os"
-	"os/exec"
-	"path/filepath"
-	"runtime"
 	"strconv"
 	"time"
 
@@ -22,14 +18,7 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-const (
-	qemuProgram = "/usr/bin/qemu-system-x86_64"
-	bootTimeout = 10 * time.Minute
-	// Address randomization is off, so that qemu translates each library only once. The kernel's timer check is off, because it fails
-	// on a busy machine.
-	kernelArguments = "root=/dev/nvme0n1 rootwait rw init=/lib/systemd/systemd console=ttyS0 quiet " +
-		"mitigations=off norandmaps nokaslr no_timer_check cryptomgr.notests"
-)
+const bootTimeout = 10 * time.Minute
 
 //go:embed systemd.sh
 var systemdHostScript string
@@ -49,14 +38,7 @@ type Systemd struct {
 // StartSystemd boots a fresh machine. It needs root on Debian 12, where it installs qemu and builds the disk once.
 // Stop it when done; it also ends with this process.
 func StartSystemd(ctx context.Context, progress func(string)) (*Systemd, error) {
-	if os.Geteuid() != 0 || runtime.GOARCH != "amd64" {
-		return nil, errors.New("cannot run a systemd host: run this as root on amd64")
-	}
-	programs := map[string]string{qemuProgram: "qemu-system-x86", "/usr/sbin/mke2fs": "e2fsprogs"}
-	if err := local.InstallPrograms(ctx, progress, "a systemd host", programs); err != nil {
-		return nil, err
-	}
-	image, err := systemdHostImage(ctx, progress)
+	image, err := debianImage(ctx, progress, "busybox dbus openssh-server slirp4netns sudo", systemdHostScript)
 	if err != nil {
 		return nil, fmt.Errorf("cannot build the disk of a systemd host: %w", err)
 	}
@@ -72,39 +54,6 @@ func StartSystemd(ctx context.Context, progress func(string)) (*Systemd, error) 
 	return h, nil
 }
 
-// systemdHostImage returns the cached folder with kernel and disk.
-func systemdHostImage(ctx context.Context, progress func(string)) (string, error) {
-	cache, err := local.CacheDir("systemd-host")
-	if err != nil {
-		return "", err
-	}
-	// Hooks of apt-get update may delete the packages that another suite is installing.
-	apt, err := local.CacheDir("apt")
-	if err != nil {
-		return "", err
-	}
-	unlock, err := local.Lock(ctx, filepath.Join(apt, "lock"), nil)
-	if err != nil {
-		return "", err
-	}
-	defer unlock()
-	image, partial := filepath.Join(cache, fmt.Sprintf("%.8x", sha256.Sum256([]byte(systemdHostScript)))), filepath.Join(cache, "partial")
-	if _, err := os.Stat(image); err == nil {
-		return image, nil
-	}
-	progress("building the disk of a systemd host")
-	if err := errors.Join(os.RemoveAll(partial), os.Mkdir(partial, 0o700)); err != nil {
-		return "", err
-	}
-	if out, err := exec.CommandContext(ctx, "sh", "-c", systemdHostScript, "sh", partial).CombinedOutput(); err != nil { //nolint:gosec // Our script.
-		return "", fmt.Errorf("%w: %s", err, tail(out))
-	}
-	return image, os.Rename(partial, image)
-}
-
-// tail returns the end of a program's output.
-func tail(output []byte) []byte { return output[max(0, len(output)-2000):] }
-
 func (h *Systemd) boot(ctx context.Context, image string) error {
 	s := h.sandbox
 	port, err := s.ReservePort()
@@ -115,15 +64,11 @@ func (h *Systemd) boot(ctx context.Context, image string) error {
 	if err := h.writeKeys(); err != nil {
 		return err
 	}
-	// KVM is left out, since it is often missing or broken where tests run. An emulated machine with only its share of
-	// a busy processor misses the deadlines that the provider gives a real one.
-	err = s.Supervisor.Start(ctx, local.Component{Name: "qemu", Path: qemuProgram, Dir: image, Urgent: true, Args: []string{
-		"-accel", "tcg", "-cpu", "qemu64,+rdrand", "-m", "1024", "-nodefaults", "-display", "none", "-serial", "stdio",
-		"-kernel", "kernel", "-append", kernelArguments,
-		"-drive", "file=disk,format=raw,if=none,id=disk,snapshot=on", "-device", "nvme,drive=disk,serial=disk",
-		"-nic", "user,model=virtio-net-pci,restrict=on,hostfwd=tcp:" + h.Address + "-:22",
-		"-fw_cfg", "name=opt/host,file=" + s.File("host"), "-fw_cfg", "name=opt/users,file=" + s.File("users"),
-	}})
+	// An emulated machine with only its share of a busy processor misses the deadlines that the provider gives a real one.
+	err = s.Supervisor.Start(ctx, local.Component{Name: "qemu", Path: qemuProgram, Dir: image, Urgent: true, Args: qemuArguments(
+		"-nic", "user,model=virtio-net-pci,restrict=on,hostfwd=tcp:"+h.Address+"-:22",
+		"-fw_cfg", "name=opt/host,file="+s.File("host"), "-fw_cfg", "name=opt/users,file="+s.File("users"),
+	)})
 	if err != nil {
 		return err
 	}

@@ -1,25 +1,5 @@
 #!/bin/sh
-# Writes the kernel and the disk of a Debian 12 machine with systemd and sshd into the folder $1.
-# Packages are only unpacked, and what their scripts would set up is written below: debootstrap takes several times as long.
-set -eu
-umask 022
-cd "$1"
-mkdir -p lists/partial debs/partial root/usr/bin root/usr/sbin root/usr/lib root/usr/lib64
-for folder in bin sbin lib lib64; do ln -s usr/$folder root/$folder; done
-
-# With an empty status apt fetches every dependency.
-set -- -q -o Dir::State::status=/dev/null -o Dir::State::lists="$PWD/lists" -o Dir::Cache::archives="$PWD/debs" \
-	-o Dir::Cache::pkgcache="$PWD/lists/cache" -o APT::Sandbox::User=root -o Debug::NoLocking=true -o Acquire::Retries=3
-apt-get "$@" update
-apt-get "$@" install --yes --download-only --no-install-recommends base-files busybox coreutils dash dbus grep kmod openssh-server slirp4netns sudo systemd
-kernel=$(apt-cache "$@" depends linux-image-cloud-amd64 | sed -n 's/^ *Depends: linux-image-//p')
-(cd debs && apt-get "$@" download "linux-image-$kernel")
-for deb in debs/*.deb; do
-	dpkg-deb --fsys-tarfile "$deb" | tar -x -C root --keep-directory-symlink --exclude=./usr/share/doc --exclude=./usr/share/locale --exclude=./usr/share/man
-done
-mv "root/boot/vmlinuz-$kernel" kernel
-chroot root depmod "$kernel"
-
+# Follows debian.sh, and makes the disk of a machine with sshd.
 cd root/etc
 cat >passwd <<END
 root:*:0:0::/root:/bin/sh
@@ -66,4 +46,4 @@ ssh-keygen -q -t ecdsa -N '' -f /run/keys/other
 END
 cd ../../../..
 mke2fs -q -t ext4 -d root disk 1500M
-rm -r lists debs root
+rm -r root

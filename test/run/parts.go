@@ -18,6 +18,7 @@ var parts = []part{
 	{name: "node-workspaces", tests: []selection{{dir: "test/node", match: "Workspaces|Addresses|Registry"}}},
 	{name: "node-kills", tests: []selection{{dir: "test/node", match: "Kills"}}},
 	{name: "node-forge", tests: []selection{{dir: "test/node", match: "Forge"}}},
+	{name: "guest", tests: []selection{{dir: "test/forge", match: "Boots"}}},
 	{name: "make-up", tests: []selection{{dir: "local/cli"}}},
 	{name: "argocd", tests: []selection{{dir: "test/argocd", match: "ArgoCD"}}},
 	{name: "previews", tests: []selection{{dir: "test/argocd", match: "EachPullRequest"}}},

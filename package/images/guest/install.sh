@@ -28,3 +28,5 @@ put 0644 "$here/tmpfiles.conf" usr/lib/tmpfiles.d/steading-runner.conf
 put 0644 "$here/steading-runner.service" etc/systemd/system/steading-runner.service
 mkdir -p "$root/etc/systemd/system/multi-user.target.wants"
 ln -sf ../steading-runner.service "$root/etc/systemd/system/multi-user.target.wants/steading-runner.service"
+# In an image that has booted before, systemd creates the user only if /usr is newer than /etc/.updated.
+touch "$root/usr"

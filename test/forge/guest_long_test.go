@@ -1,0 +1,70 @@
+//go:build node && long
+
+package forge
+
+import (
+	"context"
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
+	"github.com/steading-dev/steading/providers/forgejo/api"
+	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/test/hosts"
+)
+
+func TestTheGuestBootsRunsOneJobAndPowersOff(t *testing.T) {
+	machine, err := hosts.NewGuest(t.Context(), func(line string) { t.Log(line) }, t.TempDir(), strings.TrimPrefix(server.URL, "https://"))
+	must(t, err)
+	must(t, os.WriteFile(filepath.Join(machine.Root(), "etc/.updated"), nil, 0o600)) // As in an image that has booted before.
+	if out, err := exec.CommandContext(t.Context(), "../../package/images/guest/install.sh", machine.Root(), program).CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	repository, c := push(t, "booted", `on: push
+jobs:
+  first:
+    runs-on: debian
+    steps:
+    - run: git clone "https://x:${{ github.token }}@${GITHUB_SERVER_URL#https://}/$GITHUB_REPOSITORY" . && test -d .gitea
+    - run: test "$(id -un)@$(uname -n)" = runner@guest
+    - run: test "$(stat -c '%U %a' /run/steading-disc/runner.json)" = 'runner 400'
+  second: {needs: first, runs-on: debian, steps: [{run: "true"}]}
+`)
+	mg, id, disc := register(t, c, "debian")
+	must(t, os.Chmod(filepath.Join(disc, "runner.json"), 0o644)) // A Secret's files have this mode, so the guest has to close them.
+	bootUntilOff := func(t *testing.T) {
+		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
+		defer cancel()
+		must(t, machine.Run(ctx, t.Output(), discLabel(t, mg), disc))
+	}
+
+	bootUntilOff(t)
+	wantConclusion(t, repository, "success")
+	if _, err := c.Runner(t.Context(), id); !errors.Is(err, api.ErrGone) {
+		t.Errorf("after its job the runner is not gone: %v", err)
+	}
+	t.Run("WithASpentCredential", bootUntilOff)
+	if jobs := queue(t, c, nil); len(jobs) != 1 || jobs[0].Name != "second" || jobs[0].Status != api.JobWaiting {
+		t.Errorf("the queue is %+v, want the second job to wait for a runner of its own", jobs)
+	}
+}
+
+// discLabel returns the label that the runner's VirtualMachine asks KubeVirt for.
+func discLabel(t *testing.T, mg *v1alpha1.RunnerInstance) string {
+	t.Helper()
+	mg.Spec.ForProvider.Config.VM.Template.Raw = []byte(`{"spec": {"template": {"spec": {"domain": {"devices": {}}}}}}`)
+	o, err := child.Of(mg, "")
+	must(t, err)
+	var vm kubevirtv1.VirtualMachine
+	must(t, runtime.DefaultUnstructuredConverter.FromUnstructured(o.(*unstructured.Unstructured).Object, &vm))
+	return vm.Spec.Template.Spec.Volumes[0].Secret.VolumeLabel
+}

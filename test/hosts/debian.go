@@ -1,0 +1,77 @@
+package hosts
+
+import (
+	"context"
+	"crypto/sha256"
+	_ "embed"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+
+	"github.com/steading-dev/steading/local"
+)
+
+const (
+	qemuProgram = "/usr/bin/qemu-system-x86_64"
+	// Address randomization is off, so that qemu translates each library only once. The kernel's timer check is off, because it fails
+	// on a busy machine.
+	kernelArguments = "root=/dev/nvme0n1 rootwait rw init=/lib/systemd/systemd console=ttyS0 quiet " +
+		"mitigations=off norandmaps nokaslr no_timer_check cryptomgr.notests"
+)
+
+//go:embed debian.sh
+var debianScript string
+
+// qemuArguments boot the files kernel and disk of the working directory. KVM is left out, since it is often missing or broken where
+// tests run.
+func qemuArguments(more ...string) []string {
+	return append([]string{
+		"-accel", "tcg", "-cpu", "qemu64,+rdrand", "-m", "1024", "-nodefaults", "-display", "none", "-serial", "stdio",
+		"-kernel", "kernel", "-append", kernelArguments,
+		"-drive", "file=disk,format=raw,if=none,id=disk,snapshot=on", "-device", "nvme,drive=disk,serial=disk",
+	}, more...)
+}
+
+// debianImage installs qemu, and returns the cached folder in which debian.sh and then the script setup have run.
+func debianImage(ctx context.Context, progress func(string), packages, setup string) (string, error) {
+	if os.Geteuid() != 0 || runtime.GOARCH != "amd64" {
+		return "", errors.New("run this as root on amd64")
+	}
+	programs := map[string]string{qemuProgram: "qemu-system-x86", "/usr/sbin/mke2fs": "e2fsprogs"}
+	if err := local.InstallPrograms(ctx, progress, "an emulated machine", programs); err != nil {
+		return "", err
+	}
+	cache, err := local.CacheDir("systemd-host")
+	if err != nil {
+		return "", err
+	}
+	// Hooks of apt-get update may delete the packages that another suite is installing.
+	apt, err := local.CacheDir("apt")
+	if err != nil {
+		return "", err
+	}
+	unlock, err := local.Lock(ctx, filepath.Join(apt, "lock"), nil)
+	if err != nil {
+		return "", err
+	}
+	defer unlock()
+	script := debianScript + setup
+	image, partial := filepath.Join(cache, fmt.Sprintf("%.8x", sha256.Sum256([]byte(packages+script)))), filepath.Join(cache, "partial")
+	if _, err := os.Stat(image); err == nil {
+		return image, nil
+	}
+	progress("building the disk of an emulated machine")
+	if err := errors.Join(os.RemoveAll(partial), os.Mkdir(partial, 0o700)); err != nil {
+		return "", err
+	}
+	if out, err := exec.CommandContext(ctx, "sh", "-c", script, "sh", partial, packages).CombinedOutput(); err != nil { //nolint:gosec // Our script.
+		return "", fmt.Errorf("%w: %s", err, tail(out))
+	}
+	return image, os.Rename(partial, image)
+}
+
+// tail returns the end of a program's output.
+func tail(output []byte) []byte { return output[max(0, len(output)-2000):] }
