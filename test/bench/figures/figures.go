@@ -36,6 +36,8 @@ type Run struct {
 
 	// Runners is what was measured of runner pools.
 	Runners *Runners `json:"runners,omitempty"`
+	// Forge is what was measured of pools with the real Gitea.
+	Forge *Forge `json:"forge,omitempty"`
 	// Images is what was measured on a real node.
 	Images *Images `json:"images,omitempty"`
 	// Sync is what was measured of a project's folder.

@@ -37,6 +37,7 @@ func (r *Run) Markdown(w io.Writer) error {
 		r.BurstAlone.circumstances(t, "1")
 	}
 	r.Runners.details(t)
+	r.Forge.details(t)
 	r.Images.details(t)
 	r.Stack.details(t)
 	r.Sync.details(t)
@@ -84,6 +85,7 @@ func (r *Run) goals(t *strings.Builder) {
 			fmt.Sprintf("%.0f KiB (%.0f MiB, base %.0f MiB)", m.KiBEach, m.MiB, m.BaseMiB), m.KiBEach < goalMemory)
 	}
 	r.Runners.goals(t)
+	r.Forge.goals(t)
 	r.Images.goals(t)
 	r.Stack.goals(t)
 	r.Sync.goals(t)

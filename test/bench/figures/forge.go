@@ -1,0 +1,41 @@
+package figures
+
+import (
+	"fmt"
+	"strings"
+)
+
+// goalFirstStep is what a pool may add to the wait for a job's first step, in seconds.
+const goalFirstStep = 1
+
+// Forge has the times from a push to a job's first step, with the real Gitea on a real node.
+type Forge struct {
+	Circumstances
+	Rounds      int `json:"rounds"`
+	PollSeconds int `json:"pollSeconds"`
+	// Idle is a runner that belongs to no pool, and waits for jobs.
+	Idle Percentiles `json:"idle"`
+	// Spare is a pool with a spare, and Fresh one without.
+	Spare Percentiles `json:"spare"`
+	Fresh Percentiles `json:"fresh"`
+	// Pod is from the creation of a plain pod to its command.
+	Pod Percentiles `json:"pod"`
+}
+
+func (f *Forge) goals(t *strings.Builder) {
+	if f == nil {
+		return
+	}
+	const what = "from a push to the first step, beside an idle runner, p50: "
+	against := " against " + seconds(f.Idle.P50)
+	row(t, what+"with a spare", "<= 1 s more", seconds(f.Spare.P50)+against, f.Spare.P50 <= f.Idle.P50+goalFirstStep)
+	goal := fmt.Sprintf("<= a poll (%d s), a pod's start (%s) and 1 s more", f.PollSeconds, seconds(f.Pod.P50))
+	row(t, what+"without one", goal, seconds(f.Fresh.P50)+against, f.Fresh.P50 <= f.Idle.P50+float64(f.PollSeconds)+f.Pod.P50+goalFirstStep)
+}
+
+func (f *Forge) details(t *strings.Builder) {
+	if f != nil {
+		t.WriteString("\n## Jobs of a real Gitea\n")
+		f.circumstances(t, fmt.Sprintf("%d, on a real node", f.Rounds))
+	}
+}
