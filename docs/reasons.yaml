@@ -28,6 +28,10 @@ EnvironmentLimitReached:
   conditions: [Admitted]
   means: The tenant has `spec.quota.maxEnvironments` environments.
   do: Delete one, or have the operator raise the limit.
+PersonLimitReached:
+  conditions: [Admitted]
+  means: The environments of its person would exceed the Tenant's `spec.quota.perPerson`.
+  do: Delete one of them or lower a size, or have the operator raise the limit.
 NeedsCluster:
   conditions: [Admitted]
   means: A machine cannot do what the claim asks for.

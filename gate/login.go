@@ -19,6 +19,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/gate/login"
+	"github.com/steading-dev/steading/gate/route"
 )
 
 var (
@@ -49,10 +50,12 @@ func (l Login) Run(ctx context.Context) error {
 		return err
 	}
 	p, log := &platform{client: client}, cmp.Or(l.Log, slog.Default())
-	if p.edges, err = p.watch(ctx, edges, []string{"spec", "forProvider", "identity"}, []string{"spec", "forProvider", "services"}); err != nil {
+	p.edges, err = p.watch(ctx, edges,
+		[]string{"spec", "forProvider", "identity"}, []string{"spec", "forProvider", "services"}, []string{"spec", "forProvider", "invited"})
+	if err != nil {
 		return err
 	}
-	if p.tenants, err = p.watch(ctx, tenants, []string{"spec", "owners"}); err != nil {
+	if p.tenants, err = p.watch(ctx, tenants, []string{"spec", "owners"}, []string{"spec", "members"}, []string{"spec", "viewers"}); err != nil {
 		return err
 	}
 	handler, err := login.New(l.Options, p, log)
@@ -80,6 +83,7 @@ type edge struct {
 				UID    string `json:"uid"`
 			} `json:"identity"`
 			Services []service `json:"services"`
+			Invited  []subject `json:"invited"`
 		} `json:"forProvider"`
 	} `json:"spec"`
 }
@@ -90,12 +94,23 @@ type service struct {
 
 type tenant struct {
 	Spec struct {
-		Owners []struct {
-			Kind      string `json:"kind"`
-			Namespace string `json:"namespace"`
-			Name      string `json:"name"`
-		} `json:"owners"`
+		Owners  []subject `json:"owners"`
+		Members []subject `json:"members"`
+		Viewers []subject `json:"viewers"`
 	} `json:"spec"`
+}
+
+type subject struct {
+	Kind      string `json:"kind"`
+	Namespace string `json:"namespace"`
+	Name      string `json:"name"`
+}
+
+func subjectsOf(lists ...[]subject) (all route.Subjects) {
+	for _, s := range slices.Concat(lists...) {
+		all.Add(s.Kind, s.Namespace, s.Name)
+	}
+	return all
 }
 
 func (p *platform) watch(ctx context.Context, r schema.GroupVersionResource, fields ...[]string) (cache.Store, error) {
@@ -129,11 +144,11 @@ func (p *platform) exposes(name, host string) (login.Environment, bool) {
 		!read(p.tenants, e.Spec.ForProvider.Identity.Tenant, &t) {
 		return login.Environment{}, false
 	}
-	env := login.Environment{UID: e.Spec.ForProvider.Identity.UID}
-	for _, o := range t.Spec.Owners {
-		env.Owners.Add(o.Kind, o.Namespace, o.Name)
-	}
-	return env, true
+	return login.Environment{
+		UID:    e.Spec.ForProvider.Identity.UID,
+		Owners: subjectsOf(t.Spec.Owners),
+		Team:   route.Team{All: subjectsOf(t.Spec.Members, t.Spec.Viewers), Invited: subjectsOf(e.Spec.ForProvider.Invited)},
+	}, true
 }
 
 func read(from cache.Store, name string, into any) bool {

@@ -1,6 +1,7 @@
 package gate
 
 import (
+	"strings"
 	"testing"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -23,9 +24,9 @@ func TestTheLoginFindsAHostsEnvironmentByItsName(t *testing.T) {
 		return s
 	}
 	edge := func(name, host string) string {
-		return "{metadata: {name: " + name + "}, spec: {forProvider: {identity: {tenant: acme, uid: " + name + "}, services: [{host: " + host + "}]}}}"
+		return "{metadata: {name: " + name + "}, spec: {forProvider: {identity: {tenant: acme, uid: " + name + "}, invited: [{kind: Group, name: pair}], services: [{host: " + host + "}]}}}"
 	}
-	p := &platform{tenants: store("metadata: {name: acme}"), edges: store(
+	p := &platform{tenants: store("{metadata: {name: acme}, spec: {members: [{kind: Group, name: developers}], viewers: [{kind: User, name: vic}]}}"), edges: store(
 		edge("acme-old", "web.acme-old.dev-apps.example"), edge("acme-new", "web--acme-new.dev-apps.example"),
 		// A tenant chooses the names of its services, and the zone of its Context.
 		edge("dev-apps", "web--acme-new.dev-apps.example"),
@@ -35,6 +36,15 @@ func TestTheLoginFindsAHostsEnvironmentByItsName(t *testing.T) {
 	} {
 		if got, _ := p.Environment(host); got.UID != want {
 			t.Errorf("%s belongs to %q, want %q", host, got.UID, want)
+		}
+	}
+
+	// A ticket needs the groups by which the gate lets the team in, and has none of a stranger's.
+	env, _ := p.Environment("web.acme-old.dev-apps.example")
+	for who, want := range map[string]string{"ben developers pair chess": "developers pair", "vic pair": "pair", "oscar pair": ""} {
+		user, groups, _ := strings.Cut(who, " ")
+		if got := strings.Join(env.Team.Among(user, strings.Fields(groups)), " "); got != want {
+			t.Errorf("the ticket of %s has the groups %q, want %q", user, got, want)
 		}
 	}
 }

@@ -41,6 +41,10 @@ spec:
       name: HOSTNAME
       priority: 1
       type: string
+    - jsonPath: .spec.person
+      name: PERSON
+      priority: 1
+      type: string
     - jsonPath: .metadata.annotations.steading\.dev/up-by
       name: CREATOR
       priority: 1
@@ -463,11 +467,13 @@ spec:
                 properties:
                   access:
                     description: |-
-                      Access says who may open the addresses: Owners (the Tenant's), SignedIn (everybody who can sign in to the platform) or
+                      Access says who may open the addresses: Owners (the Tenant's, with person and sharedWith), Team (also all its members and
+                      viewers), SignedIn (everybody who can sign in to the platform) or
                       Public. The Tenant may narrow it; status.access says what holds. A change restarts nothing. Default: the tenant's, or else
                       Public.
                     enum:
                     - Owners
+                    - Team
                     - SignedIn
                     - Public
                     type: string
@@ -491,6 +497,7 @@ spec:
                             forbids that too; status.addresses says what holds. Default: the host's, or else expose.access.
                           enum:
                           - Owners
+                          - Team
                           - SignedIn
                           - Public
                           type: string
@@ -738,6 +745,14 @@ spec:
                 - message: 'allow lists the exceptions of an isolated environment;
                     set isolated: true, or remove allow'
                   rule: '!has(self.allow) || has(self.isolated) && self.isolated'
+              person:
+                description: |-
+                  Person is the user whose environment it is, as kubectl auth whoami prints the name. Members have to name themselves. Only an
+                  owner can change it, which hands the environment over with the Secrets that it names, and restarts nothing. Default: none, and
+                  it is the owners'.
+                maxLength: 512
+                minLength: 1
+                type: string
               repository:
                 description: |-
                   Repository is cloned into the home at the first start, and never over what is there. A change restarts the runtime.
@@ -2337,6 +2352,45 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              sharedWith:
+                description: |-
+                  SharedWith lets more of the Tenant's members and viewers in. It gives nothing to anybody else. A change restarts nothing.
+                  Default: none.
+                items:
+                  description: A Colleague is a user or a group with whom an environment
+                    is shared.
+                  properties:
+                    kind:
+                      description: Kind is User or Group.
+                      enum:
+                      - User
+                      - Group
+                      type: string
+                    may:
+                      default: Open
+                      description: |-
+                        May is Open or Work. Open: they pass the login of its addresses. Work: members also enter and change it, and so can read the
+                        Secrets that it names. Default Open. A change holds for new connections.
+                      enum:
+                      - Open
+                      - Work
+                      type: string
+                    name:
+                      description: Name of the user or group, as kubectl auth whoami
+                        prints it.
+                      maxLength: 512
+                      minLength: 1
+                      type: string
+                  required:
+                  - kind
+                  - name
+                  type: object
+                maxItems: 64
+                type: array
+                x-kubernetes-list-map-keys:
+                - kind
+                - name
+                x-kubernetes-list-type: map
               size:
                 description: |-
                   Size is what the environment may use, at most the tenant's quota.perEnvironment. Default: all of that. A change has to
@@ -2594,6 +2648,7 @@ spec:
                   addresses has that of each host. Absent: everybody.
                 enum:
                 - Owners
+                - Team
                 - SignedIn
                 - Public
                 type: string
@@ -2612,6 +2667,7 @@ spec:
                         default and limit.
                       enum:
                       - Owners
+                      - Team
                       - SignedIn
                       - Public
                       type: string

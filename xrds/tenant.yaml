@@ -296,6 +296,7 @@ spec:
                           expose.access. Default Public.
                         enum:
                         - Owners
+                        - Team
                         - SignedIn
                         - Public
                         type: string
@@ -313,6 +314,7 @@ spec:
                           SignedIn forbids public addresses. Default Public.
                         enum:
                         - Owners
+                        - Team
                         - SignedIn
                         - Public
                         type: string
@@ -344,6 +346,58 @@ spec:
                     - GiveBack
                     type: string
                 type: object
+              members:
+                description: |-
+                  Members may create environments and Secrets of their own, work in environments that are shared with them, and do what viewers
+                  do. They read no Secrets. Default: none. A change holds within seconds, and leaves a removed member's environments as they are.
+                items:
+                  description: A Subject of RBAC that has a role in a tenant.
+                  properties:
+                    kind:
+                      description: Kind is User, Group or ServiceAccount.
+                      enum:
+                      - User
+                      - Group
+                      - ServiceAccount
+                      type: string
+                    name:
+                      description: Name of the user, group or service account.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: system users and groups cannot own a tenant
+                        rule: '!self.startsWith(''system:'') || self.startsWith(''system:serviceaccount:'')'
+                    namespace:
+                      description: Namespace of a ServiceAccount, which needs one.
+                        Users and groups have none.
+                      maxLength: 63
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write a name of lower-case letters, digits and hyphens,
+                          with a letter or digit at both ends
+                        rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
+                  required:
+                  - kind
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - message: 'write an account as {kind: ServiceAccount, name: NAME,
+                      namespace: NAMESPACE}'
+                    messageExpression: '''write this owner as {kind: ServiceAccount,
+                      name: %s, namespace: %s}''.format([self.name.split('':'')[3],
+                      self.name.split('':'')[2]])'
+                    rule: '!self.name.startsWith(''system:serviceaccount:'')'
+                  - message: a ServiceAccount needs its namespace; users and groups
+                      have none
+                    rule: self.name.startsWith('system:') || (self.kind == 'ServiceAccount')
+                      == (has(self.__namespace__) && size(self.__namespace__) > 0)
+                  - message: 'no ServiceAccount can have that name: use lower-case
+                      letters, digits, hyphens and dots'
+                    rule: self.name.startsWith('system:') || self.kind != 'ServiceAccount'
+                      || !format.dns1123Subdomain().validate(self.name).hasValue()
+                maxItems: 64
+                type: array
               operations:
                 description: |-
                   Operations marks the tenant of the platform's own operators. It only changes what status.image of its environments
@@ -357,7 +411,7 @@ spec:
                   in its environments, exec into it and port-forward to it. Default: none. A change reaches every environment within
                   seconds.
                 items:
-                  description: A Subject of RBAC that owns a tenant.
+                  description: A Subject of RBAC that has a role in a tenant.
                   properties:
                     kind:
                       description: Kind is User, Group or ServiceAccount.
@@ -512,6 +566,86 @@ spec:
                         and a unit, without sign and exponent: 8, 500m, 20Gi'
                       rule: '[self.cpu, self.memory, self.storage].all(q, string(q).matches(''^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$'')
                         && quantity(string(q)).compareTo(quantity(''1E'')) < 0)'
+                  perPerson:
+                    description: |-
+                      PerPerson limits the environments that have the same spec.person, as those of a member do. Default: none. A change takes nothing
+                      from existing environments.
+                    properties:
+                      maxEnvironments:
+                        description: 'MaxEnvironments is how many a person may have.
+                          Those being deleted do not count. Default: no limit. Lowering
+                          it deletes none.'
+                        format: int32
+                        maximum: 100000
+                        minimum: 0
+                        type: integer
+                      total:
+                        description: |-
+                          Total is the largest sum of their sizes, those that are stopped or being deleted included. Default: no limit. Lowering it takes
+                          nothing from existing environments.
+                        properties:
+                          cpu:
+                            allOf:
+                            - anyOf:
+                              - enum:
+                                - 'a whole number, or a fraction in quotes: ''0.5'''
+                              - multipleOf: 1
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: CPU is the sum of the containers' CPU limits,
+                              in cores ("16") or millicores ("500m").
+                            x-kubernetes-int-or-string: true
+                            x-kubernetes-validations:
+                            - message: 'write a number and its unit without a space
+                                or a final B, and with capitals as here: 2, 500m,
+                                512Mi, 4Gi'
+                              rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
+                          memory:
+                            allOf:
+                            - anyOf:
+                              - enum:
+                                - 'a whole number, or a fraction in quotes: ''0.5'''
+                              - multipleOf: 1
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Memory is the sum of the containers' memory
+                              limits, in bytes with a unit ("36864Mi").
+                            x-kubernetes-int-or-string: true
+                            x-kubernetes-validations:
+                            - message: 'write a number and its unit without a space
+                                or a final B, and with capitals as here: 2, 500m,
+                                512Mi, 4Gi'
+                              rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
+                          storage:
+                            allOf:
+                            - anyOf:
+                              - enum:
+                                - 'a whole number, or a fraction in quotes: ''0.5'''
+                              - multipleOf: 1
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Storage is the sum of the volume claims'
+                              requests, in bytes with a unit ("72Gi").
+                            x-kubernetes-int-or-string: true
+                            x-kubernetes-validations:
+                            - message: 'write a number and its unit without a space
+                                or a final B, and with capitals as here: 2, 500m,
+                                512Mi, 4Gi'
+                              rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
+                        required:
+                        - cpu
+                        - memory
+                        - storage
+                        type: object
+                        x-kubernetes-validations:
+                        - message: 'an amount is zero or more and below 1E, in digits
+                            and a unit, without sign and exponent: 8, 500m, 20Gi'
+                          rule: '[self.cpu, self.memory, self.storage].all(q, string(q).matches(''^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$'')
+                            && quantity(string(q)).compareTo(quantity(''1E'')) < 0)'
+                    type: object
                   total:
                     default:
                       cpu: "160"
@@ -622,6 +756,58 @@ spec:
                 required:
                 - prefix
                 type: object
+              viewers:
+                description: |-
+                  Viewers may read the tenant's claims, and open addresses that have the access Team or are shared with them. Default: none. A
+                  change holds within seconds.
+                items:
+                  description: A Subject of RBAC that has a role in a tenant.
+                  properties:
+                    kind:
+                      description: Kind is User, Group or ServiceAccount.
+                      enum:
+                      - User
+                      - Group
+                      - ServiceAccount
+                      type: string
+                    name:
+                      description: Name of the user, group or service account.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: system users and groups cannot own a tenant
+                        rule: '!self.startsWith(''system:'') || self.startsWith(''system:serviceaccount:'')'
+                    namespace:
+                      description: Namespace of a ServiceAccount, which needs one.
+                        Users and groups have none.
+                      maxLength: 63
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write a name of lower-case letters, digits and hyphens,
+                          with a letter or digit at both ends
+                        rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
+                  required:
+                  - kind
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - message: 'write an account as {kind: ServiceAccount, name: NAME,
+                      namespace: NAMESPACE}'
+                    messageExpression: '''write this owner as {kind: ServiceAccount,
+                      name: %s, namespace: %s}''.format([self.name.split('':'')[3],
+                      self.name.split('':'')[2]])'
+                    rule: '!self.name.startsWith(''system:serviceaccount:'')'
+                  - message: a ServiceAccount needs its namespace; users and groups
+                      have none
+                    rule: self.name.startsWith('system:') || (self.kind == 'ServiceAccount')
+                      == (has(self.__namespace__) && size(self.__namespace__) > 0)
+                  - message: 'no ServiceAccount can have that name: use lower-case
+                      letters, digits, hyphens and dots'
+                    rule: self.name.startsWith('system:') || self.kind != 'ServiceAccount'
+                      || !format.dns1123Subdomain().validate(self.name).hasValue()
+                maxItems: 64
+                type: array
             type: object
           status:
             description: TenantStatus is what is true of a tenant.

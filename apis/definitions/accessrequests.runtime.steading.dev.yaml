@@ -13,6 +13,18 @@ schema:
         recipient:
           maxLength: 62
           type: string
+        requester:
+          properties:
+            groups:
+              items:
+                maxLength: 512
+                type: string
+              maxItems: 512
+              type: array
+            user:
+              maxLength: 512
+              type: string
+          type: object
         ticket:
           properties:
             groups:

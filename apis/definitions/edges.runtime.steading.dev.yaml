@@ -71,6 +71,7 @@ schema:
                 access:
                   enum:
                   - Owners
+                  - Team
                   - SignedIn
                   - Public
                   type: string
@@ -88,6 +89,25 @@ schema:
                 uid:
                   type: string
               type: object
+            invited:
+              items:
+                properties:
+                  kind:
+                    enum:
+                    - User
+                    - Group
+                    type: string
+                  may:
+                    enum:
+                    - Open
+                    - Work
+                    type: string
+                  name:
+                    maxLength: 512
+                    minLength: 1
+                    type: string
+                type: object
+              type: array
             namespace:
               type: string
             routes:
@@ -96,6 +116,7 @@ schema:
                   access:
                     enum:
                     - Owners
+                    - Team
                     - SignedIn
                     - Public
                     type: string

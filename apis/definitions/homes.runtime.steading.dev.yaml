@@ -138,6 +138,7 @@ schema:
                         access:
                           enum:
                           - Owners
+                          - Team
                           - SignedIn
                           - Public
                           type: string
@@ -148,6 +149,7 @@ schema:
                         widestAccess:
                           enum:
                           - Owners
+                          - Team
                           - SignedIn
                           - Public
                           type: string
@@ -164,6 +166,25 @@ schema:
                       - GiveBack
                       type: string
                   type: object
+                members:
+                  items:
+                    properties:
+                      kind:
+                        enum:
+                        - User
+                        - Group
+                        - ServiceAccount
+                        type: string
+                      name:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      namespace:
+                        maxLength: 63
+                        type: string
+                    type: object
+                  maxItems: 64
+                  type: array
                 operations:
                   type: boolean
                 owners:
@@ -208,6 +229,19 @@ schema:
                         memory: {}
                         storage: {}
                       type: object
+                    perPerson:
+                      properties:
+                        maxEnvironments:
+                          maximum: 100000
+                          minimum: 0
+                          type: integer
+                        total:
+                          properties:
+                            cpu: {}
+                            memory: {}
+                            storage: {}
+                          type: object
+                      type: object
                     total:
                       properties:
                         cpu: {}
@@ -229,6 +263,25 @@ schema:
                           type: string
                       type: object
                   type: object
+                viewers:
+                  items:
+                    properties:
+                      kind:
+                        enum:
+                        - User
+                        - Group
+                        - ServiceAccount
+                        type: string
+                      name:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      namespace:
+                        maxLength: 63
+                        type: string
+                    type: object
+                  maxItems: 64
+                  type: array
               type: object
           type: object
         managementPolicies:

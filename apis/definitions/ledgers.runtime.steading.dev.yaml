@@ -198,6 +198,8 @@ schema:
                 type: boolean
               dryRun:
                 type: boolean
+              person:
+                type: string
               planFor:
                 type: string
               schedule:

@@ -55,6 +55,8 @@ schema:
                   type: boolean
                 dryRun:
                   type: boolean
+                person:
+                  type: string
                 planFor:
                   type: string
                 schedule:
@@ -455,6 +457,7 @@ schema:
                     access:
                       enum:
                       - Owners
+                      - Team
                       - SignedIn
                       - Public
                       type: string
@@ -465,6 +468,7 @@ schema:
                     widestAccess:
                       enum:
                       - Owners
+                      - Team
                       - SignedIn
                       - Public
                       type: string
@@ -522,6 +526,25 @@ schema:
                         type: string
                       type: array
                   type: object
+                team:
+                  items:
+                    properties:
+                      kind:
+                        enum:
+                        - User
+                        - Group
+                        - ServiceAccount
+                        type: string
+                      name:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      namespace:
+                        maxLength: 63
+                        type: string
+                    type: object
+                  maxItems: 128
+                  type: array
                 whileStopped:
                   enum:
                   - Keep

@@ -199,6 +199,7 @@ schema:
             access:
               enum:
               - Owners
+              - Team
               - SignedIn
               - Public
               type: string
@@ -210,6 +211,7 @@ schema:
                   access:
                     enum:
                     - Owners
+                    - Team
                     - SignedIn
                     - Public
                     type: string
@@ -297,6 +299,10 @@ schema:
             isolated:
               type: boolean
           type: object
+        person:
+          maxLength: 512
+          minLength: 1
+          type: string
         repository:
           properties:
             ref:
@@ -1010,6 +1016,26 @@ schema:
             type: object
           maxItems: 32
           type: array
+        sharedWith:
+          items:
+            properties:
+              kind:
+                enum:
+                - User
+                - Group
+                type: string
+              may:
+                enum:
+                - Open
+                - Work
+                type: string
+              name:
+                maxLength: 512
+                minLength: 1
+                type: string
+            type: object
+          maxItems: 64
+          type: array
         size:
           properties:
             cpu: {}
@@ -1079,6 +1105,7 @@ schema:
         access:
           enum:
           - Owners
+          - Team
           - SignedIn
           - Public
           type: string
@@ -1090,6 +1117,7 @@ schema:
               access:
                 enum:
                 - Owners
+                - Team
                 - SignedIn
                 - Public
                 type: string

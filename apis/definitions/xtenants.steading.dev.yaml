@@ -118,6 +118,7 @@ schema:
                 access:
                   enum:
                   - Owners
+                  - Team
                   - SignedIn
                   - Public
                   type: string
@@ -128,6 +129,7 @@ schema:
                 widestAccess:
                   enum:
                   - Owners
+                  - Team
                   - SignedIn
                   - Public
                   type: string
@@ -144,6 +146,25 @@ schema:
               - GiveBack
               type: string
           type: object
+        members:
+          items:
+            properties:
+              kind:
+                enum:
+                - User
+                - Group
+                - ServiceAccount
+                type: string
+              name:
+                maxLength: 253
+                minLength: 1
+                type: string
+              namespace:
+                maxLength: 63
+                type: string
+            type: object
+          maxItems: 64
+          type: array
         operations:
           type: boolean
         owners:
@@ -188,6 +209,19 @@ schema:
                 memory: {}
                 storage: {}
               type: object
+            perPerson:
+              properties:
+                maxEnvironments:
+                  maximum: 100000
+                  minimum: 0
+                  type: integer
+                total:
+                  properties:
+                    cpu: {}
+                    memory: {}
+                    storage: {}
+                  type: object
+              type: object
             total:
               properties:
                 cpu: {}
@@ -209,6 +243,25 @@ schema:
                   type: string
               type: object
           type: object
+        viewers:
+          items:
+            properties:
+              kind:
+                enum:
+                - User
+                - Group
+                - ServiceAccount
+                type: string
+              name:
+                maxLength: 253
+                minLength: 1
+                type: string
+              namespace:
+                maxLength: 63
+                type: string
+            type: object
+          maxItems: 64
+          type: array
       type: object
     status:
       properties:

@@ -6,13 +6,15 @@ import (
 )
 
 // Access says who may open an environment's addresses.
-// +kubebuilder:validation:Enum=Owners;SignedIn;Public
+// +kubebuilder:validation:Enum=Owners;Team;SignedIn;Public
 type Access string
 
 // Kinds of access, from the narrowest to the widest.
 const (
-	// AccessOwners lets in the Tenant's owners.
+	// AccessOwners lets in the Tenant's owners, and the environment's [People].
 	AccessOwners Access = "Owners"
+	// AccessTeam also lets in all members and viewers.
+	AccessTeam Access = "Team"
 	// AccessSignedIn lets in everybody who can sign in to the platform.
 	AccessSignedIn Access = "SignedIn"
 	// AccessPublic asks for no login.
@@ -24,7 +26,7 @@ func (a Access) NeedsLogin() bool { return a != "" && a != AccessPublic }
 
 // AtMost returns the narrower of two kinds of access.
 func (a Access) AtMost(widest Access) Access {
-	order := []Access{AccessOwners, AccessSignedIn, AccessPublic}
+	order := []Access{AccessOwners, AccessTeam, AccessSignedIn, AccessPublic}
 	if slices.Index(order, widest) < slices.Index(order, a) {
 		return widest
 	}

@@ -139,6 +139,7 @@ const (
 	ReasonNoContextRunning    xpv2.ConditionReason = "NoContextRunning"
 	ReasonAllContextsFull     xpv2.ConditionReason = "AllContextsFull"
 	ReasonEnvironmentLimit    xpv2.ConditionReason = "EnvironmentLimitReached"
+	ReasonPersonLimit         xpv2.ConditionReason = "PersonLimitReached"
 	ReasonNeedsCluster        xpv2.ConditionReason = "NeedsCluster"
 	ReasonDockerDenied        xpv2.ConditionReason = "DockerDenied"
 	ReasonImageDenied         xpv2.ConditionReason = "ImageDenied"

@@ -23,6 +23,7 @@ import (
 // +kubebuilder:printcolumn:name="CONTEXT",type="string",JSONPath=".status.context.name"
 // +kubebuilder:printcolumn:name="VERSION",type="string",JSONPath=".status.deployedVersion"
 // +kubebuilder:printcolumn:name="HOSTNAME",type="string",JSONPath=".status.hostname",priority=1
+// +kubebuilder:printcolumn:name="PERSON",type="string",JSONPath=".spec.person",priority=1
 // +kubebuilder:printcolumn:name="CREATOR",type="string",JSONPath=".metadata.annotations.steading\\.dev/up-by",priority=1
 // +kubebuilder:printcolumn:name="MESSAGE",type="string",JSONPath=".status.message"
 // +kubebuilder:printcolumn:name="AGE",type="date",JSONPath=".metadata.creationTimestamp"
@@ -104,6 +105,8 @@ type EnvironmentSpec struct {
 	Backup *EnvironmentBackup `json:"backup,omitempty"`
 
 	Schedule `json:",inline"`
+
+	People `json:",inline"`
 
 	// ExpireAt is like expireAfter, with a time: 2027-01-31T18:00:00Z. If both are set, the earlier one holds. Default: none.
 	// +optional
@@ -228,7 +231,8 @@ type Expose struct {
 	// +listType=set
 	Services []string `json:"services,omitempty"`
 
-	// Access says who may open the addresses: Owners (the Tenant's), SignedIn (everybody who can sign in to the platform) or
+	// Access says who may open the addresses: Owners (the Tenant's, with person and sharedWith), Team (also all its members and
+	// viewers), SignedIn (everybody who can sign in to the platform) or
 	// Public. The Tenant may narrow it; status.access says what holds. A change restarts nothing. Default: the tenant's, or else
 	// Public.
 	// +optional

@@ -42,6 +42,18 @@ type TenantSpec struct {
 	// +kubebuilder:validation:MaxItems=64
 	Owners []Subject `json:"owners,omitempty"`
 
+	// Members may create environments and Secrets of their own, work in environments that are shared with them, and do what viewers
+	// do. They read no Secrets. Default: none. A change holds within seconds, and leaves a removed member's environments as they are.
+	// +optional
+	// +kubebuilder:validation:MaxItems=64
+	Members []Subject `json:"members,omitempty"`
+
+	// Viewers may read the tenant's claims, and open addresses that have the access Team or are shared with them. Default: none. A
+	// change holds within seconds.
+	// +optional
+	// +kubebuilder:validation:MaxItems=64
+	Viewers []Subject `json:"viewers,omitempty"`
+
 	// Quota is what the tenant may use. Lowering it below what is in use stops nothing that runs, but new environments and
 	// larger sizes are refused. What runs still gets new versions.
 	// +optional
@@ -97,7 +109,7 @@ type TenantSpec struct {
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
 }
 
-// A Subject of RBAC that owns a tenant.
+// A Subject of RBAC that has a role in a tenant.
 //
 // +kubebuilder:validation:XValidation:rule="!self.name.startsWith('system:serviceaccount:')",message="write an account as {kind: ServiceAccount, name: NAME, namespace: NAMESPACE}",messageExpression="'write this owner as {kind: ServiceAccount, name: %s, namespace: %s}'.format([self.name.split(':')[3], self.name.split(':')[2]])"
 // +kubebuilder:validation:XValidation:rule="self.name.startsWith('system:') || (self.kind == 'ServiceAccount') == (has(self.__namespace__) && size(self.__namespace__) > 0)",message="a ServiceAccount needs its namespace; users and groups have none"
@@ -152,6 +164,11 @@ type Quota struct {
 	// +kubebuilder:default={cpu: "160", memory: "368640Mi", storage: "720Gi"}
 	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="an amount is zero or more and below 1E, in digits and a unit, without sign and exponent: 8, 500m, 20Gi"
 	Total *Resources `json:"total,omitempty"`
+
+	// PerPerson limits the environments that have the same spec.person, as those of a member do. Default: none. A change takes nothing
+	// from existing environments.
+	// +optional
+	PerPerson *PersonQuota `json:"perPerson,omitempty"`
 
 	// ExtendedResources is how many of each extended resource the classes of all environments may have together:
 	// {nvidia.com/gpu: 4}. Default: none of any. Lowering it takes nothing from existing environments.

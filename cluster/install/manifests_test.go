@@ -152,7 +152,7 @@ func TestIdentitiesAreTheSameInEveryPolicy(t *testing.T) {
 		for _, c := range p.Spec.MatchConditions {
 			identities[c.Name] = c.Expression
 		}
-		for _, who := range []string{"operator", "crossplane", "provider", "forgejo", "engine", "backup", "controller"} {
+		for _, who := range []string{"operator", "crossplane", "provider", "forgejo", "engine", "backup", "controller", "owner", "inTeam", "stillAuthorized", "exempt", "personalPrefix"} {
 			got, ok := identities[who]
 			if !ok {
 				continue

@@ -37,7 +37,8 @@ type Platform interface {
 // An Environment is what a ticket is issued for.
 type Environment struct {
 	UID    string
-	Owners route.Owners
+	Owners route.Subjects
+	Team   route.Team
 }
 
 // Options of a login.
@@ -147,7 +148,7 @@ func (l *login) callback(w http.ResponseWriter, r *http.Request) {
 		l.fail(w, r, a, err)
 		return
 	}
-	who.Groups = env.Owners.Among(who.Groups)
+	who.Groups = append(env.Owners.Among(who.Groups), env.Team.Among(who.User, who.Groups)...)
 	signed, err := l.issue(r.Context(), ticket.Pass{
 		Visitor: who, Environment: env.UID, Host: back.Hostname(), Browser: a.browser, Path: back.RequestURI(),
 	})

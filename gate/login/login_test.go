@@ -29,7 +29,7 @@ var key = ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
 type oneHost struct{}
 
 func (oneHost) Environment(name string) (Environment, bool) {
-	return Environment{UID: "uid", Owners: route.Owners{Groups: []string{"oidc:team"}}}, name == host
+	return Environment{UID: "uid", Owners: route.Subjects{Groups: []string{"oidc:team"}}}, name == host
 }
 
 func (oneHost) Key(context.Context) (ed25519.PrivateKey, error) { return key, nil }

@@ -102,8 +102,8 @@ func (r *version) admits(host, path string, who *ticket.Visitor) bool {
 		return true
 	case route.AccessSignedIn:
 		return who != nil
-	case route.AccessOwners:
-		return who != nil && (who.Guest || r.Owners.Include(who.User, who.Groups))
+	case route.AccessOwners, route.AccessTeam:
+		return who != nil && (who.Guest || r.Owners.Include(who.User, who.Groups) || r.Team.Admits(way.Access, who.User, who.Groups))
 	default:
 		return false
 	}

@@ -88,7 +88,7 @@ func serve(t *testing.T, l net.Listener, h http.Handler) string {
 func (w *world) route() route.Route {
 	return route.Route{
 		Tenant: "acme", Environment: "dev", UID: "uid-acme", Access: route.AccessOwners, State: route.Running,
-		Owners: route.Owners{Users: []string{"jane"}, Groups: []string{"team"}}, PublicKey: publicKey, Login: "https://login.example.com",
+		Owners: route.Subjects{Users: []string{"jane"}, Groups: []string{"team"}}, PublicKey: publicKey, Login: "https://login.example.com",
 		Hosts: []route.Host{{Name: web, Backends: []string{w.backend}}, {Name: api, Backends: []string{w.backend}}},
 	}
 }

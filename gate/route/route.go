@@ -41,8 +41,9 @@ type Route struct {
 	Hosts []Host `json:"hosts"`
 
 	// Access says who is let in where a host has no paths. An unknown value lets nobody in.
-	Access Access `json:"access"`
-	Owners Owners `json:"owners,omitzero"`
+	Access Access   `json:"access"`
+	Owners Subjects `json:"owners,omitzero"`
+	Team   Team     `json:"team,omitzero"`
 	// PublicKey verifies tickets and tokens.
 	PublicKey ed25519.PublicKey `json:"publicKey,omitempty"`
 	// Login is the URL of the login. Without one, only the plugin signs people in.
@@ -74,6 +75,7 @@ type Access string
 const (
 	AccessPublic   Access = "Public"
 	AccessSignedIn Access = "SignedIn"
+	AccessTeam     Access = "Team"
 	AccessOwners   Access = "Owners"
 )
 
@@ -94,30 +96,30 @@ const (
 	Stopped State = "Stopped"
 )
 
-// Owners of a tenant, by the names that the API server gives them.
-type Owners struct { //nolint:recvcheck // Only Add changes it.
+// Subjects are users and groups, by the names that the API server gives them.
+type Subjects struct { //nolint:recvcheck // Only Add changes it.
 	Users  []string `json:"users,omitempty"`
 	Groups []string `json:"groups,omitempty"`
 }
 
 // Add adds a subject of RBAC.
-func (o *Owners) Add(kind, namespace, name string) {
+func (s *Subjects) Add(kind, namespace, name string) {
 	switch kind {
 	case "User":
-		o.Users = append(o.Users, name)
+		s.Users = append(s.Users, name)
 	case "Group":
-		o.Groups = append(o.Groups, name)
+		s.Groups = append(s.Groups, name)
 	case "ServiceAccount":
-		o.Users = append(o.Users, "system:serviceaccount:"+namespace+":"+name)
+		s.Users = append(s.Users, "system:serviceaccount:"+namespace+":"+name)
 	}
 }
 
-// Include reports whether a user is an owner, by name or by one of the groups.
-func (o Owners) Include(user string, groups []string) bool {
-	return slices.Contains(o.Users, user) || slices.ContainsFunc(groups, func(g string) bool { return slices.Contains(o.Groups, g) })
+// Include reports whether a user is among them, by name or by one of the groups.
+func (s Subjects) Include(user string, groups []string) bool {
+	return slices.Contains(s.Users, user) || slices.ContainsFunc(groups, func(g string) bool { return slices.Contains(s.Groups, g) })
 }
 
-// Among returns those of the groups that are owners. Tickets name no others, so they stay small and tell a tenant nothing more.
-func (o Owners) Among(groups []string) []string {
-	return slices.DeleteFunc(slices.Clone(o.Groups), func(g string) bool { return !slices.Contains(groups, g) })
+// Among returns those of the groups that are subjects. Tickets name no others, so they stay small and tell a tenant nothing more.
+func (s Subjects) Among(groups []string) []string {
+	return slices.DeleteFunc(slices.Clone(s.Groups), func(g string) bool { return !slices.Contains(groups, g) })
 }

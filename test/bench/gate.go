@@ -137,7 +137,7 @@ func (b *gateBench) writeRoutes(ctx context.Context, hosts int, app string) erro
 	for i := range hosts {
 		text, err := json.Marshal(route.Route{
 			Tenant: "bench", Environment: fmt.Sprint("e", i), UID: gatedHost(i), Hosts: []route.Host{{Name: gatedHost(i), Backends: []string{app}}},
-			Access: route.AccessOwners, Owners: route.Owners{Users: []string{"jane"}}, PublicKey: ed25519.PublicKey(b.key[ed25519.SeedSize:]),
+			Access: route.AccessOwners, Owners: route.Subjects{Users: []string{"jane"}}, PublicKey: ed25519.PublicKey(b.key[ed25519.SeedSize:]),
 			State: route.Running,
 		})
 		if err != nil {

@@ -6,10 +6,11 @@ import (
 	"testing"
 )
 
-// notOnTenants are policies that bind providers or operators, and nobody else. The tests of cluster/install try those.
+// notOnTenants are policies that bind providers, operators or members, and no owner. The tests of cluster/install try those.
 var notOnTenants = []string{
 	"refuse-losing-composites", "refuse-provider-elsewhere", "refuse-provider-foreign-namespaces", "refuse-provider-forgejo-elsewhere",
 	"refuse-provider-engine-elsewhere", "refuse-changing-engines", "refuse-provider-backup-elsewhere", "refuse-forging-backups",
+	"refuse-others-environments", "refuse-others-requests", "refuse-others-secrets",
 }
 
 func TestEveryPolicyOnTenantsHasAnAttempt(t *testing.T) {

@@ -39,6 +39,22 @@ type AccessRequestSpec struct {
 	// Ticket says who asks for a ticket, and for which kind.
 	// +optional
 	Ticket *TicketRequest `json:"ticket,omitempty"`
+	// Requester is required of members and viewers, who get only what the environment allows them.
+	// +optional
+	Requester *Requester `json:"requester,omitempty"`
+}
+
+// A Requester is the member or viewer who has created an AccessRequest.
+type Requester struct {
+	// User as kubectl auth whoami prints it. Any other name is refused.
+	// +kubebuilder:validation:MaxLength=512
+	User string `json:"user"`
+	// Groups of that user.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=512
+	// +kubebuilder:validation:items:MaxLength=512
+	Groups []string `json:"groups,omitempty"`
 }
 
 // A TicketRequest asks for a link that signs a browser in at one host, or for a token that opens all hosts of the environment.

@@ -60,6 +60,10 @@ type EdgeParameters struct {
 	// Gate is what the services need of the gate. Absent: their routes lead to them directly.
 	// +optional
 	Gate *EdgeGate `json:"gate,omitempty"`
+	// Invited pass the login as owners do, while they are members or viewers of the tenant.
+	// +optional
+	// +listType=atomic
+	Invited []steading.Colleague `json:"invited,omitempty"`
 	// Routes are the claim's, after the tenant's defaults and limits. Each has its access and wake, and each host has one for /.
 	// Absent: all hosts are as gate says.
 	// +optional

@@ -98,6 +98,9 @@ type Request struct {
 	// PlanFor names the environment of the same tenant that a dry run decides for. Default: this one.
 	// +optional
 	PlanFor string `json:"planFor,omitempty"`
+	// Person against whose limit it counts. Absent: nobody's.
+	// +optional
+	Person string `json:"person,omitempty"`
 }
 
 // A ComponentRequest is the part of a component's spec that admission decides on.
@@ -311,6 +314,11 @@ type TenantSettings struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	Owners []steading.Subject `json:"owners,omitempty"`
+	// Team has the tenant's members and viewers.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=128
+	Team []steading.Subject `json:"team,omitempty"`
 	// Registry of the tenant's images.
 	// +optional
 	Registry *steading.Registry `json:"registry,omitempty"`

@@ -117,7 +117,9 @@ rules:
   - steading:context-credential-reader
   - steading:environment-deployer
   - steading:environment-owner
+  - steading:tenant-member
   - steading:tenant-owner
+  - steading:tenant-viewer
   verbs: [bind]
 # On OpenShift, pods of environments run as the user that their chart names.
 - apiGroups: [rbac.authorization.k8s.io]

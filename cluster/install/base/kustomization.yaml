@@ -20,7 +20,9 @@ resources:
 - 20-clusterrole-runner-credential-reader.yaml
 - 20-clusterrole-runner-spawner.yaml
 - 20-clusterrole-runner-token-reader.yaml
+- 20-clusterrole-tenant-member.yaml
 - 20-clusterrole-tenant-owner.yaml
+- 20-clusterrole-tenant-viewer.yaml
 - 30-rbac-provider-runtime.yaml
 - 31-rbac-blockers.yaml
 - 32-rbac-edges.yaml
@@ -52,6 +54,9 @@ resources:
 - 50-refuse-losing-composites.yaml
 - 50-refuse-machinery-fields.yaml
 - 50-refuse-moving-environments.yaml
+- 50-refuse-others-environments.yaml
+- 50-refuse-others-requests.yaml
+- 50-refuse-others-secrets.yaml
 - 50-refuse-provider-backup-elsewhere.yaml
 - 50-refuse-provider-elsewhere.yaml
 - 50-refuse-provider-engine-elsewhere.yaml

@@ -478,3 +478,38 @@ spec:
   automountServiceAccountToken: false
   schedulingGates: [{name: example.com/never}]
   containers: [{name: c, image: "quay.io/x/y:1"}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: steading-members, namespace: tenant-acme}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "steading:tenant-member"}
+subjects: [{kind: Group, apiGroup: rbac.authorization.k8s.io, name: acme-developers}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: steading-viewers, namespace: tenant-acme}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "steading:tenant-viewer"}
+subjects: [{kind: Group, apiGroup: rbac.authorization.k8s.io, name: acme-developers}]
+---
+# A CI job with a role of its own.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: ci, namespace: tenant-acme}
+rules: [{apiGroups: ["", steading.dev], resources: [environments, secrets], verbs: [create, delete, patch]}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: ci, namespace: tenant-acme}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: ci}
+subjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: ci}]
+---
+# An owner has handed it over.
+apiVersion: steading.dev/v1alpha1
+kind: Environment
+metadata: {name: adas, namespace: tenant-acme}
+spec:
+  type: runtime
+  person: ada
+  sharedWith: [{kind: Group, name: pair, may: Work}, {kind: User, name: cy}]
+  from: {environment: dev}
+  runtime: {envFrom: [{kind: ConfigMap, name: handed}]}

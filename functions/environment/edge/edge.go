@@ -33,6 +33,7 @@ func Emit(e *observed.Environment, x Exposure, out *compose.Output) error {
 		Exposure:          *ingress,
 		CertificateSecret: names.TLSSecret(e.ID.Tenant, e.ID.Environment),
 		Gate:              x.Gate,
+		Invited:           e.Spec.Invited(),
 		Services:          exposedServices(e, x),
 		Routes:            x.Routes,
 	}
@@ -59,11 +60,12 @@ func exposedServices(e *observed.Environment, x Exposure) (all []runtimev1.Expos
 	return all
 }
 
-// keep emits an existing Edge with only its gate and its routes changed.
+// keep emits an existing Edge with only its gate, its people and its routes changed.
 func keep(e *observed.Environment, x Exposure, out *compose.Output) error {
 	kept := e.Edge.DeepCopy()
 	if kept != nil {
 		kept.Spec.ForProvider.Gate = x.Gate
+		kept.Spec.ForProvider.Invited = e.Spec.Invited()
 		kept.Spec.ForProvider.Routes = x.Routes
 	}
 	return e.Keep(out, observed.ChildEdge, kept)

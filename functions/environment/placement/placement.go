@@ -37,6 +37,7 @@ func Emit(e *observed.Environment, parts Parts, out *compose.Output) error {
 		Schedule:    parts.Schedule,
 		ClusterOnly: parts.ClusterOnly,
 		DryRun:      e.Planned(),
+		Person:      e.Spec.Person,
 	}
 	if request.DryRun {
 		request.PlanFor = fmt.Sprintf("%.42s", e.Annotations[names.AnnotationPlanFor])

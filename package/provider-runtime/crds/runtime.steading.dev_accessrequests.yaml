@@ -64,6 +64,26 @@ spec:
                   encrypted.
                 maxLength: 62
                 type: string
+              requester:
+                description: Requester is required of members and viewers, who get
+                  only what the environment allows them.
+                properties:
+                  groups:
+                    description: Groups of that user.
+                    items:
+                      maxLength: 512
+                      type: string
+                    maxItems: 512
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  user:
+                    description: User as kubectl auth whoami prints it. Any other
+                      name is refused.
+                    maxLength: 512
+                    type: string
+                required:
+                - user
+                type: object
               ticket:
                 description: Ticket says who asks for a ticket, and for which kind.
                 properties:

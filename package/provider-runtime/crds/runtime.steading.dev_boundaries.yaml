@@ -328,7 +328,7 @@ spec:
                   owners:
                     description: Owners that may read, see logs, exec and port-forward.
                     items:
-                      description: A Subject of RBAC that owns a tenant.
+                      description: A Subject of RBAC that has a role in a tenant.
                       properties:
                         kind:
                           description: Kind is User, Group or ServiceAccount.

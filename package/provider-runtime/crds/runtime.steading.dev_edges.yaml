@@ -197,6 +197,7 @@ spec:
                           narrower.
                         enum:
                         - Owners
+                        - Team
                         - SignedIn
                         - Public
                         type: string
@@ -228,6 +229,40 @@ spec:
                     - tenant
                     - uid
                     type: object
+                  invited:
+                    description: Invited pass the login as owners do, while they are
+                      members or viewers of the tenant.
+                    items:
+                      description: A Colleague is a user or a group with whom an environment
+                        is shared.
+                      properties:
+                        kind:
+                          description: Kind is User or Group.
+                          enum:
+                          - User
+                          - Group
+                          type: string
+                        may:
+                          default: Open
+                          description: |-
+                            May is Open or Work. Open: they pass the login of its addresses. Work: members also enter and change it, and so can read the
+                            Secrets that it names. Default Open. A change holds for new connections.
+                          enum:
+                          - Open
+                          - Work
+                          type: string
+                        name:
+                          description: Name of the user or group, as kubectl auth
+                            whoami prints it.
+                          maxLength: 512
+                          minLength: 1
+                          type: string
+                      required:
+                      - kind
+                      - name
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   namespace:
                     description: Namespace of the environment.
                     type: string
@@ -245,6 +280,7 @@ spec:
                             forbids that too; status.addresses says what holds. Default: the host's, or else expose.access.
                           enum:
                           - Owners
+                          - Team
                           - SignedIn
                           - Public
                           type: string

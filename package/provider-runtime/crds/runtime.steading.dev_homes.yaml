@@ -354,6 +354,7 @@ spec:
                                   not set expose.access. Default Public.
                                 enum:
                                 - Owners
+                                - Team
                                 - SignedIn
                                 - Public
                                 type: string
@@ -372,6 +373,7 @@ spec:
                                   Public.
                                 enum:
                                 - Owners
+                                - Team
                                 - SignedIn
                                 - Public
                                 type: string
@@ -406,6 +408,56 @@ spec:
                             - GiveBack
                             type: string
                         type: object
+                      members:
+                        description: |-
+                          Members may create environments and Secrets of their own, work in environments that are shared with them, and do what viewers
+                          do. They read no Secrets. Default: none. A change holds within seconds, and leaves a removed member's environments as they are.
+                        items:
+                          description: A Subject of RBAC that has a role in a tenant.
+                          properties:
+                            kind:
+                              description: Kind is User, Group or ServiceAccount.
+                              enum:
+                              - User
+                              - Group
+                              - ServiceAccount
+                              type: string
+                            name:
+                              description: Name of the user, group or service account.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                              x-kubernetes-validations:
+                              - message: system users and groups cannot own a tenant
+                                rule: '!self.startsWith(''system:'') || self.startsWith(''system:serviceaccount:'')'
+                            namespace:
+                              description: Namespace of a ServiceAccount, which needs
+                                one. Users and groups have none.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                          required:
+                          - kind
+                          - name
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'write an account as {kind: ServiceAccount, name:
+                              NAME, namespace: NAMESPACE}'
+                            messageExpression: '''write this owner as {kind: ServiceAccount,
+                              name: %s, namespace: %s}''.format([self.name.split('':'')[3],
+                              self.name.split('':'')[2]])'
+                            rule: '!self.name.startsWith(''system:serviceaccount:'')'
+                          - message: a ServiceAccount needs its namespace; users and
+                              groups have none
+                            rule: self.name.startsWith('system:') || (self.kind ==
+                              'ServiceAccount') == (has(self.__namespace__) && size(self.__namespace__)
+                              > 0)
+                          - message: 'no ServiceAccount can have that name: use lower-case
+                              letters, digits, hyphens and dots'
+                            rule: self.name.startsWith('system:') || self.kind !=
+                              'ServiceAccount' || !format.dns1123Subdomain().validate(self.name).hasValue()
+                        maxItems: 64
+                        type: array
                       operations:
                         description: |-
                           Operations marks the tenant of the platform's own operators. It only changes what status.image of its environments
@@ -419,7 +471,7 @@ spec:
                           in its environments, exec into it and port-forward to it. Default: none. A change reaches every environment within
                           seconds.
                         items:
-                          description: A Subject of RBAC that owns a tenant.
+                          description: A Subject of RBAC that has a role in a tenant.
                           properties:
                             kind:
                               description: Kind is User, Group or ServiceAccount.
@@ -549,6 +601,62 @@ spec:
                                 string(q).matches(''^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$'')
                                 && quantity(string(q)).compareTo(quantity(''1E''))
                                 < 0)'
+                          perPerson:
+                            description: |-
+                              PerPerson limits the environments that have the same spec.person, as those of a member do. Default: none. A change takes nothing
+                              from existing environments.
+                            properties:
+                              maxEnvironments:
+                                description: 'MaxEnvironments is how many a person
+                                  may have. Those being deleted do not count. Default:
+                                  no limit. Lowering it deletes none.'
+                                format: int32
+                                maximum: 100000
+                                minimum: 0
+                                type: integer
+                              total:
+                                description: |-
+                                  Total is the largest sum of their sizes, those that are stopped or being deleted included. Default: no limit. Lowering it takes
+                                  nothing from existing environments.
+                                properties:
+                                  cpu:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    description: CPU is the sum of the containers'
+                                      CPU limits, in cores ("16") or millicores ("500m").
+                                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                    x-kubernetes-int-or-string: true
+                                  memory:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    description: Memory is the sum of the containers'
+                                      memory limits, in bytes with a unit ("36864Mi").
+                                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                    x-kubernetes-int-or-string: true
+                                  storage:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    description: Storage is the sum of the volume
+                                      claims' requests, in bytes with a unit ("72Gi").
+                                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                    x-kubernetes-int-or-string: true
+                                required:
+                                - cpu
+                                - memory
+                                - storage
+                                type: object
+                                x-kubernetes-validations:
+                                - message: 'an amount is zero or more and below 1E,
+                                    in digits and a unit, without sign and exponent:
+                                    8, 500m, 20Gi'
+                                  rule: '[self.cpu, self.memory, self.storage].all(q,
+                                    string(q).matches(''^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$'')
+                                    && quantity(string(q)).compareTo(quantity(''1E''))
+                                    < 0)'
+                            type: object
                           total:
                             default:
                               cpu: "160"
@@ -632,6 +740,56 @@ spec:
                         required:
                         - prefix
                         type: object
+                      viewers:
+                        description: |-
+                          Viewers may read the tenant's claims, and open addresses that have the access Team or are shared with them. Default: none. A
+                          change holds within seconds.
+                        items:
+                          description: A Subject of RBAC that has a role in a tenant.
+                          properties:
+                            kind:
+                              description: Kind is User, Group or ServiceAccount.
+                              enum:
+                              - User
+                              - Group
+                              - ServiceAccount
+                              type: string
+                            name:
+                              description: Name of the user, group or service account.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                              x-kubernetes-validations:
+                              - message: system users and groups cannot own a tenant
+                                rule: '!self.startsWith(''system:'') || self.startsWith(''system:serviceaccount:'')'
+                            namespace:
+                              description: Namespace of a ServiceAccount, which needs
+                                one. Users and groups have none.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                          required:
+                          - kind
+                          - name
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'write an account as {kind: ServiceAccount, name:
+                              NAME, namespace: NAMESPACE}'
+                            messageExpression: '''write this owner as {kind: ServiceAccount,
+                              name: %s, namespace: %s}''.format([self.name.split('':'')[3],
+                              self.name.split('':'')[2]])'
+                            rule: '!self.name.startsWith(''system:serviceaccount:'')'
+                          - message: a ServiceAccount needs its namespace; users and
+                              groups have none
+                            rule: self.name.startsWith('system:') || (self.kind ==
+                              'ServiceAccount') == (has(self.__namespace__) && size(self.__namespace__)
+                              > 0)
+                          - message: 'no ServiceAccount can have that name: use lower-case
+                              letters, digits, hyphens and dots'
+                            rule: self.name.startsWith('system:') || self.kind !=
+                              'ServiceAccount' || !format.dns1123Subdomain().validate(self.name).hasValue()
+                        maxItems: 64
+                        type: array
                     type: object
                 required:
                 - claim

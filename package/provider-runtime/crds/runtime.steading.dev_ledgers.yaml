@@ -495,6 +495,10 @@ spec:
                       description: DryRun decides without granting. The decision is
                         in status.atProvider.plan.
                       type: boolean
+                    person:
+                      description: 'Person against whose limit it counts. Absent:
+                        nobody''s.'
+                      type: string
                     planFor:
                       description: 'PlanFor names the environment of the same tenant
                         that a dry run decides for. Default: this one.'

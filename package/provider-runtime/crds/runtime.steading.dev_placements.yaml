@@ -161,6 +161,10 @@ spec:
                         description: DryRun decides without granting. The decision
                           is in status.atProvider.plan.
                         type: boolean
+                      person:
+                        description: 'Person against whose limit it counts. Absent:
+                          nobody''s.'
+                        type: string
                       planFor:
                         description: 'PlanFor names the environment of the same tenant
                           that a dry run decides for. Default: this one.'
@@ -1121,6 +1125,7 @@ spec:
                               set expose.access. Default Public.
                             enum:
                             - Owners
+                            - Team
                             - SignedIn
                             - Public
                             type: string
@@ -1138,6 +1143,7 @@ spec:
                               SignedIn forbids public addresses. Default Public.
                             enum:
                             - Owners
+                            - Team
                             - SignedIn
                             - Public
                             type: string
@@ -1157,7 +1163,7 @@ spec:
                       owners:
                         description: Owners of the tenant.
                         items:
-                          description: A Subject of RBAC that owns a tenant.
+                          description: A Subject of RBAC that has a role in a tenant.
                           properties:
                             kind:
                               description: Kind is User, Group or ServiceAccount.
@@ -1260,6 +1266,55 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                         type: object
+                      team:
+                        description: Team has the tenant's members and viewers.
+                        items:
+                          description: A Subject of RBAC that has a role in a tenant.
+                          properties:
+                            kind:
+                              description: Kind is User, Group or ServiceAccount.
+                              enum:
+                              - User
+                              - Group
+                              - ServiceAccount
+                              type: string
+                            name:
+                              description: Name of the user, group or service account.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                              x-kubernetes-validations:
+                              - message: system users and groups cannot own a tenant
+                                rule: '!self.startsWith(''system:'') || self.startsWith(''system:serviceaccount:'')'
+                            namespace:
+                              description: Namespace of a ServiceAccount, which needs
+                                one. Users and groups have none.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                          required:
+                          - kind
+                          - name
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'write an account as {kind: ServiceAccount, name:
+                              NAME, namespace: NAMESPACE}'
+                            messageExpression: '''write this owner as {kind: ServiceAccount,
+                              name: %s, namespace: %s}''.format([self.name.split('':'')[3],
+                              self.name.split('':'')[2]])'
+                            rule: '!self.name.startsWith(''system:serviceaccount:'')'
+                          - message: a ServiceAccount needs its namespace; users and
+                              groups have none
+                            rule: self.name.startsWith('system:') || (self.kind ==
+                              'ServiceAccount') == (has(self.__namespace__) && size(self.__namespace__)
+                              > 0)
+                          - message: 'no ServiceAccount can have that name: use lower-case
+                              letters, digits, hyphens and dots'
+                            rule: self.name.startsWith('system:') || self.kind !=
+                              'ServiceAccount' || !format.dns1123Subdomain().validate(self.name).hasValue()
+                        maxItems: 128
+                        type: array
+                        x-kubernetes-list-type: atomic
                       whileStopped:
                         description: WhileStopped is the tenant's policy for stopped
                           environments.

@@ -1,4 +1,4 @@
-// Package access lets a tenant's owners into their environments. It answers AccessRequests, and relays connections to the clusters
+// Package access lets a tenant's people into their environments. It answers AccessRequests, and relays connections to the clusters
 // of Contexts.
 package access
 
@@ -80,6 +80,9 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 func (r *reconciler) answer(ctx context.Context, q *v1alpha1.AccessRequest) error {
 	p, err := r.placement(ctx, q)
 	if err != nil {
+		return err
+	}
+	if err := r.checkRequester(ctx, p, q.Spec); err != nil {
 		return err
 	}
 	switch grant := p.Status.AtProvider.Grant; {

@@ -17,9 +17,9 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/route"
 	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/gate/ticket"
+	"github.com/steading-dev/steading/providers/runtime/gating"
 	"github.com/steading-dev/steading/providers/runtime/signingkey"
 )
 
@@ -29,7 +29,7 @@ func (r *reconciler) issueTicket(ctx context.Context, id v1alpha1.Identity, q v1
 	if err != nil {
 		return nil, errNoRecipient
 	}
-	p, err := r.pass(ctx, id, q.Ticket)
+	p, err := r.pass(ctx, id, q)
 	if err != nil {
 		return nil, err
 	}
@@ -57,19 +57,24 @@ func (r *reconciler) issueTicket(ctx context.Context, id v1alpha1.Identity, q v1
 	return issued, err
 }
 
-// pass returns a token for whoever asks. The gate checks an owner against the Tenant at each request. It cannot see the RBAC that lets
-// anybody else ask, so their passes are as short as their other tokens.
-func (r *reconciler) pass(ctx context.Context, id v1alpha1.Identity, q *v1alpha1.TicketRequest) (*ticket.Pass, error) {
-	home := &v1alpha1.Home{}
-	if err := r.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Home(id.Tenant)}, home); err != nil {
-		return nil, fmt.Errorf("cannot read the owners of tenant %s: %w", id.Tenant, err)
+// pass returns a token for whoever asks. The gate checks owners, members and viewers against the Tenant at each request. It cannot see
+// the RBAC that lets anybody else ask, so their passes are as short as their other tokens.
+func (r *reconciler) pass(ctx context.Context, id v1alpha1.Identity, q v1alpha1.AccessRequestSpec) (*ticket.Pass, error) {
+	tenant, err := r.tenant(ctx, id)
+	if err != nil {
+		return nil, err
 	}
-	var owners route.Owners
-	for _, o := range home.Spec.ForProvider.Settings.Owners {
-		owners.Add(o.Kind, o.Namespace, o.Name)
+	user, groups := q.Ticket.User, q.Ticket.Groups
+	owners := gating.Subjects(tenant.Owners)
+	who := ticket.Visitor{User: user, Groups: owners.Among(groups), Guest: q.Requester == nil && !owners.Include(user, groups)}
+	if q.Requester != nil {
+		people, err := r.people(ctx, id)
+		if err != nil {
+			return nil, err
+		}
+		who.Groups = append(who.Groups, gating.Team(tenant.Team(), people.Invited()).Among(user, groups)...)
 	}
-	who := ticket.Visitor{User: q.User, Groups: owners.Among(q.Groups), Guest: !owners.Include(q.User, q.Groups)}
-	seconds := int64(q.Seconds)
+	seconds := int64(q.Ticket.Seconds)
 	if who.Guest {
 		seconds = min(seconds, tokenSeconds)
 	}

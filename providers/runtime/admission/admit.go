@@ -32,6 +32,9 @@ func (d *decider) limit(a Applicant, v *verdict) *v1alpha1.Refusal {
 			"tenant %s has %d of at most %d environments%s: delete one, or ask the operator to raise the Tenant's spec.quota.maxEnvironments",
 			d.Tenant, d.environments, most, d.beingDeleted("not counting"))
 	}
+	if r := d.personLimit(a); r != nil {
+		return r
+	}
 	v.step("admit as environment %d of %d of tenant %s", d.environments+1, most, d.Tenant)
 	return nil
 }
@@ -53,7 +56,7 @@ func (d *decider) docker(a Applicant, v *verdict) *v1alpha1.Refusal {
 // resources checks the requested size against the floor, the per-environment cap and the tenant's total.
 func (d *decider) resources(a Applicant, v *verdict) *v1alpha1.Refusal {
 	want := d.size(a.Request)
-	for _, rule := range []func(Applicant, steading.Resources) *v1alpha1.Refusal{d.floor, d.environmentCap, d.tenantTotal} {
+	for _, rule := range []func(Applicant, steading.Resources) *v1alpha1.Refusal{d.floor, d.environmentCap, d.personTotal, d.tenantTotal} {
 		if r := rule(a, want); r != nil {
 			return r
 		}

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/types"
+
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -63,11 +65,13 @@ type decider struct {
 	total, excess steading.Resources
 	// extended counts the extended resources that are held.
 	extended map[string]int64
+	// held has the allocation of each applicant that has one.
+	held map[types.UID]*Allocation
 }
 
 func newDecider(s State) *decider {
 	none := *steading.MustResources("0", "0", "0")
-	d := &decider{State: s, places: map[string]int{}, total: none, excess: none, extended: map[string]int64{}}
+	d := &decider{State: s, places: map[string]int{}, total: none, excess: none, extended: map[string]int64{}, held: map[types.UID]*Allocation{}}
 	for _, a := range s.Applicants {
 		if a.Leaving {
 			d.leaving++
@@ -79,6 +83,7 @@ func newDecider(s State) *decider {
 			d.environments++
 		}
 		d.take(a.Granted)
+		d.held[a.UID] = a.Granted
 	}
 	return d
 }
@@ -117,6 +122,7 @@ func (d *decider) replace(a Applicant, h *Allocation) {
 		d.giveBack(a.Granted)
 	}
 	d.take(h)
+	d.held[a.UID] = h
 }
 
 // allocate returns the allocation for a new grant. The previous size stays reserved until it is known to be unused, because lowering a

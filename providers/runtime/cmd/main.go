@@ -66,7 +66,7 @@ func provider(r flags) program.Provider {
 	return program.Provider{
 		Name:         name,
 		GroupVersion: v1alpha1.GroupVersion,
-		Kinds:        []func(*runtime.Scheme) error{v1alpha1.AddToScheme, enginev1.AddToScheme, backupv1.AddToScheme},
+		Kinds:        []func(*runtime.Scheme) error{v1alpha1.AddToScheme, enginev1.AddToScheme, backupv1.AddToScheme, steading.AddToScheme},
 		Outside:      home.Outside(),
 		OfTenants:    home.OfTenants(),
 		Written: map[string][]string{

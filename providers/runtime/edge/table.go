@@ -79,7 +79,7 @@ func (e *external) observeTable(ctx context.Context, mg *v1alpha1.Edge, pl *plac
 // describe gathers the route, except for its hosts.
 func (e *external) describe(ctx context.Context, mg *v1alpha1.Edge, g *passage, services []backend) (route.Route, error) {
 	p := mg.Spec.ForProvider
-	env := gating.Environment{Gate: p.Gate, Task: g.task}
+	env := gating.Environment{Gate: p.Gate, Invited: p.Invited, Task: g.task}
 	if err := e.cache.Get(ctx, client.ObjectKeyFromObject(mg), &env.Placement); client.IgnoreNotFound(err) != nil {
 		return route.Route{}, errors.Wrap(err, "cannot read the environment's Placement")
 	}

@@ -17,6 +17,7 @@ const leastReport, mostReport = 2 * time.Second, 5 * time.Minute
 type Environment struct {
 	// Gate is nil if the environment is behind the gate only for a restore.
 	Gate      *v1alpha1.EdgeGate
+	Invited   []steading.Colleague
 	Placement v1alpha1.Placement
 	Task      v1alpha1.Task
 	// Releases are those that serve the exposed ports.
@@ -38,9 +39,8 @@ func (e *Environment) Route() route.Route {
 	r := route.Route{Access: route.Access(gate.Access), Restore: Restore(&e.Task)}
 	r.State, r.Message = e.state(gate)
 	if t := e.Placement.Status.AtProvider.Tenant; t != nil && gate.NeedsLogin() {
-		for _, owner := range t.Owners {
-			r.Owners.Add(owner.Kind, owner.Namespace, owner.Name)
-		}
+		r.Owners = Subjects(t.Owners)
+		r.Team = Team(t.Team, e.Invited)
 	}
 	switch s := e.Placement.Status.AtProvider.Schedule; {
 	case s == nil || e.Gate == nil:

@@ -81,6 +81,11 @@ func (e *external) observeParts(ctx context.Context, h *v1alpha1.Home) (kit.Stat
 	if e.todo, err = keep.Diff(ctx, e.reader, partsOf(h)...); err != nil {
 		return kit.Unknown, err
 	}
+	former, err := e.formerTeam(ctx, h)
+	if err != nil {
+		return kit.Unknown, err
+	}
+	e.todo = append(e.todo, former...)
 	h.Status.AtProvider.Namespace = e.ns.Name
 	if len(e.todo) > 0 || keep.Differs(namespaceOf(h), e.ns) {
 		return kit.Differs, nil

@@ -192,9 +192,19 @@ func (e *external) retained(ctx context.Context, h *v1alpha1.Home) {
 
 // rightsLeft returns deletions for the objects of rightsOf that still exist.
 func (e *external) rightsLeft(ctx context.Context, h *v1alpha1.Home) ([]keep.Change, error) {
+	former, err := e.formerTeam(ctx, h)
+	if err != nil {
+		return nil, err
+	}
+	left, err := deletionsOf(ctx, e.reader, h, rightsOf(h))
+	return append(left, former...), err
+}
+
+// deletionsOf returns deletions for those of the rights that exist and are the Home's.
+func deletionsOf(ctx context.Context, from client.Reader, h *v1alpha1.Home, rights []client.Object) ([]keep.Change, error) {
 	var left []keep.Change
-	for _, right := range rightsOf(h) {
-		have, found, err := keep.Find(ctx, e.reader, right)
+	for _, right := range rights {
+		have, found, err := keep.Find(ctx, from, right)
 		if err != nil {
 			return nil, err
 		}

@@ -1,6 +1,8 @@
 package home
 
 import (
+	"slices"
+
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -40,7 +42,8 @@ func partsOf(h *v1alpha1.Home) []client.Object {
 		quotaOf(h),
 		isolation(named(at, denyAll)),
 	}
-	parts = append(parts, systemPartsOf(h)...)
+	team, _ := teamOf(h)
+	parts = slices.Concat(parts, team, systemPartsOf(h))
 	for _, part := range parts {
 		kit.Stamp(part, p.Identity)
 	}
@@ -50,20 +53,21 @@ func partsOf(h *v1alpha1.Home) []client.Object {
 // rightsOf returns the RBAC objects to delete with the Home, so that former owners keep no access. If the namespace is deleted too,
 // their binding in it stays until the end, so that they can remove blockers.
 func rightsOf(h *v1alpha1.Home) []client.Object {
-	parts := systemPartsOf(h)
+	team, _ := teamOf(h)
+	parts := append(systemPartsOf(h), team...)
 	if !deletes(h) {
 		parts = append(parts, ownersOf(h))
 	}
 	return parts
 }
 
-// systemPartsOf returns the Role and RoleBinding in steading-system that let owners read their Tenant.
+// systemPartsOf returns the Role and RoleBinding in steading-system that let owners, members and viewers read their Tenant.
 func systemPartsOf(h *v1alpha1.Home) []client.Object {
 	p := h.Spec.ForProvider
 	at := named(metav1.ObjectMeta{Namespace: names.SystemNamespace}, names.TenantReader(p.Identity.Tenant))
 	return []client.Object{
 		role(at, readTenant(p.Claim.Name)),
-		binding(at, rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: at.Name}, p.Settings.Owners),
+		binding(at, rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: at.Name}, slices.Concat(p.Settings.Owners, p.Settings.Team())),
 	}
 }
 
@@ -92,13 +96,13 @@ func role(m metav1.ObjectMeta, rules []rbacv1.PolicyRule) client.Object {
 	return &rbacv1.Role{TypeMeta: typeMeta(rbacv1.SchemeGroupVersion.String(), "Role"), ObjectMeta: m, Rules: rules}
 }
 
-func binding(m metav1.ObjectMeta, to rbacv1.RoleRef, owners []steading.Subject) client.Object {
+func binding(m metav1.ObjectMeta, to rbacv1.RoleRef, subjects []steading.Subject) client.Object {
 	want := &rbacv1.RoleBinding{
 		TypeMeta:   typeMeta(rbacv1.SchemeGroupVersion.String(), "RoleBinding"),
 		ObjectMeta: m,
 		RoleRef:    to,
 	}
-	for _, o := range owners {
+	for _, o := range subjects {
 		want.Subjects = append(want.Subjects, o.RBAC())
 	}
 	return want

@@ -66,7 +66,7 @@ func Setup(mgr manager.Manager, o kit.Options) error {
 		watches = append(watches, kit.Watch(mgr, kit.Metadata(steading.GroupVersion.WithKind(kind)), homeOfClaim, kit.Gone()))
 	}
 	for _, obj := range slices.Concat(Outside(), OfTenants()) {
-		watches = append(watches, kit.Watch(mgr, obj, kit.ToTenant, ofTenant(), predicate.Or(keep.Drifted(), startsToCount())))
+		watches = append(watches, kit.Watch(mgr, obj, kit.ToTenant, ofTenant(), predicate.Or(keep.Drifted(), startsToCount(), ofTeam())))
 	}
 	for _, obj := range dependents() {
 		watches = append(watches, kit.Watch(mgr, obj, kit.ToTenant, kit.Gone()))

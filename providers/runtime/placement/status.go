@@ -91,6 +91,7 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 		s, before := p.home.Spec.ForProvider.Settings, o.Tenant
 		o.Tenant = &v1alpha1.TenantSettings{Owners: s.Owners, Registry: s.Registry, Operations: s.Operations, WhileStopped: p.state.Policy.WhileStopped}
 		o.Tenant.Expose, o.Tenant.Reserved = p.state.Policy.Expose, class.Reserved(p.state.Classes)
+		o.Tenant.Team = s.Team()
 		if s.Backup != nil {
 			o.Tenant.KeepDeleted = s.Backup.KeepDeleted
 		}

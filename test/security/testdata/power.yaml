@@ -2132,7 +2132,9 @@
   - steading:context-credential-reader
   - steading:environment-deployer
   - steading:environment-owner
+  - steading:tenant-member
   - steading:tenant-owner
+  - steading:tenant-viewer
   resource: clusterroles
   role: ClusterRole steading:provider-runtime
   verbs:

@@ -1,0 +1,41 @@
+package names
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"regexp"
+	"strings"
+)
+
+// The RBAC of members and viewers, in their tenant's namespace.
+const (
+	// Members names the RoleBinding of [TenantMemberRole].
+	Members = "steading-members"
+	// Viewers names the RoleBinding of [TenantViewerRole], which members have too.
+	Viewers = "steading-viewers"
+	// TenantMemberRole is the ClusterRole that lets members write.
+	TenantMemberRole = "steading:tenant-member"
+	// TenantViewerRole is the ClusterRole that lets members and viewers read.
+	TenantViewerRole = "steading:tenant-viewer"
+	// Memberships is a resource that exists only in RBAC. Admission policies know members and viewers by the right to use it.
+	Memberships = "memberships"
+)
+
+// TeamPrefix begins the names of the Secrets and ConfigMaps that every member's claim may name. No environment has two hyphens in a
+// row, so no [ComposeSecret] begins with this or a [PersonalPrefix] by accident.
+const TeamPrefix = "team--"
+
+var escapedInPrefix = regexp.MustCompile(`[^a-z0-9]`)
+
+// PersonalPrefix begins the names of a member's Secrets and ConfigMaps. No user's prefix begins with another's. The admission
+// policies derive it too, and CEL has no hash function, so it escapes as URLs do, with a hyphen for the percent sign.
+func PersonalPrefix(user string) string {
+	return "user--" + escapedInPrefix.ReplaceAllStringFunc(user, func(c string) string { return "-" + hex.EncodeToString([]byte(c)) }) + "."
+}
+
+// PersonalEnvironment is the default name of a member's environment for a project.
+func PersonalEnvironment(project, user string) string {
+	short, _, _ := strings.Cut(user[strings.LastIndexAny(user, ":#/")+1:], "@")
+	sum := sha256.Sum256([]byte(user))
+	return labelFor(project+"-"+short, 37, false) + "-" + hex.EncodeToString(sum[:2])
+}

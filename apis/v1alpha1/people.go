@@ -1,0 +1,89 @@
+package v1alpha1
+
+import (
+	"slices"
+
+	rbacv1 "k8s.io/api/rbac/v1"
+)
+
+// People says whose environment it is, and who else may use it. The Tenant's owners always may.
+type People struct {
+	// Person is the user whose environment it is, as kubectl auth whoami prints the name. Members have to name themselves. Only an
+	// owner can change it, which hands the environment over with the Secrets that it names, and restarts nothing. Default: none, and
+	// it is the owners'.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=512
+	Person string `json:"person,omitempty"`
+
+	// SharedWith lets more of the Tenant's members and viewers in. It gives nothing to anybody else. A change restarts nothing.
+	// Default: none.
+	// +optional
+	// +kubebuilder:validation:MaxItems=64
+	// +listType=map
+	// +listMapKey=kind
+	// +listMapKey=name
+	SharedWith []Colleague `json:"sharedWith,omitempty"`
+}
+
+// A Colleague is a user or a group with whom an environment is shared.
+type Colleague struct {
+	// Kind is User or Group.
+	// +kubebuilder:validation:Enum=User;Group
+	Kind string `json:"kind"`
+
+	// Name of the user or group, as kubectl auth whoami prints it.
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=512
+	Name string `json:"name"`
+
+	// May is Open or Work. Open: they pass the login of its addresses. Work: members also enter and change it, and so can read the
+	// Secrets that it names. Default Open. A change holds for new connections.
+	// +optional
+	// +kubebuilder:default=Open
+	May Permission `json:"may,omitempty"`
+}
+
+// A Permission says what a colleague may do with an environment.
+// +kubebuilder:validation:Enum=Open;Work
+type Permission string
+
+// Permissions of colleagues.
+const (
+	MayOpen Permission = "Open"
+	MayWork Permission = "Work"
+)
+
+// Invited returns the person and the colleagues.
+func (p People) Invited() []Colleague {
+	if p.Person == "" {
+		return p.SharedWith
+	}
+	return append([]Colleague{{Kind: rbacv1.UserKind, Name: p.Person, May: MayWork}}, p.SharedWith...)
+}
+
+// LetsWork reports whether a member may work in the environment.
+func (p People) LetsWork(user string, groups []string) bool {
+	return slices.ContainsFunc(p.Invited(), func(c Colleague) bool {
+		named := c.Kind == rbacv1.UserKind && c.Name == user || c.Kind == rbacv1.GroupKind && slices.Contains(groups, c.Name)
+		return named && c.May == MayWork
+	})
+}
+
+// Team returns the members and the viewers.
+func (s *TenantSpec) Team() []Subject { return slices.Concat(s.Members, s.Viewers) }
+
+// PersonQuota limits the environments that name one person.
+type PersonQuota struct {
+	// MaxEnvironments is how many a person may have. Those being deleted do not count. Default: no limit. Lowering it deletes none.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=100000
+	MaxEnvironments *int32 `json:"maxEnvironments,omitempty"`
+
+	// Total is the largest sum of their sizes, those that are stopped or being deleted included. Default: no limit. Lowering it takes
+	// nothing from existing environments.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="an amount is zero or more and below 1E, in digits and a unit, without sign and exponent: 8, 500m, 20Gi"
+	Total *Resources `json:"total,omitempty"`
+}

@@ -1,0 +1,105 @@
+# Holds a tenant's members to the environments that are theirs or shared with them for work, and to their own and the team's Secrets.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: refuse-others-environments.steading.dev
+  labels: {app.kubernetes.io/part-of: steading}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    namespaceSelector:
+      matchExpressions:
+      - {key: steading.dev/tenant, operator: Exists}
+      - {key: steading.dev/environment, operator: DoesNotExist}
+    resourceRules:
+    - apiGroups: [steading.dev]
+      apiVersions: ["*"]
+      resources: [environments]
+      operations: [CREATE, UPDATE, DELETE]
+  variables:
+  - name: owner
+    expression: authorizer.group('steading.dev').resource('environments').namespace(request.namespace).check('deletecollection').allowed()
+  - name: inTeam
+    expression: authorizer.group('steading.dev').resource('memberships').namespace(request.namespace).check('use').allowed()
+  # False for a member who was removed while the request was under way.
+  - name: stillAuthorized
+    expression: >-
+      {'CREATE': ['create'], 'UPDATE': ['patch', 'update'], 'DELETE': ['delete', 'deletecollection']}[request.operation]
+      .exists(verb, authorizer.requestResource.check(verb).allowed())
+  # Owners, and whoever has the right from another role, as controllers and CI jobs do.
+  - name: exempt
+    expression: variables.owner || !variables.inTeam && variables.stillAuthorized
+  # As names.PersonalPrefix.
+  - name: personalPrefix
+    expression: >-
+      'user--' + request.userInfo.username.split('').map(c, c.matches('[a-z0-9]') ? c : '-%x'.format([c])).join('') + '.'
+  - name: groups
+    expression: "has(request.userInfo.groups) ? request.userInfo.groups : []"
+  - name: spec
+    expression: "object == null ? dyn({}) : dyn(object.spec)"
+  - name: oldSpec
+    expression: "oldObject == null ? dyn({}) : dyn(oldObject.spec)"
+  - name: person
+    expression: "(oldObject == null ? variables.spec : variables.oldSpec).?person.orValue('')"
+  - name: own
+    expression: variables.person == request.userInfo.username
+  - name: shared
+    expression: >-
+      has(variables.oldSpec.sharedWith) && variables.oldSpec.sharedWith.exists(c,
+      c.may == 'Work' && (c.kind == 'User' ? c.name == request.userInfo.username : c.name in variables.groups))
+  - name: changed
+    expression: >-
+      ['person', 'sharedWith', 'expose', 'expireAt', 'expireAfter'].filter(f,
+      request.operation == 'UPDATE' && variables.spec[?f] != variables.oldSpec[?f])
+  # KIND/NAME of all that the new and the old spec name. Joining and splitting flattens the lists.
+  - name: named
+    expression: >-
+      [variables.spec, variables.oldSpec].map(s, (
+      (s.?services.orValue([]) + (has(s.runtime) ? [s.runtime] : [])).map(c,
+      c.?envFrom.orValue([]) + (c.?env.orValue([]) + c.?files.orValue([])).filter(v, has(v.from)).map(v, v.from))
+      + s.?components.orValue([]).map(c, c.?valuesFrom.orValue([]))
+      ).map(references, references.map(r, r.kind + '/' + r.name).join(' ')).join(' ').split(' ')
+      + (s.?repository.?secretRef.hasValue() ? ['Secret/' + s.repository.secretRef.name] : []))
+  - name: closed
+    expression: >-
+      variables.named[0].filter(r, r != '' && !r.split('/')[1].startsWith(variables.personalPrefix)
+      && !r.split('/')[1].startsWith('team--') && !(r in variables.named[1]))
+  validations:
+  - expression: variables.exempt || request.operation != 'CREATE' || variables.own
+    reason: Forbidden
+    messageExpression: >-
+      'the environment of a member has to name that member: set spec.person to "' + request.userInfo.username + '"'
+  - expression: variables.exempt || request.operation == 'CREATE' || variables.own || request.operation == 'UPDATE' && variables.shared
+    reason: Forbidden
+    messageExpression: >-
+      'environment ' + oldObject.metadata.name + ' belongs to ' + (variables.person == '' ? 'the owners' : string(variables.person))
+      + ': ask them to ' + (object == null ? 'delete it' : 'share it with you for work')
+  - expression: variables.exempt || !('person' in variables.changed)
+    reason: Forbidden
+    message: spec.person can be changed by the tenant's owners only; ask one of them to hand the environment over
+  - expression: variables.exempt || variables.own || size(variables.changed) == 0
+    reason: Forbidden
+    messageExpression: >-
+      'spec.' + variables.changed.join(', spec.') + ' can be changed only by the person whose environment it is, or by an owner: ask them'
+  - expression: variables.exempt || !has(variables.spec.from) || variables.spec.?from == variables.oldSpec.?from
+    reason: Forbidden
+    message: spec.from reads a backup, which only the tenant's owners may; ask one of them to make the copy and hand it over
+  - expression: variables.exempt || object == null || size(variables.closed) == 0
+    reason: Forbidden
+    messageExpression: >-
+      variables.closed[0] + ' is not open to you: name one that begins with "' + variables.personalPrefix + '" or "team--"'
+  # The garbage collector would delete the environment for somebody who may not.
+  - expression: >-
+      variables.exempt || variables.own || request.operation != 'UPDATE'
+      || dyn(object.metadata).?ownerReferences == dyn(oldObject.metadata).?ownerReferences
+    reason: Forbidden
+    message: metadata.ownerReferences can be changed only by the person whose environment it is, or by an owner; ask them
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: refuse-others-environments.steading.dev
+  labels: {app.kubernetes.io/part-of: steading}
+spec:
+  policyName: refuse-others-environments.steading.dev
+  validationActions: [Deny]

@@ -1,0 +1,58 @@
+# Holds a tenant's members to Secrets and ConfigMaps of their own. The name says whose one is. So the policy on environments needs no
+# lookup, and nobody can take a name before its rightful Secret exists, or after it is gone.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: refuse-others-secrets.steading.dev
+  labels: {app.kubernetes.io/part-of: steading}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    namespaceSelector:
+      matchExpressions:
+      - {key: steading.dev/tenant, operator: Exists}
+      - {key: steading.dev/environment, operator: DoesNotExist}
+    resourceRules:
+    - apiGroups: [""]
+      apiVersions: ["*"]
+      resources: [configmaps, secrets]
+      operations: [CREATE, UPDATE, DELETE]
+  variables:
+  - name: owner
+    expression: authorizer.group('steading.dev').resource('environments').namespace(request.namespace).check('deletecollection').allowed()
+  - name: inTeam
+    expression: authorizer.group('steading.dev').resource('memberships').namespace(request.namespace).check('use').allowed()
+  # False for a member who was removed while the request was under way.
+  - name: stillAuthorized
+    expression: >-
+      {'CREATE': ['create'], 'UPDATE': ['patch', 'update'], 'DELETE': ['delete', 'deletecollection']}[request.operation]
+      .exists(verb, authorizer.requestResource.check(verb).allowed())
+  # Owners, and whoever has the right from another role, as controllers and CI jobs do.
+  - name: exempt
+    expression: variables.owner || !variables.inTeam && variables.stillAuthorized
+  # As names.PersonalPrefix.
+  - name: personalPrefix
+    expression: >-
+      'user--' + request.userInfo.username.split('').map(c, c.matches('[a-z0-9]') ? c : '-%x'.format([c])).join('') + '.'
+  - name: written
+    expression: "dyn(object != null ? object : oldObject)"
+  validations:
+  - expression: variables.exempt || variables.written.metadata.name.startsWith(variables.personalPrefix)
+    reason: Forbidden
+    messageExpression: >-
+      'a member writes only personal ' + request.kind.kind + 's: begin the name with "' + variables.personalPrefix + '"'
+  - expression: variables.exempt || object == null || variables.written.?type.orValue('') != 'kubernetes.io/service-account-token'
+    reason: Forbidden
+    message: a member's Secret may not ask for the token of a ServiceAccount; choose another type
+  - expression: variables.exempt || object == null || !has(variables.written.metadata.finalizers)
+    reason: Forbidden
+    message: a finalizer would keep the owners from deleting this; remove metadata.finalizers
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: refuse-others-secrets.steading.dev
+  labels: {app.kubernetes.io/part-of: steading}
+spec:
+  policyName: refuse-others-secrets.steading.dev
+  validationActions: [Deny]

@@ -1,0 +1,58 @@
+package access
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/gating"
+)
+
+// checkRequester refuses a member or viewer who may not work in the environment. An admission policy has checked who asks. A ticket
+// only says who its holder is, and the gate decides.
+func (r *reconciler) checkRequester(ctx context.Context, p *v1alpha1.Placement, q v1alpha1.AccessRequestSpec) error {
+	who, id := q.Requester, p.Spec.ForProvider.Identity
+	if who == nil || q.Type == v1alpha1.AccessTicket {
+		return nil
+	}
+	tenant, err := r.tenant(ctx, id)
+	if err != nil {
+		return err
+	}
+	switch people, err := r.people(ctx, id); {
+	case err != nil:
+		return err
+	case !gating.Subjects(tenant.Members).Include(who.User, who.Groups):
+		return fmt.Errorf("you are not a member of tenant %s: ask the operator to add you to its spec.members", id.Tenant)
+	case !people.LetsWork(who.User, who.Groups):
+		return fmt.Errorf("it belongs to %s: ask them to run kubectl steading share %s --work --with %s",
+			cmp.Or(people.Person, "the owners"), id.Environment, who.User)
+	case p.Status.AtProvider.Grant.OnMachine():
+		return errors.New("it is on a machine, which only the tenant's owners can enter: use an environment on a cluster")
+	default:
+		return nil
+	}
+}
+
+func (r *reconciler) tenant(ctx context.Context, id v1alpha1.Identity) (*steading.TenantSpec, error) {
+	home := &v1alpha1.Home{}
+	if err := r.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Home(id.Tenant)}, home); err != nil {
+		return nil, fmt.Errorf("cannot read the people of tenant %s: %w", id.Tenant, err)
+	}
+	return &home.Spec.ForProvider.Settings, nil
+}
+
+// people reads the claim itself, so that sharing and its end hold at once.
+func (r *reconciler) people(ctx context.Context, id v1alpha1.Identity) (steading.People, error) {
+	e := &steading.Environment{}
+	if err := r.uncached.Get(ctx, client.ObjectKey{Namespace: names.TenantNamespace(id.Tenant), Name: id.Environment}, e); err != nil {
+		return steading.People{}, fmt.Errorf("cannot read whose environment it is: %w", err)
+	}
+	return e.Spec.People, nil
+}

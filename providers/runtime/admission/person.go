@@ -1,0 +1,71 @@
+package admission
+
+import (
+	"iter"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// personLimit refuses a new environment beyond perPerson.maxEnvironments. One that an owner hands over has its grant already.
+func (d *decider) personLimit(a Applicant) *v1alpha1.Refusal {
+	most := d.quotaOfPerson(a).MaxEnvironments
+	if most == nil {
+		return nil
+	}
+	var has int32
+	for other := range d.othersOfPerson(a) {
+		if !other.Leaving {
+			has++
+		}
+	}
+	if has < *most {
+		return nil
+	}
+	return refuse(steading.ReasonPersonLimit,
+		"%s has %d of at most %d environments: delete one, or ask the operator to raise the Tenant's spec.quota.perPerson.maxEnvironments",
+		a.Request.Person, has, *most)
+}
+
+// personTotal refuses growth beyond perPerson.total. Stopped environments count in full, so no start has to wait for this limit.
+func (d *decider) personTotal(a Applicant, want steading.Resources) *v1alpha1.Refusal {
+	budget := d.quotaOfPerson(a).Total
+	if budget == nil {
+		return nil
+	}
+	sum := want
+	for _, held := range d.othersOfPerson(a) {
+		if size := held.full(); size != nil {
+			sum = sum.Add(*size)
+		}
+	}
+	for _, w := range want.Amounts() {
+		projected, most := amountOf(sum, w.Name), amountOf(*budget, w.Name)
+		if projected.Cmp(most) > 0 && w.Quantity.Cmp(amountOf(capsOf(a), w.Name)) > 0 {
+			return refuse(steading.ReasonPersonLimit,
+				"%s of %s would be %s, and a person may have %s: %s, delete an environment, or ask the operator to raise the Tenant's spec.quota.perPerson.total.%[1]s",
+				w.Name, a.Request.Person, show(projected), show(most), d.lower(a, w.Name))
+		}
+	}
+	return nil
+}
+
+func (d *decider) quotaOfPerson(a Applicant) steading.PersonQuota {
+	if a.Request.Person == "" || d.Quota.PerPerson == nil {
+		return steading.PersonQuota{}
+	}
+	return *d.Quota.PerPerson
+}
+
+// othersOfPerson yields the person's other environments, with what they hold now. It tells them apart by allocation, because a plan
+// has that of the environment which it is for.
+func (d *decider) othersOfPerson(a Applicant) iter.Seq2[Applicant, *Allocation] {
+	return func(yield func(Applicant, *Allocation) bool) {
+		for _, other := range d.Applicants {
+			held := d.held[other.UID]
+			if held != nil && held != a.Granted && other.Request.Person == a.Request.Person && !yield(other, held) {
+				return
+			}
+		}
+	}
+}

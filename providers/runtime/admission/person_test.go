@@ -1,0 +1,51 @@
+package admission
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+func TestEachPersonHasALimit(t *testing.T) {
+	ada := func(r *v1alpha1.Request) { r.Person = "ada" }
+	ben := func(r *v1alpha1.Request) { r.Person = "ben" }
+	forA := func(r *v1alpha1.Request) { r.PlanFor = "a" }
+	one, room := steading.PersonQuota{MaxEnvironments: new(int32(1))}, steading.PersonQuota{Total: sizeOf("7", "99Gi", "99Gi")}
+	running := asks("a", ada).holds("platform")
+	leaving, upgraded, grown := running, running, running
+	leaving.Leaving = true
+	upgraded.Request.Version = "2"
+	grown.Request.Size = sizeOf("8", "16Gi", "2Gi")
+	for name, tc := range map[string]struct {
+		quota   steading.PersonQuota
+		all     []Applicant
+		refused []string
+	}{
+		"two at once":                    {one, []Applicant{asks("a", ada), asks("b", ada), asks("c", ben)}, []string{"b"}},
+		"the owners' have no limit":      {one, []Applicant{asks("a"), asks("b")}, nil},
+		"a deleted one frees its place":  {one, []Applicant{leaving, asks("b", ada)}, nil},
+		"a deleted one keeps its size":   {room, []Applicant{leaving, asks("b", ada), asks("c", ben)}, []string{"b"}},
+		"growth":                         {room, []Applicant{grown}, []string{"a"}},
+		"an upgrade above the limit":     {room, []Applicant{upgraded, asks("b", ada).holds("platform")}, nil},
+		"a plan counts its subject once": {room, []Applicant{running, asks("p", ada, dryRun, forA, sized(sizeOf("7", "16Gi", "2Gi")))}, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := tenant(with(tc.all...))
+			s.Quota.PerPerson = &tc.quota
+			var refused []string
+			for _, d := range Decide(s) {
+				if d.Refusal != nil && d.Refusal.Reason != string(steading.ReasonPersonLimit) {
+					t.Errorf("refused for another reason: %+v", d.Refusal)
+				}
+				if d.Refusal != nil || d.PlanVerdict != nil && !d.PlanVerdict.Admitted {
+					refused = append(refused, string(d.UID))
+				}
+			}
+			if !slices.Equal(refused, tc.refused) {
+				t.Errorf("refused %v, want %v", refused, tc.refused)
+			}
+		})
+	}
+}

@@ -1,0 +1,23 @@
+package gating
+
+import (
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/gate/route"
+)
+
+// Subjects returns those of a Tenant as the gate knows them.
+func Subjects(of []steading.Subject) (all route.Subjects) {
+	for _, s := range of {
+		all.Add(s.Kind, s.Namespace, s.Name)
+	}
+	return all
+}
+
+// Team returns a tenant's members and viewers, with those whom one environment has invited.
+func Team(all []steading.Subject, invited []steading.Colleague) route.Team {
+	t := route.Team{All: Subjects(all)}
+	for _, c := range invited {
+		t.Invited.Add(c.Kind, "", c.Name)
+	}
+	return t
+}
