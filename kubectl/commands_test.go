@@ -50,7 +50,7 @@ func TestMistakesSayWhatToDo(t *testing.T) {
 		create + "--hours 8":          "Mon-Fri 8:00-20:00",
 		create + "--allow 10.0.0.1":   "10.0.8.0/24",
 		create + "--allow 10.0.0.0/8": "needs --isolated",
-		create + "--access all":       "Owners, SignedIn, Public",
+		create + "--access all":       "Owners, Team, SignedIn, Public",
 		"logs":                        "name an environment, or run this in a folder",
 		"delete":                      "give a name",
 		create + "--ref main":         "needs --repository",

@@ -21,6 +21,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/mcp"
 	"github.com/steading-dev/steading/kubectl/plan"
 	"github.com/steading-dev/steading/kubectl/sealing"
+	"github.com/steading-dev/steading/kubectl/share"
 	"github.com/steading-dev/steading/kubectl/statement"
 	"github.com/steading-dev/steading/kubectl/status"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -58,7 +59,7 @@ func Command(pluginVersion string) *cobra.Command {
 	add(root, groupUse, append(enter.Commands(c, up.SayDifferences), mcp.Command(c))...)
 	add(root, groupAct, up.Command(c), up.SyncCommand(c), up.DownCommand(c), lifecycle.CreateCommand(c), plan.Command(c))
 	add(root, groupAct, lifecycle.StopCommand(c), lifecycle.StartCommand(c), lifecycle.RestartCommand(c))
-	add(root, groupAct, lifecycle.UpdateCommand(c), lifecycle.DeleteCommand(c))
+	add(root, groupAct, lifecycle.UpdateCommand(c), share.Command(c), share.HandOverCommand(c), lifecycle.DeleteCommand(c))
 	add(root, groupData, append(backups.Commands(c), lifecycle.CloneCommand(c))...)
 	add(root, groupSetUp, doctor.Command(c), sealing.Command(), bundles.Command(c.Config))
 	root.AddCommand(completionCommand(), optionsCommand())

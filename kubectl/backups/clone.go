@@ -78,6 +78,7 @@ func claimOfCopy(source *steading.Environment, b Backup, name string) (*steading
 	maps.DeleteFunc(e.Labels, isMark)
 	maps.DeleteFunc(e.Annotations, isMark)
 	e.Spec.From, e.Spec.State, e.Spec.ExpireAt = &steading.BackupSource{Export: b.Export, Environment: source.Name}, "", nil
+	e.Spec.People = steading.People{} // Those of the backup may have lost their access since.
 	meta := metav1.ObjectMeta{Namespace: source.Namespace, Name: name, Labels: e.Labels, Annotations: e.Annotations}
 	if project != "" { // So that up and down take the copy.
 		metav1.SetMetaDataAnnotation(&meta, names.AnnotationProject, project)

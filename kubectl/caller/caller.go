@@ -6,8 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 
 	"github.com/spf13/pflag"
+	authenticationv1 "k8s.io/api/authentication/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -24,6 +26,7 @@ type Caller struct {
 
 	config func() (*rest.Config, error)
 	client func() (*rest.RESTClient, error)
+	user   atomic.Pointer[authenticationv1.UserInfo]
 }
 
 // New adds kubectl's flags to a set, and returns the caller that they describe.

@@ -80,6 +80,11 @@ func (c *Caller) Create(ctx context.Context, ref Ref, object any) error {
 	return c.do(ctx, http.MethodPost, ref, object, object)
 }
 
+// Replace overwrites an object, whatever it has now.
+func (c *Caller) Replace(ctx context.Context, ref Ref, object any) error {
+	return c.do(ctx, http.MethodPut, ref, object, nil)
+}
+
 // Patch sends a JSON merge patch.
 func (c *Caller) Patch(ctx context.Context, ref Ref, patch any) error {
 	return c.do(ctx, http.MethodPatch, ref, patch, nil)

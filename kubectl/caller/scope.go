@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 
-	authenticationv1 "k8s.io/api/authentication/v1"
 	authorizationv1 "k8s.io/api/authorization/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -78,10 +77,7 @@ func (c *Caller) flaggedNamespace() string {
 }
 
 func (c *Caller) seesAll(ctx context.Context) (bool, error) {
-	review := &authorizationv1.SelfSubjectAccessReview{}
-	review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{Verb: "list", Group: steading.Group, Resource: Environments.Resource}
-	err := c.Create(ctx, Ref{Resource: authorizationv1.SchemeGroupVersion.WithResource("selfsubjectaccessreviews")}, review)
-	return review.Status.Allowed, err
+	return c.May(ctx, "list", Ref{Resource: Environments})
 }
 
 // owned finds the caller's tenants in the caller's rules, since owners may list neither Tenants nor namespaces.
@@ -104,11 +100,4 @@ func (c *Caller) owned(ctx context.Context) (Scope, error) {
 	}
 	slices.Sort(namespaces)
 	return Scope{Namespaces: slices.Compact(namespaces)}, nil
-}
-
-// UserName returns who the caller is. It is empty if the API server does not say it.
-func (c *Caller) UserName(ctx context.Context) string {
-	review := &authenticationv1.SelfSubjectReview{}
-	_ = c.Create(ctx, Ref{Resource: authenticationv1.SchemeGroupVersion.WithResource("selfsubjectreviews")}, review)
-	return review.Status.UserInfo.Username
 }

@@ -43,6 +43,8 @@ func Audience(a steading.Address) string {
 	switch a.Access {
 	case steading.AccessOwners:
 		who = "login for owners"
+	case steading.AccessTeam:
+		who = "login for the team"
 	case steading.AccessSignedIn:
 		who = "login for everybody"
 	default:

@@ -29,6 +29,7 @@ func date(t *metav1.Time) string {
 func (c *Chain) environmentFacts(e *steading.Environment) {
 	s := e.Status
 	c.fact("Person", c.Person)
+	c.fact("Shared with", describeColleagues(e.Spec.SharedWith)...)
 	c.fact("Namespace", s.Namespace)
 	if s.Image != nil {
 		c.fact("Image", s.Image.Ref)
@@ -123,11 +124,9 @@ func (c *Chain) contextFacts(x *steading.Context) {
 func (c *Chain) tenantFacts(t *steading.Tenant) {
 	c.fact("Name", t.Spec.DisplayName)
 	c.fact("Namespace", t.Status.Namespace)
-	var owners []string
-	for _, o := range t.Spec.Owners {
-		owners = append(owners, o.Kind+" "+o.Name)
-	}
-	c.fact("Owners", owners...)
+	c.fact("Owners", describeSubjects(t.Spec.Owners)...)
+	c.fact("Members", describeSubjects(t.Spec.Members)...)
+	c.fact("Viewers", describeSubjects(t.Spec.Viewers)...)
 	for _, class := range t.Status.Classes {
 		c.fact("Class", strings.TrimSuffix(describeClass(class.Name, class.ExtendedResources)+": "+class.Description, ": "))
 	}
@@ -136,4 +135,18 @@ func (c *Chain) tenantFacts(t *steading.Tenant) {
 		c.fact("Next backup", date(b.Next))
 	}
 	c.Quota = TenantQuota(t)
+}
+
+func describeSubjects(subjects []steading.Subject) (all []string) {
+	for _, s := range subjects {
+		all = append(all, s.Kind+" "+s.Name)
+	}
+	return all
+}
+
+func describeColleagues(colleagues []steading.Colleague) (all []string) {
+	for _, c := range colleagues {
+		all = append(all, c.Kind+" "+c.Name+" (may "+strings.ToLower(string(c.May))+")")
+	}
+	return all
 }

@@ -10,11 +10,16 @@ import (
 
 // AddFlags adds -o, --dry-run and --timeout.
 func (w *Writer) AddFlags(cmd *cobra.Command) {
+	w.AddDryRunFlags(cmd)
+	cmd.Flags().DurationVar(&w.Timeout, "timeout", 10*time.Minute, "How long to wait; 0 is no limit")
+}
+
+// AddDryRunFlags adds -o and --dry-run.
+func (w *Writer) AddDryRunFlags(cmd *cobra.Command) {
 	w.DryRun = DryRunNone
 	cmdline.OutputFlag(cmd, &w.Format)
 	cmdline.ChoiceFlag(cmd, &w.DryRun, "dry-run", "", "Change nothing: client only prints, server also validates", DryRunNone, DryRunClient, DryRunServer)
 	cmd.Flags().Lookup("dry-run").NoOptDefVal = DryRunClient
-	cmd.Flags().DurationVar(&w.Timeout, "timeout", 10*time.Minute, "How long to wait; 0 is no limit")
 }
 
 // AddWaitFlag adds --wait.

@@ -84,7 +84,7 @@ func (w *Writer) Submit(ctx context.Context, e *steading.Environment) error {
 	if !w.IsDryRun() {
 		w.Caller.Sign(ctx, e)
 	}
-	err := w.Caller.Create(ctx, w.Ref(e), manifest.Of(e))
+	err := w.Caller.CreateOwn(ctx, e, func() error { return w.Caller.Create(ctx, w.Ref(e), manifest.Of(e)) })
 	if kerrors.IsNotFound(err) {
 		return fmt.Errorf("this cluster has no tenant %s that is ready; kubectl steading status lists yours: %w", caller.TenantOf(e), err)
 	}

@@ -102,7 +102,9 @@ func (n *namespace) doorOf(p pod) (door, error) {
 func (d door) carry(ctx context.Context, in io.Reader, out io.Writer) error {
 	query := url.Values{"command": agent.SSHCommand(), "stdin": {"true"}, "stdout": {"true"}, "stderr": {"true"}}
 	said := &beginning{}
-	err := d.exec(ctx, query, remotecommand.StreamOptions{Stdin: in, Stdout: out, Stderr: said})
+	err := d.visit.whileAllowed(ctx, recheck, func(ctx context.Context) error {
+		return d.exec(ctx, query, remotecommand.StreamOptions{Stdin: in, Stdout: out, Stderr: said})
+	})
 	exit, exited := errors.AsType[exec.CodeExitError](err)
 	switch {
 	case !exited:

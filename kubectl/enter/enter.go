@@ -1,6 +1,6 @@
 // Package enter has the commands that reach into an environment: logs, exec, run, open and connect, and ssh, config-ssh, code and cp.
 //
-// On the platform's cluster they use the caller's own login. On a Context they use a token from an AccessRequest, through
+// On the platform's cluster they use an owner's own login. For members, and on a Context, they use a token from an AccessRequest, through
 // provider-runtime's relay if the cluster is out of reach. On a machine they use provider-engine's relay.
 package enter
 

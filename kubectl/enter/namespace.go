@@ -58,6 +58,10 @@ func (n *namespace) logs(ctx context.Context, query url.Values, out io.Writer) e
 }
 
 func (n *namespace) exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
+	return n.whileAllowed(ctx, recheck, func(ctx context.Context) error { return n.execInPod(ctx, query, s) })
+}
+
+func (n *namespace) execInPod(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
 	if err := n.checkLasting(); err != nil {
 		return err
 	}

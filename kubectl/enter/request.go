@@ -38,6 +38,12 @@ type requestSpec struct {
 	Type        string         `json:"type"`
 	Recipient   string         `json:"recipient,omitempty"`
 	Ticket      *ticketRequest `json:"ticket,omitempty"`
+	Requester   *requester     `json:"requester,omitempty"`
+}
+
+type requester struct {
+	User   string   `json:"user"`
+	Groups []string `json:"groups,omitempty"`
 }
 
 type requestStatus struct {
@@ -94,7 +100,7 @@ func (v *visit) request(ctx context.Context, spec requestSpec) (*requestStatus, 
 	ref := caller.Ref{Resource: accessRequests, Namespace: v.env.Namespace}
 	var err error
 	_ = poll(ctx, patience, func() (bool, error) { // The last answer says more than a timeout.
-		err = v.platform.Create(ctx, ref, q)
+		err = v.submit(ctx, ref, q)
 		return !quotaIsBusy(err), nil
 	})
 	if err != nil {
@@ -117,6 +123,20 @@ func (v *visit) request(ctx context.Context, spec requestSpec) (*requestStatus, 
 		return nil, fmt.Errorf("no access to environment %s: %s", v.env.Name, q.Status.Refusal)
 	}
 	return &q.Status, nil
+}
+
+// submit creates the request. A member or viewer is refused until it says who asks.
+func (v *visit) submit(ctx context.Context, ref caller.Ref, q *accessRequest) error {
+	err := v.platform.Create(ctx, ref, q)
+	if !kerrors.IsForbidden(err) || quotaIsBusy(err) || !v.platform.InTeam(ctx, ref.Namespace) {
+		return err
+	}
+	who, err := v.platform.User(ctx)
+	if err != nil {
+		return err
+	}
+	q.Spec.Requester = &requester{User: who.Username, Groups: who.Groups}
+	return v.platform.Create(ctx, ref, q)
 }
 
 // quotaIsBusy reports whether requests compete for the namespace's quota, or it does not count them yet after an installation.

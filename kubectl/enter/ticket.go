@@ -8,8 +8,6 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	authenticationv1 "k8s.io/api/authentication/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/site"
@@ -102,11 +100,10 @@ func (v *visit) signIn(cmd *cobra.Command, service string) error {
 
 // ticket returns a link to a service, or without a service a token.
 func (v *visit) ticket(ctx context.Context, service string, life time.Duration) (string, error) {
-	self := &authenticationv1.SelfSubjectReview{TypeMeta: metav1.TypeMeta{APIVersion: "authentication.k8s.io/v1", Kind: "SelfSubjectReview"}}
-	if err := v.platform.Create(ctx, caller.Ref{Resource: authenticationv1.SchemeGroupVersion.WithResource("selfsubjectreviews")}, self); err != nil {
-		return "", fmt.Errorf("cannot ask the API server who you are: %w", err)
+	who, err := v.platform.User(ctx)
+	if err != nil {
+		return "", err
 	}
-	who := self.Status.UserInfo
 	t, err := v.secret(ctx, requestSpec{
 		Type: "Ticket", Ticket: &ticketRequest{User: who.Username, Groups: who.Groups, Service: service, Seconds: int64(life.Seconds())},
 	})

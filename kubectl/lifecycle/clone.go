@@ -87,7 +87,7 @@ func (o *Clone) freeNames(ctx context.Context, source *steading.Environment, tex
 		}
 		ref := caller.RefOf(e)
 		ref.DryRun = true
-		err = o.Caller.Create(ctx, ref, manifest.Of(e))
+		err = o.Caller.CreateOwn(ctx, e, func() error { return o.Caller.Create(ctx, ref, manifest.Of(e)) })
 		if kerrors.IsAlreadyExists(err) || slices.Contains(free, name.Name) {
 			return nil, fmt.Errorf("the name %s is taken: choose another, or replace its data with kubectl steading restore", name.Name)
 		}

@@ -165,7 +165,7 @@ func (s *server) submit(ctx context.Context, e *steading.Environment) error {
 	e.TypeMeta = metav1.TypeMeta{APIVersion: steading.GroupVersion.String(), Kind: steading.EnvironmentKind}
 	metav1.SetMetaDataLabel(&e.ObjectMeta, names.LabelAgent, s.reach.mark)
 	s.caller.Sign(ctx, e)
-	err := s.caller.Create(ctx, caller.RefOf(e), e)
+	err := s.caller.CreateOwn(ctx, e, func() error { return s.caller.Create(ctx, caller.RefOf(e), e) })
 	if kerrors.IsAlreadyExists(err) {
 		return fmt.Errorf("the name %s is taken: choose another, or leave it out", caller.NameOf(e))
 	}

@@ -75,9 +75,14 @@ func (p *Project) has(service string) bool {
 	return service == p.Runtime() || slices.Contains(p.Services(), service)
 }
 
-// environment returns the one that the caller's up has made under the project's own name.
+// environment returns the one that the caller's up has made under its default name.
 func (p *Project) environment(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
 	e, err := c.Environment(ctx, names.ComposeEnvironment(p.Name))
+	if !isOwn(ctx, c, e) {
+		if personal, _ := c.Environment(ctx, names.PersonalEnvironment(p.Name, c.UserName(ctx))); isOwn(ctx, c, personal) {
+			e, err = personal, nil
+		}
+	}
 	if missing, ok := errors.AsType[*caller.NotFoundError](err); ok {
 		return nil, fmt.Errorf("this project has no environment %s: run kubectl steading up, or name the environment first", missing.Name.Name)
 	}

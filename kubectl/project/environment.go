@@ -18,7 +18,7 @@ import (
 type Target struct {
 	// Project is the project's name. It may be empty if Name is set.
 	Project string
-	// Name is the environment as the caller has named it. Default: it is called as the project.
+	// Name is the environment as the caller has named it. Default: it is called as the project, and a member's also as the member.
 	Name string
 	// Force takes the environment even if git, another project or a colleague has made it.
 	Force bool
@@ -50,7 +50,7 @@ func (t Target) ToChange(ctx context.Context, c *caller.Caller) (*steading.Envir
 	if err != nil {
 		return nil, err
 	}
-	e, err := caller.Get[steading.Environment](ctx, c, caller.RefOf(empty))
+	e, err := t.find(ctx, c, empty)
 	switch {
 	case kerrors.IsNotFound(err):
 		return empty, nil
@@ -77,7 +77,7 @@ func (t Target) ForSecrets(ctx context.Context, c *caller.Caller, notes io.Write
 	if err != nil {
 		return nil, err
 	}
-	switch e, err := caller.Get[steading.Environment](ctx, c, caller.RefOf(empty)); {
+	switch e, err := t.find(ctx, c, empty); {
 	case kerrors.IsNotFound(err), kerrors.IsForbidden(err): // A CI job may have rights to Secrets alone.
 		return empty, nil
 	case err != nil:
@@ -89,6 +89,21 @@ func (t Target) ForSecrets(ctx context.Context, c *caller.Caller, notes io.Write
 		c.Announce(ctx, notes, e)
 		return empty, nil
 	}
+}
+
+// find reads the environment. For a member who has named none, it renames empty to the member's own default, unless the
+// environment with the project's name is that member's.
+func (t Target) find(ctx context.Context, c *caller.Caller, empty *steading.Environment) (*steading.Environment, error) {
+	e, err := caller.Get[steading.Environment](ctx, c, caller.RefOf(empty))
+	if t.Name != "" || err != nil && !kerrors.IsNotFound(err) || isOwn(ctx, c, e) || !c.InTeam(ctx, empty.Namespace) {
+		return e, err
+	}
+	empty.Name = names.PersonalEnvironment(t.Project, c.UserName(ctx))
+	return caller.Get[steading.Environment](ctx, c, caller.RefOf(empty))
+}
+
+func isOwn(ctx context.Context, c *caller.Caller, e *steading.Environment) bool {
+	return e != nil && caller.PersonOf(e) == c.UserName(ctx)
 }
 
 // checkPerson refuses a colleague's environment unless the caller has named it, since a team's checkouts all have the same name.

@@ -52,7 +52,7 @@ func (s *Settings) AddEnvironmentFlags(cmd *cobra.Command, c *caller.Caller) {
 	f.StringSliceVar(&s.Allowed, "allow", nil, "Network that it may reach although it is isolated, as `CIDR[:PORT]`, such as 10.0.8.7/32:443 (repeatable)")
 	f.BoolVar(&s.Unexposed, "no-expose", false, "Give its first port no address outside")
 	cmdline.ChoiceFlag(cmd, &s.Access, "access", "", "Who may open its address",
-		string(steading.AccessOwners), string(steading.AccessSignedIn), string(steading.AccessPublic))
+		string(steading.AccessOwners), string(steading.AccessTeam), string(steading.AccessSignedIn), string(steading.AccessPublic))
 	f.BoolFunc("wake", "Let a request to its address start it when it is idle", func(text string) error {
 		wake, err := strconv.ParseBool(text)
 		s.Wake = &wake

@@ -26,16 +26,15 @@ import (
 
 // deploy writes the Secrets and then the claim, and waits.
 func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steading.Environment, stack *compose.Stack) error {
-	secrets := composeSecrets{o.Caller, stored}
+	secrets := composeSecrets{caller: o.Caller, of: stored}
+	if o.DryRun != change.DryRunClient {
+		secrets = secretsOf(ctx, o.Caller, stored)
+	}
 	if o.SecretOnly {
 		return o.writeOnlySecrets(ctx, secrets, stack)
 	}
-	if !o.IsDryRun() {
-		old, err := secrets.read(ctx, names.ComposeSecret(stored.Name))
-		if err != nil {
-			return err
-		}
-		stack.Beside(old)
+	if err := secrets.fit(ctx, stack, o.IsDryRun()); err != nil {
+		return err
 	}
 	e := stored.DeepCopy()
 	o.folder.fit(stack, stored)
@@ -132,7 +131,7 @@ func (o *Options) writeOnlySecrets(ctx context.Context, secrets composeSecrets, 
 	if err := secrets.add(ctx, stack); err != nil {
 		return err
 	}
-	_, err := fmt.Fprintf(o.Out, "secret/%s configured\n", names.ComposeSecret(secrets.of.Name))
+	_, err := fmt.Fprintf(o.Out, "secret/%s configured\n", secrets.prefix+names.ComposeSecret(secrets.of.Name))
 	return err
 }
 

@@ -22,6 +22,30 @@ import (
 type composeSecrets struct {
 	caller *caller.Caller
 	of     *steading.Environment
+	// prefix is set for a member, whose Secrets are personal.
+	prefix string
+}
+
+// secretsOf returns those that the caller writes for an environment.
+func secretsOf(ctx context.Context, c *caller.Caller, e *steading.Environment) composeSecrets {
+	s := composeSecrets{caller: c, of: e}
+	if (e.UID == "" || len(e.Spec.Invited()) > 0) && c.InTeam(ctx, e.Namespace) {
+		s.prefix = names.PersonalPrefix(c.UserName(ctx))
+	}
+	return s
+}
+
+// fit names the stack's Secrets and their keys. A member cannot read what is stored, so a member's keys have no revisions.
+func (s composeSecrets) fit(ctx context.Context, stack *compose.Stack, dryRun bool) error {
+	stack.PrefixSecrets(s.prefix)
+	if dryRun || s.prefix != "" {
+		return nil
+	}
+	old, err := s.read(ctx, names.ComposeSecret(s.of.Name))
+	if err == nil {
+		stack.Beside(old)
+	}
+	return err
 }
 
 func (s composeSecrets) ref(name string) caller.Ref {
@@ -42,6 +66,11 @@ func (s composeSecrets) read(ctx context.Context, name string) (data map[string]
 
 // add writes a stack's data. The services' Secret keeps its other keys, which what runs may still need.
 func (s composeSecrets) add(ctx context.Context, stack *compose.Stack) error {
+	if s.prefix != "" {
+		return errors.Join(
+			s.replace(ctx, s.prefix+names.ComposeSecret(s.of.Name), stack.Secret),
+			s.replace(ctx, s.prefix+names.ComposeRuntimeSecret(s.of.Name), stack.RuntimeSecret))
+	}
 	err := s.write(ctx, names.ComposeSecret(s.of.Name), stack.Secret, false)
 	if kerrors.IsInvalid(err) && s.prune(ctx) == nil { // Failed changes have filled it.
 		err = s.write(ctx, names.ComposeSecret(s.of.Name), stack.Secret, false)
@@ -81,8 +110,27 @@ func (s composeSecrets) write(ctx context.Context, name string, data map[string]
 	return nil
 }
 
+// replace writes a whole Secret without reading it.
+func (s composeSecrets) replace(ctx context.Context, name string, data map[string][]byte) error {
+	if len(data) == 0 {
+		return nil
+	}
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{names.LabelComposeOf: s.of.Name}}, Data: data}
+	err := s.caller.Replace(ctx, s.ref(name), secret)
+	if kerrors.IsNotFound(err) {
+		err = s.caller.Create(ctx, s.ref(name), secret)
+	}
+	if err != nil {
+		return fmt.Errorf("cannot write the Secret %s: %w", name, err)
+	}
+	return nil
+}
+
 // prune removes the keys that no claim of the tenant refers to.
 func (s composeSecrets) prune(ctx context.Context) error {
+	if s.prefix != "" {
+		return nil
+	}
 	name := names.ComposeSecret(s.of.Name)
 	unused, err := s.read(ctx, name)
 	if err != nil || len(unused) == 0 {
@@ -109,7 +157,7 @@ func (s composeSecrets) remove(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	for _, name := range []string{names.ComposeSecret(s.of.Name), names.ComposeRuntimeSecret(s.of.Name)} {
+	for _, name := range []string{s.prefix + names.ComposeSecret(s.of.Name), s.prefix + names.ComposeRuntimeSecret(s.of.Name)} {
 		used := slices.ContainsFunc(claims, func(e *steading.Environment) bool {
 			inRuntime := e.Spec.Runtime != nil && slices.Contains(e.Spec.Runtime.EnvFrom, steading.VariablesFrom{Kind: "Secret", Name: name})
 			return e.Name != s.of.Name && (inRuntime || len(compose.References(e.Spec, name)) > 0)

@@ -1,0 +1,51 @@
+package caller
+
+import (
+	"context"
+	"fmt"
+
+	authenticationv1 "k8s.io/api/authentication/v1"
+	authorizationv1 "k8s.io/api/authorization/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// User asks the API server who the caller is now.
+func (c *Caller) User(ctx context.Context) (authenticationv1.UserInfo, error) {
+	review := &authenticationv1.SelfSubjectReview{}
+	if err := c.Create(ctx, Ref{Resource: authenticationv1.SchemeGroupVersion.WithResource("selfsubjectreviews")}, review); err != nil {
+		return authenticationv1.UserInfo{}, fmt.Errorf("cannot ask the API server who you are: %w", err)
+	}
+	c.user.Store(&review.Status.UserInfo)
+	return review.Status.UserInfo, nil
+}
+
+// UserName returns the caller's name, and asks for it once. It is empty if the API server does not say it.
+func (c *Caller) UserName(ctx context.Context) string {
+	if known := c.user.Load(); known != nil {
+		return known.Username
+	}
+	user, _ := c.User(ctx)
+	return user.Username
+}
+
+// May asks whether RBAC allows a verb.
+func (c *Caller) May(ctx context.Context, verb string, on Ref) (bool, error) {
+	review := &authorizationv1.SelfSubjectAccessReview{}
+	review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{
+		Verb: verb, Group: on.Resource.Group, Resource: on.Resource.Resource, Namespace: on.Namespace, Name: on.Name,
+	}
+	err := c.Create(ctx, Ref{Resource: authorizationv1.SchemeGroupVersion.WithResource("selfsubjectaccessreviews")}, review)
+	return review.Status.Allowed, err
+}
+
+// InTeam reports whether the admission policies take the caller for a member or viewer in a tenant's namespace, and not for an owner.
+// It only chooses what to send, so it is false if the API server does not say.
+func (c *Caller) InTeam(ctx context.Context, namespace string) bool {
+	if in, _ := c.May(ctx, "use", Ref{Resource: steading.GroupVersion.WithResource(names.Memberships), Namespace: namespace}); !in {
+		return false
+	}
+	owner, err := c.May(ctx, "deletecollection", Ref{Resource: Environments, Namespace: namespace})
+	return err == nil && !owner
+}

@@ -1,0 +1,18 @@
+package compose
+
+import "github.com/steading-dev/steading/apis/names"
+
+// PrefixSecrets makes the claim refer to Secrets whose names have a prefix.
+func (s *Stack) PrefixSecrets(prefix string) {
+	for _, reference := range References(s.Spec, names.ComposeSecret(s.environment)) {
+		reference.Name = prefix + reference.Name
+	}
+	if r := s.Spec.Runtime; r != nil {
+		for i, from := range r.EnvFrom {
+			if from.Name == names.ComposeRuntimeSecret(s.environment) {
+				r.EnvFrom[i].Name = prefix + from.Name
+			}
+		}
+	}
+	s.environment = prefix + s.environment
+}

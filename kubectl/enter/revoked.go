@@ -1,0 +1,63 @@
+package enter
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// recheck is how long a connection outlives its user's access.
+const recheck = time.Minute
+
+var errRevoked = errors.New("your access has ended")
+
+// whileAllowed runs a stream, and ends it once the caller could no longer open it. Kubernetes checks only when a stream begins.
+func (v *visit) whileAllowed(ctx context.Context, every time.Duration, stream func(context.Context) error) error {
+	ctx, end := context.WithCancelCause(ctx)
+	defer end(nil)
+	opened := *v // Waking replaces the visit's environment.
+	go func() {
+		for {
+			select {
+			case <-ctx.Done():
+				return
+			case <-time.After(every):
+			}
+			// An API server that does not answer ends nobody's work.
+			if allowed, err := opened.mayEnter(ctx); err == nil && !allowed {
+				end(errRevoked)
+			}
+		}
+	}()
+	err := stream(ctx)
+	if errors.Is(context.Cause(ctx), errRevoked) {
+		return fmt.Errorf("%w: ask an owner of tenant %s about environment %s", errRevoked, opened.tenant, opened.env.Name)
+	}
+	return err
+}
+
+// mayEnter foresees the platform's answer to a new connection, without the writes of an AccessRequest.
+func (v *visit) mayEnter(ctx context.Context) (bool, error) {
+	if v.onPlatform() {
+		if allowed, err := v.mayExec(ctx); allowed || err != nil {
+			return allowed, err
+		}
+	}
+	allowed, err := v.platform.May(ctx, "create", caller.Ref{Resource: accessRequests, Namespace: v.env.Namespace})
+	if !allowed || !v.platform.InTeam(ctx, v.env.Namespace) {
+		return allowed, err
+	}
+	if member, err := v.platform.May(ctx, "patch", caller.RefOf(v.env)); !member {
+		return false, err
+	}
+	now, err := caller.Get[steading.Environment](ctx, v.platform, caller.RefOf(v.env))
+	if err != nil {
+		return false, err
+	}
+	who, err := v.platform.User(ctx)
+	return now.Spec.LetsWork(who.Username, who.Groups), err
+}

@@ -1,0 +1,71 @@
+package share
+
+import (
+	"github.com/spf13/cobra"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/cmdline"
+)
+
+// Command returns the command share.
+func Command(c *caller.Caller) *cobra.Command {
+	o := &Share{Writer: change.Writer{Caller: c}, May: steading.MayOpen}
+	var work, end bool
+	cmd := &cobra.Command{
+		Use:   "share [TENANT/]NAME",
+		Short: "Let colleagues open an environment's addresses, or work in it",
+		Example: `  # Let a group past its login
+  kubectl steading share shop --with-group support
+
+  # Let a member enter and change it
+  kubectl steading share shop --with ben@example.com --work
+
+  # End that
+  kubectl steading share shop --with ben@example.com --end`,
+		Args:              cmdline.OneName,
+		ValidArgsFunction: c.CompleteEnvironment,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			o.Streams = cmdline.Streams(cmd)
+			o.Name = args[0]
+			switch {
+			case work:
+				o.May = steading.MayWork
+			case end:
+				o.May = ""
+			}
+			return o.Run(cmd.Context())
+		},
+	}
+	f := cmd.Flags()
+	f.StringArrayVar(&o.Users, "with", nil, "A `USER`, as kubectl auth whoami prints the name (repeatable)")
+	f.StringArrayVar(&o.Groups, "with-group", nil, "A `GROUP` (repeatable)")
+	f.BoolVar(&work, "work", false, "Also let them enter and change it, and so read its Secrets")
+	f.BoolVar(&end, "end", false, "Stop sharing it with them")
+	cmd.MarkFlagsMutuallyExclusive("work", "end")
+	o.AddDryRunFlags(cmd)
+	return cmd
+}
+
+// HandOverCommand returns the command hand-over.
+func HandOverCommand(c *caller.Caller) *cobra.Command {
+	o := &HandOver{Writer: change.Writer{Caller: c}}
+	cmd := &cobra.Command{
+		Use:   "hand-over [TENANT/]NAME --to USER",
+		Short: "Give an environment to another person, with its Secrets",
+		Example: `  # As an owner of the tenant, make it Ben's
+  kubectl steading hand-over shop --to ben@example.com`,
+		Args:              cmdline.OneName,
+		ValidArgsFunction: c.CompleteEnvironment,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			o.Streams = cmdline.Streams(cmd)
+			o.Name = args[0]
+			return o.Run(cmd.Context())
+		},
+	}
+	cmd.Flags().StringVar(&o.To, "to", "", "The `USER`, as kubectl auth whoami prints the name")
+	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "Do not ask")
+	o.AddDryRunFlags(cmd)
+	return cmd
+}

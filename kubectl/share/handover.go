@@ -1,0 +1,42 @@
+package share
+
+import (
+	"context"
+	"errors"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// HandOver has the options of the command hand-over.
+type HandOver struct {
+	change.Writer
+	Name, To string
+	// Yes skips the question on a terminal.
+	Yes bool
+}
+
+// Run changes the environment's spec.person.
+func (o *HandOver) Run(ctx context.Context) error {
+	if o.To == "" {
+		return terminal.UsageError("name its new person with --to")
+	}
+	terminal.Sayf(o.Err, "Its files and all Secrets that it names go along: %s can then read them.", o.To)
+	if !o.Yes && !o.IsDryRun() && terminal.Is(o.In) {
+		switch yes, err := o.Confirm(ctx, "Hand "+o.Name+" over?"); {
+		case err != nil:
+			return err
+		case !yes:
+			return errors.New("nothing was changed")
+		}
+	}
+	e, err := write(ctx, &o.Writer, o.Name, func(p *steading.People) error {
+		p.Person = o.To
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return o.Report(e, "handed over")
+}

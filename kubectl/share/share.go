@@ -1,0 +1,92 @@
+// Package share changes who may use an environment: the commands share and hand-over. Admission decides who may run them.
+package share
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/client-go/util/retry"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// Share has the options of the command share.
+type Share struct {
+	change.Writer
+	Name          string
+	Users, Groups []string
+	// May is what they may do from now on. Empty ends the sharing with them.
+	May steading.Permission
+}
+
+// Run changes the environment's spec.sharedWith.
+func (o *Share) Run(ctx context.Context) error {
+	if len(o.Users)+len(o.Groups) == 0 {
+		return terminal.UsageError("name somebody with --with or --with-group; kubectl steading status shows with whom it is shared")
+	}
+	e, err := write(ctx, &o.Writer, o.Name, o.edit)
+	switch {
+	case err != nil:
+		return err
+	case o.May == "":
+		return o.Report(e, "configured")
+	case o.May == steading.MayWork:
+		terminal.Sayf(o.Err, "If they are members of %s, they can work in it, and so read its files and all Secrets that it names.", caller.TenantOf(e))
+	default:
+		terminal.Sayf(o.Err, "If they are members or viewers of %s, they pass the login of its addresses.", caller.TenantOf(e))
+	}
+	return o.Report(e, "shared")
+}
+
+func (o *Share) edit(p *steading.People) error {
+	for _, c := range slices.Concat(o.colleagues(rbacv1.UserKind, o.Users), o.colleagues(rbacv1.GroupKind, o.Groups)) {
+		i := slices.IndexFunc(p.SharedWith, func(old steading.Colleague) bool { return old.Kind == c.Kind && old.Name == c.Name })
+		switch {
+		case o.May == "" && i < 0: // A misspelled name must not look like a success.
+			return fmt.Errorf("it is not shared with %s %s: kubectl steading status %s shows with whom it is", c.Kind, c.Name, o.Name)
+		case o.May == "":
+			p.SharedWith = slices.Delete(p.SharedWith, i, i+1)
+		case i < 0:
+			p.SharedWith = append(p.SharedWith, c)
+		default:
+			p.SharedWith[i] = c
+		}
+	}
+	return nil
+}
+
+func (o *Share) colleagues(kind string, names []string) (all []steading.Colleague) {
+	for _, name := range names {
+		all = append(all, steading.Colleague{Kind: kind, Name: name, May: o.May})
+	}
+	return all
+}
+
+// write edits an environment's people. It starts anew after a conflict, so that it brings back nobody who was removed meanwhile.
+func write(ctx context.Context, w *change.Writer, name string, edit func(*steading.People) error) (*steading.Environment, error) {
+	e, err := w.Caller.Environment(ctx, name)
+	if err != nil {
+		return nil, err
+	}
+	w.Caller.Announce(ctx, w.Err, e)
+	ref := caller.RefOf(e)
+	err = retry.RetryOnConflict(retry.DefaultBackoff, func() (err error) {
+		if e, err = caller.Get[steading.Environment](ctx, w.Caller, ref); err != nil {
+			return err
+		}
+		if err := edit(&e.Spec.People); err != nil || w.DryRun == change.DryRunClient {
+			return err
+		}
+		spec := map[string]any{"sharedWith": e.Spec.SharedWith}
+		if e.Spec.Person != "" {
+			spec["person"] = e.Spec.Person
+		}
+		return w.Caller.Patch(ctx, w.Ref(e), map[string]any{"metadata": map[string]any{"resourceVersion": e.ResourceVersion}, "spec": spec})
+	})
+	return e, err
+}
