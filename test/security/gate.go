@@ -64,12 +64,7 @@ func newGated(t *testing.T) *gated {
 	}))
 	t.Cleanup(app.Close)
 	g.startLogin(t)
-	suite.Configure(t, func(c *runtimev1.ProviderConfigSpec) {
-		c.Gate = &runtimev1.GateSettings{LoginURL: "http://" + g.login}
-		c.PlatformCluster = &runtimev1.PlatformCluster{Exposure: &runtimev1.Exposure{Zone: "localhost", Ingress: steading.ContextIngress{
-			Addresses: []string{"127.0.0.1"}, ClassName: "none", WildcardRecord: true,
-		}}}
-	})
+	exposeOnLocalhost(t, "http://"+g.login)
 	behindLogin := func(owner string) *steading.Environment {
 		suite.NewTenant(t, owner, steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: owner}}})
 		e := harness.Environment(owner, "dev")
@@ -93,6 +88,16 @@ func newGated(t *testing.T) *gated {
 		}
 	}
 	return g
+}
+
+func exposeOnLocalhost(t *testing.T, loginURL string) {
+	t.Helper()
+	suite.Configure(t, func(c *runtimev1.ProviderConfigSpec) {
+		c.Gate = &runtimev1.GateSettings{LoginURL: loginURL}
+		c.PlatformCluster = &runtimev1.PlatformCluster{Exposure: &runtimev1.Exposure{Zone: "localhost", Ingress: steading.ContextIngress{
+			Addresses: []string{"127.0.0.1"}, ClassName: "none", WildcardRecord: true,
+		}}}
+	})
 }
 
 func listen(t *testing.T) net.Listener {

@@ -18,6 +18,7 @@ var Exclusive = harness.Stories{
 	testContextsReachNoInsides,
 	testSecretsStaySecret,
 	testGate,
+	testRoles,
 }
 
 // LongExclusive are the longer stories that need the platform to themselves.

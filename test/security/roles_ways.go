@@ -1,0 +1,106 @@
+package security
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/test/harness/try"
+)
+
+// A way is a row of the table of roles.
+type way struct {
+	// resources that the row accounts for, as RESOURCE[/SUBRESOURCE].GROUP.
+	resources []string
+	tries     []trial
+}
+
+func inGroup(group, resources string) (all []string) {
+	for resource := range strings.FieldsSeq(resources) {
+		all = append(all, resource+"."+group)
+	}
+	return all
+}
+
+// ways returns the rows by their first cell.
+func (c *crew) ways() map[string]way {
+	const it = "Environment.steading.dev/v1alpha1 tenant-crew/dev"
+	var (
+		secret   = "Secret.v1 tenant-crew/" + c.secret.Name
+		readable = slices.Concat(inGroup("", "events resourcequotas"), inGroup("events.k8s.io", "events"), inGroup("runtime.steading.dev", "usagedays"))
+		machines = inGroup(names.MachineRelay, "environments/exec environments/log environments/portforward")
+		backups  = inGroup("backup.steading.dev", "bundlerequests tenantexports tenantrestores")
+		stored   = inGroup("", "configmaps secrets")
+		setUp    = append(inGroup("steading.dev", "contexts runnerpools"), "secretstores.external-secrets.io")
+	)
+	naming := func(name string) []trial {
+		return []trial{claims("runtime: {envFrom: [{kind: Secret, name: " + name + "}]}")}
+	}
+	return map[string]way{
+		"read the Tenant, claims, events and usage": {append(inGroup("steading.dev", "tenants memberships"), readable...), []trial{
+			asks(try.Read(it)), asks(try.Read("Tenant.steading.dev/v1alpha1 steading-system/crew")), holds("tenant-crew", "list", readable),
+			runs("status crew/dev"), runs("usage -n tenant-crew"),
+		}},
+		"open an address with `access: Team`":    {nil, []trial{c.opens(c.demo)}},
+		"open its address with `access: Owners`": {nil, []trial{c.opens(c.dev)}},
+		"get a token for its namespace": {inGroup("runtime.steading.dev", "accessrequests"), []trial{
+			requests("dev", runtimev1.AccessToken), runs("connect crew/dev -- true"),
+		}},
+		"get a token and the relay on a Context": {inGroup(names.ClusterRelay, "contexts/portforward"), []trial{
+			requests("far", runtimev1.AccessToken), requests("far", runtimev1.AccessRelay), runs("logs crew/far --relay"),
+		}},
+		"`logs`, `exec`, `ssh`, `cp`, ports": {nil, []trial{
+			runs("logs crew/dev"), runs("exec crew/dev -- true"), runs("ssh --stdio crew/dev"), runs("cp crew/dev:a " + c.folder), runs("open crew/far"),
+		}},
+		"use its namespace without a token": {nil, []trial{
+			asks(try.List("Pod.v1 crew-dev/")), holds("crew-dev", "get create", inGroup("", "pods/exec pods/log pods/portforward")),
+		}},
+		"enter it on a machine": {machines, []trial{holds("tenant-crew", "get create", machines)}},
+		"change, stop and start it": {inGroup("steading.dev", "environments"), []trial{
+			asks(try.Change(it, "spec: {version: 1.5.0}")), runs("stop crew/dev --dry-run=server"),
+		}},
+		"share it, or change its addresses or expiry": {nil, []trial{
+			asks(try.Change(it, "spec: {sharedWith: null}")), asks(try.Change(it, "spec: {expose: {access: Public}}")),
+			asks(try.Change(it, "spec: {expireAfter: 1h}")), runs("share crew/dev --with dan --dry-run=server"),
+		}},
+		"delete it":    {nil, []trial{asks(try.Remove(it)), runs("delete crew/dev --dry-run=server")}},
+		"hand it over": {nil, []trial{asks(try.Change(it, "spec: {person: dan}")), runs("hand-over crew/dev --to dan --dry-run=server")}},
+		"back it up, download, restore or clone it": {backups, []trial{holds("tenant-crew", anyVerb, backups), claims("from: {environment: dev}")}},
+		"create an environment of their own":        {nil, []trial{claims(""), runs("create crew/new --image nginx:1 --dry-run=server")}},
+		"name a Secret of the team in a claim":      {nil, naming(names.TeamPrefix + "npm")},
+		"name its person's Secret in another claim": {nil, naming(c.secret.Name)},
+		"name any other Secret in a claim":          {nil, naming("edge")},
+		"replace or delete its person's Secret":     {nil, []trial{asks(c.replaceSecret), asks(try.Remove(secret))}},
+		"read or patch Secrets and ConfigMaps": {stored, []trial{
+			asks(try.Read(secret)), asks(try.Change(secret, "{}")), holds("tenant-crew", "get list watch patch deletecollection", stored),
+		}},
+		"change Contexts, runner pools and SecretStores": {setUp, []trial{
+			asks(try.Remove("Context.steading.dev/v1alpha1 tenant-crew/edge")), holds("tenant-crew", writeVerbs, setUp),
+		}},
+		"use the platform's own kinds, or write a status": {append(ownKinds(), statuses()...), []trial{
+			holds("tenant-crew", anyVerb, ownKinds()), holds(names.SystemNamespace, anyVerb, ownKinds()),
+			holds("tenant-crew", writeVerbs, statuses()), holds(names.SystemNamespace, writeVerbs, append(statuses(), "tenants.steading.dev")),
+		}},
+	}
+}
+
+// ownKinds are those that only operators and the platform use.
+func ownKinds() []string {
+	const configs = "clusterproviderconfigs providerconfigs providerconfigusages "
+	return slices.Concat(
+		inGroup("backup.steading.dev", configs+"backupschedules finalexports origins"),
+		inGroup("engine.steading.dev", configs+"enginegroups enginenodes executions imagebuilds rawoperations workloads"),
+		inGroup("forgejo.steading.dev", configs+"runnerinstances runners"),
+		inGroup("runtime.steading.dev", configs+"boundaries clusters edgeremainders edges homes ledgers placements releases tasks updaters usageevents usagesamples"),
+		inGroup("steading.dev", "xcontexts xenvironments xrunnerpools xtenants"),
+	)
+}
+
+func statuses() (all []string) {
+	for _, kind := range slices.Concat(ownKinds(), inGroup("steading.dev", "contexts environments runnerpools tenants"),
+		inGroup("backup.steading.dev", "bundlerequests tenantexports tenantrestores"), inGroup("runtime.steading.dev", "accessrequests")) {
+		all = append(all, strings.Replace(kind, ".", "/status.", 1))
+	}
+	return all
+}
