@@ -46,16 +46,10 @@ func (o backupsOptions) measurePauses(ctx context.Context, b *figures.Backups) e
 	if err := cmp.Or(err, p.StartBackups(ctx), makeTenant(ctx, admin, imagesTenant)); err != nil {
 		return err
 	}
-	measured, err := backupCircumstances()
-	if err != nil {
-		return err
-	}
 	if b.Pause, err = measurePause(ctx, admin, o.busyRuntime(image)); err != nil {
 		return err
 	}
 	b.StackPause, err = measurePause(ctx, admin, o.busyStack(image))
-	measured.Machine.LoadAtEnd = loadAverage()
-	b.PausesMeasured = &measured
 	return err
 }
 
@@ -106,10 +100,14 @@ func measurePause(ctx context.Context, admin client.Client, e *steading.Environm
 	if err := run(e, func() bool { return harness.Ready(e) || e.Status.Phase == steading.EnvironmentFailed }); err != nil || !harness.Ready(e) {
 		return nil, errors.Join(err, fmt.Errorf("the app does not start: %s", e.Status.Message))
 	}
+	measured, err := backupCircumstances()
+	if err != nil {
+		return nil, err
+	}
 	say("exporting %s", e.Name)
 	export, began := backups.NewExport(e.Name, e), time.Now()
 	var copied time.Duration
-	err := run(export, func() bool {
+	err = run(export, func() bool {
 		if all := export.Status.Environments; copied == 0 && len(all) > 0 && (all[0].Phase == backupv1.Verifying || all[0].Phase.Final()) {
 			copied = time.Since(began)
 		}
@@ -118,7 +116,8 @@ func measurePause(ctx context.Context, admin client.Client, e *steading.Environm
 	if err != nil || export.Status.Phase != backupv1.Complete || export.Status.Environments[0].Restarted != "" {
 		return nil, errors.Join(err, fmt.Errorf("the export has not frozen the app: %+v", export.Status))
 	}
-	pause := &figures.Pause{Frozen: float64(export.Status.Environments[0].FrozenMilliseconds) / 1000, Export: copied.Seconds()}
+	measured.Machine.LoadAtEnd = loadAverage()
+	pause := &figures.Pause{Frozen: float64(export.Status.Environments[0].FrozenMilliseconds) / 1000, Export: copied.Seconds(), Measured: &measured}
 	say("%s was frozen for %.2f s of %.2f s", e.Name, pause.Frozen, pause.Export)
 	return pause, nil
 }

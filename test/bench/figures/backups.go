@@ -25,8 +25,6 @@ type Backups struct {
 	Pause   *Pause  `json:"pause,omitempty"`
 	// StackPause is that of two services with a volume each, and no dump.
 	StackPause *Pause `json:"stackPause,omitempty"`
-	// PausesMeasured has the circumstances of both pauses.
-	PausesMeasured *Circumstances `json:"pausesMeasured,omitempty"`
 }
 
 // Restic compares the mover with restic, on a volume of many files.
@@ -59,6 +57,8 @@ type Cost struct {
 type Pause struct {
 	Frozen float64 `json:"frozen"`
 	Export float64 `json:"export"`
+	// Measured is nil if the circumstances are those of the other backups.
+	Measured *Circumstances `json:"measured,omitempty"`
 }
 
 func (r Race) times() string {
@@ -131,8 +131,13 @@ func (b *Backups) details(t *strings.Builder) {
 		t.WriteString("\n### A bucket beside rclone\n")
 		b.Rclone.circumstances(t, "1")
 	}
-	if b.PausesMeasured != nil {
-		t.WriteString("\n### Pauses\n")
-		b.PausesMeasured.circumstances(t, "1")
+	b.Pause.details(t, "The app's pause")
+	b.StackPause.details(t, "A stack's pause")
+}
+
+func (p *Pause) details(t *strings.Builder, heading string) {
+	if p != nil && p.Measured != nil {
+		fmt.Fprintf(t, "\n### %s\n", heading)
+		p.Measured.circumstances(t, "1")
 	}
 }
