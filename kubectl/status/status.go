@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -41,7 +42,7 @@ func (o *Options) Run(ctx context.Context) error {
 	}
 	if o.Watch {
 		name, deleting := c.Title(), c.Claim.GetDeletionTimestamp() != nil
-		c, err = show.Await(ctx, o.Caller, c.Claim, o.Timeout, o.Err, func(c *chain.Chain) bool { return c.State.Urgency() == 0 || wasRolledBack(c) })
+		c, err = show.Await(ctx, o.Caller, c.Claim, o.Timeout, o.Err, isSettled)
 		if kerrors.IsNotFound(err) {
 			terminal.Say(o.Err, name+" is deleted")
 			if !deleting {
@@ -57,6 +58,14 @@ func (o *Options) Run(ctx context.Context) error {
 		return err
 	}
 	return terminal.Exit(1)
+}
+
+// isSettled reports whether a watch is over. A paused environment stays Ready, although its programs do not answer.
+func isSettled(c *chain.Chain) bool {
+	if e, ok := c.Claim.(*steading.Environment); ok && e.Status.GetCondition(steading.ConditionPaused).Status == corev1.ConditionTrue {
+		return false
+	}
+	return c.State.Urgency() == 0 || wasRolledBack(c)
 }
 
 // wasRolledBack reports whether an environment's last change was undone. Unlike a refusal, that lasts until the next change.

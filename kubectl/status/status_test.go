@@ -1,0 +1,21 @@
+package status
+
+import (
+	"testing"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/chain"
+)
+
+func TestAWatchWaitsForTheEndOfAPause(t *testing.T) {
+	for paused, want := range map[corev1.ConditionStatus]bool{corev1.ConditionTrue: false, corev1.ConditionFalse: true} {
+		e := &steading.Environment{}
+		e.Status.SetConditions(xpv2.Condition{Type: steading.ConditionPaused, Status: paused})
+		if got := isSettled(&chain.Chain{Summary: chain.Summary{State: chain.Good}, Claim: e}); got != want {
+			t.Errorf("with Paused=%s the watch is over: %t, want %t", paused, got, want)
+		}
+	}
+}
