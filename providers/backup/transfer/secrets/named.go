@@ -8,7 +8,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -34,11 +33,8 @@ func named(claim *steading.Environment) (all []*saved) {
 			all = append(all, obj)
 		}
 	}
-	for _, from := range ptr.Deref(claim.Spec.Runtime, steading.Runtime{}).EnvFrom {
-		add(from.Kind, from.Name)
-	}
-	for _, s := range claim.Spec.Services {
-		for _, from := range s.References() {
+	for _, c := range claim.Spec.Containers() {
+		for _, from := range c.References() {
 			add(from.Kind, from.Name)
 		}
 	}
