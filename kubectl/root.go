@@ -33,18 +33,18 @@ import (
 
 // Headings of the commands in the help.
 const (
-	groupLook  = "Look:"
-	groupUse   = "Use:"
-	groupAct   = "Act:"
-	groupData  = "Keep data:"
-	groupSetUp = "Set up:"
+	groupLook  = "Inspect:"
+	groupUse   = "Work in an environment:"
+	groupAct   = "Create and manage environments:"
+	groupData  = "Back up and restore:"
+	groupSetUp = "Set up the platform:"
 )
 
 // Command returns the root command.
 func Command(pluginVersion string) *cobra.Command {
 	root := &cobra.Command{
 		Use:   "kubectl-steading",
-		Short: "See and use Steading's environments, with your own kubeconfig.",
+		Short: "Run development and preview environments on Steading, with your own kubeconfig.",
 		Example: `  # See everything that is yours, then one environment
   kubectl steading status
   kubectl steading status globex/web`,

@@ -29,8 +29,8 @@ func backupCommand(c *caller.Caller) *cobra.Command {
 	o := &backup{caller: c}
 	cmd := &cobra.Command{
 		Use:   "backup [TENANT/]NAME",
-		Short: "Back an environment up now",
-		Example: `  # Back it up, and wait until the backup was read back
+		Short: "Make an encrypted, incremental backup of an environment",
+		Example: `  # Back it up, and wait until the backup is verified
   kubectl steading backup web
 
   # With a name, for two weeks

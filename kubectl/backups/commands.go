@@ -20,7 +20,7 @@ func Commands(c *caller.Caller) []*cobra.Command {
 
 // FromFlag adds --from, which completes the backups of the command's first argument.
 func FromFlag(cmd *cobra.Command, c *caller.Caller, export *string, otherwise string) {
-	cmd.Flags().StringVar(export, "from", "", "The backup to take, as kubectl steading backups names it (default: "+otherwise+")")
+	cmd.Flags().StringVar(export, "from", "", "The backup to use, as kubectl steading backups names it (default: "+otherwise+")")
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("from", func(cmd *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 		var offers []string
 		all, _ := listFor(cmd.Context(), c, args) // A shell cannot show errors.

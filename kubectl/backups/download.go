@@ -34,8 +34,8 @@ func downloadCommand(c *caller.Caller) *cobra.Command {
 	o := &download{caller: c}
 	cmd := &cobra.Command{
 		Use:   "download [TENANT/]NAME",
-		Short: "Save a backup as one file that age and tar open",
-		Long: `Save a backup as one file that age and tar open.
+		Short: "Download a backup as one file that you can open with age and tar",
+		Long: `Download a backup as one file that you can open with age and tar.
 
 The file is encrypted to your key or passphrase alone. It has the environment's Secrets, also those that charts generated.
 It comes straight from the platform's bucket, which this machine has to reach.`,

@@ -44,7 +44,7 @@ func listCommand(c *caller.Caller) *cobra.Command {
 	cmdline.OutputFlag(cmd, &o.format)
 	FromFlag(cmd, c, &o.from, "the newest that has the path")
 	o.flags(cmd, "List a volume of this component instead of the home", "List the files at this path: absolute, or from the home")
-	cmd.Flags().BoolVarP(&o.recursive, "recursive", "R", false, "List all that is below the path")
+	cmd.Flags().BoolVarP(&o.recursive, "recursive", "R", false, "List the path's subfolders too")
 	o.key.Flags(cmd)
 	return cmd
 }

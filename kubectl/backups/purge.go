@@ -19,7 +19,7 @@ import (
 func purgeCommand(c *caller.Caller) *cobra.Command {
 	return &cobra.Command{
 		Use:   "purge [TENANT/]NAME COMPONENT|VOLUME...",
-		Short: "Delete the volumes that a removed component has left, or that left spec.volumes",
+		Short: "Delete persistent volumes that were kept after you removed their component or entry",
 		Example: `  # All that the component db has left; status lists it
   kubectl steading purge web db`,
 		ValidArgsFunction: c.CompleteEnvironment,

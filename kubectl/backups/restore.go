@@ -33,11 +33,11 @@ func restoreCommand(c *caller.Caller) *cobra.Command {
 	o := &restore{caller: c}
 	cmd := &cobra.Command{
 		Use:   "restore [TENANT/]NAME",
-		Short: "Get a file, the data of a service or component, or all data back from a backup",
-		Long: `Get a file, the data of a service or component, or all data back from a backup.
+		Short: "Restore a file, a service, a component or a whole environment from a backup",
+		Long: `Restore a file, a service, a component or a whole environment from a backup.
 
-With --path the environment keeps running. What is missing comes back in its place; what exists stays, and the old
-version is put beside it. Without --path the environment is paused, a safety copy is made, and the data is replaced.`,
+With --path the environment keeps running. A missing file is restored in its place. An existing file stays, and the
+backup's version is put beside it. Without --path the environment is paused, a safety copy is made, and the data is replaced.`,
 		Example: `  # One deleted file, from the newest backup that has it
   kubectl steading restore web --path src/main.go
 

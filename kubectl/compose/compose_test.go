@@ -452,7 +452,7 @@ func TestOnlyHTTPIsExposed(t *testing.T) {
 	if got := Translate(p, Options{Expose: []string{"web:8080"}}).Spec.Expose.Services; !slices.Equal(got, []string{"web:80"}) {
 		t.Errorf("the published port leads to %q", got)
 	}
-	Translate(p, Options{Expose: []string{"root_db", "schema", "wbe"}}).want(t, Refused, "only to HTTP", "no such port", `no service "wbe"`)
+	Translate(p, Options{Expose: []string{"root_db", "schema", "wbe"}}).want(t, Refused, "only HTTP", "no such port", `no service "wbe"`)
 }
 
 func TestAChangedValueGetsAKeyBesideTheOld(t *testing.T) {

@@ -27,7 +27,7 @@ func (t *translation) expose(services []*service) {
 		case port == 0:
 			s.refuse("--expose", "it lists no such port: add it to ports or expose, and write %s:PORT", name)
 		case NotHTTP(port):
-			s.refuse("--expose", "an address leads only to HTTP: reach port %d with open", port)
+			s.refuse("--expose", "only HTTP can be exposed: for port %d, run kubectl steading open", port)
 		case name == t.options.Runtime:
 			t.Spec.Expose.Services = append(t.Spec.Expose.Services, names.ComposePort(port))
 		default:

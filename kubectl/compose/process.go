@@ -69,7 +69,7 @@ func (s *service) words(key string, command []string, longest int) []string {
 			continue
 		}
 		if s.in.Name == s.options.Runtime {
-			s.refuse(key, "the runtime's commands stand in the claim: set the value in environment, and write $$NAME in a shell command")
+			s.refuse(key, "the runtime's commands are stored as plain text in the Environment: set the value in environment, and write $$NAME in a shell command")
 			return nil
 		}
 		name := fmt.Sprintf("COMPOSE_%s_%d", strings.ToUpper(key), i)

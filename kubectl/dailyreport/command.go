@@ -12,7 +12,7 @@ func Command(c *caller.Caller) *cobra.Command {
 	o := &Options{Caller: c}
 	cmd := &cobra.Command{
 		Use:   "report",
-		Short: "Show the platform's daily report, and what became of it (for operators)",
+		Short: "Show the opt-in daily telemetry report, and whether it was delivered (for operators)",
 		Long: `Show the report that the platform sends each day, or would send. It is off until an operator sets spec.report.url of the
 ClusterProviderConfig. This command sends nothing.`,
 		Example: `  # What would be sent, and what was?

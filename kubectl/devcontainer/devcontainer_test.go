@@ -209,7 +209,7 @@ func TestNoValueOfDotEnvIsInTheRuntime(t *testing.T) {
 		".devcontainer/.env", "A=hidden-1", ".devcontainer/app.env", "B=hidden-2", ".devcontainer/compose.yaml",
 		`services: {app: {image: a, environment: [A], env_file: app.env, command: "run ${A}", healthcheck: {test: "check ${A}"}}}`))
 	wantIn(t, fmt.Sprintf("%s", stack.RuntimeSecret), "A:hidden-1", "B:hidden-2")
-	wantIn(t, fmt.Sprint(stack.Report.With(compose.Refused)), "command the runtime's commands stand in the claim", "healthcheck the runtime's")
+	wantIn(t, fmt.Sprint(stack.Report.With(compose.Refused)), "command the runtime's commands are stored as plain text in the Environment", "healthcheck the runtime's")
 	if public := string(must(yaml.Marshal(stack.Spec))) + fmt.Sprint(stack.Report); strings.Contains(public, "hidden") {
 		t.Errorf("a value is public:\n%s", public)
 	}

@@ -12,7 +12,7 @@ func Command(c *caller.Caller) *cobra.Command {
 	o := &Options{Caller: c}
 	cmd := &cobra.Command{
 		Use:   "doctor",
-		Short: "Say what the cluster lacks for Steading, before or after the installation",
+		Short: "Check that the cluster meets Steading's requirements, before or after the installation",
 		Example: `  # Is this cluster ready? It only reads, and needs a cluster administrator's rights.
   kubectl steading doctor
 

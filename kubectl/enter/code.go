@@ -24,7 +24,7 @@ func codeCommand(c *caller.Caller) *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "code ENVIRONMENT [FOLDER]",
-		Short: "Open an environment's clone in VS Code",
+		Short: "Open an environment's repository in VS Code, over SSH",
 		Example: `  # Open the clone
   kubectl steading code dev
 

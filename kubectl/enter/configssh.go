@@ -54,7 +54,7 @@ func configSSHCommand(c *caller.Caller) *cobra.Command {
 	}
 	ch.addRelayFlag(cmd)
 	f.addFlags(cmd)
-	cmd.Flags().BoolVar(&remove, "remove", false, "Take the hosts out again")
+	cmd.Flags().BoolVar(&remove, "remove", false, "Remove the hosts from the SSH config")
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "Only print the settings")
 	cmd.MarkFlagsMutuallyExclusive("remove", "dry-run")
 	return cmd

@@ -1,6 +1,7 @@
 package enter
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -86,7 +87,7 @@ func (n *namespace) doorOf(p pod) (door, error) {
 	container := n.containerOf(p)
 	switch {
 	case !p.runs(container) || p.DeletionTimestamp != nil:
-		return door{}, n.lacks("running container " + container)
+		return door{}, n.lacks("running container " + cmp.Or(n.container, n.service, container))
 	case !p.hasAgent(container):
 		return door{}, fmt.Errorf("environment %s runs without Steading's agent, which serves ssh and files: "+
 			"set its spec.stopAfterIdle, spec.runtime or spec.repository, which restarts it once", n.env.Name)

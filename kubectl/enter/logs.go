@@ -67,10 +67,10 @@ func logsCommand(c *caller.Caller) *cobra.Command {
 		},
 	}
 	ch.addContainerFlags(cmd)
-	cmd.Flags().BoolVarP(&follow, "follow", "f", false, "Go on until the container stops")
+	cmd.Flags().BoolVarP(&follow, "follow", "f", false, "Stream the log until the container stops")
 	cmd.Flags().BoolVarP(&previous, "previous", "p", false, "Print the log of the container's previous run")
 	cmd.Flags().BoolVar(&ch.rolledBack, "rolled-back", false, "Print the end of the log of the last version that was rolled back")
-	cmd.Flags().IntVar(&tail, "tail", -1, "Print only so many last lines; -1 prints all")
+	cmd.Flags().IntVar(&tail, "tail", -1, "Number of lines to print from the end of the log; -1 prints all")
 	cmd.Flags().DurationVar(&since, "since", 0, "Print only lines newer than this, such as 10m")
 	for _, other := range []string{"follow", "previous", "since", "container"} {
 		cmd.MarkFlagsMutuallyExclusive("rolled-back", other)

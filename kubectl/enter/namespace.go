@@ -70,7 +70,7 @@ func (n *namespace) execInPod(ctx context.Context, query url.Values, s remotecom
 		return err
 	}
 	if !p.runs(n.containerOf(p)) {
-		return n.lacks("running container " + n.containerOf(p))
+		return n.lacks("running container " + cmp.Or(n.container, n.service, n.containerOf(p)))
 	}
 	if p.hasAgent(n.containerOf(p)) {
 		if err := p.execByAgent(ctx, n.containerOf(p), query["command"], s); !errors.Is(err, errNoSession) {

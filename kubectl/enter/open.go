@@ -25,7 +25,7 @@ func openCommand(c *caller.Caller) *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "open ENVIRONMENT [SERVICE[:PORT] | PORT]",
-		Short: "Print an address of an environment: a forwarded port, or a link past its login",
+		Short: "Forward a port to localhost, or print a signed-in link to an environment's URL",
 		Example: `  # Reach the first exposed service
   kubectl steading open dev
 

@@ -93,7 +93,7 @@ whose own command waits meanwhile, and which is replaced afterwards.`,
 	}
 	f := cmd.Flags()
 	f.StringVar(&entrypoint, "entrypoint", "", "`PROGRAM` in place of the service's entrypoint; an empty one leaves it out")
-	f.StringArrayVarP(&o.Env, "env", "e", nil, "Further variable, as `NAME=VALUE`, or as NAME for the value that it has here (repeatable)")
+	f.StringArrayVarP(&o.Env, "env", "e", nil, "Extra environment variable, as `NAME=VALUE`, or as NAME for the value that it has here (repeatable)")
 	f.StringVarP(&o.WorkingDir, "workdir", "w", "", "`FOLDER` in which the command starts (default: the service's)")
 	f.BoolVarP(&noTTY, "no-tty", "T", false, "Give the command no terminal")
 	for name, short := range map[string]string{"rm": "", "no-deps": "", "interactive": "i", "tty": "t"} {

@@ -33,7 +33,7 @@ func tokenCommand(c *caller.Caller) *cobra.Command {
 	var lasts string
 	cmd := &cobra.Command{
 		Use:   "token ENVIRONMENT",
-		Short: "Print a token that lets a script past the login of one environment",
+		Short: "Print an access token, so that a script can call a URL behind single sign-on (SSO)",
 		Example: `  # Call an address that is behind a login
   curl -H "` + site.HeaderToken + `: $(kubectl steading token dev)" https://web.acme-dev.example.com
 

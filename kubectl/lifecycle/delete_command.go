@@ -32,7 +32,7 @@ On a terminal it asks first. If a name is wrong, it deletes nothing.`,
 		},
 	}
 	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "Do not ask")
-	cmd.Flags().BoolVar(&o.Force, "force", false, "Delete it even if git has it")
+	cmd.Flags().BoolVar(&o.Force, "force", false, "Delete it even if GitOps manages it")
 	cmd.Flags().BoolVar(&o.IgnoreNotFound, "ignore-not-found", false, "Count an environment that does not exist as deleted")
 	o.AddFlags(cmd)
 	o.AddWaitFlag(cmd)

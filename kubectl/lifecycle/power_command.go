@@ -15,7 +15,7 @@ func StopCommand(c *caller.Caller) *cobra.Command {
 	o := &Power{Writer: change.Writer{Caller: c}, To: power.Change{State: steading.StateStopped}}
 	return powerCommand(o, &cobra.Command{
 		Use:   "stop [TENANT/]NAME",
-		Short: "Stop an environment; it keeps its data",
+		Short: "Scale an environment to zero; it keeps its persistent volumes",
 		Example: `  # Stop it, and wait until it is down
   kubectl steading stop web
 
@@ -75,7 +75,7 @@ func powerCommand(o *Power, cmd *cobra.Command) *cobra.Command {
 		o.Name = args[0]
 		return o.Run(cmd.Context())
 	}
-	cmd.Flags().BoolVar(&o.Force, "force", false, "Change spec.state even where git sets it")
+	cmd.Flags().BoolVar(&o.Force, "force", false, "Change spec.state even if GitOps manages it")
 	o.AddFlags(cmd)
 	o.AddWaitFlag(cmd)
 	return cmd

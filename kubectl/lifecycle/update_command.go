@@ -13,7 +13,7 @@ func UpdateCommand(c *caller.Caller) *cobra.Command {
 	o := &Update{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "update [TENANT/]NAME",
-		Short: "Take the newest images and charts that an environment allows",
+		Short: "Update an environment to the newest images and charts that its policies allow",
 		Long: `Ask the registries now, and take the newest images and charts that the environment's update policies allow, even outside their hours.
 
 Where backups are set up, each update follows a backup. A failed update is rolled back, with its data. The platform carries this out, so it

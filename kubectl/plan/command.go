@@ -13,8 +13,8 @@ func Command(c *caller.Caller) *cobra.Command {
 	o := &Options{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "plan ([TENANT/]NAME | -f FILE) [flags] [-- COMMAND...]",
-		Short: "Show what admission would do with a new or changed environment",
-		Long: `Show what admission would do with a new or changed environment. The exit code is 1 if it would refuse.
+		Short: "Dry-run a new or changed environment against the tenant's quota and policies",
+		Long: `Dry-run a new or changed environment against the tenant's quota and policies. The exit code is 1 if it would be refused.
 
 It asks with a temporary claim, which it deletes again. The environment is not touched.`,
 		Example: `  # Would a new environment fit, and where?

@@ -15,7 +15,7 @@ func Command(c *caller.Caller) *cobra.Command {
 	o := &Options{Caller: c, Format: formatTable}
 	cmd := &cobra.Command{
 		Use:   "usage [TENANT | [TENANT/]ENVIRONMENT]",
-		Short: "Show the CPU, memory and storage hours of a period, and what was really used",
+		Short: "Report reserved and used CPU, memory and storage hours, for billing and chargeback",
 		Long: `Show what tenants and environments reserved, to the second, and beside it what they really used.
 
 Deleted environments are included. A stopped one counts with what it still holds. Owners see their own tenants.`,

@@ -14,7 +14,7 @@ func Command(c *caller.Caller) *cobra.Command {
 	o := &Options{Caller: c}
 	cmd := &cobra.Command{
 		Use:   "status [[KIND/][TENANT/]NAME]",
-		Short: "Show all that is yours, or one environment, pool, context or tenant",
+		Short: "Show the status of your environments, runner pools, contexts and tenants, or of one",
 		Example: `  # All your tenants, contexts, pools and environments, the broken ones first
   kubectl steading status
 

@@ -25,10 +25,10 @@ func Command(c *caller.Caller) *cobra.Command {
 	var o options
 	cmd := &cobra.Command{
 		Use:   "ui",
-		Short: "Show tenants, environments, runner pools and contexts in a browser",
-		Long: `Serve a live, read-only page on 127.0.0.1 and print its address.
+		Short: "Open the web UI, a dashboard of tenants, environments, runner pools and contexts",
+		Long: `Serve a live, read-only web UI on 127.0.0.1 and print its URL.
 
-The page reads with your rights. Its address holds a secret that changes at each start.`,
+The web UI uses your own permissions. Its URL holds a secret that changes at each start.`,
 		Example: `  # Open the page
   kubectl steading ui
 

@@ -64,11 +64,11 @@ Bind mounts show a copy of this folder. With --watch, each edit arrives there at
 	f := cmd.Flags()
 	f.SortFlags = false
 	o.Files.AddFlags(cmd)
-	f.BoolVarP(&o.Watch, "watch", "w", false, "Go on to send each edit, follow the logs, and put all ports on localhost")
+	f.BoolVarP(&o.Watch, "watch", "w", false, "Keep running: sync each edit, stream the logs, and forward the published ports to localhost")
 	addSendIgnoredFlag(cmd)
 	f.BoolVar(&o.NoSync, "no-sync", false, "Send no folder: bind mounts go into the Secret or the image, as for a manifest in git")
 	f.StringArrayVar(&o.Images, "image", nil, "Image that a service runs instead of its own or a build, as `SERVICE=IMAGE` (repeatable)")
-	f.StringSliceVar(&o.Expose, "expose", nil, "`SERVICE[:PORT]` that gets an address outside, for HTTP (repeatable)")
+	f.StringSliceVar(&o.Expose, "expose", nil, "`SERVICE[:PORT]` to expose at a URL, for HTTP (repeatable)")
 	f.StringVar(&o.DataFrom, "data-from", "", "`ENVIRONMENT` of the same tenant whose newest backup a new environment starts with")
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("data-from", func(cmd *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
 		return c.CompleteEnvironment(cmd, nil, typed)

@@ -16,7 +16,7 @@ func SyncCommand(c *caller.Caller) *cobra.Command {
 	o := &Sync{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "sync [[TENANT/]NAME] [--back [-- PATH...]] [flags]",
-		Short: "Send this folder's edits to its environment, or fetch what was made there",
+		Short: "Sync this folder's files to its environment, or fetch the files generated there",
 		Long: `Send what has changed in this folder to the environment that up has made of it. No image is built.
 A service restarts only if it has crashed, or if a rule of develop.watch says so.
 

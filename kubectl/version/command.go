@@ -12,7 +12,7 @@ func Command(c *caller.Caller) *cobra.Command {
 	o := &Options{Caller: c}
 	cmd := &cobra.Command{
 		Use:   "version",
-		Short: "Show the platform's version, whether its parts and the plugin fit, and the newest release",
+		Short: "Show the versions of the platform and the plugin, and whether they are compatible",
 		Example: `  # Is everything of one version, and is there a newer one?
   kubectl steading version
 

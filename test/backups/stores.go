@@ -50,7 +50,7 @@ func testOtherStoresLoseNothing(t *testing.T) {
 	withOtherStores(saved)
 	w.Run(t, saved, backupv1.Complete, "cache/keys has no volume")
 	w.wantData(t, saved, "two")
-	for suffix, fault := range map[string]string{".log": "the safety export lacks an excluded file", ".checked": "the volume's check did not run"} {
+	for suffix, fault := range map[string]string{".log": "the safety copy lacks an excluded file", ".checked": "the volume's check did not run"} {
 		if _, err := os.Stat(w.files(t, saved)[1] + suffix); err != nil {
 			t.Errorf("%s: %v", fault, err)
 		}

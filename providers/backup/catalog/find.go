@@ -21,7 +21,7 @@ import (
 )
 
 const (
-	// SafetyAnnotation marks the manifest of a safety export.
+	// SafetyAnnotation marks the manifest of a safety copy.
 	SafetyAnnotation = "safety"
 	// readBackFile in a bundle's folder has the time at which it was verified.
 	readBackFile = "read-back"

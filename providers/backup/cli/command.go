@@ -18,7 +18,7 @@ func Command(config func() (*rest.Config, error)) *cobra.Command {
 	c := &session{config: config}
 	parent := &cobra.Command{
 		Use:   "bundles",
-		Short: "Make the keys of backups, check and move the bucket's bundles, and rebuild a lost platform",
+		Short: "Manage the keys and the bucket of backups, and run a disaster recovery",
 		Example: `  # Make the keys, once
   kubectl steading bundles keys | kubectl create -f -
 

@@ -21,7 +21,7 @@ func (p *postgres) MayDump(ctx context.Context) error {
 		case err != nil:
 			return fmt.Errorf("cannot open database %q: %w", name, err)
 		case len(found) > 0:
-			return fmt.Errorf("database %q has TimescaleDB, whose dump could not be restored: give the store the recipe volume", name)
+			return fmt.Errorf("database %q has TimescaleDB, whose dump could not be restored: set the store's recipe to volume", name)
 		}
 	}
 	return nil

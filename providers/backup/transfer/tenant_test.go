@@ -136,7 +136,7 @@ func TestEachEnvironmentOfAllGetsItsSafetyCopy(t *testing.T) {
 	c, err := w.provider.Catalogs.Open(t.Context(), "acme")
 	w.must(err)
 	if saved, err := c.Environments(t.Context(), steading.BackupSource{Export: all.SafetyExport}); len(saved) != 3 || all.SafetyExport == "" {
-		t.Errorf("the safety export %q has %v (%v)", all.SafetyExport, saved, err)
+		t.Errorf("the safety copy %q has %v (%v)", all.SafetyExport, saved, err)
 	}
 }
 

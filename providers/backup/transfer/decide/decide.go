@@ -25,7 +25,7 @@ const (
 	Prepare Step = "Prepare"
 )
 
-// Steps that write a bundle: that of an export, or the safety export of a restore.
+// Steps that write a bundle: that of an export, or the safety copy of a restore.
 const (
 	// Plan names the bundle and chooses its stores.
 	Plan Step = "Plan"
@@ -74,7 +74,7 @@ func Export(p v1alpha1.Progress, task *runtimev1.Task) Step {
 // ExportHolds reports whether an export has a Task. The environment resumes while the bundle is verified.
 func ExportHolds(p v1alpha1.Progress) bool { return p.Task != "" && p.Phase != v1alpha1.Verifying }
 
-// Restore returns the next step of a restore in place. Its safety export and the restore share one pause, so that no write falls
+// Restore returns the next step of a restore in place. Its safety copy and the restore share one pause, so that no write falls
 // between them.
 func Restore(status v1alpha1.TenantRestoreStatus, task *runtimev1.Task) Step {
 	if step := untilListed(status.Progress, task); step != "" {

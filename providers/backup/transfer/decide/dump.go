@@ -30,7 +30,7 @@ func ExportDump(in Inventory, omitted []runtimev1.Omission) Dump {
 	return planDump(in, failed, served, broken)
 }
 
-// SafetyDump chooses the stores of a safety export. It is a cold copy, which also works for a database that no longer starts. Only
+// SafetyDump chooses the stores of a safety copy. It is a cold copy, which also works for a database that no longer starts. Only
 // the servers that would come back empty or sealed keep running, and are dumped.
 func SafetyDump(in Inventory, restored []v1alpha1.StoreProgress) Dump {
 	var running []string

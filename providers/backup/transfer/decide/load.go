@@ -28,7 +28,7 @@ func LoadOrder(in Inventory, wanted []v1alpha1.StoreProgress) (sorted []v1alpha1
 	return slices.Concat(files, servers, last), omitted
 }
 
-// VolumesToEmpty returns the volumes whose data a server's dump replaces. It returns none unless the safety export has them all.
+// VolumesToEmpty returns the volumes whose data a server's dump replaces. It returns none unless the safety copy has them all.
 func VolumesToEmpty(in Inventory, server runtimev1.FoundStore, saved []v1alpha1.StoreProgress) (volumes []runtimev1.FoundStore) {
 	for _, s := range in.Stores {
 		if server.Host == "" || s.CoveredBy != server.Workload {

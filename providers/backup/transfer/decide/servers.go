@@ -40,8 +40,8 @@ func ServersForDump(in Inventory, p v1alpha1.Progress) (workloads []string) {
 	return append(workloads, serversOf(in, served)...)
 }
 
-// ServersForLoad returns the workloads that run while the next store is restored. Saved are the stores of the safety export. A
-// server that has run through the safety export stops only if files that it works with are replaced.
+// ServersForLoad returns the workloads that run while the next store is restored. Saved are the stores of the safety copy. A
+// server that has run through the safety copy stops only if files that it works with are replaced.
 func ServersForLoad(in Inventory, next runtimev1.FoundStore, saved, restored []v1alpha1.StoreProgress) []string {
 	switch {
 	case next.Host != "" && WithoutVolume(next): // Its database may have come back as files.

@@ -75,7 +75,7 @@ func TestWhichServersRun(t *testing.T) {
 
 func TestADatabaseThatCameBackAsFilesRunsForItsClient(t *testing.T) {
 	in := inventoryOf("postgres openfga")
-	restored := SafetyDump(in, nil).Stores // A safety export begins with the client's dump.
+	restored := SafetyDump(in, nil).Stores // A safety copy begins with the client's dump.
 	if up := ServersForLoad(in, *in.Find(restored[0].StoreReference), nil, restored); !slices.Contains(up, stores.Postgres) {
 		t.Errorf("only %v run while %s is restored", up, restored[0].Describe())
 	}

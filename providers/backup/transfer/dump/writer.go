@@ -1,4 +1,4 @@
-// Package dump writes a bundle, for an export or for the safety export of a restore: it copies the stores, seals the bundle, and
+// Package dump writes a bundle, for an export or for the safety copy of a restore: it copies the stores, seals the bundle, and
 // reads it back. The caller pauses the environment.
 package dump
 

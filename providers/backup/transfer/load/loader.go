@@ -26,7 +26,7 @@ type Loader struct {
 	InPlace bool
 	// ExternalBuckets is true if the buckets outside the environment are restored too.
 	ExternalBuckets bool
-	// Saved are the stores of the safety export. Only volumes among them are ever emptied.
+	// Saved are the stores of the safety copy. Only volumes among them are ever emptied.
 	Saved []v1alpha1.StoreProgress
 }
 

@@ -43,7 +43,7 @@ func finish(status *run.Status, in decide.Inventory, asOf string) {
 			parts = append(parts, s.Describe()+" "+why)
 		}
 		if s.Emptied {
-			status.Note("%s was restored into empty volumes (%s); the safety export has the old files", s.Describe(), s.Damage)
+			status.Note("%s was restored into empty volumes (%s); the safety copy has the old files", s.Describe(), s.Damage)
 		}
 	}
 	reason := steading.ReasonRestored

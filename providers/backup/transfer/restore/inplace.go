@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
 )
 
-// inPlace replaces stores of an environment, after a safety export.
+// inPlace replaces stores of an environment, after a safety copy.
 type inPlace struct {
 	*run.Run
 	owner *v1alpha1.TenantRestore
@@ -76,7 +76,7 @@ func (r inPlace) accept(ctx context.Context) error {
 	return load.Accept(ctx, r.Run, from)
 }
 
-// forgetSafety lets each attempt make its own safety export, since the environment has run in between. The status goes on naming the
+// forgetSafety lets each attempt make its own safety copy, since the environment has run in between. The status goes on naming the
 // last one from before any data was changed.
 func (r inPlace) forgetSafety() {
 	status := &r.owner.Status

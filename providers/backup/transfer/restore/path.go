@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
 )
 
-// A pathRestore gets one file or folder back. It makes no safety export, and pauses the environment only if the volume cannot be
+// A pathRestore gets one file or folder back. It makes no safety copy, and pauses the environment only if the volume cannot be
 // used beside its workload.
 type pathRestore struct {
 	*run.Run
