@@ -138,7 +138,7 @@ func choose(ctx context.Context, c *caller.Caller, e *steading.Environment, expo
 	}
 	all = slices.DeleteFunc(all, func(b Backup) bool { return !b.complete() || b.Trigger == triggerRestore })
 	if len(all) == 0 {
-		return Backup{}, fmt.Errorf("environment %s has no usable backup: kubectl steading backups %s lists all attempts", e.Name, caller.NameOf(e))
+		return Backup{}, fmt.Errorf("environment %s has no backup that can be used: kubectl steading backups %s lists all attempts", e.Name, caller.NameOf(e))
 	}
 	i := max(0, slices.IndexFunc(all, func(b Backup) bool { return !b.broken() }))
 	if i > 0 {
