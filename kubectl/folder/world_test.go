@@ -160,9 +160,9 @@ func (w *world) send(again ...string) Result {
 }
 
 // inside returns the paths of the changes that git would track.
-func (w *world) inside(named ...string) (names []string, changes []Change) {
+func (w *world) inside() (names []string, changes []Change) {
 	w.t.Helper()
-	changes, err := w.Inside(w.t.Context(), w.client, named)
+	changes, err := w.Inside(w.t.Context(), w.client, nil)
 	must(w.t, err)
 	for _, c := range changes {
 		names = append(names, w.Shown(c.Path))

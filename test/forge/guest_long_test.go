@@ -12,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
@@ -64,7 +63,9 @@ func discLabel(t *testing.T, mg *v1alpha1.RunnerInstance) string {
 	mg.Spec.ForProvider.Config.VM.Template.Raw = []byte(`{"spec": {"template": {"spec": {"domain": {"devices": {}}}}}}`)
 	o, err := child.Of(mg, "")
 	must(t, err)
+	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(o)
+	must(t, err)
 	var vm kubevirtv1.VirtualMachine
-	must(t, runtime.DefaultUnstructuredConverter.FromUnstructured(o.(*unstructured.Unstructured).Object, &vm))
+	must(t, runtime.DefaultUnstructuredConverter.FromUnstructured(fields, &vm))
 	return vm.Spec.Template.Spec.Volumes[0].Secret.VolumeLabel
 }

@@ -5,6 +5,7 @@ package node
 import (
 	"fmt"
 	"regexp"
+	"strconv"
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -24,7 +25,7 @@ func gateServesMetrics(t *testing.T) {
 	for _, p := range gates.Items {
 		for _, port := range p.Spec.Containers[0].Ports {
 			if port.Name == "metrics" {
-				text, err := pods.ProxyGet("http", p.Name, fmt.Sprint(port.ContainerPort), "metrics", nil).DoRaw(t.Context())
+				text, err := pods.ProxyGet("http", p.Name, strconv.Itoa(int(port.ContainerPort)), "metrics", nil).DoRaw(t.Context())
 				all = fmt.Appendln(all, string(text), err) // The second pod may still be starting.
 			}
 		}
