@@ -130,9 +130,7 @@ func excused(s Server, startup time.Duration) time.Time {
 func (e *external) observeChild(ctx context.Context, mg *v1alpha1.RunnerInstance) (made bool, err error) {
 	st := &mg.Status.AtProvider
 	if made := e.memory.child; made != "" && st.Child == nil {
-		// The child was just created. The cache may lack it, and a live read is not needed.
-		st.Child, e.child = reference(mg, made), child.State{Phase: child.Starting, UID: made}
-		return true, nil
+		st.Child = reference(mg, made) // A child that was deleted right after its creation is not created again.
 	}
 	if e.child, err = e.children.state(ctx, mg); err != nil {
 		return false, err

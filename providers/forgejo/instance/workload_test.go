@@ -53,9 +53,7 @@ func TestVerdictsOnWorkloads(t *testing.T) {
 	} {
 		t.Run(message, func(t *testing.T) {
 			w := newWorld(t)
-			w.runner(func(mg *v1alpha1.RunnerInstance) {
-				mg.Spec.ForProvider.Config.Pod, mg.Spec.ForProvider.Config.Engine = nil, &steading.RunnerEngine{Group: "builders"}
-			})
+			w.runner(onAnEngine)
 			w.converge()
 			tc.story(w)
 			w.later(grace)
@@ -70,4 +68,24 @@ func TestVerdictsOnWorkloads(t *testing.T) {
 			}
 		})
 	}
+}
+
+// On a busy machine one reconcile serves both the creation and the child's last event, and no other follows until a timeout.
+func TestTheFirstReconcileAfterCreationReadsTheChild(t *testing.T) {
+	w := newWorld(t)
+	w.runner(onAnEngine)
+	_, err := w.reconcile()
+	must(t, err)
+	o := read[enginev1.Workload](w, inJob)
+	o.SetConditions(xpv2.Unavailable().WithMessage("no node has room"))
+	must(t, w.Update(t.Context(), o))
+	_, err = w.reconcile()
+	must(t, err)
+	if have := w.status().Message; have != "no node has room" {
+		t.Errorf("the runner's message is %q, want its Workload's", have)
+	}
+}
+
+func onAnEngine(mg *v1alpha1.RunnerInstance) {
+	mg.Spec.ForProvider.Config.Pod, mg.Spec.ForProvider.Config.Engine = nil, &steading.RunnerEngine{Group: "builders"}
 }
