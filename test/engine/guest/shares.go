@@ -7,14 +7,18 @@ import (
 	"strings"
 )
 
-// shares returns the CPU weight, the memory reservation and the four rates of one disk, as cgroup v2 writes them.
+// shares returns the CPU weight, the memory reservation and the four rates of one disk, as cgroup v2 writes them. The reservation
+// is "ignored" where cgroup v1 has none: recent kernels drop what is written to its soft limit.
 func shares() string {
 	weight, low := limit("cpu.weight", "cpu/cpu.shares"), limit("memory.low", "memory/memory.soft_limit_in_bytes")
 	if n, _ := strconv.ParseFloat(read("/sys/fs/cgroup/cpu/cpu.shares"), 64); n > 0 {
 		weight = strconv.Itoa(int(math.Round(n / 10.24)))
 	}
-	if low == "6291456" { // Docker's least stands for none.
+	switch low {
+	case "6291456": // Docker's least stands for none.
 		low = "0"
+	case "9223372036854771712":
+		low = "ignored"
 	}
 	all := []string{weight, low}
 	for _, rate := range [][2]string{{"riops", "read_iops"}, {"wiops", "write_iops"}, {"rbps", "read_bps"}, {"wbps", "write_bps"}} {
