@@ -47,6 +47,7 @@ func Compose(in compose.Input) (compose.Output, error) {
 	if err := updates.Emit(c.workspace, c.power, &c.out, &c.status); err != nil {
 		return compose.Output{}, err
 	}
+	power.RecordRestart(e, &c.out)
 	current, err := observedCondition(e, c.out)
 	c.out.Conditions = append(c.out.Conditions, current...)
 	c.out.Status = &c.status

@@ -46,6 +46,15 @@ func TestEachValueOfTheAnnotationRestartsOnce(t *testing.T) {
 	l.askRestart("").wantRestart(steading.PowerRunning, "")
 }
 
+func TestALostStatusDoesNotRepeatARestart(t *testing.T) {
+	l := provisioned(t)
+	l.askRestart("one").wantRestart(steading.PowerStopped, "")
+	edit(t, l.in, release, deployed)
+	before := l.in.Composite.DeepCopy()
+	l.run().in.Composite = before
+	l.wantRestart(steading.PowerRunning, "one")
+}
+
 func TestARestartStopsNeitherANewNorAPlannedEnvironment(t *testing.T) {
 	l := begin(t, running()).askRestart("copied")
 	edit(t, l.in, placement, grant)

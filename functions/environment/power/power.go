@@ -2,10 +2,15 @@
 package power
 
 import (
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	enginev1 "github.com/steading-dev/steading/apis/engine/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/functions/compose"
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
@@ -34,9 +39,37 @@ func Claimed(e *observed.Environment) steading.Power {
 
 // restarts reports whether the annotation steading.dev/restart keeps the environment stopped. Admission does not hear of a restart, so
 // the environment keeps its CPU and memory meanwhile.
-func restarts(e *observed.Environment) bool { return e.AwaitsRestart() && !e.Planned() && !IsDown(e) }
+func restarts(e *observed.Environment) bool {
+	return e.AwaitsRestart() && !e.Planned() && !IsDown(e) && !isRecorded(e)
+}
 
-// LastRestart returns status.restart, which is all that the function remembers of a restart.
+// RecordRestart repeats status.restart on the children that run, so that the write which starts them also ends the restart. The status
+// alone would not do: Crossplane may fail to write it, or read an older one, and the environment would then be stopped again.
+func RecordRestart(e *observed.Environment, out *compose.Output) {
+	last := LastRestart(e)
+	if last == "" {
+		return
+	}
+	for _, child := range out.Children {
+		switch child.Object.(type) {
+		case *runtimev1.Release, *enginev1.Workload:
+			meta.AddAnnotations(child.Object, map[string]string{names.AnnotationRestart: last})
+		}
+	}
+}
+
+// isRecorded reports whether a child was started again after the restart that is asked for.
+func isRecorded(e *observed.Environment) bool {
+	has := func(m metav1.ObjectMeta) bool { return m.Annotations[names.AnnotationRestart] == e.AskedRestart() }
+	for _, r := range e.Components {
+		if has(r.ObjectMeta) {
+			return true
+		}
+	}
+	return e.Release != nil && has(e.Release.ObjectMeta) || e.Workload != nil && has(e.Workload.ObjectMeta)
+}
+
+// LastRestart returns status.restart.
 func LastRestart(e *observed.Environment) string {
 	if restarts(e) || e.Planned() {
 		return e.Status.Restart
