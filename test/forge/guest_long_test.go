@@ -24,7 +24,9 @@ import (
 func TestTheGuestBootsRunsOneJobAndPowersOff(t *testing.T) {
 	machine, err := hosts.NewGuest(t.Context(), func(line string) { t.Log(line) }, t.TempDir(), strings.TrimPrefix(server.URL, "https://"))
 	must(t, err)
-	must(t, os.WriteFile(filepath.Join(machine.Root(), "etc/.updated"), nil, 0o600)) // As in an image that has booted before.
+	booted := filepath.Join(machine.Root(), "etc/.updated") // As in an image that booted a minute ago.
+	must(t, os.WriteFile(booted, nil, 0o600))
+	must(t, os.Chtimes(booted, time.Time{}, time.Now().Add(-time.Minute)))
 	if out, err := exec.CommandContext(t.Context(), "../../package/images/guest/install.sh", machine.Root(), program).CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
@@ -49,7 +51,7 @@ jobs:
 	bootUntilOff(t)
 	wantConclusion(t, repository, "success")
 	if _, err := c.Runner(t.Context(), id); !errors.Is(err, api.ErrGone) {
-		t.Errorf("after its job the runner is not gone: %v", err)
+		t.Fatalf("after its job the runner is not gone: %v", err)
 	}
 	t.Run("WithASpentCredential", bootUntilOff)
 	if jobs := queue(t, c, nil); len(jobs) != 1 || jobs[0].Name != "second" || jobs[0].Status != api.JobWaiting {
