@@ -51,6 +51,9 @@ func Restart(ctx context.Context, c *caller.Caller, env *steading.Environment, o
 	if stopped(env) {
 		return v.lacks("pod")
 	}
+	if env.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRolledBack {
+		return fmt.Errorf("the last change of %s was rolled back, and a new pod would get that change again: correct it first; see kubectl steading why %[1]s", caller.NameOf(env))
+	}
 	if err := v.annotate(ctx, annotations, o.DryRun); err != nil {
 		return err
 	}

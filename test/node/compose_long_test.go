@@ -31,6 +31,7 @@ func aRollbackRunsNoTask(t *testing.T) {
 	p.shows("a change was rolled back", false, "logs", "shop", "migrate")
 	p.shows("a change was rolled back", false, "logs", "shop", "flyway")
 	p.shows("app Running", false, "ps", "shop")
+	p.Want(t, "restart shop db", 1, "was rolled back", "correct it first")
 	p.up(fmt.Sprintf(services, "v2", "sleep 9998"), 0)
 	p.says("db", "cat /data/schema /data/rows", "v1 v2 v1 v2")
 	p.down()

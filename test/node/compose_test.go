@@ -34,7 +34,7 @@ func (p composeUser) up(services string, code int, phrases ...string) {
 	if err := os.WriteFile(p.file, []byte(fmt.Sprintf(head, suite.Registry.Host())+services), 0o600); err != nil {
 		p.t.Fatal(err)
 	}
-	p.Want(p.t, "up -f "+p.file+" --cpu 400m --memory 512Mi", code, phrases...)
+	p.Want(p.t, "up -f "+p.file+" --cpu 400m --memory 512Mi --storage 8Gi", code, phrases...)
 }
 
 // says waits until a script in a service prints these words.
