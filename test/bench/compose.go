@@ -3,13 +3,11 @@ package main
 import (
 	"context"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
 
 	"github.com/steading-dev/steading/local"
-	"github.com/steading-dev/steading/test/hosts"
 )
 
 // composeVersion still works with Debian 12's docker, and builds without buildx.
@@ -40,20 +38,4 @@ func findCompose(ctx context.Context, program string) (string, error) {
 		return "", fmt.Errorf("cannot install docker compose; install micromamba, or name the program with --compose: %w: %s", err, out)
 	}
 	return program, nil
-}
-
-// shareRegistry lets a docker host pull from the node's registry, and push to it. Both registries are on this machine, each at its end of
-// another veth pair.
-func shareRegistry(ctx context.Context, host *hosts.Docker, registry *local.Registry) error {
-	const script = `ip route add "$1" via "$2"
-sed -i "s|\"insecure-registries\": \[|&\"$1/32\", |" /mnt/daemon.json`
-	address, _, _ := net.SplitHostPort(registry.Host()) // Both are those of listeners.
-	gateway, _, _ := net.SplitHostPort(host.Registry.Host())
-	if _, err := host.Shell(ctx, script, address, gateway); err != nil {
-		return err
-	}
-	if err := host.Supervisor.Stop(hosts.Dockerd); err != nil {
-		return err
-	}
-	return host.Supervisor.Resume(ctx, hosts.Dockerd)
 }

@@ -105,7 +105,7 @@ func (o *options) withStackTools(ctx context.Context, part string, measure func(
 		return err
 	}
 	user, err := harness.NewPluginUser(ctx, p.Plane, "bench", "system:masters")
-	if err := errors.Join(err, makeTenant(ctx, admin, stackTenant), p.Registry.PushBusybox(ctx, progress), shareRegistry(ctx, host, p.Registry)); err != nil {
+	if err := errors.Join(err, makeTenant(ctx, admin, stackTenant), p.Registry.PushBusybox(ctx, progress), host.ShareRegistry(ctx, p.Registry)); err != nil {
 		return err
 	}
 	// Both build with the same daemon, and with its own builder, which needs no buildx.

@@ -159,3 +159,19 @@ func (h *Docker) ping(ctx context.Context) error {
 
 // Stop ends the daemon and its containers, and removes what they wrote.
 func (h *Docker) Stop() error { return h.sandbox.Stop() }
+
+// ShareRegistry lets the host pull from the node's registry, and push to it. Both registries are on this machine, each at its end of
+// another veth pair.
+func (h *Docker) ShareRegistry(ctx context.Context, registry *local.Registry) error {
+	const script = `ip route add "$1" via "$2"
+sed -i "s|\"insecure-registries\": \[|&\"$1/32\", |" /mnt/daemon.json`
+	address, _, _ := net.SplitHostPort(registry.Host()) // Both are those of listeners.
+	gateway, _, _ := net.SplitHostPort(h.Registry.Host())
+	if _, err := h.Shell(ctx, script, address, gateway); err != nil {
+		return err
+	}
+	if err := h.Supervisor.Stop(Dockerd); err != nil {
+		return err
+	}
+	return h.Supervisor.Resume(ctx, Dockerd)
+}
