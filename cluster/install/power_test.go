@@ -98,7 +98,7 @@ func (c *cluster) testPower(t *testing.T) {
 				"create environments.steading.dev tenant-acme/*", "update environments.steading.dev tenant-acme/dev", "delete tenants.steading.dev steading-system/acme",
 				"get xenvironments.steading.dev -/dev-x", "list secrets -/*", "list secrets steading-system/*", "watch secrets -/*", "get secrets acme-dev/x", "get secrets kube-system/x",
 				"create dnsendpoints.externaldns.k8s.io acme-dev/*", "create certificates.cert-manager.io acme-dev/*", "create secrets steading-edge/*", "update secrets steading-edge/x",
-				"create ingresses.networking.k8s.io acme-dev/*", "update customresourcedefinitions.apiextensions.k8s.io -/homes.runtime.steading.dev", "get customresourcedefinitions.apiextensions.k8s.io -/xtenants.steading.dev", "delete challenges.acme.cert-manager.io steading-edge/x",
+				"create ingresses.networking.k8s.io acme-dev/*", "update customresourcedefinitions.apiextensions.k8s.io -/homes.runtime.steading.dev", "get customresourcedefinitions.apiextensions.k8s.io -/xtenants.steading.dev", "update challenges.acme.cert-manager.io steading-edge/x",
 				"create secrets acme-dev/*", "update secrets acme-dev/x", "create serviceaccounts/token acme-dev/default", "create serviceaccounts/token kube-system/default",
 				"create pods acme-dev/*", "get pods/log acme-dev/x", "create pods/exec acme-dev/x", "create deployments.apps acme-dev/*", "create roles.rbac.authorization.k8s.io acme-dev/*",
 				"create clusterroles.rbac.authorization.k8s.io -/*", "create clusterrolebindings.rbac.authorization.k8s.io -/*",

@@ -92,9 +92,10 @@ rules:
 - apiGroups: [cert-manager.io]
   resources: [certificaterequests]
   verbs: [list, watch]
+# The challenge of a deleted Certificate stays as long as its issuer does, unless somebody deletes it.
 - apiGroups: [acme.cert-manager.io]
   resources: [challenges]
-  verbs: [list, watch]
+  verbs: [delete, list, watch]
 # The certificates themselves. cert-manager leaves them behind.
 - apiGroups: [""]
   resources: [secrets]

@@ -107,7 +107,6 @@ func (c *cleaner) findInside(ctx context.Context, r v1alpha1.EdgeRemainderSpec, 
 var secretKind = corev1.SchemeGroupVersion.WithKind("Secret")
 
 // findOutside lists the leftovers on the control plane. The Secret is deleted after its Certificate, or cert-manager would reissue it.
-// Challenges are left to cert-manager, which also removes their DNS records.
 func (c *cleaner) findOutside(ctx context.Context, r v1alpha1.EdgeRemainderSpec, l *leftovers) error {
 	mine := client.MatchingLabels(kit.Labels(r.Identity))
 	certificates := 0
@@ -127,12 +126,8 @@ func (c *cleaner) findOutside(ctx context.Context, r v1alpha1.EdgeRemainderSpec,
 			return err
 		}
 	}
-	challenges, err := challengesOf(ctx, c.system, r.Domain)
-	if err != nil {
+	if err := c.findChallenges(ctx, r.Domain, l); err != nil {
 		return err
-	}
-	for i := range challenges {
-		l.say(&challenges[i])
 	}
 	return list(ctx, c.system, secretKind, names.EdgeNamespace, mine, func(o client.Object) {
 		if certificates > 0 {
@@ -141,6 +136,20 @@ func (c *cleaner) findOutside(ctx context.Context, r v1alpha1.EdgeRemainderSpec,
 		}
 		l.add(c.control, o)
 	})
+}
+
+// findChallenges plans to delete those whose Order is gone, upon which cert-manager removes their DNS records. The garbage collector
+// leaves them, because cert-manager 1.20 makes the issuer a second owner. A challenge with an Order may be that of a new environment.
+func (c *cleaner) findChallenges(ctx context.Context, domain string, l *leftovers) error {
+	challenges, err := challengesOf(ctx, c.system, domain)
+	for i := range challenges {
+		if challenge := &challenges[i]; metav1.GetControllerOf(challenge) == nil {
+			l.add(c.control, challenge)
+		} else {
+			l.say(challenge)
+		}
+	}
+	return err
 }
 
 // list calls f with the metadata of each matching object. A kind that is not served has no objects.

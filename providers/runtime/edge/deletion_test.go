@@ -380,3 +380,19 @@ func TestRemainder(t *testing.T) {
 		}
 	})
 }
+
+func TestAChallengeIsDeletedOnceItsOrderIsGone(t *testing.T) {
+	w, mg := stands(t)
+	issuer := metav1.OwnerReference{APIVersion: "cert-manager.io/v1", Kind: "ClusterIssuer", Name: "letsencrypt", UID: "1"}
+	order := metav1.OwnerReference{APIVersion: "acme.cert-manager.io/v1", Kind: "Order", Name: "acme-dev-1-2", UID: "2", Controller: new(true)}
+	for name, owners := range map[string][]metav1.OwnerReference{"orphaned": {issuer}, "ordered": {order, issuer}} {
+		w.put(challengeKind, names.EdgeNamespace, name, func(o client.Object, c map[string]any) {
+			o.SetOwnerReferences(owners)
+			c["spec"] = map[string]any{"dnsName": "acme-dev.services.example.com"}
+		})
+	}
+	left, err := w.e.cleaner().sweep(t.Context(), remainderOf(mg))
+	if err != nil || left.String() != "Challenge steading-edge/ordered" {
+		t.Errorf("left: %s; error: %v", left, err)
+	}
+}

@@ -2470,6 +2470,11 @@
 - account: provider-runtime
   group: acme.cert-manager.io
   in: namespace steading-edge
+  rare:
+  - reason: only the real cert-manager leaves the challenge of a deleted Certificate
+    tests: providers/runtime/edge
+    verbs:
+    - delete
   resource: challenges
   role: Role steading-edge/provider-runtime-edges
   verbs:
