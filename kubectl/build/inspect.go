@@ -44,7 +44,8 @@ func Inspect(ctx context.Context, image string) (compose.Image, error) {
 	if err != nil {
 		return compose.Image{}, fmt.Errorf("cannot read its configuration: %w", err)
 	}
-	return compose.Image{HealthCheck: healthCheckOf(file.Config.Healthcheck), Labels: file.Config.Labels}, nil
+	c := file.Config
+	return compose.Image{HealthCheck: healthCheckOf(c.Healthcheck), Labels: c.Labels, Entrypoint: c.Entrypoint, Cmd: c.Cmd}, nil
 }
 
 func healthCheckOf(h *v1.HealthConfig) *types.HealthCheckConfig {

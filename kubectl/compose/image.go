@@ -11,6 +11,8 @@ type Image struct {
 	// HealthCheck is nil without a HEALTHCHECK.
 	HealthCheck *types.HealthCheckConfig
 	Labels      map[string]string
+	Entrypoint  []string
+	Cmd         []string
 }
 
 // Inspect asks a registry about an image. It returns false if there is no answer.

@@ -90,20 +90,6 @@ func Official(image string) bool {
 	return err == nil && strings.HasPrefix(named.Name(), "docker.io/library/")
 }
 
-// servers are the commands of official images whose entrypoint is docker-entrypoint.sh, in every version.
-var servers = map[string]string{"postgres": "postgres", "mysql": "mysqld", "redis": "redis-server", "mongo": "mongod"}
-
-// knownCommand writes out the command of an official database that runs as a named user. The platform has to know the command to look
-// the user up, and Docker Hub may be closed to it.
-func (s *service) knownCommand() {
-	name, _ := nameAndTag(s.out.Image)
-	if Official(s.out.Image) && servers[name] != "" && strings.Trim(s.out.User, "0123456789:") != "" && len(s.out.Command) == 0 {
-		if s.out.Command = []string{"docker-entrypoint.sh"}; len(s.out.Args) == 0 {
-			s.out.Args = []string{servers[name]}
-		}
-	}
-}
-
 var majorVersion = regexp.MustCompile(`^(?:pg)?([1-9][0-9]{0,3})`)
 
 // store has a known database dumped by backups. Where a dump could fail or miss something, its volumes are copied instead.

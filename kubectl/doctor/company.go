@@ -13,18 +13,16 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/compose"
 )
 
 var deploymentsRef = ref("apps", "v1", "deployments")
 
-// cloudRegistry matches ECR, Artifact Registry and ACR, from which nodes pull without a Secret.
-var cloudRegistry = regexp.MustCompile(`^[^/]*(\.dkr\.ecr\.[^/]*|-docker\.pkg\.dev|\.azurecr\.io)(/|$)`)
-
 func (c cluster) checkRegistries(_ context.Context, s *runtimeSettings) finding {
-	if chart := s.Spec.RuntimeChart.Repository; cloudRegistry.MatchString(chart) && s.Spec.PullSecretRef == nil {
+	if chart := s.Spec.RuntimeChart.Repository; compose.InCloudRegistry(chart) && s.Spec.PullSecretRef == nil {
 		return doubtful("provider-runtime cannot read %s with the nodes' identity: unless it is public, set pullSecretRef to a Secret that is kept fresh", chart)
 	}
-	if i := slices.IndexFunc(s.Spec.AllowedImages, cloudRegistry.MatchString); i >= 0 {
+	if i := slices.IndexFunc(s.Spec.AllowedImages, compose.InCloudRegistry); i >= 0 {
 		return doubtful("provider-runtime cannot read %s with the nodes' identity, and once and update need that: give Tenants a registry.pullSecretRef", s.Spec.AllowedImages[i])
 	}
 	return good("none of the settings' registries is known to need a cloud's identity")

@@ -41,6 +41,7 @@ func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s observatio
 		if pod.Status.Phase != corev1.PodRunning || pod.DeletionTimestamp != nil || pod.Labels[names.LabelComponent] != cmp.Or(p.Component, &v1alpha1.ReleaseComponent{}).Name {
 			continue
 		}
+		all = append(all, repeatedNote(pod))
 		for _, c := range pod.Status.ContainerStatuses {
 			if why := rollout.OutOfMemory(pod, c); why != "" {
 				who := "container " + c.Name
@@ -53,6 +54,17 @@ func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s observatio
 		}
 	}
 	return kit.CleanMessage(strings.Join(slices.DeleteFunc(distinct(all), func(note string) bool { return note == "" }), "; "))
+}
+
+// repeatedNote warns of a service with once whose image runs its own command, so that no agent keeps it from running again.
+func repeatedNote(pod corev1.Pod) string {
+	service := pod.Labels[names.LabelService]
+	bare := func(c corev1.Container) bool { return c.Name == names.ServiceContainer && len(c.Command) == 0 }
+	if service == "" || !slices.ContainsFunc(pod.Spec.InitContainers, bare) {
+		return ""
+	}
+	return fmt.Sprintf("service %s runs at each start in spite of once, since the platform cannot read its image: "+
+		"set its command (entrypoint in a compose file), or ask the operator for a pull Secret", service)
 }
 
 // closedNotes say what a chart has lost behind a login.

@@ -105,3 +105,15 @@ func TestClaimedTagIsCheckedOnlyInTheTenantsRegistry(t *testing.T) {
 		}
 	}
 }
+
+func TestAServiceThatCannotRunOnlyOnceIsNoted(t *testing.T) {
+	pod := corev1.Pod{Spec: corev1.PodSpec{InitContainers: []corev1.Container{{Name: names.ServiceContainer, Args: []string{"migrate"}}}}}
+	pod.Labels = map[string]string{names.LabelService: "schema"}
+	if got := repeatedNote(pod); !strings.HasPrefix(got, "service schema runs at each start") {
+		t.Errorf("without the agent: %q", got)
+	}
+	pod.Spec.InitContainers[0].Command = []string{"agent", "once"}
+	if got := repeatedNote(pod); got != "" {
+		t.Errorf("with the agent: %q", got)
+	}
+}
