@@ -36,6 +36,9 @@ schema:
                       type: integer
                     maxProperties: 8
                     type: object
+                  minVolumeSize:
+                    maxLength: 12
+                    type: string
                   name:
                     type: string
                   nodeSelector:
@@ -264,6 +267,11 @@ schema:
                           type: object
                         type: array
                       storage: {}
+                      volumeSizes:
+                        items:
+                          maxLength: 12
+                          type: string
+                        type: array
                     type: object
                   sized:
                     type: boolean

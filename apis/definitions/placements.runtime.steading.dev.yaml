@@ -121,6 +121,11 @@ schema:
                             type: object
                           type: array
                         storage: {}
+                        volumeSizes:
+                          items:
+                            maxLength: 12
+                            type: string
+                          type: array
                       type: object
                     sized:
                       type: boolean
@@ -261,6 +266,9 @@ schema:
                         type: integer
                       maxProperties: 8
                       type: object
+                    minVolumeSize:
+                      maxLength: 12
+                      type: string
                     name:
                       type: string
                     nodeSelector:

@@ -51,6 +51,9 @@ schema:
                   type: integer
                 maxProperties: 8
                 type: object
+              minVolumeSize:
+                maxLength: 12
+                type: string
               name:
                 maxLength: 63
                 type: string

@@ -48,6 +48,9 @@ schema:
                     type: integer
                   maxProperties: 8
                   type: object
+                minVolumeSize:
+                  maxLength: 12
+                  type: string
                 name:
                   type: string
                 nodeSelector:

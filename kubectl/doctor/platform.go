@@ -64,6 +64,7 @@ type runtimeSettings struct {
 
 type class struct {
 	PodAnnotations map[string]string `json:"podAnnotations"`
+	MinVolumeSize  string            `json:"minVolumeSize"`
 }
 
 // withSettings is for a check that judges provider-runtime's settings, and has nothing to say without them.

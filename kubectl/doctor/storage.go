@@ -2,6 +2,7 @@ package doctor
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -45,8 +46,8 @@ func (c cluster) checkStorage(ctx context.Context) finding {
 		return doubtful("the default class %s makes no volumes: each environment waits until you create one", chosen.Name)
 	case chosen.VolumeBindingMode != "WaitForFirstConsumer" && c.hasZones(ctx):
 		return doubtful("the default class %s may put an environment's volumes into different zones: use one with volumeBindingMode: WaitForFirstConsumer", chosen.Name)
-	case strings.HasPrefix(chosen.Parameters["type"], "hyperdisk"):
-		return doubtful("the default class %s makes no volume below 4Gi, and environments ask for 2Gi: set runtime.home.size and each volume's size, or use another class", chosen.Name)
+	case strings.HasPrefix(chosen.Parameters["type"], "hyperdisk") && !c.raisesVolumes(ctx):
+		return doubtful("the default class %s makes no volume below 4Gi, and environments ask for 2Gi: add an entry with minVolumeSize: 4Gi to the settings' classes, and name it in each Tenant's classes.default", chosen.Name)
 	case !chosen.AllowVolumeExpansion:
 		return good("the default class is %s; its volumes cannot grow", chosen.Name)
 	}
@@ -57,4 +58,10 @@ func (c cluster) checkStorage(ctx context.Context) finding {
 func (c cluster) hasZones(ctx context.Context) bool {
 	all, _ := c.nodes(ctx)
 	return len(all.values(corev1.LabelTopologyZone)) > 1
+}
+
+// raisesVolumes is false before Steading is installed.
+func (c cluster) raisesVolumes(ctx context.Context) bool {
+	s, err := caller.Get[runtimeSettings](ctx, c.Caller, settingsOf("runtime"))
+	return err == nil && slices.ContainsFunc(s.Spec.Classes, func(c class) bool { return c.MinVolumeSize != "" })
 }

@@ -2,6 +2,8 @@ package v1alpha1
 
 import (
 	"k8s.io/apimachinery/pkg/api/resource"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
 // A Class says on which nodes and volumes an environment runs, and in which sandbox. It holds for every pod of the environment.
@@ -66,6 +68,11 @@ type ClassSettings struct {
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
 	StorageClassName string `json:"storageClassName,omitempty"`
+
+	// MinVolumeSize is the smallest volume that the storage can make, such as 4Gi for Hyperdisk. A smaller home or entry of spec.volumes
+	// gets this size, which counts in spec.size.storage. An environment keeps the one that it was created with. Default: none.
+	// +optional
+	MinVolumeSize steading.Bytes `json:"minVolumeSize,omitempty"`
 
 	// ExtendedResources that each environment has, as whole numbers: {nvidia.com/gpu: 1}. The runtime gets what components leave. They
 	// count in spec.quota.extendedResources of the Tenant. Default: none.

@@ -14,6 +14,10 @@ type ServicesRequest struct {
 	Services []ServiceRequest `json:"services,omitempty"`
 	// Storage is the sum of the volumes' sizes.
 	Storage resource.Quantity `json:"storage"`
+	// VolumeSizes are the parts of storage, each of which a class may raise.
+	// +optional
+	// +listType=atomic
+	VolumeSizes []steading.Bytes `json:"volumeSizes,omitempty"`
 	// Alone is whether the environment has no runtime.
 	// +optional
 	Alone bool `json:"alone,omitempty"`

@@ -66,6 +66,7 @@ func requestServices(spec steading.EnvironmentSpec, tenant string) *runtimev1.Se
 	r := &runtimev1.ServicesRequest{Alone: spec.ServicesAlone(), Clones: spec.Repository != nil, Problem: strings.Join(problems, "; ")}
 	for _, v := range spec.Volumes {
 		r.Storage.Add(*cmp.Or(v.Size.Quantity(), steading.DefaultVolumeSize.Quantity()))
+		r.VolumeSizes = append(r.VolumeSizes, cmp.Or(v.Size, steading.DefaultVolumeSize))
 	}
 	for _, m := range containers {
 		if m.IsRuntime() {

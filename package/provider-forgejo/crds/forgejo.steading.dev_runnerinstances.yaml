@@ -128,6 +128,13 @@ spec:
                               count in spec.quota.extendedResources of the Tenant. Default: none.
                             maxProperties: 8
                             type: object
+                          minVolumeSize:
+                            description: |-
+                              MinVolumeSize is the smallest volume that the storage can make, such as 4Gi for Hyperdisk. A smaller home or entry of spec.volumes
+                              gets this size, which counts in spec.size.storage. An environment keeps the one that it was created with. Default: none.
+                            maxLength: 12
+                            pattern: ^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$
+                            type: string
                           name:
                             description: Name of the class.
                             type: string

@@ -112,6 +112,13 @@ spec:
                             count in spec.quota.extendedResources of the Tenant. Default: none.
                           maxProperties: 8
                           type: object
+                        minVolumeSize:
+                          description: |-
+                            MinVolumeSize is the smallest volume that the storage can make, such as 4Gi for Hyperdisk. A smaller home or entry of spec.volumes
+                            gets this size, which counts in spec.size.storage. An environment keeps the one that it was created with. Default: none.
+                          maxLength: 12
+                          pattern: ^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$
+                          type: string
                         name:
                           description: Name of the class.
                           type: string
@@ -661,6 +668,18 @@ spec:
                               description: Storage is the sum of the volumes' sizes.
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
+                            volumeSizes:
+                              description: VolumeSizes are the parts of storage, each
+                                of which a class may raise.
+                              items:
+                                description: Bytes is an amount with a unit, such
+                                  as 256Mi or 2Gi. It is text, since the rules that
+                                  bound a quantity cost too much in a list.
+                                maxLength: 12
+                                pattern: ^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$
+                                type: string
+                              type: array
+                              x-kubernetes-list-type: atomic
                           required:
                           - storage
                           type: object

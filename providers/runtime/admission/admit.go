@@ -115,6 +115,9 @@ func (d *decider) needing(a Applicant, want steading.Resources, resource string)
 	if q := amountOf(a.overhead, resource); !q.IsZero() {
 		overhead = fmt.Sprintf(" with the class's overhead of %s a pod", show(q))
 	}
+	if resource == "storage" && a.minVolume != "" {
+		overhead = fmt.Sprintf(" with the class's minimum of %s a volume", a.minVolume)
+	}
 	linked := slices.ContainsFunc(a.stack().Services, func(s v1alpha1.ServiceRequest) bool { return s.Linked })
 	if q := amountOf(v1alpha1.LinkLimits(), resource); linked && !q.IsZero() {
 		overhead += fmt.Sprintf(" (%s a pod is for localhost, or for aliases with _ or a dot)", show(q))

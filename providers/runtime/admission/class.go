@@ -74,9 +74,10 @@ func (s *State) NextClass(a Applicant) (next *v1alpha1.Class, changes bool) {
 	case !a.atRest() && !s.choosesAnother(a):
 		return nil, false
 	case next == nil:
-		return nil, name == "" && a.storageClass() == ""
+		return nil, name == "" && a.storageClass() == "" && minVolumeOf(has) == ""
 	}
 	next.StorageClassName = a.storageClass()
+	next.MinVolumeSize = minVolumeOf(has)
 	if class.Digest(&v1alpha1.GrantedClass{Name: name, ClassSettings: next.ClassSettings}) == class.Digest(has) {
 		return nil, false
 	}
@@ -105,6 +106,10 @@ func (d *decider) allowClass(a Applicant, _ *verdict) *v1alpha1.Refusal {
 			"the environment's volumes cannot move from %s to %s: "+
 				"set spec.class back, or create a new environment from a backup of this one",
 			storageClassIn(a.storageClass()), storageClassIn(storage))
+	}
+	if size := minVolumeOf(a.grantedClass()); changed && wanted == nil && size != "" {
+		return refuse(steading.ReasonClassCannotChange,
+			"the environment needs a class, which keeps its volumes at %s or more: set spec.class back, or to another class", size)
 	}
 	return nil
 }
@@ -188,8 +193,9 @@ func (s *State) ToAsk(a Applicant) []string {
 	return asked
 }
 
-// in returns the applicant with the overhead that a class adds to each of its pods.
+// in returns the applicant with the overhead that a class adds to each of its pods, and with the class's smallest volume.
 func (a Applicant) in(c *v1alpha1.GrantedClass) Applicant {
+	a.minVolume = minVolumeOf(c)
 	if a.overhead = class.Overhead(c); a.overhead.Equal(steading.Resources{}) {
 		return a
 	}

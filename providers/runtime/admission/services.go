@@ -67,7 +67,7 @@ func leastOf(s v1alpha1.ServiceRequest) steading.Resources {
 // besideServices is what the services need beside their own containers: volumes, links, and the class's overhead.
 func (a Applicant) besideServices() steading.Resources {
 	stack := a.stack()
-	all := steading.Resources{Storage: stack.Storage}
+	all := steading.Resources{Storage: a.volumesStorage()}
 	if stack.RuntimeLinked {
 		all = all.Add(v1alpha1.LinkLimits())
 	}

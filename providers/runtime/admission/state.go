@@ -107,6 +107,8 @@ type Applicant struct {
 
 	// overhead is what its class adds to each pod.
 	overhead steading.Resources
+	// minVolume is the size to which its class raises a smaller volume.
+	minVolume steading.Bytes
 }
 
 // A Candidate is a requested component with the result of its chart lookup.

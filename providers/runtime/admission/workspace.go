@@ -55,7 +55,7 @@ func (d *decider) workspace(a Applicant, v *verdict) *v1alpha1.Refusal {
 	if r := d.allowImage(a, v); r != nil {
 		return r
 	}
-	if has := d.homeVolume(a); w.Home != nil && has != nil && w.Home.Cmp(*has) < 0 {
+	if has := d.homeVolume(a); w.Home != nil && has != nil && has.Cmp(a.volumeSize(*w.Home)) > 0 {
 		return refuse(steading.ReasonHomeCannotShrink, "the home has %s, and a volume cannot shrink to %s: set spec.runtime.home.size to %s or more", has, w.Home, has)
 	}
 	return nil
@@ -87,7 +87,7 @@ func (d *decider) leastShare(a Applicant) steading.Resources {
 	case a.asked().Sized:
 		least.CPU, least.Memory = lowerOf(least.CPU, leastDefaultCPU), lowerOf(least.Memory, leastDefaultMemory)
 	}
-	least.Storage = *cmp.Or(a.asked().Home, d.homeVolume(a), &least.Storage)
+	least.Storage = a.volumeSize(*cmp.Or(a.asked().Home, d.homeVolume(a), &least.Storage))
 	return least
 }
 

@@ -19,6 +19,12 @@ func (s stamp) classify(obj *unstructured.Unstructured) error {
 	if s.class == nil {
 		return nil
 	}
+	// Admission counts the minimum for these volumes only.
+	if s.component == "" && (obj.GetName() == names.HomeClaim(s.identity.Tenant) || obj.GetLabels()[names.LabelVolume] != "") {
+		if err := raiseClaim(obj, s.class.MinVolumeSize.Quantity()); err != nil {
+			return err
+		}
+	}
 	claims := mapsAt(obj.Object, "spec", "volumeClaimTemplates")
 	if obj.GetKind() == kindClaim {
 		claims = append(claims, obj.Object)

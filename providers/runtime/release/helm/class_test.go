@@ -7,6 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
@@ -54,6 +55,24 @@ func TestAChartCannotLeaveTheClass(t *testing.T) {
 	} {
 		if err := (stamp{class: gpuClass}).classify(obj); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)
+		}
+	}
+}
+
+func TestAClassRaisesTheHomeAndSmallVolumes(t *testing.T) {
+	s := stamp{identity: v1alpha1.Identity{Tenant: "acme"}, class: &v1alpha1.GrantedClass{ClassSettings: v1alpha1.ClassSettings{MinVolumeSize: "4Gi"}}}
+	const volume = "name: data, labels: {" + names.LabelVolume + ": data}"
+	for _, tc := range []struct{ metadata, size, want string }{
+		{"name: " + names.HomeClaim("acme"), "2Gi", "4Gi"},
+		{volume, "500Mi", "4Gi"},
+		{volume, "5Gi", "5Gi"},
+		{"name: other", "1Gi", "1Gi"},
+	} {
+		objs, err := render.Objects([]byte("apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {" + tc.metadata + "}\nspec: {resources: {requests: {storage: " + tc.size + "}}}"))
+		must(t, err)
+		must(t, s.classify(objs[0]))
+		if got, _, _ := unstructured.NestedString(objs[0].Object, "spec", "resources", "requests", "storage"); got != tc.want {
+			t.Errorf("%+v: got %s", tc, got)
 		}
 	}
 }

@@ -29,14 +29,18 @@ func (c *Client) KeepSizes(byName map[string]*resource.Quantity) { c.sizes = byN
 
 // keepSize raises a volume claim to its current size. Volumes cannot shrink, which a rollback might otherwise attempt.
 func (s stamp) keepSize(obj *unstructured.Unstructured) error {
-	has := s.sizes[obj.GetName()]
-	if has == nil || obj.GetKind() != kindClaim {
+	return raiseClaim(obj, s.sizes[obj.GetName()])
+}
+
+// raiseClaim gives a volume claim a size, unless it asks for more. It ignores other kinds, and a size of nil.
+func raiseClaim(obj *unstructured.Unstructured, to *resource.Quantity) error {
+	if to == nil || obj.GetKind() != kindClaim {
 		return nil
 	}
 	path := []string{"spec", "resources", "requests", "storage"}
 	written, _, _ := unstructured.NestedString(obj.Object, path...)
-	if size, err := resource.ParseQuantity(written); err == nil && size.Cmp(*has) >= 0 {
+	if size, err := resource.ParseQuantity(written); err == nil && size.Cmp(*to) >= 0 {
 		return nil
 	}
-	return unstructured.SetNestedField(obj.Object, has.String(), path...)
+	return unstructured.SetNestedField(obj.Object, to.String(), path...)
 }

@@ -1,0 +1,33 @@
+package admission
+
+import (
+	"cmp"
+
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+func minVolumeOf(c *v1alpha1.GrantedClass) steading.Bytes {
+	return cmp.Or(c, &v1alpha1.GrantedClass{}).MinVolumeSize
+}
+
+// volumeSize returns the size that a volume gets in the applicant's class.
+func (a Applicant) volumeSize(asked resource.Quantity) resource.Quantity {
+	if floor := a.minVolume.Quantity(); floor != nil && floor.Cmp(asked) > 0 {
+		return *floor
+	}
+	return asked
+}
+
+// volumesStorage is what spec.volumes take together. It begins with their sum, since the request of an earlier release has only that.
+func (a Applicant) volumesStorage() resource.Quantity {
+	sum := a.stack().Storage.DeepCopy()
+	for _, size := range a.stack().VolumeSizes {
+		if asked := size.Quantity(); asked != nil {
+			sum.Add(minus(a.volumeSize(*asked), *asked))
+		}
+	}
+	return sum
+}
