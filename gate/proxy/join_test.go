@@ -101,5 +101,5 @@ func TestEachHostAndPathHasItsOwnAccess(t *testing.T) {
 	}
 	joe := []string{site.HeaderToken, w.sign(ticket.Token, func(p *ticket.Pass) { p.User = "joe" })}
 	w.get(web, "/tea/a%2Fb", joe).want(http.StatusTeapot, "")
-	w.get(api, "/", joe).want(http.StatusForbidden, "not an owner")
+	w.get(api, "/", joe).want(http.StatusForbidden, "has no access")
 }

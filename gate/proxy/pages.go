@@ -100,10 +100,10 @@ func needsPlugin(r *version) page.Page {
 	}
 }
 
-func (v *visit) notAnOwner(path string) page.Page {
+func (v *visit) notInvited(path string) page.Page {
 	return page.Page{
-		Status: http.StatusForbidden, Tone: page.Locked, Title: "Only its owners can open this",
-		Text: fmt.Sprintf("You are not an owner of the tenant %s. Ask whoever sent you the link for access.", v.route.Tenant),
+		Status: http.StatusForbidden, Tone: page.Locked, Title: "This address is not open to you",
+		Text: fmt.Sprintf("Your account has no access to this environment of the tenant %s. Ask whoever sent you the link.", v.route.Tenant),
 		Link: v.signInLink("Use another account", url.Values{site.ParamReturn: {path}, site.ParamAgain: {"true"}}),
 	}
 }

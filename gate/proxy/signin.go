@@ -88,7 +88,7 @@ func (v *visit) admit(p *ticket.Pass, path string) bool {
 	if p.Kind == ticket.Session {
 		v.cookies().Set(v.w, sessionCookie, "", 0)
 	}
-	v.show(v.notAnOwner(path))
+	v.show(v.notInvited(path))
 	return false
 }
 

@@ -27,10 +27,10 @@ func TestStrangersReachAndWakeNothing(t *testing.T) {
 	}
 	joe := func(p *ticket.Pass) { p.User, p.Groups = "joe", []string{"others"} }
 	a = w.get(web, enter(w.sign(ticket.Ticket, joe)), browser)
-	if a.want(http.StatusForbidden, "not an owner of the tenant acme"); a.header.Get("Set-Cookie") != "" {
+	if a.want(http.StatusForbidden, "no access to this environment of the tenant acme"); a.header.Get("Set-Cookie") != "" {
 		t.Error("a stranger got a cookie")
 	}
-	w.get(web, "/", []string{site.HeaderToken, w.sign(ticket.Token, joe)}).want(http.StatusForbidden, "not an owner")
+	w.get(web, "/", []string{site.HeaderToken, w.sign(ticket.Token, joe)}).want(http.StatusForbidden, "has no access")
 	w.get("nobody.example.com", "/").want(http.StatusNotFound, "Nothing is at this address")
 	w.set(func(r *route.Route) { r.State, r.Login = route.Asleep, "" })
 	w.get(web, "/", browser).want(http.StatusUnauthorized, "kubectl steading open acme/dev")

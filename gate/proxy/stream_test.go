@@ -61,7 +61,7 @@ func TestAWebSocketOutlivesRoutesButNotItsOwner(t *testing.T) {
 		}
 	}
 	w.set(func(r *route.Route) { r.Owners.Users = nil })
-	w.get(web, "/", cookie).want(http.StatusForbidden, "not an owner")
+	w.get(web, "/", cookie).want(http.StatusForbidden, "has no access")
 	w.eventually("the WebSocket ends", func() bool { return echo() != nil })
 }
 

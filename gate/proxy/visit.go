@@ -107,7 +107,7 @@ func (v *visit) refuse() bool {
 	case v.visitor == nil:
 		v.show(needsToken(v.route, ""))
 	default:
-		v.show(v.notAnOwner(v.r.URL.RequestURI()))
+		v.show(v.notInvited(v.r.URL.RequestURI()))
 	}
 	return true
 }

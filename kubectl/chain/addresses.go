@@ -38,11 +38,11 @@ func AddressOf(e *steading.Environment, service string) string {
 }
 
 // Audience says in a few words who may open an address.
-func Audience(a steading.Address) string {
+func Audience(people steading.People, a steading.Address) string {
 	who := "public"
 	switch a.Access {
 	case steading.AccessOwners:
-		who = "login for owners"
+		who = "login for " + invited(people)
 	case steading.AccessTeam:
 		who = "login for the team"
 	case steading.AccessSignedIn:
@@ -53,6 +53,20 @@ func Audience(a steading.Address) string {
 		who += "; public: " + strings.Join(a.PublicPaths, ", ")
 	}
 	return who
+}
+
+// invited names those who pass a login for owners.
+func invited(people steading.People) string {
+	switch shared := len(people.SharedWith) > 0; {
+	case people.Person != "" && shared:
+		return people.Person + ", those it is shared with, and owners"
+	case people.Person != "":
+		return people.Person + " and owners"
+	case shared:
+		return "owners and those it is shared with"
+	default:
+		return "owners"
+	}
 }
 
 // PublicNote names the addresses and paths that need no login. It is empty if there are none.

@@ -51,7 +51,7 @@ func (c *Chain) environmentFacts(e *steading.Environment) {
 	}
 	c.fact("Host", s.Hostname)
 	for _, a := range Addresses(e) {
-		c.fact("Address", a.URL+" ("+Audience(a)+")")
+		c.fact("Address", a.URL+" ("+Audience(e.Spec.People, a)+")")
 	}
 	var ports []string
 	for _, p := range s.Ports {

@@ -51,7 +51,7 @@ func (o *Create) Run(ctx context.Context) error {
 		terminal.Say(o.Err, "Note: "+notKept)
 	}
 	for _, a := range chain.Addresses(seen) {
-		terminal.Say(o.Err, "Address: "+a.URL+" ("+chain.Audience(a)+")")
+		terminal.Say(o.Err, "Address: "+a.URL+" ("+chain.Audience(seen.Spec.People, a)+")")
 	}
 	if len(chain.Addresses(seen)) == 0 && seen.Status.GetCondition(steading.ConditionExposed).Reason == steading.ReasonExposing {
 		terminal.Say(o.Err, "It is getting an address, which is "+comingAudience(seen)+": kubectl steading status "+caller.NameOf(e))

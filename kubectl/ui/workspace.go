@@ -48,7 +48,7 @@ type service struct {
 func newWorkspace(e *steading.Environment, s chain.Summary) *workspace {
 	w := &workspace{}
 	for _, a := range chain.Addresses(e) {
-		w.Addresses = append(w.Addresses, address{a.URL, chain.Audience(a)})
+		w.Addresses = append(w.Addresses, address{a.URL, chain.Audience(e.Spec.People, a)})
 	}
 	if e.Status.Context == nil || e.Status.Phase == steading.EnvironmentExpired || e.DeletionTimestamp != nil {
 		return w

@@ -244,7 +244,7 @@ const deepLink = "/orders/7?tab=items"
 func (g *gated) stranger(t *testing.T) {
 	g.Open(t, g.preview.Status.URL+deepLink)
 	g.signIn(t, "joe")
-	g.See(t, "h1", "Only its owners can open this")
+	g.See(t, "h1", "This address is not open to you")
 	g.See(t, "footer", "joe@example.com")
 	g.shoot(t, "refused")
 	table := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: names.GateNamespace, Name: "umbrella-pr-42"}}
@@ -378,5 +378,5 @@ func (g *gated) removed(t *testing.T) {
 	harness.Change(t, suite, g.tenant, func(x *steading.Tenant) { x.Spec.Owners[0].Name = "oidc:successors" })
 	harness.Eventually(t, "the token is refused", func(context.Context) error { return g.send(0, g.rush.Status.URL, token).is(http.StatusForbidden) })
 	g.Open(t, g.rush.Status.URL)
-	g.See(t, "h1", "Only its owners can open this")
+	g.See(t, "h1", "This address is not open to you")
 }
