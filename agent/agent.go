@@ -7,8 +7,14 @@ import "github.com/steading-dev/steading/agent/ready"
 // Program is the agent's path in the pod's containers.
 const Program = "/.steading/bin/agent"
 
+// ProgramInItsImage is its path in the containers that run the agent's own image.
+const ProgramInItsImage = "/usr/local/bin/agent"
+
 // InspectCommand prints an [Inspection] as JSON.
 func InspectCommand() []string { return []string{Program, "inspect"} }
+
+// HangUp is the agent's command that ends all connections which the agent serves in a container.
+const HangUp = "hang-up"
 
 // An Inspection is what the agent sees in the runtime's own container.
 type Inspection struct {

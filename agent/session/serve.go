@@ -27,6 +27,11 @@ const (
 	chunk = 256 << 10
 )
 
+// Revoke is the signal that ends the connection, as if the caller had left.
+const Revoke = syscall.SIGUSR1
+
+var errRevoked = errors.New("the platform has ended all connections to this environment, because somebody has lost access to it: connect again")
+
 // Serve runs one command for the client at the other end of standard input and output. It takes the whole process: it handles
 // signals, and waits for every child.
 //
@@ -42,7 +47,9 @@ func serve(ctx context.Context, beat time.Duration, talk conversation) error {
 	stopping, release := signal.NotifyContext(ctx, syscall.SIGTERM)
 	defer release()
 	children := adoptOrphans()
-	caller := listen(os.Stdin, beat)
+	revoked, forget := signal.NotifyContext(context.WithoutCancel(ctx), Revoke)
+	defer forget()
+	caller := listen(revoked, os.Stdin, beat)
 	over := make(chan error, 1)
 	go func() { over <- talk(stopping, caller, children) }()
 	var err error
@@ -51,6 +58,9 @@ func serve(ctx context.Context, beat time.Duration, talk conversation) error {
 	case <-children.overdue(stopping, lastWords):
 	}
 	_ = os.Stdout.Close() // The caller has all, or is gone.
+	if revoked.Err() != nil {
+		err = errRevoked
+	}
 	children.linger(stopping)
 	return err
 }
@@ -62,9 +72,10 @@ type listener struct {
 }
 
 // listen counts ticks instead of time, so that a container that was frozen does not blame the caller.
-func listen(from io.Reader, beat time.Duration) io.Reader {
+func listen(revoked context.Context, from io.Reader, beat time.Duration) io.Reader {
 	l := &listener{from: from}
 	heard, hear := io.Pipe()
+	context.AfterFunc(revoked, func() { hear.CloseWithError(errRevoked) })
 	go func() {
 		_, err := io.CopyBuffer(hear, l, make([]byte, chunk))
 		hear.CloseWithError(err)

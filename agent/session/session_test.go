@@ -256,6 +256,18 @@ func TestASilentCallerIsHungUpOn(t *testing.T) {
 	}
 }
 
+func TestARevokedConnectionIsHungUpOn(t *testing.T) {
+	a := startAgent(t, heartbeat)
+	done := a.begin(t.Context(), script(`trap 'echo hang-up >got' HUP; sh -c 'echo >began; exec sleep 600' & wait`))
+	a.file(t, "began")
+	must(t, a.Process.Signal(Revoke))
+	a.file(t, "got")
+	eventually(t, "the agent exits", a.hasExited)
+	if r := <-done; r.err == nil && r.code == 0 {
+		t.Errorf("got %+v", r)
+	}
+}
+
 // shell starts an interactive bash on a terminal of 80 by 24.
 func (a *agent) shell(ctx context.Context) (keys func(string), out *screen, sizes chan *Size, done <-chan result) {
 	input, typed := io.Pipe()

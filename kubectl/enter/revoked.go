@@ -15,8 +15,12 @@ const recheck = time.Minute
 
 var errRevoked = errors.New("your access has ended")
 
-// whileAllowed runs a stream, and ends it once the caller could no longer open it. Kubernetes checks only when a stream begins.
+// whileAllowed runs a stream, and ends it once the caller could no longer open it. The platform does so when a Tenant or a claim
+// changes. This adds the member who has left a group at the identity provider, which only a new request shows.
 func (v *visit) whileAllowed(ctx context.Context, every time.Duration, stream func(context.Context) error) error {
+	if len(v.env.Spec.Invited()) == 0 {
+		return stream(ctx)
+	}
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)
 	opened := *v // Waking replaces the visit's environment.

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"path"
@@ -12,6 +13,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	authorizationv1 "k8s.io/api/authorization/v1"
@@ -56,6 +58,7 @@ func TestAConnectionEndsWithItsUsersAccess(t *testing.T) {
 			}))
 			defer server.Close()
 			v := &visit{platform: caller.For(&rest.Config{Host: server.URL}, ""), env: &steading.Environment{}}
+			v.env.Spec.Person = "ada"
 			v.env.Status.Context = &steading.PlacedContext{Name: steading.PlatformContext}
 			err := v.whileAllowed(ctx, time.Millisecond, func(ctx context.Context) error {
 				<-ctx.Done()
@@ -66,4 +69,19 @@ func TestAConnectionEndsWithItsUsersAccess(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestAConnectionToTheOwnersEnvironmentCostsNoRequest(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		dial := func(context.Context, string, string) (net.Conn, error) {
+			t.Error("it has sent a request")
+			return nil, net.ErrClosed
+		}
+		v := &visit{platform: caller.For(&rest.Config{Host: "http://127.0.0.1", Dial: dial}, ""), env: &steading.Environment{}}
+		v.env.Status.Context = &steading.PlacedContext{Name: steading.PlatformContext}
+		_ = v.whileAllowed(t.Context(), recheck, func(context.Context) error {
+			time.Sleep(2 * recheck)
+			return nil
+		})
+	})
 }

@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"net/url"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	authorizationv1 "k8s.io/api/authorization/v1"
@@ -35,6 +37,8 @@ type session struct {
 	mu      sync.Mutex
 	bearer  string
 	renewAt time.Time
+	// refused is set once the cluster has refused the token. The platform revokes all tokens when somebody loses access.
+	refused atomic.Bool
 }
 
 // mayExec reports whether the caller's own login opens the environment's pods. An operator's need not.
@@ -84,6 +88,7 @@ func (v *visit) logIn(ctx context.Context) (*session, error) {
 }
 
 func (s *session) use(t token) {
+	s.refused.Store(false)
 	s.bearer, s.renewAt = t.bearer, time.Now().Add(renewal).Round(0) // The wall clock also counts a laptop's sleep.
 }
 
@@ -91,7 +96,7 @@ func (s *session) use(t token) {
 func (s *session) caller(ctx context.Context) (*caller.Caller, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if time.Now().After(s.renewAt) {
+	if s.refused.Load() || time.Now().After(s.renewAt) {
 		t, err := s.visit.renewedToken(ctx, string(s.visit.env.UID))
 		if err != nil {
 			return nil, err
@@ -100,7 +105,21 @@ func (s *session) caller(ctx context.Context) (*caller.Caller, error) {
 	}
 	cfg := rest.CopyConfig(s.server)
 	cfg.BearerToken = s.bearer
+	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper { return notingRefusals{next, &s.refused} })
 	return caller.For(cfg, s.visit.namespace()), nil
+}
+
+type notingRefusals struct {
+	next    http.RoundTripper
+	refused *atomic.Bool
+}
+
+func (n notingRefusals) RoundTrip(r *http.Request) (*http.Response, error) {
+	response, err := n.next.RoundTrip(r)
+	if err == nil && response.StatusCode == http.StatusUnauthorized {
+		n.refused.Store(true)
+	}
+	return response, err
 }
 
 // renewedToken refuses a later environment of the same name, whose token would be sent to the cluster of the first.
@@ -121,6 +140,7 @@ func (s *session) check(ctx context.Context, timeout time.Duration) error {
 	if err != nil {
 		return err
 	}
+	defer s.refused.Store(false)
 	_ = poll(ctx, 15*time.Second, func() (bool, error) { // The last answer says more than a timeout.
 		ctx, cancel := context.WithTimeout(ctx, timeout)
 		defer cancel()

@@ -16,14 +16,12 @@ import (
 	"k8s.io/client-go/tools/remotecommand"
 	"k8s.io/client-go/util/exec"
 
+	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/filesync"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
 )
-
-// agentInItsImage is where the agent's own image has it.
-const agentInItsImage = "/usr/local/bin/agent"
 
 // A Stack is one login to the services of an environment, for a command that does several things there.
 type Stack struct{ namespace }
@@ -72,7 +70,7 @@ func (s *Stack) Sync(ctx context.Context) (io.ReadWriteCloser, error) {
 	go func() {
 		said := &beginning{}
 		query := url.Values{
-			"container": {names.SyncContainer}, "command": {agentInItsImage, filesync.Command}, "stdin": {"true"}, "stdout": {"true"}, "stderr": {"true"},
+			"container": {names.SyncContainer}, "command": {agent.ProgramInItsImage, filesync.Command}, "stdin": {"true"}, "stdout": {"true"}, "stderr": {"true"},
 		}
 		err := p.execInBulk(ctx, query, remotecommand.StreamOptions{Stdin: input, Stdout: output, Stderr: said})
 		if errors.As(err, new(exec.CodeExitError)) && said.text != "" {

@@ -74,7 +74,7 @@ func write(ctx context.Context, w *change.Writer, name string, edit func(*steadi
 		return nil, err
 	}
 	w.Caller.Announce(ctx, w.Err, e)
-	ref := caller.RefOf(e)
+	ref, before := caller.RefOf(e), e.Spec.Invited()
 	err = retry.RetryOnConflict(retry.DefaultBackoff, func() (err error) {
 		if e, err = caller.Get[steading.Environment](ctx, w.Caller, ref); err != nil {
 			return err
@@ -88,5 +88,11 @@ func write(ctx context.Context, w *change.Writer, name string, edit func(*steadi
 		}
 		return w.Caller.Patch(ctx, w.Ref(e), map[string]any{"metadata": map[string]any{"resourceVersion": e.ResourceVersion}, "spec": spec})
 	})
+	lost := func(c steading.Colleague) bool {
+		return c.May == steading.MayWork && !slices.Contains(e.Spec.Invited(), c)
+	}
+	if err == nil && e.Status.Namespace != "" && slices.ContainsFunc(before, lost) {
+		terminal.Say(w.Err, "If a member loses access by this, everybody's ssh, exec and sync connections to it end in half a minute. Connect again then.")
+	}
 	return e, err
 }

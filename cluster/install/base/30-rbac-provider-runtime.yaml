@@ -173,6 +173,11 @@ rules:
   resources: [serviceaccounts/token]
   resourceNames: [steading-visitor]
   verbs: [create]
+# To revoke those tokens when somebody loses access.
+- apiGroups: [""]
+  resources: [serviceaccounts]
+  resourceNames: [steading-visitor]
+  verbs: [delete]
 # The relay: it registers its own API group while a request asks for it, and checks who calls.
 - apiGroups: [apiregistration.k8s.io]
   resources: [apiservices]

@@ -28,6 +28,7 @@
 //	agent note-jobs              notes what people have left running, for the login after a stop
 //	agent session [AUTHOR...]    runs a command for kubectl steading exec
 //	agent sshd [AUTHOR...]       serves SSH on standard input and output, for kubectl steading ssh
+//	agent hang-up                ends every session, sshd and sync, since somebody has lost access
 package main
 
 import (
@@ -38,16 +39,19 @@ import (
 	"os"
 	"slices"
 	"strconv"
+	"syscall"
 
 	// Certificate authorities, where the image has none.
 	_ "golang.org/x/crypto/x509roots/fallback"
 
+	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/activity"
 	"github.com/steading-dev/steading/agent/clone"
 	"github.com/steading-dev/steading/agent/filesync"
 	"github.com/steading-dev/steading/agent/freeze"
 	"github.com/steading-dev/steading/agent/jobs"
 	"github.com/steading-dev/steading/agent/probe"
+	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/agent/session"
 	"github.com/steading-dev/steading/agent/setup"
@@ -75,7 +79,7 @@ func isContainersCommand(args []string) bool {
 }
 
 // usersCommands run as the container's user, also where the container starts as root to look that user up.
-var usersCommands = []string{"session", "sshd", "sample", jobs.Command}
+var usersCommands = []string{"session", "sshd", "sample", jobs.Command, agent.HangUp}
 
 func run(ctx context.Context, args []string) error {
 	self, err := os.Executable()
@@ -135,6 +139,8 @@ func run(ctx context.Context, args []string) error {
 		return filesync.Serve(filesync.Mount, os.Stdin, os.Stdout)
 	case len(args) == 1 && args[0] == service.RestCommand:
 		return rest(ctx)
+	case len(args) == 1 && args[0] == agent.HangUp:
+		return process.SignalAgents(self, map[string]syscall.Signal{"session": session.Revoke, "sshd": session.Revoke, filesync.Command: syscall.SIGTERM})
 	case len(args) > 0 && args[0] == "session":
 		_ = session.ParseAuthor(args[1:]).Introduce() // Git then asks for a name, as it does anywhere.
 		return session.Serve(ctx)

@@ -36,6 +36,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release"
 	"github.com/steading-dev/steading/providers/runtime/render"
 	"github.com/steading-dev/steading/providers/runtime/reporter"
+	"github.com/steading-dev/steading/providers/runtime/revocation"
 	"github.com/steading-dev/steading/providers/runtime/task"
 	"github.com/steading-dev/steading/providers/runtime/update"
 	"github.com/steading-dev/steading/providers/runtime/usage/days"
@@ -106,6 +107,9 @@ func setup(mgr manager.Manager, o kit.Options, r flags) error {
 		return err
 	}
 	if err := access.Setup(mgr, o, clusterSet, r.Relay); err != nil {
+		return err
+	}
+	if err := revocation.Setup(mgr, o, clusterSet); err != nil {
 		return err
 	}
 	if err := task.Setup(mgr, o, clusterSet, release.Puller(mgr.GetAPIReader(), pulled), release.SecretRenderer(renderer)); err != nil {

@@ -1716,6 +1716,18 @@
   names:
   - steading-visitor
   rare:
+  - reason: only the removal of a person needs it
+    tests: test/node
+    verbs:
+    - delete
+  resource: serviceaccounts
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: ""
+  in: all namespaces
+  names:
+  - steading-visitor
+  rare:
   - reason: only a request for a token needs it
     tests: test/shared
     verbs:

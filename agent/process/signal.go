@@ -1,0 +1,23 @@
+//go:build linux
+
+package process
+
+import (
+	"errors"
+	"fmt"
+	"syscall"
+)
+
+// SignalAgents sends a signal to each process of the container that runs the program with one of the commands.
+func SignalAgents(program string, byCommand map[string]syscall.Signal) error {
+	all, err := readTable()
+	for _, p := range all {
+		if len(p.command) < 2 || p.command[0] != program || byCommand[p.command[1]] == 0 {
+			continue
+		}
+		if failure := syscall.Kill(p.pid, byCommand[p.command[1]]); failure != nil && !errors.Is(failure, syscall.ESRCH) {
+			err = errors.Join(err, fmt.Errorf("cannot signal process %d: %w", p.pid, failure))
+		}
+	}
+	return err
+}

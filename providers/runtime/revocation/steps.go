@@ -1,0 +1,106 @@
+package revocation
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/agent"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
+)
+
+// Reasons of events on the claim.
+const (
+	reasonRevoked    event.Reason = "AccessRevoked"
+	reasonIncomplete event.Reason = "RevocationIncomplete"
+)
+
+// clusters takes the steps of a revocation.
+type clusters struct {
+	set    *clusterclient.Set
+	claims *kit.ClaimReporter
+}
+
+// of returns the environment's cluster, if its namespace there is ours.
+func (cs clusters) of(ctx context.Context, p v1alpha1.BoundaryParameters) (*clusterclient.Cluster, error) {
+	c, err := cs.set.Get(ctx, clusterclient.NameOf(p.Identity.Tenant, p.Context))
+	if err != nil {
+		return nil, err
+	}
+	namespace := &corev1.Namespace{}
+	if err := c.Client.Get(ctx, client.ObjectKey{Name: p.Namespace}, namespace); err != nil {
+		return nil, errors.Wrap(err, "cannot read the environment's namespace")
+	}
+	return c, kit.Ours(namespace, p.Identity, "")
+}
+
+// revokeTokens deletes the account that they belong to. The next request for a token creates it again.
+func (cs clusters) revokeTokens(ctx context.Context, p v1alpha1.BoundaryParameters) error {
+	c, err := cs.of(ctx, p)
+	if err != nil {
+		return err
+	}
+	err = c.Client.Delete(ctx, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: names.Visitor}})
+	if kerrors.IsForbidden(err) { // The credential of a Context need not have this right.
+		cs.warn(ctx, p, fmt.Errorf("somebody has lost access, and their token may last ten more minutes; restart the environment after that: %w", err))
+		return nil
+	}
+	return errors.Wrap(client.IgnoreNotFound(err), "cannot revoke the environment's tokens")
+}
+
+// hangUp tries each container once. The agent of an earlier release would refuse each time, and every try cuts the others' connections.
+func (cs clusters) hangUp(ctx context.Context, p v1alpha1.BoundaryParameters) error {
+	c, err := cs.of(ctx, p)
+	if err != nil {
+		return err
+	}
+	pods := &corev1.PodList{}
+	if err := c.Client.List(ctx, pods, client.InNamespace(p.Namespace)); err != nil {
+		return errors.Wrap(err, "cannot list the environment's pods")
+	}
+	var failed error
+	for _, pod := range pods.Items {
+		for container, program := range agentsOf(&pod) {
+			_, err := c.Exec(ctx, pod.Namespace, pod.Name, container, []string{program, agent.HangUp})
+			failed = cmp.Or(failed, err)
+		}
+	}
+	if failed != nil {
+		cs.warn(ctx, p, fmt.Errorf("somebody has lost access, and may still be connected; restart the environment: %w", failed))
+	} else {
+		cs.claims.Event(ctx, kit.EnvironmentClaim(p.Claim), event.Normal(reasonRevoked, "somebody has lost access, so all connections of ssh, exec and sync were ended"))
+	}
+	return nil
+}
+
+func (cs clusters) warn(ctx context.Context, p v1alpha1.BoundaryParameters, err error) {
+	cs.claims.Event(ctx, kit.EnvironmentClaim(p.Claim), event.Warning(reasonIncomplete, err))
+}
+
+// agentsOf returns the agent's path in each running container that has it.
+func agentsOf(pod *corev1.Pod) map[string]string {
+	programs := map[string]string{}
+	for _, c := range pod.Spec.Containers {
+		runs := slices.ContainsFunc(pod.Status.ContainerStatuses, func(s corev1.ContainerStatus) bool { return s.Name == c.Name && s.State.Running != nil })
+		switch {
+		case !runs:
+		case slices.ContainsFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return m.MountPath == path.Dir(agent.Program) }):
+			programs[c.Name] = agent.Program
+		case c.Name == names.SyncContainer:
+			programs[c.Name] = agent.ProgramInItsImage
+		}
+	}
+	return programs
+}
