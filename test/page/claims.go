@@ -46,6 +46,9 @@ func populate(t *testing.T) {
 	night, checkout, reports := harness.Environment("acme", "night"), harness.Environment("globex", "checkout"), harness.Environment("initech", "reports")
 	night.Spec.State, checkout.Spec.Version = steading.StateStopped, "0.0.1-crash"
 	dev, web := harness.Environment("acme", "dev"), harness.Environment("globex", "web")
+	image := suite.Registry.Host() + "/nginx:1"
+	web.Spec.Services = []steading.Service{{Name: "shop", Image: image, Ports: []int32{80}}, {Name: "api", Image: image, Ports: []int32{80}}}
+	web.Spec.Expose.Services = []string{"shop"}
 	for e, person := range map[*steading.Environment]string{dev: "visitor", night: "visitor", web: "visitor", checkout: "ada@example.com"} {
 		metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationUpBy, person)
 	}

@@ -50,9 +50,10 @@ func (v visit) overview(t *testing.T) {
 	v.See(t, "#attention", "cannot read the settings")
 	v.See(t, `[id="card/tenants/initech"] .bars .broken`, "8 of 8")
 	v.See(t, `[id="card/tenants/acme"] dd:has(rect[width="50%"])`, "16 of 32")
-	v.See(t, `[id="own/environments/globex/web"] .addresses`, "mcp.globex-web.apps.example.com")
+	v.See(t, `[id="own/environments/globex/web"] .addresses`, "shop.globex-web.apps.example.com")
+	v.See(t, `[id="own/environments/globex/web"] .services`, "api")
 	v.See(t, `[id="own/environments/acme/dev"] .commands`, "kubectl steading code acme/dev")
-	v.shoot(t, "busy", 940, "light")
+	v.shoot(t, "busy", 654, "light")
 }
 
 func (v visit) keyboard(t *testing.T) {
@@ -76,7 +77,7 @@ func (v visit) keyboard(t *testing.T) {
 	v.See(t, ".node.path", "Release")
 	v.See(t, ".node.culprit", "CrashLoopBackOff")
 	v.See(t, "#events", "Scheduled")
-	v.shoot(t, "broken", 1040, "dark")
+	v.shoot(t, "broken", 992, "dark")
 }
 
 func (v visit) poolsAndContexts(t *testing.T) {
