@@ -631,6 +631,27 @@ spec:
                     required:
                     - name
                     type: object
+                  requester:
+                    description: 'Requester is required of members, who get only the
+                      bundles that are open to them. Default: none, as for an owner.'
+                    properties:
+                      groups:
+                        description: 'Groups of that user. Default: none, and what
+                          is shared with a group stays closed.'
+                        items:
+                          maxLength: 512
+                          type: string
+                        maxItems: 512
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      user:
+                        description: User as kubectl auth whoami prints it. Any other
+                          name is refused.
+                        maxLength: 512
+                        type: string
+                    required:
+                    - user
+                    type: object
                   restoreExternalBuckets:
                     description: |-
                       RestoreExternalBuckets also replaces the objects of stores with the recipe s3 and an endpoint, within their prefixes. Default false:

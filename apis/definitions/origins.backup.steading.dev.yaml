@@ -31,6 +31,18 @@ schema:
                       minLength: 1
                       type: string
                   type: object
+                requester:
+                  properties:
+                    groups:
+                      items:
+                        maxLength: 512
+                        type: string
+                      maxItems: 512
+                      type: array
+                    user:
+                      maxLength: 512
+                      type: string
+                  type: object
                 restoreExternalBuckets:
                   type: boolean
                 skipVersionCheck:

@@ -29,6 +29,18 @@ schema:
         keepFor:
           maxLength: 32
           type: string
+        requester:
+          properties:
+            groups:
+              items:
+                maxLength: 512
+                type: string
+              maxItems: 512
+              type: array
+            user:
+              maxLength: 512
+              type: string
+          type: object
         trigger:
           enum:
           - Request

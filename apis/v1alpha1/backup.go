@@ -34,6 +34,9 @@ type BackupSource struct {
 	// those buckets stay as they are.
 	// +optional
 	RestoreExternalBuckets bool `json:"restoreExternalBuckets,omitempty"`
+	// Requester is required of members, who get only the bundles that are open to them. Default: none, as for an owner.
+	// +optional
+	Requester *Requester `json:"requester,omitempty"`
 }
 
 // TenantBackup says when a tenant's environments are backed up, and how long their bundles are kept.

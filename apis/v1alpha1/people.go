@@ -1,6 +1,8 @@
 package v1alpha1
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -69,6 +71,30 @@ func (p People) LetsWork(user string, groups []string) bool {
 		return named && c.May == MayWork
 	})
 }
+
+// A Requester is the member or viewer who asks for something. An admission policy checks the name, and a provider what it may have.
+type Requester struct {
+	// User as kubectl auth whoami prints it. Any other name is refused.
+	// +kubebuilder:validation:MaxLength=512
+	User string `json:"user"`
+	// Groups of that user. Default: none, and what is shared with a group stays closed.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=512
+	// +kubebuilder:validation:items:MaxLength=512
+	Groups []string `json:"groups,omitempty"`
+}
+
+// CheckWork says why a member may not work in the environment. A nil requester is an owner.
+func (p People) CheckWork(environment string, who *Requester) error {
+	if who == nil || p.LetsWork(who.User, who.Groups) {
+		return nil
+	}
+	return fmt.Errorf("it belongs to %s: ask them to run kubectl steading share %s --work --with %s", p.Whose(), environment, who.User)
+}
+
+// Whose names the person, or else the owners, for messages.
+func (p People) Whose() string { return cmp.Or(p.Person, "the owners") }
 
 // Team returns the members and the viewers.
 func (s *TenantSpec) Team() []Subject { return slices.Concat(s.Members, s.Viewers) }

@@ -5,6 +5,7 @@ import (
 	"os"
 	"regexp"
 	"testing"
+	"time"
 
 	"github.com/steading-dev/steading/apis/names"
 )
@@ -16,6 +17,7 @@ func member(name string, groups ...string) user {
 // references has, for each field of an Environment that names a Secret, a part of a spec that sets it.
 var references = map[string]string{
 	"components/valuesFrom": "components: [{name: db, chart: postgres, version: 1.0.0, valuesFrom: [{kind: Secret, name: %s}]}]",
+	"from/keySecretRef":     "from: {requester: {user: ada}, keySecretRef: {name: %s}}",
 	"repository/secretRef":  "repository: {url: 'https://git.example.com/shop', secretRef: {name: %s}}",
 	"runtime/envFrom":       "runtime: {envFrom: [{kind: Secret, name: %s}]}",
 	"runtime/env/from":      "runtime: {env: [{name: A, value: a}, {name: B, from: {kind: Secret, name: %s, key: k}}]}",
@@ -25,7 +27,7 @@ var references = map[string]string{
 	"services/files/from":   "services: [{name: a, image: a, files: [{path: /a, from: {kind: Secret, name: %s, key: k}}]}]",
 }
 
-// Another test keeps kustomize's list complete. Members cannot set spec.from at all.
+// Another test keeps kustomize's list complete.
 func TestMembersTryEveryReference(t *testing.T) {
 	list, err := os.ReadFile("../kustomize/names.yaml")
 	fields := regexp.MustCompile(`kind: Environment, path: spec/(.*)/name`).FindAllStringSubmatch(string(list), -1)
@@ -33,29 +35,62 @@ func TestMembersTryEveryReference(t *testing.T) {
 		t.Fatalf("no references are listed: %v", err)
 	}
 	for _, f := range fields {
-		if references[f[1]] == "" && f[1] != "from/keySecretRef" {
+		if references[f[1]] == "" {
 			t.Errorf("%s names a Secret: add it to refuse-others-environments, and to references", f[1])
 		}
 	}
 }
 
 func attemptsByMembers() map[string]map[string]attempt {
-	request := func(requester string) string {
-		return "apiVersion: runtime.steading.dev/v1alpha1\nkind: AccessRequest\nmetadata: {name: test, namespace: tenant-acme}\n" +
-			"spec: {environment: adas, type: Relay, requester: " + requester + "}"
-	}
-	ada := member("ada")
 	return map[string]map[string]attempt{
 		"refuse-others-environments": attemptsOnColleagues(),
 		"refuse-others-secrets":      attemptsOnPersonalSecrets(),
-		"refuse-others-requests": {
-			"signed":        {reason: "The provider knows who asks.", as: ada, do: create(request("{user: ada, groups: [acme-developers]}"))},
-			"an owner's":    {reason: "Owners enter everything.", as: owner, do: create(request("null"))},
-			"unsigned":      {reason: "It would pass for an owner's.", as: ada, do: create(request("null")), want: "spec.requester"},
-			"another name":  {reason: "It would get what Ben may have.", as: ada, do: create(request("{user: ben}")), want: "spec.requester"},
-			"another group": {reason: "As above.", as: ada, do: create(request("{user: ada, groups: [pair]}")), want: "spec.requester"},
-		},
+		"refuse-others-requests":     attemptsOnRequests(),
 	}
+}
+
+func attemptsOnRequests() map[string]attempt {
+	object := func(group, kind, name, spec string) string {
+		return fmt.Sprintf("apiVersion: %s.steading.dev/v1alpha1\nkind: %s\nmetadata: {name: %s, namespace: tenant-acme}\nspec: {%s}", group, kind, name, spec)
+	}
+	export := func(name string) string { return object("backup", "TenantExport", name, "requester: {user: ada}") }
+	restore := func(spec string) string { return object("backup", "TenantRestore", "test", spec) }
+	withKey := func(name string) string {
+		return restore("environment: adas, environmentUID: a, from: {requester: {user: ada}, keySecretRef: {name: " + name + "}}")
+	}
+	ada, now := member("ada"), time.Now()
+	all := map[string]attempt{
+		"her key":           {reason: "She has lent it.", as: ada, do: create(withKey("user--ada.key"))},
+		"another key":       {reason: "An owner has lent it.", as: ada, do: create(withKey("backup-key-a")), want: "a Secret of your own"},
+		"all":               {reason: "Most are not hers.", as: ada, do: create(restore("all: {createdBy: '2027-01-01T00:00:00Z'}, from: {requester: {user: ada}}")), want: "restore all"},
+		"a finalizer":       {reason: "Nobody would remove it.", as: ada, do: create(export("a, finalizers: [example.com/a]")), want: "finalizer"},
+		"the plugin's name": {reason: "It takes another if that is taken.", as: ada, do: create(export(names.RequestedExport("adas", now)))},
+	}
+	for of, name := range map[string]string{
+		"a schedule": names.ScheduledExport("dev", now), "a deletion": names.FinalExport("dev", now), "an update": names.UpdateExport("dev", now),
+		"a rollback": names.UpdateRestore("dev", now), "a found bundle": "first.1a2b3c4d",
+	} {
+		all["the name for "+of] = attempt{reason: "The platform needs it.", as: ada, do: create(export(name)), want: "its own backups"}
+	}
+	for kind, manifest := range map[string]string{
+		"access":  object("runtime", "AccessRequest", "test", "environment: adas, type: Relay, requester: %s"),
+		"export":  object("backup", "TenantExport", "test", "environments: [adas], requester: %s"),
+		"restore": restore("environment: adas, environmentUID: a, from: {requester: %s}"),
+		"listing": object("backup", "BundleRequest", "test", "type: List, recipient: age1, from: {environment: adas, requester: %s}"),
+	} {
+		by := func(requester string) string { return fmt.Sprintf(manifest, requester) }
+		all[kind+", signed"] = attempt{reason: "The provider knows who asks.", as: ada, do: create(by("{user: ada, groups: [acme-developers]}"))}
+		all[kind+", an owner's"] = attempt{reason: "Owners get everything.", as: owner, do: create(by("null"))}
+		all[kind+", unsigned"] = attempt{reason: "It would pass for an owner's.", as: ada, do: create(by("null")), want: ".requester must"}
+		all[kind+", another name"] = attempt{reason: "It would get what Ben may have.", as: ada, do: create(by("{user: ben}")), want: ".requester must"}
+		all[kind+", another group"] = attempt{reason: "As above.", as: ada, do: create(by("{user: ada, groups: [pair]}")), want: ".requester must"}
+	}
+	return all
+}
+
+// lastApplied is the patch by which kubectl apply records a manifest.
+func lastApplied(spec string) string {
+	return `metadata: {annotations: {kubectl.kubernetes.io/last-applied-configuration: '{"spec":{` + spec + `}}'}}`
 }
 
 func attemptsOnColleagues() map[string]attempt {
@@ -84,6 +119,14 @@ func attemptsOnColleagues() map[string]attempt {
 		"an owner reference":        {reason: "As above.", as: ben, do: change(adas, "metadata: {ownerReferences: [{apiVersion: v1, kind: Secret, name: a, uid: a}]}"), want: "ownerReferences"},
 		"deleting a shared one":     {reason: "Ada decides.", as: ben, do: remove(adas), want: "ask them to delete it"},
 		"a backup":                  {reason: "It may be a colleague's.", as: ada, do: create(own("from: {environment: dev}")), want: "spec.from"},
+		"a signed backup":           {reason: "The provider decides.", as: ada, do: create(own("from: {environment: dev, requester: {user: ada}}"))},
+		"a backup as Ben":           {reason: "It would get his.", as: ada, do: create(own("from: {environment: dev, requester: {user: ben}}")), want: "spec.from.requester"},
+		"a backup as his group":     {reason: "As above.", as: ada, do: create(own("from: {requester: {user: ada, groups: [pair]}}")), want: "spec.from.requester"},
+		"applied over hers":         {reason: "She would get its Secrets.", as: owner, do: apply(environment("adas", "tenant-acme", runtimeType)), want: "the manifest names nobody"},
+		"applied by a client":       {reason: "As above.", as: user{name: "ci"}, do: change(adas, lastApplied("")), want: "the manifest names nobody"},
+		"applied for her":           {reason: "It is meant for her.", as: owner, do: apply(environment("adas", "tenant-acme", "{type: runtime, person: ada}"))},
+		"applied by herself":        {reason: "As above.", as: ada, do: change(adas, lastApplied(`"person":"ada"`))},
+		"applied over nobody's":     {reason: "As before.", as: owner, do: change(dev, lastApplied(""))},
 		"another backup":            {reason: "As above.", as: ada, do: change(adas, "spec: {from: {environment: placed}}"), want: "spec.from"},
 		"another kind":              {reason: "Only the ConfigMap went along.", as: ada, do: change(adas, "spec: {runtime: {envFrom: [{kind: Secret, name: handed}]}}"), want: "Secret/handed"},
 		"the person's Secret":       {reason: "Only those that it names are shared.", as: ben, do: change(adas, "spec: {runtime: {envFrom: [{kind: Secret, name: user--ada.git}]}}"), want: "not open to you"},
@@ -91,7 +134,7 @@ func attemptsOnColleagues() map[string]attempt {
 	for field, spec := range references {
 		all[field+", hers"] = attempt{reason: "She wrote it.", as: ada, do: create(own(fmt.Sprintf(spec, names.PersonalPrefix("ada")+"git")))}
 		all[field+", the team's"] = attempt{reason: "An owner has opened it.", as: ada, do: create(own(fmt.Sprintf(spec, names.TeamPrefix+"npm")))}
-		all[field+", another"] = attempt{reason: "Her container would show it.", as: ada, do: create(own(fmt.Sprintf(spec, "edge"))), want: "Secret/edge is not open to you"}
+		all[field+", another"] = attempt{reason: "Her container would show it.", as: ada, do: create(own(fmt.Sprintf(spec, "edge"))), want: "/edge is not open to you"}
 	}
 	return all
 }

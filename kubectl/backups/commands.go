@@ -1,4 +1,4 @@
-// Package backups is an owner's side of backups: it makes, lists, restores and downloads them, and prepares clones.
+// Package backups is a user's side of backups: it makes, lists, restores and downloads them, and prepares clones.
 //
 // It writes TenantExports, TenantRestores and BundleRequests in the tenant's namespace, and follows their status. provider-backup
 // does the work, so a backup or a restore goes on when the command is interrupted.

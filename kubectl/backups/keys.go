@@ -15,6 +15,7 @@ import (
 	"golang.org/x/term"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/rand"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -192,7 +193,13 @@ func (k *Key) Lend(ctx context.Context, streams terminal.Streams, c *caller.Call
 	}
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{GenerateName: "backup-key-"}, Data: map[string][]byte{names.IdentityKey: identity}}
 	ref := caller.Ref{Resource: corev1.SchemeGroupVersion.WithResource("secrets"), Namespace: namespace}
-	if err := c.Create(ctx, ref, secret); err != nil {
+	err = c.AsMember(ctx, namespace, func(who *steading.Requester) error {
+		if who != nil { // The API server would cut a long prefix short.
+			secret.Name = names.PersonalPrefix(who.User) + secret.GenerateName + rand.String(5)
+		}
+		return c.Create(ctx, ref, secret)
+	})
+	if err != nil {
 		return Loan{}, fmt.Errorf("cannot hand the key to the platform: %w", err)
 	}
 	ref.Name = secret.Name

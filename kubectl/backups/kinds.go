@@ -79,10 +79,11 @@ type Export struct {
 }
 
 type exportSpec struct {
-	Environments []string        `json:"environments,omitempty"`
-	Trigger      string          `json:"trigger,omitempty"`
-	KeepFor      steading.Period `json:"keepFor,omitempty"`
-	Encryption   *encryption     `json:"encryption,omitempty"`
+	Environments []string            `json:"environments,omitempty"`
+	Trigger      string              `json:"trigger,omitempty"`
+	KeepFor      steading.Period     `json:"keepFor,omitempty"`
+	Encryption   *encryption         `json:"encryption,omitempty"`
+	Requester    *steading.Requester `json:"requester,omitempty"`
 }
 
 type exportStatus struct {
@@ -155,3 +156,10 @@ type requestStatus struct {
 	Message string `json:"message"`
 	Answer  []byte `json:"answer"`
 }
+
+// A signable object can say which member asks for it.
+type signable interface{ sign(who *steading.Requester) }
+
+func (x *Export) sign(who *steading.Requester)        { x.Spec.Requester = who }
+func (r *tenantRestore) sign(who *steading.Requester) { r.Spec.From.Requester = who }
+func (q *bundleRequest) sign(who *steading.Requester) { q.Spec.From.Requester = who }

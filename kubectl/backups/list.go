@@ -104,6 +104,9 @@ func (b Backup) notes() (all []string) {
 	if !b.complete() {
 		return []string{b.Message}
 	}
+	if person := b.person(); person != "" {
+		all = append(all, "belongs to "+person)
+	}
 	if b.NeedsKey {
 		all = append(all, "needs your key")
 	}

@@ -107,8 +107,11 @@ func sayNotes(w io.Writer, p progress) {
 func date(t time.Time) string { return t.Local().Format("2006-01-02 15:04 MST") }
 
 // create tells a platform without the kind from other failures.
-func create(ctx context.Context, c *caller.Caller, ref caller.Ref, object any) error {
-	err := c.Create(ctx, ref, object)
+func create(ctx context.Context, c *caller.Caller, ref caller.Ref, object signable) error {
+	err := c.AsMember(ctx, ref.Namespace, func(who *steading.Requester) error {
+		object.sign(who)
+		return c.Create(ctx, ref, object)
+	})
 	if kerrors.IsNotFound(err) {
 		return fmt.Errorf("this platform has no %s: ask its operator to install or upgrade provider-backup", ref.Resource.Resource)
 	}

@@ -12,6 +12,7 @@ import (
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/util/duration"
+	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -121,7 +122,21 @@ func (b Backup) broken() bool {
 	return slices.ContainsFunc(b.NotIncluded, func(o Omission) bool { return o.Reason == string(steading.ReasonServerBroken) })
 }
 
-func (b Backup) String() string { return moment(b.Export, b.AsOf) }
+// person returns whose environment it was, or "". Several people may have had one of the same name.
+func (b Backup) person() string {
+	var claim struct {
+		Spec steading.People `json:"spec"`
+	}
+	_ = yaml.Unmarshal([]byte(b.status.Claim), &claim) // It is only shown.
+	return claim.Spec.Person
+}
+
+func (b Backup) String() string {
+	if person := b.person(); person != "" {
+		return person + "'s " + moment(b.Export, b.AsOf)
+	}
+	return moment(b.Export, b.AsOf)
+}
 
 func moment(export string, at time.Time) string {
 	return fmt.Sprintf("backup %s of %s (%s ago)", export, date(at), duration.HumanDuration(max(0, time.Since(at))))

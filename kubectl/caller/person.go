@@ -25,15 +25,32 @@ func (c *Caller) Sign(ctx context.Context, e *steading.Environment) {
 	}
 }
 
-// CreateOwn calls create, which sends a new environment. If a member is refused, it names the member as its person and calls create
-// again. An owner's environment thus names nobody, and costs no further request.
-func (c *Caller) CreateOwn(ctx context.Context, e *steading.Environment, create func() error) error {
-	err := create()
-	if !kerrors.IsForbidden(err) || !c.InTeam(ctx, e.Namespace) {
+// AsMember calls send as for an owner, with nil. If a member or viewer is refused, it calls send again with who they are. An owner thus
+// costs no further request.
+func (c *Caller) AsMember(ctx context.Context, namespace string, send func(*steading.Requester) error) error {
+	err := send(nil)
+	if !kerrors.IsForbidden(err) || QuotaIsBusy(err) || !c.InTeam(ctx, namespace) {
 		return err
 	}
-	e.Spec.Person = c.UserName(ctx)
-	return create()
+	who, err := c.User(ctx)
+	if err != nil {
+		return err
+	}
+	return send(&steading.Requester{User: who.Username, Groups: who.Groups})
+}
+
+// CreateOwn calls create, which sends a new environment. A member's names that member, and an owner's nobody.
+func (c *Caller) CreateOwn(ctx context.Context, e *steading.Environment, create func() error) error {
+	return c.AsMember(ctx, e.Namespace, func(who *steading.Requester) error {
+		if who == nil {
+			return create()
+		}
+		e.Spec.Person = who.User
+		if e.Spec.From != nil {
+			e.Spec.From.Requester = who
+		}
+		return create()
+	})
 }
 
 // Colleague returns the user whose environment it is, or "" if it is the caller's or nobody's.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"path"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -80,9 +81,9 @@ func (c *Caller) Create(ctx context.Context, ref Ref, object any) error {
 	return c.do(ctx, http.MethodPost, ref, object, object)
 }
 
-// Replace overwrites an object, whatever it has now.
+// Replace overwrites an object, whatever it has now, and decodes the answer into it.
 func (c *Caller) Replace(ctx context.Context, ref Ref, object any) error {
-	return c.do(ctx, http.MethodPut, ref, object, nil)
+	return c.do(ctx, http.MethodPut, ref, object, object)
 }
 
 // Patch sends a JSON merge patch.
@@ -150,4 +151,9 @@ func (c *Caller) do(ctx context.Context, method string, ref Ref, body, answer an
 		return result.Error() // Unlike err, it has the API server's message.
 	}
 	return json.Unmarshal(raw, answer)
+}
+
+// QuotaIsBusy reports whether requests compete for the namespace's quota, or it does not count them yet after an installation.
+func QuotaIsBusy(err error) bool {
+	return kerrors.IsConflict(err) || kerrors.IsForbidden(err) && strings.Contains(err.Error(), "status unknown for quota")
 }

@@ -6,14 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strings"
 	"time"
 
 	"filippo.io/age"
-	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
 )
 
@@ -34,16 +33,11 @@ type accessRequest struct {
 }
 
 type requestSpec struct {
-	Environment string         `json:"environment"`
-	Type        string         `json:"type"`
-	Recipient   string         `json:"recipient,omitempty"`
-	Ticket      *ticketRequest `json:"ticket,omitempty"`
-	Requester   *requester     `json:"requester,omitempty"`
-}
-
-type requester struct {
-	User   string   `json:"user"`
-	Groups []string `json:"groups,omitempty"`
+	Environment string              `json:"environment"`
+	Type        string              `json:"type"`
+	Recipient   string              `json:"recipient,omitempty"`
+	Ticket      *ticketRequest      `json:"ticket,omitempty"`
+	Requester   *steading.Requester `json:"requester,omitempty"`
 }
 
 type requestStatus struct {
@@ -100,8 +94,11 @@ func (v *visit) request(ctx context.Context, spec requestSpec) (*requestStatus, 
 	ref := caller.Ref{Resource: accessRequests, Namespace: v.env.Namespace}
 	var err error
 	_ = poll(ctx, patience, func() (bool, error) { // The last answer says more than a timeout.
-		err = v.submit(ctx, ref, q)
-		return !quotaIsBusy(err), nil
+		err = v.platform.AsMember(ctx, ref.Namespace, func(who *steading.Requester) error {
+			q.Spec.Requester = who
+			return v.platform.Create(ctx, ref, q)
+		})
+		return !caller.QuotaIsBusy(err), nil
 	})
 	if err != nil {
 		return nil, fmt.Errorf("cannot ask for access to environment %s: %w", v.env.Name, err)
@@ -123,25 +120,6 @@ func (v *visit) request(ctx context.Context, spec requestSpec) (*requestStatus, 
 		return nil, fmt.Errorf("no access to environment %s: %s", v.env.Name, q.Status.Refusal)
 	}
 	return &q.Status, nil
-}
-
-// submit creates the request. A member or viewer is refused until it says who asks.
-func (v *visit) submit(ctx context.Context, ref caller.Ref, q *accessRequest) error {
-	err := v.platform.Create(ctx, ref, q)
-	if !kerrors.IsForbidden(err) || quotaIsBusy(err) || !v.platform.InTeam(ctx, ref.Namespace) {
-		return err
-	}
-	who, err := v.platform.User(ctx)
-	if err != nil {
-		return err
-	}
-	q.Spec.Requester = &requester{User: who.Username, Groups: who.Groups}
-	return v.platform.Create(ctx, ref, q)
-}
-
-// quotaIsBusy reports whether requests compete for the namespace's quota, or it does not count them yet after an installation.
-func quotaIsBusy(err error) bool {
-	return kerrors.IsConflict(err) || kerrors.IsForbidden(err) && strings.Contains(err.Error(), "status unknown for quota")
 }
 
 // poll asks at growing intervals, since most answers take milliseconds. It returns errTimeout after the limit.

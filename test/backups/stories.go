@@ -37,6 +37,7 @@ var LongShared = harness.Stories{
 	testOwnKeysAloneOpenABundle,
 	testKeptVolumesAreFoundAndPurged,
 	testExpiredEnvironmentIsCloned,
+	testBackupsFollowTheirMember,
 }
 
 // LongExclusive are the rare and slow stories that need the platform to themselves.

@@ -107,6 +107,12 @@ func newWorldAlone(t *testing.T, tenant string) world {
 	return newWorld(t, tenant)
 }
 
+// Offer gives a tenant backups until the test ends, for a story of another library that has the platform to itself.
+func Offer(t *testing.T, tenant string) {
+	t.Helper()
+	newWorldAlone(t, tenant)
+}
+
 // until reads an object again and again until it is as wanted.
 func until(t *testing.T, obj client.Object, wanted func() bool) {
 	t.Helper()

@@ -12,17 +12,20 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/test/backups"
 	"github.com/steading-dev/steading/test/harness"
 )
 
 // A person has the plugin and a plain client.
 type person struct {
 	harness.PluginUser
+	config *rest.Config
 	client client.Client
 	name   string
 	groups []string
@@ -34,10 +37,11 @@ func newPerson(t *testing.T, name string, groups ...string) *person {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &person{PluginUser: suite.PluginUser(t, name, groups...), client: clientOf(t, cfg), name: name, groups: groups}
+	return &person{PluginUser: suite.PluginUser(t, name, groups...), config: cfg, client: clientOf(t, cfg), name: name, groups: groups}
 }
 
-// A crew is a tenant with somebody in each role. Ada has the Secret, dev, and far on a Context. Demo is the owners', and open to the team.
+// A crew is a tenant with somebody in each role. Ada has the Secret, dev with the backup first, far on a Context, and a draft that is
+// only planned. Demo is the owners', and open to the team.
 type crew struct {
 	tenant *steading.Tenant
 	// roles are by the table's columns.
@@ -60,6 +64,7 @@ func newCrew(t *testing.T) *crew {
 		"outsider":         newPerson(t, "oscar", "pair"),
 	}}
 	exposeOnLocalhost(t, "")
+	backups.Offer(t, "crew")
 	c.tenant = suite.NewTenant(t, "crew", steading.TenantSpec{
 		Owners:          []steading.Subject{{Kind: "User", Name: "olga"}},
 		Members:         []steading.Subject{{Kind: "Group", Name: "developers"}},
@@ -80,6 +85,10 @@ func newCrew(t *testing.T) *crew {
 	c.dev = create("dev", steading.PlatformContext, steading.AccessOwners, adas)
 	c.demo = create("demo", steading.PlatformContext, steading.AccessTeam, steading.People{})
 	suite.WaitFor(t, create("far", "edge", "", adas), "ready", harness.Ready)
+	draft := harness.Environment("crew", "draft")
+	draft.Spec.State = steading.StatePlanned
+	draft.Spec.People = adas
+	suite.Create(t, draft)
 	c.secret = &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-crew", Name: names.PersonalPrefix(ada.name) + "git"}}
 	if err := ada.client.Create(t.Context(), c.secret.DeepCopy()); err != nil {
 		t.Fatal(err)
@@ -87,6 +96,7 @@ func newCrew(t *testing.T) *crew {
 	for _, e := range []*steading.Environment{c.dev, c.demo} {
 		suite.WaitFor(t, e, "behind the gate", func(e *steading.Environment) bool { return harness.Ready(e) && e.Status.URL != "" })
 	}
+	ada.Want(t, "backup dev --name first", 0, "is complete")
 	app := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	t.Cleanup(app.Close)
 	c.gate = startGate(t, app.Listener.Addr().String())
@@ -107,8 +117,9 @@ func (c *crew) up(t *testing.T) {
 	}
 	write("first")
 	dan.Want(t, "up"+here, 0, dans+" created", "✓ web Running")
+	dan.Want(t, "up --wait=false"+here, 0, dans+" unchanged")
 	write("second")
-	dan.Want(t, "up --wait=false"+here, 0, dans)
+	dan.Want(t, "up --wait=false"+here, 0, dans+" configured", "its Secret has changed")
 	write("third")
 	ada.Want(t, "up"+here, 1, names.PersonalEnvironment("shop", ada.name)+" created", "has 2 of at most 2 environments")
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-crew", Name: names.PersonalPrefix(dan.name) + names.ComposeSecret(dans)}}
@@ -130,12 +141,13 @@ func (c *crew) leave(t *testing.T) {
 	}
 	want(ben, true)
 	ada.Want(t, "share dev --with vic --work", 0, "all Secrets that it names")
-	ada.Want(t, "status dev", 0, "User vic (may work)")
+	ada.Want(t, "status dev", 0, "User vic (may work)", "login for ada@example.com, those it is shared with, and owners")
 	vic.await(t, opens, true)
 	vic.await(t, enters, false)
 	ada.Want(t, "share dev --with pair --end", 1, "not shared with User pair")
-	ada.Want(t, "share dev --with-group pair --end", 0)
+	ada.Want(t, "share dev --with-group pair --end", 0, "connections to it end")
 	want(ben, false)
+	ben.await(t, runs("backups crew/dev --path ."), false)
 
 	want(ada, true)
 	c.roles["owner"].Want(t, "hand-over dev --to dan", 0, "belongs to ada@example.com", "Secrets that it names go along")

@@ -8,17 +8,22 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"filippo.io/age"
 	authorizationv1 "k8s.io/api/authorization/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/discovery"
+	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/test/harness"
 	"github.com/steading-dev/steading/test/harness/try"
 )
 
@@ -30,7 +35,9 @@ const (
 	anyVerb    = "get list watch " + writeVerbs
 )
 
-var denial = regexp.MustCompile(`\(Forbidden\)|is forbidden|it belongs to|you are not a member`)
+var denial = regexp.MustCompile(`\(Forbidden\)|is forbidden|it belongs to|you are not a member|is somebody else's`)
+
+var nothingInside = regexp.MustCompile(`simulates pods|nothing of it is deployed`)
 
 func failureOf(message string) error {
 	if denial.MatchString(message) {
@@ -52,10 +59,10 @@ func claims(more string) trial {
 	}
 }
 
-// runs runs the plugin. A command that has found the simulated pod was let in.
+// runs runs the plugin. A command that has found the simulated pod, or no data in the draft, was let in.
 func runs(line string) trial {
 	return func(t *testing.T, p *person) error {
-		if output, code := p.Try(t, strings.Fields(line)...); code != 0 && !strings.Contains(output, "simulates pods") {
+		if output, code := p.Try(t, strings.Fields(line)...); code != 0 && !nothingInside.MatchString(output) {
 			return failureOf(output)
 		}
 		return nil
@@ -100,7 +107,7 @@ func requests(environment string, access runtimev1.AccessType) trial {
 		}
 		err := p.client.Create(t.Context(), q.DeepCopy(), client.DryRunAll)
 		if kerrors.IsForbidden(err) {
-			q.Spec.Requester = &runtimev1.Requester{User: p.name, Groups: p.groups}
+			q.Spec.Requester = &steading.Requester{User: p.name, Groups: p.groups}
 			err = p.client.Create(t.Context(), q.DeepCopy(), client.DryRunAll)
 		}
 		if err != nil {
@@ -112,6 +119,56 @@ func requests(environment string, access runtimev1.AccessType) trial {
 		}
 		return nil
 	}
+}
+
+func restoresAll(t *testing.T, p *person) error {
+	return asks(try.Create("apiVersion: backup.steading.dev/v1alpha1\nkind: TenantRestore\nmetadata: {name: all, namespace: tenant-crew}\n"+
+		"spec: {all: {createdBy: '2027-01-01T00:00:00Z'}, from: {requester: {user: "+p.name+"}}}"))(t, p)
+}
+
+// downloads fetches the backup of dev.
+func downloads(t *testing.T, p *person) error {
+	key, err := age.GenerateX25519Identity()
+	if err != nil {
+		return err
+	}
+	return runs(fmt.Sprintf("download crew/dev --recipient %s --file %s/dev.tar", key.Recipient(), t.TempDir()))(t, p)
+}
+
+// machineRelay returns a trial for each subresource of provider-engine's relay. Whoever learns that dev is on no machine was let in.
+func machineRelay(subresources ...string) (all []trial) {
+	var registering sync.Once
+	for _, subresource := range subresources {
+		path := names.RelayPath(names.MachineRelay) + "/namespaces/tenant-crew/environments/dev/" + subresource
+		all = append(all, func(t *testing.T, p *person) error {
+			registering.Do(func() { registerMachineRelay(t) })
+			if err := getPath(t.Context(), p.config, path); !kerrors.IsBadRequest(err) {
+				return err
+			}
+			return nil
+		})
+	}
+	return all
+}
+
+// registerMachineRelay answers a request as provider-runtime does for an environment on a machine.
+func registerMachineRelay(t *testing.T) {
+	t.Helper()
+	q := answered(t, suite.Admin, &runtimev1.AccessRequest{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-crew", Name: "machine"},
+		Spec:       runtimev1.AccessRequestSpec{Environment: "dev", Type: runtimev1.AccessRelay},
+	})
+	q.Status = runtimev1.AccessRequestStatus{Relay: names.MachineRelay}
+	if err := suite.Admin.Status().Update(t.Context(), q); err != nil {
+		t.Fatal(err)
+	}
+	harness.Eventually(t, "the relay is served", func(ctx context.Context) error {
+		return getPath(ctx, suite.Plane.Config(), names.RelayPath(names.MachineRelay))
+	})
+}
+
+func getPath(ctx context.Context, cfg *rest.Config, path string) error {
+	return discovery.NewDiscoveryClientForConfigOrDie(cfg).RESTClient().Get().AbsPath(path).Do(ctx).Error()
 }
 
 // opens asks the gate for an environment's address. It keeps each person's first token, as a browser keeps its session.

@@ -49,6 +49,9 @@ type TenantExportSpec struct {
 	// Encryption makes bundles whose data the platform cannot open. Default: as the Tenant's spec.backup says.
 	// +optional
 	Encryption *Encryption `json:"encryption,omitempty"`
+	// Requester is required of members. An environment in which that member may not work is skipped. Default: none, as for an owner.
+	// +optional
+	Requester *steading.Requester `json:"requester,omitempty"`
 }
 
 // AnnotationStartBy on a TenantExport is the time, in RFC 3339, after which it fails instead of pausing an environment.

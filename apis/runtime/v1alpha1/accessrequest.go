@@ -1,6 +1,10 @@
 package v1alpha1
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
 
 // An AccessRequest asks for a way into an environment of its namespace. kubectl steading creates it. The provider answers it once,
 // and deletes it after five minutes.
@@ -41,20 +45,7 @@ type AccessRequestSpec struct {
 	Ticket *TicketRequest `json:"ticket,omitempty"`
 	// Requester is required of members and viewers, who get only what the environment allows them.
 	// +optional
-	Requester *Requester `json:"requester,omitempty"`
-}
-
-// A Requester is the member or viewer who has created an AccessRequest.
-type Requester struct {
-	// User as kubectl auth whoami prints it. Any other name is refused.
-	// +kubebuilder:validation:MaxLength=512
-	User string `json:"user"`
-	// Groups of that user.
-	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=512
-	// +kubebuilder:validation:items:MaxLength=512
-	Groups []string `json:"groups,omitempty"`
+	Requester *steading.Requester `json:"requester,omitempty"`
 }
 
 // A TicketRequest asks for a link that signs a browser in at one host, or for a token that opens all hosts of the environment.

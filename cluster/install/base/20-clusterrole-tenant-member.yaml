@@ -22,3 +22,11 @@ rules:
 - apiGroups: [relay.runtime.steading.dev]
   resources: [contexts/portforward]
   verbs: [create, get]
+# Without create, which opens every environment. The relay then asks the claim.
+- apiGroups: [relay.engine.steading.dev]
+  resources: [environments/exec, environments/log, environments/portforward]
+  verbs: [get]
+# provider-backup gives a requester only what is open to them. No status has data in the clear.
+- apiGroups: [backup.steading.dev]
+  resources: [bundlerequests, tenantexports, tenantrestores]
+  verbs: [create, delete, get, list, watch]

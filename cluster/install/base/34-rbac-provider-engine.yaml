@@ -21,7 +21,7 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]
-# It says on claims what their deletion waits for.
+# It says on claims what their deletion waits for, and its relay reads whose they are.
 - apiGroups: [steading.dev]
   resources: [contexts, environments]
   verbs: [get, list, watch]

@@ -51,7 +51,8 @@ spec:
     expression: >-
       ['person', 'sharedWith', 'expose', 'expireAt', 'expireAfter'].filter(f,
       request.operation == 'UPDATE' && variables.spec[?f] != variables.oldSpec[?f])
-  # KIND/NAME of all that the new and the old spec name. Joining and splitting flattens the lists.
+  # KIND/NAME of all that the new and the old spec name. Joining and splitting flattens the lists. A backup's key has a kind of its own,
+  # so that one which an owner has lent cannot move into a container.
   - name: named
     expression: >-
       [variables.spec, variables.oldSpec].map(s, (
@@ -59,11 +60,24 @@ spec:
       c.?envFrom.orValue([]) + (c.?env.orValue([]) + c.?files.orValue([])).filter(v, has(v.from)).map(v, v.from))
       + s.?components.orValue([]).map(c, c.?valuesFrom.orValue([]))
       ).map(references, references.map(r, r.kind + '/' + r.name).join(' ')).join(' ').split(' ')
-      + (s.?repository.?secretRef.hasValue() ? ['Secret/' + s.repository.secretRef.name] : []))
+      + (s.?repository.?secretRef.hasValue() ? ['Secret/' + s.repository.secretRef.name] : [])
+      + (s.?from.?keySecretRef.hasValue() ? ['Key/' + s.from.keySecretRef.name] : []))
   - name: closed
     expression: >-
       variables.named[0].filter(r, r != '' && !r.split('/')[1].startsWith(variables.personalPrefix)
       && !r.split('/')[1].startsWith('team--') && !(r in variables.named[1]))
+  # The manifests that kubectl apply has recorded in the new and in the old object.
+  - name: applied
+    expression: >-
+      [dyn(object), dyn(oldObject)].map(o,
+      o == null ? '' : string(o.metadata.?annotations[?'kubectl.kubernetes.io/last-applied-configuration'].orValue('')))
+  # The request applies a manifest without spec.person, on the client's or on the server's side.
+  - name: appliesNobodys
+    expression: >-
+      !(variables.applied[0] in ['', variables.applied[1]]) && !variables.applied[0].contains('"person":')
+      || object != null && dyn(object.metadata).?managedFields.orValue([]).exists(m,
+      m.operation == 'Apply' && m.?manager == dyn(request.options).?fieldManager
+      && m.?fieldsV1[?'f:spec'].hasValue() && !('f:person' in m.fieldsV1['f:spec']))
   validations:
   - expression: variables.exempt || request.operation != 'CREATE' || variables.own
     reason: Forbidden
@@ -81,13 +95,23 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'spec.' + variables.changed.join(', spec.') + ' can be changed only by the person whose environment it is, or by an owner: ask them'
-  - expression: variables.exempt || !has(variables.spec.from) || variables.spec.?from == variables.oldSpec.?from
+  # provider-backup gives a requester only the bundles that are open to them.
+  - expression: >-
+      variables.exempt || !has(variables.spec.from) || variables.spec.?from == variables.oldSpec.?from
+      || has(variables.spec.from.requester) && variables.spec.from.requester.user == request.userInfo.username
+      && variables.spec.from.requester.?groups.orValue([]).all(g, g in variables.groups)
     reason: Forbidden
-    message: spec.from reads a backup, which only the tenant's owners may; ask one of them to make the copy and hand it over
+    message: spec.from.requester must have your own user and groups, as kubectl auth whoami prints them
   - expression: variables.exempt || object == null || size(variables.closed) == 0
     reason: Forbidden
     messageExpression: >-
       variables.closed[0] + ' is not open to you: name one that begins with "' + variables.personalPrefix + '" or "team--"'
+  # This holds for owners too. A member who has taken the name first would otherwise get the Secrets that the manifest names.
+  - expression: variables.person == '' || !variables.appliesNobodys || request.operation == 'CREATE' && variables.exempt
+    reason: Forbidden
+    messageExpression: >-
+      'environment ' + object.metadata.name + ' belongs to ' + string(variables.person)
+      + ', and the manifest names nobody: choose another name, or set spec.person in the manifest if it is meant for them'
   # The garbage collector would delete the environment for somebody who may not.
   - expression: >-
       variables.exempt || variables.own || request.operation != 'UPDATE'

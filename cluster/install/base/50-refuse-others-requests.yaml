@@ -1,4 +1,5 @@
-# Has members and viewers sign their AccessRequests. provider-runtime then gives them only what the environment allows them.
+# Has members and viewers sign their requests for access, backups and restores. The providers then give them only what the environment
+# or the bundle allows them.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -15,6 +16,10 @@ spec:
     - apiGroups: [runtime.steading.dev]
       apiVersions: ["*"]
       resources: [accessrequests]
+      operations: [CREATE, DELETE]
+    - apiGroups: [backup.steading.dev]
+      apiVersions: ["*"]
+      resources: [bundlerequests, tenantexports, tenantrestores]
       operations: [CREATE, DELETE]
   variables:
   - name: owner
@@ -33,12 +38,43 @@ spec:
     expression: "has(request.userInfo.groups) ? request.userInfo.groups : []"
   - name: spec
     expression: "dyn(object != null ? object : oldObject).spec"
+  - name: signed
+    expression: "has(variables.spec.from) ? variables.spec.from : variables.spec"
+  - name: own
+    expression: has(variables.signed.requester) && variables.signed.requester.user == request.userInfo.username
+  - name: memberCreates
+    expression: "!variables.exempt && request.operation == 'CREATE'"
+  # As names.PersonalPrefix.
+  - name: personalPrefix
+    expression: >-
+      'user--' + request.userInfo.username.split('').map(c, c.matches('[a-z0-9]') ? c : '-%x'.format([c])).join('') + '.'
   validations:
-  - expression: >-
-      variables.exempt || has(variables.spec.requester) && variables.spec.requester.user == request.userInfo.username
-      && variables.spec.requester.?groups.orValue([]).all(g, g in variables.groups)
+  - expression: variables.exempt || request.operation != 'DELETE' || variables.own
     reason: Forbidden
-    message: spec.requester must have your own user and groups, as kubectl auth whoami prints them; kubectl steading sets it since v0.4.0
+    message: a member deletes only what they have asked for themselves; ask an owner
+  - expression: "!variables.memberCreates || variables.own && variables.signed.requester.?groups.orValue([]).all(g, g in variables.groups)"
+    reason: Forbidden
+    messageExpression: >-
+      (has(variables.spec.from) ? 'spec.from' : 'spec')
+      + '.requester must have your own user and groups, as kubectl auth whoami prints them; kubectl steading sets it since v0.4.0'
+  - expression: "!variables.memberCreates || !has(variables.spec.all)"
+    reason: Forbidden
+    message: only the tenant's owners restore all environments; name one of yours
+  - expression: >-
+      !variables.memberCreates || !has(variables.signed.keySecretRef) || variables.signed.keySecretRef.name.startsWith(variables.personalPrefix)
+    reason: Forbidden
+    messageExpression: >-
+      'spec.from.keySecretRef has to name a Secret of your own, which begins with "' + variables.personalPrefix + '"'
+  # The names of scheduled, final and found backups, and of updates. One that is taken would keep a colleague's
+  # backup from being made or found.
+  - expression: >-
+      !variables.memberCreates
+      || !object.metadata.name.matches('[.]|-[0-9]{8}-[0-9]{4}$|-(final|update|back)-[0-9]{8}-[0-9]{6}$')
+    reason: Forbidden
+    message: the platform names its own backups like this; choose a name without a dot, and without a date and time at its end
+  - expression: "!variables.memberCreates || !has(object.metadata.finalizers)"
+    reason: Forbidden
+    message: a finalizer would keep the owners from deleting this; remove metadata.finalizers
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -104,6 +104,28 @@ spec:
                 - message: write one number up to 9999 and one of s, m, h, d, such
                     as 90m or 14d; for no limit, leave the field out
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+              requester:
+                description: 'Requester is required of members. An environment in
+                  which that member may not work is skipped. Default: none, as for
+                  an owner.'
+                properties:
+                  groups:
+                    description: 'Groups of that user. Default: none, and what is
+                      shared with a group stays closed.'
+                    items:
+                      maxLength: 512
+                      type: string
+                    maxItems: 512
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  user:
+                    description: User as kubectl auth whoami prints it. Any other
+                      name is refused.
+                    maxLength: 512
+                    type: string
+                required:
+                - user
+                type: object
               trigger:
                 default: Request
                 description: Trigger is Request. The platform alone writes Schedule,

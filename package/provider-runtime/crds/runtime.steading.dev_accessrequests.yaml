@@ -69,7 +69,8 @@ spec:
                   only what the environment allows them.
                 properties:
                   groups:
-                    description: Groups of that user.
+                    description: 'Groups of that user. Default: none, and what is
+                      shared with a group stays closed.'
                     items:
                       maxLength: 512
                       type: string

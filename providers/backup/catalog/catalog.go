@@ -55,6 +55,8 @@ type Catalog struct {
 	// Encryption has the keys that an owner has chosen for new bundles, and Key names the one that an owner has lent. Both may be nil.
 	Encryption *v1alpha1.Encryption
 	Key        *steading.LocalSecretReference
+	// Target is set if bundles are looked for by nothing but the name of the environment that they are restored into.
+	Target *steading.Environment
 
 	client   client.Reader
 	catalogs *Catalogs

@@ -42,7 +42,8 @@ func (c *Catalog) Bundle(ctx context.Context, id string) (*bundle.Bundle, error)
 	return c.unlock(ctx, b)
 }
 
-// Find opens the newest of the tenant's bundles that match. If that one is refused, no older one takes its place.
+// Find opens the newest of the tenant's bundles that match and are open to the requester. If that one is refused, no older one takes
+// its place.
 func (c *Catalog) Find(ctx context.Context, from steading.BackupSource) (*bundle.Bundle, error) {
 	from.Tenant = cmp.Or(from.Tenant, c.Tenant.Tenant)
 	ids, err := c.matching(ctx, from)
@@ -55,8 +56,11 @@ func (c *Catalog) Find(ctx context.Context, from steading.BackupSource) (*bundle
 	if !own {
 		missing = fmt.Errorf("%w, or no operator has allowed it with the Tenant's annotation %s", ErrNoBundle, names.AnnotationAdoptFrom)
 	}
+	var closed error
 	for _, id := range ids {
-		switch b, err := c.Bundle(ctx, id); {
+		switch b, err := c.bundleFor(ctx, from.Requester, id); {
+		case errors.Is(err, ErrAnotherPerson):
+			closed = cmp.Or(closed, err)
 		case bundle.ReasonOf(err) == bundle.AnotherTenant:
 			if own {
 				missing = err
@@ -65,7 +69,7 @@ func (c *Catalog) Find(ctx context.Context, from steading.BackupSource) (*bundle
 			return b, err
 		}
 	}
-	return nil, missing
+	return nil, cmp.Or(closed, missing)
 }
 
 // matching returns the bundle that a TenantExport names, or else those in the bucket, the newest first.

@@ -81,7 +81,7 @@ func (c *Catalog) Locate(ctx context.Context, from steading.BackupSource, s v1al
 	ids, err := c.matching(ctx, from)
 	searched := 0
 	for _, id := range ids[min(slices.Index(ids, newest.ID)+1, len(ids)):] {
-		b, err := c.Bundle(ctx, id)
+		b, err := c.bundleFor(ctx, from.Requester, id)
 		if err == nil && b.Annotations[SafetyAnnotation] != "" {
 			continue
 		}
@@ -89,7 +89,7 @@ func (c *Catalog) Locate(ctx context.Context, from steading.BackupSource, s v1al
 			found, err = locate(ctx, b, s, depth)
 		}
 		switch reason := bundle.ReasonOf(err); {
-		case reason == bundle.AnotherTenant || reason == bundle.WrongKey:
+		case reason == bundle.AnotherTenant || reason == bundle.WrongKey || errors.Is(err, ErrAnotherPerson):
 		case !errors.Is(err, ErrNoPath):
 			return found, err
 		case searched+2 == maxSearched:

@@ -11,20 +11,19 @@ import (
 	"sync"
 	"time"
 
-	authorizationv1 "k8s.io/api/authorization/v1"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apiserver/pkg/authentication/authenticator"
 	"k8s.io/apiserver/pkg/authentication/request/headerrequest"
+	"k8s.io/apiserver/pkg/authentication/user"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // trustAge is how long the API server's settings are cached.
 const trustAge = time.Minute
 
-// A guard admits a request only if the API server proxied it and RBAC allows it for the user.
+// A guard admits a request only if the API server proxied it and the user may have it.
 type guard struct {
 	client client.Client
 	reader client.Reader // uncached
@@ -34,30 +33,16 @@ type guard struct {
 	readAt time.Time
 }
 
-func (g *guard) check(r *http.Request, asked *authorizationv1.ResourceAttributes) error {
+func (g *guard) authenticate(r *http.Request) (user.Info, error) {
 	a, err := g.authenticator(r.Context())
 	if err != nil {
-		return err
+		return nil, err
 	}
 	caller, ok, err := a.AuthenticateRequest(r)
 	if err != nil || !ok {
-		return kerrors.NewUnauthorized("the relay answers only through the API server")
+		return nil, kerrors.NewUnauthorized("the relay answers only through the API server")
 	}
-	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
-		ResourceAttributes: asked, User: caller.User.GetName(), UID: caller.User.GetUID(), Groups: caller.User.GetGroups(),
-		Extra: map[string]authorizationv1.ExtraValue{},
-	}}
-	for key, values := range caller.User.GetExtra() {
-		review.Spec.Extra[key] = values
-	}
-	if err := g.client.Create(r.Context(), review); err != nil {
-		return fmt.Errorf("cannot check the caller's rights: %w", err)
-	}
-	if !review.Status.Allowed {
-		return kerrors.NewForbidden(schema.GroupResource{Group: asked.Group, Resource: asked.Resource}, asked.Name,
-			fmt.Errorf("user %q cannot %s its subresource %s", caller.User.GetName(), asked.Verb, asked.Subresource))
-	}
-	return nil
+	return caller.User, nil
 }
 
 // authenticator reads the settings on demand, so that an unused relay costs no watch.

@@ -11,7 +11,6 @@ import (
 	"sync"
 	"time"
 
-	authorizationv1 "k8s.io/api/authorization/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -22,7 +21,7 @@ import (
 const (
 	// maxStreams limits one tenant's concurrent streams on one replica.
 	maxStreams = 64
-	// maxDuration limits how long a stream outlives its user's permission.
+	// maxDuration limits how long a stream outlives its user's login.
 	maxDuration = 12 * time.Hour
 )
 
@@ -61,10 +60,14 @@ func (h *handler) discover(w http.ResponseWriter, _ *http.Request) {
 
 func (h *handler) serve(w http.ResponseWriter, r *http.Request, subresource string) error {
 	namespace, name, s := r.PathValue("namespace"), r.PathValue("name"), h.Subresources[subresource]
-	err := h.guard.check(r, &authorizationv1.ResourceAttributes{
-		Verb: s.Verb, Group: h.Group, Version: names.RelayVersion, Resource: h.Resource, Subresource: subresource, Namespace: namespace, Name: name,
-	})
+	who, err := h.guard.authenticate(r)
 	if err != nil {
+		return err
+	}
+	asked := attributes{
+		Verb: s.Verb, Group: h.Group, Version: names.RelayVersion, Resource: h.Resource, Subresource: subresource, Namespace: namespace, Name: name,
+	}
+	if err := h.guard.authorize(r.Context(), who, asked); err != nil {
 		return err
 	}
 	tenant, ok := names.TenantOf(namespace)
@@ -77,6 +80,10 @@ func (h *handler) serve(w http.ResponseWriter, r *http.Request, subresource stri
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), maxDuration)
 	defer cancel()
+	go func() {
+		defer cancel()
+		h.guard.awaitRefusal(ctx, who, asked)
+	}()
 	return s.Serve(w, r.WithContext(ctx), tenant, name)
 }
 

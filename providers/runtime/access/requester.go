@@ -1,9 +1,7 @@
 package access
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -30,13 +28,8 @@ func (r *reconciler) checkRequester(ctx context.Context, p *v1alpha1.Placement, 
 		return err
 	case !gating.Subjects(tenant.Members).Include(who.User, who.Groups):
 		return fmt.Errorf("you are not a member of tenant %s: ask the operator to add you to its spec.members", id.Tenant)
-	case !people.LetsWork(who.User, who.Groups):
-		return fmt.Errorf("it belongs to %s: ask them to run kubectl steading share %s --work --with %s",
-			cmp.Or(people.Person, "the owners"), id.Environment, who.User)
-	case p.Status.AtProvider.Grant.OnMachine():
-		return errors.New("it is on a machine, which only the tenant's owners can enter: use an environment on a cluster")
 	default:
-		return nil
+		return people.CheckWork(id.Environment, who)
 	}
 }
 

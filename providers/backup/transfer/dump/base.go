@@ -19,6 +19,10 @@ func chooseBases(ctx context.Context, r *run.Run, e *v1alpha1.EnvironmentExport)
 	if err != nil || last.EnvironmentUID != string(e.UID) || !slices.Equal(last.Recipients, r.Catalog.Recipients()) {
 		return
 	}
+	// A download includes the base, with files that were deleted before the environment was shared or handed over.
+	if !slices.Equal(catalog.PeopleOf(last.Manifest).Invited(), r.Claim.Spec.Invited()) {
+		return
+	}
 	for _, a := range last.Artifacts {
 		full := last.FullCopy(a)
 		i := slices.IndexFunc(e.Stores, func(s v1alpha1.StoreProgress) bool { return s.StoreReference == catalog.StoreOf(a) })

@@ -26,6 +26,8 @@ const (
 	NoPath          xpv2.ConditionReason = "NoPath"
 	// SharedBucket keeps a copy from working on the objects of its source.
 	SharedBucket xpv2.ConditionReason = "SharedBucket"
+	// AnotherPerson refuses a member an environment or a bundle.
+	AnotherPerson xpv2.ConditionReason = "AnotherPerson"
 )
 
 type attemptError struct {
@@ -53,6 +55,8 @@ func Reason(err error) xpv2.ConditionReason {
 		return xpv2.ConditionReason(bundle.BundleNotFound)
 	case errors.Is(err, catalog.ErrNoKey):
 		return xpv2.ConditionReason(bundle.WrongKey)
+	case errors.Is(err, catalog.ErrAnotherPerson):
+		return AnotherPerson
 	case errors.Is(err, catalog.ErrNoPath):
 		return NoPath
 	case errors.Is(err, bucket.ErrUploadLost):

@@ -23,6 +23,8 @@ type Source struct {
 	Wanted []bundle.Artifact
 	// Differences are those of versions that did not lead to a refusal.
 	Differences []v1alpha1.Difference
+
+	requester *steading.Requester
 }
 
 // A Selector returns the artifacts of a bundle that a restore asks for, or says why there is none.
@@ -53,12 +55,12 @@ func Find(ctx context.Context, r *run.Run, from steading.BackupSource, selector 
 	if err != nil || b == nil {
 		return nil, err
 	}
-	return &Source{Bundle: b, Wanted: wanted, Differences: differences}, nil
+	return &Source{Bundle: b, Wanted: wanted, Differences: differences, requester: from.Requester}, nil
 }
 
 // Accept creates the missing Secrets that the claim names, and then writes the bundle and its stores into the status.
 func Accept(ctx context.Context, r *run.Run, from *Source) error {
-	if err := secrets.CreateNamed(ctx, r, from.Bundle); err != nil {
+	if err := secrets.CreateNamed(ctx, r, from.Bundle, from.requester); err != nil {
 		return err
 	}
 	noteLimits(r, from.Manifest)

@@ -96,7 +96,7 @@ func observe(ctx context.Context, r *run.Run, owner *v1alpha1.TenantRestore) err
 	if err := r.ReadEnvironment(ctx, cmp.Or(owner.Spec.EnvironmentUID, "none")); err != nil {
 		return err
 	}
-	if err := r.WithoutData(); err != nil && status.Attempts == 0 {
+	if err := cmp.Or(r.ClosedTo(owner.Spec.From.Requester), r.WithoutData()); err != nil && status.Attempts == 0 {
 		return err
 	}
 	// A restore that somebody has given up on must not begin days later. Without a config, the default limit holds.
@@ -108,6 +108,9 @@ func observe(ctx context.Context, r *run.Run, owner *v1alpha1.TenantRestore) err
 		return err
 	}
 	r.Catalog.Key = owner.Spec.From.KeySecretRef
+	if owner.Spec.From.Environment == "" {
+		r.Catalog.Target = r.Claim
+	}
 	if status.Task == "" {
 		return nil
 	}

@@ -120,6 +120,14 @@ func (r *Run) ReadEnvironment(ctx context.Context, uid types.UID) error {
 	return client.IgnoreNotFound(r.Client.Get(ctx, r.Key(), r.Runtime))
 }
 
+// ClosedTo says why a member may neither copy nor replace the environment's data. A nil requester is an owner.
+func (r *Run) ClosedTo(who *steading.Requester) error {
+	if err := r.Claim.Spec.CheckWork(r.Claim.Name, who); err != nil {
+		return failure.New(failure.AnotherPerson, "%v", err)
+	}
+	return nil
+}
+
 // WithoutData says why the environment has no data to copy or to replace.
 func (r *Run) WithoutData() error {
 	switch {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -103,8 +104,9 @@ func saveNamed(ctx context.Context, r *run.Run, m *bundle.Manifest) error {
 	return put(ctx, r, m, ofClaim, plain)
 }
 
-// CreateNamed creates what the claim names and the bundle has. What exists stays as it is.
-func CreateNamed(ctx context.Context, r *run.Run, b *bundle.Bundle) error {
+// CreateNamed creates what the claim names and the bundle has. What exists stays as it is. For a member it creates only personal
+// ones, so that what an owner has deleted stays deleted.
+func CreateNamed(ctx context.Context, r *run.Run, b *bundle.Bundle, who *steading.Requester) error {
 	plain, err := read(ctx, b, ofClaim)
 	if err != nil || plain == nil {
 		return err
@@ -114,6 +116,9 @@ func CreateNamed(ctx context.Context, r *run.Run, b *bundle.Bundle) error {
 		return failure.New(xpv2.ConditionReason(bundle.BundleInvalid), "%s is no list of Secrets", bundle.Path(catalog.SecretsKind, "", ofClaim))
 	}
 	return forNamed(ctx, r, func(obj *saved) error {
+		if who != nil && !strings.HasPrefix(obj.GetName(), names.PersonalPrefix(who.User)) {
+			return nil
+		}
 		for _, item := range list.Items {
 			if sameAs(obj)(&item) {
 				copyContent(obj, &item)

@@ -1,0 +1,118 @@
+package transfer
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/catalog"
+	"github.com/steading-dev/steading/test/faults/lossy"
+)
+
+var (
+	ada  = &steading.Requester{User: "ada"}
+	ben  = &steading.Requester{User: "ben", Groups: []string{"pair"}}
+	dan  = &steading.Requester{User: "dan"}
+	pair = steading.Colleague{Kind: "Group", Name: "pair", May: steading.MayWork}
+)
+
+func (w *world) giveTo(person string, sharedWith ...steading.Colleague) {
+	w.Helper()
+	w.api.Clock.Step(time.Hour)
+	change(w, w.claim, func(e *steading.Environment) { e.Spec.People = steading.People{Person: person, SharedWith: sharedWith} })
+}
+
+// takeName replaces the claim with a new one of the same name.
+func (w *world) takeName(person string, sharedWith ...steading.Colleague) {
+	w.Helper()
+	w.must(w.api.Delete(w.Context(), w.claim))
+	w.claim.ObjectMeta = inTenant("dev")
+	w.must(w.api.Create(w.Context(), w.claim))
+	w.giveTo(person, sharedWith...)
+}
+
+// wantFound expects the export that a member gets, or with "" a refusal.
+func (w *world) wantFound(who *steading.Requester, export, want string) {
+	w.Helper()
+	c, err := w.provider.Catalogs.Open(w.Context(), "acme")
+	w.must(err)
+	b, err := c.Find(w.Context(), steading.BackupSource{Environment: "dev", Export: export, Requester: who})
+	switch {
+	case err == nil && b.Export != want:
+		w.Errorf("%v gets %s, want %q", who, b.Export, want)
+	case err != nil && (want != "" || !errors.Is(err, catalog.ErrAnotherPerson)):
+		w.Errorf("%v gets %v, want %q", who, err, want)
+	}
+}
+
+func (w *world) restoreAs(who *steading.Requester, name string) v1alpha1.Progress {
+	w.Helper()
+	restore := w.newRestore(name, "first")
+	change(w, restore, func(r *v1alpha1.TenantRestore) { r.Spec.From.Requester = who })
+	w.finish(restore, &restore.Status.Phase)
+	return restore.Status.Progress
+}
+
+func TestABundleFollowsItsPerson(t *testing.T) {
+	w := newWorld(t, &lossy.Line{})
+	w.export("nobodys")
+	w.giveTo("ada", pair, steading.Colleague{Kind: "User", Name: "dan", May: steading.MayOpen})
+	if base := w.export("adas").Stores[0].Base; base != "" {
+		t.Errorf("her bundle includes files of %s", base)
+	}
+	w.wantFound(nil, "nobodys", "nobodys")
+	w.wantFound(ada, "nobodys", "")
+	w.wantFound(ada, "", "adas")
+	w.wantFound(ben, "", "adas")
+	w.wantFound(dan, "", "")
+
+	w.giveTo("ada")
+	w.wantFound(ben, "", "")
+
+	w.takeName("dan", pair)
+	w.wantFound(dan, "", "")
+	w.wantFound(ben, "", "")
+	w.export("dans")
+	w.wantFound(dan, "", "dans")
+	w.wantFound(ada, "", "adas")
+}
+
+func TestAMemberPausesNoColleaguesEnvironment(t *testing.T) {
+	w := newWorld(t, &lossy.Line{})
+	w.giveTo("dan")
+	w.export("first")
+	w.giveTo("ada")
+	before := w.runtime.pauses
+	export := w.newExport("second")
+	change(w, export, func(x *v1alpha1.TenantExport) { x.Spec.Requester = dan })
+	w.finish(export, &export.Status.Phase)
+	w.want(export.Status.Environments[0].Progress, v1alpha1.Skipped, "AnotherPerson: it belongs to ada")
+	w.want(w.restoreAs(dan, "undo"), v1alpha1.Failed, "AnotherPerson: it belongs to ada", "no data was changed")
+	if w.runtime.pauses != before {
+		t.Error("it was paused")
+	}
+}
+
+func TestANameThatIsTakenAgainGetsNoData(t *testing.T) {
+	w := newWorld(t, &lossy.Line{})
+	w.giveTo("ada")
+	w.export("first")
+	w.takeName("dan")
+	w.runtime.write("two")
+	w.want(w.restoreAs(dan, "his"), v1alpha1.Failed, "AnotherPerson", "belonged to ada")
+	w.want(w.restoreAs(nil, "an-owners"), v1alpha1.Failed, "AnotherPerson", "this one belongs to dan")
+	w.wantData("two")
+
+	w.takeName("ada")
+	w.must(w.api.Delete(t.Context(), w.values))
+	w.want(w.restoreAs(ada, "hers"), v1alpha1.Complete)
+	w.wantData("one")
+	if err := w.api.Get(t.Context(), client.ObjectKeyFromObject(w.values), w.values); !kerrors.IsNotFound(err) {
+		t.Errorf("a member has brought the owners' Secret back: %v", err)
+	}
+}

@@ -1,0 +1,121 @@
+package relay
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	authorizationv1 "k8s.io/api/authorization/v1"
+	"k8s.io/apiserver/pkg/authentication/authenticator"
+	"k8s.io/apiserver/pkg/authentication/user"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// A standing is what the API server says about Ada, and about the environment that she asks for.
+type standing struct {
+	verbs, person string
+	down          bool
+}
+
+// A reviewer is an API server that answers with a standing.
+type reviewer struct {
+	client.Client
+	now     atomic.Pointer[standing]
+	reviews int
+}
+
+func reviewerOf(first standing) *reviewer {
+	s := &reviewer{}
+	s.now.Store(&first)
+	return s
+}
+
+func (s *reviewer) Create(_ context.Context, obj client.Object, _ ...client.CreateOption) error {
+	review, ok := obj.(*authorizationv1.SubjectAccessReview)
+	if !ok || s.now.Load().down {
+		return errors.New("no answer")
+	}
+	s.reviews++
+	review.Status.Allowed = slices.Contains(strings.Fields(s.now.Load().verbs), review.Spec.ResourceAttributes.Verb)
+	return nil
+}
+
+func (s *reviewer) Get(_ context.Context, _ client.ObjectKey, obj client.Object, _ ...client.GetOption) error {
+	if e, ok := obj.(*steading.Environment); ok {
+		e.Spec.Person = s.now.Load().person
+	}
+	return nil
+}
+
+// stream asks for a subresource that needs the verb, and returns the status.
+func (s *reviewer) stream(t *testing.T, verb string, during func(context.Context)) int {
+	t.Helper()
+	ada := authenticator.RequestFunc(func(*http.Request) (*authenticator.Response, bool, error) {
+		return &authenticator.Response{User: &user.DefaultInfo{Name: "ada"}}, true, nil
+	})
+	serve := func(_ http.ResponseWriter, r *http.Request, _, _ string) error {
+		during(r.Context())
+		return nil
+	}
+	api := API{Group: group, Resource: environments, Subresources: map[string]Subresource{"in": {Verb: verb, Serve: serve}}}
+	answer := httptest.NewRecorder()
+	r := httptest.NewRequestWithContext(t.Context(), http.MethodGet, names.RelayPath(group)+"/namespaces/tenant-acme/environments/dev/in", nil)
+	api.handler(&guard{client: s, reader: s, cached: ada, readAt: time.Now()}).ServeHTTP(answer, r)
+	return answer.Code
+}
+
+const ofOwner, ofMember = "get create", "get use patch"
+
+func TestWhoGetsAStream(t *testing.T) {
+	for name, tc := range map[string]struct {
+		verbs, person string
+		log, exec     bool
+	}{
+		"an owner":               {verbs: ofOwner, person: "ben", log: true, exec: true},
+		"its person":             {verbs: ofMember, person: "ada", log: true, exec: true},
+		"another member":         {verbs: ofMember, person: "ben"},
+		"a viewer who reads all": {verbs: "get use", person: "ada"},
+		"a reader":               {verbs: "get", person: "ada", log: true},
+	} {
+		for verb, want := range map[string]bool{"get": tc.log, "create": tc.exec} {
+			s, served := reviewerOf(standing{verbs: tc.verbs, person: tc.person}), false
+			code := s.stream(t, verb, func(context.Context) { served = true })
+			if served != want || !want && code != http.StatusForbidden || tc.verbs == ofOwner && s.reviews != 1 {
+				t.Errorf("%s, %s: status %d after %d reviews, want it served: %t", name, verb, code, s.reviews, want)
+			}
+		}
+	}
+}
+
+func TestAStreamEndsWithItsUsersAccess(t *testing.T) {
+	for name, tc := range map[string]struct {
+		later standing
+		lasts time.Duration
+	}{
+		"no change":   {standing{verbs: ofMember, person: "ada"}, maxDuration},
+		"no answer":   {standing{down: true}, maxDuration},
+		"removed":     {standing{person: "ada"}, reviewEvery},
+		"handed over": {standing{verbs: ofMember, person: "ben"}, reviewEvery},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			s, began := reviewerOf(standing{verbs: ofMember, person: "ada"}), time.Now()
+			s.stream(t, "create", func(ctx context.Context) {
+				s.now.Store(&tc.later)
+				<-ctx.Done()
+			})
+			if lasted := time.Since(began); lasted != tc.lasts {
+				t.Errorf("%s: it lasted %s, want %s", name, lasted, tc.lasts)
+			}
+		})
+	}
+}
