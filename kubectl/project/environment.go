@@ -22,6 +22,8 @@ type Target struct {
 	Name string
 	// Force takes the environment even if git, another project or a colleague has made it.
 	Force bool
+	// IsMember tells members from owners, for a command that can do so without a further request. Default: an access review.
+	IsMember func(context.Context, *steading.Environment) bool
 }
 
 // Empty returns the environment without a spec and a UID. It does not look whether the environment exists.
@@ -95,11 +97,18 @@ func (t Target) ForSecrets(ctx context.Context, c *caller.Caller, notes io.Write
 // environment with the project's name is that member's.
 func (t Target) find(ctx context.Context, c *caller.Caller, empty *steading.Environment) (*steading.Environment, error) {
 	e, err := caller.Get[steading.Environment](ctx, c, caller.RefOf(empty))
-	if t.Name != "" || err != nil && !kerrors.IsNotFound(err) || isOwn(ctx, c, e) || !c.InTeam(ctx, empty.Namespace) {
+	if t.Name != "" || err != nil && !kerrors.IsNotFound(err) || isOwn(ctx, c, e) || !t.isMember(ctx, c, empty) {
 		return e, err
 	}
 	empty.Name = names.PersonalEnvironment(t.Project, c.UserName(ctx))
 	return caller.Get[steading.Environment](ctx, c, caller.RefOf(empty))
+}
+
+func (t Target) isMember(ctx context.Context, c *caller.Caller, e *steading.Environment) bool {
+	if t.IsMember != nil {
+		return t.IsMember(ctx, e)
+	}
+	return c.InTeam(ctx, e.Namespace)
 }
 
 func isOwn(ctx context.Context, c *caller.Caller, e *steading.Environment) bool {

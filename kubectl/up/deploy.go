@@ -26,9 +26,9 @@ import (
 
 // deploy writes the Secrets and then the claim, and waits.
 func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steading.Environment, stack *compose.Stack) error {
-	secrets := composeSecrets{caller: o.Caller, of: stored}
+	secrets := composeSecrets{role: o.role, of: stored}
 	if o.DryRun != change.DryRunClient {
-		secrets = secretsOf(ctx, o.Caller, stored)
+		secrets = secretsOf(ctx, o.role, stored)
 	}
 	if o.SecretOnly {
 		return o.writeOnlySecrets(ctx, secrets, stack)
@@ -63,14 +63,14 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 	if o.DryRun == change.DryRunServer {
 		return o.showPlan(ctx, e)
 	}
-	if err := secrets.add(ctx, stack); err != nil {
+	replaced, err := secrets.add(ctx, stack)
+	if err != nil {
 		return err
 	}
 	began := time.Now()
-	if err := o.writeAndSend(ctx, stored, e); err != nil || !o.Wait {
+	if err := o.writeAndSend(ctx, stored, e, replaced); err != nil || !o.Wait {
 		return err
 	}
-	var err error
 	if e, err = o.awaitServices(ctx, stored, e, start, began); err != nil {
 		return err
 	}
@@ -128,7 +128,7 @@ func (o *Options) writeOnlySecrets(ctx context.Context, secrets composeSecrets, 
 		terminal.Say(o.Err, "The claim needs no Secret")
 		return nil
 	}
-	if err := secrets.add(ctx, stack); err != nil {
+	if _, err := secrets.add(ctx, stack); err != nil {
 		return err
 	}
 	_, err := fmt.Fprintf(o.Out, "secret/%s configured\n", secrets.prefix+names.ComposeSecret(secrets.of.Name))

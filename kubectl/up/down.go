@@ -44,7 +44,7 @@ func (o *Down) Run(ctx context.Context) error {
 	if err != nil || !o.Volumes || o.IsDryRun() {
 		return err
 	}
-	return secretsOf(ctx, o.Caller, e).remove(ctx)
+	return secretsOf(ctx, &role{caller: o.Caller}, e).remove(ctx)
 }
 
 // target reads the project's files only if the environment is not named.

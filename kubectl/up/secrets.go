@@ -20,17 +20,17 @@ import (
 
 // composeSecrets are those that up writes for an environment. It does not own them: its copies and previews refer to them too.
 type composeSecrets struct {
-	caller *caller.Caller
-	of     *steading.Environment
+	*role
+	of *steading.Environment
 	// prefix is set for a member, whose Secrets are personal.
 	prefix string
 }
 
 // secretsOf returns those that the caller writes for an environment.
-func secretsOf(ctx context.Context, c *caller.Caller, e *steading.Environment) composeSecrets {
-	s := composeSecrets{caller: c, of: e}
-	if (e.UID == "" || len(e.Spec.Invited()) > 0) && c.InTeam(ctx, e.Namespace) {
-		s.prefix = names.PersonalPrefix(c.UserName(ctx))
+func secretsOf(ctx context.Context, r *role, e *steading.Environment) composeSecrets {
+	s := composeSecrets{role: r, of: e}
+	if (e.UID == "" || len(e.Spec.Invited()) > 0) && r.isMember(ctx, e) {
+		s.prefix = names.PersonalPrefix(r.caller.UserName(ctx))
 	}
 	return s
 }
@@ -48,13 +48,11 @@ func (s composeSecrets) fit(ctx context.Context, stack *compose.Stack, dryRun bo
 	return err
 }
 
-func (s composeSecrets) ref(name string) caller.Ref {
-	return caller.Ref{Resource: corev1.SchemeGroupVersion.WithResource("secrets"), Namespace: s.of.Namespace, Name: name}
-}
+func (s composeSecrets) ref(name string) caller.Ref { return secretRef(s.of, name) }
 
 // read returns nil for a Secret that does not exist.
 func (s composeSecrets) read(ctx context.Context, name string) (data map[string][]byte, _ error) {
-	secret, err := caller.Get[corev1.Secret](ctx, s.caller, s.ref(name))
+	secret, err := s.getSecret(ctx, s.ref(name))
 	if err == nil {
 		data = map[string][]byte{}
 		maps.Copy(data, secret.Data)
@@ -64,18 +62,19 @@ func (s composeSecrets) read(ctx context.Context, name string) (data map[string]
 	return data, nil
 }
 
-// add writes a stack's data. The services' Secret keeps its other keys, which what runs may still need.
-func (s composeSecrets) add(ctx context.Context, stack *compose.Stack) error {
+// add writes a stack's data. The services' Secret keeps its other keys, which what runs may still need. It reports whether it has
+// replaced a member's values, which the claim does not show.
+func (s composeSecrets) add(ctx context.Context, stack *compose.Stack) (replaced bool, _ error) {
 	if s.prefix != "" {
-		return errors.Join(
-			s.replace(ctx, s.prefix+names.ComposeSecret(s.of.Name), stack.Secret),
-			s.replace(ctx, s.prefix+names.ComposeRuntimeSecret(s.of.Name), stack.RuntimeSecret))
+		ofServices, err := s.replace(ctx, s.prefix+names.ComposeSecret(s.of.Name), stack.Secret)
+		ofRuntime, failure := s.replace(ctx, s.prefix+names.ComposeRuntimeSecret(s.of.Name), stack.RuntimeSecret)
+		return ofServices || ofRuntime, errors.Join(err, failure)
 	}
 	err := s.write(ctx, names.ComposeSecret(s.of.Name), stack.Secret, false)
 	if kerrors.IsInvalid(err) && s.prune(ctx) == nil { // Failed changes have filled it.
 		err = s.write(ctx, names.ComposeSecret(s.of.Name), stack.Secret, false)
 	}
-	return errors.Join(err, s.write(ctx, names.ComposeRuntimeSecret(s.of.Name), stack.RuntimeSecret, true))
+	return false, errors.Join(err, s.write(ctx, names.ComposeRuntimeSecret(s.of.Name), stack.RuntimeSecret, true))
 }
 
 func (s composeSecrets) write(ctx context.Context, name string, data map[string][]byte, only bool) error {
@@ -110,20 +109,24 @@ func (s composeSecrets) write(ctx context.Context, name string, data map[string]
 	return nil
 }
 
-// replace writes a whole Secret without reading it.
-func (s composeSecrets) replace(ctx context.Context, name string, data map[string][]byte) error {
+// replace writes a whole Secret without reading it. A dry run answers with the stored version, which only a change moves on.
+func (s composeSecrets) replace(ctx context.Context, name string, data map[string][]byte) (changed bool, _ error) {
 	if len(data) == 0 {
-		return nil
+		return false, nil
 	}
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{names.LabelComposeOf: s.of.Name}}, Data: data}
-	err := s.caller.Replace(ctx, s.ref(name), secret)
+	before, dryRun := secret.DeepCopy(), s.ref(name)
+	dryRun.DryRun = true
+	err := s.caller.Replace(ctx, dryRun, before)
 	if kerrors.IsNotFound(err) {
 		err = s.caller.Create(ctx, s.ref(name), secret)
+	} else if err == nil {
+		err = s.caller.Replace(ctx, s.ref(name), secret)
 	}
 	if err != nil {
-		return fmt.Errorf("cannot write the Secret %s: %w", name, err)
+		return false, fmt.Errorf("cannot write the Secret %s: %w", name, err)
 	}
-	return nil
+	return secret.ResourceVersion != before.ResourceVersion, nil
 }
 
 // prune removes the keys that no claim of the tenant refers to.

@@ -74,7 +74,7 @@ func (f *projectFolder) deliver(ctx context.Context, c *connection, again []stri
 }
 
 // writeAndSend writes the claim, and sends the files before or after that.
-func (o *Options) writeAndSend(ctx context.Context, stored, e *steading.Environment) error {
+func (o *Options) writeAndSend(ctx context.Context, stored, e *steading.Environment, secretReplaced bool) error {
 	sent, err := o.sendFirst(ctx, stored, e)
 	if err != nil {
 		return err
@@ -84,6 +84,10 @@ func (o *Options) writeAndSend(ctx context.Context, stored, e *steading.Environm
 		return err
 	}
 	o.written = e
+	if secretReplaced && verb == "unchanged" {
+		verb = "configured"
+		terminal.Say(o.Err, "A value in its Secret has changed. The services that use it restart in a moment, which up does not wait for.")
+	}
 	if stored.Status.Power == steading.PowerRunning {
 		power.SayFollowers(o.Err, e, changedContainers(stored, e))
 	}

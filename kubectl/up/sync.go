@@ -50,6 +50,7 @@ func (o *Sync) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	o.Caller.Announce(ctx, o.Err, e)
 	c := &connection{Writer: o.Writer, env: e}
 	defer c.close()
 	if err := c.start(ctx); err != nil {

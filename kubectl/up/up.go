@@ -42,6 +42,8 @@ type Options struct {
 	// SendIgnored says whether what git ignores is sent. Default: as the environment remembers, or after a question.
 	SendIgnored *bool
 
+	// role is set with the target.
+	role *role
 	// largest bounds the amounts of a size that the settings leave open. It is nil if it is not known.
 	largest *steading.Resources
 	// folder is nil unless files are sent, and connection until it is needed.
@@ -125,7 +127,8 @@ func (o *Options) run(ctx context.Context, p *project.Project) error {
 
 // target returns the environment as it is stored, or an empty one without a UID.
 func (o *Options) target(ctx context.Context, p *project.Project) (*steading.Environment, error) {
-	target := project.Target{Project: p.Name, Name: o.Name, Force: o.Force}
+	o.role = &role{caller: o.Caller}
+	target := project.Target{Project: p.Name, Name: o.Name, Force: o.Force, IsMember: o.role.isMember}
 	switch {
 	case o.DryRun == change.DryRunClient, o.SecretOnly && (o.IsDryRun() || o.Format != ""):
 		return target.Empty(ctx, o.Caller)

@@ -1,0 +1,50 @@
+package up
+
+import (
+	"context"
+
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// A role tells members from owners by reading the stack's Secret, which only owners may. An owner's up needs that Secret anyway, and gets
+// the same answer later, so it costs no further request.
+type role struct {
+	caller *caller.Caller
+	// member is nil until it is known.
+	member *bool
+	// ahead is the answer that nobody has used yet.
+	ahead *secretAnswer
+}
+
+type secretAnswer struct {
+	ref    caller.Ref
+	secret *corev1.Secret
+	err    error
+}
+
+func (r *role) isMember(ctx context.Context, e *steading.Environment) bool {
+	if r.member == nil {
+		ref := secretRef(e, names.ComposeSecret(e.Name))
+		secret, err := r.getSecret(ctx, ref)
+		r.ahead = &secretAnswer{ref, secret, err}
+		r.member = new(err != nil && !kerrors.IsNotFound(err) && r.caller.InTeam(ctx, e.Namespace))
+	}
+	return *r.member
+}
+
+func (r *role) getSecret(ctx context.Context, ref caller.Ref) (*corev1.Secret, error) {
+	if a := r.ahead; a != nil && a.ref == ref {
+		r.ahead = nil
+		return a.secret, a.err
+	}
+	return caller.Get[corev1.Secret](ctx, r.caller, ref)
+}
+
+func secretRef(e *steading.Environment, name string) caller.Ref {
+	return caller.Ref{Resource: corev1.SchemeGroupVersion.WithResource("secrets"), Namespace: e.Namespace, Name: name}
+}
