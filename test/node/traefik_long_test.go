@@ -31,17 +31,20 @@ func TestAddresses(t *testing.T) {
 		c.Gate = nil
 		c.PlatformCluster = &runtimev1.PlatformCluster{Exposure: &runtimev1.Exposure{Zone: "localhost", Ingress: traefik.ByIngress}}
 	})
-	a := newAddress(t, func(*steading.Environment) {})
+	a := newAddress(t, withAPI)
 	a.Visitor, a.url = traefik.Visitor, fmt.Sprintf("http://web.link-shop.localhost:%d", traefik.ByIngress.Port)
 	for _, step := range []struct {
 		name string
 		run  func(*testing.T)
 	}{
 		{"public, by Ingress", a.public},
+		{"a route, by Ingress", a.routed},
 		{"a login is closed until there is a gate", a.gateComes},
+		{"a public path", a.publicPath},
 		{"by Gateway", func(t *testing.T) { a.byGateway(t, traefik.ByGateway) }},
 		{"closed while the gate is down", a.gateDown},
 		{"a removed owner is out, and public again", a.publicAgain},
+		{"a route, by Gateway", a.routed},
 		{"503 during a restore", a.restore},
 	} {
 		if !t.Run(step.name, step.run) {
@@ -54,6 +57,32 @@ func TestAddresses(t *testing.T) {
 	suite.Delete(t, a.e)
 	suite.WantGone(t, a.e)
 	harness.WantNothingOwned(t, suite.Plane.Config(), uid)
+}
+
+// withAPI adds a second server at /api, which answers with the address in its variable.
+func withAPI(e *steading.Environment) {
+	r := e.Spec.Runtime
+	r.Command[2] = "mkdir -p ~/second/api && echo $STEADING_URL >~/second/api/url && httpd -p 8081 -h ~/second\n" + r.Command[2]
+	r.Ports = append(r.Ports, steading.Port{Name: "api", Port: 8081})
+	e.Spec.Expose.Services = []string{"web"}
+	e.Spec.Expose.Routes = []steading.Route{{Host: "web", Path: "/api", Service: "api"}}
+}
+
+func (a *address) routed(t *testing.T) {
+	if got := a.Want(t, a.url+"/api/url", nil, http.StatusOK); got.Body != a.url+"\n" {
+		t.Errorf("the second server takes its address for %q, want %s", got.Body, a.url)
+	}
+}
+
+func (a *address) publicPath(t *testing.T) {
+	a.Want(t, a.url+"/api/url", nil, http.StatusUnauthorized)
+	harness.Change(t, &suite, a.e, func(e *steading.Environment) { e.Spec.Expose.Routes[0].Access = steading.AccessPublic })
+	a.routed(t)
+	for _, closed := range []string{"/", "/apis", "/API/url", "/api/../notes", "/api/%2e%2e/notes", "/api/..;/notes"} {
+		a.Want(t, a.url+closed, nil, http.StatusUnauthorized)
+	}
+	harness.Change(t, &suite, a.e, func(e *steading.Environment) { e.Spec.Expose.Routes[0].Access = "" })
+	a.Want(t, a.url+"/api/url", nil, http.StatusUnauthorized)
 }
 
 func settings(t *testing.T, edit func(*runtimev1.ProviderConfigSpec)) {
