@@ -47,6 +47,9 @@ var recipes = map[Tool]recipe{
 	Gitea:           {}, // Prebuilt only.
 	GiteaRunner:     {module: "gitea-runner", command: "gitea.com/gitea/runner"},
 	Traefik:         {}, // Prebuilt only.
+	CertManager:     {module: "edge", command: modulePath + "/local/tools/edge/cert-manager"},
+	ExternalDNS:     {module: "edge", command: modulePath + "/local/tools/edge/external-dns"},
+	Pebble:          {module: "edge", command: "github.com/letsencrypt/pebble/v2/cmd/pebble"},
 	Kubelet:         {module: "node", command: "k8s.io/kubernetes/cmd/kubelet", ldflags: kubernetesLDFlags},
 	KubeProxy:       {module: "node", command: "k8s.io/kubernetes/cmd/kube-proxy", ldflags: kubernetesLDFlags},
 	Pause:           {module: "addons", command: modulePath + "/local/tools/addons/pause"},

@@ -28,6 +28,11 @@ const (
 	GiteaRunner Tool = "gitea-runner"
 	// Traefik is an ingress controller, for Ingresses and for the Gateway API. Only tests run it.
 	Traefik Tool = "traefik"
+	// CertManager and ExternalDNS run the controllers of those projects, and Pebble is Let's Encrypt's small ACME server. Only a long
+	// test runs them.
+	CertManager Tool = "cert-manager"
+	ExternalDNS Tool = "external-dns"
+	Pebble      Tool = "pebble"
 	// S3 is the Versity gateway, an S3 server that keeps its objects in a folder.
 	S3 Tool = "s3"
 	// OpenFGA is an authorization server, for the test of its backup recipe.

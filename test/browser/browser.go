@@ -24,6 +24,8 @@ const (
 	within = 8 * time.Minute
 	// ForeignHost is a name that the browser resolves to 127.0.0.1, as after DNS rebinding.
 	ForeignHost = "foreign.test"
+	// Zone has names that it resolves to 127.0.0.1 too. Unlike those in localhost, they are not trusted without https.
+	Zone = "environments.test"
 )
 
 // Browser is one tab. Its methods end the test that they are given when they fail.
@@ -33,8 +35,8 @@ type Browser struct {
 	ports   map[string]bool
 }
 
-// Start installs Chromium if need be, and runs it until the test ends. It needs root.
-func Start(t *testing.T) *Browser {
+// Start installs Chromium if need be, and runs it until the test ends. It trusts the authorities, which are PEM. It needs root.
+func Start(t *testing.T, authorities ...[]byte) *Browser {
 	t.Helper()
 	if os.Geteuid() != 0 && os.Getenv("CI") != "true" {
 		t.Skip("this test needs root")
@@ -45,7 +47,9 @@ func Start(t *testing.T) *Browser {
 	n, err := newNetwork(t.Context())
 	t.Cleanup(func() { close(n) })
 	check(t, err)
-	b := &Browser{connection: launch(t, n), ports: map[string]bool{}, forward: func(port string) error { return n.forward(t.Context(), port) }}
+	home := t.TempDir()
+	trust(t, home, authorities)
+	b := &Browser{connection: launch(t, n, home), ports: map[string]bool{}, forward: func(port string) error { return n.forward(t.Context(), port) }}
 	var tab struct {
 		Target  string `json:"targetId"`
 		Session string `json:"sessionId"`
@@ -59,20 +63,19 @@ func Start(t *testing.T) *Browser {
 	return b
 }
 
-func launch(t *testing.T, n network) connection {
+func launch(t *testing.T, n network, home string) connection {
 	t.Helper()
 	requests, to, err := os.Pipe()
 	check(t, err)
 	from, answers, err := os.Pipe()
 	check(t, err)
-	home := t.TempDir()
 	//nolint:gosec // The only variable is the test's folder.
 	cmd := exec.CommandContext(t.Context(), chromium, "--headless", "--remote-debugging-pipe", "--user-data-dir="+home,
 		"--no-sandbox", // Chromium does not start as root without it.
 		"--disable-gpu", "--disable-dev-shm-usage", "--disable-lcd-text", "--font-render-hinting=none", "--hide-scrollbars",
 		"--no-first-run", "--disable-extensions", "--disable-background-networking", "--disable-component-update", "--disable-sync",
 		"--disable-quic", "--no-proxy-server",
-		"--host-resolver-rules=MAP "+ForeignHost+" 127.0.0.1, MAP *.localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+		"--host-resolver-rules=MAP "+ForeignHost+" 127.0.0.1, MAP *."+Zone+" 127.0.0.1, MAP *.localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
 		"about:blank")
 	var log bytes.Buffer
 	cmd.Env = []string{"PATH=/usr/bin:/bin", "HOME=" + home, "DBUS_SESSION_BUS_ADDRESS=disabled:", "DBUS_SYSTEM_BUS_ADDRESS=disabled:"}

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/edgeoperators"
 )
 
-// Traefik is a real ingress controller of a plane with a real node. It runs on this machine, and serves plain HTTP.
+// Traefik is a real ingress controller of a plane with a real node. It runs on this machine, and serves plain HTTP by default.
 type Traefik struct {
 	Visitor
 	// ByIngress and ByGateway are the two ways to expose environments through it.
@@ -28,8 +28,8 @@ var traefikObjects = []string{
 const traefikGateway = `{apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: traefik, namespace: default},
   spec: {gatewayClassName: traefik, listeners: [{name: web, protocol: HTTP, port: %d, allowedRoutes: {namespaces: {from: All}}}]}}`
 
-// StartTraefik runs Traefik until the test ends. The Gateway API stays installed.
-func (s *Suite) StartTraefik(t *testing.T) *Traefik {
+// StartTraefik runs Traefik until the test ends, with further flags if given. The Gateway API stays installed.
+func (s *Suite) StartTraefik(t *testing.T, flags ...string) *Traefik {
 	t.Helper()
 	must := func(err error) {
 		t.Helper()
@@ -53,10 +53,10 @@ func (s *Suite) StartTraefik(t *testing.T) *Traefik {
 	address := "127.0.0.1:" + strconv.Itoa(port)
 	must(supervisor.Start(t.Context(), local.Component{
 		Name: "traefik", Path: tools.Path(local.Traefik), Env: []string{"KUBECONFIG=" + s.Plane.Kubeconfig()},
-		Args: []string{
+		Args: append([]string{
 			"--entrypoints.web.address=" + address, "--providers.kubernetesingress", "--providers.kubernetesgateway",
 			"--providers.providersthrottleduration=100ms", "--global.checknewversion=false", "--global.sendanonymoususage=false",
-		},
+		}, flags...),
 	}))
 	to := steading.ContextIngress{Addresses: []string{"127.0.0.1"}, WildcardRecord: true, Port: int32(port)} //nolint:gosec // A port.
 	k := &Traefik{ByIngress: to, ByGateway: to, Visitor: NewVisitor(address)}

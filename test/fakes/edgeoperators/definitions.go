@@ -27,6 +27,10 @@ var (
 		"deploy/crds/cert-manager.io_certificates.yaml", "deploy/crds/cert-manager.io_certificaterequests.yaml",
 		"deploy/crds/acme.cert-manager.io_orders.yaml", "deploy/crds/acme.cert-manager.io_challenges.yaml",
 	}}
+	// WholeCertificateModule defines all that the real cert-manager watches.
+	WholeCertificateModule = Module{CertificateModule.Module, append([]string{
+		"deploy/crds/cert-manager.io_clusterissuers.yaml", "deploy/crds/cert-manager.io_issuers.yaml",
+	}, CertificateModule.files...)}
 	// SecretsModule defines SecretStore, and ExternalSecret.
 	SecretsModule = Module{gomodule.Module{Path: "github.com/external-secrets/external-secrets@v0.16.2", Sum: "h1:iNY+gIgSyL5higXTfnz+hdPCaiB/43UiHLqE7HBpj68="}, []string{
 		"config/crds/bases/external-secrets.io_secretstores.yaml", "config/crds/bases/external-secrets.io_externalsecrets.yaml",

@@ -1,0 +1,87 @@
+package acme
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/pem"
+	"fmt"
+	"io"
+	"net/http"
+	"testing"
+
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/toolchain"
+	"github.com/steading-dev/steading/test/authority"
+	"github.com/steading-dev/steading/test/databases"
+)
+
+// The profiles of certificates. A brief one lasts five minutes, so cert-manager renews it after 200 seconds.
+const (
+	Brief   = "brief"
+	Lasting = "lasting"
+)
+
+const pebbleConfig = `{"pebble": {"listenAddress": %[1]q, "managementListenAddress": %[2]q, "certificate": %[3]q, "privateKey": %[3]q,
+  "retryAfter": {"authz": 1, "order": 1}, "profiles": {"` + Brief + `": {"validityPeriod": 300}, "` + Lasting + `": {"validityPeriod": 86400}}}}`
+
+// predictable turns off the delays and refusals that Pebble adds at random.
+var predictable = []string{"PEBBLE_VA_NOSLEEP=1", "PEBBLE_WFE_NONCEREJECT=0", "PEBBLE_AUTHZREUSE=0"}
+
+// Pebble is the ACME server that Let's Encrypt makes for tests.
+type Pebble struct {
+	// Directory is the URL of its API, and DirectoryCA has signed that URL's certificate.
+	Directory   string
+	DirectoryCA []byte
+	// Root is the authority of the certificates that it issues, as PEM.
+	Root []byte
+}
+
+// StartPebble runs it until the test ends.
+func StartPebble(t *testing.T, dns *NameServer) *Pebble {
+	t.Helper()
+	tools, err := local.BuildTools(t.Context(), func(line string) { t.Log(line) }, toolchain.Pebble)
+	check(t, err)
+	ca, err := authority.New("pebble")
+	check(t, err)
+	dir := t.TempDir()
+	api, management := "127.0.0.1:"+databases.Port(t), "127.0.0.1:"+databases.Port(t)
+	config := write(t, dir, "pebble.json", fmt.Appendf(nil, pebbleConfig, api, management, write(t, dir, "server.pem", serverPEM(t, ca))))
+	p := &Pebble{Directory: "https://" + api + "/dir", DirectoryCA: ca.PEM()}
+	databases.Serve(t, func(ctx context.Context) (err error) {
+		p.Root, err = p.get(ctx, "https://"+management+"/roots/0")
+		return err
+	}, predictable, tools.Path(toolchain.Pebble), "-config", config, "-dnsserver", dns.Address)
+	return p
+}
+
+// serverPEM returns a certificate for the loopback address, followed by its key.
+func serverPEM(t *testing.T, ca *authority.Authority) []byte {
+	t.Helper()
+	pair, err := ca.Server("127.0.0.1")
+	check(t, err)
+	key, err := x509.MarshalPKCS8PrivateKey(pair.PrivateKey)
+	check(t, err)
+	certificate := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: pair.Certificate[0]})
+	return append(certificate, pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})...)
+}
+
+func (p *Pebble) get(ctx context.Context, url string) ([]byte, error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
+	if err != nil {
+		return nil, err
+	}
+	response, err := Trusting(p.DirectoryCA).RoundTrip(request)
+	if err != nil {
+		return nil, err
+	}
+	defer response.Body.Close() //nolint:errcheck // It was only read.
+	return io.ReadAll(response.Body)
+}
+
+// Trusting returns a transport that trusts one authority, and shakes hands anew for each request.
+func Trusting(root []byte) *http.Transport {
+	roots := x509.NewCertPool()
+	roots.AppendCertsFromPEM(root)
+	return &http.Transport{DisableKeepAlives: true, TLSClientConfig: &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12}}
+}
