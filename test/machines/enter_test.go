@@ -10,14 +10,22 @@ import (
 )
 
 func testEnter(t *testing.T) {
-	w := newWorld(t, "enter", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "erin"}}})
+	w := newWorld(t, "enter", steading.TenantSpec{
+		Owners: []steading.Subject{{Kind: "User", Name: "erin"}}, Members: []steading.Subject{{Kind: "Group", Name: "developers"}},
+	})
 	e := w.environment("dev")
 	e.Spec.Expose.Enabled = new(false) // Forwarding needs no published port.
+	e.Spec.Person = "mia"
 	suite.Create(t, e)
 	owner := suite.PluginUser(t, "erin")
 	powered(t, e, steading.PowerRunning)
 	visit.Visit{User: owner, Target: []string{"dev"}}.Run(t)
 	visit.KeepsReadersOut(t, suite, e)
+	mia, dan := suite.PluginUser(t, "mia", "developers"), suite.PluginUser(t, "dan", "developers")
+	for _, line := range []string{"logs dev", "exec dev -- /usr/local/bin/guest echo hello"} {
+		mia.Want(t, line, 0)
+		dan.Want(t, line, 1, "it belongs to mia")
+	}
 	visit.Visit{User: owner, Target: []string{"dev"}}.Wakes(t, suite, e)
 	owner.Want(t, "connect dev", 1, "no Kubernetes API")
 	owner.Want(t, "logs dev --component db", 1, "one container on a machine")
