@@ -74,14 +74,17 @@ func claimOfCopy(source *steading.Environment, b Backup, name string) (*steading
 	case source.UID == "":
 		return nil, fmt.Errorf("backup %s does not show the claim of %s: write one with spec.from", b.Export, source.Name)
 	}
-	project := cmp.Or(e.Annotations[names.AnnotationProject], source.Annotations[names.AnnotationProject])
+	saved := maps.Clone(e.Annotations)
 	maps.DeleteFunc(e.Labels, isMark)
 	maps.DeleteFunc(e.Annotations, isMark)
 	e.Spec.From, e.Spec.State, e.Spec.ExpireAt = &steading.BackupSource{Export: b.Export, Environment: source.Name}, "", nil
 	e.Spec.People = steading.People{} // Those of the backup may have lost their access since.
 	meta := metav1.ObjectMeta{Namespace: source.Namespace, Name: name, Labels: e.Labels, Annotations: e.Annotations}
-	if project != "" { // So that up and down take the copy.
-		metav1.SetMetaDataAnnotation(&meta, names.AnnotationProject, project)
+	// With these, up and down take the copy, and its first sync keeps the files that git ignores.
+	for _, key := range []string{names.AnnotationProject, names.AnnotationSendIgnored} {
+		if value := cmp.Or(saved[key], source.Annotations[key]); value != "" {
+			metav1.SetMetaDataAnnotation(&meta, key, value)
+		}
 	}
 	return &steading.Environment{ObjectMeta: meta, Spec: e.Spec}, nil
 }

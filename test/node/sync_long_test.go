@@ -125,7 +125,7 @@ func TestSync(t *testing.T) {
 	if out := p.run("sync copy", "Sent site/page ("); strings.Contains(out, "conflict") {
 		t.Error("the clone does not know what was sent")
 	}
-	p.want("copy", "web", "cat /home/page /home/state /srv/app.db", "clonedkept row kept")
+	p.want("copy", "web", "cat /home/page /home/state /srv/app.db /project/vendor/lib", "clonedkept row kept library")
 	p.run("down copy --volumes --yes")
 }
 
