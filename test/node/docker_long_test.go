@@ -53,8 +53,8 @@ func dockerInAnEnvironment(t *testing.T, image string) {
 	suite.Create(t, e)
 	suite.WaitFor(t, e, "ready", harness.Ready)
 	wantDockerClass(t, runtimePod(t, "whale-dev").Spec)
-	wantOutput(t, e, `exec 2>&1; mkdir -p ~/app && cd ~/app && cp /bin/busybox sh &&
-		printf 'FROM scratch\nCOPY sh /bin/\nRUN echo built >/file\n' >Dockerfile && docker build -q -t app . >/dev/null &&
+	wantOutput(t, e, `exec 2>&1; mkdir -p ~/app && cd ~/app && tar -ch -C / bin/sh lib lib64 | docker import - base >/dev/null &&
+		printf 'FROM base\nRUN echo built >/file\n' >Dockerfile && docker build -q -t app . >/dev/null &&
 		docker run --rm -v "$PWD:/out" app sh -c 'read word </file; echo $word >/out/file' && cat file`, "built")
 	stopAndStart(t, e)
 	wantOutput(t, e, "docker run --rm --pull=never app sh -c 'echo kept' 2>&1", "kept")
