@@ -20,7 +20,7 @@ const (
 )
 
 // A check every ten seconds leaves six traces, since the kernel remembers a connection for a minute.
-const fewestChecks, mostChecks = 3, 7
+const fewestChecks, maxChecks = 3, 7
 
 // reaperName is session.ReaperName. Providers import this package, and need no SSH.
 const reaperName = "agent-reaper"
@@ -183,7 +183,7 @@ func nodeOf(sockets procfs.NetTCP, ready uint64) string {
 		}
 	}
 	for peer, n := range traces {
-		if n >= fewestChecks && n <= mostChecks {
+		if n >= fewestChecks && n <= maxChecks {
 			return peer
 		}
 	}

@@ -15,8 +15,8 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 )
 
-// patience is how long the processes may take to stop. One that waits for a disk stops before it does anything else.
-const patience = 3 * time.Second
+// timeout is how long the processes may take to stop. One that waits for a disk stops before it does anything else.
+const timeout = 3 * time.Second
 
 // idleInits only wait for their children.
 var idleInits = []string{"pause", "tini", "tini-static", "docker-init", "dumb-init", "catatonit"}
@@ -92,7 +92,7 @@ func freezable(timer identity) (map[int]process, error) {
 // stopAll stops one generation after the other, and saves each in the record first. A shell that saw its job stop would send it to
 // the background, so the children of a process that cannot be stopped go on too. It names such a process.
 func stopAll(ctx context.Context, r *record, save func() error) (running string, _ error) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	asked := map[identity]bool{}
 	for {
@@ -133,7 +133,7 @@ func stop(ctx context.Context, generation []identity) {
 	for _, p := range generation {
 		_ = syscall.Kill(p.PID, syscall.SIGSTOP) // It may just have ended.
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience/3)
+	ctx, cancel := context.WithTimeout(ctx, timeout/3)
 	defer cancel()
 	for _, id := range generation {
 		for ctx.Err() == nil {

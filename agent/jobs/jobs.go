@@ -18,7 +18,7 @@ const Variable = "STEADING_SESSION"
 const Command = "note-jobs"
 
 // Limits of a note.
-const mostListed, longestLine, longestNote = 10, 120, 2 << 10
+const maxListed, longestLine, longestNote = 10, 120, 2 << 10
 
 func notePath(home string) string { return filepath.Join(home, ".cache", "steading", "ended") }
 
@@ -28,11 +28,11 @@ func Note(home string, commands []string, now time.Time) error {
 		return nil
 	}
 	lines := []string{"The stop at " + now.UTC().Format("2006-01-02 15:04 MST") + " has ended:"}
-	for _, command := range commands[:min(len(commands), mostListed)] {
+	for _, command := range commands[:min(len(commands), maxListed)] {
 		printable := strings.FieldsFunc(command, func(r rune) bool { return !unicode.IsPrint(r) })
 		lines = append(lines, fmt.Sprintf("  %.*s", longestLine, strings.Join(printable, " ")))
 	}
-	if more := len(commands) - mostListed; more > 0 {
+	if more := len(commands) - maxListed; more > 0 {
 		lines = append(lines, fmt.Sprintf("  and %d more", more))
 	}
 	return errors.Join(os.MkdirAll(filepath.Dir(notePath(home)), 0o700), os.WriteFile(notePath(home), []byte(strings.Join(lines, "\n")+"\n"), 0o600))

@@ -21,8 +21,8 @@ import (
 	"github.com/steading-dev/steading/agent/jobs"
 )
 
-// mostLeft bounds what is read from a terminal or a pipe after its command has ended. Their buffers hold no more.
-const mostLeft = 1 << 20
+// maxLeft bounds what is read from a terminal or a pipe after its command has ended. Their buffers hold no more.
+const maxLeft = 1 << 20
 
 // endOfWrite says that nobody reads the output any more, as after ssh HOST yes | head.
 const endOfWrite = "eow@openssh.com"
@@ -195,7 +195,7 @@ func finish(channel ssh.Channel, code uint32) {
 func forward(to io.Writer, from *os.File) error {
 	_, err := io.Copy(to, from)
 	if errors.Is(err, os.ErrDeadlineExceeded) {
-		_, err = io.Copy(to, io.LimitReader(buffered{from}, mostLeft))
+		_, err = io.Copy(to, io.LimitReader(buffered{from}, maxLeft))
 	}
 	// A terminal ends with EIO. Output that the caller no longer wants is closed.
 	if errors.Is(err, syscall.EIO) || errors.Is(err, os.ErrClosed) {

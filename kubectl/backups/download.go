@@ -124,7 +124,7 @@ func fetch(ctx context.Context, d answer.Download, file io.Writer, out io.Writer
 func transportFor(d answer.Download) *http.Transport {
 	t := &http.Transport{
 		Proxy: http.ProxyFromEnvironment, DialContext: (&net.Dialer{Timeout: 10 * time.Second}).DialContext,
-		TLSHandshakeTimeout: 10 * time.Second, ResponseHeaderTimeout: patience, DisableCompression: true,
+		TLSHandshakeTimeout: 10 * time.Second, ResponseHeaderTimeout: timeout, DisableCompression: true,
 	}
 	if d.CABundle != "" {
 		t.TLSClientConfig = &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS12}

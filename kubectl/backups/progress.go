@@ -17,8 +17,8 @@ import (
 )
 
 const (
-	// patience outlasts a change of the provider's leader, and a restart of the API server.
-	patience = time.Minute
+	// timeout outlasts a change of the provider's leader, and a restart of the API server.
+	timeout = time.Minute
 	// repeatAfter is the time between two lines about the same step.
 	repeatAfter = 5 * time.Second
 )
@@ -40,7 +40,7 @@ func follow[T any](ctx context.Context, c *caller.Caller, ref caller.Ref, lines 
 		switch {
 		case kerrors.IsNotFound(err):
 			return nil, fmt.Errorf("%s was deleted", ref.Name)
-		case kerrors.IsForbidden(err), err != nil && time.Since(read) > patience:
+		case kerrors.IsForbidden(err), err != nil && time.Since(read) > timeout:
 			return nil, err
 		case err == nil:
 			p := progressOf(object)
@@ -61,8 +61,8 @@ func follow[T any](ctx context.Context, c *caller.Caller, ref caller.Ref, lines 
 
 func stuck(p progress, waited time.Duration) error {
 	switch {
-	case p.Phase == "" && waited > patience:
-		return fmt.Errorf("%w: provider-backup did not answer within %s; ask the platform's operator whether it runs", errNotBegun, patience)
+	case p.Phase == "" && waited > timeout:
+		return fmt.Errorf("%w: provider-backup did not answer within %s; ask the platform's operator whether it runs", errNotBegun, timeout)
 	case p.Phase == phasePending && p.Reason == steading.ReasonNoDestination:
 		return fmt.Errorf("%w: %s", errNotBegun, p.Message)
 	default:

@@ -15,7 +15,7 @@ import (
 
 // Digest returns what an image's tag means now. It asks with the logins of docker login.
 func Digest(ctx context.Context, image string) (string, error) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	ref, err := name.ParseReference(image)
 	if err != nil {
@@ -30,7 +30,7 @@ func Digest(ctx context.Context, image string) (string, error) {
 
 // Inspect reads an image's configuration from its registry. Of several platforms it takes the first, since they agree on what is asked.
 func Inspect(ctx context.Context, image string) (compose.Image, error) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	ref, err := name.ParseReference(image)
 	if err != nil {

@@ -15,8 +15,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 )
 
-// patience is how long the registry may take to say whether it has an image.
-const patience = 10 * time.Second
+// timeout is how long the registry may take to say whether it has an image.
+const timeout = 10 * time.Second
 
 // asDocker uses the logins of docker login.
 func asDocker(ctx context.Context) []remote.Option {

@@ -124,7 +124,7 @@ func seconds(d time.Duration, least, most int32) int32 {
 
 // Bounds of a ready check, in seconds.
 const (
-	leastWithin, mostWithin = 120, 1500
+	leastWithin, maxWithin = 120, 1500
 )
 
 func (s *service) health() {
@@ -146,14 +146,14 @@ func (s *service) health() {
 	or := func(d *types.Duration, fallback time.Duration) time.Duration {
 		return min(cmp.Or(time.Duration(*cmp.Or(d, new(types.Duration))), fallback), time.Hour)
 	}
-	retries := min(cmp.Or(*cmp.Or(h.Retries, new(uint64)), 3), mostWithin)
+	retries := min(cmp.Or(*cmp.Or(h.Retries, new(uint64)), 3), maxWithin)
 	// Docker's defaults. It calls a container unhealthy after this time at the latest.
-	patience := or(h.StartPeriod, 0) + time.Duration(retries)*(or(h.Interval, 30*time.Second)+or(h.Timeout, 30*time.Second))
-	s.out.Ready = &steading.ReadyCheck{Command: command, WithinSeconds: seconds(patience, leastWithin, mostWithin)}
+	timeout := or(h.StartPeriod, 0) + time.Duration(retries)*(or(h.Interval, 30*time.Second)+or(h.Timeout, 30*time.Second))
+	s.out.Ready = &steading.ReadyCheck{Command: command, WithinSeconds: seconds(timeout, leastWithin, maxWithin)}
 	if cmp.Or(h.Interval, h.Timeout, h.StartPeriod, h.StartInterval) != nil || h.Retries != nil {
 		s.changed("healthcheck", "it runs each second until it passes, then every ten, and may take ten; its times and retries only say how long a start may take")
 	}
-	if patience-time.Duration(retries)*or(h.Timeout, 30*time.Second) > mostWithin*time.Second { // Few checks use their timeout up.
-		s.changed("healthcheck", "a start may take %d minutes, which is the most", mostWithin/60)
+	if timeout-time.Duration(retries)*or(h.Timeout, 30*time.Second) > maxWithin*time.Second { // Few checks use their timeout up.
+		s.changed("healthcheck", "a start may take %d minutes, which is the most", maxWithin/60)
 	}
 }

@@ -130,8 +130,8 @@ func workspaceOf(path string) string {
 }
 
 func (f *File) parse(text []byte) error {
-	const mostBrackets = 10000 // The parser recurses.
-	if len(text) > largestFile || bytes.Count(text, []byte("["))+bytes.Count(text, []byte("{")) > mostBrackets {
+	const maxBrackets = 10000 // The parser recurses.
+	if len(text) > largestFile || bytes.Count(text, []byte("["))+bytes.Count(text, []byte("{")) > maxBrackets {
 		return errors.New("it is larger than 1 MiB, or has more than 10000 lists and objects")
 	}
 	// The line break ends a comment on the last line.

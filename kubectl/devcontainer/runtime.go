@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-// mostVariables is how many a claim's runtime may have. Further ones go into the Secret.
-const mostVariables = 64
+// maxVariables is how many a claim's runtime may have. Further ones go into the Secret.
+const maxVariables = 64
 
 // A translation is a runtime while it is put together.
 type translation struct {
@@ -117,7 +117,7 @@ func (t *translation) variable(key, name, written string) {
 	case strings.Contains(written, "${containerEnv:") && shellName.MatchString(name):
 		t.preamble, t.localPreamble = t.preamble+name+"="+inShell(value)+"; export "+name+"; ", t.localPreamble || local
 		t.say(compose.Changed, key, "%s builds on the image's variables, so only the lifecycle commands get it; for shells, set it with ENV in a Dockerfile", name)
-	case local, compose.LooksSecret(name, value), len(value) > longestWord, len(t.runtime.Env) >= mostVariables:
+	case local, compose.LooksSecret(name, value), len(value) > longestWord, len(t.runtime.Env) >= maxVariables:
 		t.secret[name] = value
 	default:
 		delete(t.secret, name)

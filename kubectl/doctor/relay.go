@@ -16,9 +16,9 @@ import (
 
 const (
 	relayPort = "9443"
-	// relayPatience ends a request that a firewall drops.
-	relayPatience = 10 * time.Second
-	withoutRelay  = "set relay.enabled=false in the chart"
+	// relayTimeout ends a request that a firewall drops.
+	relayTimeout = 10 * time.Second
+	withoutRelay = "set relay.enabled=false in the chart"
 )
 
 func (c cluster) checkRelay(ctx context.Context) finding {
@@ -51,7 +51,7 @@ func (c cluster) knock(ctx context.Context, pod caller.Ref) finding {
 	if err != nil {
 		return unread("pods", err)
 	}
-	ctx, cancel := context.WithTimeout(ctx, relayPatience)
+	ctx, cancel := context.WithTimeout(ctx, relayTimeout)
 	defer cancel()
 	var code int
 	err = client.Get().AbsPath(pod.Path(), "proxy", names.RelayPath(names.ClusterRelay)).MaxRetries(0).Do(ctx).StatusCode(&code).Error()

@@ -24,8 +24,8 @@ import (
 const (
 	// atOnce is how many files travel together, since each waits for several answers.
 	atOnce = 16
-	// mostNamed is how many failures an error names.
-	mostNamed = 10
+	// maxNamed is how many failures an error names.
+	maxNamed = 10
 )
 
 // A Job is one copy. As for docker cp, a source goes into the destination if that is a folder, and otherwise gets its name. A source
@@ -48,8 +48,8 @@ func (j Job) Run(ctx context.Context) error {
 	c := &copying{Job: j, progress: startProgress(j.Progress, j.Live, p.items), skipped: p.skipped}
 	err = c.all(ctx, p.items)
 	c.progress.end(err == nil)
-	if more := len(c.skipped) - mostNamed; more > 0 {
-		c.skipped = append(c.skipped[:mostNamed], fmt.Errorf("%d more are not copied", more))
+	if more := len(c.skipped) - maxNamed; more > 0 {
+		c.skipped = append(c.skipped[:maxNamed], fmt.Errorf("%d more are not copied", more))
 	}
 	return errors.Join(append(c.skipped, err)...)
 }

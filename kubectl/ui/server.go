@@ -19,8 +19,8 @@ import (
 //go:embed static
 var static embed.FS
 
-// patience is how long a request waits for the API server. After that the page says that it is loading, and its stream fills it.
-const patience = 3 * time.Second
+// timeout is how long a request waits for the API server. After that the page says that it is loading, and its stream fills it.
+const timeout = 3 * time.Second
 
 type server struct {
 	caller    *caller.Caller
@@ -75,7 +75,7 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request, req request) {
 		s.stream(r.Context(), w, req)
 		return
 	}
-	ctx, cancel := context.WithTimeout(r.Context(), patience)
+	ctx, cancel := context.WithTimeout(r.Context(), timeout)
 	defer cancel()
 	var read reading
 	if req.claim != nil {

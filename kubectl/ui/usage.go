@@ -62,7 +62,7 @@ func (s *server) readUsage(ctx context.Context, req request) *usageView {
 		tenant, _ = names.TenantOf(req.claim.Namespace)
 		environment = req.claim.Name
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	now := time.Now()
 	days, err := statement.Copies(ctx, s.caller, names.TenantNamespace(tenant), statement.Period{From: dayOf(now, 0), To: now})

@@ -30,7 +30,7 @@ type Cache struct {
 	dir       string
 	goVersion string
 	pins      pins
-	patience  time.Duration // for the first answer of a source
+	timeout   time.Duration // for the first answer of a source
 
 	saying sync.Mutex
 	// compiling lets one go command compile at a time. Two would both compile the packages that they share.
@@ -39,7 +39,7 @@ type Cache struct {
 
 // Open the user's cache, with the settings of the environment.
 func Open(ctx context.Context, o Options) (*Cache, error) {
-	c := &Cache{options: o, patience: time.Second}
+	c := &Cache{options: o, timeout: time.Second}
 	var err error
 	if c.settings, err = readSettings(o.Releases); err != nil {
 		return nil, err

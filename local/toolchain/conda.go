@@ -11,7 +11,7 @@ import (
 	"runtime"
 )
 
-// installFactor times Cache.patience is the timeout of a conda installer. We cannot probe the channel, because only the installer
+// installFactor times Cache.timeout is the timeout of a conda installer. We cannot probe the channel, because only the installer
 // knows its address, and micromamba overruns its own timeout if the channel does not respond. Other programs compile meanwhile.
 const installFactor = 180
 
@@ -42,7 +42,7 @@ func (c *Cache) installConda(ctx context.Context, p project, dir string) error {
 	}
 	c.say(p.name, "installing from conda-forge with %s", filepath.Base(installer))
 	defer c.report(p.name, func() string { return "still installing" })()
-	limit := installFactor * c.patience
+	limit := installFactor * c.timeout
 	ctx, cancel := context.WithTimeoutCause(ctx, limit, fmt.Errorf("not done after %s", limit))
 	defer cancel()
 	cmd := exec.CommandContext(ctx, installer, args...) //nolint:gosec // The user's installer, with our arguments.

@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	// stallFactor times Cache.patience is how long a started download may stall. It is generous, because giving up costs minutes
+	// stallFactor times Cache.timeout is how long a started download may stall. It is generous, because giving up costs minutes
 	// of compiling.
 	stallFactor = 20
 	// maxDownload keeps a wrong server from filling the disk.
@@ -28,9 +28,9 @@ func (c *Cache) download(ctx context.Context, name, address, file string) error 
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	_, _ = x509.SystemCertPool() // Loading it is slow on a busy machine, so do it before the timer starts.
-	silence := time.AfterFunc(c.patience, func() { cancel(errSilent) })
+	silence := time.AfterFunc(c.timeout, func() { cancel(errSilent) })
 	defer silence.Stop()
-	answered := func() { silence.Reset(stallFactor * c.patience) }
+	answered := func() { silence.Reset(stallFactor * c.timeout) }
 	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
 		GotFirstResponseByte: answered,
 		TLSHandshakeDone:     func(tls.ConnectionState, error) { answered() },

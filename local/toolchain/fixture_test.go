@@ -47,7 +47,7 @@ func newMachine(t *testing.T, sources string) *machine {
 	var err error
 	m.Cache, err = Open(t.Context(), Options{FixedPorts: true, Progress: func(line string) { m.said.WriteString(line + "\n") }})
 	check(t, err)
-	m.root, m.dir, m.pins, m.patience = sourceTree(t), t.TempDir(), pins{}, time.Minute
+	m.root, m.dir, m.pins, m.timeout = sourceTree(t), t.TempDir(), pins{}, time.Minute
 	for address, file := range m.files {
 		m.pins[address] = fmt.Sprintf("%x", sha256.Sum256(file))
 		if strings.HasPrefix(address, "dl.k8s.io/") {

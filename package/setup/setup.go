@@ -19,8 +19,8 @@ import (
 const (
 	fieldManager = "steading-chart"
 	pause        = time.Second
-	// writePatience outlasts the moments in which the API server does not know a new kind, field or role yet.
-	writePatience = 30 * time.Second
+	// writeTimeout outlasts the moments in which the API server does not know a new kind, field or role yet.
+	writeTimeout = 30 * time.Second
 )
 
 // A Plan is what the chart renders.
@@ -96,7 +96,7 @@ func (s Setup) await(ctx context.Context, what string, obstacle func(context.Con
 // persist repeats a request for a while, and returns its last error.
 func persist(ctx context.Context, request func() error) error {
 	var last error
-	err := wait.PollUntilContextTimeout(ctx, pause, writePatience, true, func(context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(ctx, pause, writeTimeout, true, func(context.Context) (bool, error) {
 		last = request()
 		return last == nil || kerrors.IsInvalid(last), nil
 	})

@@ -22,8 +22,8 @@ import (
 
 var applicationKind = schema.GroupVersionKind{Group: "argoproj.io", Version: "v1alpha1", Kind: "Application"}
 
-// patience is how long Argo CD may take with all of it.
-const patience = 10 * time.Minute
+// timeout is how long Argo CD may take with all of it.
+const timeout = 10 * time.Minute
 
 // An application as it is now.
 type application struct{ *unstructured.Unstructured }
@@ -187,7 +187,7 @@ const allApplications = 11
 // waitAll waits until all Applications are settled, with a revision of the platform's repository if one is given.
 func (w *world) waitAll(t *testing.T, revision string) {
 	t.Helper()
-	deadline := time.Now().Add(patience)
+	deadline := time.Now().Add(timeout)
 	for {
 		all, err := w.applications(t.Context())
 		if err != nil {
@@ -197,7 +197,7 @@ func (w *world) waitAll(t *testing.T, revision string) {
 			return
 		}
 		if time.Now().After(deadline) {
-			t.Fatalf("not all Applications are settled within %s", patience)
+			t.Fatalf("not all Applications are settled within %s", timeout)
 		}
 		time.Sleep(time.Second)
 	}

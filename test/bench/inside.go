@@ -21,8 +21,8 @@ const (
 	tenant, idleTenant = "measured", "idle"
 	// look is how often a state is looked at. It is what a latency may be off by.
 	look = 20 * time.Millisecond
-	// patience is how long anything may take.
-	patience = 30 * time.Minute
+	// timeout is how long anything may take.
+	timeout = 30 * time.Minute
 )
 
 // A bench is a platform, and how many idle environments it has.
@@ -215,7 +215,7 @@ func count(l client.ObjectList) int {
 
 // eventually waits until check says so.
 func eventually(ctx context.Context, what string, check func(context.Context) (bool, error)) error {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	for {
 		done, err := check(ctx)
@@ -224,7 +224,7 @@ func eventually(ctx context.Context, what string, check func(context.Context) (b
 		}
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("%s: not within %s: %w", what, patience, ctx.Err())
+			return fmt.Errorf("%s: not within %s: %w", what, timeout, ctx.Err())
 		case <-time.After(look):
 		}
 		if err != nil {

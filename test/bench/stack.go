@@ -21,8 +21,8 @@ import (
 
 const (
 	stackTenant = "stack"
-	// stackPatience is how long one command may take.
-	stackPatience = 5 * time.Minute
+	// stackTimeout is how long one command may take.
+	stackTimeout = 5 * time.Minute
 )
 
 // stackFile starts a database, a migration and a web server in turn. The server is built, and is healthy once it serves what the migration
@@ -193,7 +193,7 @@ func (s *stackTool) visit(ctx context.Context, folder string, times *stackTimes,
 
 // run returns the standard output.
 func (s *stackTool) run(ctx context.Context, folder, line string) (string, error) {
-	ctx, cancel := context.WithTimeout(ctx, stackPatience)
+	ctx, cancel := context.WithTimeout(ctx, stackTimeout)
 	defer cancel()
 	var said strings.Builder
 	cmd := s.command(ctx, folder, line)

@@ -139,7 +139,7 @@ func (t stackTools) measureEdits(ctx context.Context, edits int) (figures.Latenc
 
 // timeEdit saves the file after a pause, and asks until the answer is new. With repeat it saves again and again, for a watch that is starting.
 func timeEdit(ctx context.Context, file, address string, repeat bool) (time.Duration, error) {
-	ctx, cancel := context.WithTimeout(ctx, stackPatience)
+	ctx, cancel := context.WithTimeout(ctx, stackTimeout)
 	defer cancel()
 	time.Sleep(time.Second)
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)

@@ -62,14 +62,14 @@ type Reader struct {
 	Kubeconfig string
 }
 
-// patience limits one command. It is long enough for a delete that waits.
-const patience = 5 * time.Minute
+// timeout limits one command. It is long enough for a delete that waits.
+const timeout = 5 * time.Minute
 
 // Run runs the commands in order. Helm commands go through Helm's library.
 func (r Reader) Run(t *testing.T, commands ...string) {
 	t.Helper()
 	for _, c := range commands {
-		ctx, cancel := context.WithTimeout(t.Context(), patience)
+		ctx, cancel := context.WithTimeout(t.Context(), timeout)
 		out, err := r.run(ctx, c)
 		cancel()
 		if err != nil {

@@ -125,8 +125,8 @@ func (h *Systemd) Login(ctx context.Context) (*ssh.Client, error) {
 	ctx, cancel := context.WithTimeout(ctx, bootTimeout)
 	defer cancel()
 	// qemu accepts connections before the machine does, and then leaves them hanging.
-	for patience := 3 * time.Second; ; patience += time.Second {
-		client, err := h.handshake(ctx, config, patience)
+	for timeout := 3 * time.Second; ; timeout += time.Second {
+		client, err := h.handshake(ctx, config, timeout)
 		if err == nil {
 			return client, nil
 		}
@@ -138,12 +138,12 @@ func (h *Systemd) Login(ctx context.Context) (*ssh.Client, error) {
 	}
 }
 
-func (h *Systemd) handshake(ctx context.Context, config *ssh.ClientConfig, patience time.Duration) (*ssh.Client, error) {
+func (h *Systemd) handshake(ctx context.Context, config *ssh.ClientConfig, timeout time.Duration) (*ssh.Client, error) {
 	conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", h.Address)
 	if err != nil {
 		return nil, err
 	}
-	timer := time.AfterFunc(patience, func() { _ = conn.Close() })
+	timer := time.AfterFunc(timeout, func() { _ = conn.Close() })
 	c, channels, requests, err := ssh.NewClientConn(conn, h.Address, config)
 	if !timer.Stop() {
 		return nil, os.ErrDeadlineExceeded

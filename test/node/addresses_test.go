@@ -114,7 +114,7 @@ func (a *address) wakes(t *testing.T) {
 	var all sync.WaitGroup
 	for i := range requests {
 		all.Go(func() {
-			for { // On a busy machine the start outlasts the gate's patience.
+			for { // On a busy machine the start outlasts the gate's timeout.
 				got, err := a.Get(t.Context(), fmt.Sprintf("%s/cgi-bin/note?%d", a.url, i), a.owner)
 				if err != nil || got.Status != http.StatusOK && got.Header.Get("Retry-After") == "" {
 					t.Errorf("request %d: %+v, %v", i, got, err)

@@ -27,7 +27,7 @@ func imagesAsUnderDocker(t *testing.T) {
 }
 
 func keepsVolumesAndFollowsTheImage(t *testing.T, e *steading.Environment) {
-	// A stop that waited for the image's shell to be killed would outlast the test's patience.
+	// A stop that waited for the image's shell to be killed would outlast the test's timeout.
 	e.Spec.Runtime = &steading.Runtime{Image: pushDev(t, "dev:1", "1", "/data", "/home/dev/db"), StopTimeoutSeconds: 600}
 	suite.Create(t, e)
 	suite.WaitFor(t, e, "naming the line that keeps the home", messageHas("spec.runtime.home.path: /home/dev"))

@@ -30,8 +30,8 @@ import (
 // A burst is more jobs than a pool has runners.
 type burst struct{ jobs, max int }
 
-// patience with a burst, which takes a few seconds a job and core.
-func (b burst) patience() time.Duration { return harness.Within + time.Duration(b.jobs)*5*time.Second }
+// timeout for a burst, which takes a few seconds a job and core.
+func (b burst) timeout() time.Duration { return harness.Within + time.Duration(b.jobs)*5*time.Second }
 
 func testJobsRunOnce(t *testing.T) {
 	newRunners(t, "ci", burst{jobs: 5, max: 2}).wantEachJobRunOnce(func() {})
@@ -149,7 +149,7 @@ func (w *runners) queue(name, payload string) {
 // wait longer than other tests do.
 func (w *runners) wait(what string, check func(context.Context) error) {
 	w.Helper()
-	ctx, cancel := context.WithTimeout(w.Context(), w.burst.patience())
+	ctx, cancel := context.WithTimeout(w.Context(), w.burst.timeout())
 	defer cancel()
 	for {
 		err := check(ctx)
@@ -158,7 +158,7 @@ func (w *runners) wait(what string, check func(context.Context) error) {
 		}
 		select {
 		case <-ctx.Done():
-			w.Fatalf("%s: not within %s: %v", what, w.burst.patience(), err)
+			w.Fatalf("%s: not within %s: %v", what, w.burst.timeout(), err)
 		case <-time.After(500 * time.Millisecond):
 		}
 	}

@@ -25,9 +25,9 @@ import (
 // volumeMount is where the runtime chart mounts the whole volume for prepare.
 const volumeMount = "/.steading/volume"
 
-// The kubelet cuts long termination messages. VOLUMEs beyond mostMissing are reported by the next pod.
+// The kubelet cuts long termination messages. VOLUMEs beyond maxMissing are reported by the next pod.
 const (
-	mostMissing = 8
+	maxMissing  = 8
 	longestNote = 1000
 )
 
@@ -69,7 +69,7 @@ func withAgent(report volumes.Report, home string) volumes.Report {
 
 // tell leaves the report for the provider, and ends the process if a VOLUME is missing.
 func tell(report volumes.Report) error {
-	report.Missing = report.Missing[:min(len(report.Missing), mostMissing)]
+	report.Missing = report.Missing[:min(len(report.Missing), maxMissing)]
 	report.NotKept = fmt.Sprintf("%.*s", longestNote, report.NotKept)
 	if len(strings.Join(report.Filled, "")) > longestNote {
 		report.Agent, report.Filled = "", nil // A quick start would have to know them all.

@@ -63,8 +63,8 @@ func (cs *Catalogs) readSecret(ctx context.Context, tenant runtimev1.Identity, n
 	err := cs.rights.Give(ctx, right, tenant, kit.TenantClaim(runtimev1.ClaimReference{Namespace: names.SystemNamespace, Name: tenant.Tenant}))
 	if err == nil {
 		// The API server may see the deletion of the last call's binding before this one.
-		patience := wait.Backoff{Steps: 20, Duration: 50 * time.Millisecond}
-		err = retry.OnError(patience, kerrors.IsForbidden, func() error { return cs.rights.Uncached.Get(ctx, key, secret) })
+		timeout := wait.Backoff{Steps: 20, Duration: 50 * time.Millisecond}
+		err = retry.OnError(timeout, kerrors.IsForbidden, func() error { return cs.rights.Uncached.Get(ctx, key, secret) })
 	}
 	return secret, cmp.Or(err, cs.rights.Take(ctx, right))
 }

@@ -18,7 +18,7 @@ var (
 	ErrNotFromHere = errors.New("this computer cannot try the bucket")
 )
 
-const tryPatience = 10 * time.Second
+const tryTimeout = 10 * time.Second
 
 // TryBucket reads a platform's settings and keys, and lists a folder of its bucket. It writes nothing.
 func TryBucket(ctx context.Context, config func() (*rest.Config, error)) error {
@@ -29,7 +29,7 @@ func TryBucket(ctx context.Context, config func() (*rest.Config, error)) error {
 	if d.PodIdentity {
 		return fmt.Errorf("%w, for which the provider uses its pods' identity", ErrNotFromHere)
 	}
-	ctx, cancel := context.WithTimeout(ctx, tryPatience)
+	ctx, cancel := context.WithTimeout(ctx, tryTimeout)
 	defer cancel()
 	// No tenant has this name, so the answer is short.
 	if _, err = d.Bucket.List(ctx, "no-tenant"); err != nil && !errors.Is(err, bucket.ErrAnswered) {

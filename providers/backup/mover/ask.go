@@ -15,12 +15,12 @@ import (
 	"github.com/steading-dev/steading/providers/backup/recipe"
 )
 
-// askPatience is short, since a server that is asked was ready a moment ago.
-const askPatience = 30 * time.Second
+// askTimeout is short, since a server that is asked was ready a moment ago.
+const askTimeout = 30 * time.Second
 
 // reach tries the bucket as the steps after it will use it.
 func (u *Mover) reach(ctx context.Context, transport http.RoundTripper) error {
-	b, upload := bucket{transport, cmp.Or(u.Patience, askPatience)}, u.Order.Upload
+	b, upload := bucket{transport, cmp.Or(u.Patience, askTimeout)}, u.Order.Upload
 	if upload == nil {
 		return b.reach(ctx, u.Order.Download.URL)
 	}
@@ -35,7 +35,7 @@ func (u *Mover) reach(ctx context.Context, transport http.RoundTripper) error {
 // login waits for the store's server, and checks what the action needs of it.
 func (u *Mover) login(ctx context.Context, r recipe.Recipe, patience time.Duration) error {
 	if u.Order.Action == Ask {
-		patience = min(patience, askPatience)
+		patience = min(patience, askTimeout)
 	}
 	err := retry(ctx, patience, func() (bool, error) {
 		err := r.Login(ctx)

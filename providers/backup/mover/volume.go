@@ -16,8 +16,8 @@ const (
 	signalEvery = 50 * time.Millisecond
 	// A live pass that takes longer than catchUp is followed by another, so that less is left for the pause.
 	catchUp = 3 * time.Second
-	// A frozen volume that keeps changing gets mostRounds, as long as each copies less than cheapRound.
-	mostRounds, cheapRound = 4, 64 << 20
+	// A frozen volume that keeps changing gets maxRounds, as long as each copies less than cheapRound.
+	maxRounds, cheapRound = 4, 64 << 20
 )
 
 // layers opens the order's volume: its base, if it has one, and its artifact.
@@ -135,7 +135,7 @@ func (u *Mover) passes(ctx context.Context, b bucket, p *volume.Packer, w io.Wri
 
 // whileFrozen reports whether the archive has the volume as it was at one moment. Some processes cannot be frozen.
 func whileFrozen(ctx context.Context, p *volume.Packer, w io.Writer) (bool, error) {
-	for range mostRounds {
+	for range maxRounds {
 		changed, err := p.Pass(ctx, w, volume.Frozen)
 		if changed == 0 || err != nil {
 			return true, err

@@ -8,8 +8,8 @@ import (
 	"sync"
 )
 
-// mostAtOnce is how many databases are dumped side by side. Each takes a connection and a process.
-const mostAtOnce = 8
+// maxAtOnce is how many databases are dumped side by side. Each takes a connection and a process.
+const maxAtOnce = 8
 
 // eachDump hands the dumps of databases to use, one after the other. The dumps begin ahead of their turn, and wait for their pipe.
 // pg_dump writes its first byte when it has its snapshot and its locks, so the moment is fixed once the last has done that.
@@ -20,7 +20,7 @@ func (p *postgres) eachDump(ctx context.Context, names []string, use func(i int,
 	defer cancel()
 	var dumps []*bufio.Reader
 	for i, name := range names {
-		for len(dumps) < min(i+mostAtOnce, len(names)) {
+		for len(dumps) < min(i+maxAtOnce, len(names)) {
 			database := names[len(dumps)]
 			out, in := io.Pipe()
 			context.AfterFunc(ctx, func() { _ = out.Close() })

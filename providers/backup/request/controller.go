@@ -29,10 +29,10 @@ const (
 	life = time.Hour
 	// workLimit ends work whose connection hangs, and the wait of a request that never gets its turn.
 	workLimit = 6 * time.Hour
-	// mostJobs run at a time. One tenant gets half of them.
-	mostJobs = 4
-	// mostAnswers bounds the listings that one tenant's requests hold, in memory and in etcd.
-	mostAnswers = 20
+	// maxJobs run at a time. One tenant gets half of them.
+	maxJobs = 4
+	// maxAnswers bounds the listings that one tenant's requests hold, in memory and in etcd.
+	maxAnswers = 20
 	// A job is asked for its result after firstPoll, and then less and less often.
 	firstPoll, lastPoll = 50 * time.Millisecond, 3 * time.Second
 )
@@ -131,7 +131,7 @@ func (r *reconciler) jobFor(ctx context.Context, q *v1alpha1.BundleRequest) *job
 			all, own = all+1, own+sameTenant(of, key)
 		}
 	}
-	if all >= mostJobs || own >= mostJobs/2 || listed >= mostAnswers {
+	if all >= maxJobs || own >= maxJobs/2 || listed >= maxAnswers {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), workLimit)
@@ -156,7 +156,7 @@ func (r *reconciler) statusOf(j *job) (v1alpha1.BundleRequestStatus, time.Durati
 	now := r.clock.Now()
 	switch {
 	case j == nil:
-		message := fmt.Sprintf("waiting for its turn: a tenant has %d listings or downloads at a time; kubectl get bundlerequests shows them", mostJobs/2)
+		message := fmt.Sprintf("waiting for its turn: a tenant has %d listings or downloads at a time; kubectl get bundlerequests shows them", maxJobs/2)
 		return v1alpha1.BundleRequestStatus{Phase: v1alpha1.Pending, Message: message}, lastPoll
 	case !j.done.Load():
 		status, age := v1alpha1.BundleRequestStatus{Phase: v1alpha1.Running}, now.Sub(j.began)

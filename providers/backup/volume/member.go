@@ -17,8 +17,8 @@ const (
 	longestName = 100
 	largestID   = 1<<21 - 1
 	largestSize = 1<<33 - 1
-	// mostExtents keeps the map of a sparse file within what readers accept.
-	mostExtents = 10_000
+	// maxExtents keeps the map of a sparse file within what readers accept.
+	maxExtents = 10_000
 )
 
 var zeros [4096]byte
@@ -128,7 +128,7 @@ func extentsOf(fd int, size int64) (all []extent) {
 			return append(all, extent{size, size})
 		}
 		end, noEnd := unix.Seek(fd, start, unix.SEEK_HOLE)
-		if err != nil || noEnd != nil || start < at || end <= start || len(all) == mostExtents {
+		if err != nil || noEnd != nil || start < at || end <= start || len(all) == maxExtents {
 			return append(all, extent{at, size})
 		}
 		// GNU tar reads each extent but the last in whole blocks.

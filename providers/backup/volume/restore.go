@@ -127,8 +127,8 @@ func Extract(ctx context.Context, dir, name string, layers ...Layer) (Result, er
 	wanted := func(n string) bool {
 		return name == "." || others[n] || n == name || strings.HasPrefix(n, name+"/") || strings.HasPrefix(name, n+"/")
 	}
-	const mostReadings = 8
-	for range mostReadings {
+	const maxReadings = 8
+	for range maxReadings {
 		result, missing, err := extract(ctx, dir, name, wanted, layers)
 		if err != nil || len(missing) == 0 {
 			return result, err

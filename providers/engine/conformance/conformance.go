@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// patience bounds a case. An emulated machine on a busy host needs much of it.
-const patience = 5 * time.Minute
+// timeout bounds a case. An emulated machine on a busy host needs much of it.
+const timeout = 5 * time.Minute
 
 // A Feature is something that an engine may lack.
 type Feature string
@@ -101,7 +101,7 @@ func Run(t *testing.T, s Subject) {
 			continue
 		}
 		t.Run(c.name, func(t *testing.T) {
-			ctx, cancel := context.WithTimeout(t.Context(), patience)
+			ctx, cancel := context.WithTimeout(t.Context(), timeout)
 			defer cancel()
 			c.run(ctx, &trial{T: t, Subject: s})
 		})

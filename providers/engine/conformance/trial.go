@@ -102,7 +102,7 @@ func (t *trial) tryWith(ctx context.Context, spec engine.Spec, limits engine.Lim
 	uid := string(uuid.NewUUID())
 	w.ref = engine.Ref{Namespace: "conformance", Name: "w-" + uid[:8], UID: uid}
 	t.Cleanup(func() {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), patience)
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), timeout)
 		defer cancel()
 		t.fails("removal", t.Engine.Remove(ctx, w.ref, engine.RemoveOptions{Force: true}), nil)
 		t.fails("a removed workload", errOf(t.Engine.Inspect(ctx, w.ref)), engine.ErrNotFound)

@@ -93,10 +93,10 @@ func (e *Engine) Stop(ctx context.Context, id string, grace time.Duration) error
 	if err != nil || stateOf(g) == engine.Stopped {
 		return err
 	}
-	patience, cancel := context.WithTimeout(ctx, grace)
+	timeout, cancel := context.WithTimeout(ctx, grace)
 	defer cancel()
-	awake := stateOf(g) != engine.Suspended || e.Resume(patience, id) == nil
-	if awake && e.control(patience, id, "stop", false) == nil {
+	awake := stateOf(g) != engine.Suspended || e.Resume(timeout, id) == nil
+	if awake && e.control(timeout, id, "stop", false) == nil {
 		return nil
 	}
 	return e.control(ctx, id, "stop", true)

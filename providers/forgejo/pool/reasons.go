@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	// mostReasons limits the reasons in the status.
-	mostReasons = 10
+	// maxReasons limits the reasons in the status.
+	maxReasons = 10
 	// early is how long a new runner's obstacles go unreported. Most are transient, such as a machine being provisioned or a new
 	// RoleBinding.
 	early = 30 * time.Second
@@ -49,7 +49,7 @@ func reasons(s State, d Decision, unserved map[string]int) []string {
 	if s.BadWindows != nil {
 		all = slices.Insert(all, 0, kit.CleanMessage(s.BadWindows.Error())) // The first reason is the claim's message.
 	}
-	return all[:min(len(all), mostReasons)]
+	return all[:min(len(all), maxReasons)]
 }
 
 // stalled says how many runners cannot start, with the oldest one's obstacle, which the others probably share. They count as

@@ -23,8 +23,8 @@ import (
 const (
 	// statusInterval is the minimum time between two status writes that are not pressing.
 	statusInterval = 2 * time.Second
-	// mostRecent limits the ended runners in the status.
-	mostRecent = 10
+	// maxRecent limits the ended runners in the status.
+	maxRecent = 10
 )
 
 // writeStatus writes the status if it changed. If the last write is too recent, it returns the time to wait instead.
@@ -107,7 +107,7 @@ func (p *reconciliation) observe(s *forgejov1.RunnerStatus) {
 	s.Namespaces = p.namespaces()
 	if p.state.Listing != nil {
 		o.Waiting, o.Reasons = int32s(p.decision.Waiting), reasons(p.state, p.decision, p.unserved)
-		if trouble := p.cacheTrouble(); trouble != "" && len(o.Reasons) < mostReasons {
+		if trouble := p.cacheTrouble(); trouble != "" && len(o.Reasons) < maxReasons {
 			o.Reasons = append(o.Reasons, trouble)
 		}
 	}

@@ -92,7 +92,7 @@ func (p *reconciliation) remember(i *forgejov1.RunnerInstance) {
 		e.Time = *o.CompletionTime
 	}
 	all := slices.Insert(slices.Clone(p.memory.recent), 0, e)
-	p.memory.recent = all[:min(len(all), mostRecent)]
+	p.memory.recent = all[:min(len(all), maxRecent)]
 }
 
 // reportVerdict records an event on the claim and updates the metrics.

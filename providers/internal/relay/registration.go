@@ -25,9 +25,9 @@ const (
 	RequestLife = 5 * time.Minute
 	// recheck is the time between two checks of the APIService while it is needed.
 	recheck = 5 * time.Second
-	// An APIService that is unavailable for as long as patience is withdrawn for a pause, in which namespaces can be deleted.
-	patience = time.Minute
-	pause    = 5 * time.Minute
+	// An APIService that is unavailable for as long as timeout is withdrawn for a pause, in which namespaces can be deleted.
+	timeout = time.Minute
+	pause   = 5 * time.Minute
 	// stopTimeout fits into the 30 seconds that a pod has to stop.
 	stopTimeout = 15 * time.Second
 )
@@ -130,7 +130,7 @@ func (r *registration) reconcile(ctx context.Context, now time.Time) error {
 		r.unavailableFor += now.Sub(r.applied)
 	}
 	r.applied = now
-	if r.unavailableFor < patience {
+	if r.unavailableFor < timeout {
 		return nil
 	}
 	r.log.Info("Pausing the relay, which the API server cannot reach: open its port to the control plane", "pause", pause.String(), "cause", why)

@@ -191,14 +191,14 @@ func TestRelay(t *testing.T) {
 		nowhere.name = "absent"
 		r := w.leader(nowhere)
 		w.after(t, r, -pause, true)
-		w.after(t, r, -pause+patience, false)
-		w.after(t, r, patience-time.Second, false)
-		w.after(t, r, patience, true)
+		w.after(t, r, -pause+timeout, false)
+		w.after(t, r, timeout-time.Second, false)
+		w.after(t, r, timeout, true)
 		// The end of a request does not start the count again.
-		w.after(t, r, 2*patience-time.Second, true)
+		w.after(t, r, 2*timeout-time.Second, true)
 		must(t, r.withdraw(t.Context()))
-		w.after(t, r, 3*patience, true)
-		w.after(t, r, 3*patience+time.Second, false)
+		w.after(t, r, 3*timeout, true)
+		w.after(t, r, 3*timeout+time.Second, false)
 	})
 	t.Run("a disabled relay withdraws it", func(t *testing.T) {
 		w.after(t, r, 0, true)

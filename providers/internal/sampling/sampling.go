@@ -17,8 +17,8 @@ import (
 )
 
 const (
-	// patience is how long all clusters or machines together have to answer.
-	patience = 5 * time.Minute
+	// timeout is how long all clusters or machines together have to answer.
+	timeout = 5 * time.Minute
 	// implausible bounds a figure, since a tenant's own cluster may report anything. A day's sum stays exact in JSON.
 	implausible = 1 << 46
 )
@@ -56,7 +56,7 @@ func (s Sampler) Start(ctx context.Context) error {
 }
 
 func (s Sampler) sample(ctx context.Context, at time.Time) {
-	limited, cancel := context.WithTimeout(ctx, patience)
+	limited, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	figures, err := s.Measure(limited)
 	if err != nil {

@@ -15,8 +15,8 @@ import (
 	"k8s.io/client-go/metadata"
 )
 
-// mostObjects limits how many remaining objects a finding names.
-const mostObjects = 3
+// maxObjects limits how many remaining objects a finding names.
+const maxObjects = 3
 
 // Patience is how long a deletion may take before it counts as blocked. It leaves time for the default grace period of pods,
 // and for their volumes to go after them.
@@ -139,5 +139,5 @@ func objectsLeft(ctx context.Context, namespace string, kinds []schema.GroupVers
 	slices.Sort(held)
 	slices.Sort(free)
 	all := slices.Concat(held, free)
-	return all[:min(len(all), mostObjects)]
+	return all[:min(len(all), maxObjects)]
 }

@@ -17,12 +17,12 @@ import (
 // These limits, in bytes of memory, apply to all of a tenant's clusters together. Tenants control those API servers, but share the
 // provider's memory.
 const (
-	// mostAnswers limits the responses being read at one time.
-	mostAnswers = 32 << 20
-	// mostEvent limits one watch event. By default, etcd limits objects to 1.5 MiB.
-	mostEvent = 4 << 20
-	// mostKept limits the informer caches.
-	mostKept = 64 << 20
+	// maxAnswers limits the responses being read at one time.
+	maxAnswers = 32 << 20
+	// maxEvent limits one watch event. By default, etcd limits objects to 1.5 MiB.
+	maxEvent = 4 << 20
+	// maxKept limits the informer caches.
+	maxKept = 64 << 20
 )
 
 // holdings tracks the memory used for all of a tenant's clusters.
@@ -55,7 +55,7 @@ func excess(what string, most int) *ExcessError {
 func Bounded(rt http.RoundTripper) http.RoundTripper { return (&budget{}).bound(nil)(rt) }
 
 // errCrowded rejects a response that would fit without the concurrent ones. The caller retries.
-var errCrowded = &ExcessError{fmt.Sprintf("the API servers of the tenant's contexts give answers that together would take more than %d MiB of memory here; it is asked again", mostAnswers>>20)}
+var errCrowded = &ExcessError{fmt.Sprintf("the API servers of the tenant's contexts give answers that together would take more than %d MiB of memory here; it is asked again", maxAnswers>>20)}
 
 // A budget counts the memory of the responses being read.
 type budget struct{ used atomic.Int64 }
@@ -164,11 +164,11 @@ func (a *answerBody) count(p []byte) *ExcessError {
 		return a.over
 	}
 	switch held := a.weigh(p); {
-	case a.watch && held > mostEvent:
-		a.over = a.exceeded(excess("sends a watch an event that", mostEvent))
-	case held > mostAnswers:
-		a.over = a.exceeded(excess("gives answers that", mostAnswers))
-	case a.hold(held) > mostAnswers:
+	case a.watch && held > maxEvent:
+		a.over = a.exceeded(excess("sends a watch an event that", maxEvent))
+	case held > maxAnswers:
+		a.over = a.exceeded(excess("gives answers that", maxAnswers))
+	case a.hold(held) > maxAnswers:
 		a.over = errCrowded
 	}
 	return a.over
@@ -183,7 +183,7 @@ func (a *answerBody) weigh(p []byte) int64 {
 	for _, c := range p {
 		cost, ended := a.json.next(c)
 		held += cost
-		if ended && a.watch && held <= mostEvent {
+		if ended && a.watch && held <= maxEvent {
 			held = 0
 		}
 	}

@@ -139,8 +139,8 @@ func events(w http.ResponseWriter, r *http.Request) {
 	})
 }
 
-// mostGrowth of the heap: 32 MiB are read into a slice that is copied as it grows, and are not collected at once.
-const mostGrowth = 192 << 20
+// maxGrowth of the heap: 32 MiB are read into a slice that is copied as it grows, and are not collected at once.
+const maxGrowth = 192 << 20
 
 // growth watches the heap, and returns how much it has grown at most.
 func growth(t *testing.T) func() uint64 {
@@ -210,7 +210,7 @@ func TestATenantsServerExhaustsNothing(t *testing.T) {
 			case <-time.After(3 * time.Minute):
 				t.Error("nothing is said")
 			}
-			if most := grown(); most > mostGrowth {
+			if most := grown(); most > maxGrowth {
 				t.Errorf("the heap has grown by %d MiB", most>>20)
 			}
 			if over := clusterSet.Excess("acme-edge"); over == nil || !strings.Contains(over.Error(), tc.says) {
@@ -255,7 +255,7 @@ func TestWhoAsksATenantsServerIsTold(t *testing.T) {
 			if over := (*ExcessError)(nil); !errors.As(err, &over) {
 				t.Errorf("got %v", err)
 			}
-			if most := grown(); most > mostGrowth {
+			if most := grown(); most > maxGrowth {
 				t.Errorf("the heap has grown by %d MiB", most>>20)
 			}
 		})
@@ -327,7 +327,7 @@ func TestAWatchMayLastForEver(t *testing.T) {
 	event, _ := json.Marshal(map[string]any{"type": "ADDED", "object": map[string]string{"a": strings.Repeat("a", 1<<16)}}) //nolint:errchkjson // It is plain.
 	b := &budget{}
 	a := &answerBody{bounded: &bounded{budget: b}, watch: true, json: &jsonCost{}, body: http.NoBody}
-	for range 2 * mostAnswers / len(event) {
+	for range 2 * maxAnswers / len(event) {
 		if over := a.count(event); over != nil {
 			t.Fatal(over)
 		}

@@ -19,7 +19,7 @@ const (
 	streamStdout, streamStatus = 1, 3
 
 	execTimeout = 10 * time.Second
-	mostOutput  = 16 << 10
+	maxOutput   = 16 << 10
 )
 
 // Exec runs a short command in a container, as the deployer of its namespace, and returns its output. Unlike client-go's executor
@@ -61,9 +61,9 @@ func exec(ctx context.Context, transport http.RoundTripper, address string) ([]b
 		return nil, err
 	}
 	defer conn.CloseNow() //nolint:errcheck // It was only read.
-	conn.SetReadLimit(mostOutput)
+	conn.SetReadLimit(maxOutput)
 	var out []byte
-	for len(out) <= mostOutput {
+	for len(out) <= maxOutput {
 		_, message, err := conn.Read(ctx)
 		switch {
 		case err != nil:
@@ -79,5 +79,5 @@ func exec(ctx context.Context, transport http.RoundTripper, address string) ([]b
 			return out, nil
 		}
 	}
-	return nil, fmt.Errorf("it prints more than %d bytes", mostOutput)
+	return nil, fmt.Errorf("it prints more than %d bytes", maxOutput)
 }

@@ -66,10 +66,10 @@ func (k *informerMemory) store(before, after any) {
 
 // note adds to a counter, and returns an error if the tenant is over the limit.
 func (k *informerMemory) note(of *part, more int64) *ExcessError {
-	if of.add(more) <= mostKept {
+	if of.add(more) <= maxKept {
 		return nil
 	}
-	over := excess("has namespaces and objects with an environment's label that", mostKept)
+	over := excess("has namespaces and objects with an environment's label that", maxKept)
 	k.onExcess(over)
 	k.giveBack() // Otherwise the tenant's other clusters would exceed the limit until this one's watches end.
 	return over

@@ -16,7 +16,7 @@ import (
 // A server can send endless small objects: in list pages, initial watch events or later events.
 func TestWhatIsWatchedHasACap(t *testing.T) {
 	large := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: "a", Annotations: map[string]string{"a": strings.Repeat("a", 1<<20)}}}
-	const fits = mostKept/(1<<20) - 1 // Besides its annotation each takes a little.
+	const fits = maxKept/(1<<20) - 1 // Besides its annotation each takes a little.
 	cases := map[string]func(t *testing.T, k *informerMemory) (more func()){
 		"Pages": func(t *testing.T, k *informerMemory) func() {
 			g := &gathering{informerMemory: k, from: &toolscache.ListWatch{ListWithContextFunc: func(context.Context, metav1.ListOptions) (runtime.Object, error) {
@@ -77,7 +77,7 @@ func TestATenantsContextsShareWhatTheyMayTake(t *testing.T) {
 		}
 	}
 	a, b, other := clusterSet.byName["acme-a"], clusterSet.byName["acme-b"], clusterSet.byName["globex-a"]
-	most := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{"a": strings.Repeat("a", mostKept/3*2)}}}
+	most := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{"a": strings.Repeat("a", maxKept/3*2)}}}
 	a.memory.store(nil, most)
 	other.memory.store(nil, most)
 	if a.excess.Load() != nil || other.excess.Load() != nil {
@@ -102,14 +102,14 @@ func TestATenantsContextsShareWhatTheyMayTake(t *testing.T) {
 		body := &answerBody{bounded: &bounded{budget: &r.holdings.answers}, body: http.NoBody}
 		return body, body.count(make([]byte, much))
 	}
-	first, over := reading(a, mostAnswers/3*2)
+	first, over := reading(a, maxAnswers/3*2)
 	if over != nil {
 		t.Error(over)
 	}
-	if _, over = reading(b, mostAnswers/3*2); over != errCrowded {
+	if _, over = reading(b, maxAnswers/3*2); over != errCrowded {
 		t.Errorf("two answers together: %v", over)
 	}
-	if _, over = reading(other, mostAnswers/3*2); over != nil {
+	if _, over = reading(other, maxAnswers/3*2); over != nil {
 		t.Errorf("another tenant: %v", over)
 	}
 	_ = first.Close()

@@ -18,8 +18,8 @@ const (
 	streamStderr = 2
 	// pingEvery keeps load balancers from closing the connection of a quiet command.
 	pingEvery = 20 * time.Second
-	// mostTail is how much of a command's stderr is kept, and mostMessage what the kubelet sends at once, with room to spare.
-	mostTail, mostMessage = 2 << 10, 1 << 20
+	// maxTail is how much of a command's stderr is kept, and maxMessage what the kubelet sends at once, with room to spare.
+	maxTail, maxMessage = 2 << 10, 1 << 20
 )
 
 // ErrUnfinished says that the end of a command was not seen. Kubernetes cannot stop one, so it may still run.
@@ -46,7 +46,7 @@ func run(ctx context.Context, transport http.RoundTripper, address string) (stri
 		return "", ErrUnfinished
 	}
 	defer conn.CloseNow() //nolint:errcheck // It was only read.
-	conn.SetReadLimit(mostMessage)
+	conn.SetReadLimit(maxMessage)
 	go keepAlive(ctx, conn)
 	var tail []byte
 	for {
@@ -57,7 +57,7 @@ func run(ctx context.Context, transport http.RoundTripper, address string) (stri
 		case len(message) < 2:
 		case message[0] == streamStderr:
 			tail = append(tail, message[1:]...)
-			tail = tail[max(0, len(tail)-mostTail):]
+			tail = tail[max(0, len(tail)-maxTail):]
 		case message[0] == streamStatus:
 			return lastLine(tail), failureOf(message[1:])
 		}

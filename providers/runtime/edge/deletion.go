@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// patience limits an Edge's deletion, which the rest of the environment waits for.
-const patience = time.Minute
+// timeout limits an Edge's deletion, which the rest of the environment waits for.
+const timeout = time.Minute
 
 // observeDeletion returns Differs while objects and time remain. After the deadline it sweeps once more, in case the provider was
 // down, and hands any leftovers to an EdgeRemainder.
@@ -43,7 +43,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Edge) (kit.
 }
 
 func (e *external) timeLeft(mg *v1alpha1.Edge) time.Duration {
-	return mg.DeletionTimestamp.Add(patience).Sub(e.o.Clock.Now())
+	return mg.DeletionTimestamp.Add(timeout).Sub(e.o.Clock.Now())
 }
 
 // Delete deletes the Edge's objects and requeues to check on them.
@@ -86,7 +86,7 @@ func (e *external) leave(ctx context.Context, mg *v1alpha1.Edge, l *leftovers) e
 	cleanups.WithLabelValues("remainder").Inc()
 	e.o.Claims.Event(ctx, kit.EnvironmentClaim(p.Claim), xpevent.Event{
 		Type: xpevent.TypeWarning, Reason: v1alpha1.EdgeRemainderKind,
-		Message: fmt.Sprintf("what exposed the environment could not be cleaned up within %s; EdgeRemainder %s keeps trying: %s", patience, r.Name, l),
+		Message: fmt.Sprintf("what exposed the environment could not be cleaned up within %s; EdgeRemainder %s keeps trying: %s", timeout, r.Name, l),
 	})
 	return nil
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // Bounds of the time between two reports of use. Each report costs the composite a reconcile.
-const leastReport, mostReport = 2 * time.Second, 5 * time.Minute
+const leastReport, maxReport = 2 * time.Second, 5 * time.Minute
 
 // An Environment is what the control plane knows of an environment behind the gate. Objects that do not exist are empty.
 type Environment struct {
@@ -45,9 +45,9 @@ func (e *Environment) Route() route.Route {
 	switch s := e.Placement.Status.AtProvider.Schedule; {
 	case s == nil || e.Gate == nil:
 	case s.StopAfterIdle != "":
-		r.ReportSeconds = int(min(max(s.StopAfterIdle.Duration()/10, leastReport), mostReport).Seconds())
+		r.ReportSeconds = int(min(max(s.StopAfterIdle.Duration()/10, leastReport), maxReport).Seconds())
 	case gate.WakeOutsideHours:
-		r.ReportSeconds = int(mostReport.Seconds())
+		r.ReportSeconds = int(maxReport.Seconds())
 	}
 	return r
 }

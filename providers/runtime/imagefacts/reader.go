@@ -13,10 +13,10 @@ import (
 )
 
 const (
-	// patience is how long a start waits for a registry's first answer.
-	patience = 5 * time.Second
-	// configPatience is how long it then waits for an image's configuration, which takes several requests.
-	configPatience = 30 * time.Second
+	// timeout is how long a start waits for a registry's first answer.
+	timeout = 5 * time.Second
+	// configTimeout is how long it then waits for an image's configuration, which takes several requests.
+	configTimeout = 30 * time.Second
 	// silence is how long a registry is left alone that did not answer in time twice in a row.
 	silence = 5 * time.Minute
 	// memory is how long an image's configuration is remembered.
@@ -52,7 +52,7 @@ func (r *Reader) Update(ctx context.Context, registry Registry, known Facts) Fac
 	began := time.Now()
 	read, err := r.read(ctx, registry, image, known)
 	if err != nil {
-		if time.Since(began) >= patience && ctx.Err() == nil {
+		if time.Since(began) >= timeout && ctx.Err() == nil {
 			r.miss(host, began)
 		}
 		return known
@@ -82,7 +82,7 @@ func (r *Reader) read(ctx context.Context, registry Registry, image reference.Na
 	if f, ok := cached.(Facts); ok {
 		return f, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, configPatience)
+	ctx, cancel := context.WithTimeout(ctx, configTimeout)
 	defer cancel()
 	config, err := registry.Config(ctx, image.Name(), digest)
 	if err != nil {
@@ -102,7 +102,7 @@ func digestOf(ctx context.Context, registry Registry, image reference.Named) (st
 	if pinned, ok := image.(reference.Digested); ok {
 		return pinned.Digest().String(), nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	return registry.Digest(ctx, image.String())
 }

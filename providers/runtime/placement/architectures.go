@@ -15,13 +15,13 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// mostArchitectures bounds the requests to a cluster, whose nodes may say anything.
-const mostArchitectures = 4
+// maxArchitectures bounds the requests to a cluster, whose nodes may say anything.
+const maxArchitectures = 4
 
 // findArchitectures asks for one Linux node after another, each of an architecture that was not seen yet.
 func findArchitectures(ctx context.Context, cluster client.Reader) ([]string, error) {
 	var found []string
-	for range mostArchitectures {
+	for range maxArchitectures {
 		const architecture = corev1.LabelArchStable
 		terms := []string{corev1.LabelOSStable + "=linux", architecture}
 		for _, seen := range found {

@@ -45,18 +45,18 @@ type story struct {
 
 // The tenant's budgets: four environments, each of them room for one size or two.
 const (
-	mostEnvironments = 4
-	mostCPU          = 20
-	mostOnPlatform   = 5
+	maxEnvironments = 4
+	maxCPU          = 20
+	maxOnPlatform   = 5
 )
 
 func newStory(t *testing.T, seed uint64) *story {
 	t.Helper()
 	s := &story{rand: rand.New(rand.NewPCG(seed, 7)), failing: true}
-	s.world = newWorld(t, homeOf(quotaOf(mostEnvironments), func(spec *steading.TenantSpec) {
-		spec.Quota.Total = sizeOf(strconv.Itoa(mostCPU), "1Ti", "1Ti")
+	s.world = newWorld(t, homeOf(quotaOf(maxEnvironments), func(spec *steading.TenantSpec) {
+		spec.Quota.Total = sizeOf(strconv.Itoa(maxCPU), "1Ti", "1Ti")
 	}))
-	most := int32(mostOnPlatform)
+	most := int32(maxOnPlatform)
 	config := &v1alpha1.ClusterProviderConfig{}
 	if err := s.kube.Get(context.Background(), client.ObjectKey{Name: "default"}, config); err != nil {
 		t.Fatal(err)
@@ -196,9 +196,9 @@ func (s *story) check() {
 		cpu += e.Grant.Caps.CPU.Value()
 	}
 	s.granted = max(s.granted, len(entries))
-	if environments > mostEnvironments || cpu > mostCPU || len(entries) > mostOnPlatform {
+	if environments > maxEnvironments || cpu > maxCPU || len(entries) > maxOnPlatform {
 		s.t.Fatalf("granted %d environments of %d, %d CPU of %d, %d places of %d:\n%+v",
-			environments, mostEnvironments, cpu, mostCPU, len(entries), mostOnPlatform, entries)
+			environments, maxEnvironments, cpu, maxCPU, len(entries), maxOnPlatform, entries)
 	}
 	for name, g := range told {
 		if g != nil && !inLedger[name] && !leaving[name] {

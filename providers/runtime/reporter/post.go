@@ -15,8 +15,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/cabundle"
 )
 
-// patience is how long the receiver has to answer. It is shorter than firstRetry.
-const patience = 30 * time.Second
+// timeout is how long the receiver has to answer. It is shorter than firstRetry.
+const timeout = 30 * time.Second
 
 // post returns the status of the answer, if there was one, and an error unless it is 2xx. It reads nothing else of the answer.
 func post(ctx context.Context, to v1alpha1.ReportSettings, sent *v1alpha1.SentReport) (int, error) {
@@ -36,7 +36,7 @@ func post(ctx context.Context, to v1alpha1.ReportSettings, sent *v1alpha1.SentRe
 	request.Header.Set(report.HeaderSignature, sent.Signature)
 	request.Header.Set(report.HeaderKeyID, sent.KeyID)
 	client := &http.Client{
-		Timeout:       patience,
+		Timeout:       timeout,
 		Transport:     &http.Transport{Proxy: http.ProxyFromEnvironment, TLSClientConfig: trust, DisableKeepAlives: true},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}

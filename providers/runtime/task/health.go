@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/pods"
 )
 
-// startPatience is how long an inventory waits for a server that is only starting. Nothing is paused meanwhile.
-const startPatience = time.Minute
+// startTimeout is how long an inventory waits for a server that is only starting. Nothing is paused meanwhile.
+const startTimeout = time.Minute
 
 // markBroken notes the servers that should run and do not. It returns what it waits for, if one may still get ready.
 func (e *external) markBroken(ctx context.Context, all workloads, found []v1alpha1.FoundStore) (waiting string, _ error) {
@@ -28,7 +28,7 @@ func (e *external) markBroken(ctx context.Context, all workloads, found []v1alph
 			switch why, _ := w.trouble(running, 1); {
 			case why != "":
 				found[i].Broken = kit.CleanMessage(w.ref() + " does not run: " + why)
-			case e.now.Sub(e.task.CreationTimestamp.Time) < startPatience:
+			case e.now.Sub(e.task.CreationTimestamp.Time) < startTimeout:
 				waiting = "waiting for " + w.ref() + " to be ready"
 			default:
 				found[i].Broken = w.ref() + " is not ready"

@@ -11,8 +11,8 @@ import (
 	"time"
 )
 
-// patience with an address: a network policy drops packets without an answer.
-const patience = 3 * time.Second
+// timeout for an address: a network policy drops packets without an answer.
+const timeout = 3 * time.Second
 
 func main() {
 	http.Handle("/", http.FileServer(http.Dir(".")))
@@ -31,7 +31,7 @@ func dial(ctx context.Context, address string) string {
 	if err != nil {
 		return "unknown"
 	}
-	c, err := (&net.Dialer{Timeout: patience}).DialContext(ctx, "tcp", net.JoinHostPort(found[0], port))
+	c, err := (&net.Dialer{Timeout: timeout}).DialContext(ctx, "tcp", net.JoinHostPort(found[0], port))
 	if err != nil {
 		return "closed"
 	}

@@ -19,8 +19,8 @@ import (
 const (
 	// dialTimeout ends one attempt: what drops packets never answers.
 	dialTimeout = 3 * time.Second
-	// patience ends all attempts at one address.
-	patience = time.Minute
+	// timeout ends all attempts at one address.
+	timeout = time.Minute
 )
 
 func main() {
@@ -43,7 +43,7 @@ func try(arg string) error {
 	if kind == "ingress" {
 		return makeIngress(target)
 	}
-	for deadline := time.Now().Add(patience); ; time.Sleep(time.Second) {
+	for deadline := time.Now().Add(timeout); ; time.Sleep(time.Second) {
 		err := connect(target)
 		if err != nil {
 			err = connect(target)

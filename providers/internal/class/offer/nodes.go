@@ -20,7 +20,7 @@ import (
 )
 
 // Nodes are read in pages, until one suits. Kubernetes supports 5000 nodes.
-const pageSize, mostPages = 50, 100
+const pageSize, maxPages = 50, 100
 
 // findNode returns an error unless a node could run a pod of the class. It does not ask whether the node has room now.
 func findNode(ctx context.Context, cluster client.Reader, s v1alpha1.ClassSettings, runtime *nodev1.RuntimeClass) error {
@@ -31,7 +31,7 @@ func findNode(ctx context.Context, cluster client.Reader, s v1alpha1.ClassSettin
 	selector := labels.Merge(class.NodeSelector(s), scheduling.NodeSelector)
 	tolerations := slices.Concat(class.Tolerations(s), scheduling.Tolerations)
 	var first, next string
-	for range mostPages {
+	for range maxPages {
 		nodes := &corev1.NodeList{}
 		if err := cluster.List(ctx, nodes, client.MatchingLabels(selector), client.Limit(pageSize), client.Continue(next)); err != nil {
 			return errors.Wrap(err, "cannot list its nodes")

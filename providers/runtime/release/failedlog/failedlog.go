@@ -21,11 +21,11 @@ import (
 )
 
 const (
-	mostLines, mostBytes = 500, 64 << 10
-	// mostRead bounds a log of very long lines, of which mostBytes are kept.
-	mostRead = 4 << 20
-	// patience is how long a rollback waits for a slow node.
-	patience = 5 * time.Second
+	maxLines, maxBytes = 500, 64 << 10
+	// maxRead bounds a log of very long lines, of which maxBytes are kept.
+	maxRead = 4 << 20
+	// timeout is how long a rollback waits for a slow node.
+	timeout = 5 * time.Second
 )
 
 // Keep stores the log of the newest unready pod that the selector matches, in place of the release's earlier one. If there is no log
@@ -83,12 +83,12 @@ func tail(ctx context.Context, pods typed.PodInterface, pod, container string) (
 	// The context is canceled instead of timing out, so that one slow node does not trip the whole cluster's breaker.
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	defer time.AfterFunc(patience, cancel).Stop()
-	stream, err := pods.GetLogs(pod, &corev1.PodLogOptions{Container: container, TailLines: new(int64(mostLines))}).Stream(ctx)
+	defer time.AfterFunc(timeout, cancel).Stop()
+	stream, err := pods.GetLogs(pod, &corev1.PodLogOptions{Container: container, TailLines: new(int64(maxLines))}).Stream(ctx)
 	if err != nil {
 		return nil, err
 	}
 	defer stream.Close() //nolint:errcheck // It was only read.
-	log, err := io.ReadAll(io.LimitReader(stream, mostRead))
-	return log[max(0, len(log)-mostBytes):], err
+	log, err := io.ReadAll(io.LimitReader(stream, maxRead))
+	return log[max(0, len(log)-maxBytes):], err
 }

@@ -23,7 +23,7 @@ const (
 	// surveyEvery is the least time between two surveys for a stack that stays as it is.
 	surveyEvery = 30 * time.Second
 	// The time after a move doubles, so that a limit that no survey shows does not keep a stack restarting.
-	leastRest, mostRest = 15 * time.Second, 30 * time.Minute
+	leastRest, maxRest = 15 * time.Second, 30 * time.Minute
 	// lostAfter is how long a pod may outlast its grace period before its node is taken for lost.
 	lostAfter = time.Minute
 )
@@ -155,7 +155,7 @@ func (g *Gatherer) Apply(ctx context.Context, deployer client.Writer, plan Plan,
 	if plan.restarts {
 		namespace := plan.change[0].Namespace
 		r := g.recordOf(namespace)
-		r.next = now.Add(min(leastRest<<min(r.moves, 10), mostRest))
+		r.next = now.Add(min(leastRest<<min(r.moves, 10), maxRest))
 		r.moves++
 		g.records.Store(namespace, r)
 	}

@@ -144,18 +144,18 @@ func (j *hookJob) lastOutput(ctx context.Context) string {
 
 // logOf returns a container's last log lines. It never truncates a line, because a partial secret would escape redaction.
 func (j *hookJob) logOf(ctx context.Context, pod, container string) string {
-	const mostRead, mostShown = 16 << 10, 600
+	const maxRead, maxShown = 16 << 10, 600
 	stream, err := j.cluster.CoreV1().Pods(j.namespace).GetLogs(pod, &corev1.PodLogOptions{Container: container, TailLines: new(int64(5))}).Stream(ctx)
 	if err != nil {
 		return ""
 	}
 	defer func() { _ = stream.Close() }()
-	raw, err := io.ReadAll(io.LimitReader(stream, mostRead))
-	if err != nil || len(raw) == mostRead {
+	raw, err := io.ReadAll(io.LimitReader(stream, maxRead))
+	if err != nil || len(raw) == maxRead {
 		return ""
 	}
 	lines := strings.TrimSpace(strings.ToValidUTF8(string(raw), ""))
-	for len(lines) > mostShown && strings.Contains(lines, "\n") {
+	for len(lines) > maxShown && strings.Contains(lines, "\n") {
 		_, lines, _ = strings.Cut(lines, "\n")
 	}
 	return lines

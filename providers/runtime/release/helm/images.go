@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// mostRepositories keeps a status small.
-const mostRepositories = 64
+// maxRepositories keeps a status small.
+const maxRepositories = 64
 
 // RepositoriesOf returns the repositories of the images that a revision's workloads and hooks name, sorted. The result is never nil.
 func (c *Client) RepositoriesOf(revision int64) ([]string, error) {
@@ -36,5 +36,5 @@ func (c *Client) RepositoriesOf(revision int64) ([]string, error) {
 	}
 	slices.Sort(all)
 	all = slices.Compact(all)
-	return all[:min(len(all), mostRepositories)], nil
+	return all[:min(len(all), maxRepositories)], nil
 }

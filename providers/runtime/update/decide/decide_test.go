@@ -140,7 +140,7 @@ func TestOnlyWhatWasTouchedIsRestored(t *testing.T) {
 	newWorld(t, steading.UpdateImmediately).trying().report(v1alpha1.OutcomeRefused).want("", old).says(steading.UpdateFailed, "was refused")
 	// Nothing is heard of the cluster.
 	newWorld(t, steading.UpdateImmediately).trying().after(48*time.Hour).want(v1alpha1.StepTrying, newer)
-	w := newWorld(t, steading.UpdateImmediately).trying().report(v1alpha1.OutcomeFailing).after(patience - time.Second)
+	w := newWorld(t, steading.UpdateImmediately).trying().report(v1alpha1.OutcomeFailing).after(timeout - time.Second)
 	w.report(v1alpha1.OutcomeServes).after(steady).want("", newer)
 }
 

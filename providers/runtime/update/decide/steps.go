@@ -17,8 +17,8 @@ const (
 	steady = 10 * time.Second
 	// steadyUnderCheck holds for a component or a service if a container has a ready check: the kubelet needs three probes to see that fail.
 	steadyUnderCheck = 45 * time.Second
-	// patience is how long a new build may fail to work. A Release gives up sooner, and keeps the failed container's log.
-	patience = 90 * time.Second
+	// timeout is how long a new build may fail to work. A Release gives up sooner, and keeps the failed container's log.
+	timeout = 90 * time.Second
 	// exportAgain is how long after a failed export the update is due again.
 	exportAgain = time.Hour
 )
@@ -109,7 +109,7 @@ func (s step) try() {
 		}
 	case v1alpha1.OutcomeFailing:
 		s.FailingSince = cmp.Or(s.FailingSince, stamp(s.Now))
-		if s.reached(s.FailingSince.Add(s.patience())) {
+		if s.reached(s.FailingSince.Add(s.timeout())) {
 			s.goBack()
 		}
 	case v1alpha1.OutcomeFailed:
@@ -128,12 +128,12 @@ func (s step) steady() time.Duration {
 	return steady
 }
 
-// patience is the check's own on a machine, which reports it as failing from the start.
-func (s step) patience() time.Duration {
+// timeout is the check's own on a machine, which reports it as failing from the start.
+func (s step) timeout() time.Duration {
 	if s.p.OnMachine && s.p.ReadyWithinSeconds > 0 {
 		return time.Duration(s.p.ReadyWithinSeconds) * time.Second
 	}
-	return patience
+	return timeout
 }
 
 func (s step) goBack() {

@@ -52,9 +52,9 @@ func stop(ctx context.Context, w *store.Workload, grace time.Duration) error {
 	if err := thaw(w); err != nil {
 		return err
 	}
-	patience, cancel := context.WithTimeout(ctx, grace+stopMargin)
+	timeout, cancel := context.WithTimeout(ctx, grace+stopMargin)
 	defer cancel()
-	if supervisor, err := ask(patience, w, wire.Request{Op: wire.Stop, Grace: grace}); err == nil {
+	if supervisor, err := ask(timeout, w, wire.Request{Op: wire.Stop, Grace: grace}); err == nil {
 		_, _ = io.Copy(io.Discard, supervisor.In)
 	}
 	return stopUnit(ctx, w)
