@@ -131,12 +131,12 @@ func TestADownloadOutlastsBrokenConnections(t *testing.T) {
 
 func TestACopyStaysInItsProject(t *testing.T) {
 	source := &steading.Environment{}
-	source.UID, source.Annotations = "1", map[string]string{names.AnnotationProject: "shop", names.AnnotationUpBy: "ada"}
+	source.UID, source.Annotations = "1", map[string]string{names.AnnotationProject: "shop", names.AnnotationSendIgnored: "true", names.AnnotationUpBy: "ada"}
 	e, err := claimOfCopy(source, Backup{}, "copy")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(e.Annotations) != 1 || e.Annotations[names.AnnotationProject] != "shop" {
-		t.Errorf("got the annotations %v, want only the project", e.Annotations)
+	if len(e.Annotations) != 2 || e.Annotations[names.AnnotationProject] != "shop" || e.Annotations[names.AnnotationSendIgnored] != "true" {
+		t.Errorf("got the annotations %v, want only those of the project", e.Annotations)
 	}
 }
