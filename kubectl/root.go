@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -99,9 +100,12 @@ func Run(ctx context.Context, root *cobra.Command) int {
 	return 1
 }
 
+// policyPreamble is what the API server puts before an admission policy's message.
+var policyPreamble = regexp.MustCompile(`ValidatingAdmissionPolicy '[^']*' with binding '[^']*' denied request: `)
+
 func describe(err error) string {
 	if reason := kerrors.ReasonForError(err); reason != "" {
-		return fmt.Sprintf("Error from server (%s): %v", reason, err)
+		return fmt.Sprintf("Error from server (%s): %s", reason, policyPreamble.ReplaceAllString(err.Error(), ""))
 	}
 	if failed, ok := err.(*url.Error); ok { //nolint:errorlint // A wrapped one has its own explanation.
 		return "Unable to connect to the server: " + failed.Err.Error()

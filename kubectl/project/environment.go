@@ -120,8 +120,12 @@ func (t Target) checkPerson(ctx context.Context, c *caller.Caller, e *steading.E
 	if t.Name != "" || t.Force {
 		return nil
 	}
-	if by := c.Colleague(ctx, e); by != "" {
+	switch by := c.Colleague(ctx, e); by {
+	case "":
+		return nil
+	case e.Spec.Person: // It may have been handed over, and naming it grants nothing.
+		return fmt.Errorf("%s belongs to %s: give a name of your own, such as %s-mine", caller.NameOf(e), by, t.Project)
+	default:
 		return fmt.Errorf("%s was created by %s: give a name of your own, such as %s-mine, or write %[1]s to share it", caller.NameOf(e), by, e.Name)
 	}
-	return nil
 }

@@ -38,5 +38,6 @@ func (o *HandOver) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	warnOfStrangers(ctx, &o.Writer, e, steading.MayWork, o.To)
 	return o.Report(e, "handed over")
 }

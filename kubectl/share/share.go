@@ -40,6 +40,7 @@ func (o *Share) Run(ctx context.Context) error {
 	default:
 		terminal.Sayf(o.Err, "If they are members or viewers of %s, they pass the login of its addresses.", caller.TenantOf(e))
 	}
+	warnOfStrangers(ctx, &o.Writer, e, o.May, o.Users...)
 	return o.Report(e, "shared")
 }
 
