@@ -116,7 +116,7 @@ suites: tools ## Run the stories on both simulated platforms, the shared and the
 	@$(RUN_TESTS) suites $(TESTFLAGS)
 
 .PHONY: test
-test: tools ## Run the unit tests, and the stories on the shared platform. Needs no root.
+test: tools ## Run the unit tests, and the stories on the shared platform, or ONLY some folders. Needs no root.
 	@$(RUN_TESTS) test $(TESTFLAGS)
 
 .PHONY: test-node

@@ -62,7 +62,7 @@ func runGroup(goCommand, only, part string, args []string) (counts, error) {
 		return counts{}, err
 	}
 	if len(suites) == 0 {
-		return counts{}, fmt.Errorf("no folder of %s matches %q", args[0], only)
+		return counts{}, fmt.Errorf("ONLY=%s matches no folder with tests in the group %q", only, args[0])
 	}
 	r := &runner{goCommand: goCommand, flags: parseFlags(args[1:]), out: os.Stdout}
 	return r.run(ctx, suites)

@@ -168,7 +168,7 @@ func (c *Client) broken(ctx context.Context, err error) error {
 	case errors.Is(err, http.ErrSchemeMismatch), errors.As(err, new(tls.RecordHeaderError)):
 		return failed(ErrNotForgejo, "it does not speak TLS: check the address")
 	case errors.As(err, &certificate):
-		return failed(ErrUnavailable, "its certificate is not trusted: %s: give the CA that signed it", certificate.Err)
+		return failed(ErrUnavailable, "its certificate is not trusted: %s: give the CA that signed it as caBundle", certificate.Err)
 	case errors.As(err, &network):
 		return failed(ErrUnavailable, "cannot %s: %s", network.Op, network.Err)
 	case errors.As(err, &wrapped):

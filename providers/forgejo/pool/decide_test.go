@@ -479,7 +479,7 @@ func TestHistoryKeepsTheNewest(t *testing.T) {
 func TestReasons(t *testing.T) {
 	s := State{Settings: settings()}
 	got := reasons(s, Decision{Unserved: 2}, map[string]int{"gpu": 1})
-	if diff := cmp.Diff([]string{"at maxRunners 10: 2 jobs wait", "no pool serves label gpu: 1 job waits"}, got); diff != "" {
+	if diff := cmp.Diff([]string{"at maxRunners 10: 2 jobs wait", "no working pool serves label gpu: 1 job waits"}, got); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
 	s.Gate = gateOf(s.Settings, Backoff{Failures: 3, Next: epoch.Add(time.Minute)}, epoch)

@@ -43,7 +43,7 @@ func reasons(s State, d Decision, unserved map[string]int) []string {
 		all = append(all, fmt.Sprintf("at maxRunners %d: %s", s.Settings.MaxRunners, jobsWait(d.Unserved)))
 	}
 	for labels, n := range unserved {
-		all = append(all, fmt.Sprintf("no pool serves label %s: %s", labels, jobsWait(n)))
+		all = append(all, fmt.Sprintf("no working pool serves label %s: %s", labels, jobsWait(n)))
 	}
 	slices.Sort(all)
 	if s.BadWindows != nil {
