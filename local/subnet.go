@@ -98,12 +98,12 @@ func (s *subnet) up(context.Context) error {
 	return fmt.Errorf("interface %s has no address yet", s.link())
 }
 
-// overlaps reports whether a route conflicts with the subnet. It ignores the default route, and one left by a node that just
-// ended.
+// overlaps reports whether a route conflicts with the subnet. It ignores only the default route: a node that was started under
+// another home folder holds no lock of ours.
 func (s *subnet) overlaps(routes []route) bool {
 	ours := netip.MustParsePrefix(s.all())
 	for _, r := range routes {
-		if r.to.Bits() > 0 && r.link != s.link() && r.to.Overlaps(ours) {
+		if r.to.Bits() > 0 && r.to.Overlaps(ours) {
 			return true
 		}
 	}

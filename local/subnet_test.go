@@ -50,7 +50,7 @@ func TestSubnetsKeepClearOfRoutes(t *testing.T) {
 		want bool
 	}{
 		"a route into it":                    {n: 180, want: true},
-		"what its own former node left":      {n: 181, want: false},
+		"the node of another home folder":    {n: 181, want: true},
 		"what another node left":             {n: 182, want: true},
 		"only the default route leads to it": {n: 183, want: false},
 		"a route around it":                  {n: 185, want: true},
