@@ -1,6 +1,7 @@
 package child
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -115,7 +116,7 @@ func (s *State) see(p *corev1.Pod, container string) {
 		}
 	}
 	if over {
-		s.Phase, s.Message = Ended, sentence("its pod failed", sentence(p.Status.Reason, p.Status.Message))
+		s.Phase, s.Message = Ended, sentence("its pod failed", cmp.Or(sentence(p.Status.Reason, p.Status.Message), waitsFor(p)))
 		return
 	}
 	s.Message = waitsFor(p)

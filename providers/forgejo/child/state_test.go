@@ -111,6 +111,14 @@ func TestStateOfAJob(t *testing.T) {
 			job:    jobOf(with(batchv1.JobFailureTarget, "")), pods: []corev1.Pod{{Status: corev1.PodStatus{Phase: corev1.PodFailed, Reason: "Evicted", Message: "the node was low on memory"}}},
 			want: State{Phase: Ended, Quiet: true, Message: "its pod failed: Evicted: the node was low on memory"},
 		},
+		"InitContainerFailed": {
+			reason: "only that container's log has the cause",
+			job:    jobOf(with(batchv1.JobFailed, "")),
+			pods: []corev1.Pod{{Status: corev1.PodStatus{Phase: corev1.PodFailed, InitContainerStatuses: []corev1.ContainerStatus{
+				{Name: "steading-runner", State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 1}}},
+			}}}},
+			want: State{Phase: Ended, Quiet: true, Message: "its pod failed: container steading-runner ended with exit code 1"},
+		},
 		"PodDeleted": {
 			reason: "a pod that is being deleted still runs, and holds its slot (actions-runner-controller#4148)",
 			job:    jobOf(with(batchv1.JobFailureTarget, "a pod was deleted")), pods: []corev1.Pod{{

@@ -99,12 +99,16 @@ func (s *Servers) Current(ctx context.Context, f steading.Forge, namespace strin
 		return nil, err
 	}
 	session, err := s.session(ctx, f, namespace, token)
-	if err == nil {
-		s.mu.Lock()
-		s.tokens[refOf(f, namespace)] = token
-		s.mu.Unlock()
+	if err != nil {
+		return nil, err
 	}
-	return session, err
+	s.mu.Lock()
+	s.tokens[refOf(f, namespace)] = token
+	s.mu.Unlock()
+	if _, polled := session.Listing(); polled { // Another pool has the same token, so this one makes runners before the next poll.
+		s.prove(session)
+	}
+	return session, nil
 }
 
 // prove records that a poll succeeded with the session's token.

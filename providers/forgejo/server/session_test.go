@@ -172,6 +172,10 @@ func TestATokenThatNeverWorkedReplacesNoneThatDid(t *testing.T) {
 	next.Subscribe(linux, 30*time.Second)
 	w.looked(next, 0)
 	w.until("the new one counts", func() bool { return w.session() == next })
+
+	if put(good.token); w.session() != good {
+		t.Error("a token that another pool polls with does not count at once")
+	}
 }
 
 // TestAnOutageIsMeasured from the first look that failed to the first that went well.
