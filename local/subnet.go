@@ -100,29 +100,24 @@ func (s *subnet) up(context.Context) error {
 
 // overlaps reports whether a route conflicts with the subnet. It ignores only the default route: a node that was started under
 // another home folder holds no lock of ours.
-func (s *subnet) overlaps(routes []route) bool {
+func (s *subnet) overlaps(routes []netip.Prefix) bool {
 	ours := netip.MustParsePrefix(s.all())
 	for _, r := range routes {
-		if r.to.Bits() > 0 && r.to.Overlaps(ours) {
+		if r.Bits() > 0 && r.Overlaps(ours) {
 			return true
 		}
 	}
 	return false
 }
 
-type route struct {
-	link string
-	to   netip.Prefix
-}
-
-// readRoutes parses /proc/net/route. The columns are interface, destination, gateway, flags, three counters and mask. Addresses
+// readRoutes returns the destinations in /proc/net/route. The columns are interface, destination, gateway, flags, three counters and mask. Addresses
 // are little-endian hexadecimal.
-func readRoutes(path string) ([]route, error) {
+func readRoutes(path string) ([]netip.Prefix, error) {
 	b, err := os.ReadFile(path) //nolint:gosec // The path names the kernel's routing table.
 	if err != nil {
 		return nil, err
 	}
-	var routes []route
+	var routes []netip.Prefix
 	for line := range strings.Lines(string(b)) {
 		f := strings.Fields(line)
 		if len(f) < 8 || f[0] == "Iface" {
@@ -138,7 +133,7 @@ func readRoutes(path string) ([]route, error) {
 		}
 		ones, _ := net.IPMask(littleEndian(mask)).Size()
 		address, _ := netip.AddrFromSlice(littleEndian(to))
-		routes = append(routes, route{link: f[0], to: netip.PrefixFrom(address, ones)})
+		routes = append(routes, netip.PrefixFrom(address, ones))
 	}
 	return routes, nil
 }

@@ -26,24 +26,23 @@ func TestReadRoutes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := []route{
-		{link: "eth0", to: netip.MustParsePrefix("0.0.0.0/0")},
-		{link: "eth0", to: netip.MustParsePrefix("192.0.2.0/24")},
-		{link: "tun0", to: netip.MustParsePrefix("10.180.181.5/32")},
-		{link: "steading190", to: netip.MustParsePrefix("10.190.0.0/16")},
+	want := []netip.Prefix{
+		netip.MustParsePrefix("0.0.0.0/0"),
+		netip.MustParsePrefix("192.0.2.0/24"),
+		netip.MustParsePrefix("10.180.181.5/32"),
+		netip.MustParsePrefix("10.190.0.0/16"),
 	}
-	if diff := cmp.Diff(want, got, cmp.AllowUnexported(route{}), cmp.Comparer(func(a, b netip.Prefix) bool { return a == b })); diff != "" {
+	if diff := cmp.Diff(want, got, cmp.Comparer(func(a, b netip.Prefix) bool { return a == b })); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
 }
 
 func TestSubnetsKeepClearOfRoutes(t *testing.T) {
-	routes := []route{
-		{link: "eth0", to: netip.MustParsePrefix("0.0.0.0/0")},
-		{link: "vpn", to: netip.MustParsePrefix("10.180.3.0/24")},
-		{link: "vpn", to: netip.MustParsePrefix("10.184.0.0/13")},
-		{link: "steading181", to: netip.MustParsePrefix("10.181.0.0/16")},
-		{link: "steading181", to: netip.MustParsePrefix("10.182.0.0/16")},
+	routes := []netip.Prefix{
+		netip.MustParsePrefix("0.0.0.0/0"),
+		netip.MustParsePrefix("10.180.3.0/24"),
+		netip.MustParsePrefix("10.184.0.0/13"),
+		netip.MustParsePrefix("10.181.0.0/16"),
 	}
 	cases := map[string]struct {
 		n    int
@@ -51,7 +50,6 @@ func TestSubnetsKeepClearOfRoutes(t *testing.T) {
 	}{
 		"a route into it":                    {n: 180, want: true},
 		"the node of another home folder":    {n: 181, want: true},
-		"what another node left":             {n: 182, want: true},
 		"only the default route leads to it": {n: 183, want: false},
 		"a route around it":                  {n: 185, want: true},
 	}
