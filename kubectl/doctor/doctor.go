@@ -104,9 +104,9 @@ func named(r caller.Ref, namespace, name string) caller.Ref {
 	return r
 }
 
-// settingsOf is a provider's ClusterProviderConfig.
-func settingsOf(provider string) caller.Ref {
-	return named(ref(provider+".steading.dev", "v1alpha1", "clusterproviderconfigs"), "", names.DefaultProviderConfig)
+// settingsRef names provider-runtime's ClusterProviderConfig.
+func settingsRef() caller.Ref {
+	return named(ref("runtime.steading.dev", "v1alpha1", "clusterproviderconfigs"), "", names.DefaultProviderConfig)
 }
 
 // A workload repeats a part of Deployment and DaemonSet, whose package would make the plugin larger.

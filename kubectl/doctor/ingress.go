@@ -22,7 +22,7 @@ var (
 )
 
 func (c cluster) checkIngress(ctx context.Context) finding {
-	s, err := caller.Get[runtimeSettings](ctx, c.Caller, settingsOf("runtime"))
+	s, err := caller.Get[runtimeSettings](ctx, c.Caller, settingsRef())
 	if err != nil && !kerrors.IsNotFound(err) {
 		return unread("ClusterProviderConfigs", err)
 	}

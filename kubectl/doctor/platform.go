@@ -70,7 +70,7 @@ type class struct {
 // withSettings is for a check that judges provider-runtime's settings, and has nothing to say without them.
 func (c cluster) withSettings(check func(context.Context, *runtimeSettings) finding) func(context.Context) finding {
 	return func(ctx context.Context) finding {
-		s, err := caller.Get[runtimeSettings](ctx, c.Caller, settingsOf("runtime"))
+		s, err := caller.Get[runtimeSettings](ctx, c.Caller, settingsRef())
 		switch {
 		case kerrors.IsNotFound(err):
 			return absent("it shows once provider-runtime has its settings")
@@ -82,7 +82,7 @@ func (c cluster) withSettings(check func(context.Context, *runtimeSettings) find
 }
 
 func (c cluster) checkSettings(ctx context.Context) finding {
-	s, err := caller.Get[runtimeSettings](ctx, c.Caller, settingsOf("runtime"))
+	s, err := caller.Get[runtimeSettings](ctx, c.Caller, settingsRef())
 	switch {
 	case kerrors.IsNotFound(err):
 		if _, err := c.about(ctx); kerrors.IsNotFound(err) {

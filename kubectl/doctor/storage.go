@@ -62,6 +62,6 @@ func (c cluster) hasZones(ctx context.Context) bool {
 
 // raisesVolumes is false before Steading is installed.
 func (c cluster) raisesVolumes(ctx context.Context) bool {
-	s, err := caller.Get[runtimeSettings](ctx, c.Caller, settingsOf("runtime"))
+	s, err := caller.Get[runtimeSettings](ctx, c.Caller, settingsRef())
 	return err == nil && slices.ContainsFunc(s.Spec.Classes, func(c class) bool { return c.MinVolumeSize != "" })
 }
