@@ -8,7 +8,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A TenantRestore replaces the data of an existing environment, or of all, with a bundle's, once, after a safety export. It lives in the
+// A TenantRestore replaces the data of an existing environment, or of all, with a bundle's, once, after a safety copy. It lives in the
 // tenant's namespace. To restore into a new environment, set spec.from of an Environment instead.
 //
 // +kubebuilder:object:root=true
@@ -55,7 +55,7 @@ type TenantRestoreSpec struct {
 	// +kubebuilder:validation:MaxLength=63
 	// +optional
 	Service string `json:"service,omitempty"`
-	// Overwrite replaces what is at the path. Default false: the old version is put beside it. With a path there is no safety export.
+	// Overwrite replaces what is at the path. Default false: the old version is put beside it. With a path there is no safety copy.
 	// +optional
 	Overwrite bool `json:"overwrite,omitempty"`
 }

@@ -35,7 +35,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A TenantRestore replaces the data of an existing environment, or of all, with a bundle's, once, after a safety export. It lives in the
+          A TenantRestore replaces the data of an existing environment, or of all, with a bundle's, once, after a safety copy. It lives in the
           tenant's namespace. To restore into a new environment, set spec.from of an Environment instead.
         properties:
           apiVersion:
@@ -163,7 +163,7 @@ spec:
               overwrite:
                 description: 'Overwrite replaces what is at the path. Default false:
                   the old version is put beside it. With a path there is no safety
-                  export.'
+                  copy.'
                 type: boolean
               path:
                 description: Path of one file or folder. In the runtime it is absolute,
