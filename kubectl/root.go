@@ -5,13 +5,9 @@ package kubectl
 import (
 	"context"
 	"errors"
-	"fmt"
-	"net/url"
-	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
-	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/kubectl/backups"
 	"github.com/steading-dev/steading/kubectl/caller"
@@ -98,17 +94,4 @@ func Run(ctx context.Context, root *cobra.Command) int {
 		terminal.Sayf(root.ErrOrStderr(), "See '%s --help' for examples", cmd.CommandPath())
 	}
 	return 1
-}
-
-// policyPreamble is what the API server puts before an admission policy's message.
-var policyPreamble = regexp.MustCompile(`ValidatingAdmissionPolicy '[^']*' with binding '[^']*' denied request: `)
-
-func describe(err error) string {
-	if reason := kerrors.ReasonForError(err); reason != "" {
-		return fmt.Sprintf("Error from server (%s): %s", reason, policyPreamble.ReplaceAllString(err.Error(), ""))
-	}
-	if failed, ok := err.(*url.Error); ok { //nolint:errorlint // A wrapped one has its own explanation.
-		return "Unable to connect to the server: " + failed.Err.Error()
-	}
-	return "error: " + err.Error()
 }

@@ -1,0 +1,43 @@
+package kubectl
+
+import (
+	"fmt"
+	"net/url"
+	"regexp"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/steading-dev/steading/apis/names"
+)
+
+var (
+	// policyPreamble is what the API server puts before an admission policy's message.
+	policyPreamble = regexp.MustCompile(`ValidatingAdmissionPolicy '[^']*' with binding '[^']*' denied request: `)
+	// missingRight is how the API server ends a refusal by RBAC.
+	missingRight = regexp.MustCompile(`cannot \w+ resource "[^"]*" in API group "[^"]*" in the namespace "([^"]*)"$`)
+)
+
+// describe words an error as kubectl does.
+func describe(err error) string {
+	if reason := kerrors.ReasonForError(err); reason != "" {
+		message := policyPreamble.ReplaceAllString(err.Error(), "")
+		return fmt.Sprintf("Error from server (%s): %s%s", reason, message, roleAdvice(message))
+	}
+	if failed, ok := err.(*url.Error); ok { //nolint:errorlint // A wrapped one has its own explanation.
+		return "Unable to connect to the server: " + failed.Err.Error()
+	}
+	return "error: " + err.Error()
+}
+
+// roleAdvice is a further line for a refusal by RBAC within a tenant. Unlike a policy's refusal, that one names no remedy.
+func roleAdvice(message string) string {
+	match := missingRight.FindStringSubmatch(message)
+	if match == nil {
+		return ""
+	}
+	tenant, ok := names.TenantOf(match[1])
+	if !ok {
+		return ""
+	}
+	return fmt.Sprintf("\nYou have no role in the tenant %s that allows this. Ask one of its owners to do it, or an operator for another role.", tenant)
+}
