@@ -37,7 +37,8 @@ func live(t *testing.T) map[string]bool {
 	a := suite.NewTenant(t, "lifea", steading.TenantSpec{Owners: owners, PlatformCluster: steading.PlatformClusterAllowed, Registry: &steading.Registry{
 		Prefix: suite.Registry.Host() + "/lifea", PullSecretRef: &steading.LocalSecretReference{Name: pull.Name},
 	}})
-	b := suite.NewTenant(t, "lifeb", steading.TenantSpec{Owners: owners, DeletionPolicy: steading.DeletionRetain})
+	members := []steading.Subject{{Kind: "User", Name: "lars"}} // Without one, the roles of members and viewers are not bound.
+	b := suite.NewTenant(t, "lifeb", steading.TenantSpec{Owners: owners, Members: members, DeletionPolicy: steading.DeletionRetain})
 
 	objects := registered(t, "lifea")
 	c, ok := objects[1].(*steading.Context)
