@@ -158,6 +158,8 @@ func testOlderDefinitionHoldsDeletion(t *testing.T) {
 
 // testOlderDefinitionOfConfigs holds all that their provider does, and the configs say so too.
 func testOlderDefinitionOfConfigs(t *testing.T) {
+	// The write of the config's condition drops allowedTargets, which later stories need for the edge. The cleanup puts it back.
+	suite.Configure(t, func(*runtimev1.ProviderConfigSpec) {})
 	suite.NewTenant(t, "oldconf", steading.TenantSpec{})
 	mend := neglect(t, revisionOf(t, names.ProviderRuntime))
 	putBack := takeOut(t, described(definitionKind, "clusterproviderconfigs.runtime.steading.dev"), "spec", "allowedTargets")
