@@ -37,6 +37,16 @@ func AddressOf(e *steading.Environment, service string) string {
 	return ""
 }
 
+// routesOf describes the paths of a host that name their service.
+func routesOf(x steading.Expose, host string) (routes []string) {
+	for _, r := range x.Routes {
+		if r.Host == host && r.Service != "" {
+			routes = append(routes, cmp.Or(r.Path, steading.RootPath)+" to "+r.Service)
+		}
+	}
+	return routes
+}
+
 // Audience says in a few words who may open an address.
 func Audience(people steading.People, a steading.Address) string {
 	who := "public"

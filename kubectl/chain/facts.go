@@ -52,6 +52,7 @@ func (c *Chain) environmentFacts(e *steading.Environment) {
 	c.fact("Host", s.Hostname)
 	for _, a := range Addresses(e) {
 		c.fact("Address", a.URL+" ("+Audience(e.Spec.People, a)+")")
+		c.fact("Routes", routesOf(e.Spec.Expose, a.Name)...)
 	}
 	var ports []string
 	for _, p := range s.Ports {
