@@ -75,12 +75,16 @@ func wasRolledBack(c *chain.Chain) bool {
 		e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRolledBack
 }
 
-func readChain(ctx context.Context, c *caller.Caller, text string) (*chain.Chain, error) {
+func findClaim(ctx context.Context, c *caller.Caller, text string) (caller.Claim, error) {
 	name, err := caller.ParseName(text)
 	if err != nil {
 		return nil, err
 	}
-	claim, err := c.Find(ctx, name)
+	return c.Find(ctx, name)
+}
+
+func readChain(ctx context.Context, c *caller.Caller, text string) (*chain.Chain, error) {
+	claim, err := findClaim(ctx, c, text)
 	if err != nil {
 		return nil, err
 	}

@@ -2,7 +2,9 @@ package status
 
 import (
 	"context"
+	"time"
 
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/show"
@@ -20,9 +22,16 @@ type Why struct {
 
 // Run shows the cause of what a claim waits for, or of what is wrong with it.
 func (o *Why) Run(ctx context.Context) error {
-	found, err := readChain(ctx, o.Caller, o.Name)
+	claim, err := findClaim(ctx, o.Caller, o.Name)
 	if err != nil {
 		return err
+	}
+	found, err := readAnswered(ctx, o.Caller, claim)
+	if err != nil {
+		return err
+	}
+	if found.Behind {
+		terminal.Say(o.Err, "The platform has yet to answer the last change. This is the state before it.")
 	}
 	if o.Format != "" {
 		return terminal.Encode(o.Out, o.Format, struct {
@@ -33,4 +42,30 @@ func (o *Why) Run(ctx context.Context) error {
 	s := terminal.NewScreen(o.Out)
 	show.Why(s, found)
 	return s.Flush()
+}
+
+// answerTimeout is short, because people also ask why when the platform does not answer at all.
+const answerTimeout = 5 * time.Second
+
+// readAnswered reads a claim's chain. Right after a change, it gives the platform a moment to admit or refuse that change.
+func readAnswered(ctx context.Context, c *caller.Caller, claim caller.Claim) (*chain.Chain, error) {
+	waiting, giveUp := context.WithCancel(ctx)
+	defer giveUp()
+	var last *chain.Chain
+	err := chain.Follow(waiting, c, caller.RefOf(claim), func(now *chain.Chain) bool {
+		if last == nil {
+			time.AfterFunc(answerTimeout, giveUp) // The first reading has no limit.
+		}
+		last = now
+		return !now.Behind && !isUndecided(now.Cause)
+	})
+	if last == nil {
+		return nil, err
+	}
+	return last, ctx.Err()
+}
+
+// isUndecided reports whether admission may still refuse. While it decides on a change, the claim is unready without a reason.
+func isUndecided(cause *chain.Cause) bool {
+	return cause != nil && cause.State == chain.Waiting && (cause.Reason == "" || cause.Reason == string(steading.ReasonPendingDecision))
 }
