@@ -174,7 +174,7 @@ test-versions: ## Run the acceptance stories on the oldest and the newest Kubern
 test-previews: ## Test environments for pull requests with Argo CD, Gitea and a real node. Needs root on Debian 12, and micromamba.
 	$(GO) test -count=1 -timeout 60m -tags long,node -run TestEachPullRequest $(TESTFLAGS) ./test/argocd
 
-# Which part of the long tests to run, such as PART=faults. Empty runs all.
+# Which part of the long tests to run, such as PART=backups. Empty runs all.
 PART ?=
 
 .PHONY: test-long

@@ -65,8 +65,10 @@ var LongExclusive = harness.Stories{
 	testAllowedImagesForAllPods,
 	testContextComesAndGoes,
 	testAContextThatIsGoneForGood,
-	testContextByExternalSecret,
 }
+
+// ExternalSecrets needs the platform to itself too. It stands alone because its controller takes long to build.
+var ExternalSecrets = harness.Stories{testContextByExternalSecret}
 
 // Rivals is the long story of admission. It needs the platform to itself, and a provider that holds a lease.
 var Rivals = harness.Stories{testRoomForOneOfMany}

@@ -15,3 +15,5 @@ import (
 func TestRareInTurn(t *testing.T) {
 	harness.InTurn(t, acceptance.LongExclusive, crossplane.LongExclusive, runners.LongExclusive, page.LongExclusive)
 }
+
+func TestExternalSecrets(t *testing.T) { harness.InTurn(t, acceptance.ExternalSecrets) }

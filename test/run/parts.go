@@ -1,9 +1,11 @@
 package main
 
-// parts of make test-long. Each takes at most 30 minutes on two cores, and is a job of .github/workflows/long.yaml.
+// parts of make test-long. Each has to fit in 30 minutes on two cores, and is a job of .github/workflows/long.yaml.
 var parts = []part{
 	{name: "stories", tests: []selection{{dir: "test/shared", match: "Rare|Rivals"}}},
-	{name: "stories-in-turn", tests: []selection{{dir: "test/exclusive", match: "InTurn"}}},
+	{name: "stories-in-turn", tests: []selection{{dir: "test/exclusive", match: "RareInTurn"}}},
+	{name: "security", tests: []selection{{dir: "test/exclusive", match: "SecurityInTurn"}}},
+	{name: "external-secrets", tests: []selection{{dir: "test/exclusive", match: "ExternalSecrets"}}},
 	{name: "backups", tests: []selection{{dir: "test/shared", match: "Backups"}}},
 	{name: "backups-kills", tests: []selection{{dir: "test/exclusive", match: "Backups"}}},
 	{name: "faults-home-early", tests: []selection{{dir: "test/exclusive", match: "EarlyAtHome"}}},
@@ -11,7 +13,8 @@ var parts = []part{
 	{name: "faults-context-early", tests: []selection{{dir: "test/exclusive", match: "EarlyOnAContext"}}},
 	{name: "faults-context-late", tests: []selection{{dir: "test/exclusive", match: "LateOnAContext"}}},
 	{name: "drill", tests: []selection{{dir: "test/exclusive", match: "^TestDrill$"}}},
-	{name: "node-backups", tests: []selection{{dir: "test/node", match: "Recovery|Updates|Hooks"}}},
+	{name: "node-backups", tests: []selection{{dir: "test/node", match: "Recovery|Updates"}}},
+	{name: "node-hooks", tests: []selection{{dir: "test/node", match: "Hooks"}}},
 	{name: "node-services", tests: []selection{{dir: "test/node", match: "Services|DevContainer"}}},
 	{name: "node-sync", tests: []selection{{dir: "test/node", match: "Sync"}}},
 	{name: "node-compose", tests: []selection{{dir: "test/node", match: "ComposeCommands"}}},
