@@ -2,7 +2,8 @@ package main
 
 // parts of make test-long. Each has to fit in 30 minutes on two cores, and is a job of .github/workflows/long.yaml.
 var parts = []part{
-	{name: "stories", tests: []selection{{dir: "test/shared", match: "Rare|Rivals"}}},
+	{name: "stories", tests: []selection{{dir: "test/shared", match: "Rare"}}},
+	{name: "admission", tests: []selection{{dir: "test/shared", match: "Rivals"}}},
 	{name: "stories-in-turn", tests: []selection{{dir: "test/exclusive", match: "RareInTurn"}}},
 	{name: "security", tests: []selection{{dir: "test/exclusive", match: "SecurityInTurn"}}},
 	{name: "external-secrets", tests: []selection{{dir: "test/exclusive", match: "ExternalSecrets"}}},
