@@ -1,6 +1,7 @@
 package status
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -18,6 +19,8 @@ type Why struct {
 	// Name is [KIND/][TENANT/]NAME.
 	Name   string
 	Format string
+	// Timeout for the platform's answer to a change. Zero is the default.
+	Timeout time.Duration
 }
 
 // Run shows the cause of what a claim waits for, or of what is wrong with it.
@@ -26,7 +29,7 @@ func (o *Why) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	found, err := readAnswered(ctx, o.Caller, claim)
+	found, err := readAnswered(ctx, o.Caller, claim, cmp.Or(o.Timeout, answerTimeout))
 	if err != nil {
 		return err
 	}
@@ -48,13 +51,13 @@ func (o *Why) Run(ctx context.Context) error {
 const answerTimeout = 5 * time.Second
 
 // readAnswered reads a claim's chain. Right after a change, it gives the platform a moment to admit or refuse that change.
-func readAnswered(ctx context.Context, c *caller.Caller, claim caller.Claim) (*chain.Chain, error) {
+func readAnswered(ctx context.Context, c *caller.Caller, claim caller.Claim, timeout time.Duration) (*chain.Chain, error) {
 	waiting, giveUp := context.WithCancel(ctx)
 	defer giveUp()
 	var last *chain.Chain
 	err := chain.Follow(waiting, c, caller.RefOf(claim), func(now *chain.Chain) bool {
 		if last == nil {
-			time.AfterFunc(answerTimeout, giveUp) // The first reading has no limit.
+			time.AfterFunc(timeout, giveUp) // The first reading has no limit.
 		}
 		last = now
 		return !now.Behind && !isUndecided(now.Cause)

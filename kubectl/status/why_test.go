@@ -8,9 +8,13 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
+
+	"k8s.io/client-go/rest"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/internal/plugintest"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/status"
 )
 
 // changedEnvironment serves an environment whose status is about an earlier spec. If the platform answers, it refuses the change once
@@ -43,10 +47,16 @@ func changedEnvironment(t *testing.T, answers bool) string {
 }
 
 func TestWhyRightAfterAChange(t *testing.T) {
-	for answers, want := range map[bool]string{true: "too little memory", false: "yet to answer the last change"} {
-		out, code := plugintest.Execute(t.Context(), t, "why acme/web --server "+changedEnvironment(t, answers))
-		if code != 0 || !strings.Contains(out, want) {
-			t.Errorf("want exit code 0 and %q, got %d:\n%s", want, code, out)
+	for _, tc := range []struct {
+		answers bool
+		timeout time.Duration
+		want    string
+	}{{true, time.Minute, "too little memory"}, {false, time.Millisecond, "yet to answer the last change"}} {
+		var out strings.Builder
+		why := status.Why{Caller: caller.For(&rest.Config{Host: changedEnvironment(t, tc.answers)}, ""), Name: "acme/web", Timeout: tc.timeout}
+		why.Out, why.Err = &out, &out
+		if err := why.Run(t.Context()); err != nil || !strings.Contains(out.String(), tc.want) {
+			t.Errorf("want %q, got %v:\n%s", tc.want, err, &out)
 		}
 	}
 }
