@@ -45,9 +45,9 @@ ip route add "$all" via "$host"
 ip route add unreachable "$pods"
 echo 1 >/proc/sys/net/ipv4/ip_forward
 
-# kube-network-policies judges the first packet of each connection, which it has nftables queue. A kernel may lack that, and
-# still have what iptables queues by: these are its rules (pkg/networkpolicy/controller.go, v0.8.0) but for the addresses, since
-# it judges packets of pods without policies too. Until it listens, packets pass.
+# kube-network-policies judges the first packet of each connection, also for pods without policies. These rules stand in for
+# its own (pkg/networkpolicy/controller.go, v0.8.0): they never change, and work on a kernel whose nftables cannot queue. Until it
+# listens, packets pass.
 judge() { iptables -w -t mangle -A POSTROUTING "$@"; }
 judge -m conntrack --ctstate ESTABLISHED,RELATED -j ACCEPT
 judge -m owner --uid-owner 0 -j ACCEPT

@@ -34,7 +34,9 @@ spec:
       containers:
       - name: kube-network-policies
         image: ${NETWORK_POLICIES}
-        args: ["--hostname-override=${NODE}", --nfqueue-id=98, --disable-nri, "--metrics-bind-address=127.0.0.1:9080", --v=2]
+        # It rewrites its rules whenever a pod of its node changes, and the kernel then drops the packets that wait for a verdict, so
+        # DNS lookups time out. With the name of no node it never does. The rules of namespaces.sh send it the packets of all pods.
+        args: [--hostname-override=none, --nfqueue-id=98, --disable-nri, "--metrics-bind-address=127.0.0.1:9080", --v=2]
         resources:
           requests: {cpu: 10m, memory: 32Mi}
           limits: {memory: 128Mi}

@@ -44,8 +44,8 @@ func testTutorial(t *testing.T) {
 	out := typed(t, "TMPDIR="+dir+" XDG_CACHE_HOME="+dir+" timeout 20m bash -e "+file,
 		"CREATE TABLE", "Buy milk", "Opening soon\nSent public/news.txt", "s\nNow open\n", "Backup good is complete", "does not exist", "BUY MILK\nAbout us\n")
 	t.Log(out)
-	if strings.Contains(out, "Not included") { // The volume's copy would hide that the dump is missing.
-		t.Error("the backup left something out")
+	if line := regexp.MustCompile("Not included.*").FindString(out); line != "" { // The volume's copy would hide that the dump is missing.
+		t.Errorf("the backup left something out: %s", line)
 	}
 }
 
