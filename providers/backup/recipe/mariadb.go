@@ -87,7 +87,7 @@ func (m mariaDB) Dump(ctx context.Context, w io.Writer) error {
 		return err
 	}
 	var users strings.Builder
-	if err := m.target.run(ctx, nil, &users, m.command("mariadb-dump", "--system=users", "--insert-ignore")...); err != nil {
+	if err := m.target.runClient(ctx, "", &users, m.command("mariadb-dump", "--system=users", "--insert-ignore")...); err != nil {
 		return err
 	}
 	archive := tar.NewWriter(w)
@@ -99,7 +99,7 @@ func (m mariaDB) Dump(ctx context.Context, w io.Writer) error {
 			return nil
 		}
 		dump := m.command("mariadb-dump", "--single-transaction", "--routines", "--events", "--triggers", "--hex-blob", "--databases", "--")
-		return m.target.run(ctx, nil, w, append(dump, names...)...)
+		return m.target.runClient(ctx, "", w, append(dump, names...)...)
 	})
 	if err != nil {
 		return err

@@ -52,7 +52,7 @@ func (m mySQL) Dump(ctx context.Context, w io.Writer) error {
 		}
 		dump := m.command("mysqldump", "--single-transaction", "--routines", "--events", "--triggers", "--hex-blob", "--no-tablespaces",
 			"--set-gtid-purged=OFF", "--databases", "--")
-		return m.target.run(ctx, nil, w, append(dump, names...)...)
+		return m.target.runClient(ctx, "", w, append(dump, names...)...)
 	})
 	if err != nil {
 		return err

@@ -103,7 +103,7 @@ func (p *postgres) Dump(ctx context.Context, w io.Writer) error {
 	}
 	names = slices.DeleteFunc(names, func(name string) bool { return name == scratchDatabase })
 	var roles strings.Builder
-	if err := p.target.run(ctx, nil, &roles, "pg_dumpall", "--no-password", "--roles-only", "--database="+p.database); err != nil {
+	if err := p.target.runClient(ctx, "", &roles, "pg_dumpall", "--no-password", "--roles-only", "--database="+p.database); err != nil {
 		return err
 	}
 	archive := tar.NewWriter(w)

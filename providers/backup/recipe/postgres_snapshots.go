@@ -25,7 +25,8 @@ func (p *postgres) eachDump(ctx context.Context, names []string, use func(i int,
 			out, in := io.Pipe()
 			context.AfterFunc(ctx, func() { _ = out.Close() })
 			running.Go(func() {
-				in.CloseWithError(p.in(database).run(ctx, nil, in, "pg_dump", "--no-password", "--format=custom", "--compress=0", "--create", "--no-tablespaces"))
+				in.CloseWithError(p.in(database).runClient(ctx, "", in,
+					"pg_dump", "--no-password", "--format=custom", "--compress=0", "--create", "--no-tablespaces"))
 			})
 			dumps = append(dumps, bufio.NewReader(out))
 			if _, err := dumps[len(dumps)-1].Peek(1); err != nil {

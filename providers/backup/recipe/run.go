@@ -44,13 +44,6 @@ type exitError struct {
 
 func (e exitError) Unwrap() error { return e.error }
 
-// output runs a program and returns the lines that it prints.
-func (t Target) output(ctx context.Context, input string, command ...string) ([]string, error) {
-	var out strings.Builder
-	err := t.run(ctx, strings.NewReader(input), &out, command...)
-	return lines(out.String()), err
-}
-
 func lines(text string) []string {
 	return strings.FieldsFunc(text, func(r rune) bool { return r == '\n' })
 }

@@ -4,6 +4,7 @@ package servers
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -74,6 +75,29 @@ func (c component) waitsForItsServer(t *testing.T) {
 	if err := r.Login(t.Context()); !errors.Is(err, recipe.ErrAway) {
 		t.Errorf("got %v", err)
 	}
+}
+
+// withLostConnections makes each of these clients fail at its first start, since the name of its host cannot be resolved, and at
+// its second, since the port is closed. The name is too long for DNS, so nobody is asked for it.
+func (c component) withLostConnections(t *testing.T, clients ...string) component {
+	t.Helper()
+	const wrapper = `#!/bin/bash
+PATH=${PATH#*:}
+for fault in --host=%s --port=%s; do
+	mkdir "$0$fault" 2>/dev/null && exec "${0##*/}" "$@" "$fault"
+done
+exec "${0##*/}" "$@"`
+	dir := t.TempDir()
+	for _, client := range clients {
+		check(t, os.WriteFile(filepath.Join(dir, client), fmt.Appendf(nil, wrapper, strings.Repeat("x", 64), databases.Port(t)), 0o700))
+	}
+	t.Cleanup(func() {
+		if faults, _ := filepath.Glob(dir + "/*--*"); len(faults) != 2*len(clients) {
+			t.Errorf("want two faults for each of %q, have %q", clients, faults)
+		}
+	})
+	c.env = slices.Concat(c.env, []string{"PATH=" + dir + ":" + shell(t, c.env, `printf %s "$PATH"`)})
+	return c
 }
 
 // breakOff a restore, by a changed byte two thirds into the artifact.

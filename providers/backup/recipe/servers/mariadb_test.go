@@ -28,7 +28,7 @@ func TestMariaDB(t *testing.T) {
 	empty := from.dump(t)
 	old.SQL(t, "mysql", read(t, "testdata/mariadb.sql"))
 	fresh.SQL(t, "mysql", "CREATE USER later; CREATE ROLE newer; CREATE DATABASE later")
-	b := from.dump(t)
+	b := from.withLostConnections(t, "mariadb", "mariadb-dump").dump(t)
 
 	t.Run("age and tar open it", func(t *testing.T) {
 		if script := from.byHand(t, b, "tar -xzO databases.sql"); !strings.Contains(script, "🦭") || !strings.Contains(script, "Dump completed") {

@@ -25,7 +25,7 @@ func TestPostgres(t *testing.T) {
 	// A database with a subscription cannot be dropped.
 	fresh.SQL(t, "later", "CREATE SUBSCRIPTION feed CONNECTION 'dbname=none' PUBLICATION news WITH (connect = false)")
 	old.SQL(t, "app", "ALTER ROLE app NOCREATEDB CONNECTION LIMIT 50")
-	b := from.dump(t)
+	b := from.withLostConnections(t, "psql", "pg_dumpall", "pg_dump").dump(t)
 
 	t.Run("age and pg_restore open it", func(t *testing.T) {
 		i := slices.Index(strings.Split(from.byHand(t, b, "tar -xzO INDEX"), "\n"), "app")
