@@ -72,6 +72,11 @@ func (r Request) Kind() string {
 	return r.ObjectRef.Resource + "/" + r.ObjectRef.Subresource
 }
 
+// tooEarly reports whether a restarted API server has refused discovery, which is open to all, because it had not read its roles yet.
+func (r Request) tooEarly() bool {
+	return r.ObjectRef.Resource == "" && strings.Contains(r.Annotations["authorization.k8s.io/reason"], `"system:discovery" not found`)
+}
+
 // AllowedBy a role, by kind and name like in the table; "" if it was forbidden.
 func (r Request) AllowedBy() string {
 	m := grant.FindStringSubmatch(r.Annotations["authorization.k8s.io/reason"])

@@ -32,7 +32,7 @@ func (u Used) Judge(t *testing.T, table []Row, accounts []string, ours func(name
 			continue
 		}
 		judged++
-		if !u.within(table, q) {
+		if !u.within(table, q) && !q.tooEarly() {
 			beyond[fmt.Sprintf("%s: %s %s %s %s/%s: %s", account, q.Verb, q.ObjectRef.APIGroup, q.Kind(), q.ObjectRef.Namespace, q.ObjectRef.Name, q.Annotations["authorization.k8s.io/reason"])]++
 		}
 	}
