@@ -15,7 +15,7 @@ import (
 )
 
 // listLimit bounds how many whole claims are in memory at once.
-const listLimit = "250"
+const listLimit = "100"
 
 // mirror keeps a source current until ctx ends. It is not client-go's reflector, which retries a refused connection silently and
 // backs off for up to a minute: the page has to say that it is stale, and recover at once.
