@@ -129,7 +129,7 @@ func (w *world) wantCredential(ctx context.Context, t *testing.T) error {
 	for _, s := range secrets.Items {
 		for key, value := range s.Data {
 			if strings.Contains(string(value), w.token) {
-				t.Errorf("Secret %s has the API token as %s", s.Name, key)
+				t.Fatalf("Secret %s has the API token as %s", s.Name, key)
 			}
 		}
 	}
