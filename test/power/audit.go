@@ -72,9 +72,12 @@ func (r Request) Kind() string {
 	return r.ObjectRef.Resource + "/" + r.ObjectRef.Subresource
 }
 
-// tooEarly reports whether a restarted API server has refused discovery, which is open to all, because it had not read its roles yet.
-func (r Request) tooEarly() bool {
-	return r.ObjectRef.Resource == "" && strings.Contains(r.Annotations["authorization.k8s.io/reason"], `"system:discovery" not found`)
+var discoveryPath = regexp.MustCompile(`^/(apis?|openapi|version|healthz|livez|readyz)([/?]|$)`)
+
+// isDiscovery reports whether a request is for a path that system:discovery opens to all. The path decides, since a restarted API
+// server refuses these too until it has read its roles.
+func (r Request) isDiscovery() bool {
+	return r.ObjectRef.Resource == "" && discoveryPath.MatchString(r.RequestURI)
 }
 
 // AllowedBy a role, by kind and name like in the table; "" if it was forbidden.

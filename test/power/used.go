@@ -32,8 +32,9 @@ func (u Used) Judge(t *testing.T, table []Row, accounts []string, ours func(name
 			continue
 		}
 		judged++
-		if !u.within(table, q) && !q.tooEarly() {
-			beyond[fmt.Sprintf("%s: %s %s %s %s/%s: %s", account, q.Verb, q.ObjectRef.APIGroup, q.Kind(), q.ObjectRef.Namespace, q.ObjectRef.Name, q.Annotations["authorization.k8s.io/reason"])]++
+		if !u.within(table, q) {
+			path, _, _ := strings.Cut(q.RequestURI, "?")
+			beyond[fmt.Sprintf("%s: %s %s: %s", account, q.Verb, path, q.Annotations["authorization.k8s.io/reason"])]++
 		}
 	}
 	for what, n := range beyond {
@@ -44,6 +45,9 @@ func (u Used) Judge(t *testing.T, table []Row, accounts []string, ours func(name
 
 // within reports whether the table allows a request, and adds the uses.
 func (u Used) within(table []Row, q Request) bool {
+	if q.isDiscovery() {
+		return true
+	}
 	_, account := q.Account()
 	role := q.AllowedBy()
 	// A chart may ask for anything, as long as it is refused.

@@ -3,6 +3,7 @@ package power
 import (
 	"net/http"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -44,6 +45,16 @@ func TestARequestHasToBeWithinARow(t *testing.T) {
 	} {
 		if got := (Used{}).within(secrets, tc.request); got != tc.within {
 			t.Errorf("%s: within is %t, want %t", name, got, tc.within)
+		}
+	}
+}
+
+func TestOnlyDiscoveryMayBeRefusedWithoutARow(t *testing.T) {
+	for uri, want := range map[string]bool{"/apis?timeout=32s": true, "/api/v1": true, "/metrics": false, "/api/v1/secrets": false} {
+		q := Request{Verb: "get", RequestURI: uri}
+		_, q.ObjectRef.Resource, _ = strings.Cut(uri, "/v1/")
+		if have := (Used{}).within(nil, q); have != want {
+			t.Errorf("%s is within an empty table: %t", uri, have)
 		}
 	}
 }
