@@ -82,8 +82,8 @@ func (i *ingress) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			r.Out.URL.RawQuery = r.In.URL.RawQuery // The proxy has dropped one that Go cannot parse, such as x=1;y.
 			r.SetXForwarded()
 		},
-		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, _ error) {
-			http.Error(w, "the environment does not answer: see kubectl steading why", http.StatusBadGateway)
+		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, err error) {
+			http.Error(w, fmt.Sprintf("the environment does not answer (%v): see kubectl steading why", err), http.StatusBadGateway)
 		},
 	}).ServeHTTP(w, r)
 }
