@@ -26,8 +26,9 @@ import (
 const (
 	// idleTimeout is above that of ingress controllers, so that they close a connection first and lose no request.
 	idleTimeout = 15 * time.Minute
-	// linger is how long a server that ends still accepts connections, since an ingress controller learns of the end late.
-	linger  = 2 * time.Second
+	// linger is how long a server that ends still accepts connections. Ingress controllers and kube-proxy learn of the end seconds
+	// later on a busy cluster.
+	linger  = 15 * time.Second
 	keySize = 32
 )
 

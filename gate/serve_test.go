@@ -2,9 +2,14 @@ package gate
 
 import (
 	"context"
+	"log/slog"
 	"net/http"
 	"net/http/httptest"
 	"testing"
+	"testing/synctest"
+	"time"
+
+	"google.golang.org/grpc/test/bufconn"
 )
 
 func TestAHealthCheckAsksAPodsAddress(t *testing.T) {
@@ -28,4 +33,23 @@ func TestAServerThatEndsKeepsNoConnection(t *testing.T) {
 	if got := w.Header().Get("Connection"); got != "close" {
 		t.Errorf("Connection is %q", got)
 	}
+}
+
+func TestAServerThatEndsAcceptsLateConnections(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const late, drain = 10 * time.Second, 25 * time.Second
+		ctx, end := context.WithCancel(t.Context())
+		end()
+		l, ended, began := bufconn.Listen(1), make(chan error), time.Now()
+		go func() { ended <- serve(ctx, l, http.NotFoundHandler(), drain, slog.Default()) }()
+		time.Sleep(late)
+		if c, err := l.DialContext(t.Context()); err != nil {
+			t.Errorf("%s after the end: %v", late, err)
+		} else {
+			_ = c.Close()
+		}
+		if err := <-ended; err != nil || time.Since(began) >= drain {
+			t.Errorf("ended after %s with %v, want no wait for the drain without a request", time.Since(began), err)
+		}
+	})
 }
