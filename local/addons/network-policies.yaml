@@ -36,7 +36,7 @@ spec:
         image: ${NETWORK_POLICIES}
         # It rewrites its rules whenever a pod of its node changes, and the kernel then drops the packets that wait for a verdict, so
         # DNS lookups time out. No node is called "none", so it writes its rules only once. namespaces.sh sends it the packets of all pods.
-        args: [--hostname-override=none, --nfqueue-id=98, --disable-nri, "--metrics-bind-address=127.0.0.1:9080", --v=2]
+        args: [--hostname-override=none, --nfqueue-id=98, --disable-nri, "--metrics-bind-address=127.0.0.1:9080"]
         resources:
           requests: {cpu: 10m, memory: 32Mi}
           limits: {memory: 128Mi}
