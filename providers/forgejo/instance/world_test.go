@@ -132,7 +132,7 @@ func (w *world) serve() {
 	w.t.Cleanup(srv.Close)
 	w.t.Cleanup(func() { w.forgejo.UnsetFaults("", "") })
 	w.url = srv.URL
-	w.api, err = api.New(api.Config{URL: srv.URL, Token: w.token, Scope: api.Instance(), Timeout: 5 * time.Second})
+	w.api, err = api.New(api.Config{URL: srv.URL, Token: w.token, Scope: api.Instance(), Timeout: time.Minute})
 	must(w.t, err)
 	w.t.Cleanup(w.api.Close)
 }

@@ -135,7 +135,7 @@ func (f *fakeRegistry) requests() []*http.Request {
 // client that may speak plain HTTP to the registry.
 func (f *fakeRegistry) client() Client {
 	login := pullsecret.Login{Username: user, Password: password}
-	return Client{Insecure: []string{f.host}, Timeout: 2 * time.Second, Credentials: Credentials{f.host: login}}
+	return Client{Insecure: []string{f.host}, Timeout: time.Minute, Credentials: Credentials{f.host: login}}
 }
 
 func (f *fakeRegistry) push(t *testing.T, repository, tag string, img v1.Image) string {

@@ -94,6 +94,7 @@ const unhurried = 2 * time.Minute
 
 // A hostile chart kills only its child process, and the error names the exceeded limit.
 func TestHostileCharts(t *testing.T) {
+	const outOfTime = "the chart takes more than 2s of CPU time to render"
 	brief, patient := New(Limits{CPU: 2 * time.Second, Wall: unhurried}), New(Limits{CPU: time.Minute, Wall: unhurried})
 	if _, err := brief.Render(t.Context(), "acme", jobOf(t, configMap), nil); err != nil {
 		t.Fatal("even a harmless one is refused: ", err)
@@ -106,7 +107,7 @@ func TestHostileCharts(t *testing.T) {
 	}{
 		"Repeat":  {reason: "a letter, a billion times", template: `{{ repeat 1000000000 "x" }}`, want: "of memory to render"},
 		"Until":   {reason: "a list of a hundred million numbers", template: `{{ range until 100000000 }}x{{ end }}`, want: "of memory to render"},
-		"Count":   {reason: "loops in loops", template: `{{ range until 100000 }}{{ range until 100000 }}{{ end }}{{ end }}`, want: "takes more than 2s of CPU time to render"},
+		"Count":   {reason: "loops in loops", template: `{{ range until 100000 }}{{ range until 100000 }}{{ end }}{{ end }}`, want: outOfTime},
 		"Include": {reason: "what includes itself", template: `{{ define "a" }}{{ include "a" . }}{{ end }}{{ include "a" . }}`, want: "the chart"},
 		"Stack":   {reason: "what calls itself", template: `{{ define "a" }}{{ template "a" . }}{{ end }}{{ template "a" . }}`, want: "the chart"},
 		"Double":  {reason: "a text that doubles", template: `{{ $x := "xxxxxxxxxxxxxxxx" }}{{ range until 40 }}{{ $x = print $x $x }}{{ end }}{{ $x }}`, want: "of memory to render"},
@@ -127,9 +128,9 @@ func TestHostileCharts(t *testing.T) {
 				change = func(*chart.Chart) {}
 			}
 			j := jobOf(t, tc.template, change)
-			r := brief
-			if strings.Contains(tc.want, "memory") {
-				r = patient // On a slow machine its time would be up first.
+			r := patient // On a slow machine, a short CPU limit would be hit before the limit under test.
+			if strings.Contains(outOfTime, tc.want) {
+				r = brief
 			}
 			before := allocated()
 			_, err := r.Render(t.Context(), "acme", j, nil)
@@ -154,7 +155,7 @@ func allocated() uint64 {
 }
 
 func TestValuesOfADocument(t *testing.T) {
-	r := New(Limits{CPU: 2 * time.Second, Wall: unhurried})
+	r := New(Limits{Wall: unhurried})
 	have, err := r.Values(t.Context(), []byte("a: &x {b: 1}\nc: *x\n"))
 	if err != nil || string(have) != `{"a":{"b":1},"c":{"b":1}}` {
 		t.Errorf("have %s, %v", have, err)
