@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -194,7 +194,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops-docker
   namespace: acme-dev
 spec:
@@ -213,7 +213,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops-home
   namespace: acme-dev
 spec:
@@ -232,7 +232,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -262,7 +262,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 rules:
@@ -395,7 +395,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 roleRef:
@@ -416,7 +416,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-mcp
   namespace: acme-dev
 spec:
@@ -438,6 +438,6 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev

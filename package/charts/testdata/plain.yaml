@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -110,7 +110,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops-home
   namespace: acme-dev
 spec:
@@ -129,7 +129,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -159,7 +159,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 rules:
@@ -292,7 +292,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 roleRef:
@@ -313,7 +313,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-mcp
   namespace: acme-dev
 spec:
@@ -335,6 +335,6 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev

@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -112,7 +112,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops-home
   namespace: acme-dev
 spec:
@@ -131,7 +131,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -161,7 +161,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 rules:
@@ -294,7 +294,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 roleRef:
@@ -315,7 +315,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-mcp
   namespace: acme-dev
 spec:
@@ -337,6 +337,6 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev

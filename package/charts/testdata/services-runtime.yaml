@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -88,7 +88,7 @@ spec:
       - args:
         - install
         - /.steading/bin/agent
-        image: ghcr.io/steading-dev/agent:0.4.0
+        image: ghcr.io/steading-dev/agent:0.5.0
         name: agent
         resources:
           limits:
@@ -202,7 +202,7 @@ spec:
         - /.steading/bin/agent
         - link
         - '{"local":{"db":[5432]}}'
-        image: ghcr.io/steading-dev/agent:0.4.0
+        image: ghcr.io/steading-dev/agent:0.5.0
         name: link
         resources:
           limits:
@@ -250,7 +250,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops-home
   namespace: acme-dev
 spec:
@@ -269,7 +269,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -290,7 +290,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 rules:
@@ -423,7 +423,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 roleRef:
@@ -445,7 +445,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 ---
@@ -720,7 +720,7 @@ spec:
       - args:
         - install
         - /.steading/bin/agent
-        image: ghcr.io/steading-dev/agent:0.4.0
+        image: ghcr.io/steading-dev/agent:0.5.0
         name: agent
         resources:
           limits:

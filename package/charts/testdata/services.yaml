@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops-home
   namespace: acme-dev
 spec:
@@ -27,7 +27,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 spec:
@@ -48,7 +48,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 rules:
@@ -181,7 +181,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 roleRef:
@@ -203,7 +203,7 @@ metadata:
     app.kubernetes.io/name: runtime
     app.kubernetes.io/part-of: steading
     app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.4.0
+    helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
 ---
@@ -740,7 +740,7 @@ spec:
       - args:
         - install
         - /.steading/bin/agent
-        image: ghcr.io/steading-dev/agent:0.4.0
+        image: ghcr.io/steading-dev/agent:0.5.0
         name: agent
         resources:
           limits:
@@ -793,7 +793,7 @@ spec:
         - /.steading/bin/agent
         - link
         - '{"aliases":{"db":["shop_db"]}}'
-        image: ghcr.io/steading-dev/agent:0.4.0
+        image: ghcr.io/steading-dev/agent:0.5.0
         name: link
         resources:
           limits:
@@ -898,7 +898,7 @@ spec:
       containers:
       - args:
         - rest
-        image: ghcr.io/steading-dev/agent:0.4.0
+        image: ghcr.io/steading-dev/agent:0.5.0
         name: completed
         resources:
           limits:
@@ -922,7 +922,7 @@ spec:
       - args:
         - install
         - /.steading/bin/agent
-        image: ghcr.io/steading-dev/agent:0.4.0
+        image: ghcr.io/steading-dev/agent:0.5.0
         name: agent
         resources:
           limits:
@@ -973,7 +973,7 @@ spec:
         - /.steading/bin/agent
         - link
         - '{"aliases":{"db":["shop_db"]}}'
-        image: ghcr.io/steading-dev/agent:0.4.0
+        image: ghcr.io/steading-dev/agent:0.5.0
         name: link
         resources:
           limits:
@@ -1165,7 +1165,7 @@ spec:
       - args:
         - install
         - /.steading/bin/agent
-        image: ghcr.io/steading-dev/agent:0.4.0
+        image: ghcr.io/steading-dev/agent:0.5.0
         name: agent
         resources:
           limits:
@@ -1218,7 +1218,7 @@ spec:
         - /.steading/bin/agent
         - link
         - '{"aliases":{"db":["shop_db"]}}'
-        image: ghcr.io/steading-dev/agent:0.4.0
+        image: ghcr.io/steading-dev/agent:0.5.0
         name: link
         resources:
           limits:
@@ -1364,7 +1364,7 @@ spec:
       - args:
         - install
         - /.steading/bin/agent
-        image: ghcr.io/steading-dev/agent:0.4.0
+        image: ghcr.io/steading-dev/agent:0.5.0
         name: agent
         resources:
           limits:
@@ -1417,7 +1417,7 @@ spec:
         - /.steading/bin/agent
         - link
         - '{"aliases":{"db":["shop_db"]}}'
-        image: ghcr.io/steading-dev/agent:0.4.0
+        image: ghcr.io/steading-dev/agent:0.5.0
         name: link
         resources:
           limits:
