@@ -14,7 +14,7 @@ const DefaultHomePath = "/home/steading"
 // Common has the fields that the runtime and a service share. A new field of a container belongs here.
 type Common struct {
 	// Hostname is what the container calls itself. For others to reach it by that name, list it in aliases too. Default: a service's
-	// name, and for the runtime its pod's.
+	// name, and devops for a runtime with an image. The default runtime has its pod's name, as has any before the runtime chart 0.5.0.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`

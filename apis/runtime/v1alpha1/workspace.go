@@ -52,6 +52,9 @@ const (
 	// FeatureWorkloads is a chart that places the pods that the provider has built, whatever fields their containers have. The chart has it
 	// from 0.4.0 on.
 	FeatureWorkloads ChartFeature = "workloads"
+	// FeatureComposeLike is the pods and the agent of Steading v0.5.0, which behave more as docker compose's containers do. The pods of
+	// an earlier chart stay as they are, so that an upgrade restarts none. The chart has it from 0.5.0 on.
+	FeatureComposeLike ChartFeature = "compose-like"
 )
 
 // NeedsWorkloads reports whether a container has a field that only a chart with [FeatureWorkloads] can run.

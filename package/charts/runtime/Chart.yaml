@@ -8,4 +8,4 @@ home: https://github.com/steading-dev/steading
 sources:
 - https://github.com/steading-dev/steading/tree/main/package/charts/runtime
 annotations:
-  steading.dev/supports: workspace,docker-like,services,workloads
+  steading.dev/supports: workspace,docker-like,services,workloads,compose-like

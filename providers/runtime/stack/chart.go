@@ -2,18 +2,22 @@ package stack
 
 import (
 	"cmp"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/charts"
 )
 
 // Chart is what the pods take from the chart's own values.
 type Chart struct {
 	// Name is the chart's, and Agent is the agent's image.
-	Name    string `json:"-"`
-	Agent   string `json:"-"`
-	Runtime struct {
+	Name  string `json:"-"`
+	Agent string `json:"-"`
+	// Features say what the chart's agent knows, and what its pods may have.
+	Features []v1alpha1.ChartFeature `json:"-"`
+	Runtime  struct {
 		User  int64 `json:"user"`
 		Ports struct {
 			MCP     int32 `json:"mcp"`
@@ -30,6 +34,9 @@ type Chart struct {
 	} `json:"docker"`
 }
 
+// Has reports whether the chart supports a feature.
+func (c Chart) Has(feature v1alpha1.ChartFeature) bool { return slices.Contains(c.Features, feature) }
+
 // ChartOf reads what the pods take from the chart. An empty agentImage leaves the agent's repository to the chart too.
 func ChartOf(archive []byte, agentImage string) (Chart, error) {
 	var defaults struct {
@@ -39,7 +46,12 @@ func ChartOf(archive []byte, agentImage string) (Chart, error) {
 			Agent string `json:"agent"`
 		} `json:"workspace"`
 	}
+	features, err := charts.Features(archive)
+	if err != nil {
+		return Chart{}, err
+	}
 	name, tag, err := charts.Defaults(archive, &defaults)
+	defaults.Features = features
 	defaults.Name = name
 	defaults.Agent = cmp.Or(agentImage, defaults.Workspace.Agent) + ":" + tag
 	return defaults.Chart, err
