@@ -8,7 +8,7 @@ import (
 
 // A BackupSource names a bundle in the platform's bucket.
 type BackupSource struct {
-	// Export that wrote the bundle. Its TenantExport need not exist any more. Default: the newest that has the environment.
+	// Export that wrote the bundle. Its TenantExport need not exist any more. Default: the newest good backup of the environment.
 	// +kubebuilder:validation:MaxLength=100
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')",message="write the name of a TenantExport"
 	// +optional
@@ -34,6 +34,13 @@ type BackupSource struct {
 	// those buckets stay as they are.
 	// +optional
 	RestoreExternalBuckets bool `json:"restoreExternalBuckets,omitempty"`
+	// RestorePersonalSecrets also creates deleted personal Secrets and ConfigMaps of other people than the environment's person. It has
+	// no effect for a member. Default false: a clone that needs one is refused.
+	// +optional
+	RestorePersonalSecrets bool `json:"restorePersonalSecrets,omitempty"`
+	// SkipSafetyCopy replaces data without saving it first, so the restore cannot be undone. It needs no room in the bucket. Default false.
+	// +optional
+	SkipSafetyCopy bool `json:"skipSafetyCopy,omitempty"`
 	// Requester is required of members, who get only the bundles that are open to them. Default: none, as for an owner.
 	// +optional
 	Requester *Requester `json:"requester,omitempty"`

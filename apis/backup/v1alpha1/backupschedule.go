@@ -59,6 +59,14 @@ type BackupScheduleObservation struct {
 	// Scratch is the environment of the rehearsal that runs.
 	// +optional
 	Scratch *Scratch `json:"scratch,omitempty"`
+	// EndedScratch names the environment of the last rehearsal, until that environment is gone.
+	// +optional
+	EndedScratch string `json:"endedScratch,omitempty"`
+}
+
+// IsScratch reports whether an environment is that of a rehearsal. Its label is no proof, since users can write labels.
+func (o *BackupScheduleObservation) IsScratch(environment string) bool {
+	return environment == o.EndedScratch || o.Scratch != nil && environment == o.Scratch.Name
 }
 
 // Scratch is an Environment that the Tenant's function composes for a rehearsal.

@@ -43,6 +43,12 @@ type OriginStatus struct {
 	// AtProvider is what was seen.
 	// +optional
 	AtProvider Progress `json:"atProvider,omitempty"`
+	// SafetyExport names the export that has the objects of outside buckets from before the restore, once that was read back.
+	// +optional
+	SafetyExport string `json:"safetyExport,omitempty"`
+	// Safety is how far that export is.
+	// +optional
+	Safety *EnvironmentExport `json:"safety,omitempty"`
 }
 
 // OriginParameters name an environment and its bundle.

@@ -73,7 +73,7 @@ const (
 type TenantExportStatus struct {
 	xpv2.ConditionedStatus `json:",inline"`
 
-	// Phase is Pending, Running, Complete, or Failed if one environment failed.
+	// Phase is Pending, Running, Complete, or Failed if one environment failed. Complete turns into Failed when files leave the bucket.
 	// +optional
 	Phase Phase `json:"phase,omitempty"`
 	// Message says what happens now, or what went wrong.
@@ -98,6 +98,10 @@ type EnvironmentExport struct {
 
 	Progress `json:",inline"`
 
+	// Defect says why the backup is not good. The phase is Failed then, unless all data is there and a database was broken. It is
+	// absent for an export that has left no bundle.
+	// +optional
+	Defect *Defect `json:"defect,omitempty"`
 	// Scheduled is true if retention applies to the bundle.
 	// +optional
 	Scheduled bool `json:"scheduled,omitempty"`
@@ -131,6 +135,21 @@ type EnvironmentExport struct {
 	// Claim is the Environment as it was, with spec.from, as YAML to apply. Absent once the claims of one export exceed 512 KiB.
 	// +optional
 	Claim string `json:"claim,omitempty"`
+}
+
+// Good reports whether the backup can be restored, and has all that it should have.
+func (e *EnvironmentExport) Good() bool { return e.Phase == Complete && e.Defect == nil }
+
+// Sealed reports whether the export has ended with a bundle, good or not.
+func (e *EnvironmentExport) Sealed() bool { return e.Phase == Complete || e.Defect != nil }
+
+// A Defect keeps a backup from being good.
+type Defect struct {
+	// Reason is that of the omission if the backup lacks a store, such as ServerBroken. It is BundleNotFound, BundleIncomplete or
+	// BundleDamaged if the bucket does not have the backup's files as they were written.
+	Reason xpv2.ConditionReason `json:"reason"`
+	// Message in a sentence.
+	Message string `json:"message"`
 }
 
 // TenantExportList is a list of TenantExports.
