@@ -31,3 +31,6 @@ func UsageDay(tenant, uid string, day time.Time) string {
 func UsageSample(tenant, cluster string, at time.Time) string {
 	return tenant + "." + cluster + "." + strconv.FormatInt(at.Unix(), 10)
 }
+
+// RunnerSample is the UsageSample of the RunnerInstance with this name.
+func RunnerSample(instance string) string { return "runner." + instance }

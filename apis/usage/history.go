@@ -32,6 +32,8 @@ type tenant struct {
 	// days that have an object, by their start.
 	days         map[int64]bool
 	environments map[types.UID]*timeline
+	// pools by the start of the day.
+	pools map[int64]poolDays
 }
 
 // NewHistory begins with the days that [Since] selects for a time. Current is the Tenant that has the name now, or nil.
@@ -51,6 +53,11 @@ func NewHistory(name string, current *steading.Tenant, since time.Time, days []v
 		for i := range d.Environments {
 			e := &d.Environments[i]
 			t.timeline(e.UID, e.Name, e.Context).read(d, e, len(t.days) == 1)
+		}
+		for _, p := range d.Pools {
+			have := t.pool(start, p.UID, p.Name)
+			have.Seconds = slices.Clone(p.Seconds)
+			have.Counted = slices.Clone(p.Counted)
 		}
 	}
 	return h
@@ -77,7 +84,7 @@ func inOrder(days []v1alpha1.UsageDay) []*v1alpha1.UsageDaySpec {
 
 func (h *History) tenant(uid types.UID) *tenant {
 	if h.tenants[uid] == nil {
-		h.tenants[uid] = &tenant{uid: uid, days: map[int64]bool{}, environments: map[types.UID]*timeline{}}
+		h.tenants[uid] = &tenant{uid: uid, days: map[int64]bool{}, environments: map[types.UID]*timeline{}, pools: map[int64]poolDays{}}
 	}
 	return h.tenants[uid]
 }
@@ -106,14 +113,19 @@ func (h *History) Count(events []v1alpha1.UsageEvent) {
 	}
 }
 
-// ownerOf returns the tenant that an event names, or else the last one that was created before it.
+// ownerOf returns the tenant that an event names, or else the one of its time.
 func (h *History) ownerOf(e *v1alpha1.UsageEventSpec) *tenant {
 	if e.TenantUID != "" {
 		return h.tenant(e.TenantUID)
 	}
+	return h.tenantAt(e.Time)
+}
+
+// tenantAt returns the last tenant that was created before a time.
+func (h *History) tenantAt(at metav1.Time) *tenant {
 	var last *tenant
 	for _, t := range h.tenants {
-		if t.created != nil && !e.Time.Before(t.created) && (last == nil || last.created.Before(t.created)) {
+		if t.created != nil && !at.Before(t.created) && (last == nil || last.created.Before(t.created)) {
 			last = t
 		}
 	}
@@ -175,6 +187,7 @@ func (t *tenant) write(name string) []v1alpha1.UsageDay {
 		for _, l := range timelines {
 			l.write(&d.Spec)
 		}
+		t.pools[start].write(&d.Spec)
 	}
 	return days
 }

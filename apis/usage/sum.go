@@ -21,6 +21,8 @@ type Tenant struct {
 	UID  types.UID `json:"uid,omitempty"`
 	Hours
 	Environments []*Environment `json:"environments"`
+	// Pools are no part of Hours.
+	Pools []*Pool `json:"pools,omitempty"`
 }
 
 // Environment is what one environment held and used in a period.
@@ -28,6 +30,8 @@ type Environment struct {
 	Name    string    `json:"name"`
 	UID     types.UID `json:"uid"`
 	Context string    `json:"context"`
+	// Person is whose it was at its last event, as far as the period's days know.
+	Person string `json:"person,omitempty"`
 	// Created and Deleted are set if that happened in the period.
 	Created time.Time `json:"created,omitzero"`
 	Deleted time.Time `json:"deleted,omitzero"`
@@ -70,7 +74,7 @@ func Sum(days []v1alpha1.UsageDay, from, to time.Time) []*Tenant {
 		for n < len(specs) && specs[n].Tenant == specs[0].Tenant && specs[n].TenantUID == specs[0].TenantUID {
 			n++
 		}
-		if t := sumTenant(specs[:n], span{from.Unix(), to.Unix()}); len(t.Environments) > 0 {
+		if t := sumTenant(specs[:n], span{from.Unix(), to.Unix()}); len(t.Environments)+len(t.Pools) > 0 {
 			tenants = append(tenants, t)
 		}
 		specs = specs[n:]
@@ -101,10 +105,11 @@ func sumTenant(days []*v1alpha1.UsageDaySpec, period span) *Tenant {
 				t = &tally{Environment: Environment{Name: e.Name, UID: e.UID, Context: e.Context}, since: covered.from}
 				tallies[e.UID] = t
 			}
+			t.Person = e.Person
 			t.addDay(d, e, covered)
 		}
 	}
-	sum := &Tenant{Name: days[0].Tenant, UID: days[0].TenantUID}
+	sum := &Tenant{Name: days[0].Tenant, UID: days[0].TenantUID, Environments: []*Environment{}, Pools: sumPools(days, period)}
 	for _, t := range slices.SortedFunc(maps.Values(tallies), byNameAndAge) {
 		if t.Running+t.Stopped > 0 {
 			// Quarters of an hour may add up to more or less than the seconds.

@@ -15,6 +15,8 @@ import (
 type timeline struct {
 	uid           types.UID
 	name, context string
+	// person is whose it was at its last event.
+	person string
 	// before is what it held when the first day began.
 	before *v1alpha1.Reservation
 	// changes are in order, at most one a second.
@@ -33,6 +35,7 @@ func (l *timeline) read(d *v1alpha1.UsageDaySpec, e *v1alpha1.EnvironmentDay, fi
 	if first {
 		l.before = reservation(d, e.Held)
 	}
+	l.person = e.Person
 	for _, c := range e.Changes {
 		l.set(d.Start.Unix()+c.Second, reservation(d, c.Holds))
 	}
@@ -71,6 +74,10 @@ func (l *timeline) heldUntil(at int64) *v1alpha1.Reservation {
 
 func (l *timeline) count(events []*v1alpha1.UsageEventSpec, policy steading.StoppedPolicy) {
 	slices.SortStableFunc(events, func(a, b *v1alpha1.UsageEventSpec) int { return cmp.Compare(a.Time.Unix(), b.Time.Unix()) })
+	// A later event may have been pruned.
+	if last := events[len(events)-1]; len(l.changes) == 0 || last.Time.Unix() >= l.changes[len(l.changes)-1].at {
+		l.person = last.Person
+	}
 	for len(events) > 0 {
 		at, n := events[0].Time.Unix(), 1
 		for n < len(events) && events[n].Time.Unix() == at {
@@ -188,7 +195,7 @@ func same(a, b *v1alpha1.Reservation) bool {
 // write adds the environment to a day, if it existed then.
 func (l *timeline) write(d *v1alpha1.UsageDaySpec) {
 	start := d.Start.Unix()
-	e := v1alpha1.EnvironmentDay{Name: l.name, UID: l.uid, Context: l.context, Held: number(d, l.heldUntil(start)), Used: l.used[start]}
+	e := v1alpha1.EnvironmentDay{Name: l.name, UID: l.uid, Context: l.context, Person: l.person, Held: number(d, l.heldUntil(start)), Used: l.used[start]}
 	for i, _ := l.find(start); i < len(l.changes) && l.changes[i].at < start+day; i++ {
 		e.Changes = append(e.Changes, v1alpha1.ReservationChange{Second: l.changes[i].at - start, Holds: number(d, l.changes[i].holds)})
 	}

@@ -161,7 +161,7 @@ const (
 )
 
 // RunnerReason is the reason of a verdict.
-// +kubebuilder:validation:Enum=RunnerConsumed;Drained;JobGone;JobTimeout;StartupTimeout;RunnerExited;RunnerLost;RegistrationLost;CredentialsLost;CreateFailed
+// +kubebuilder:validation:Enum=RunnerConsumed;Drained;JobGone;JobTimeout;StartupTimeout;RunnerExited;RunnerLost;RegistrationLost;CredentialsLost;CreateFailed;JobCancelled;RunnerEvicted
 type RunnerReason string
 
 // Reasons of verdicts.
@@ -173,6 +173,8 @@ const (
 	// JobGone ended since the one job that it was to take does not wait any more: it was cancelled, or another runner took it.
 	// Completed.
 	JobGone RunnerReason = "JobGone"
+	// JobCancelled was stopped since it went on with a job that had ended on the server. Completed.
+	JobCancelled RunnerReason = "JobCancelled"
 	// JobTimeout lived longer than jobTimeoutSeconds without a job, or with one. Failed.
 	JobTimeout RunnerReason = "JobTimeout"
 	// StartupTimeout was not registered or not seen by the server within startupTimeoutSeconds. Failed.
@@ -181,6 +183,8 @@ const (
 	RunnerExited RunnerReason = "RunnerExited"
 	// RunnerLost ended during a job. Failed.
 	RunnerLost RunnerReason = "RunnerLost"
+	// RunnerEvicted had its pod evicted, preempted or deleted during a job. Failed.
+	RunnerEvicted RunnerReason = "RunnerEvicted"
 	// RegistrationLost was deleted on the server before it had a job. Failed.
 	RegistrationLost RunnerReason = "RegistrationLost"
 	// CredentialsLost has a registration whose credential is gone before anything could run with it. Failed.

@@ -5,7 +5,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// A UsageDay holds what a tenant's environments reserved and used on one day of UTC. provider-runtime derives it from usage events and
+// A UsageDay holds what a tenant's environments and runners reserved and used on one day of UTC. provider-runtime derives it from usage events and
 // samples, and keeps a copy in the tenant's namespace. A day without either has no object: what was last held goes on.
 //
 // +kubebuilder:object:root=true
@@ -40,6 +40,26 @@ type UsageDaySpec struct {
 	// +optional
 	// +listType=atomic
 	Environments []EnvironmentDay `json:"environments,omitempty"`
+	// Pools whose runners ran on this day.
+	// +optional
+	// +listType=atomic
+	Pools []PoolDay `json:"pools,omitempty"`
+}
+
+// A PoolDay is one runner pool's part of a day.
+type PoolDay struct {
+	// Name of the pool.
+	Name string `json:"name"`
+	// UID of its composite.
+	UID types.UID `json:"uid"`
+	// Seconds that its runners ran in each quarter of an hour, from midnight to the last quarter that has any.
+	// +kubebuilder:validation:MaxItems=96
+	// +listType=atomic
+	Seconds []int64 `json:"seconds"`
+	// Counted names the runners in these seconds whose UsageSample still exists, so that none counts twice.
+	// +optional
+	// +listType=atomic
+	Counted []string `json:"counted,omitempty"`
 }
 
 // A Reservation is what an environment holds for a time.
@@ -70,6 +90,9 @@ type EnvironmentDay struct {
 	// Context it ran on.
 	// +optional
 	Context string `json:"context,omitempty"`
+	// Person whose environment it was at its last event. Absent: nobody's.
+	// +optional
+	Person string `json:"person,omitempty"`
 	// Held is the number of the reservation that it had when the day began. Absent: it did not exist.
 	// +optional
 	Held int `json:"held,omitempty"`

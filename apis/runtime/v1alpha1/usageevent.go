@@ -47,6 +47,9 @@ type UsageEventSpec struct {
 	// Context it ran on.
 	// +optional
 	Context string `json:"context,omitempty"`
+	// Person whose environment it was. Absent: nobody's.
+	// +optional
+	Person string `json:"person,omitempty"`
 	// Caps it had.
 	// +optional
 	Caps *steading.Resources `json:"caps,omitempty"`
