@@ -416,11 +416,11 @@ PartiallyRestored:
   do: Add the component, start the environment or set `restoreExternalBuckets`, and create a TenantRestore.
 DataKept:
   conditions: [Restored]
-  means: The environment was adopted with its data, or `spec.from` was removed, so nothing was restored.
+  means: The environment runs without a finished restore. It was adopted with its data, `spec.from` was removed before the restore began, or a failed restore was accepted.
 RestoreFailed:
   conditions: [Restored]
-  means: A store could not be restored, a hook has failed, or the copy would share a bucket with its source. The environment stays stopped.
-  do: Correct what the message says, delete the claim and apply it again.
+  means: A store could not be restored, a hook has failed, or the copy would share a bucket with its source. The environment stays stopped, also without `spec.from`.
+  do: Correct what the message says in the claim. The restore then starts again.
 OtherAddress:
   conditions: [SourceDiffers]
   means: The data was written under another address, which it may still name.

@@ -38,6 +38,16 @@ const (
 	LabelKept = "steading.dev/kept"
 	// LabelFinalExport on a TenantExport has the UID and generation of the FinalExport that it serves.
 	LabelFinalExport = "steading.dev/final-export"
+	// AnnotationAcceptRestore on an Environment starts it on the data of a restore that has failed. The claim's message names the value.
+	AnnotationAcceptRestore = "steading.dev/accept-restore"
+	// HookLog is the ConfigMap, in an environment's namespace, with the end of the output of the last hook that has failed. The output
+	// is under [FailedLogKey].
+	HookLog = "steading.hook-log"
+	// KitSecrets is the RoleBinding in a tenant's namespace by which provider-backup reads what goes into a recovery kit. No
+	// environment has a dot in its name, so it is no [BackupSecrets].
+	KitSecrets = "steading-backup-recovery.kit" //nolint:gosec // A name, not a secret.
+	// Kits is the folder in the bucket with the recovery kits. No tenant has an underscore in its name.
+	Kits = "recovery_kits"
 	// IdentityKey is the entry with age private keys in the Secret of a keySecretRef.
 	IdentityKey = "identity"
 )
@@ -107,6 +117,17 @@ func RequestedExport(environment string, at time.Time) string {
 
 // Downloads is the folder in the bucket with the files that a tenant's owners have asked for. No tenant has an underscore in its name.
 func Downloads(tenant string) string { return "owners_downloads/" + tenant }
+
+const kitLayout = Kits + "/kit-20060102T150405Z.age"
+
+// Kit is the key of the recovery kit that was written at a time. Keys sort by time.
+func Kit(at time.Time) string { return at.UTC().Format(kitLayout) }
+
+// KitOf returns the time in a [Kit]. It is false for any other key.
+func KitOf(key string) (time.Time, bool) {
+	at, err := time.Parse(kitLayout, key)
+	return at, err == nil
+}
 
 // Bundle is the folder of a bundle. The UID of what writes it keeps exports of the same name apart.
 func Bundle(tenant, export, environment string, at time.Time, uid string) string {

@@ -3,6 +3,7 @@ package v1alpha1
 import (
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
@@ -233,3 +234,13 @@ type Holder struct {
 
 // String returns the kind and the name.
 func (h Holder) String() string { return h.Kind + " " + h.Name }
+
+// AwaitsRestore reports whether the environment is kept stopped until the restore of its spec.from ends.
+func (e *Environment) AwaitsRestore() bool {
+	switch restored := e.Status.GetCondition(ConditionRestored); {
+	case restored.Status == corev1.ConditionTrue, restored.Reason == ReasonDataKept:
+		return false
+	default:
+		return e.Spec.From != nil || restored.Status == corev1.ConditionFalse
+	}
+}

@@ -96,7 +96,7 @@ type EnvironmentSpec struct {
 	Repository *Repository `json:"repository,omitempty"`
 
 	// From names the backup that a new environment starts with. Nothing but its databases runs until the data is in place. It
-	// cannot be added later, and a change has no effect once the restore has begun. Default: none, and it starts empty.
+	// cannot be added later. Changing or removing it has no effect once the restore has begun. Default: none, and it starts empty.
 	// +optional
 	From *BackupSource `json:"from,omitempty"`
 

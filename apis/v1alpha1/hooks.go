@@ -33,7 +33,7 @@ type Hooks struct {
 	// +optional
 	AfterRestore []string `json:"afterRestore,omitempty"`
 	// Needs names further components and services that have to run for the hooks after a restore. The servers of stores and what
-	// dependsOn names run anyway. Default: none.
+	// dependsOn names run anyway. A name that the claim lacks is refused. Default: none.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=63

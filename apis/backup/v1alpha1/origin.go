@@ -25,7 +25,7 @@ type Origin struct {
 	Status OriginStatus `json:"status,omitempty"`
 }
 
-// RetryAdvice ends the message of an Origin that has failed.
+// RetryAdvice ends the message of an Origin that has failed and cannot start again.
 const RetryAdvice = "; to try again, delete the claim and apply it again"
 
 // OriginSpec is the desired state of the Origin.
@@ -49,6 +49,20 @@ type OriginStatus struct {
 	// Safety is how far that export is.
 	// +optional
 	Safety *EnvironmentExport `json:"safety,omitempty"`
+	// Tried is the claim as the last attempt found it.
+	// +optional
+	Tried TriedClaim `json:"tried,omitzero"`
+}
+
+// A TriedClaim is what decides whether a restore that has failed starts again.
+type TriedClaim struct {
+	// Revision is that of the Origin's spec.
+	// +optional
+	Revision string `json:"revision,omitempty"`
+	// Hooks are the components and containers that had a hook afterRestore. No later attempt runs without one of these hooks.
+	// +listType=atomic
+	// +optional
+	Hooks []string `json:"hooks,omitempty"`
 }
 
 // OriginParameters name an environment and its bundle.
@@ -59,6 +73,9 @@ type OriginParameters struct {
 	Claim runtimev1.ClaimReference `json:"claim"`
 	// From names the bundle.
 	From steading.BackupSource `json:"from"`
+	// Revision changes with what the claim runs. A restore that has failed then starts again.
+	// +optional
+	Revision string `json:"revision,omitempty"`
 }
 
 // OriginList is a list of Origins.

@@ -25,6 +25,10 @@ type ProviderConfigSpec struct {
 	// +kubebuilder:validation:MaxItems=8
 	// +optional
 	Recipients []string `json:"recipients,omitempty"`
+	// RecoveryKit saves the platform's own state into the bucket on a schedule. Only the ClusterProviderConfig default does that.
+	// Default: it is not saved.
+	// +optional
+	RecoveryKit *RecoveryKit `json:"recoveryKit,omitempty"`
 	// MaxPause is how long an export may pause a running environment before it fails. Default 10m.
 	// +kubebuilder:default="10m"
 	// +optional
@@ -48,6 +52,46 @@ type ProviderConfigSpec struct {
 	// and version.
 	// +optional
 	UnitImage string `json:"unitImage,omitempty"`
+}
+
+// RecoveryKit says when recovery kits are written, and who can open them. A kit has the platform's keys, Secrets and claims.
+type RecoveryKit struct {
+	// Recipients are the age public keys that can open a kit. Keep their private keys outside the platform. A change writes a kit at once.
+	// +listType=set
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MaxLength=2048
+	// +kubebuilder:validation:items:XValidation:rule="self.startsWith('age1')",message="write an age public key, which begins with age1"
+	Recipients []string `json:"recipients"`
+	// Schedule as a cron expression in UTC. Default: every six hours.
+	// +kubebuilder:default="0 */6 * * *"
+	// +kubebuilder:validation:MaxLength=128
+	// +optional
+	Schedule string `json:"schedule,omitempty"`
+	// Keep says which kits stay. The newest always does. Default: the last 4, 7 daily and 4 weekly.
+	// +kubebuilder:default={last: 4, daily: 7, weekly: 4}
+	// +optional
+	Keep *steading.Retention `json:"keep,omitempty"`
+}
+
+// RecoveryKitStatus describes the newest recovery kit in the bucket.
+type RecoveryKitStatus struct {
+	// Newest is its key, below the destination's prefix.
+	// +optional
+	Newest string `json:"newest,omitempty"`
+	// LastSuccess is when it was written.
+	// +optional
+	LastSuccess *metav1.Time `json:"lastSuccess,omitempty"`
+	// Recipients can open it.
+	// +listType=atomic
+	// +optional
+	Recipients []string `json:"recipients,omitempty"`
+	// Next is when the next kit is due. It stays in the past until that kit is written.
+	// +optional
+	Next *metav1.Time `json:"next,omitempty"`
+	// Failure says why the last try has failed. Absent after a success.
+	// +optional
+	Failure string `json:"failure,omitempty"`
 }
 
 // TenantDestinations are the buckets of one tenant.
@@ -139,6 +183,10 @@ type ObjectLock struct {
 // ProviderConfigStatus is the status of a ProviderConfig.
 type ProviderConfigStatus struct {
 	xpv2.ProviderConfigStatus `json:",inline"`
+
+	// RecoveryKit is absent unless spec.recoveryKit is set.
+	// +optional
+	RecoveryKit *RecoveryKitStatus `json:"recoveryKit,omitempty"`
 }
 
 // A ProviderConfig configures provider-backup for managed resources of its namespace that name it.
