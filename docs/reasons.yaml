@@ -437,7 +437,7 @@ OnSchedule:
   conditions: [BackedUp]
   means: No scheduled export has failed or is overdue.
 ExportFailed:
-  conditions: [BackedUp, DeletionSaved]
+  conditions: [BackedUp, DeletionSaved, DeletionBlocked]
   means: The last export of an environment failed.
   do: Correct what the message says. A TenantExport that completes clears `BackedUp`, and an export before a deletion is tried again.
 Exporting:

@@ -30,8 +30,10 @@ const (
 	AnnotationSizeAccepted = "steading.dev/size-accepted"
 	// AnnotationRestoredFrom on a home's volume claim names the bundle that the environment was restored from.
 	AnnotationRestoredFrom = "steading.dev/restored-from"
-	// AnnotationSkipFinalExport on an Environment, set to true, lets components be removed and the environment expire without an export.
+	// AnnotationSkipFinalExport on an Environment, set to true, lets it be deleted, expire or lose components without an export.
 	AnnotationSkipFinalExport = "steading.dev/skip-final-export"
+	// AnnotationProtected on an Environment, set to true, makes the API server refuse its deletion.
+	AnnotationProtected = "steading.dev/protected"
 	// AnnotationPurgeVolumes on an Environment lists the UIDs of kept volumes to delete, separated by commas.
 	AnnotationPurgeVolumes = "steading.dev/purge-volumes"
 	// LabelKept marks the volume claims and Secrets that a removed component has left.

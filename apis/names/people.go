@@ -21,6 +21,14 @@ const (
 	Memberships = "memberships"
 )
 
+// Annotations of a tenant's namespace, which admission policies read.
+const (
+	// AnnotationInUse is "true" while the Tenant exists. The namespace cannot be deleted meanwhile.
+	AnnotationInUse = "steading.dev/in-use"
+	// AnnotationOverdrawn lists the members who have too many claims that are not admitted, one on each line. They cannot create more.
+	AnnotationOverdrawn = "steading.dev/overdrawn"
+)
+
 // TeamPrefix begins the names of the Secrets and ConfigMaps that every member's claim may name. No environment has two hyphens in a
 // row, so no [ComposeSecret] begins with this or a [PersonalPrefix] by accident.
 const TeamPrefix = "team--"

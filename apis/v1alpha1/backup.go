@@ -87,8 +87,8 @@ type TenantBackup struct {
 	// none, and needs an owner's key to restore one. Default false.
 	// +optional
 	RecipientsOnly bool `json:"recipientsOnly,omitempty"`
-	// KeepDeleted exports an environment before one of its components is removed and before it expires, and keeps that bundle for this
-	// long, such as 30d. Default: no such export.
+	// KeepDeleted backs an environment up before it is deleted, before it expires, and before one of its components is removed. That
+	// backup stays for this long, such as 30d. Default: no such backup.
 	// +optional
 	KeepDeleted Period `json:"keepDeleted,omitempty"`
 }

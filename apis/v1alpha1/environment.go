@@ -125,8 +125,8 @@ type EnvironmentSpec struct {
 	// +optional
 	ContextRef *ContextReference `json:"contextRef,omitempty"`
 
-	// Size is what the environment may use, at most the tenant's quota.perEnvironment. Default: all of that. A change has to
-	// be admitted again; if it is refused, the old size stays.
+	// Size is what the environment may use, at most the tenant's quota.perEnvironment. Default: all of that, but no more than
+	// its person may have. A change has to be admitted again; if it is refused, the old size stays.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="an amount is zero or more and below 1E, in digits and a unit, without sign and exponent: 8, 500m, 20Gi"
 	Size *Resources `json:"size,omitempty"`
@@ -504,6 +504,10 @@ type EnvironmentStatus struct {
 	// +optional
 	// +listType=atomic
 	KeptVolumes []KeptVolume `json:"keptVolumes,omitempty"`
+
+	// KeepDeleted is how long the last backup stays, which is made when the claim is deleted. Absent: none is made.
+	// +optional
+	KeepDeleted Period `json:"keepDeleted,omitempty"`
 
 	// Plan says, while state is Planned, what would happen, in order.
 	// +optional

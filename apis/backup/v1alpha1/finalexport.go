@@ -8,8 +8,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A FinalExport backs an environment up before components are uninstalled or the environment expires. It is ready once the
-// deletion may go on.
+// A FinalExport backs an environment up before its data is deleted. Components that are removed, and an environment that expires, wait
+// until it is ready. When the claim is deleted, the FinalExport makes the last backup, and the data stays until the FinalExport is gone.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -60,6 +60,9 @@ type FinalExportParameters struct {
 	// KeepFor is how long the bundle stays.
 	KeepFor steading.Period `json:"keepFor"`
 }
+
+// Idle reports whether neither a removal nor an expiry waits. Only the deletion of the claim then needs an export.
+func (p FinalExportParameters) Idle() bool { return len(p.Components) == 0 && !p.Expired }
 
 // FinalExportObservation is what was seen of a FinalExport.
 type FinalExportObservation struct {

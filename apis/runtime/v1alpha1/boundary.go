@@ -130,6 +130,12 @@ type BoundaryStatus struct {
 	// AtProvider is what was seen.
 	// +optional
 	AtProvider BoundaryObservation `json:"atProvider,omitempty"`
+	// Roster says who could enter the environment when the provider last looked.
+	// +optional
+	Roster *Roster `json:"roster,omitempty"`
+	// Revocation is under way after somebody has lost access. Absent: none is.
+	// +optional
+	Revocation *Revocation `json:"revocation,omitempty"`
 }
 
 // BoundaryObservation is what was seen of a Boundary.

@@ -1,0 +1,46 @@
+package v1alpha1
+
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+// A Roster says who may enter an environment: the owners, and whoever is both a member and a worker.
+type Roster struct {
+	// Owners of the tenant.
+	// +optional
+	Owners Principals `json:"owners,omitempty"`
+	// Members of the tenant. Empty if there are no workers.
+	// +optional
+	Members Principals `json:"members,omitempty"`
+	// Workers are the environment's person, and those with whom it is shared for work.
+	// +optional
+	Workers Principals `json:"workers,omitempty"`
+}
+
+// Principals are users and groups.
+type Principals struct {
+	// Users as kubectl auth whoami prints them.
+	// +optional
+	// +listType=atomic
+	Users []string `json:"users,omitempty"`
+	// Groups by name.
+	// +optional
+	// +listType=atomic
+	Groups []string `json:"groups,omitempty"`
+}
+
+// A Revocation ends an environment's tokens, and then its connections.
+type Revocation struct {
+	// Next is what ends next: Tokens or Connections.
+	Next RevocationStep `json:"next"`
+	// Due is when.
+	Due metav1.Time `json:"due"`
+}
+
+// A RevocationStep names what a revocation ends.
+// +kubebuilder:validation:Enum=Tokens;Connections
+type RevocationStep string
+
+// Steps of a revocation, in their order.
+const (
+	RevokeTokens      RevocationStep = "Tokens"
+	RevokeConnections RevocationStep = "Connections"
+)
