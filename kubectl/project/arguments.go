@@ -83,6 +83,12 @@ func (p *Project) environment(ctx context.Context, c *caller.Caller) (*steading.
 			e, err = personal, nil
 		}
 	}
+	if !isOwn(ctx, c, e) {
+		scope, _ := c.Scope(ctx) // Its error is reported below.
+		if given, _ := handedOver(ctx, c, scope, p.Name); given != nil {
+			return given, nil
+		}
+	}
 	if missing, ok := errors.AsType[*caller.NotFoundError](err); ok {
 		return nil, fmt.Errorf("this project has no environment %s: run kubectl steading up, or name the environment first", missing.Name.Name)
 	}

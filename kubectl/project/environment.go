@@ -22,6 +22,8 @@ type Target struct {
 	Name string
 	// Force takes the environment even if git, another project or a colleague has made it.
 	Force bool
+	// GetsSecrets is true for a command that sends the project's secret values.
+	GetsSecrets bool
 	// IsMember tells members from owners, for a command that can do so without a further request. Default: an access review.
 	IsMember func(context.Context, *steading.Environment) bool
 }
@@ -94,14 +96,23 @@ func (t Target) ForSecrets(ctx context.Context, c *caller.Caller, notes io.Write
 }
 
 // find reads the environment. For a member who has named none, it renames empty to the member's own default, unless the
-// environment with the project's name is that member's.
+// environment with the project's name is that member's, or the member has only one that was handed over.
 func (t Target) find(ctx context.Context, c *caller.Caller, empty *steading.Environment) (*steading.Environment, error) {
 	e, err := caller.Get[steading.Environment](ctx, c, caller.RefOf(empty))
 	if t.Name != "" || err != nil && !kerrors.IsNotFound(err) || isOwn(ctx, c, e) || !t.isMember(ctx, c, empty) {
 		return e, err
 	}
 	empty.Name = names.PersonalEnvironment(t.Project, c.UserName(ctx))
-	return caller.Get[steading.Environment](ctx, c, caller.RefOf(empty))
+	e, err = caller.Get[steading.Environment](ctx, c, caller.RefOf(empty))
+	if !kerrors.IsNotFound(err) {
+		return e, err
+	}
+	given, ambiguous := handedOver(ctx, c, caller.Scope{Namespaces: []string{empty.Namespace}}, t.Project)
+	if given == nil {
+		return nil, cmp.Or(ambiguous, err)
+	}
+	empty.Name = given.Name
+	return given, nil
 }
 
 func (t Target) isMember(ctx context.Context, c *caller.Caller, e *steading.Environment) bool {
@@ -118,7 +129,7 @@ func isOwn(ctx context.Context, c *caller.Caller, e *steading.Environment) bool 
 // checkPerson refuses a colleague's environment unless the caller has named it, since a team's checkouts all have the same name.
 func (t Target) checkPerson(ctx context.Context, c *caller.Caller, e *steading.Environment) error {
 	if t.Name != "" || t.Force {
-		return nil
+		return t.checkRecipient(ctx, c, e)
 	}
 	switch by := c.Colleague(ctx, e); by {
 	case "":
