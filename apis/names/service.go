@@ -55,6 +55,9 @@ func AnnotationRestartOf(service string) string { return AnnotationRestart + "."
 // AnnotationHoldOf on an Environment gives a service a pod whose command waits for kubectl steading run. It is a time in RFC 3339.
 func AnnotationHoldOf(service string) string { return "steading.dev/hold." + service }
 
+// AnnotationStopOf on an Environment is "true" to keep a service stopped while the others run.
+func AnnotationStopOf(service string) string { return "steading.dev/stop." + service }
+
 // ServiceStore is what a backup calls a service's store, among those of the runtime.
 func ServiceStore(service, store string) string {
 	if store == service {

@@ -105,7 +105,7 @@ type ReleaseParameters struct {
 	Values *apiextensionsv1.JSON `json:"values,omitempty"`
 }
 
-// Restarts give containers new pods. The keys are the containers' names.
+// Restarts give containers new pods, or take their pods away. The keys are the containers' names.
 type Restarts struct {
 	// Asked has a value that changes with each restart.
 	// +optional
@@ -113,6 +113,10 @@ type Restarts struct {
 	// Held has the time at which somebody has asked that the container's command wait for a one-off command.
 	// +optional
 	Held map[string]string `json:"held,omitempty"`
+	// Stopped are the services that have no pod while the others run. They keep their parts of the size.
+	// +optional
+	// +listType=atomic
+	Stopped []string `json:"stopped,omitempty"`
 }
 
 // ReleaseComponent is what only a component has.
