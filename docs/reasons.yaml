@@ -307,7 +307,7 @@ DefinitionsNotReady:
   means: A kind is not installed yet.
   do: If this lasts, install the named package.
 Current:
-  conditions: [DefinitionsCurrent, DeletionSaved, Observed, RepositoryCurrent, Scheduled, Updated, VariablesCurrent]
+  conditions: [DefinitionsCurrent, DeletionSaved, Observed, RepositoryCurrent, Scheduled, Updated, VariablesCurrent, VolumesGrown]
   means: It is up to date.
 UpdateAvailable:
   conditions: [Updated]
@@ -486,6 +486,22 @@ NotKept:
   conditions: [DataKept]
   means: Files in the folder that the message names do not outlive a stop, or are not where the image expects them.
   do: Add the line that the message names. If nothing is saved in that folder, do nothing.
+VolumeDeleting:
+  conditions: [DataKept, Deployed, ComponentsDeployed]
+  means: Somebody has deleted a volume claim that a pod still uses. Its files go when that pod ends, so changes wait.
+  do: Copy the files out before anything stops the pod. Then restore a backup, or accept the loss.
+VolumeLost:
+  conditions: [DataKept, Deployed, ComponentsDeployed]
+  means: A volume claim was deleted, alone or with its namespace. The environment stays stopped, since it would start empty.
+  do: Restore a backup, or accept the loss. The message has both commands.
+Resizing:
+  conditions: [VolumesGrown]
+  means: A volume does not have its new size yet. Some kinds of storage grow only when a pod starts.
+  do: If this lasts, restart the environment.
+ResizeFailed:
+  conditions: [VolumesGrown]
+  means: The cluster could not give a volume its new size. The volume keeps its data and its old size.
+  do: Show the message to whoever runs the cluster's storage.
 Listening:
   conditions: [Listening]
   means: Every port of `spec.runtime.ports` accepts connections.

@@ -28,6 +28,8 @@ const (
 	AnnotationBeforeHold = "steading.dev/before-hold"
 	// AnnotationSizeAccepted on a TenantExport says that its bundle is smaller than those before it on purpose.
 	AnnotationSizeAccepted = "steading.dev/size-accepted"
+	// AnnotationReplaces on a volume claim is the UID of the lost one whose data a restore has put into it.
+	AnnotationReplaces = "steading.dev/replaces"
 	// AnnotationRestoredFrom on a home's volume claim names the bundle that the environment was restored from.
 	AnnotationRestoredFrom = "steading.dev/restored-from"
 	// AnnotationSkipFinalExport on an Environment, set to true, lets it be deleted, expire or lose components without an export.

@@ -65,8 +65,8 @@ const (
 	LabelAgent = "steading.dev/agent"
 	// AnnotationPlanFor on a new Environment in state Planned names the environment that its plan is for.
 	AnnotationPlanFor = "steading.dev/plan-for"
-	// AnnotationAcceptLoss on an Environment lets it start with empty volumes after its machine has lost them. The claim's message
-	// names the value, which differs for each loss.
+	// AnnotationAcceptLoss on an Environment lets it start with empty volumes after its cluster or machine has lost them. The claim's
+	// message names the value, which differs for each loss.
 	AnnotationAcceptLoss = "steading.dev/accept-loss"
 	// AnnotationAdoptFrom on a claim lets its composite take over what carries the UID it names. Operators only.
 	AnnotationAdoptFrom = "steading.dev/adopt-from"

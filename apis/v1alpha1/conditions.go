@@ -24,6 +24,8 @@ const (
 	// ConditionDataKept is false when files that people would expect to outlive a stop do not, or did not. It is absent if that
 	// never happened.
 	ConditionDataKept xpv2.ConditionType = "DataKept"
+	// ConditionVolumesGrown is false while a volume is smaller than the claim asks for. It is absent if that never happened.
+	ConditionVolumesGrown xpv2.ConditionType = "VolumesGrown"
 	// ConditionListening is true when every port of spec.runtime.ports accepts connections. It is absent until that is known.
 	ConditionListening xpv2.ConditionType = "Listening"
 	// ConditionObserved is always true. Its message says which spec the status is about; see [ObservedMessage].
@@ -247,6 +249,14 @@ const (
 	ReasonNotKept      xpv2.ConditionReason = "NotKept"
 	ReasonListening    xpv2.ConditionReason = "Listening"
 	ReasonNotListening xpv2.ConditionReason = "NotListening"
+)
+
+// Reasons of DataKept=False and VolumesGrown=False. A backup gives the first two for a volume that it lacks.
+const (
+	ReasonVolumeDeleting xpv2.ConditionReason = "VolumeDeleting"
+	ReasonVolumeLost     xpv2.ConditionReason = "VolumeLost"
+	ReasonResizing       xpv2.ConditionReason = "Resizing"
+	ReasonResizeFailed   xpv2.ConditionReason = "ResizeFailed"
 )
 
 // Reasons of DefinitionsCurrent.

@@ -74,6 +74,10 @@ type ReleaseParameters struct {
 	// RollbackNotBefore delays the rollback of a failing change. A change redeploys nothing.
 	// +optional
 	RollbackNotBefore *metav1.Time `json:"rollbackNotBefore,omitempty"`
+	// AcceptLoss gives up the data of lost volumes, if it equals status.atProvider.volumes.loss. A change redeploys nothing.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	AcceptLoss string `json:"acceptLoss,omitempty"`
 	// Power is Running, or Stopped for zero replicas.
 	Power steading.Power `json:"power"`
 	// Caps of the namespace. The runtime's chart sizes its containers by them. A component is not redeployed when they
@@ -190,6 +194,9 @@ type ReleaseObservation struct {
 	// Workspace is what was seen of the workspace, if there is one.
 	// +optional
 	Workspace *WorkspaceObservation `json:"workspace,omitempty"`
+	// Volumes that hold its data. While one is not intact, the Release deploys nothing but a stop.
+	// +optional
+	Volumes *VolumeRecord `json:"volumes,omitempty"`
 	// Paused says for what and until when a Task holds the environment. Meanwhile the rest of the status stays as it was.
 	// +optional
 	Paused string `json:"paused,omitempty"`
