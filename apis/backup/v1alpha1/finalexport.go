@@ -69,6 +69,9 @@ type FinalExportObservation struct {
 	// Export is the TenantExport that has the data. Absent until it is complete, and if there was nothing to export.
 	// +optional
 	Export string `json:"export,omitempty"`
+	// WaitingSince is when the first export for this deletion was asked for. Absent: nothing waits.
+	// +optional
+	WaitingSince *metav1.Time `json:"waitingSince,omitempty"`
 }
 
 // FinalExportList is a list of FinalExports.
