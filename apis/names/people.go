@@ -33,12 +33,19 @@ const (
 // row, so no [ComposeSecret] begins with this or a [PersonalPrefix] by accident.
 const TeamPrefix = "team--"
 
+const personalPrefix = "user--"
+
+// IsPersonal reports whether a name begins with anybody's [PersonalPrefix].
+func IsPersonal(name string) bool {
+	return strings.HasPrefix(name, personalPrefix) && strings.Contains(name, ".")
+}
+
 var escapedInPrefix = regexp.MustCompile(`[^a-z0-9]`)
 
 // PersonalPrefix begins the names of a member's Secrets and ConfigMaps. No user's prefix begins with another's. The admission
 // policies derive it too, and CEL has no hash function, so it escapes as URLs do, with a hyphen for the percent sign.
 func PersonalPrefix(user string) string {
-	return "user--" + escapedInPrefix.ReplaceAllStringFunc(user, func(c string) string { return "-" + hex.EncodeToString([]byte(c)) }) + "."
+	return personalPrefix + escapedInPrefix.ReplaceAllStringFunc(user, func(c string) string { return "-" + hex.EncodeToString([]byte(c)) }) + "."
 }
 
 // PersonalEnvironment is the default name of a member's environment for a project.
