@@ -35,6 +35,17 @@ func (r Resources) Max(o Resources) Resources {
 	return most
 }
 
+// Min returns the smaller amount of each resource.
+func (r Resources) Min(o Resources) Resources {
+	least := *r.DeepCopy()
+	for _, a := range []struct{ have, other *resource.Quantity }{{&least.CPU, &o.CPU}, {&least.Memory, &o.Memory}, {&least.Storage, &o.Storage}} {
+		if a.have.Cmp(*a.other) > 0 {
+			*a.have = a.other.DeepCopy()
+		}
+	}
+	return least
+}
+
 // Equal reports whether r and o are the same amounts, however they are written.
 func (r Resources) Equal(o Resources) bool {
 	return r.CPU.Cmp(o.CPU) == 0 && r.Memory.Cmp(o.Memory) == 0 && r.Storage.Cmp(o.Storage) == 0
