@@ -23,6 +23,8 @@ type version struct {
 	*build.Artifacts
 	// owner of the tenant globex, with this version's plugin. Only the stories since v0.3.0 have one.
 	owner harness.PluginUser
+	// member of globex, likewise since v0.4.0.
+	member harness.PluginUser
 }
 
 // publish this tree, and expect that an upgrade to it replaces everything.

@@ -35,7 +35,7 @@ func settled(t *testing.T, runner string) stored {
 			s.addDays(t)
 			s.addComposeSecrets(t)
 		}
-		s.addWorkloads(t, suite.Admin, "globex-web", "globex-hello", "globex-default", "globex-path", "globex-shop")
+		s.addWorkloads(t, suite.Admin, "globex-web", "globex-hello", "globex-default", "globex-path", "globex-shop", "globex-blog")
 		s.addWorkloads(t, suite.EdgeClient(t), "acme-dev", "acme-night", "acme-far")
 		return s
 	})
@@ -71,11 +71,11 @@ func (s stored) addRecords(t *testing.T) {
 	}
 }
 
-// addDays leaves out those of acme, in which the probe counts.
+// addDays leaves out the tenants in which the probe and the pools count.
 func (s stored) addDays(t *testing.T) {
 	t.Helper()
 	for _, d := range list(t, suite.Admin, &runtimev1.UsageDayList{}).Items {
-		if d.Spec.Tenant != "acme" {
+		if d.Spec.Tenant != "acme" && d.Spec.Tenant != giteaTenant {
 			s.add(t, "UsageDay", &d, d.Spec)
 		}
 	}

@@ -62,6 +62,11 @@ func TestUpgrade(t *testing.T) {
 		all["Stack"], all["Bundles"], all["Usage"] = &stack{dir: t.TempDir()}, &bundles{}, &usage{}
 		kinds = append(kinds, "ComposeSecret", "UsageDay")
 	}
+	if from.Since("v0.4.0") {
+		ours.member = suite.PluginUser(t, memberName)
+		release.member = harness.PluginUser{Kubeconfig: ours.member.Kubeconfig, Program: release.owner.Program}
+		all["Member"], all["Gitea"] = checkout{dir: t.TempDir()}, giteaPool{}
+	}
 	must(t, suite.Registry.PushBusybox(t.Context(), func(line string) { t.Log(line) }))
 
 	all.together(t, "Release", story.create, release)
