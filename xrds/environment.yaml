@@ -154,7 +154,7 @@ spec:
                         needs:
                           description: |-
                             Needs names further components and services that have to run for the hooks after a restore. The servers of stores and what
-                            dependsOn names run anyway. Default: none.
+                            dependsOn names run anyway. A name that the claim lacks is refused. Default: none.
                           items:
                             maxLength: 63
                             type: string
@@ -595,7 +595,7 @@ spec:
               from:
                 description: |-
                   From names the backup that a new environment starts with. Nothing but its databases runs until the data is in place. It
-                  cannot be added later, and a change has no effect once the restore has begun. Default: none, and it starts empty.
+                  cannot be added later. Changing or removing it has no effect once the restore has begun. Default: none, and it starts empty.
                 properties:
                   environment:
                     description: 'Environment that was exported. Default: the name
@@ -607,7 +607,7 @@ spec:
                       rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                   export:
                     description: 'Export that wrote the bundle. Its TenantExport need
-                      not exist any more. Default: the newest that has the environment.'
+                      not exist any more. Default: the newest good backup of the environment.'
                     maxLength: 100
                     type: string
                     x-kubernetes-validations:
@@ -656,6 +656,16 @@ spec:
                     description: |-
                       RestoreExternalBuckets also replaces the objects of stores with the recipe s3 and an endpoint, within their prefixes. Default false:
                       those buckets stay as they are.
+                    type: boolean
+                  restorePersonalSecrets:
+                    description: |-
+                      RestorePersonalSecrets also creates deleted personal Secrets and ConfigMaps of other people than the environment's person. It has
+                      no effect for a member. Default false: a clone that needs one is refused.
+                    type: boolean
+                  skipSafetyCopy:
+                    description: SkipSafetyCopy replaces data without saving it first,
+                      so the restore cannot be undone. It needs no room in the bucket.
+                      Default false.
                     type: boolean
                   skipVersionCheck:
                     description: 'SkipVersionCheck restores data also under a chart
@@ -1172,7 +1182,7 @@ spec:
                       needs:
                         description: |-
                           Needs names further components and services that have to run for the hooks after a restore. The servers of stores and what
-                          dependsOn names run anyway. Default: none.
+                          dependsOn names run anyway. A name that the claim lacks is refused. Default: none.
                         items:
                           maxLength: 63
                           type: string
@@ -1194,7 +1204,7 @@ spec:
                   hostname:
                     description: |-
                       Hostname is what the container calls itself. For others to reach it by that name, list it in aliases too. Default: a service's
-                      name, and for the runtime its pod's.
+                      name, and devops for a runtime with an image. The default runtime has its pod's name, as has any before the runtime chart 0.5.0.
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
@@ -1896,7 +1906,7 @@ spec:
                         needs:
                           description: |-
                             Needs names further components and services that have to run for the hooks after a restore. The servers of stores and what
-                            dependsOn names run anyway. Default: none.
+                            dependsOn names run anyway. A name that the claim lacks is refused. Default: none.
                           items:
                             maxLength: 63
                             type: string
@@ -1918,7 +1928,7 @@ spec:
                     hostname:
                       description: |-
                         Hostname is what the container calls itself. For others to reach it by that name, list it in aliases too. Default: a service's
-                        name, and for the runtime its pod's.
+                        name, and devops for a runtime with an image. The default runtime has its pod's name, as has any before the runtime chart 0.5.0.
                       maxLength: 63
                       type: string
                       x-kubernetes-validations:
@@ -2414,8 +2424,8 @@ spec:
                 x-kubernetes-list-type: map
               size:
                 description: |-
-                  Size is what the environment may use, at most the tenant's quota.perEnvironment. Default: all of that. A change has to
-                  be admitted again; if it is refused, the old size stays.
+                  Size is what the environment may use, at most the tenant's quota.perEnvironment. Default: all of that, but no more than
+                  its person may have. A change has to be admitted again; if it is refused, the old size stays.
                 properties:
                   cpu:
                     allOf:
@@ -2866,6 +2876,15 @@ spec:
                 - reason
                 - ref
                 type: object
+              keepDeleted:
+                description: 'KeepDeleted is how long the last backup stays, which
+                  is made when the claim is deleted. Absent: none is made.'
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: write one number up to 9999 and one of s, m, h, d, such
+                    as 90m or 14d; for no limit, leave the field out
+                  rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               keptAwakeBy:
                 description: KeptAwakeBy are the signs of use that were seen within
                   the last stopAfterIdle. Absent without that period, and while stopped.

@@ -100,8 +100,8 @@ spec:
                     type: object
                   keepDeleted:
                     description: |-
-                      KeepDeleted exports an environment before one of its components is removed and before it expires, and keeps that bundle for this
-                      long, such as 30d. Default: no such export.
+                      KeepDeleted backs an environment up before it is deleted, before it expires, and before one of its components is removed. That
+                      backup stays for this long, such as 30d. Default: no such backup.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:

@@ -106,6 +106,8 @@ schema:
       properties:
         atProvider:
           properties:
+            endedScratch:
+              type: string
             lastSuccess:
               type: string
             next:

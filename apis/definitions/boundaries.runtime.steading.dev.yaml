@@ -256,6 +256,52 @@ schema:
           type: string
         observedGeneration:
           type: integer
+        revocation:
+          properties:
+            due:
+              type: string
+            next:
+              enum:
+              - Tokens
+              - Connections
+              type: string
+          type: object
+        roster:
+          properties:
+            members:
+              properties:
+                groups:
+                  items:
+                    type: string
+                  type: array
+                users:
+                  items:
+                    type: string
+                  type: array
+              type: object
+            owners:
+              properties:
+                groups:
+                  items:
+                    type: string
+                  type: array
+                users:
+                  items:
+                    type: string
+                  type: array
+              type: object
+            workers:
+              properties:
+                groups:
+                  items:
+                    type: string
+                  type: array
+                users:
+                  items:
+                    type: string
+                  type: array
+              type: object
+          type: object
       type: object
   type: object
 version: v1alpha1

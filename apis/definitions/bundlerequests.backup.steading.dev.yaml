@@ -52,6 +52,10 @@ schema:
               type: object
             restoreExternalBuckets:
               type: boolean
+            restorePersonalSecrets:
+              type: boolean
+            skipSafetyCopy:
+              type: boolean
             skipVersionCheck:
               type: boolean
             tenant:

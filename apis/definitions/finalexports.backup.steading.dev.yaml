@@ -220,6 +220,8 @@ schema:
           properties:
             export:
               type: string
+            waitingSince:
+              type: string
           type: object
         conditions:
           items:

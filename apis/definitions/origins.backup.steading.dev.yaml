@@ -45,6 +45,10 @@ schema:
                   type: object
                 restoreExternalBuckets:
                   type: boolean
+                restorePersonalSecrets:
+                  type: boolean
+                skipSafetyCopy:
+                  type: boolean
                 skipVersionCheck:
                   type: boolean
                 tenant:
@@ -60,6 +64,8 @@ schema:
                 uid:
                   type: string
               type: object
+            revision:
+              type: string
           type: object
         managementPolicies:
           items:
@@ -214,6 +220,167 @@ schema:
           type: string
         observedGeneration:
           type: integer
+        safety:
+          properties:
+            attempts:
+              type: integer
+            bundle:
+              type: string
+            claim:
+              type: string
+            completedAt:
+              type: string
+            dataAt:
+              type: string
+            defect:
+              properties:
+                message:
+                  type: string
+                reason:
+                  type: string
+              type: object
+            differences:
+              items:
+                properties:
+                  message:
+                    type: string
+                  reason:
+                    type: string
+                type: object
+              type: array
+            encryption:
+              properties:
+                lockedIdentity:
+                  maxLength: 2048
+                  type: string
+                recipients:
+                  items:
+                    maxLength: 2048
+                    type: string
+                  maxItems: 8
+                  minItems: 1
+                  type: array
+              type: object
+            expiresAt:
+              type: string
+            frozenMilliseconds:
+              type: integer
+            message:
+              type: string
+            name:
+              type: string
+            notIncluded:
+              items:
+                properties:
+                  message:
+                    type: string
+                  name:
+                    type: string
+                  reason:
+                    type: string
+                type: object
+              type: array
+            notes:
+              items:
+                type: string
+              type: array
+            pausedSeconds:
+              type: integer
+            phase:
+              enum:
+              - Pending
+              - Running
+              - Verifying
+              - Complete
+              - Failed
+              - Skipped
+              type: string
+            reason:
+              type: string
+            restarted:
+              type: string
+            safetyOf:
+              type: string
+            scheduled:
+              type: boolean
+            size:
+              type: integer
+            startedAt:
+              type: string
+            stores:
+              items:
+                properties:
+                  ahead:
+                    properties:
+                      dataSize:
+                        type: integer
+                      sha256:
+                        type: string
+                      size:
+                        type: integer
+                    type: object
+                  amended:
+                    type: boolean
+                  base:
+                    type: string
+                  component:
+                    type: string
+                  damage:
+                    type: string
+                  dataSize:
+                    type: integer
+                  emptied:
+                    type: boolean
+                  index:
+                    properties:
+                      dataSize:
+                        type: integer
+                      sha256:
+                        type: string
+                      size:
+                        type: integer
+                    type: object
+                  kind:
+                    type: string
+                  name:
+                    type: string
+                  sha256:
+                    type: string
+                  size:
+                    type: integer
+                  state:
+                    enum:
+                    - Waiting
+                    - Copying
+                    - Copied
+                    - Checked
+                    type: string
+                  wholeDataSize:
+                    type: integer
+                  withHome:
+                    type: boolean
+                type: object
+              type: array
+            task:
+              type: string
+            uid:
+              type: string
+            verifiedAt:
+              type: string
+            wholeSize:
+              type: integer
+          type: object
+        safetyExport:
+          type: string
+        tried:
+          properties:
+            hooks:
+              items:
+                type: string
+              type: array
+            revision:
+              type: string
+          type: object
       type: object
   type: object
 version: v1alpha1

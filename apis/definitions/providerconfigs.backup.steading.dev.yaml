@@ -80,6 +80,42 @@ schema:
             type: string
           maxItems: 8
           type: array
+        recoveryKit:
+          properties:
+            keep:
+              properties:
+                daily:
+                  maximum: 1000
+                  minimum: 0
+                  type: integer
+                last:
+                  maximum: 1000
+                  minimum: 0
+                  type: integer
+                monthly:
+                  maximum: 1000
+                  minimum: 0
+                  type: integer
+                weekly:
+                  maximum: 1000
+                  minimum: 0
+                  type: integer
+                yearly:
+                  maximum: 1000
+                  minimum: 0
+                  type: integer
+              type: object
+            recipients:
+              items:
+                maxLength: 2048
+                type: string
+              maxItems: 8
+              minItems: 1
+              type: array
+            schedule:
+              maxLength: 128
+              type: string
+          type: object
         tenants:
           items:
             properties:
@@ -165,6 +201,21 @@ schema:
                 type: string
             type: object
           type: array
+        recoveryKit:
+          properties:
+            failure:
+              type: string
+            lastSuccess:
+              type: string
+            newest:
+              type: string
+            next:
+              type: string
+            recipients:
+              items:
+                type: string
+              type: array
+          type: object
         users:
           type: integer
       type: object

@@ -9,6 +9,9 @@ schema:
       properties:
         forProvider:
           properties:
+            acceptLoss:
+              maxLength: 64
+              type: string
             addresses:
               additionalProperties:
                 type: string
@@ -175,6 +178,10 @@ schema:
                   additionalProperties:
                     type: string
                   type: object
+                stopped:
+                  items:
+                    type: string
+                  type: array
               type: object
             rollbackNotBefore:
               type: string
@@ -685,6 +692,36 @@ schema:
               - RolledBack
               - Deleting
               type: string
+            volumes:
+              properties:
+                claims:
+                  items:
+                    properties:
+                      fate:
+                        enum:
+                        - Deleting
+                        - Gone
+                        - Replaced
+                        type: string
+                      name:
+                        type: string
+                      notGrown:
+                        properties:
+                          message:
+                            type: string
+                          ok:
+                            type: boolean
+                          reason:
+                            type: string
+                        type: object
+                      uid:
+                        type: string
+                    type: object
+                  maxItems: 64
+                  type: array
+                loss:
+                  type: string
+              type: object
             workspace:
               properties:
                 fullStarts:

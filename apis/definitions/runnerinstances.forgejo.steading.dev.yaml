@@ -390,6 +390,8 @@ schema:
               - RegistrationLost
               - CredentialsLost
               - CreateFailed
+              - JobCancelled
+              - RunnerEvicted
               type: string
             registration:
               properties:

@@ -81,6 +81,13 @@ schema:
                 type: string
               dataAt:
                 type: string
+              defect:
+                properties:
+                  message:
+                    type: string
+                  reason:
+                    type: string
+                type: object
               differences:
                 items:
                   properties:

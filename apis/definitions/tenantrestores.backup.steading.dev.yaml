@@ -50,6 +50,10 @@ schema:
               type: object
             restoreExternalBuckets:
               type: boolean
+            restorePersonalSecrets:
+              type: boolean
+            skipSafetyCopy:
+              type: boolean
             skipVersionCheck:
               type: boolean
             tenant:
@@ -259,6 +263,13 @@ schema:
               type: string
             dataAt:
               type: string
+            defect:
+              properties:
+                message:
+                  type: string
+                reason:
+                  type: string
+              type: object
             differences:
               items:
                 properties:

@@ -25,6 +25,8 @@ schema:
                 type: integer
               name:
                 type: string
+              person:
+                type: string
               uid:
                 type: string
               used:
@@ -50,6 +52,24 @@ schema:
                         type: integer
                     type: object
                 type: object
+            type: object
+          type: array
+        pools:
+          items:
+            properties:
+              counted:
+                items:
+                  type: string
+                type: array
+              name:
+                type: string
+              seconds:
+                items:
+                  type: integer
+                maxItems: 96
+                type: array
+              uid:
+                type: string
             type: object
           type: array
         reservations:

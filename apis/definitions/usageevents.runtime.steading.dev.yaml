@@ -30,6 +30,8 @@ schema:
             uid:
               type: string
           type: object
+        person:
+          type: string
         tenantUID:
           type: string
         time:

@@ -20,6 +20,19 @@ schema:
                 type: string
             type: object
           type: array
+        runner:
+          properties:
+            name:
+              type: string
+            pool:
+              type: string
+            poolUID:
+              type: string
+            seconds:
+              maximum: 2678400
+              minimum: 1
+              type: integer
+          type: object
         time:
           type: string
       type: object

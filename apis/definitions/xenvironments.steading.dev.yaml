@@ -268,6 +268,10 @@ schema:
               type: object
             restoreExternalBuckets:
               type: boolean
+            restorePersonalSecrets:
+              type: boolean
+            skipSafetyCopy:
+              type: boolean
             skipVersionCheck:
               type: boolean
             tenant:
@@ -1217,6 +1221,9 @@ schema:
             ref:
               type: string
           type: object
+        keepDeleted:
+          maxLength: 32
+          type: string
         keptAwakeBy:
           items:
             enum:

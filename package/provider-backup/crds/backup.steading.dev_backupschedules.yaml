@@ -140,8 +140,8 @@ spec:
                         type: object
                       keepDeleted:
                         description: |-
-                          KeepDeleted exports an environment before one of its components is removed and before it expires, and keeps that bundle for this
-                          long, such as 30d. Default: no such export.
+                          KeepDeleted backs an environment up before it is deleted, before it expires, and before one of its components is removed. That
+                          backup stays for this long, such as 30d. Default: no such backup.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -278,6 +278,10 @@ spec:
               atProvider:
                 description: AtProvider is what was seen.
                 properties:
+                  endedScratch:
+                    description: EndedScratch names the environment of the last rehearsal,
+                      until that environment is gone.
+                    type: string
                   lastSuccess:
                     description: LastSuccess is when the oldest of them was begun.
                     format: date-time

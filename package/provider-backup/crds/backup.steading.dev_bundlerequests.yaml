@@ -98,7 +98,7 @@ spec:
                       rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                   export:
                     description: 'Export that wrote the bundle. Its TenantExport need
-                      not exist any more. Default: the newest that has the environment.'
+                      not exist any more. Default: the newest good backup of the environment.'
                     maxLength: 100
                     type: string
                     x-kubernetes-validations:
@@ -143,6 +143,16 @@ spec:
                     description: |-
                       RestoreExternalBuckets also replaces the objects of stores with the recipe s3 and an endpoint, within their prefixes. Default false:
                       those buckets stay as they are.
+                    type: boolean
+                  restorePersonalSecrets:
+                    description: |-
+                      RestorePersonalSecrets also creates deleted personal Secrets and ConfigMaps of other people than the environment's person. It has
+                      no effect for a member. Default false: a clone that needs one is refused.
+                    type: boolean
+                  skipSafetyCopy:
+                    description: SkipSafetyCopy replaces data without saving it first,
+                      so the restore cannot be undone. It needs no room in the bucket.
+                      Default false.
                     type: boolean
                   skipVersionCheck:
                     description: 'SkipVersionCheck restores data also under a chart

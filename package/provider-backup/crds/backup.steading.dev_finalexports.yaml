@@ -36,8 +36,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A FinalExport backs an environment up before components are uninstalled or the environment expires. It is ready once the
-          deletion may go on.
+          A FinalExport backs an environment up before its data is deleted. Components that are removed, and an environment that expires, wait
+          until it is ready. When the claim is deleted, the FinalExport makes the last backup, and the data stays until the FinalExport is gone.
         properties:
           apiVersion:
             description: |-
@@ -134,7 +134,7 @@ spec:
                             needs:
                               description: |-
                                 Needs names further components and services that have to run for the hooks after a restore. The servers of stores and what
-                                dependsOn names run anyway. Default: none.
+                                dependsOn names run anyway. A name that the claim lacks is refused. Default: none.
                               items:
                                 maxLength: 63
                                 type: string
@@ -488,6 +488,11 @@ spec:
                   export:
                     description: Export is the TenantExport that has the data. Absent
                       until it is complete, and if there was nothing to export.
+                    type: string
+                  waitingSince:
+                    description: 'WaitingSince is when the first export for this deletion
+                      was asked for. Absent: nothing waits.'
+                    format: date-time
                     type: string
                 type: object
               conditions:

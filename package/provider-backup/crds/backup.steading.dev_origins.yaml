@@ -87,8 +87,8 @@ spec:
                           rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                       export:
                         description: 'Export that wrote the bundle. Its TenantExport
-                          need not exist any more. Default: the newest that has the
-                          environment.'
+                          need not exist any more. Default: the newest good backup
+                          of the environment.'
                         maxLength: 100
                         type: string
                         x-kubernetes-validations:
@@ -135,6 +135,16 @@ spec:
                           RestoreExternalBuckets also replaces the objects of stores with the recipe s3 and an endpoint, within their prefixes. Default false:
                           those buckets stay as they are.
                         type: boolean
+                      restorePersonalSecrets:
+                        description: |-
+                          RestorePersonalSecrets also creates deleted personal Secrets and ConfigMaps of other people than the environment's person. It has
+                          no effect for a member. Default false: a clone that needs one is refused.
+                        type: boolean
+                      skipSafetyCopy:
+                        description: SkipSafetyCopy replaces data without saving it
+                          first, so the restore cannot be undone. It needs no room
+                          in the bucket. Default false.
+                        type: boolean
                       skipVersionCheck:
                         description: 'SkipVersionCheck restores data also under a
                           chart or image that is older than the one that wrote it.
@@ -167,6 +177,10 @@ spec:
                     - tenant
                     - uid
                     type: object
+                  revision:
+                    description: Revision changes with what the claim runs. A restore
+                      that has failed then starts again.
+                    type: string
                 required:
                 - claim
                 - from
@@ -486,6 +500,311 @@ spec:
                   it can not recover from without human intervention.
                 format: int64
                 type: integer
+              safety:
+                description: Safety is how far that export is.
+                properties:
+                  attempts:
+                    description: Attempts counts the starts. A new attempt copies
+                      every store again.
+                    format: int32
+                    type: integer
+                  bundle:
+                    description: Bundle is the bundle's folder in the bucket.
+                    type: string
+                  claim:
+                    description: Claim is the Environment as it was, with spec.from,
+                      as YAML to apply. Absent once the claims of one export exceed
+                      512 KiB.
+                    type: string
+                  completedAt:
+                    description: CompletedAt is when it ended.
+                    format: date-time
+                    type: string
+                  dataAt:
+                    description: 'DataAt is the moment that the bundle holds: when
+                      the environment paused.'
+                    format: date-time
+                    type: string
+                  defect:
+                    description: |-
+                      Defect says why the backup is not good. The phase is Failed then, unless all data is there and a database was broken. It is
+                      absent for an export that has left no bundle.
+                    properties:
+                      message:
+                        description: Message in a sentence.
+                        type: string
+                      reason:
+                        description: |-
+                          Reason is that of the omission if the backup lacks a store, such as ServerBroken. It is BundleNotFound, BundleIncomplete or
+                          BundleDamaged if the bucket does not have the backup's files as they were written.
+                        type: string
+                    required:
+                    - message
+                    - reason
+                    type: object
+                  differences:
+                    description: Differences between the environment that a restore
+                      fills and the one that wrote the data.
+                    items:
+                      description: A Difference did not keep a bundle from being restored.
+                      properties:
+                        message:
+                          description: Message in a sentence.
+                          type: string
+                        reason:
+                          description: Reason is OlderVersion, VersionsUnknown or
+                            OtherAddress.
+                          type: string
+                      required:
+                      - message
+                      - reason
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  encryption:
+                    description: Encryption is set if the platform cannot open the
+                      bundle's data. The bundle was then verified by its digests only.
+                    properties:
+                      lockedIdentity:
+                        description: LockedIdentity is the private key of a recipient,
+                          as an armored age file that a passphrase opens. It is kept
+                          with the bundle.
+                        maxLength: 2048
+                        pattern: ^-----BEGIN AGE ENCRYPTED FILE-----
+                        type: string
+                      recipients:
+                        description: Recipients are age public keys.
+                        items:
+                          maxLength: 2048
+                          pattern: ^age1
+                          type: string
+                        maxItems: 8
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - recipients
+                    type: object
+                  expiresAt:
+                    description: 'ExpiresAt is when the bundle is deleted. Absent:
+                      retention or an operator decides.'
+                    format: date-time
+                    type: string
+                  frozenMilliseconds:
+                    description: FrozenMilliseconds is how long the processes of the
+                      runtime and the services were frozen.
+                    format: int64
+                    type: integer
+                  message:
+                    description: Message says what happens now, or what went wrong.
+                    type: string
+                  name:
+                    description: Name of the environment.
+                    type: string
+                  notIncluded:
+                    description: NotIncluded is what is left out, and why.
+                    items:
+                      description: An Omission is something that an export or a restore
+                        leaves out.
+                      properties:
+                        message:
+                          description: Message in a sentence.
+                          type: string
+                        name:
+                          description: Name of what is left out.
+                          type: string
+                        reason:
+                          description: Reason in a word.
+                          type: string
+                      required:
+                      - message
+                      - name
+                      - reason
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  notes:
+                    description: Notes say what to look at after a transfer that has
+                      succeeded.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  pausedSeconds:
+                    description: PausedSeconds is how long workloads were frozen or
+                      held at zero. Their restart comes on top.
+                    format: int64
+                    type: integer
+                  phase:
+                    description: Phase in a word.
+                    enum:
+                    - Pending
+                    - Running
+                    - Verifying
+                    - Complete
+                    - Failed
+                    - Skipped
+                    type: string
+                  reason:
+                    description: Reason for the phase.
+                    type: string
+                  restarted:
+                    description: Restarted says why the runtime or services were stopped
+                      and started again instead of frozen. Absent if none was.
+                    type: string
+                  safetyOf:
+                    description: SafetyOf names the TenantRestore that made the bundle
+                      before it replaced the data.
+                    type: string
+                  scheduled:
+                    description: Scheduled is true if retention applies to the bundle.
+                    type: boolean
+                  size:
+                    description: Size of the bundle in bytes.
+                    format: int64
+                    type: integer
+                  startedAt:
+                    description: StartedAt is when the work began.
+                    format: date-time
+                    type: string
+                  stores:
+                    description: Stores are the volumes and databases, in the order
+                      in which they are copied.
+                    items:
+                      description: StoreProgress is how far one store is.
+                      properties:
+                        ahead:
+                          description: Ahead is the full copy that was made before
+                            the pause. Its size is zero if none was needed.
+                          properties:
+                            dataSize:
+                              description: DataSize is its bytes before compression.
+                              format: int64
+                              type: integer
+                            sha256:
+                              description: SHA256 of those.
+                              type: string
+                            size:
+                              description: Size is its bytes in the bucket.
+                              format: int64
+                              type: integer
+                          type: object
+                        amended:
+                          description: Amended is true if the archive ends with what
+                            changed while it was written.
+                          type: boolean
+                        base:
+                          description: Base is the earlier bundle with the full copy
+                            of this volume. This bundle has what changed since.
+                          type: string
+                        component:
+                          description: Component that has it, or devops for the runtime.
+                          type: string
+                        damage:
+                          description: Damage says why the store's server could not
+                            take the restore. Its volumes are then emptied, and it
+                            starts afresh.
+                          type: string
+                        dataSize:
+                          description: DataSize is the bytes copied, before compression.
+                          format: int64
+                          type: integer
+                        emptied:
+                          description: Emptied is true once that has happened.
+                          type: boolean
+                        index:
+                          description: Index is the file by which later exports tell
+                            what has changed.
+                          properties:
+                            dataSize:
+                              description: DataSize is its bytes before compression.
+                              format: int64
+                              type: integer
+                            sha256:
+                              description: SHA256 of those.
+                              type: string
+                            size:
+                              description: Size is its bytes in the bucket.
+                              format: int64
+                              type: integer
+                          type: object
+                        kind:
+                          description: Kind is its recipe, or command.
+                          type: string
+                        name:
+                          description: Name within the component.
+                          type: string
+                        sha256:
+                          description: SHA256 of those.
+                          type: string
+                        size:
+                          description: Size is the bytes in the bucket.
+                          format: int64
+                          type: integer
+                        state:
+                          description: State is Waiting, Copying, Copied, or Checked
+                            once a restored store has answered.
+                          enum:
+                          - Waiting
+                          - Copying
+                          - Copied
+                          - Checked
+                          type: string
+                        wholeDataSize:
+                          description: WholeDataSize is the bytes that a full copy
+                            of the volume would have, before compression.
+                          format: int64
+                          type: integer
+                        withHome:
+                          description: 'WithHome is true for a volume that is copied
+                            as the home is, and at the same time: in use first, and
+                            its last changes in the pause.'
+                          type: boolean
+                      required:
+                      - component
+                      - kind
+                      - name
+                      - state
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  task:
+                    description: Task is the UID of the Task of this attempt.
+                    type: string
+                  uid:
+                    description: UID of its claim.
+                    type: string
+                  verifiedAt:
+                    description: VerifiedAt is when the whole bundle was read back.
+                    format: date-time
+                    type: string
+                  wholeSize:
+                    description: WholeSize estimates the bytes that the bundle would
+                      have if it referred to no other.
+                    format: int64
+                    type: integer
+                required:
+                - name
+                type: object
+              safetyExport:
+                description: SafetyExport names the export that has the objects of
+                  outside buckets from before the restore, once that was read back.
+                type: string
+              tried:
+                description: Tried is the claim as the last attempt found it.
+                properties:
+                  hooks:
+                    description: Hooks are the components and containers that had
+                      a hook afterRestore. No later attempt runs without one of these
+                      hooks.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  revision:
+                    description: Revision is that of the Origin's spec.
+                    type: string
+                type: object
             type: object
         required:
         - spec

@@ -219,6 +219,77 @@ spec:
                 maxItems: 8
                 type: array
                 x-kubernetes-list-type: set
+              recoveryKit:
+                description: |-
+                  RecoveryKit saves the platform's own state into the bucket on a schedule. Only the ClusterProviderConfig default does that.
+                  Default: it is not saved.
+                properties:
+                  keep:
+                    default:
+                      daily: 7
+                      last: 4
+                      weekly: 4
+                    description: 'Keep says which kits stay. The newest always does.
+                      Default: the last 4, 7 daily and 4 weekly.'
+                    properties:
+                      daily:
+                        description: Daily keeps the newest of each of this many days.
+                          Default 0.
+                        format: int32
+                        maximum: 1000
+                        minimum: 0
+                        type: integer
+                      last:
+                        description: Last keeps this many of the newest. Default 0.
+                        format: int32
+                        maximum: 1000
+                        minimum: 0
+                        type: integer
+                      monthly:
+                        description: Monthly keeps the newest of each of this many
+                          months. Default 0.
+                        format: int32
+                        maximum: 1000
+                        minimum: 0
+                        type: integer
+                      weekly:
+                        description: Weekly keeps the newest of each of this many
+                          weeks. Default 0.
+                        format: int32
+                        maximum: 1000
+                        minimum: 0
+                        type: integer
+                      yearly:
+                        description: Yearly keeps the newest of each of this many
+                          years. Default 0.
+                        format: int32
+                        maximum: 1000
+                        minimum: 0
+                        type: integer
+                    type: object
+                  recipients:
+                    description: Recipients are the age public keys that can open
+                      a kit. Keep their private keys outside the platform. A change
+                      writes a kit at once.
+                    items:
+                      maxLength: 2048
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write an age public key, which begins with age1
+                        rule: self.startsWith('age1')
+                    maxItems: 8
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: set
+                  schedule:
+                    default: 0 */6 * * *
+                    description: 'Schedule as a cron expression in UTC. Default: every
+                      six hours.'
+                    maxLength: 128
+                    type: string
+                required:
+                - recipients
+                type: object
               tenants:
                 description: 'Tenants have destinations of their own. Their bundles
                   in destination are still found there. Default: none.'
@@ -415,6 +486,32 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              recoveryKit:
+                description: RecoveryKit is absent unless spec.recoveryKit is set.
+                properties:
+                  failure:
+                    description: Failure says why the last try has failed. Absent
+                      after a success.
+                    type: string
+                  lastSuccess:
+                    description: LastSuccess is when it was written.
+                    format: date-time
+                    type: string
+                  newest:
+                    description: Newest is its key, below the destination's prefix.
+                    type: string
+                  next:
+                    description: Next is when the next kit is due. It stays in the
+                      past until that kit is written.
+                    format: date-time
+                    type: string
+                  recipients:
+                    description: Recipients can open it.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               users:
                 description: Users of this provider configuration.
                 format: int64

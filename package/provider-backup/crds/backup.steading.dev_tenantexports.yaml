@@ -216,6 +216,23 @@ spec:
                         the environment paused.'
                       format: date-time
                       type: string
+                    defect:
+                      description: |-
+                        Defect says why the backup is not good. The phase is Failed then, unless all data is there and a database was broken. It is
+                        absent for an export that has left no bundle.
+                      properties:
+                        message:
+                          description: Message in a sentence.
+                          type: string
+                        reason:
+                          description: |-
+                            Reason is that of the omission if the backup lacks a store, such as ServerBroken. It is BundleNotFound, BundleIncomplete or
+                            BundleDamaged if the bucket does not have the backup's files as they were written.
+                          type: string
+                      required:
+                      - message
+                      - reason
+                      type: object
                     differences:
                       description: Differences between the environment that a restore
                         fills and the one that wrote the data.
@@ -471,7 +488,8 @@ spec:
                 type: string
               phase:
                 description: Phase is Pending, Running, Complete, or Failed if one
-                  environment failed.
+                  environment failed. Complete turns into Failed when files leave
+                  the bucket.
                 enum:
                 - Pending
                 - Running

@@ -99,7 +99,7 @@ spec:
                       rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                   export:
                     description: 'Export that wrote the bundle. Its TenantExport need
-                      not exist any more. Default: the newest that has the environment.'
+                      not exist any more. Default: the newest good backup of the environment.'
                     maxLength: 100
                     type: string
                     x-kubernetes-validations:
@@ -144,6 +144,16 @@ spec:
                     description: |-
                       RestoreExternalBuckets also replaces the objects of stores with the recipe s3 and an endpoint, within their prefixes. Default false:
                       those buckets stay as they are.
+                    type: boolean
+                  restorePersonalSecrets:
+                    description: |-
+                      RestorePersonalSecrets also creates deleted personal Secrets and ConfigMaps of other people than the environment's person. It has
+                      no effect for a member. Default false: a clone that needs one is refused.
+                    type: boolean
+                  skipSafetyCopy:
+                    description: SkipSafetyCopy replaces data without saving it first,
+                      so the restore cannot be undone. It needs no room in the bucket.
+                      Default false.
                     type: boolean
                   skipVersionCheck:
                     description: 'SkipVersionCheck restores data also under a chart
@@ -566,6 +576,23 @@ spec:
                       the environment paused.'
                     format: date-time
                     type: string
+                  defect:
+                    description: |-
+                      Defect says why the backup is not good. The phase is Failed then, unless all data is there and a database was broken. It is
+                      absent for an export that has left no bundle.
+                    properties:
+                      message:
+                        description: Message in a sentence.
+                        type: string
+                      reason:
+                        description: |-
+                          Reason is that of the omission if the backup lacks a store, such as ServerBroken. It is BundleNotFound, BundleIncomplete or
+                          BundleDamaged if the bucket does not have the backup's files as they were written.
+                        type: string
+                    required:
+                    - message
+                    - reason
+                    type: object
                   differences:
                     description: Differences between the environment that a restore
                       fills and the one that wrote the data.

@@ -1026,6 +1026,8 @@ spec:
                     - RegistrationLost
                     - CredentialsLost
                     - CreateFailed
+                    - JobCancelled
+                    - RunnerEvicted
                     type: string
                   registration:
                     description: |-

@@ -650,6 +650,78 @@ spec:
                   it can not recover from without human intervention.
                 format: int64
                 type: integer
+              revocation:
+                description: 'Revocation is under way after somebody has lost access.
+                  Absent: none is.'
+                properties:
+                  due:
+                    description: Due is when.
+                    format: date-time
+                    type: string
+                  next:
+                    description: 'Next is what ends next: Tokens or Connections.'
+                    enum:
+                    - Tokens
+                    - Connections
+                    type: string
+                required:
+                - due
+                - next
+                type: object
+              roster:
+                description: Roster says who could enter the environment when the
+                  provider last looked.
+                properties:
+                  members:
+                    description: Members of the tenant. Empty if there are no workers.
+                    properties:
+                      groups:
+                        description: Groups by name.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      users:
+                        description: Users as kubectl auth whoami prints them.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                  owners:
+                    description: Owners of the tenant.
+                    properties:
+                      groups:
+                        description: Groups by name.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      users:
+                        description: Users as kubectl auth whoami prints them.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                  workers:
+                    description: Workers are the environment's person, and those with
+                      whom it is shared for work.
+                    properties:
+                      groups:
+                        description: Groups by name.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      users:
+                        description: Users as kubectl auth whoami prints them.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                type: object
             type: object
         required:
         - spec

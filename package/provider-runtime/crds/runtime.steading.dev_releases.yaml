@@ -68,6 +68,12 @@ spec:
               forProvider:
                 description: ForProvider is what to deploy.
                 properties:
+                  acceptLoss:
+                    description: AcceptLoss gives up the data of lost volumes, if
+                      it equals status.atProvider.volumes.loss. A change redeploys
+                      nothing.
+                    maxLength: 64
+                    type: string
                   addresses:
                     additionalProperties:
                       type: string
@@ -414,6 +420,13 @@ spec:
                         description: Held has the time at which somebody has asked
                           that the container's command wait for a one-off command.
                         type: object
+                      stopped:
+                        description: Stopped are the services that have no pod while
+                          the others run. They keep their parts of the size.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
                     type: object
                   rollbackNotBefore:
                     description: RollbackNotBefore delays the rollback of a failing
@@ -807,7 +820,7 @@ spec:
                               needs:
                                 description: |-
                                   Needs names further components and services that have to run for the hooks after a restore. The servers of stores and what
-                                  dependsOn names run anyway. Default: none.
+                                  dependsOn names run anyway. A name that the claim lacks is refused. Default: none.
                                 items:
                                   maxLength: 63
                                   type: string
@@ -830,7 +843,7 @@ spec:
                           hostname:
                             description: |-
                               Hostname is what the container calls itself. For others to reach it by that name, list it in aliases too. Default: a service's
-                              name, and for the runtime its pod's.
+                              name, and devops for a runtime with an image. The default runtime has its pod's name, as has any before the runtime chart 0.5.0.
                             maxLength: 63
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                             type: string
@@ -1557,6 +1570,59 @@ spec:
                     - RolledBack
                     - Deleting
                     type: string
+                  volumes:
+                    description: Volumes that hold its data. While one is not intact,
+                      the Release deploys nothing but a stop.
+                    properties:
+                      claims:
+                        description: Claims, sorted by name.
+                        items:
+                          description: A RecordedVolume is one volume claim.
+                          properties:
+                            fate:
+                              description: 'Fate of that volume claim. Absent: it
+                                is intact.'
+                              enum:
+                              - Deleting
+                              - Gone
+                              - Replaced
+                              type: string
+                            name:
+                              description: Name of the volume claim.
+                              type: string
+                            notGrown:
+                              description: 'NotGrown says why the volume is smaller
+                                than its claim requests. Absent: it is not.'
+                              properties:
+                                message:
+                                  description: Message in a sentence.
+                                  type: string
+                                ok:
+                                  description: OK is whether it is so.
+                                  type: boolean
+                                reason:
+                                  description: Reason in a word.
+                                  type: string
+                              type: object
+                            uid:
+                              description: UID of the volume claim that has the data.
+                                It stays when another takes its name.
+                              type: string
+                          required:
+                          - name
+                          - uid
+                          type: object
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      loss:
+                        description: 'Loss identifies the volumes that are not intact.
+                          It is the value of acceptLoss that gives their data up.
+                          Absent: all are intact.'
+                        type: string
+                    required:
+                    - claims
+                    type: object
                   workspace:
                     description: Workspace is what was seen of the workspace, if there
                       is one.

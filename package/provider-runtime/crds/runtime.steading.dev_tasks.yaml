@@ -257,7 +257,7 @@ spec:
                         needs:
                           description: |-
                             Needs names further components and services that have to run for the hooks after a restore. The servers of stores and what
-                            dependsOn names run anyway. Default: none.
+                            dependsOn names run anyway. A name that the claim lacks is refused. Default: none.
                           items:
                             maxLength: 63
                             type: string

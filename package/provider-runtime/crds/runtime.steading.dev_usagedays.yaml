@@ -25,7 +25,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A UsageDay holds what a tenant's environments reserved and used on one day of UTC. provider-runtime derives it from usage events and
+          A UsageDay holds what a tenant's environments and runners reserved and used on one day of UTC. provider-runtime derives it from usage events and
           samples, and keeps a copy in the tenant's namespace. A day without either has no object: what was last held goes on.
         properties:
           apiVersion:
@@ -80,6 +80,10 @@ spec:
                       type: integer
                     name:
                       description: Name of the environment.
+                      type: string
+                    person:
+                      description: 'Person whose environment it was at its last event.
+                        Absent: nobody''s.'
                       type: string
                     uid:
                       description: UID of its composite.
@@ -138,6 +142,40 @@ spec:
                       type: object
                   required:
                   - name
+                  - uid
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
+              pools:
+                description: Pools whose runners ran on this day.
+                items:
+                  description: A PoolDay is one runner pool's part of a day.
+                  properties:
+                    counted:
+                      description: Counted names the runners in these seconds whose
+                        UsageSample still exists, so that none counts twice.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    name:
+                      description: Name of the pool.
+                      type: string
+                    seconds:
+                      description: Seconds that its runners ran in each quarter of
+                        an hour, from midnight to the last quarter that has any.
+                      items:
+                        format: int64
+                        type: integer
+                      maxItems: 96
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    uid:
+                      description: UID of its composite.
+                      type: string
+                  required:
+                  - name
+                  - seconds
                   - uid
                   type: object
                 type: array

@@ -122,6 +122,9 @@ spec:
                 - tenant
                 - uid
                 type: object
+              person:
+                description: 'Person whose environment it was. Absent: nobody''s.'
+                type: string
               tenantUID:
                 description: TenantUID is the UID of the Tenant. An event without
                   it belongs to the Tenant of its name that existed at its time.

@@ -18,8 +18,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A UsageSample holds what the environments of the tenant in its label used at one moment. The provider that reaches them creates it.
-          provider-runtime adds it to the UsageDay, and deletes it.
+          A UsageSample holds what the environments of the tenant in its label used at one moment, or how long one of its runners ran.
+          The provider that reaches them creates it. provider-runtime adds it to the UsageDay, and deletes it.
         properties:
           apiVersion:
             description: |-
@@ -66,8 +66,34 @@ spec:
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
+              runner:
+                description: Runner that has ended. Absent in a sample of environments.
+                properties:
+                  name:
+                    description: Name of its RunnerInstance.
+                    type: string
+                  pool:
+                    description: Pool by the name of its claim.
+                    type: string
+                  poolUID:
+                    description: PoolUID is the UID of the pool's composite.
+                    type: string
+                  seconds:
+                    description: Seconds from the sample's time until the runner ended,
+                      at most 31 days.
+                    format: int64
+                    maximum: 2678400
+                    minimum: 1
+                    type: integer
+                required:
+                - name
+                - pool
+                - poolUID
+                - seconds
+                type: object
               time:
-                description: 'Time of the sample: the start of a quarter of an hour.'
+                description: 'Time of the sample: the start of a quarter of an hour,
+                  or of the runner.'
                 format: date-time
                 type: string
             required:
