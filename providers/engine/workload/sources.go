@@ -62,15 +62,19 @@ func (e *external) logins(ctx context.Context, w *v1alpha1.Workload) (engine.Log
 
 func (e *external) readSources(ctx context.Context, w *v1alpha1.Workload) (_ *sources, err error) {
 	p, s := w.Spec.ForProvider, &sources{env: map[string]string{}, files: map[string]string{}}
+	largest, most := "", 0
 	for _, from := range p.EnvFrom {
 		values, err := e.read(ctx, w, from)
 		if err != nil {
 			return nil, err
 		}
+		if size := sizeOf(values); size > most {
+			largest, most = from.Kind+" "+from.Name, size
+		}
 		maps.Copy(s.env, values)
 	}
 	if sizeOf(s.env) > maxEnvFrom {
-		return nil, waiting(v1alpha1.ReasonSourceMissing, "envFrom takes more than 256 KiB from Secrets and ConfigMaps: make them smaller")
+		return nil, waiting(v1alpha1.ReasonSourceMissing, "envFrom takes more than 256 KiB from Secrets and ConfigMaps; the largest is %s: make them smaller", largest)
 	}
 	for _, v := range p.Env {
 		if s.env[v.Name], err = e.valueOf(ctx, w, v.Value, v.SecretKeyRef); err != nil {

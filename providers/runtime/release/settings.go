@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -30,8 +31,26 @@ type settings struct {
 	// containers has what each container takes into its own Secret.
 	containers map[string]stack.Settings
 	version    settingsVersion
+	// largest is named if they are too large together.
+	largest largest
 	// problem says why they cannot be deployed.
 	problem error
+}
+
+// largest is the largest of some Secrets and ConfigMaps.
+type largest struct {
+	kind, name string
+	bytes      int
+}
+
+func (l *largest) consider(kind, name string, data map[string][]byte) {
+	if n := bytesIn(data); n > l.bytes {
+		*l = largest{kind: kind, name: name, bytes: n}
+	}
+}
+
+func (l *largest) describe() string {
+	return fmt.Sprintf("the largest is %s %s, with %d KiB", l.kind, l.name, (l.bytes+1023)>>10)
 }
 
 // A settingsVersion is "<variables digest>.<credential digest>", followed by ".<services digest>" if services have settings.
@@ -110,11 +129,12 @@ func (r tenantValues) settings(ctx context.Context, mg *v1alpha1.Release) (setti
 }
 
 func (r tenantValues) readSettings(ctx context.Context, namespace, url string, variablesFrom, credentialFrom []steading.ValuesFrom) (settings, error) {
-	variables, first, err := r.merged(ctx, namespace, "spec.runtime.envFrom", variablesFrom)
+	var most largest
+	variables, first, err := r.merged(ctx, namespace, "spec.runtime.envFrom", variablesFrom, &most)
 	if err != nil {
 		return settings{}, err
 	}
-	credential, second, err := r.merged(ctx, namespace, "spec.repository.secretRef", credentialFrom)
+	credential, second, err := r.merged(ctx, namespace, "spec.repository.secretRef", credentialFrom, &most)
 	if err != nil {
 		return settings{}, err
 	}
@@ -124,14 +144,14 @@ func (r tenantValues) readSettings(ctx context.Context, namespace, url string, v
 		}
 	}
 	if bytesIn(variables)+bytesIn(credential) > maxSettings {
-		return settings{}, unusable("the runtime takes more than 256 KiB from Secrets and ConfigMaps: make them smaller")
+		return settings{}, unusable("the runtime takes more than 256 KiB from Secrets and ConfigMaps; %s: make them smaller", most.describe())
 	}
 	for _, key := range slices.Sorted(maps.Keys(variables)) {
 		if value := variables[key]; !utf8.Valid(value) || bytes.IndexByte(value, 0) >= 0 {
 			return settings{}, unusable("key %s in spec.runtime.envFrom is binary, which a variable cannot be: encode or remove it", key)
 		}
 	}
-	return settings{variables: variables, credential: credential, version: settingsVersion(first + "." + second)}, nil
+	return settings{variables: variables, credential: credential, largest: most, version: settingsVersion(first + "." + second)}, nil
 }
 
 // gitCredential keeps the keys of a Secret that a repository's URL needs.
@@ -156,7 +176,7 @@ func gitCredential(url, secret string, data map[string][]byte) (map[string][]byt
 
 // merged returns the objects' merged data, later keys winning, and its digest. The digest is salted with the objects' UIDs, so that
 // people who see it cannot use it to guess a password.
-func (r tenantValues) merged(ctx context.Context, namespace, field string, objects []steading.ValuesFrom) (map[string][]byte, string, error) {
+func (r tenantValues) merged(ctx context.Context, namespace, field string, objects []steading.ValuesFrom, most *largest) (map[string][]byte, string, error) {
 	all := map[string][]byte{}
 	var salt []types.UID
 	for _, from := range objects {
@@ -167,6 +187,7 @@ func (r tenantValues) merged(ctx context.Context, namespace, field string, objec
 		if err != nil {
 			return nil, "", errors.Wrapf(err, "cannot read %s %s of %s", from.Kind, from.Name, field)
 		}
+		most.consider(from.Kind, from.Name, data)
 		maps.Copy(all, data)
 		salt = append(salt, uid)
 	}

@@ -49,6 +49,7 @@ func (r tenantValues) addContainers(ctx context.Context, p v1alpha1.ReleaseParam
 		data, uid, err := r.data(ctx, client.ObjectKey{Namespace: p.Claim.Namespace, Name: from.Name}, from.Kind)
 		if err == nil {
 			objects[steading.VariablesFrom{Kind: from.Kind, Name: from.Name}] = stack.Object{UID: uid, Data: data}
+			s.largest.consider(from.Kind, from.Name, data)
 		} else if !kerrors.IsNotFound(err) {
 			return errors.Wrapf(err, "cannot read %s %s, which a container refers to", from.Kind, from.Name)
 		}
@@ -68,8 +69,8 @@ func (s *settings) pick(containers []steading.Container, objects map[steading.Va
 		found, err := stack.SettingsOf(c, objects)
 		size += found.Bytes()
 		if size > steading.MostServiceBytes {
-			problem = fmt.Errorf("the runtime and the services take more than %d KiB from Secrets and ConfigMaps, counted for each: make them smaller",
-				steading.MostServiceBytes>>10)
+			problem = fmt.Errorf("the runtime and the services take more than %d KiB from Secrets and ConfigMaps, counted for each; %s: make them smaller",
+				steading.MostServiceBytes>>10, s.largest.describe())
 			break
 		}
 		if problem == nil {

@@ -97,4 +97,7 @@ func TestSettingsChangeWithTheirDataAlone(t *testing.T) {
 			t.Errorf("%.8q: got %v, want it unusable", value, err)
 		}
 	}
+	if _, err := read(strings.Repeat("a", 300<<10-1)); err == nil || !strings.Contains(err.Error(), "the largest is Secret s, with 300 KiB") {
+		t.Errorf("a Secret that is too large is not named: %v", err)
+	}
 }
