@@ -26,6 +26,7 @@ import (
 	"github.com/steading-dev/steading/functions/environment/release"
 	"github.com/steading-dev/steading/functions/environment/schedule"
 	"github.com/steading-dev/steading/functions/environment/update"
+	"github.com/steading-dev/steading/functions/environment/volumes"
 	"github.com/steading-dev/steading/functions/environment/workspace"
 )
 
@@ -44,7 +45,7 @@ func Compose(in compose.Input) (compose.Output, error) {
 	if err := c.compose(); err != nil {
 		return compose.Output{}, err
 	}
-	if err := updates.Emit(c.workspace, c.power, &c.out, &c.status); err != nil {
+	if err := updates.Emit(c.workspace, volumes.Power(e, e.Release, c.power), &c.out, &c.status); err != nil {
 		return compose.Output{}, err
 	}
 	power.RecordRestart(e, &c.out)
@@ -138,8 +139,8 @@ func (c *composition) onCluster() error {
 		return err
 	}
 	staysReady := schedule.StaysReady(e) && c.out.Children[observed.ChildBoundary].Ready && release.Sound(e)
-	c.out.Ready = !origin.AwaitsData(e) && (c.complete() || staysReady)
-	c.out.Conditions = withoutRoutineDecision(e, c.conditionsOnCluster())
+	c.out.Ready = !origin.AwaitsData(e) && !releases.Blocked() && (c.complete() || staysReady)
+	c.out.Conditions = withoutRoutineDecision(e, volumes.Conditions(e, c.conditionsOnCluster()))
 	c.show()
 	c.out.Events = c.events()
 	c.foldFirstSteps()

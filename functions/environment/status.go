@@ -16,6 +16,7 @@ import (
 	"github.com/steading-dev/steading/functions/environment/power"
 	"github.com/steading-dev/steading/functions/environment/release"
 	"github.com/steading-dev/steading/functions/environment/schedule"
+	"github.com/steading-dev/steading/functions/environment/volumes"
 )
 
 // show puts the status together. The output must have its children, its readiness and its conditions.
@@ -47,6 +48,8 @@ func (c *composition) phase() steading.EnvironmentPhase {
 		return steading.EnvironmentPending
 	case origin.AwaitsData(e):
 		return origin.Phase(e)
+	case c.releases().Blocked():
+		return volumes.Phase(e)
 	default:
 		return release.Phase(e, c.out)
 	}
@@ -55,9 +58,12 @@ func (c *composition) phase() steading.EnvironmentPhase {
 // message returns what matters most.
 func (c *composition) message() string {
 	pause, scheduled := release.Pause(c.env), schedule.Message(c.env)
+	_, loss := volumes.Problem(c.env)
 	switch {
 	case pause == "" && c.export.Message() != "":
 		return c.export.Message()
+	case pause == "" && loss != "":
+		return loss
 	case c.out.Ready && scheduled != "":
 		return scheduled
 	default:

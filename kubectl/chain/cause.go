@@ -43,7 +43,7 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 		if end := path[len(path)-1]; end.isPendingPod() {
 			cause.Message = cmp.Or(end.Message, cause.Message)
 		}
-	case steading.ReasonDeployFailed:
+	case steading.ReasonDeployFailed, steading.ReasonVolumeDeleting, steading.ReasonVolumeLost:
 		if isLoss(cause, conditions) { // The message has the remedies.
 			cause.Advice = ""
 		}
@@ -62,7 +62,7 @@ func adviseOnRestore(cause *Cause, status steading.EnvironmentStatus) {
 	}
 }
 
-// isLoss reports whether a cause is that a machine has lost volumes. The condition DataKept then has the same message.
+// isLoss reports whether a cause is that a cluster or a machine has lost volumes. The condition DataKept then has the same message.
 func isLoss(cause *Cause, conditions []Part) bool {
 	return slices.ContainsFunc(conditions, func(c Part) bool {
 		return c.Name == string(steading.ConditionDataKept) && c.Message != "" && strings.Contains(cause.Message, c.Message)
@@ -88,7 +88,7 @@ func worstCondition(s Summary, conditions []Part) Part {
 	for _, c := range conditions {
 		switch {
 		case slices.Contains(consequences, xpv2.ConditionReason(c.Reason)):
-		case slices.Contains(minor, xpv2.ConditionType(c.Name)) && s.State != Good:
+		case slices.Contains(minor, xpv2.ConditionType(c.Name)) && s.State != Good && !slices.Contains(losses, xpv2.ConditionReason(c.Reason)):
 		case c.State.Urgency() > worst.State.Urgency():
 			worst = c
 		}

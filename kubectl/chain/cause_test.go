@@ -29,6 +29,7 @@ func TestCause(t *testing.T) {
 		"NameCanWait":      {phase: "Provisioning", conditions: "Deployed/False/RollingOut Exposed/False/ServiceMissing", want: "Waiting RollingOut Deployed"},
 		"RolledBack":       {phase: "Running", conditions: "Deployed/False/RolledBack", want: "Broken RolledBack Deployed"},
 		"ClusterIsLost":    {phase: "Running", conditions: "Ready/True/Available", message: "this is as it was seen last", parts: lost, want: "Broken TargetUnreachable edge"},
+		"LostWhileStopped": {phase: "Registered", conditions: "Ready/True/Available DataKept/False/VolumeLost", want: "Off VolumeLost DataKept"},
 		"Expired":          {phase: "Expired", conditions: "Admitted/False/Expired", want: "Off"},
 		"DeletionBlocked": {
 			phase: "DeletionBlocked", conditions: "Deployed/False/ImagePull DeletionBlocked/True/NamespaceBlocked", want: "Broken NamespaceBlocked DeletionBlocked",

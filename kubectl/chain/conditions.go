@@ -23,7 +23,7 @@ var (
 		"", "Waiting", "Pulling", "Updating", xpv2.ReasonCreating, xpv2.ReasonDeleting, steading.ReasonPendingDecision,
 		steading.ReasonRollingOut, steading.ReasonExposing, steading.ReasonIssuing, steading.ReasonCredentialPending,
 		steading.ReasonRestoring, steading.ReasonInUse, steading.ReasonHeld, steading.ReasonDefinitionsNotReady,
-		steading.ReasonCheckFailing, steading.ReasonSettingUp, steading.ReasonExporting,
+		steading.ReasonCheckFailing, steading.ReasonSettingUp, steading.ReasonExporting, steading.ReasonResizing,
 	}
 )
 
@@ -32,7 +32,11 @@ var minor = []xpv2.ConditionType{
 	steading.ConditionExposed, steading.ConditionCertificateReady, steading.ConditionScheduled, steading.ConditionVariablesCurrent,
 	steading.ConditionRepositoryCurrent, steading.ConditionGuarded, steading.ConditionBackedUp, steading.ConditionDataKept,
 	steading.ConditionListening, steading.ConditionDeletionSaved, steading.ConditionGateReady, steading.ConditionUpdated,
+	steading.ConditionVolumesGrown,
 }
+
+// losses matter in whatever state a claim is.
+var losses = []xpv2.ConditionReason{steading.ReasonVolumeDeleting, steading.ReasonVolumeLost}
 
 // inverted conditions are a problem when they are true.
 var inverted = map[xpv2.ConditionType]State{steading.ConditionDeletionBlocked: Broken, steading.ConditionPaused: Waiting}

@@ -27,6 +27,15 @@ spec:
         summary: "An environment's first version does not come up."
         description: >-
           {{ $value }} environments are Failed. Their condition Deployed has the reason of the pod or the controller.
+    - alert: SteadingVolumeLost
+      expr: >-
+        sum by (tenant) (steading_lost_volumes) > 0
+      for: 5m
+      labels: {severity: critical}
+      annotations:
+        summary: "A volume of an environment was deleted."
+        description: >-
+          This concerns {{ $value }} volumes. A pod that still runs may have the last copy of the files. The environments' messages say what to do: kubectl get environments.steading.dev -n tenant-{{ $labels.tenant }}
     - alert: SteadingTargetUnreachable
       expr: >-
         max by (target) (steading_target_breakers_open) > 0

@@ -56,6 +56,7 @@ func (r Releases) emitComponent(out *compose.Output, c steading.Component) error
 	p := r.shared(names.ComponentRelease(e.ID.Tenant, c.Name), granted.Chart)
 	p.Component = &runtimev1.ReleaseComponent{Name: c.Name, ValuesFrom: c.ValuesFrom, DefaultMemory: granted.DefaultMemory, KeepVolumes: c.KeepVolumes}
 	p.Values = c.Values
+	r.withVolumes(&p, existing)
 	meta := compose.ObjectMeta(names.Component(e.ID.Tenant, e.ID.Environment, c.Name), e.ID)
 	return e.Add(out, child, object(meta, p), existing, serves(existing, p.Chart.Version, p.Power))
 }
@@ -75,7 +76,7 @@ func (r Releases) ComponentsDeployed(out compose.Output) []xpv2.Condition {
 		return nil
 	case len(claimed) == 0:
 		return []xpv2.Condition{compose.True(t, steading.ReasonNoComponents, "")}
-	case r.Power == steading.PowerStopped:
+	case r.Power == steading.PowerStopped, r.Blocked():
 		return []xpv2.Condition{compose.True(t, steading.ReasonStopped, "scaled to zero")}
 	default:
 		return []xpv2.Condition{compose.True(t, steading.ReasonDeployed, "")}

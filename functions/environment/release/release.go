@@ -12,6 +12,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 	"github.com/steading-dev/steading/functions/environment/edge"
 	"github.com/steading-dev/steading/functions/environment/observed"
+	"github.com/steading-dev/steading/functions/environment/volumes"
 	"github.com/steading-dev/steading/functions/environment/workspace"
 )
 
@@ -50,6 +51,12 @@ func (r Releases) shared(name string, chart runtimev1.Chart) runtimev1.ReleasePa
 	}
 }
 
+// withVolumes stops a Release while a volume of the environment is lost, and tells it that its own loss is accepted.
+func (r Releases) withVolumes(p *runtimev1.ReleaseParameters, existing *runtimev1.Release) {
+	p.Power = volumes.Power(r.Env, existing, p.Power)
+	p.AcceptLoss = volumes.Accepted(r.Env, existing)
+}
+
 func object(meta metav1.ObjectMeta, p runtimev1.ReleaseParameters) *runtimev1.Release {
 	return &runtimev1.Release{
 		TypeMeta:   observed.TypeMeta(runtimev1.GroupVersion, runtimev1.ReleaseKind),
@@ -58,11 +65,14 @@ func object(meta metav1.ObjectMeta, p runtimev1.ReleaseParameters) *runtimev1.Re
 	}
 }
 
-// keep emits an existing Release with only its login changed.
+// keep emits an existing Release with only its login changed, unless it has lost a volume.
 func (r Releases) keep(out *compose.Output, child string, existing *runtimev1.Release) error {
 	kept := existing.DeepCopy()
 	if kept != nil {
 		kept.Spec.ForProvider.BehindLogin = r.Exposure.BehindLogin()
+		if kept.Status.AtProvider.Volumes.GetLoss() != "" {
+			r.withVolumes(&kept.Spec.ForProvider, existing)
+		}
 	}
 	return r.Env.Keep(out, child, kept)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 	"github.com/steading-dev/steading/functions/environment/edge"
 	"github.com/steading-dev/steading/functions/environment/observed"
+	"github.com/steading-dev/steading/functions/environment/volumes"
 )
 
 func (r Releases) emitRuntime(out *compose.Output) error {
@@ -36,6 +37,7 @@ func (r Releases) emitRuntime(out *compose.Output) error {
 		p.StopAfterIdle = ""
 		p.BehindLogin = r.Exposure.BehindLogin()
 	}
+	r.withVolumes(&p, e.Release)
 	p.Addresses = edge.Variables(e, r.Exposure, p.Chart)
 	if p.Workspace != nil {
 		p.Workspace.Exposed = r.Exposure.Ports
@@ -49,12 +51,17 @@ func (r Releases) emitRuntime(out *compose.Output) error {
 	return e.Add(out, observed.ChildRelease, object(e.ChildMeta(), p), e.Release, served)
 }
 
+// Blocked reports whether the environment should run, and stays stopped because of a lost volume.
+func (r Releases) Blocked() bool { return r.Power != steading.PowerStopped && volumes.Stops(r.Env) }
+
 // Deployed returns the condition Deployed.
 func (r Releases) Deployed(out compose.Output) xpv2.Condition {
 	const t = steading.ConditionDeployed
 	switch child := out.Children[observed.ChildRelease]; {
 	case child.Object == nil:
 		return compose.False(t, steading.ReasonWaitingForBoundary, "")
+	case r.Blocked():
+		return volumes.Deployed(r.Env)
 	case !child.Ready:
 		return r.deploying()
 	case r.Power == steading.PowerStopped:

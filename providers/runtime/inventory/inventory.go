@@ -1,4 +1,4 @@
-// Package inventory serves the numbers of tenants, components, updates and gated environments as metrics. It counts in the cache at each scrape.
+// Package inventory serves the numbers of tenants, components, lost volumes, updates and gated environments as metrics. It counts in the cache at each scrape.
 package inventory
 
 import (
@@ -25,6 +25,8 @@ var (
 		"Admitted components by state (Deploying, RollingOut, Deployed, Failed, RolledBack, Deleting).", []string{"tenant", "state"}, nil)
 	updates = prometheus.NewDesc("steading_updates",
 		"Images and charts that are updated automatically, by state (Current, Available, Updating, Failed, Unknown).", []string{"tenant", "state"}, nil)
+	lost = prometheus.NewDesc("steading_lost_volumes",
+		"Deleted volumes that are neither restored nor given up, by fate (Deleting, Gone, Replaced).", []string{"tenant", "fate"}, nil)
 	gated = prometheus.NewDesc("steading_gated_environments",
 		"Environments that need a gate, on any cluster, by the reason of GateReady (Gated, Exposing, GateMissing, GateDown, SideDoor).", []string{"tenant", "reason"}, nil)
 )
@@ -43,6 +45,7 @@ func (collector) Describe(to chan<- *prometheus.Desc) {
 	to <- tenants
 	to <- components
 	to <- updates
+	to <- lost
 	to <- gated
 }
 
@@ -64,7 +67,11 @@ func (c collector) Collect(to chan<- prometheus.Metric) {
 	}
 	counts := map[series]float64{}
 	for i := range releases.Items {
-		if r := &releases.Items[i]; r.Spec.ForProvider.Component != nil {
+		r := &releases.Items[i]
+		for _, v := range r.Status.AtProvider.Volumes.With(v1alpha1.VolumeDeleting, v1alpha1.VolumeGone, v1alpha1.VolumeReplaced) {
+			counts[series{lost, r.Spec.ForProvider.Identity.Tenant, string(v.Fate)}]++
+		}
+		if r.Spec.ForProvider.Component != nil {
 			counts[series{components, r.Spec.ForProvider.Identity.Tenant, string(cmp.Or(r.Status.AtProvider.State, v1alpha1.ReleaseDeploying))}]++
 		}
 	}

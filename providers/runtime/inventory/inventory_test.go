@@ -31,6 +31,8 @@ func TestTenantsAndWhatTheyRunAreCounted(t *testing.T) {
 	edge.Spec.ForProvider.Identity.Tenant = "acme"
 	edge.Spec.ForProvider.Gate = &v1alpha1.EdgeGate{}
 	edge.Status.AtProvider.Gate = &v1alpha1.Verdict{Reason: string(steading.ReasonGateDown)}
+	emptied := release("emptied", nil, v1alpha1.ReleaseDeployed)
+	emptied.Status.AtProvider.Volumes = &v1alpha1.VolumeRecord{Claims: []v1alpha1.RecordedVolume{{Name: "home"}, {Name: "data", Fate: v1alpha1.VolumeGone}}}
 	scheme, chart := runtime.NewScheme(), &v1alpha1.ReleaseComponent{}
 	if err := v1alpha1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)
@@ -38,16 +40,17 @@ func TestTenantsAndWhatTheyRunAreCounted(t *testing.T) {
 	cache := fake.NewClientBuilder().WithScheme(scheme).WithObjects(
 		&v1alpha1.Home{ObjectMeta: named("acme")}, &v1alpha1.Home{ObjectMeta: named("globex")}, updater, release("runtime", nil, v1alpha1.ReleaseFailed),
 		release("a", chart, v1alpha1.ReleaseFailed), release("b", chart, v1alpha1.ReleaseFailed), release("c", chart, ""),
-		edge, &v1alpha1.Edge{ObjectMeta: named("acme-direct")},
+		emptied, edge, &v1alpha1.Edge{ObjectMeta: named("acme-direct")},
 	).Build()
 	got, err := testutil.CollectAndFormat(collector{cache}, expfmt.TypeTextPlain,
-		"steading_tenants", "steading_components", "steading_updates", "steading_gated_environments")
+		"steading_tenants", "steading_components", "steading_updates", "steading_gated_environments", "steading_lost_volumes")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, want := range []string{
 		"steading_tenants 2", `steading_components{state="Failed",tenant="acme"} 2`, `steading_components{state="Deploying",tenant="acme"} 1`,
 		`steading_updates{state="Failed",tenant="acme"} 1`, `steading_gated_environments{reason="GateDown",tenant="acme"} 1`,
+		`steading_lost_volumes{fate="Gone",tenant="acme"} 1`,
 	} {
 		if !strings.Contains(string(got), "\n"+want+"\n") {
 			t.Errorf("%s is missing in:\n%s", want, got)

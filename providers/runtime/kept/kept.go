@@ -5,7 +5,6 @@ package kept
 import (
 	"context"
 	"encoding/json"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -23,6 +22,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/volumes"
 )
 
 // A Component is one that is about to be uninstalled.
@@ -53,7 +53,7 @@ func (c Component) Mark(ctx context.Context) error {
 		return errors.Wrapf(err, "cannot list the volumes of component %s", c.Name)
 	}
 	for _, claim := range claims.Items {
-		ofSet := slices.ContainsFunc(sets.Items, func(set appsv1.StatefulSet) bool { return claimedBy(set, claim.Name) })
+		ofSet := volumes.ClaimedBy(sets.Items, claim.Name)
 		if !ofSet && claim.Labels[names.LabelComponent] != c.Name {
 			continue
 		}
@@ -86,15 +86,6 @@ func (c Component) retain(ctx context.Context, set *appsv1.StatefulSet) error {
 	return wait.PollUntilContextTimeout(ctx, 200*time.Millisecond, time.Minute, true, func(ctx context.Context) (bool, error) {
 		now, err := api.Get(ctx, set.Name, metav1.GetOptions{})
 		return err == nil && now.Status.ObservedGeneration >= now.Generation, err
-	})
-}
-
-var ordinal = regexp.MustCompile(`^[0-9]+$`)
-
-func claimedBy(set appsv1.StatefulSet, claim string) bool {
-	return slices.ContainsFunc(set.Spec.VolumeClaimTemplates, func(template corev1.PersistentVolumeClaim) bool {
-		rest, ok := strings.CutPrefix(claim, template.Name+"-"+set.Name+"-")
-		return ok && ordinal.MatchString(rest)
 	})
 }
 

@@ -18,6 +18,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Release) error {
 	p, want := *e.parameters.DeepCopy(), e.want
 	switch e.verdict.act {
 	case nothing:
+		return e.labelClaims(ctx, p)
 	case supersede:
 		h, err := e.cluster.helm(ctx, p)
 		if err != nil {

@@ -4,5 +4,7 @@
 // derives an action and a status from that state (verdict.go). Helm runs in the background, one operation per release at a time, and
 // enqueues the Release when it ends (apply.go, operations.go).
 //
+// Before each verdict it compares the volume claims with their record (volumes.go).
+//
 // Package helm talks to Helm, and package rollout judges the workloads.
 package release

@@ -16,6 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/class"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/internal/pods"
@@ -41,12 +42,15 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State
 		e.RequeueAfter(s.starting)
 		return kit.Current, nil
 	}
+	if err := e.observeVolumes(ctx, &s); err != nil {
+		return kit.Unknown, err
+	}
 	sample, err := e.observeWorkspace(ctx, mg, &s)
 	if err != nil {
 		return kit.Unknown, err
 	}
 	v := s.judge()
-	if v.act == nothing && e.gathering.Changes() {
+	if v.act == nothing && e.gathering.Changes() && s.volumes.GetLoss() == "" {
 		v.act = move
 	}
 	e.verdict, e.history, e.want, e.parameters = v, s.history, s.want(), s.parameters
@@ -62,6 +66,9 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State
 			v.again = min(cmp.Or(v.again, due), due)
 		}
 	}
+	if s.status.Volumes != nil || v.reason != steading.ReasonRollingOut { // The first record shares its write with the rollout's end.
+		mg.Status.AtProvider.Volumes = s.volumes
+	}
 	if err := e.reportRepositories(ctx, mg, s); err != nil {
 		return kit.Unknown, err
 	}
@@ -73,7 +80,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State
 	if v.again > 0 {
 		e.RequeueAfter(v.again)
 	}
-	return kit.CurrentIf(v.act == nothing), nil
+	return kit.CurrentIf(v.act == nothing && len(e.unlabelled) == 0), nil
 }
 
 func (e *external) circumstancesOf(release types.NamespacedName, s observation) helm.Circumstances {

@@ -3,6 +3,7 @@ package release
 import (
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -56,6 +57,8 @@ type external struct {
 	volumes  map[string]*resource.Quantity
 	// claims has their UIDs.
 	claims map[string]types.UID
+	// unlabelled are the volume claims that no watch sees yet.
+	unlabelled []corev1.PersistentVolumeClaim
 }
 
 func keyOf(mg *v1alpha1.Release) types.NamespacedName {

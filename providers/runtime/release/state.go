@@ -32,6 +32,10 @@ type observation struct {
 	operation *operation
 	// rollout is nil unless Helm's last revision is deployed.
 	rollout *rollout.Progress
+	// volumes is the record of the volumes as they are now.
+	volumes *v1alpha1.VolumeRecord
+	// unclaimed is whether a lost volume lacks the empty successor that a deployment would make.
+	unclaimed bool
 	// rollbackAfter is how long a rollout may fail before it is rolled back.
 	rollbackAfter time.Duration
 	now           time.Time

@@ -63,7 +63,7 @@ const (
 
 // judge computes the verdict. It is a pure function of the observation.
 func (s observation) judge() verdict {
-	v := s.verdictFor(s.state())
+	v := s.forVolumes(s.verdictFor(s.state()))
 	if v.cause.Reason == "" && v.failed == s.status.FailedRequest {
 		v.cause = s.status.Rollback // Only the verdict that begins a rollback sees the failure.
 	}
@@ -177,7 +177,7 @@ func (s observation) rollbackDeployment() *v1alpha1.Deployed {
 // rollbackTarget returns the revision to roll back to. If it is nil, the request is retried instead.
 func (s observation) rollbackTarget() *helm.Record {
 	before := s.rollbackDeployment()
-	if before != nil && before.Power == steading.PowerStopped {
+	if before != nil && before.Power == steading.PowerStopped || s.volumes.GetLoss() != "" {
 		return nil
 	}
 	if good := s.history.Good(before); good != nil && good.Class == class.Digest(s.parameters.Class) {

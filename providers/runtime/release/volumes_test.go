@@ -5,10 +5,17 @@ import (
 	"testing"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
+	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
 // After kubernetes-sigs/gcp-compute-persistent-disk-csi-driver#2038.
@@ -25,4 +32,160 @@ func TestAVolumeThatCannotBeMadeIsNamed(t *testing.T) {
 	if got := w.mg.Status.AtProvider.Message; !strings.Contains(got, "acme-devops-home") || !strings.Contains(got, "smaller than 4 GB") {
 		t.Errorf("the status says %q", got)
 	}
+}
+
+const homeTemplate = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: acme-devops-home}}"
+
+// bound returns a volume claim that a pod uses.
+func bound(name string, uid types.UID, labels map[string]string) *corev1.PersistentVolumeClaim {
+	return &corev1.PersistentVolumeClaim{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "acme-dev", Name: name, UID: uid, Labels: labels, Finalizers: []string{"kubernetes.io/pvc-protection"}},
+		Status:     corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimBound},
+	}
+}
+
+func boundHome(uid types.UID) *corev1.PersistentVolumeClaim {
+	return bound("acme-devops-home", uid, helm.IdentityLabels(id))
+}
+
+func servingOnAHome(t *testing.T) *world {
+	t.Helper()
+	w := newWorld(t, boundHome("first"))
+	w.template = homeTemplate
+	w.runs(nil)
+	w.settle()
+	w.wantVolume("first", "", 1)
+	return w
+}
+
+// lose deletes a volume claim, and lets it go as the end of its last pod would.
+func (w *world) lose(c *corev1.PersistentVolumeClaim) {
+	w.t.Helper()
+	must(w.t, w.Delete(w.t.Context(), c))
+	must(w.t, w.Patch(w.t.Context(), c, client.RawPatch(types.MergePatchType, []byte(`{"metadata": {"finalizers": null}}`))))
+}
+
+// wantVolume expects the record of the only volume, and the number of Helm's last revision.
+func (w *world) wantVolume(uid types.UID, fate v1alpha1.VolumeFate, revision int64) {
+	w.t.Helper()
+	st := w.mg.Status.AtProvider
+	if have := st.Volumes.With(fate); len(have) != 1 || have[0].UID != uid || st.Revision != revision {
+		w.t.Fatalf("have %+v at revision %d, want %s %s at %d", st.Volumes, st.Revision, uid, fate, revision)
+	}
+}
+
+// stopOnALostHome stops the release. Helm applies nothing here, so this makes the empty successor in its place.
+func (w *world) stopOnALostHome() {
+	w.t.Helper()
+	must(w.t, w.Create(w.t.Context(), boundHome("second")))
+	w.want(fixture.Parameters("1", fixture.Stopped))
+	w.runs(nil)
+	w.settle()
+}
+
+// After devfile/devworkspace-operator#1258.
+func TestNothingStartsOnAnEmptyVolumeUntilTheLossIsAccepted(t *testing.T) {
+	w := servingOnAHome(t)
+	must(t, w.Delete(t.Context(), boundHome("first")))
+	w.settle()
+	w.wantVolume("first", v1alpha1.VolumeDeleting, 1)
+	w.want(fixture.Parameters("2"))
+	w.settle()
+	w.wantVolume("first", v1alpha1.VolumeDeleting, 1)
+	if st := w.mg.Status.AtProvider; st.Reason != string(steading.ReasonVolumeDeleting) {
+		t.Errorf("a change that waits says %s: %s", st.Reason, st.Message)
+	}
+
+	w.lose(boundHome("first"))
+	w.stopOnALostHome()
+	w.wantVolume("first", v1alpha1.VolumeReplaced, 2)
+	w.restart()
+	w.want(fixture.Parameters("1"))
+	w.settle()
+	w.wantVolume("first", v1alpha1.VolumeReplaced, 2)
+
+	w.want(fixture.Parameters("1", fixture.Stopped, func(p *v1alpha1.ReleaseParameters) { p.AcceptLoss = w.mg.Status.AtProvider.Volumes.Loss }))
+	w.settle()
+	w.wantVolume("second", "", 2)
+	w.want(fixture.Parameters("1"))
+	w.runs(nil)
+	w.settle()
+	w.wantVolume("second", "", 3)
+}
+
+// After crossplane-contrib/provider-helm#309.
+func TestTheRecordOutlivesTheNamespace(t *testing.T) {
+	w := servingOnAHome(t)
+	w.lose(boundHome("first"))
+	w.reinstalled()
+	w.settle()
+	if st := w.mg.Status.AtProvider; len(w.records()) > 0 || st.Reason != string(steading.ReasonVolumeLost) {
+		t.Fatalf("it was installed again: %v, %+v", w.records(), st)
+	}
+	w.stopOnALostHome()
+	w.wantVolume("first", v1alpha1.VolumeReplaced, 1)
+}
+
+func TestAStoppedReleaseClaimsAVolumeForTheRestoreToFill(t *testing.T) {
+	w := servingOnAHome(t)
+	w.want(fixture.Parameters("1", fixture.Stopped))
+	w.runs(nil)
+	w.settle()
+	w.lose(boundHome("first"))
+	w.pass()
+	<-w.enqueued
+	successor := boundHome("second")
+	must(t, w.Create(t.Context(), successor))
+	w.settle()
+	w.wantVolume("first", v1alpha1.VolumeReplaced, 3)
+
+	successor.Annotations = map[string]string{names.AnnotationReplaces: "first"}
+	must(t, w.Update(t.Context(), successor))
+	w.settle()
+	w.wantVolume("second", "", 3)
+}
+
+func TestAVolumeThatAChangeRemovesIsNoLoss(t *testing.T) {
+	w := servingOnAHome(t)
+	w.template = fixture.ConfigMap
+	w.want(fixture.Parameters("2"))
+	w.pass()
+	w.lose(boundHome("first"))
+	w.settle()
+	if st := w.mg.Status.AtProvider; st.Volumes != nil || st.State != v1alpha1.ReleaseDeployed {
+		t.Errorf("have %+v with %+v", st, st.Volumes)
+	}
+}
+
+func TestAReleaseWithoutARecordAdoptsItsVolumesAndDeploysNothing(t *testing.T) {
+	for _, p := range []v1alpha1.ReleaseParameters{fixture.Parameters("1"), fixture.Parameters("1", fixture.Stopped)} {
+		w := newWorld(t, boundHome("first"))
+		w.want(p)
+		w.runs(nil)
+		w.settle()
+		w.mg.Status.AtProvider.Volumes = nil
+		w.restart()
+		w.settle()
+		w.wantVolume("first", "", 1)
+	}
+}
+
+func TestTheClaimsOfAStatefulSetAreRecordedAndWatched(t *testing.T) {
+	set := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Namespace: "acme-dev", Name: "db", Labels: map[string]string{names.LabelComponent: "db"}}}
+	set.Spec.VolumeClaimTemplates = []corev1.PersistentVolumeClaim{{ObjectMeta: metav1.ObjectMeta{Name: "data"}}}
+	claim := bound("data-db-0", "first", nil)
+	w := newWorld(t, set, claim, boundHome("of-the-runtime"))
+	w.template = "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {volumeClaimTemplates: [{metadata: {name: data}}]}}"
+	w.want(fixture.Component("1"))
+	w.runs(nil)
+	w.settle()
+	w.wantVolume("first", "", 1)
+	must(t, w.Get(t.Context(), client.ObjectKeyFromObject(claim), claim))
+	if claim.Labels[names.LabelEnvironment] != "dev" || claim.Labels[names.LabelComponent] != "db" {
+		t.Errorf("no watch would see a claim with the labels %v", claim.Labels)
+	}
+	w.lose(claim)
+	must(t, w.Create(t.Context(), bound("data-db-0", "second", nil)))
+	w.settle()
+	w.wantVolume("first", v1alpha1.VolumeReplaced, 1)
 }

@@ -6,11 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -36,9 +34,6 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 		return 0, err
 	}
 	s.from = e.settings.version.from()
-	if err := e.observeVolumes(ctx, p); err != nil {
-		return 0, err
-	}
 	seen := &v1alpha1.WorkspaceObservation{Home: e.volumes[names.HomeClaim(p.Identity.Tenant)], Services: servicesSeen(*s), FullStarts: fullStartsSeen(*s)}
 	if before := s.status.Workspace; before != nil && p.Workspace.Image() != "" {
 		seen.NotKept = before.NotKept // It holds until the next pod tells.
@@ -70,9 +65,9 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 	if restarts && m.unused < restartAfter {
 		seen.VariablesWait, s.from = true, settingsVersion(s.history.Last().Settings).from()
 	}
-	// A runtime that is about to be replaced is not idle: somebody has just changed it.
+	// A runtime that is about to be replaced is not idle: somebody has just changed it. Nor is one whose stop would destroy a volume.
 	last := s.history.Last()
-	seen.Idle = idleAfter > 0 && m.unused >= idleAfter && (last.Request == s.want() || last.Failed == s.want())
+	seen.Idle = idleAfter > 0 && m.unused >= idleAfter && (last.Request == s.want() || last.Failed == s.want()) && len(s.volumes.Deleting()) == 0
 	if m.problem != "" {
 		every = time.Minute
 	}
@@ -131,16 +126,11 @@ func fullStartsSeen(s observation) *[]steading.FullStart {
 	return nil
 }
 
-// observeVolumes notes the sizes and UIDs of the volume claims of the home and of spec.volumes.
-func (e *external) observeVolumes(ctx context.Context, p v1alpha1.ReleaseParameters) error {
-	l := &corev1.PersistentVolumeClaimList{}
-	err := e.client.List(ctx, l, client.InNamespace(p.Namespace), client.MatchingLabels{names.LabelEnvironment: p.Identity.Environment})
+// noteSizes notes the sizes and UIDs of a workspace's volume claims.
+func (e *external) noteSizes(claims []corev1.PersistentVolumeClaim) {
 	e.volumes, e.claims = map[string]*resource.Quantity{}, map[string]types.UID{}
-	for _, c := range l.Items {
-		if c.Name == names.HomeClaim(p.Identity.Tenant) || c.Labels[names.LabelVolume] != "" {
-			e.volumes[c.Name] = c.Spec.Resources.Requests.Storage()
-			e.claims[c.Name] = c.UID
-		}
+	for _, c := range claims {
+		e.volumes[c.Name] = c.Spec.Resources.Requests.Storage()
+		e.claims[c.Name] = c.UID
 	}
-	return errors.Wrapf(err, "cannot list the volume claims in namespace %s", p.Namespace)
 }

@@ -33,6 +33,10 @@ type contents struct {
 	workloads   workloads
 	services    []corev1.Service
 	claims      []corev1.PersistentVolumeClaim
+	// lost names the volume claims whose data is gone. Another may have taken the name.
+	lost []string
+	// restores is whether the inventory is for a restore.
+	restores bool
 }
 
 // takeInventory lists the environment's stores once Helm has installed everything.
@@ -44,7 +48,7 @@ func (e *external) takeInventory(ctx context.Context, _ workloads) (string, erro
 	if err != nil {
 		return "", err
 	}
-	in := contents{tenant: e.want.Identity.Tenant, environment: e.want.Identity.Environment}
+	in := contents{tenant: e.want.Identity.Tenant, environment: e.want.Identity.Environment, restores: len(e.want.Expected) > 0}
 	for _, r := range releases {
 		if o := r.Status.AtProvider; o.State == "" || o.State == v1alpha1.ReleaseDeploying && o.Reason == string(steading.ReasonRollingOut) {
 			return "waiting for Helm release " + r.Spec.ForProvider.ReleaseName, nil
@@ -61,6 +65,9 @@ func (e *external) takeInventory(ctx context.Context, _ workloads) (string, erro
 	}
 	if err := e.read(ctx, &in); err != nil {
 		return "", err
+	}
+	if waiting := e.noteLosses(releases, &in); waiting != "" || e.seen.Ended != nil {
+		return waiting, nil
 	}
 	found := in.inventory()
 	if n := len(found.Stores) + len(found.NotIncluded); n > maxStores {
@@ -83,6 +90,9 @@ func (e *external) takeInventory(ctx context.Context, _ workloads) (string, erro
 		if c.Name == names.HomeClaim(in.tenant) {
 			found.HomeCreated, e.seen.RestoredFrom = &c.CreationTimestamp, fmt.Sprintf("%.500s", c.Annotations[names.AnnotationRestoredFrom])
 		}
+	}
+	if len(in.lost) > 0 { // The same bundle has to be recorded again, on the lost volumes' successors.
+		e.seen.RestoredFrom = ""
 	}
 	e.seen.Inventory = &found
 	return "", nil
@@ -135,7 +145,7 @@ func (in contents) inventory() (found v1alpha1.Inventory) {
 	}
 	for _, c := range in.claims {
 		switch {
-		case meta.WasDeleted(&c):
+		case meta.WasDeleted(&c) && !slices.ContainsFunc(in.workloads, func(w workload) bool { return w.volumeOf(c.Name) != "" }):
 		case c.Name == names.DockerClaim(in.tenant):
 			omit("volume "+c.Name, "DockerVolume", "docker's images, containers and volumes are not backed up")
 		case ptr.Deref(c.Spec.VolumeMode, "") == corev1.PersistentVolumeBlock:
@@ -162,6 +172,7 @@ func (in contents) inventory() (found v1alpha1.Inventory) {
 			}
 		}
 	}
+	in.nameMissing(&found)
 	return found
 }
 
@@ -220,6 +231,9 @@ func (in contents) declare(found *v1alpha1.Inventory, component string, s stores
 		declared.Capacity = s.Room()
 		found.Stores = append(found.Stores, declared)
 		return nil
+	}
+	if claim := w.deletingOf(in.claims); claim != "" && s.Mounts() {
+		return errors.Errorf("its commands cannot mount volume %s, which is being deleted", claim)
 	}
 	if !s.Mounts() {
 		if declared.Host = in.hostOf(w, container, s); declared.Host == "" {

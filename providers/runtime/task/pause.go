@@ -64,6 +64,10 @@ func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 	if e.want.Hold.Freeze != "" {
 		all = all.where(e.scaled)
 	}
+	all, err = e.spareHolders(ctx, all)
+	if err != nil || e.seen.Ended != nil {
+		return pausing, err
+	}
 	if changed, err := e.scale(ctx, all); changed || err != nil {
 		return pausing, err
 	}

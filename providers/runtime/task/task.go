@@ -223,6 +223,11 @@ func (e *external) markRestored(ctx context.Context, _ workloads) (string, error
 	patch := client.MergeFrom(home.DeepCopy())
 	var components []string
 	finished := !strings.HasPrefix(e.want.RestoredFrom, stores.Unfinished)
+	if finished {
+		if err := e.markReplacements(ctx); err != nil {
+			return "", err
+		}
+	}
 	for _, s := range e.want.Expected {
 		if finished && find(e.seen.Inventory.Stores, s) != nil && !slices.Contains(components, s.Component) {
 			components = append(components, s.Component)

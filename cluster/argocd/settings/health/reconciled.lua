@@ -7,13 +7,13 @@ local waiting = {
   PendingDecision = true, WaitingForPlacement = true, WaitingForBoundary = true, WaitingForDependents = true, WaitingForQueue = true,
   TenantNotReady = true, Restoring = true, Working = true,
   NotAdmitted = true, RollingOut = true, Exposing = true, Issuing = true, NotExposed = true, DefinitionsNotReady = true,
-  CredentialPending = true, Expired = true, Pulling = true, Updating = true, SettingUp = true, Exporting = true,
+  CredentialPending = true, Expired = true, Pulling = true, Updating = true, SettingUp = true, Exporting = true, Resizing = true,
 }
 
 -- These do not hold readiness back. What is wrong there is said, and no more.
 local aside = {
   BackedUp = true, Exposed = true, GateReady = true, CertificateReady = true, Guarded = true, Responsive = true,
-  VariablesCurrent = true, RepositoryCurrent = true, Updated = true, Listening = true, DataKept = true,
+  VariablesCurrent = true, RepositoryCurrent = true, Updated = true, Listening = true, DataKept = true, VolumesGrown = true,
 }
 -- These are looked at by themselves, and a pause is no fault.
 local apart = { Paused = true, Synced = true, Ready = true, DeletionBlocked = true }

@@ -154,7 +154,7 @@ func (s stamp) mark(obj map[string]any) error {
 			return refuse("the chart wants pods that run as ServiceAccount %s, which is Steading's own: have them run as another", account)
 		}
 	}
-	if v := pods.BesideClaims(volumes(obj)); v != "" && !s.privileged {
+	if v := pods.BesideClaims(podVolumes(obj)); v != "" && !s.privileged {
 		return refuse("the chart wants pods in which %s: use a PersistentVolumeClaim", v)
 	}
 	if err := limit(obj, s.memory); err != nil {
@@ -178,9 +178,9 @@ func (s stamp) mark(obj map[string]any) error {
 	return nil
 }
 
-// volumes returns the volumes of a pod or pod template. Undecodable ones are ignored: they belong to another kind, or the API server
+// podVolumes returns the volumes of a pod or pod template. Undecodable ones are ignored: they belong to another kind, or the API server
 // rejects them.
-func volumes(obj map[string]any) []corev1.Volume {
+func podVolumes(obj map[string]any) []corev1.Volume {
 	all, _, _ := unstructured.NestedFieldNoCopy(obj, "spec", "volumes")
 	spec := corev1.PodSpec{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(map[string]any{"volumes": all}, &spec); err != nil {

@@ -1,0 +1,156 @@
+package release
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/release/helm"
+	"github.com/steading-dev/steading/providers/runtime/volumes"
+)
+
+// observeVolumes compares the Release's volume claims with its record. That comes before each deployment, which would make a missing
+// claim again and start a pod on it.
+func (e *external) observeVolumes(ctx context.Context, s *observation) error {
+	s.volumes = s.status.Volumes
+	e.unlabelled = nil
+	claims, err := e.claimsOf(ctx, *s)
+	if err != nil {
+		return err
+	}
+	if s.parameters.Workspace != nil {
+		e.noteSizes(claims)
+	}
+	if s.operation != nil && s.operation.running || s.foreign != nil {
+		return nil // Helm may be removing a volume on purpose, and only its finished record tells.
+	}
+	for _, c := range claims {
+		if s.usable && c.Labels[names.LabelEnvironment] == "" && c.Status.Phase == corev1.ClaimBound {
+			e.unlabelled = append(e.unlabelled, c)
+		}
+	}
+	s.volumes = volumes.Judge(s.status.Volumes, volumes.Observed{Claims: claims})
+	if s.volumes.GetLoss() == "" || s.history.Last() == nil {
+		return nil
+	}
+	return e.judgeLoss(ctx, s, claims)
+}
+
+// claimsOf returns the Release's volume claims. It makes no request for a Release that has none.
+func (e *external) claimsOf(ctx context.Context, s observation) ([]corev1.PersistentVolumeClaim, error) {
+	p, record := s.parameters, s.status.Volumes
+	if record == nil && (!s.usable || p.Workspace == nil && len(s.history) == 0) {
+		return nil, nil
+	}
+	sets, claims := &appsv1.StatefulSetList{}, &corev1.PersistentVolumeClaimList{}
+	if p.Component != nil {
+		if err := e.cache.List(ctx, sets, client.InNamespace(p.Namespace), client.MatchingLabels{names.LabelComponent: p.Component.Name}); err != nil {
+			return nil, errors.Wrapf(err, "cannot list the StatefulSets in namespace %s", p.Namespace)
+		}
+	}
+	// The cache lags, and lacks the claims of a StatefulSet until they are labelled.
+	from := e.cache
+	hasTemplates := func(set appsv1.StatefulSet) bool { return len(set.Spec.VolumeClaimTemplates) > 0 }
+	if record != nil || p.Workspace != nil || slices.ContainsFunc(sets.Items, hasTemplates) {
+		from = e.client
+	}
+	if err := from.List(ctx, claims, client.InNamespace(p.Namespace)); err != nil {
+		return nil, errors.Wrapf(err, "cannot list the volume claims in namespace %s", p.Namespace)
+	}
+	return slices.DeleteFunc(claims.Items, func(c corev1.PersistentVolumeClaim) bool {
+		recorded := record != nil && slices.ContainsFunc(record.Claims, func(v v1alpha1.RecordedVolume) bool { return v.Name == c.Name })
+		return !recorded && !isOf(p, c) && !volumes.ClaimedBy(sets.Items, c.Name)
+	}), nil
+}
+
+// isOf reports whether a volume claim was deployed with a Release. Docker's volume is left out: no backup could bring it back.
+func isOf(p v1alpha1.ReleaseParameters, c corev1.PersistentVolumeClaim) bool {
+	if p.Component != nil {
+		return c.Labels[names.LabelComponent] == p.Component.Name
+	}
+	return c.Name == names.HomeClaim(p.Identity.Tenant) || c.Labels[names.LabelVolume] != "" && c.Labels[names.LabelComponent] == ""
+}
+
+// judgeLoss judges again with what Helm's last revision declares. A volume that it lacks was removed by a change or a rollback.
+func (e *external) judgeLoss(ctx context.Context, s *observation, claims []corev1.PersistentVolumeClaim) error {
+	last := s.history.Last()
+	h, err := e.cluster.helm(ctx, s.parameters)
+	if err != nil {
+		return err
+	}
+	declared, err := h.VolumesOf(last.Revision)
+	if err != nil {
+		return err
+	}
+	seen := volumes.Observed{Claims: claims}
+	for _, v := range s.volumes.Claims {
+		if !declared.Wants(v.Name) {
+			seen.Unwanted = append(seen.Unwanted, v.Name)
+		}
+	}
+	if last.Power == steading.PowerStopped { // The start that follows is then a deployment, which makes the missing claims.
+		seen.AcceptLoss = s.parameters.AcceptLoss
+	}
+	s.volumes = volumes.Judge(s.status.Volumes, seen)
+	s.unclaimed = slices.ContainsFunc(s.volumes.With(v1alpha1.VolumeGone), func(v v1alpha1.RecordedVolume) bool {
+		return slices.Contains(declared.Claims, v.Name)
+	})
+	return nil
+}
+
+// forVolumes changes a verdict while a volume is not intact. Any deployment but a stop would end the pod that still holds the files
+// of a deleted volume, or start a pod on an empty one.
+func (s observation) forVolumes(v verdict) verdict {
+	stopped := s.parameters.Power == steading.PowerStopped
+	switch {
+	case s.volumes.GetLoss() == "":
+		return v
+	case stopped && s.unclaimed && s.state() == stateApplied:
+		return s.deployNow() // A restore needs an empty volume to fill.
+	case v.act != rollback && (v.act != deploy || stopped):
+		return v
+	}
+	held := verdict{state: v1alpha1.ReleaseFailed, failed: s.status.FailedRequest}
+	if deleting := s.volumes.Deleting(); len(deleting) > 0 {
+		held.reason = steading.ReasonVolumeDeleting
+		held.message = "the change waits, since volume claim " + deleting[0].Name + " is being deleted"
+	} else {
+		held.reason = steading.ReasonVolumeLost
+		held.message = "nothing is started, since volume claim " + s.volumes.Lost()[0].Name + " was deleted"
+	}
+	return held
+}
+
+// labelClaims gives the claims of StatefulSets the labels that all else of the Release has. Only labelled claims are watched.
+func (e *external) labelClaims(ctx context.Context, p v1alpha1.ReleaseParameters) error {
+	if len(e.unlabelled) == 0 {
+		return nil
+	}
+	deployer, err := e.cluster.deployer(ctx, p)
+	if err != nil {
+		return err
+	}
+	labels := helm.IdentityLabels(p.Identity)
+	if p.Component != nil {
+		labels[names.LabelComponent] = p.Component.Name
+	}
+	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"labels": labels}})
+	if err != nil {
+		return err
+	}
+	for _, c := range e.unlabelled {
+		if err := deployer.Patch(ctx, &c, client.RawPatch(types.MergePatchType, patch)); client.IgnoreNotFound(err) != nil {
+			return errors.Wrapf(err, "cannot label volume claim %s", c.Name)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,35 @@
+package volumes
+
+import (
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/kit"
+)
+
+// notGrown says why a volume is smaller than its claim requests, or is nil. The request changes at once, and the capacity only when
+// the storage has followed.
+func notGrown(c *corev1.PersistentVolumeClaim) *v1alpha1.Verdict {
+	has, wants := c.Status.Capacity.Storage(), c.Spec.Resources.Requests.Storage()
+	if has.IsZero() || has.Cmp(*wants) >= 0 {
+		return nil
+	}
+	v := &v1alpha1.Verdict{Reason: string(steading.ReasonResizing), Message: fmt.Sprintf("has %s, and has yet to grow to %s", has, wants)}
+	for _, condition := range c.Status.Conditions {
+		if condition.Status != corev1.ConditionTrue {
+			continue
+		}
+		switch condition.Type {
+		case corev1.PersistentVolumeClaimControllerResizeError, corev1.PersistentVolumeClaimNodeResizeError:
+			message := fmt.Sprintf("has %s, and has failed to grow to %s: %.300s", has, wants, kit.CleanMessage(condition.Message))
+			return &v1alpha1.Verdict{Reason: string(steading.ReasonResizeFailed), Message: message}
+		case corev1.PersistentVolumeClaimFileSystemResizePending:
+			v.Message = fmt.Sprintf("has %s, and grows to %s once a pod mounts it", has, wants)
+		default:
+		}
+	}
+	return v
+}
