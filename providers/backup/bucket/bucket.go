@@ -196,10 +196,12 @@ func (b *Bucket) explain(err error, verb, what string) error {
 	if err == nil {
 		return nil
 	}
-	switch answer := minio.ToErrorResponse(err); answer.Code {
-	case "":
+	switch answer := minio.ToErrorResponse(err); {
+	case wire.Full(answer.StatusCode, answer.Code):
+		err = fmt.Errorf("%w (%w %.60s), and an operator has to make room", wire.ErrFull, ErrAnswered, answer.Code)
+	case answer.Code == "":
 		err = wire.WithoutURL(err)
-	case "NoSuchKey":
+	case answer.Code == "NoSuchKey":
 		err = fs.ErrNotExist
 	default:
 		err = fmt.Errorf("%w %.60s: %.200s", ErrAnswered, answer.Code, cmp.Or(advice[answer.Code], answer.Message))

@@ -65,17 +65,15 @@ func headerToPin(ctx context.Context, s Source, keys *Keys, m Manifest, a Artifa
 	return header, nil
 }
 
-// verifyDigests reads every artifact back without opening it.
-func (b *Bundle) verifyDigests(ctx context.Context) error {
-	for _, a := range b.layers() {
-		file, err := get(ctx, b.source, b.KeyOf(a))
-		if err != nil {
-			return err
-		}
-		_, err = io.Copy(io.Discard, &pinnedReader{r: file, size: a.Size, digest: a.SHA256, hash: sha256.New()})
-		if _ = file.Close(); err != nil {
-			return fmt.Errorf("%s: %w", a.Path, err)
-		}
+// verifyDigest reads an artifact back without opening it.
+func (b *Bundle) verifyDigest(ctx context.Context, a Artifact) error {
+	file, err := get(ctx, b.source, b.KeyOf(a))
+	if err != nil {
+		return err
+	}
+	defer func() { _ = file.Close() }()
+	if _, err := io.Copy(io.Discard, &pinnedReader{r: file, size: a.Size, digest: a.SHA256, hash: sha256.New()}); err != nil {
+		return fmt.Errorf("%s: %w", a.Path, err)
 	}
 	return nil
 }

@@ -42,3 +42,9 @@ func ReasonOf(err error) Reason {
 	}
 	return ""
 }
+
+// Lost reports whether a bundle was refused because the bucket does not have its files as they were written.
+func Lost(err error) bool {
+	reason := ReasonOf(err)
+	return reason == BundleNotFound || reason == BundleIncomplete || reason == BundleDamaged
+}

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -33,32 +32,6 @@ type Storage interface {
 	Sink
 	// Delete succeeds for a key that is not there.
 	Delete(ctx context.Context, key string) error
-}
-
-// An Entry is a bundle in a bucket.
-type Entry struct {
-	ID string
-	// Complete means that it has a manifest. Otherwise a write or a deletion is running, or was interrupted.
-	Complete bool
-}
-
-// List the bundles below a folder, ordered by ID.
-func List(ctx context.Context, s Source, dir string) ([]Entry, error) {
-	keys, err := s.List(ctx, dir)
-	if err != nil {
-		return nil, err
-	}
-	complete := map[string]bool{}
-	for _, key := range keys {
-		if id := idOf(key); checkPath(id) == nil {
-			complete[id] = complete[id] || key == Key(id, manifestFile)
-		}
-	}
-	var entries []Entry
-	for _, id := range slices.Sorted(maps.Keys(complete)) {
-		entries = append(entries, Entry{id, complete[id]})
-	}
-	return entries, nil
 }
 
 // Delete removes everything in a bundle's folder except other bundles. The manifest goes first, so a partly deleted bundle never

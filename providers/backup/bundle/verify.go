@@ -14,21 +14,28 @@ import (
 // Verify reads every artifact back, with its base. It checks header, size and digest, decrypts and decompresses, and checks the paths
 // in archives.
 func (b *Bundle) Verify(ctx context.Context) error {
+	check := b.verifyContent
 	if ReasonOf(b.Opens(ctx)) == WrongKey {
-		return b.verifyDigests(ctx)
+		check = b.verifyDigest
 	}
 	for _, a := range b.layers() {
-		err := b.stream(ctx, a, func(plain io.Reader) error {
-			if err := checkContent(a, plain); err != nil {
-				return refuse(BundleInvalid, "%v", err)
-			}
-			return nil
-		})
-		if err != nil {
+		switch err := check(ctx, a); {
+		case ReasonOf(err) == BundleDamaged:
+			return damagedError{key: b.KeyOf(a), error: err}
+		case err != nil:
 			return err
 		}
 	}
 	return nil
+}
+
+func (b *Bundle) verifyContent(ctx context.Context, a Artifact) error {
+	return b.stream(ctx, a, func(plain io.Reader) error {
+		if err := checkContent(a, plain); err != nil {
+			return refuse(BundleInvalid, "%v", err)
+		}
+		return nil
+	})
 }
 
 func checkContent(a Artifact, plain io.Reader) error {

@@ -3,6 +3,7 @@ package catalog
 import (
 	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
@@ -29,11 +30,12 @@ func AsOf(m bundle.Manifest) time.Time {
 	return m.DataAt
 }
 
-// Describe writes what a complete bundle holds into the status of an export.
+// Describe writes what a sealed bundle holds into the status of an export.
 func Describe(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 	claim, _ := yaml.JSONToYAML(m.Claim) // It was parsed as JSON with its manifest.
 	e.Name, e.UID, e.Scheduled, e.Size, e.Claim = m.Environment, types.UID(m.EnvironmentUID), m.Scheduled, m.Size(), string(claim)
-	e.Phase, e.Reason, e.Message, e.Bundle, e.StartedAt = v1alpha1.Complete, "", "", m.ID, new(metav1.NewTime(m.CreatedAt))
+	e.Bundle, e.StartedAt = m.ID, new(metav1.NewTime(m.CreatedAt))
+	Judge(m, e)
 	e.Stores, e.NotIncluded, e.WholeSize = nil, nil, m.WholeSize()
 	if !m.DataAt.IsZero() {
 		e.DataAt = new(metav1.NewTime(m.DataAt))
@@ -41,7 +43,7 @@ func Describe(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 	if at, err := time.Parse(time.RFC3339, m.Annotations[ExpiresAnnotation]); err == nil {
 		e.ExpiresAt = new(metav1.NewTime(at))
 	}
-	if e.SafetyOf = m.Annotations[SafetyAnnotation]; m.Private {
+	if e.SafetyOf = m.Annotations[bundle.SafetyAnnotation]; m.Private {
 		e.Encryption = &v1alpha1.Encryption{Recipients: m.Recipients, LockedIdentity: m.LockedIdentity}
 	}
 	for _, a := range m.Artifacts {
@@ -55,6 +57,24 @@ func Describe(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 	for _, o := range m.NotIncluded {
 		e.NotIncluded = append(e.NotIncluded, runtimev1.Omission(o))
 	}
+}
+
+// Judge writes into the status of an export whether its bundle is good. All files of the bundle have to be in the bucket.
+func Judge(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
+	e.Phase, e.Reason, e.Message, e.Defect = v1alpha1.Complete, "", "", nil
+	switch d := m.Defect(); {
+	case d == nil:
+	case d.Partial:
+		Reject(e, d.Reason, d.String())
+	default:
+		e.Defect = &v1alpha1.Defect{Reason: xpv2.ConditionReason(d.Reason), Message: d.String()}
+	}
+}
+
+// Reject fails an export whose bundle cannot bring all data back.
+func Reject(e *v1alpha1.EnvironmentExport, reason, message string) {
+	e.Defect = &v1alpha1.Defect{Reason: xpv2.ConditionReason(reason), Message: message}
+	e.Phase, e.Reason, e.Message = v1alpha1.Failed, e.Defect.Reason, message
 }
 
 // claimFrom returns a bundle's claim with another spec.from.export.

@@ -21,9 +21,9 @@ const ExpiresAnnotation = "expires"
 func expiries(export *v1alpha1.TenantExport) (all []time.Time) {
 	for _, e := range export.Status.Environments {
 		switch {
-		case !e.Phase.Final(), e.Phase == v1alpha1.Complete && e.ExpiresAt == nil:
+		case !e.Phase.Final(), e.Sealed() && e.ExpiresAt == nil:
 			return nil
-		case e.Phase == v1alpha1.Complete:
+		case e.Sealed():
 			all = append(all, e.ExpiresAt.Time)
 		}
 	}
@@ -52,7 +52,7 @@ func (s syncer) expire(ctx context.Context, c *Catalog) (again time.Duration, _ 
 // remove leaves an export for a later look while a restore reads from it, or another bundle refers to it.
 func (s syncer) remove(ctx context.Context, c *Catalog, export *v1alpha1.TenantExport) error {
 	for _, e := range export.Status.Environments {
-		if e.Phase != v1alpha1.Complete {
+		if !e.Sealed() {
 			continue
 		}
 		if read, err := s.beingRestored(ctx, e.Bundle); read || err != nil {

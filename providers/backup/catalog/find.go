@@ -20,12 +20,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
 
-const (
-	// SafetyAnnotation marks the manifest of a safety copy.
-	SafetyAnnotation = "safety"
-	// readBackFile in a bundle's folder has the time at which it was verified.
-	readBackFile = "read-back"
-)
+// readBackFile in a bundle's folder has the time at which it was verified.
+const readBackFile = "read-back"
 
 // ErrNoBundle says that nothing in the bucket matches.
 var ErrNoBundle = errors.New("there is no such bundle")
@@ -42,45 +38,92 @@ func (c *Catalog) Bundle(ctx context.Context, id string) (*bundle.Bundle, error)
 	return c.unlock(ctx, b)
 }
 
-// Find opens the newest of the tenant's bundles that match and are open to the requester. If that one is refused, no older one takes
-// its place.
+// Find is [Catalog.Choose] for a caller who has no use for what was passed over.
 func (c *Catalog) Find(ctx context.Context, from steading.BackupSource) (*bundle.Bundle, error) {
+	b, _, err := c.Choose(ctx, from)
+	return b, err
+}
+
+// Choose opens the bundle of the source's export. Without an export, [bundle.Choose] decides among the tenant's bundles that are open
+// to the requester.
+func (c *Catalog) Choose(ctx context.Context, from steading.BackupSource) (_ *bundle.Bundle, passedOver []string, _ error) {
+	s := c.newSearch(from)
+	if from.Export != "" || !c.mayRead(s.from.Tenant) {
+		b, err := s.newest(ctx)
+		return b, nil, err
+	}
+	b, passedOver, err := bundle.Choose(ctx, c.Buckets, s.from.Tenant, from.Environment, func(id string) (*bundle.Bundle, error) { return s.open(ctx, id) })
+	switch {
+	case bundle.ReasonOf(err) != bundle.BundleNotFound:
+		return b, passedOver, err
+	case len(passedOver) > 0:
+		return nil, nil, fmt.Errorf("%w: %s; to restore what a backup has all the same, name it with --from (from.export)", err, passedOver[0])
+	default:
+		return nil, nil, s.nothing()
+	}
+}
+
+// mayRead reports whether any bundle in a tenant's folder can be this tenant's.
+func (c *Catalog) mayRead(tenant string) bool { return tenant == c.Tenant.Tenant || c.adopted != "" }
+
+// A search looks for the bundle of one source, and remembers why those that it has skipped were of no use.
+type search struct {
+	catalog         *Catalog
+	from            steading.BackupSource
+	closed, missing error
+}
+
+func (c *Catalog) newSearch(from steading.BackupSource) *search {
 	from.Tenant = cmp.Or(from.Tenant, c.Tenant.Tenant)
-	ids, err := c.matching(ctx, from)
+	missing := fmt.Errorf("%w: environment %s is not in %s of tenant %s; kubectl steading backups lists each backup with its environment",
+		ErrNoBundle, from.Environment, cmp.Or(from.Export, "any export"), from.Tenant)
+	if from.Tenant != c.Tenant.Tenant {
+		missing = fmt.Errorf("%w, or no operator has allowed it with the Tenant's annotation %s", ErrNoBundle, names.AnnotationAdoptFrom)
+	}
+	return &search{catalog: c, from: from, missing: missing}
+}
+
+// open skips the bundles of other people and other tenants.
+func (s *search) open(ctx context.Context, id string) (*bundle.Bundle, error) {
+	switch b, err := s.catalog.bundleFor(ctx, s.from.Requester, id); {
+	case errors.Is(err, ErrAnotherPerson):
+		s.closed = cmp.Or(s.closed, err)
+	case bundle.ReasonOf(err) != bundle.AnotherTenant:
+		return b, err
+	case s.from.Tenant == s.catalog.Tenant.Tenant:
+		s.missing = err
+	}
+	return nil, bundle.ErrSkip
+}
+
+// nothing says why the search has found no bundle.
+func (s *search) nothing() error { return cmp.Or(s.closed, s.missing) }
+
+// newest opens the newest bundle that matches, good or not. A safety copy matches only by its name.
+func (s *search) newest(ctx context.Context) (*bundle.Bundle, error) {
+	ids, err := s.catalog.matching(ctx, s.from)
 	if err != nil {
 		return nil, err
 	}
-	missing := fmt.Errorf("%w: environment %s is not in %s of tenant %s; kubectl steading backups lists each backup with its environment",
-		ErrNoBundle, from.Environment, cmp.Or(from.Export, "any export"), from.Tenant)
-	own := from.Tenant == c.Tenant.Tenant
-	if !own {
-		missing = fmt.Errorf("%w, or no operator has allowed it with the Tenant's annotation %s", ErrNoBundle, names.AnnotationAdoptFrom)
-	}
-	var closed error
 	for _, id := range ids {
-		switch b, err := c.bundleFor(ctx, from.Requester, id); {
-		case errors.Is(err, ErrAnotherPerson):
-			closed = cmp.Or(closed, err)
-		case bundle.ReasonOf(err) == bundle.AnotherTenant:
-			if own {
-				missing = err
-			}
-		case err != nil || from.Export != "" || b.Annotations[SafetyAnnotation] == "":
+		switch b, err := s.open(ctx, id); {
+		case errors.Is(err, bundle.ErrSkip):
+		case err != nil || s.from.Export != "" || !b.IsSafetyCopy():
 			return b, err
 		}
 	}
-	return nil, cmp.Or(closed, missing)
+	return nil, s.nothing()
 }
 
 // matching returns the bundle that a TenantExport names, or else those in the bucket, the newest first.
-func (c *Catalog) matching(ctx context.Context, from steading.BackupSource) (ids []string, _ error) {
+func (c *Catalog) matching(ctx context.Context, from steading.BackupSource) ([]string, error) {
 	export, own := &v1alpha1.TenantExport{}, from.Tenant == c.Tenant.Tenant
-	if !own && c.adopted == "" {
+	if !c.mayRead(from.Tenant) {
 		return nil, nil
 	}
 	if own && c.client.Get(ctx, client.ObjectKey{Namespace: names.TenantNamespace(from.Tenant), Name: from.Export}, export) == nil {
 		for _, e := range export.Status.Environments {
-			if e.Name == from.Environment && e.Phase == v1alpha1.Complete {
+			if e.Name == from.Environment && e.Sealed() {
 				return []string{e.Bundle}, nil
 			}
 		}
@@ -88,19 +131,13 @@ func (c *Catalog) matching(ctx context.Context, from steading.BackupSource) (ids
 			return nil, errors.Errorf("waiting for TenantExport %s", export.Name)
 		}
 	}
-	entries, err := bundle.List(ctx, c.Buckets, path.Join(from.Tenant, from.Export))
-	if err == nil && len(entries) == 0 && strings.Contains(from.Export, ".") {
-		// The name of a found export works without its TenantExport too.
-		entries, err = bundle.List(ctx, c.Buckets, from.Tenant)
-		entries = slices.DeleteFunc(entries, func(e bundle.Entry) bool { return foundName(e.ID) != from.Export })
+	files, err := bundle.ListFiles(ctx, c.Buckets, path.Join(from.Tenant, from.Export))
+	if err != nil || len(files) > 0 || !strings.Contains(from.Export, ".") {
+		return files.Of(from.Environment), err
 	}
-	for _, e := range entries {
-		if _, environment, _ := names.BundleOf(e.ID); e.Complete && environment == from.Environment {
-			ids = append(ids, e.ID)
-		}
-	}
-	slices.SortFunc(ids, func(a, b string) int { return strings.Compare(path.Base(b), path.Base(a)) })
-	return ids, err
+	// The name of a found export works without its TenantExport too.
+	files, err = bundle.ListFiles(ctx, c.Buckets, from.Tenant)
+	return slices.DeleteFunc(files.Of(from.Environment), func(id string) bool { return foundName(id) != from.Export }), err
 }
 
 // Environments returns the names of those that have a bundle in the source's export, or in any if it names none.

@@ -67,14 +67,15 @@ type Place struct {
 }
 
 // Locate finds a path in a bundle, or without an export in the newest that has it: a file may have been deleted before the last backup.
-// It reads the whole volume of each bundle that it tries, and checks its digest.
+// The defect of another store is no reason to take an older file. Locate reads the whole volume of each bundle that it tries, and
+// checks its digest.
 func (c *Catalog) Locate(ctx context.Context, from steading.BackupSource, s v1alpha1.Selection, depth Depth) (*Location, error) {
-	newest, err := c.Find(ctx, from)
+	newest, err := c.newSearch(from).newest(ctx)
 	if err != nil {
 		return nil, err
 	}
 	found, missing := locate(ctx, newest, s, depth)
-	if from.Export != "" || !errors.Is(missing, ErrNoPath) {
+	if from.Export != "" || !errors.Is(missing, ErrNoPath) && !bundle.Lost(missing) {
 		return found, missing
 	}
 	from.Tenant = cmp.Or(from.Tenant, c.Tenant.Tenant)
@@ -82,14 +83,14 @@ func (c *Catalog) Locate(ctx context.Context, from steading.BackupSource, s v1al
 	searched := 0
 	for _, id := range ids[min(slices.Index(ids, newest.ID)+1, len(ids)):] {
 		b, err := c.bundleFor(ctx, from.Requester, id)
-		if err == nil && b.Annotations[SafetyAnnotation] != "" {
+		if err == nil && b.IsSafetyCopy() {
 			continue
 		}
 		if err == nil {
 			found, err = locate(ctx, b, s, depth)
 		}
 		switch reason := bundle.ReasonOf(err); {
-		case reason == bundle.AnotherTenant || reason == bundle.WrongKey || errors.Is(err, ErrAnotherPerson):
+		case reason == bundle.AnotherTenant || reason == bundle.WrongKey || errors.Is(err, ErrAnotherPerson) || bundle.Lost(err):
 		case !errors.Is(err, ErrNoPath):
 			return found, err
 		case searched+2 == maxSearched:

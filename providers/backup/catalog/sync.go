@@ -47,6 +47,9 @@ func (cs *Catalogs) Setup(mgr manager.Manager, o kit.Options) error {
 		kit.Watch(mgr, &v1alpha1.TenantRestore{}, ToTenant, kit.Changed(func(before, now *v1alpha1.TenantRestore) bool {
 			return now.Status.Phase.Final() && !before.Status.Phase.Final() && now.Status.SafetyExport != ""
 		})),
+		kit.Watch(mgr, &v1alpha1.Origin{}, kit.ToTenant, kit.Changed(func(before, now *v1alpha1.Origin) bool {
+			return now.Status.SafetyExport != before.Status.SafetyExport
+		})),
 	}}.Setup(mgr, o)
 }
 
@@ -92,7 +95,7 @@ func (s syncer) sync(ctx context.Context, c *Catalog) error {
 	known := map[string]bool{}
 	for _, export := range exports.Items {
 		for _, e := range export.Status.Environments {
-			known[e.Bundle] = known[e.Bundle] || e.Phase != v1alpha1.Failed
+			known[e.Bundle] = known[e.Bundle] || e.Phase != v1alpha1.Failed || e.Sealed()
 		}
 	}
 	abandoned := s.o.Clock.Now().Add(-24*time.Hour - max(c.Config.MaxPause.Duration(), c.Config.MaxRestore.Duration()))
@@ -140,9 +143,15 @@ func (s syncer) adopt(ctx context.Context, c *Catalog, id string) error {
 	if !verified.IsZero() {
 		e.VerifiedAt = new(metav1.NewTime(verified))
 	}
-	export.Status = v1alpha1.TenantExportStatus{Phase: v1alpha1.Complete, Size: Size(e.Size), Environments: []v1alpha1.EnvironmentExport{e}}
+	export.Status = v1alpha1.TenantExportStatus{Phase: e.Phase, Size: Size(e.Size), Environments: []v1alpha1.EnvironmentExport{e}}
 	export.Status.Message = fmt.Sprintf("%s as of %s", e.Name, b.CreatedAt.UTC().Format(time.RFC3339))
-	export.Status.SetConditions(xpv2.Available().WithObservedGeneration(export.Generation))
+	ready := xpv2.Available()
+	if e.Phase == v1alpha1.Failed {
+		export.Status.Message += ": " + e.Message
+		ready = xpv2.Unavailable().WithMessage(export.Status.Message)
+		ready.Reason = e.Reason
+	}
+	export.Status.SetConditions(ready.WithObservedGeneration(export.Generation))
 	return errors.Wrapf(s.Client.Status().Update(ctx, export), "cannot describe bundle %s", id)
 }
 

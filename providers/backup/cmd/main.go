@@ -16,6 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/final"
 	"github.com/steading-dev/steading/providers/backup/request"
+	"github.com/steading-dev/steading/providers/backup/review"
 	"github.com/steading-dev/steading/providers/backup/schedule"
 	"github.com/steading-dev/steading/providers/backup/transfer"
 	"github.com/steading-dev/steading/providers/internal/kit"
@@ -32,7 +33,7 @@ var provider = program.Provider{
 	Setup: func(mgr manager.Manager, o kit.Options) error {
 		catalogs := &catalog.Catalogs{Client: mgr.GetClient()}
 		return errors.Join(catalogs.Setup(mgr, o), transfer.Setup(mgr, o, catalogs), final.Setup(mgr, o), request.Setup(mgr, o, catalogs),
-			schedule.Setup(mgr, o, catalogs), schedule.SetupWarnings(mgr, o))
+			review.Setup(mgr, o, catalogs), schedule.Setup(mgr, o, catalogs), schedule.SetupWarnings(mgr, o))
 	},
 }
 

@@ -27,15 +27,19 @@ type answerError struct {
 
 func (e answerError) Error() string {
 	text := fmt.Sprintf("the store answers %d %.60s", e.status, e.Code)
-	if e.status == http.StatusForbidden {
-		text += ": check the credential's rights and the clocks; the signed URL may also have expired"
+	switch {
+	case wire.Full(e.status, e.Code):
+		return fmt.Sprintf("%v (%s), and an operator has to make room", wire.ErrFull, text)
+	case e.status == http.StatusForbidden:
+		return text + ": check the credential's rights and the clocks; the signed URL may also have expired"
+	default:
+		return text
 	}
-	return text
 }
 
 // passing reports whether another try may succeed.
 func (e answerError) passing() bool {
-	return e.status >= http.StatusInternalServerError || e.status == http.StatusTooManyRequests ||
+	return e.status >= http.StatusInternalServerError && !wire.Full(e.status, e.Code) || e.status == http.StatusTooManyRequests ||
 		e.status == http.StatusRequestTimeout || e.Code == "RequestTimeout" || e.Code == "ExpiredToken" // New URLs may be on their way.
 }
 

@@ -22,6 +22,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
+	"github.com/steading-dev/steading/providers/backup/review"
 	"github.com/steading-dev/steading/providers/internal/keep"
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
@@ -39,7 +40,7 @@ func Setup(mgr manager.Manager, o kit.Options, catalogs *catalog.Catalogs) error
 			}))),
 			kit.Watch(mgr, &steading.Environment{}, catalog.ToTenant, predicate.Or(kit.Gone(), kit.Changed(func(before, now *steading.Environment) bool {
 				return before.Generation != now.Generation || before.Status.Power != now.Status.Power ||
-					isScratch(*now) && before.Status.GetCondition(steading.ConditionRestored).Reason != now.Status.GetCondition(steading.ConditionRestored).Reason
+					before.Status.GetCondition(steading.ConditionRestored).Reason != now.Status.GetCondition(steading.ConditionRestored).Reason
 			}))),
 		},
 	}.Setup(mgr, o)
@@ -53,8 +54,10 @@ type external struct {
 	catalogs *catalog.Catalogs
 
 	catalog *catalog.Catalog
-	records []record
-	plan    plan
+	exports []v1alpha1.TenantExport
+	// expiring are the environments of which retention drops an export.
+	expiring []string
+	plan     plan
 }
 
 // Observe makes the plan, and reports it.
@@ -68,15 +71,20 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.BackupSchedule) (ki
 	if err := cmp.Or(e.client.List(ctx, claims, in), e.client.List(ctx, exports, in)); err != nil {
 		return kit.Unknown, err
 	}
-	p.settings, p.since, p.now, e.records = mg.Spec.ForProvider.Settings, mg.CreationTimestamp.Time, e.o.Clock.Now(), recordsOf(exports.Items)
+	p.settings, p.since, p.now = mg.Spec.ForProvider.Settings, mg.CreationTimestamp.Time, e.o.Clock.Now()
+	e.exports = exports.Items
 	again := e.o.Poll.Ready
 	if err := e.open(ctx, tenant); err != nil {
 		p.problem(steading.ReasonNoDestination, "%v", kit.Clean(err))
 		again = 30 * time.Second
 	}
-	p.decide(claims.Items, e.records)
+	records := recordsOf(e.exports)
+	p.decide(slices.DeleteFunc(slices.Clone(claims.Items), func(c steading.Environment) bool { return mg.Status.AtProvider.IsScratch(c.Name) }), records)
 	p.rehearse(&mg.Status.AtProvider, claims.Items)
-	gone, shrunk := expired(p.settings, e.records)
+	gone, shrunk := expired(p.settings, records)
+	for _, r := range gone {
+		e.expiring = append(e.expiring, r.Name)
+	}
 	for _, name := range shrunk {
 		p.problem(steading.ReasonBundleShrunk, "the bundles of environment %s have shrunk by half, so none expires; if no data was lost, annotate its newest TenantExport with %s=true",
 			name, names.AnnotationSizeAccepted)
@@ -141,22 +149,16 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.BackupSchedule) (err 
 	return errors.Wrap(e.expire(ctx), "cannot delete an expired bundle")
 }
 
-// expire decides again with the bundles that the bucket has: a TenantExport whose bundle is gone must not displace a real one.
+// expire decides again after a look at the bucket: a TenantExport whose files are gone must not displace a good one.
 func (e *external) expire(ctx context.Context) error {
-	entries, err := bundle.List(ctx, e.catalog.Buckets, e.catalog.Tenant.Tenant)
-	if err != nil {
+	if len(e.expiring) == 0 {
+		return nil
+	}
+	if err := review.Exports(ctx, e.client, e.catalog, e.exports, e.expiring...); err != nil {
 		return err
 	}
-	var present, lost []record
-	for _, r := range e.records {
-		if r.Scheduled && r.Phase == v1alpha1.Complete && !slices.Contains(entries, bundle.Entry{ID: r.Bundle, Complete: true}) {
-			lost = append(lost, r)
-		} else {
-			present = append(present, r)
-		}
-	}
-	gone, _ := expired(e.plan.settings, present)
-	for _, r := range slices.Concat(gone, lost) {
+	gone, _ := expired(e.plan.settings, recordsOf(e.exports))
+	for _, r := range gone {
 		if err := e.remove(ctx, r); err != nil {
 			return err
 		}
@@ -166,7 +168,7 @@ func (e *external) expire(ctx context.Context) error {
 
 // remove deletes a record. It deletes the bundle too, if that provably belongs to this tenant.
 func (e *external) remove(ctx context.Context, r record) error {
-	if r.Phase == v1alpha1.Complete {
+	if r.hasFiles() {
 		_, err := e.catalog.Bundle(ctx, r.Bundle)
 		if err == nil {
 			err = bundle.Remove(ctx, e.catalog.Buckets, r.Bundle)

@@ -40,6 +40,7 @@ func newWorld(t *testing.T) *world {
 	w.mg.Spec.ForProvider.Identity.Tenant = "acme"
 	w.mg.Spec.ForProvider.Settings = steading.TenantBackup{Schedule: "0 3 * * *", TimeZone: "Asia/Kolkata", Window: "4h", Keep: &steading.Retention{Last: 2}}
 	dev := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev"}, Status: steading.EnvironmentStatus{Power: steading.PowerRunning}}
+	dev.Labels = map[string]string{names.LabelRehearsal: "dev"} // Anybody can write it, so it has to change nothing.
 	w.api = apiserver.New(t, append(destination.Objects(t, s3memory.Start(t, nil)), w.mg, dev)...)
 	catalogs := &catalog.Catalogs{Client: w.api}
 	o := kit.Options{Log: logging.NewNopLogger(), Record: event.NewNopRecorder(), Clock: w.api.Clock, Poll: kit.Poll{Ready: 48 * time.Hour}}
@@ -136,5 +137,11 @@ func TestAnExportWithoutItsBundleDisplacesNone(t *testing.T) {
 	w.night()
 	w.must(bundle.Delete(t.Context(), w.catalog.Bucket, w.night().Status.Environments[0].Bundle))
 	w.night()
+	lost := &v1alpha1.TenantExport{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev-20270102-2130"}}
+	w.must(w.api.Get(t.Context(), client.ObjectKeyFromObject(lost), lost))
+	if lost.Status.Phase != v1alpha1.Failed {
+		t.Errorf("the one without a bundle is %s", lost.Status.Phase)
+	}
+	w.must(w.api.Delete(t.Context(), lost))
 	w.wantKept("dev-20270101-2130", "dev-20270103-2130")
 }

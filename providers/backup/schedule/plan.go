@@ -11,11 +11,13 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/policy"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
 	"github.com/steading-dev/steading/providers/internal/stores"
@@ -31,6 +33,11 @@ type record struct {
 }
 
 func (r record) begun() time.Time { return cmp.Or(r.StartedAt, &r.export.CreationTimestamp).Time }
+
+// hasFiles reports whether the bucket has a bundle of the record, or a part of one.
+func (r record) hasFiles() bool {
+	return r.Sealed() && r.Reason != xpv2.ConditionReason(bundle.BundleNotFound)
+}
 
 // recordsOf returns the records of exports, newest first. An export that has no status yet counts for the environments that it
 // names.
@@ -96,7 +103,7 @@ func (p *plan) decide(claims []steading.Environment, records []record) {
 	scheduled := common != nil
 	for _, c := range claims {
 		s := cmp.Or(p.ownSchedule(c), common)
-		if meta.WasDeleted(&c) || isScratch(c) {
+		if meta.WasDeleted(&c) {
 			continue
 		}
 		if scheduled = scheduled || s != nil; s != nil && c.Status.Power != "" {
@@ -154,7 +161,7 @@ func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []reco
 	if p.next.IsZero() || due.Next.Before(p.next) {
 		p.next = due.Next
 	}
-	switch last := newest(func(r record) bool { return r.Phase == v1alpha1.Complete || r.Scheduled && r.Phase.Final() }); {
+	switch last := newest(func(r record) bool { return r.hasFiles() && r.SafetyOf == "" || r.Scheduled && r.Phase.Final() }); {
 	case last != nil && last.Phase == v1alpha1.Failed:
 		p.failing++
 		p.problem(steading.ReasonExportFailed, "TenantExport %s failed: %s", last.export.Name, last.Message)
@@ -166,7 +173,7 @@ func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []reco
 		o := last.defect()
 		p.problem(xpv2.ConditionReason(o.Reason), "TenantExport %s has no %s: %s", last.export.Name, o.Name, o.Message)
 	}
-	if good := newest(func(r record) bool { return r.VerifiedAt != nil }); good != nil {
+	if good := newest(func(r record) bool { return r.Good() && r.VerifiedAt != nil && r.SafetyOf == "" }); good != nil {
 		p.newest = append(p.newest, *good)
 		p.size, p.longest = p.size+cmp.Or(good.WholeSize, good.Size), max(p.longest, good.VerifiedAt.Sub(good.begun()))
 		if p.stalest == nil || good.begun().Before(p.stalest.begun()) {
@@ -185,29 +192,37 @@ func (r record) defect() *runtimev1.Omission {
 	return nil
 }
 
+// flaw names what is wrong with a bundle, or is empty.
+func (r record) flaw() string {
+	if r.Defect != nil {
+		return string(r.Defect.Reason)
+	}
+	return ptr.Deref(r.defect(), runtimev1.Omission{}).Reason
+}
+
 // expired returns the records that retention drops, and the environments whose bundles have shrunk. Cold copies and dumps differ
-// greatly in size, so they are retained separately. So are bundles with a defect, which must not displace good ones.
+// greatly in size, so they are retained separately. So are the bundles with each kind of flaw, which must not displace better ones.
 func expired(settings steading.TenantBackup, records []record) (gone []record, shrunk []string) {
 	zone, err := time.LoadLocation(settings.TimeZone)
 	if err != nil || settings.Keep == nil {
 		return nil, nil
 	}
 	type series struct {
-		name             string
-		uid              types.UID
-		dumps, defective bool
+		name, flaw string
+		uid        types.UID
+		dumps      bool
 	}
 	all, byBundle, failures := map[series][]policy.Backup{}, map[string]record{}, map[string]int{}
 	for _, r := range records {
 		switch _, twice := byBundle[r.Bundle]; {
 		case !r.Scheduled || !r.Phase.Final():
-		case r.Phase != v1alpha1.Complete:
+		case !r.hasFiles():
 			if failures[r.Name]++; failures[r.Name] > keptFailures {
 				gone = append(gone, r)
 			}
 		case !twice:
 			dumps := slices.ContainsFunc(r.Stores, func(s v1alpha1.StoreProgress) bool { return s.Kind != stores.Volume })
-			of := series{r.Name, r.UID, dumps, r.defect() != nil}
+			of := series{r.Name, r.flaw(), r.UID, dumps}
 			byBundle[r.Bundle], all[of] = r, append(all[of], policy.Backup{
 				ID: r.Bundle, Time: r.begun(), Size: cmp.Or(r.WholeSize, r.Size), Scheduled: true, Verified: r.VerifiedAt != nil,
 				SizeAccepted: r.export.Annotations[names.AnnotationSizeAccepted] == "true",
@@ -237,7 +252,7 @@ func unneeded(gone, all []record) []record {
 	}
 	for _, r := range all {
 		for _, s := range r.Stores {
-			needed[s.Base] = needed[s.Base] || s.Base != "" && r.Phase != v1alpha1.Failed && !going[r.Bundle]
+			needed[s.Base] = needed[s.Base] || s.Base != "" && (r.Phase != v1alpha1.Failed || r.hasFiles()) && !going[r.Bundle]
 		}
 	}
 	slices.SortStableFunc(gone, func(a, b record) int { return b.begun().Compare(a.begun()) })

@@ -14,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
@@ -50,6 +51,11 @@ func dumped(e *v1alpha1.EnvironmentExport) {
 
 func hookFailed(e *v1alpha1.EnvironmentExport) {
 	e.NotIncluded = []runtimev1.Omission{{Reason: string(steading.ReasonHookFailed)}}
+}
+
+// rejected fails an export that has a bundle.
+func rejected(reason string) func(*v1alpha1.EnvironmentExport) {
+	return func(e *v1alpha1.EnvironmentExport) { catalog.Reject(e, reason, "") }
 }
 
 // since makes a bundle the small difference from another.
@@ -111,16 +117,22 @@ func TestNothingIsGreenWithoutCover(t *testing.T) {
 		"no schedule":       {dev, nightly(2, byHand), steading.ReasonNoSchedule},
 		"the environment's": {own, nightly(2), ""},
 		"a failed hook":     {own, nightly(2, hookFailed), steading.ReasonHookFailed},
+		"a lost volume":     {own, nightly(2, rejected("VolumeLost")), steading.ReasonExportFailed},
+		"a lost bundle":     {own, nightly(2, rejected("BundleNotFound")), steading.ReasonExportFailed},
 		"a broken database": {own, nightly(2, cold), steading.ReasonServerBroken},
 	} {
 		p := plan{since: at(1, 3), now: at(2, 3), settings: steading.TenantBackup{Window: "4h", MinInterval: "12h"}}
 		if p.decide([]steading.Environment{tc.claim}, recordsOf(exports{tc.last})); cmp.Or(p.problems...).reason != tc.problem {
 			t.Errorf("%s: %v, want %q", name, p.problems, tc.problem)
 		}
+		if tc.problem == steading.ReasonExportFailed && p.stalest != nil {
+			t.Errorf("%s counts as the last success", name)
+		}
 	}
 }
 
 func TestWhatExpires(t *testing.T) {
+	partial, lost := rejected("VolumeLost"), rejected("BundleNotFound")
 	accepted := nightly(2, small)
 	accepted.Annotations = map[string]string{names.AnnotationSizeAccepted: "true"}
 	for name, tc := range map[string]struct {
@@ -135,6 +147,10 @@ func TestWhatExpires(t *testing.T) {
 		"not a bundle that has two objects":     {exports: exports{nightly(1), nightly(1)}},
 		"old failures, and never the last good": {exports: exports{nightly(1), nightly(2, failed), nightly(3, failed), nightly(4, failed), nightly(5, failed)}, gone: "2"},
 		"no good one for one whose hook failed": {exports: exports{nightly(1), nightly(2, hookFailed), nightly(3, hookFailed)}, gone: "2"},
+		"no good one for one without a volume":  {exports: exports{nightly(1), nightly(2, partial), nightly(3, partial)}, gone: "2"},
+		"nor one whose hook failed":             {exports: exports{nightly(1, hookFailed), nightly(2, partial)}},
+		"no good one for lost ones":             {exports: exports{nightly(1), nightly(2, lost), nightly(3, lost), nightly(4, lost), nightly(5, lost)}, gone: "2"},
+		"not the base of one without a volume":  {exports: exports{nightly(1), nightly(2, since("1"), partial), nightly(3)}},
 		"nothing after the size has halved":     {exports: exports{nightly(1), nightly(2, small)}, shrunk: true},
 		"until somebody accepts that":           {exports: exports{nightly(1), accepted}, gone: "1"},
 		"not a base while it is needed":         {exports: exports{nightly(1), nightly(2, since("1")), nightly(3, since("1"))}, gone: "2"},

@@ -21,12 +21,16 @@ import (
 // rehearse begins a rehearsal that is due, or follows the one that runs. The scratch environment is composed by the Tenant's
 // function for as long as the status has its spec.
 func (p *plan) rehearse(seen *v1alpha1.BackupScheduleObservation, claims []steading.Environment) {
+	if !slices.ContainsFunc(claims, func(c steading.Environment) bool { return c.Name == seen.EndedScratch }) {
+		seen.EndedScratch = ""
+	}
 	s, err := policy.ParseSchedule(p.settings.Rehearse, p.settings.TimeZone)
 	if err != nil {
 		if p.settings.Rehearse != "" {
 			p.problem(steading.ReasonScheduleRefused, "spec.backup.rehearse: %v", err)
 		}
-		seen.Rehearsal, seen.Scratch = nil, nil
+		seen.Rehearsal = nil
+		dropScratch(seen)
 		return
 	}
 	last := ptr.Deref(seen.Rehearsal, steading.Rehearsal{StartedAt: metav1.NewTime(p.since)})
@@ -35,7 +39,7 @@ func (p *plan) rehearse(seen *v1alpha1.BackupScheduleObservation, claims []stead
 	case seen.Scratch != nil:
 		p.judgeRehearsal(seen, claims)
 	case due.At.IsZero():
-	case len(open) > 0 && !slices.ContainsFunc(claims, isScratch):
+	case len(open) > 0 && seen.EndedScratch == "":
 		// The environments take turns, by name.
 		p.beginRehearsal(seen, open[max(0, slices.IndexFunc(open, func(r record) bool { return r.Name > last.Environment }))])
 	}
@@ -45,8 +49,6 @@ func (p *plan) rehearse(seen *v1alpha1.BackupScheduleObservation, claims []stead
 		p.problem(steading.ReasonRehearsalFailed, "the rehearsal of a restore of environment %s failed: %s", r.Environment, r.Message)
 	}
 }
-
-func isScratch(c steading.Environment) bool { return c.Labels[names.LabelRehearsal] != "" }
 
 // beginRehearsal asks for a stopped copy. It is isolated, so that no store's commands reach a server that the original uses.
 func (p *plan) beginRehearsal(seen *v1alpha1.BackupScheduleObservation, of record) {
@@ -85,5 +87,12 @@ func (p *plan) judgeRehearsal(seen *v1alpha1.BackupScheduleObservation, claims [
 
 func endRehearsal(seen *v1alpha1.BackupScheduleObservation, passed bool, message string) {
 	seen.Rehearsal = &steading.Rehearsal{Environment: seen.Scratch.Of, StartedAt: seen.Scratch.StartedAt, Passed: passed, Message: message}
-	seen.Scratch = nil
+	dropScratch(seen)
+}
+
+// dropScratch has the scratch environment deleted, and remembers its name meanwhile.
+func dropScratch(seen *v1alpha1.BackupScheduleObservation) {
+	if seen.Scratch != nil {
+		seen.EndedScratch, seen.Scratch = seen.Scratch.Name, nil
+	}
 }

@@ -44,5 +44,8 @@ func TestEnvironmentsTakeTurnsAtRehearsals(t *testing.T) {
 		if have := rehearse(at(2+i, 10), scratch); have != tc.problem || seen.Scratch != nil || seen.Rehearsal.Environment != tc.of {
 			t.Errorf("%d ends with %q, %+v", i, have, seen.Rehearsal)
 		}
+		if rehearse(at(3+i, 5), scratch); seen.Scratch != nil || !seen.IsScratch(scratch.Name) {
+			t.Errorf("%d: its environment is still there, and the status has %+v", i, seen)
+		}
 	}
 }

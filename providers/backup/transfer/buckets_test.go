@@ -29,6 +29,15 @@ func (w *world) wantObjects(text string) {
 	}
 }
 
+// rehearse makes an environment the scratch one of the tenant's schedule.
+func (w *world) rehearse(environment string) {
+	w.Helper()
+	schedule := &v1alpha1.BackupSchedule{ObjectMeta: inSystem("acme")}
+	w.must(w.api.Create(w.Context(), schedule))
+	schedule.Status.AtProvider.Scratch = &v1alpha1.Scratch{Name: environment}
+	w.must(w.api.Status().Update(w.Context(), schedule))
+}
+
 func exportedWithBucket(t *testing.T) map[string][]byte {
 	t.Helper()
 	w := newWorld(t, &lossy.Line{})
@@ -85,8 +94,10 @@ func TestACopyNeverWorksOnTheBucketOfItsSource(t *testing.T) {
 			if tc.name != "dev" {
 				w.claim, w.release = w.addEnvironment(tc.name)
 			}
+			// Anybody can write the label, so only the schedule's word counts.
+			change(w, w.claim, func(e *steading.Environment) { e.Labels = map[string]string{names.LabelRehearsal: "dev"} })
 			if tc.rehearsal {
-				change(w, w.claim, func(e *steading.Environment) { e.Labels = map[string]string{names.LabelRehearsal: "dev"} })
+				w.rehearse(tc.name)
 			}
 			origin := w.newOrigin()
 			change(w, origin, func(o *v1alpha1.Origin) {

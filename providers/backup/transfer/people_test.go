@@ -5,10 +5,12 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/test/faults/lossy"
@@ -114,5 +116,43 @@ func TestANameThatIsTakenAgainGetsNoData(t *testing.T) {
 	w.wantData("one")
 	if err := w.api.Get(t.Context(), client.ObjectKeyFromObject(w.values), w.values); !kerrors.IsNotFound(err) {
 		t.Errorf("a member has brought the owners' Secret back: %v", err)
+	}
+}
+
+func TestADeletedPersonalSecretComesBackOnlyForItsPersonOrOnRequest(t *testing.T) {
+	name := names.PersonalPrefix("ada") + "token"
+	naming := func(w *world) {
+		change(w, w.claim, func(e *steading.Environment) { e.Spec.Components[0].ValuesFrom[0].Name = name })
+	}
+	exists := func(w *world) bool {
+		return w.api.Get(w.Context(), client.ObjectKey{Namespace: tenantNamespace, Name: name}, &corev1.Secret{}) == nil
+	}
+	before := newWorld(t, &lossy.Line{})
+	naming(before)
+	before.must(before.api.Create(t.Context(), &corev1.Secret{ObjectMeta: inTenant(name)}))
+	before.giveTo("ada")
+	before.export("first")
+
+	w := exported(t, &lossy.Line{}, before.bucket.Objects())
+	naming(w)
+	w.want(w.restore("undo", "first").Progress, v1alpha1.Complete, name+" is another person's, and stays deleted")
+	w.runtime.mark = ""
+	origin := w.newOrigin()
+	p := &origin.Status.AtProvider
+	w.until(origin, func() bool { return p.Reason != "" })
+	if w.want(*p, v1alpha1.Pending, name, "--restore-personal-secrets"); exists(w) {
+		t.Fatal("her Secret is back")
+	}
+	change(w, origin, func(o *v1alpha1.Origin) { o.Spec.ForProvider.From.RestorePersonalSecrets = true })
+	w.finish(origin, &p.Phase)
+	if w.want(*p, v1alpha1.Complete, name+" did not exist, and was created"); !exists(w) {
+		t.Error("it is not back on request")
+	}
+
+	w = exported(t, &lossy.Line{}, before.bucket.Objects())
+	naming(w)
+	w.giveTo("ada")
+	if w.want(w.cloneFrom(steading.BackupSource{}).AtProvider, v1alpha1.Complete); !exists(w) {
+		t.Error("it is not back for her own environment")
 	}
 }

@@ -48,6 +48,8 @@ type fakeRuntime struct {
 	// further are stores beside the usual ones, and url is the environment's address.
 	further []runtimev1.FoundStore
 	url     string
+	// omitted is what the inventory names as not included.
+	omitted []runtimev1.Omission
 	// hookFails names a hook that fails.
 	hookFails string
 	// called has the hooks that were asked for, with the hold under which they ran.
@@ -111,6 +113,7 @@ func (w *world) actAsRuntime() {
 	if seen.Inventory == nil {
 		seen.Inventory, seen.RestoredFrom = inventory(w.release.Spec.ForProvider.Power != steading.PowerStopped), w.runtime.mark
 		w.completeInventory(seen.Inventory, want)
+		seen.Inventory.NotIncluded = w.runtime.omitted
 	}
 	w.runHooks(task)
 	w.hold(want.Hold, seen)
@@ -143,7 +146,10 @@ func (w *world) carrySecrets(task *runtimev1.Task) {
 		w.must(found.Write(w.Context(), w.api, names.FoundSecrets(task.Name, string(task.UID)), metav1.OwnerReference{UID: task.UID}))
 	}
 	if task.Spec.ForProvider.RestoreSecrets && !seen.SecretsRestored {
-		w.runtime.key, seen.SecretsRestored = w.keyIn(names.SavedSecrets(task.Name, string(task.UID))), true
+		seen.SecretsRestored = true
+		if slices.ContainsFunc(task.Spec.ForProvider.Expected, func(s runtimev1.StoreReference) bool { return s.Component == "db" }) {
+			w.runtime.key = w.keyIn(names.SavedSecrets(task.Name, string(task.UID)))
+		}
 	}
 }
 
@@ -222,6 +228,9 @@ func (w *world) awaitsSignal(o mover.Order) bool {
 func (w *world) wantHeld(name string, o mover.Order, task *runtimev1.Task) {
 	w.Helper()
 	hold := task.Spec.ForProvider.Hold
+	if hold == nil && name == "Dump volume db/data" && o.Passes != nil { // The full copy is made ahead of the pause.
+		return
+	}
 	if hold == nil || strings.Contains(name, " db/") && slices.Contains(hold.Up, "StatefulSet/db") != (o.Host != "") {
 		w.Errorf("%s runs under the hold %+v", name, hold)
 	}

@@ -5,7 +5,8 @@
 // earlier one do not count, since the environment has run in between.
 //
 // The packages export, restore and clone each have one controller. They ask decide for the next step, and take it with dump, which
-// writes a bundle, or load, which restores one. Package run has what all of them share.
+// writes a bundle, or overwrite, which makes a safety copy with dump and then restores a bundle with load. Package run has what all
+// of them share.
 package transfer
 
 import (

@@ -29,6 +29,7 @@ type Bucket struct {
 	uploads map[string]upload
 	begun   int
 	writes  Writes
+	full    bool
 }
 
 type upload struct {
@@ -63,6 +64,20 @@ func (b *Bucket) Put(objects map[string][]byte) {
 	maps.Copy(b.objects, objects)
 }
 
+// Remove deletes the objects whose keys match, as a lifecycle rule does.
+func (b *Bucket) Remove(matches func(key string) bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	maps.DeleteFunc(b.objects, func(key string, _ []byte) bool { return matches(key) })
+}
+
+// Fill makes the bucket refuse all further data, as Ceph does at a quota.
+func (b *Bucket) Fill() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.full = true
+}
+
 // Uploads returns the keys of the uploads that are neither complete nor aborted.
 func (b *Bucket) Uploads() (keys []string) {
 	b.mu.Lock()
@@ -80,9 +95,12 @@ func (b *Bucket) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	apply := func() error {
 		b.mu.Lock()
 		defer b.mu.Unlock()
-		if query.Has("uploads") || query.Has("uploadId") {
+		switch {
+		case b.full && (r.Method == http.MethodPut || r.Method == http.MethodPost):
+			a = refusal(http.StatusForbidden, "QuotaExceeded")
+		case query.Has("uploads") || query.Has("uploadId"):
 			a = b.multipart(r.Method, key, query.Get("uploadId"), body)
-		} else {
+		default:
 			a = b.object(r.Method, key, query.Get("prefix"), body)
 		}
 		return nil

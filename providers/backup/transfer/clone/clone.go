@@ -18,6 +18,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
 	"github.com/steading-dev/steading/providers/backup/transfer/load"
+	"github.com/steading-dev/steading/providers/backup/transfer/overwrite"
+	"github.com/steading-dev/steading/providers/backup/transfer/run"
 	"github.com/steading-dev/steading/providers/backup/transfer/secrets"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/internal/stores"
@@ -25,7 +27,7 @@ import (
 
 // A clone is the restore into a new environment, during one reconcile.
 type clone struct {
-	load.Loader
+	*run.Run
 	origin *v1alpha1.Origin
 }
 
@@ -34,37 +36,27 @@ func (c clone) step(ctx context.Context) error {
 	if err := c.observe(ctx); err != nil {
 		return err
 	}
+	status := &c.origin.Status
+	door := &overwrite.Door{Run: c.Run, From: c.origin.Spec.ForProvider.From, Safety: status.Safety, SafetyExport: status.SafetyExport}
+	defer func() { status.Safety, status.SafetyExport = door.Safety, door.SafetyExport }()
 	switch decide.Clone(*c.Status.Progress, c.TaskObject(), c.mark()) {
 	case decide.Accept:
 		return c.accept(ctx)
 	case decide.Begin:
-		return c.begin(ctx)
+		return c.begin(ctx, door)
 	case decide.List:
 		c.Task.AwaitInventory()
 		return nil
 	case decide.MarkHome:
 		return c.markHome()
-	case decide.Prepare:
-		return c.sorted(ctx, c.Prepare)
-	case decide.Load:
-		return c.sorted(ctx, c.Load)
-	case decide.Check:
-		return c.sorted(ctx, c.Check)
 	default:
-		return c.Hooks(ctx)
+		return door.Step(ctx)
 	}
-}
-
-func (c clone) sorted(ctx context.Context, step func(context.Context) error) error {
-	if err := c.Sort(); err != nil {
-		return err
-	}
-	return step(ctx)
 }
 
 // observe reads the environment, the catalog, and the Task if there is one.
 func (c clone) observe(ctx context.Context) error {
-	if err := cmp.Or(c.ReadEnvironment(ctx, ""), c.OpenCatalog(ctx)); err != nil {
+	if err := cmp.Or(c.ReadEnvironment(ctx, ""), c.ReadRehearsal(ctx), c.OpenCatalog(ctx)); err != nil {
 		return err
 	}
 	c.Catalog.Key = c.origin.Spec.ForProvider.From.KeySecretRef
@@ -98,7 +90,7 @@ func (c clone) accept(ctx context.Context) error {
 }
 
 // begin waits until the runtime and every component of the claim are deployed.
-func (c clone) begin(ctx context.Context) error {
+func (c clone) begin(ctx context.Context, door *overwrite.Door) error {
 	id, releases := c.origin.Spec.ForProvider.Identity, &runtimev1.ReleaseList{}
 	err := c.Client.List(ctx, releases, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelComposite: string(id.UID)})
 	if err != nil {
@@ -109,7 +101,7 @@ func (c clone) begin(ctx context.Context) error {
 		c.Status.Wait("the bundle is intact; waiting for the environment's volumes")
 		return nil
 	}
-	return c.Begin(ctx)
+	return door.Begin(ctx)
 }
 
 // mark is what the home's volume claim records while this Origin fills it.

@@ -19,7 +19,6 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/backup/transfer/load"
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
@@ -76,8 +75,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Origin) (kit.State,
 // Apply takes the next step.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.Origin) error {
 	p, before := &mg.Status.AtProvider, mg.Status.AtProvider.DeepCopy()
-	c := clone{Loader: load.Loader{Run: e.platform.Start(mg, v1alpha1.OriginKind, mg.Spec.ForProvider.Claim, p)}, origin: mg}
-	c.ExternalBuckets = mg.Spec.ForProvider.From.RestoreExternalBuckets
+	c := clone{Run: e.platform.Start(mg, v1alpha1.OriginKind, mg.Spec.ForProvider.Claim, p), origin: mg}
 	e.RequeueAfter(c.Advance(ctx, func(ctx context.Context) error { return c.retryRefusal(c.step(ctx)) }))
 	switch p.Phase {
 	case v1alpha1.Complete:

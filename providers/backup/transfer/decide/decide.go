@@ -43,6 +43,8 @@ const (
 	Accept Step = "Accept"
 	// MarkHome records on the home's volume claim that a clone is being filled.
 	MarkHome Step = "MarkHome"
+	// Overwrite has all later steps, and those of the safety copy before them.
+	Overwrite Step = "Overwrite"
 	// Load replaces the data of one store after the other.
 	Load Step = "Load"
 	// Check runs the checks of the restored stores, and goes on to Hooks.
@@ -74,23 +76,25 @@ func Export(p v1alpha1.Progress, task *runtimev1.Task) Step {
 // ExportHolds reports whether an export has a Task. The environment resumes while the bundle is verified.
 func ExportHolds(p v1alpha1.Progress) bool { return p.Task != "" && p.Phase != v1alpha1.Verifying }
 
-// Restore returns the next step of a restore in place. Its safety copy and the restore share one pause, so that no write falls
-// between them.
-func Restore(status v1alpha1.TenantRestoreStatus, task *runtimev1.Task) Step {
-	if step := untilListed(status.Progress, task); step != "" {
-		return step
-	}
-	switch safety := status.Safety; {
+// Restore returns the next step of a restore in place.
+func Restore(p v1alpha1.Progress, task *runtimev1.Task) Step {
+	return cmp.Or(untilListed(p, task), Overwrite)
+}
+
+// Overwriting returns the next step within [Overwrite]. Saves is true if it needs a safety copy, and safety is nil until that is planned.
+// The safety copy and the restore share one pause, so that no write falls between them.
+func Overwriting(restored []v1alpha1.StoreProgress, task *runtimev1.Task, saves bool, safety *v1alpha1.EnvironmentExport) Step {
+	switch {
 	case !task.Spec.ForProvider.Prepared:
 		return Prepare
+	case !saves || safety != nil && safety.Sealed():
+		return fill(restored, task)
 	case safety == nil:
 		return Plan
 	case safety.Phase == v1alpha1.Running:
 		return Copy
-	case safety.Phase != v1alpha1.Complete:
-		return Verify
 	default:
-		return fill(status.Stores, task)
+		return Verify
 	}
 }
 
@@ -104,14 +108,10 @@ func Clone(p v1alpha1.Progress, task *runtimev1.Task, mark string) Step {
 	if step := untilListed(p, task); step != "" {
 		return step
 	}
-	switch want := task.Spec.ForProvider; {
-	case task.Status.AtProvider.RestoredFrom != mark && want.RestoredFrom != p.Bundle:
+	if task.Status.AtProvider.RestoredFrom != mark && task.Spec.ForProvider.RestoredFrom != p.Bundle {
 		return MarkHome
-	case !want.Prepared:
-		return Prepare
-	default:
-		return fill(p.Stores, task)
 	}
+	return Overwrite
 }
 
 // untilListed returns the steps with which each restore begins, and "" after them.

@@ -6,6 +6,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
@@ -49,6 +50,16 @@ func SafetyDump(in Inventory, restored []v1alpha1.StoreProgress) Dump {
 	return planDump(in, nil, served, nil)
 }
 
+// BucketsDump chooses the stores of a clone's safety copy. Its volumes are new, so only the buckets outside it have data to lose.
+func BucketsDump(in Inventory, restored []v1alpha1.StoreProgress) (d Dump) {
+	for _, s := range in.Stores {
+		if s.Declaration.External() && Includes(restored, s.StoreReference) {
+			d.Stores = append(d.Stores, v1alpha1.StoreProgress{StoreReference: s.StoreReference, State: v1alpha1.StoreWaiting})
+		}
+	}
+	return d
+}
+
 // planDump takes the dumps of the stores that are served and not broken, and the volumes that those dumps do not cover.
 func planDump(in Inventory, failed []runtimev1.Omission, served func(runtimev1.FoundStore) bool, broken []string) Dump {
 	// A cold copy has the volumes of all replicas.
@@ -80,7 +91,7 @@ func LeaveOut(p *v1alpha1.Progress, s runtimev1.FoundStore, why string) bool {
 	}
 	instead := "its volumes are copied as they are"
 	if spared(s) || WithoutVolume(s) || s.Declaration.External() {
-		instead = "the bundle lacks its data"
+		instead = bundle.LacksData
 	}
 	p.NotIncluded = append(p.NotIncluded, runtimev1.Omission{
 		Name: dumpOf(s), Reason: string(steading.ReasonServerBroken), Message: why + "; " + instead,

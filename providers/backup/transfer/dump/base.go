@@ -12,11 +12,11 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
 )
 
-// chooseBases lets volumes refer to the full copies that the environment's newest bundle has or refers to. Whatever is wrong with
-// that bundle, a full copy is right.
+// chooseBases lets volumes refer to the full copies that the environment's newest good bundle has or refers to. Whatever is
+// wrong with that bundle, a full copy is right.
 func chooseBases(ctx context.Context, r *run.Run, e *v1alpha1.EnvironmentExport) {
 	last, err := r.Catalog.Find(ctx, steading.BackupSource{Environment: e.Name})
-	if err != nil || last.EnvironmentUID != string(e.UID) || !slices.Equal(last.Recipients, r.Catalog.Recipients()) {
+	if err != nil || last.Defect() != nil || last.EnvironmentUID != string(e.UID) || !slices.Equal(last.Recipients, r.Catalog.Recipients()) {
 		return
 	}
 	// A download includes the base, with files that were deleted before the environment was shared or handed over.

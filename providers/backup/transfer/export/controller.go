@@ -6,16 +6,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
-	"github.com/steading-dev/steading/apis/names"
-	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
@@ -48,9 +43,9 @@ func advance(ctx context.Context, p *run.Platform, req reconcile.Request, owner 
 	if err != nil || owner.UID == "" || owner.Status.Phase.Final() || owner.Spec.Trigger == v1alpha1.TriggerFound {
 		return 0, err
 	}
-	defer summarize(owner)
+	defer Summarize(owner)
 	if i < 0 {
-		return run.AtOnce, chooseEnvironments(ctx, p.Uncached, owner)
+		return run.AtOnce, chooseEnvironments(ctx, p, owner)
 	}
 	x := newExport(p, owner, &all[i])
 	again := x.Advance(ctx, func(ctx context.Context) error { return x.retryWithoutFailedDump(x.step(ctx)) })
@@ -58,17 +53,15 @@ func advance(ctx context.Context, p *run.Platform, req reconcile.Request, owner 
 	return again, nil
 }
 
-func chooseEnvironments(ctx context.Context, from client.Reader, owner *v1alpha1.TenantExport) error {
+func chooseEnvironments(ctx context.Context, p *run.Platform, owner *v1alpha1.TenantExport) error {
 	chosen := slices.Clone(owner.Spec.Environments)
 	if len(chosen) == 0 {
-		claims := &steading.EnvironmentList{}
-		if err := from.List(ctx, claims, client.InNamespace(owner.Namespace)); err != nil {
-			return errors.Wrap(err, "cannot list the environments")
+		claims, err := p.Environments(ctx, owner.Namespace)
+		if err != nil {
+			return err
 		}
-		for _, c := range claims.Items {
-			if !meta.WasDeleted(&c) && c.Labels[names.LabelRehearsal] == "" {
-				chosen = append(chosen, c.Name)
-			}
+		for _, c := range claims {
+			chosen = append(chosen, c.Name)
 		}
 	}
 	for _, name := range chosen {

@@ -5,9 +5,11 @@ import (
 	"context"
 	"slices"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
 	"github.com/steading-dev/steading/providers/backup/transfer/dump"
@@ -23,7 +25,7 @@ type copier struct{ dump.Writer }
 func (c copier) step(ctx context.Context) error {
 	e := c.Export
 	if len(e.Stores) == 0 {
-		return failure.New(failure.NoData, "it has no volume yet")
+		return nothingToCopy(e.NotIncluded)
 	}
 	if slices.ContainsFunc(e.Stores, c.Live) {
 		c.Task.JobLimit = c.Catalog.Config.MaxRestore.Duration()
@@ -44,6 +46,16 @@ func (c copier) step(ctx context.Context) error {
 	home := e.Stores[i]
 	e.Stores = slices.Insert(slices.Delete(e.Stores, i, i+1), 0, home)
 	return c.copyLive(ctx)
+}
+
+// nothingToCopy tells an environment that has lost its volumes from one that never had any.
+func nothingToCopy(omitted []runtimev1.Omission) error {
+	for _, o := range omitted {
+		if bundle.Omission(o).OfMissingVolume() {
+			return failure.New(xpv2.ConditionReason(o.Reason), "there is no %s to copy: %s", o.Name, o.Message)
+		}
+	}
+	return failure.New(failure.NoData, "it has no volume yet")
 }
 
 // notePause copies what the Task has seen of the pause into the status.

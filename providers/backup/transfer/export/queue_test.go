@@ -14,7 +14,7 @@ func TestAFreePlaceGoesToTheOldestExports(t *testing.T) {
 	export := func(tenant string, created int64, p v1alpha1.Progress) v1alpha1.TenantExport {
 		x := v1alpha1.TenantExport{ObjectMeta: metav1.ObjectMeta{Namespace: tenant, Name: fmt.Sprint("x", created), CreationTimestamp: metav1.Unix(created, 0)}}
 		x.Status.Environments = []v1alpha1.EnvironmentExport{{Progress: p}}
-		summarize(&x)
+		Summarize(&x)
 		return x
 	}
 	queued := v1alpha1.Progress{Phase: v1alpha1.Pending, Message: run.WaitingForTurn}

@@ -14,8 +14,8 @@ import (
 // maxClaims bounds the bytes of claims in one status, which has to fit into etcd.
 const maxClaims = 512 << 10
 
-// summarize derives an export's status from the first running environment, or else from the first failed one.
-func summarize(owner *v1alpha1.TenantExport) {
+// Summarize derives an export's status from the first running environment, or else from the first failed one.
+func Summarize(owner *v1alpha1.TenantExport) {
 	status := &owner.Status
 	var size int64
 	var claims int

@@ -24,7 +24,7 @@ func TestExportSumsUpItsEnvironments(t *testing.T) {
 		for i, phase := range strings.Fields(phases) {
 			x.Status.Environments = append(x.Status.Environments, v1alpha1.EnvironmentExport{Name: strconv.Itoa(i), Progress: v1alpha1.Progress{Phase: v1alpha1.Phase(phase)}})
 		}
-		summarize(x)
+		Summarize(x)
 		if have := fmt.Sprint(x.Status.Phase, " ", x.Status.Message); !strings.HasPrefix(have, want) || kit.IsReady(&x.Status) != strings.HasPrefix(want, "Complete") {
 			t.Errorf("%s: %s, %v; want %s", phases, have, x.Status.Conditions, want)
 		}

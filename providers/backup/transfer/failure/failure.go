@@ -14,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/mover"
+	"github.com/steading-dev/steading/providers/backup/wire"
 )
 
 // Reasons of exports and restores, in addition to those of bundles, movers and Tasks.
@@ -59,6 +60,8 @@ func Reason(err error) xpv2.ConditionReason {
 		return AnotherPerson
 	case errors.Is(err, catalog.ErrNoPath):
 		return NoPath
+	case errors.Is(err, wire.ErrFull):
+		return mover.StoreRefused
 	case errors.Is(err, bucket.ErrUploadLost):
 		return runtimev1.ReasonInterrupted
 	default:

@@ -24,7 +24,8 @@ type Source struct {
 	// Differences are those of versions that did not lead to a refusal.
 	Differences []v1alpha1.Difference
 
-	requester *steading.Requester
+	asked      steading.BackupSource
+	passedOver []string
 }
 
 // A Selector returns the artifacts of a bundle that a restore asks for, or says why there is none.
@@ -36,7 +37,7 @@ func Everything(m bundle.Manifest) ([]bundle.Artifact, error) { return m.Artifac
 // Find returns a bundle once it was compared with the claim and read in full, and nil until then.
 func Find(ctx context.Context, r *run.Run, from steading.BackupSource, selector Selector) (*Source, error) {
 	from.Environment = cmp.Or(from.Environment, r.Claim.Name)
-	b, err := r.Catalog.Find(ctx, from)
+	b, passedOver, err := r.Catalog.Choose(ctx, from)
 	if err != nil {
 		return nil, err
 	}
@@ -53,16 +54,19 @@ func Find(ctx context.Context, r *run.Run, from steading.BackupSource, selector 
 	}
 	b, err = r.ReadBack(ctx, b.ID)
 	if err != nil || b == nil {
+		bundle.MarkDamage(ctx, r.Catalog.Buckets, err)
 		return nil, err
 	}
-	return &Source{Bundle: b, Wanted: wanted, Differences: differences, requester: from.Requester}, nil
+	b.UnmarkDamage(ctx, r.Catalog.Buckets)
+	return &Source{Bundle: b, Wanted: wanted, Differences: differences, asked: from, passedOver: passedOver}, nil
 }
 
 // Accept creates the missing Secrets that the claim names, and then writes the bundle and its stores into the status.
 func Accept(ctx context.Context, r *run.Run, from *Source) error {
-	if err := secrets.CreateNamed(ctx, r, from.Bundle, from.requester); err != nil {
+	if err := secrets.CreateNamed(ctx, r, from.Bundle, from.asked); err != nil {
 		return err
 	}
+	notePassedOver(r.Status, from.passedOver)
 	noteLimits(r, from.Manifest)
 	status := r.Status
 	status.Phase = v1alpha1.Running
@@ -77,12 +81,25 @@ func Accept(ctx context.Context, r *run.Run, from *Source) error {
 	return nil
 }
 
+// notePassedOver says why the data is older than the newest backup.
+func notePassedOver(status *run.Status, passedOver []string) {
+	switch len(passedOver) {
+	case 0:
+	case 1:
+		status.Note("%s", passedOver[0])
+	default:
+		status.Note("%s (the newest of %d that are passed over)", passedOver[0], len(passedOver))
+	}
+}
+
 // noteLimits says what the owner has to know about a bundle, although it can be restored.
 func noteLimits(r *run.Run, m bundle.Manifest) {
 	for _, o := range m.NotIncluded {
 		switch o.Reason {
 		case string(steading.ReasonServerBroken):
 			r.Status.Note("the bundle has no %s, since its server was broken then; an earlier export may have one", o.Name)
+		case string(steading.ReasonVolumeLost), string(steading.ReasonVolumeDeleting):
+			r.Status.Note("the bundle has no data of %s, which was lost or being deleted then; an earlier export may have it", o.Name)
 		case string(steading.ReasonHookFailed):
 			r.Status.Note("%s failed when the bundle was made, so the data lacks what that hook does", o.Name)
 		}

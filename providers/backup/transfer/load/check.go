@@ -32,7 +32,7 @@ func (l Loader) record(ctx context.Context) error {
 		l.Status.Wait("recording the restore")
 		return nil
 	}
-	finish(l.Status, l.Inventory(), AsOf(ctx, l.Run))
+	l.finish(AsOf(ctx, l.Run))
 	if unchecked := decide.Unchecked(l.checks(), l.Status.Stores); l.rehearsal() && len(unchecked) > 0 {
 		l.Status.Message += "; not checked, since they declare no check: " + strings.Join(unchecked, ", ")
 	}

@@ -6,7 +6,6 @@ import (
 	"net/url"
 	"slices"
 
-	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
@@ -16,7 +15,7 @@ import (
 )
 
 // rehearsal reports whether the environment is a scratch one. It runs no hook, and leaves external buckets alone.
-func (l Loader) rehearsal() bool { return l.Claim.Labels[names.LabelRehearsal] != "" }
+func (l Loader) rehearsal() bool { return l.Rehearsal }
 
 // hooksFit refuses hooks that could not run, before any data changes.
 func (l Loader) hooksFit() error {

@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// A Loader has the steps that follow [Accept].
+// A Loader has the steps that follow [Accept]. Only the package overwrite takes them, since it makes the safety copy.
 type Loader struct {
 	*run.Run
 	// InPlace is true if the environment has data and Secrets of its own, which are replaced.
@@ -28,6 +28,8 @@ type Loader struct {
 	ExternalBuckets bool
 	// Saved are the stores of the safety copy. Only volumes among them are ever emptied.
 	Saved []v1alpha1.StoreProgress
+	// NoSafetyCopy is true if the owner does without. Saved are then the stores that it would have had.
+	NoSafetyCopy bool
 }
 
 // Begin begins an attempt. A store that an earlier attempt has touched may hold partial data.
@@ -82,8 +84,9 @@ func (l Loader) ownsBuckets(m bundle.Manifest) error {
 		"Give the app and the store a bucket or prefix of their own, such as {environment}", s.Describe(), stores.Store(s.Declaration).Location(), m.Environment)
 }
 
-// Prepare finds out whether a pod reaches the bucket, each server's image can restore its dump, and each volume has room.
-func (l Loader) Prepare(ctx context.Context) error {
+// Prepare finds out whether a pod reaches the bucket, each server's image can restore its dump, and each volume has room. If a
+// safety copy follows, the pod also has to write to the bucket.
+func (l Loader) Prepare(ctx context.Context, writes bool) error {
 	in := l.Inventory()
 	b, err := l.Catalog.Bundle(ctx, l.Status.Bundle)
 	if err != nil {
@@ -93,7 +96,7 @@ func (l Loader) Prepare(ctx context.Context) error {
 		return err
 	}
 	noteAddress(l.Status.Progress, b.URL, in.URL)
-	jobs := []run.Job{l.TryBucket(ctx, l.InPlace)}
+	jobs := []run.Job{l.TryBucket(ctx, writes)}
 	for _, s := range l.Status.Stores {
 		// For a broken server this also shows that its image and its variables can be had.
 		if found := in.Find(s.StoreReference); found.Host != "" && (stores.TraitsOf(s.Kind).Inspected || found.Broken != "") {

@@ -87,7 +87,7 @@ func TestVolumesAreEmptiedOnceAndOnlyAfterTheirSafetyCopy(t *testing.T) {
 
 func TestARehearsalAsksTheServersOfAColdCopy(t *testing.T) {
 	l := loaderOf(t, true, stores.Postgres, stores.MariaDB, stores.Command)
-	l.Claim.Labels = map[string]string{names.LabelRehearsal: "dev"}
+	l.Rehearsal = true
 	for _, server := range []string{stores.Postgres, stores.MariaDB} {
 		err := l.Check(t.Context())
 		if want := l.Task.Want(); err != nil || want.Step.Store.Kind != server || !slices.Contains(want.Hold.Up, server) {

@@ -26,7 +26,8 @@ func AsOf(ctx context.Context, r *run.Run) string {
 }
 
 // finish writes the result of a restore that has succeeded.
-func finish(status *run.Status, in decide.Inventory, asOf string) {
+func (l Loader) finish(asOf string) {
+	status, in := l.Status, l.Inventory()
 	export, environment, _ := names.BundleOf(status.Bundle)
 	parts := []string{fmt.Sprintf("restored from environment %s in export %s%s", environment, export, asOf)}
 	for _, o := range status.NotIncluded {
@@ -42,7 +43,10 @@ func finish(status *run.Status, in decide.Inventory, asOf string) {
 			status.NotIncluded = append(status.NotIncluded, runtimev1.Omission{Name: s.Describe(), Reason: decide.NoVolume, Message: "it " + why})
 			parts = append(parts, s.Describe()+" "+why)
 		}
-		if s.Emptied {
+		switch {
+		case s.Emptied && l.NoSafetyCopy:
+			status.Note("%s was restored into empty volumes (%s), and the old files are gone", s.Describe(), s.Damage)
+		case s.Emptied:
 			status.Note("%s was restored into empty volumes (%s); the safety copy has the old files", s.Describe(), s.Damage)
 		}
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
 	"github.com/steading-dev/steading/providers/backup/transfer/programs"
 )
@@ -38,7 +37,7 @@ func compareVersions(m bundle.Manifest, wanted []bundle.Artifact, claim *steadin
 		case programs.NotOlder:
 		}
 	}
-	if len(older) > 0 && !skip && m.Annotations[catalog.SafetyAnnotation] == "" {
+	if len(older) > 0 && !skip && !m.IsSafetyCopy() {
 		return nil, failure.New(steading.ReasonOlderVersion,
 			"the data is newer than its program: %s. Deploy that version or a later one first, or set from.skipVersionCheck (--skip-version-check)",
 			strings.Join(older, "; "))

@@ -8,13 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
-	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
@@ -70,9 +66,9 @@ func advanceAll(ctx context.Context, p *run.Platform, owner *v1alpha1.TenantRest
 
 // chooseEnvironments lists those that exist, and then those that only the backups have.
 func chooseEnvironments(ctx context.Context, r *run.Run, owner *v1alpha1.TenantRestore) error {
-	claims := &steading.EnvironmentList{}
-	if err := r.Uncached.List(ctx, claims, client.InNamespace(owner.Namespace)); err != nil {
-		return errors.Wrap(err, "cannot list the environments")
+	claims, err := r.Environments(ctx, owner.Namespace)
+	if err != nil {
+		return err
 	}
 	r.Status.Reason = ""
 	if err := r.OpenCatalog(ctx); err != nil {
@@ -83,10 +79,7 @@ func chooseEnvironments(ctx context.Context, r *run.Run, owner *v1alpha1.TenantR
 		return err
 	}
 	var all []v1alpha1.EnvironmentRestore
-	for _, c := range claims.Items {
-		if meta.WasDeleted(&c) || c.Labels[names.LabelRehearsal] != "" {
-			continue
-		}
+	for _, c := range claims {
 		e := v1alpha1.EnvironmentRestore{Name: c.Name, UID: c.UID, Progress: v1alpha1.Progress{Phase: v1alpha1.Pending}}
 		if c.CreationTimestamp.After(owner.Spec.All.CreatedBy.Time) {
 			e.Progress = v1alpha1.Progress{Phase: v1alpha1.Skipped, Reason: createdLater, Message: "it was created after spec.all.createdBy"}

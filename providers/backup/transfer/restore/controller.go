@@ -127,5 +127,8 @@ func damage(status *v1alpha1.TenantRestoreStatus) string {
 	for _, s := range status.Stores {
 		parts = append(parts, s.Describe()+" "+cmp.Or(words[s.State], "is restored"))
 	}
+	if status.SafetyExport == "" {
+		return strings.Join(parts, ", ") + "; there is no safety copy"
+	}
 	return strings.Join(parts, ", ") + "; to go back, restore from export " + status.SafetyExport
 }

@@ -41,6 +41,8 @@ type Run struct {
 	// Claim and the Release of its Runtime are set by ReadEnvironment.
 	Claim   *steading.Environment
 	Runtime *runtimev1.Release
+	// Rehearsal is set by ReadRehearsal.
+	Rehearsal bool
 	// Task is set by ReadTask.
 	Task *Task
 }

@@ -8,9 +8,11 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -106,7 +108,7 @@ func saveNamed(ctx context.Context, r *run.Run, m *bundle.Manifest) error {
 
 // CreateNamed creates what the claim names and the bundle has. What exists stays as it is. For a member it creates only personal
 // ones, so that what an owner has deleted stays deleted.
-func CreateNamed(ctx context.Context, r *run.Run, b *bundle.Bundle, who *steading.Requester) error {
+func CreateNamed(ctx context.Context, r *run.Run, b *bundle.Bundle, from steading.BackupSource) error {
 	plain, err := read(ctx, b, ofClaim)
 	if err != nil || plain == nil {
 		return err
@@ -116,16 +118,37 @@ func CreateNamed(ctx context.Context, r *run.Run, b *bundle.Bundle, who *steadin
 		return failure.New(xpv2.ConditionReason(bundle.BundleInvalid), "%s is no list of Secrets", bundle.Path(catalog.SecretsKind, "", ofClaim))
 	}
 	return forNamed(ctx, r, func(obj *saved) error {
-		if who != nil && !strings.HasPrefix(obj.GetName(), names.PersonalPrefix(who.User)) {
+		i := slices.IndexFunc(list.Items, func(item saved) bool { return sameAs(obj)(&item) })
+		if who := from.Requester; i < 0 || who != nil && !isOf(who.User, obj) {
 			return nil
 		}
-		for _, item := range list.Items {
-			if sameAs(obj)(&item) {
-				copyContent(obj, &item)
-				obj.SetNamespace(r.Claim.Namespace)
-				return client.IgnoreAlreadyExists(r.Client.Create(ctx, obj))
-			}
+		obj.SetNamespace(r.Claim.Namespace)
+		if from.Requester == nil && !from.RestorePersonalSecrets && names.IsPersonal(obj.GetName()) && !isOf(r.Claim.Spec.Person, obj) {
+			return withhold(ctx, r, obj)
 		}
+		copyContent(obj, &list.Items[i])
+		if err := r.Client.Create(ctx, obj); err != nil {
+			return client.IgnoreAlreadyExists(err)
+		}
+		r.Status.Note("%s %s did not exist, and was created from the backup", obj.GetKind(), obj.GetName())
 		return nil
 	})
+}
+
+func isOf(person string, obj *saved) bool {
+	return person != "" && strings.HasPrefix(obj.GetName(), names.PersonalPrefix(person))
+}
+
+// withhold leaves another person's Secret deleted, since that person may have left. A clone could not be installed without it.
+func withhold(ctx context.Context, r *run.Run, obj *saved) error {
+	err := r.Uncached.Get(ctx, client.ObjectKeyFromObject(obj), obj)
+	if !kerrors.IsNotFound(err) {
+		return err
+	}
+	const remedy = "Create it, or take it out of the claim, or pass --restore-personal-secrets (from.restorePersonalSecrets)"
+	if r.Kind == v1alpha1.OriginKind {
+		return failure.New(failure.AnotherPerson, "it is personal and was deleted, perhaps because its person has left. %s", remedy)
+	}
+	r.Status.Note("%s %s is another person's, and stays deleted. %s", obj.GetKind(), obj.GetName(), remedy)
+	return nil
 }

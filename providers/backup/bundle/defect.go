@@ -1,0 +1,45 @@
+package bundle
+
+import (
+	"strings"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+const (
+	// SafetyAnnotation marks the manifest of a safety copy.
+	SafetyAnnotation = "safety"
+	// LacksData ends the message of an omitted dump if the bundle has no volume in its place. Stored manifests have these words.
+	LacksData = "the bundle lacks its data"
+)
+
+// A Defect is a store that a bundle should have, and has not.
+type Defect struct {
+	Omission
+	// Partial is true if the store's data is missing. Otherwise the bundle has the files of a broken database in place of its dump.
+	Partial bool
+}
+
+func (d Defect) String() string { return "it has no " + d.Name + ": " + d.Message }
+
+// Defect returns the worst defect, or nil. What backups never include is no defect.
+func (m Manifest) Defect() (worst *Defect) {
+	for _, o := range m.NotIncluded {
+		broken := o.Reason == string(steading.ReasonServerBroken)
+		switch {
+		case o.OfMissingVolume(), broken && strings.HasSuffix(o.Message, LacksData):
+			return &Defect{Omission: o, Partial: true}
+		case broken && worst == nil:
+			worst = &Defect{Omission: o}
+		}
+	}
+	return worst
+}
+
+// OfMissingVolume reports whether the omission is a volume that was lost, or was being deleted.
+func (o Omission) OfMissingVolume() bool {
+	return o.Reason == string(steading.ReasonVolumeLost) || o.Reason == string(steading.ReasonVolumeDeleting)
+}
+
+// IsSafetyCopy reports whether a restore made the bundle before it replaced the data.
+func (m Manifest) IsSafetyCopy() bool { return m.Annotations[SafetyAnnotation] != "" }

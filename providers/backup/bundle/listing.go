@@ -1,0 +1,99 @@
+package bundle
+
+import (
+	"context"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/steading-dev/steading/apis/names"
+)
+
+// A Listing has the keys below a folder of the bucket, in order.
+type Listing []string
+
+// An Entry is a bundle in a bucket.
+type Entry struct {
+	ID string
+	// Complete means that it has a manifest. Otherwise a write or a deletion is running, or was interrupted.
+	Complete bool
+}
+
+// ListFiles lists a folder.
+func ListFiles(ctx context.Context, s Source, dir string) (Listing, error) {
+	keys, err := s.List(ctx, dir)
+	if err != nil {
+		return nil, err
+	}
+	slices.Sort(keys)
+	return keys, nil
+}
+
+// List the bundles below a folder, ordered by ID.
+func List(ctx context.Context, s Source, dir string) ([]Entry, error) {
+	files, err := ListFiles(ctx, s, dir)
+	return files.entries(), err
+}
+
+func (l Listing) entries() (all []Entry) {
+	complete := map[string]bool{}
+	for _, key := range l {
+		if id := idOf(key); checkPath(id) == nil {
+			complete[id] = complete[id] || key == Key(id, manifestFile)
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(complete)) {
+		all = append(all, Entry{id, complete[id]})
+	}
+	return all
+}
+
+// Of returns the IDs of an environment's bundles that have a manifest, the newest first.
+func (l Listing) Of(environment string) (ids []string) {
+	for _, e := range l.entries() {
+		if _, of, _ := names.BundleOf(e.ID); e.Complete && of == environment {
+			ids = append(ids, e.ID)
+		}
+	}
+	slices.SortFunc(ids, func(a, b string) int { return strings.Compare(path.Base(b), path.Base(a)) })
+	return ids
+}
+
+// Open opens a bundle, and refuses it as [Lost] if a file that a restore needs is missing or is marked as damaged. That includes the
+// files of the bundles that it builds on, so the listing has to be that of the tenant's folder.
+func (l Listing) Open(id string, open Opener) (*Bundle, error) {
+	if i, _ := slices.BinarySearch(l, id+"/"); i == len(l) || !strings.HasPrefix(l[i], id+"/") {
+		return nil, refuse(BundleNotFound, "its files have left the bucket")
+	}
+	if err := l.check(Key(id, manifestFile), Key(id, signatureFile)); err != nil {
+		return nil, err
+	}
+	b, err := open(id)
+	if err != nil {
+		return nil, err
+	}
+	for _, a := range b.layers() {
+		if err := l.check(b.KeyOf(a)); err != nil {
+			return nil, err
+		}
+	}
+	return b, nil
+}
+
+func (l Listing) check(keys ...string) error {
+	for _, key := range keys {
+		switch {
+		case !l.has(key):
+			return refuse(BundleIncomplete, "the file %s has left the bucket", key)
+		case l.has(key + damagedSuffix):
+			return refuse(BundleDamaged, "the file %s is damaged", key)
+		}
+	}
+	return nil
+}
+
+func (l Listing) has(key string) bool {
+	_, found := slices.BinarySearch(l, key)
+	return found
+}

@@ -1,0 +1,33 @@
+package mover
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+)
+
+func TestAFullBucketIsCalledFull(t *testing.T) {
+	for code, status := range map[string]int{
+		"QuotaExceeded":                  http.StatusForbidden,
+		"XMinioAdminBucketQuotaExceeded": http.StatusBadRequest,
+		"XMinioStorageFull":              http.StatusInsufficientStorage,
+	} {
+		var requests atomic.Int32
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			requests.Add(1)
+			w.WriteHeader(status)
+			_, _ = fmt.Fprintf(w, "<Error><Code>%s</Code></Error>", code)
+		}))
+		b := bucket{transport: server.Client().Transport, patience: 5 * time.Second}
+		err := b.put(t.Context(), server.URL, io.NewSectionReader(strings.NewReader("part"), 0, 4), http.Header{})
+		server.Close()
+		if said := fmt.Sprint(err); reasonOf(err) != StoreRefused || !strings.Contains(said, "the bucket is full") || strings.Contains(said, "clocks") || requests.Load() != 1 {
+			t.Errorf("%s gives %v after %d requests", code, err, requests.Load())
+		}
+	}
+}

@@ -1,0 +1,56 @@
+// Package review keeps TenantExports true to the bucket. An export fails once a file that its restore needs is missing or damaged, and
+// is complete again once the file is back.
+package review
+
+import (
+	"context"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/catalog"
+	"github.com/steading-dev/steading/providers/backup/transfer/export"
+)
+
+// Exports corrects the status of a tenant's exports, in the list and in the API server. Without environments, it looks at all.
+// The bucket is listed after the exports were read, so a bundle that has just been sealed is never taken for lost.
+func Exports(ctx context.Context, w client.StatusClient, c *catalog.Catalog, all []v1alpha1.TenantExport, environments ...string) error {
+	files, err := bundle.ListFiles(ctx, c.Buckets, c.Tenant.Tenant)
+	if err != nil {
+		return err
+	}
+	for i := range all {
+		x := &all[i]
+		if !x.Status.Phase.Final() {
+			continue
+		}
+		before := x.Status.DeepCopy()
+		for j := range x.Status.Environments {
+			if e := &x.Status.Environments[j]; e.Sealed() && (len(environments) == 0 || slices.Contains(environments, e.Name)) {
+				err = errors.Join(err, judge(ctx, c, files, e))
+			}
+		}
+		if !equality.Semantic.DeepEqual(before, &x.Status) {
+			export.Summarize(x)
+			err = errors.Join(err, errors.Wrapf(client.IgnoreNotFound(w.Status().Update(ctx, x)), "cannot correct TenantExport %s", x.Name))
+		}
+	}
+	return err
+}
+
+// judge leaves an export as it is if the platform's keys refuse its bundle, since that is no fault of the backup.
+func judge(ctx context.Context, c *catalog.Catalog, files bundle.Listing, e *v1alpha1.EnvironmentExport) error {
+	switch b, err := files.Open(e.Bundle, func(id string) (*bundle.Bundle, error) { return c.Bundle(ctx, id) }); {
+	case err == nil:
+		catalog.Judge(b.Manifest, e)
+	case bundle.Lost(err):
+		catalog.Reject(e, string(bundle.ReasonOf(err)), err.Error())
+	case bundle.ReasonOf(err) == "":
+		return err
+	}
+	return nil
+}

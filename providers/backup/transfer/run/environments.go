@@ -1,0 +1,39 @@
+package run
+
+import (
+	"context"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// Environments returns those of a tenant's namespace that a backup or a restore of all takes.
+func (p *Platform) Environments(ctx context.Context, namespace string) ([]steading.Environment, error) {
+	claims := &steading.EnvironmentList{}
+	if err := p.Uncached.List(ctx, claims, client.InNamespace(namespace)); err != nil {
+		return nil, errors.Wrap(err, "cannot list the environments")
+	}
+	schedule, err := p.readSchedule(ctx, namespace)
+	return slices.DeleteFunc(claims.Items, func(c steading.Environment) bool { return meta.WasDeleted(&c) || schedule.IsScratch(c.Name) }), err
+}
+
+// ReadRehearsal finds out whether the environment is the scratch one of its tenant's schedule.
+func (r *Run) ReadRehearsal(ctx context.Context) error {
+	schedule, err := r.readSchedule(ctx, r.Environment.Namespace)
+	r.Rehearsal = schedule.IsScratch(r.Environment.Name)
+	return err
+}
+
+// readSchedule returns the zero value for a tenant without a schedule.
+func (p *Platform) readSchedule(ctx context.Context, namespace string) (*v1alpha1.BackupScheduleObservation, error) {
+	tenant, _ := names.TenantOf(namespace)
+	schedule := &v1alpha1.BackupSchedule{}
+	err := p.Client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Home(tenant)}, schedule)
+	return &schedule.Status.AtProvider, errors.Wrap(client.IgnoreNotFound(err), "cannot read the BackupSchedule")
+}

@@ -1,0 +1,75 @@
+package transfer
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/mover"
+	"github.com/steading-dev/steading/test/faults/lossy"
+)
+
+// cloneFrom makes the environment a new one from a source.
+func (w *world) cloneFrom(from steading.BackupSource) v1alpha1.OriginStatus {
+	w.Helper()
+	origin := w.newOrigin()
+	change(w, origin, func(o *v1alpha1.Origin) { o.Spec.ForProvider.From = from })
+	w.finish(origin, &origin.Status.AtProvider.Phase)
+	return origin.Status
+}
+
+func TestTheObjectsThatACloneReplacesComeBack(t *testing.T) {
+	w := exported(t, &lossy.Line{}, exportedWithBucket(t))
+	w.useBucket("dev", "late")
+	clone := w.cloneFrom(steading.BackupSource{RestoreExternalBuckets: true})
+	w.want(clone.AtProvider, v1alpha1.Complete, "restore acme/dev --from "+clone.SafetyExport+" --restore-external-buckets")
+	w.wantOnce("Reach", "Fit postgres db/rows", "Dump s3 app/uploads",
+		"Restore volume devops/home", "Restore s3 app/uploads", "Restore postgres db/rows", "Check postgres db/rows")
+	w.wantObjects("one")
+	w.want(w.restoreFrom("back", steading.BackupSource{Export: clone.SafetyExport, RestoreExternalBuckets: true}).Progress, v1alpha1.Complete)
+	w.wantObjects("late")
+	w.wantData("one")
+}
+
+// After restic/restic#3582.
+func TestAFullBucketNamesTheWayToRestore(t *testing.T) {
+	w := exported(t, &lossy.Line{}, firstExport(t))
+	w.bucket.Fill()
+	w.want(w.export("second").Progress, v1alpha1.Failed, "the bucket is full")
+	w.want(w.restore("plain", "").Progress, v1alpha1.Failed, "the bucket is full", "--skip-safety-copy", "no data was changed")
+	w.wantData("two")
+
+	done := w.restoreFrom("skipping", steading.BackupSource{SkipSafetyCopy: true})
+	w.want(done.Progress, v1alpha1.Complete)
+	w.wantData("one")
+	if done.SafetyExport != "" || w.runtime.key != "key of one" || slices.ContainsFunc(w.runtime.ran, func(step string) bool { return strings.HasPrefix(step, "Dump") }) {
+		t.Errorf("it has the safety copy %q and the %s after %q", done.SafetyExport, w.runtime.key, w.runtime.ran)
+	}
+}
+
+func TestNothingIsReplacedAfterAFailedSafetyCopy(t *testing.T) {
+	w := exported(t, &lossy.Line{}, exportedWithBucket(t))
+	w.useBucket("dev", "late")
+	w.runtime.fails["Dump s3 app/uploads"] = mover.Report{Reason: mover.StoreRefused, Message: "the bucket is full"}
+	w.want(w.cloneFrom(steading.BackupSource{RestoreExternalBuckets: true}).AtProvider, v1alpha1.Failed, "the bucket is full", "--skip-safety-copy")
+	w.wantObjects("late")
+}
+
+func TestAFailureWithoutASafetyCopyOffersNone(t *testing.T) {
+	w := exported(t, &lossy.Line{}, firstExport(t))
+	w.runtime.fails["Restore postgres db/rows"] = mover.Report{Reason: mover.CommandFailed, Changed: true}
+	w.want(w.restoreFrom("undo", steading.BackupSource{SkipSafetyCopy: true}).Progress, v1alpha1.Failed, "db/rows may be incomplete; there is no safety copy")
+}
+
+func TestALostVolumeIsRestoredInPlace(t *testing.T) {
+	w := exported(t, &lossy.Line{}, firstExport(t))
+	w.stop()
+	w.loseVolume()
+	done := w.restore("undo", "")
+	w.want(done.Progress, v1alpha1.Complete, "Restored: ")
+	if w.wantData("one"); done.SafetyExport == "" || done.Safety.Good() || w.runtime.mark != done.Bundle {
+		t.Errorf("the safety copy %q is %+v, and the home has the mark %q", done.SafetyExport, done.Safety, w.runtime.mark)
+	}
+}
