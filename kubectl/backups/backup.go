@@ -74,6 +74,9 @@ func (o *backup) run(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	awaitResumed(ctx, o.caller, e, steading.Holder{Kind: "TenantExport", Name: ref.Name}, "the data is saved", lines)
+	if !b.good() {
+		return fmt.Errorf("backup %s; the rest of the environment is saved", b.verdict())
+	}
 	terminal.Sayf(cmd.OutOrStdout(), "Backup %s is complete: %s, paused for %ds", b.Export, terminal.Bytes(b.Size), b.status.PausedSeconds)
 	return nil
 }
@@ -95,7 +98,7 @@ func begin(ctx context.Context, c *caller.Caller, e *steading.Environment, name 
 	return ref, err
 }
 
-// finish waits until a TenantExport of one environment is complete.
+// finish waits until a TenantExport of one environment has ended with a bundle, good or not.
 func finish(ctx context.Context, c *caller.Caller, ref caller.Ref, out io.Writer) (Backup, error) {
 	x, err := follow(ctx, c, ref, startSteps(out), func(x *Export) progress {
 		if len(x.Status.Environments) == 0 {
@@ -113,7 +116,7 @@ func finish(ctx context.Context, c *caller.Caller, ref caller.Ref, out io.Writer
 		return Backup{}, fmt.Errorf("backup %s: %w", ref.Name, err)
 	}
 	b := Of([]Export{*x}, "")[0]
-	if !b.complete() {
+	if !b.sealed() {
 		return Backup{}, fmt.Errorf("cannot back up %s: %s", b.Environment, b.Message)
 	}
 	sayOmissions(out, b.NotIncluded)

@@ -19,7 +19,6 @@ import (
 	"github.com/steading-dev/steading/apis/backup/answer"
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
 )
@@ -53,31 +52,57 @@ func platformWith(t *testing.T, exports ...backupv1.TenantExport) *caller.Caller
 	return caller.For(&rest.Config{Host: server.URL}, dev.Namespace)
 }
 
+func lost(e *backupv1.EnvironmentExport) {
+	e.Defect = &backupv1.Defect{Reason: "BundleNotFound", Message: "its files have left the bucket"}
+	e.Phase, e.Message = backupv1.Failed, e.Defect.Message
+}
+
+func TestALostBackupIsNotOffered(t *testing.T) {
+	c := platformWith(t, export("first", 1, lost))
+	all, err := list(t.Context(), c, caller.Scope{Namespaces: []string{dev.Namespace}}, "dev")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if have := strings.Join(backupRows(all)[1][3:], "|"); have != "-||Lost|its files have left the bucket" {
+		t.Errorf("its row ends in %q", have)
+	}
+	if have := Last(all); have != "none; first is lost: its files have left the bucket" {
+		t.Errorf("the last backup is %q", have)
+	}
+	if b, err := Newest(t.Context(), c, dev.Namespace, "dev"); err == nil {
+		t.Errorf("the newest is %s", b)
+	}
+	if _, err := Clone(t.Context(), c, dev, "twin", CloneOptions{Export: "first"}); !strings.Contains(fmt.Sprint(err), "first is lost") {
+		t.Errorf("a clone gives %v", err)
+	}
+}
+
 func TestTheNewestGoodBackupIsChosen(t *testing.T) {
 	c := platformWith(t,
 		export("good", 9, nil), export("older", 10, nil),
 		export("broken", 4, func(e *backupv1.EnvironmentExport) {
-			e.NotIncluded = []runtimev1.Omission{{Reason: string(steading.ReasonServerBroken)}}
+			e.Defect = &backupv1.Defect{Reason: steading.ReasonServerBroken, Message: "it has no dump"}
 		}),
+		export("lost", 5, lost),
 		export("before-undo-0a1b2.0123abcd", 3, nil), // As an earlier version lists a safety copy.
 		export("safety.89abcdef", 2, func(e *backupv1.EnvironmentExport) { e.SafetyOf = "undo" }),
 		export("failed", 1, func(e *backupv1.EnvironmentExport) { e.Phase, e.Message = backupv1.Failed, "no room" }),
 		export("other", 0, func(e *backupv1.EnvironmentExport) { e.Name = "other" }),
 	)
 	for from, want := range map[string]string{
-		"": "good", "broken": "broken", "safety": "safety.89abcdef", "unlisted": "unlisted", "failed": "backup failed is Failed: no room",
+		"": "good", "broken": "broken", "lost": "lost", "safety": "safety.89abcdef", "unlisted": "unlisted", "failed": "backup failed is Failed: no room",
 	} {
 		var said strings.Builder
 		b, err := choose(t.Context(), c, dev, from, &said)
 		if err != nil {
 			b.Export = err.Error()
 		}
-		if b.Export != want || strings.Contains(said.String(), "Passing over backup broken") != (from == "") {
+		if b.Export != want || strings.Contains(said.String(), "since broken is incomplete") != (from == "") {
 			t.Errorf("--from %q: have %q and %q, want %q", from, b.Export, &said, want)
 		}
 	}
 	all, err := list(t.Context(), c, caller.Scope{Namespaces: []string{dev.Namespace}}, "dev")
-	if line := Last(all); err != nil || !strings.HasSuffix(line, "broken, 2.0Ki; failed has failed: no room") {
+	if line := Last(all); err != nil || !strings.HasSuffix(line, "good, 2.0Ki; failed has failed: no room") {
 		t.Errorf("the last backup is %q (%v)", line, err)
 	}
 }

@@ -47,6 +47,9 @@ func Clone(ctx context.Context, c *caller.Caller, source *steading.Environment, 
 	if b.AsOf.IsZero() {
 		return nil, fmt.Errorf("environment %s has no backup %s: kubectl steading backups %s lists them", source.Name, b.Export, caller.NameOf(source))
 	}
+	if !b.complete() && (o.Export == "" || b.state() == stateLost) {
+		return nil, fmt.Errorf("backup %s; to copy another: kubectl steading backups %s, and --from", b.verdict(), caller.NameOf(source))
+	}
 	e, err := claimOfCopy(source, b, name)
 	return &Copy{Environment: e, Export: b.Export, AsOf: b.AsOf, Backup: b}, err
 }

@@ -10,17 +10,23 @@ import (
 type Consent struct {
 	SkipVersionCheck bool
 	ExternalBuckets  bool
+	PersonalSecrets  bool
+	SkipSafetyCopy   bool
 }
 
 // Flags adds the flags.
 func (c *Consent) Flags(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&c.SkipVersionCheck, "skip-version-check", false, "Restore data also under an older chart or image than the one that wrote it")
 	cmd.Flags().BoolVar(&c.ExternalBuckets, "restore-external-buckets", false, "Also replace the objects of buckets outside the environment, within their prefixes")
+	cmd.Flags().BoolVar(&c.PersonalSecrets, "restore-personal-secrets", false, "Also bring back the deleted personal Secrets of other people that the claim names")
+	cmd.Flags().BoolVar(&c.SkipSafetyCopy, "skip-safety-copy", false, "Replace data without saving it first, as when the bucket is full; this cannot be undone")
 }
 
 // Apply returns a source with the consent.
 func (c *Consent) Apply(from steading.BackupSource) steading.BackupSource {
 	from.SkipVersionCheck = c.SkipVersionCheck
 	from.RestoreExternalBuckets = c.ExternalBuckets
+	from.RestorePersonalSecrets = c.PersonalSecrets
+	from.SkipSafetyCopy = c.SkipSafetyCopy
 	return from
 }

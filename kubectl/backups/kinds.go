@@ -58,6 +58,12 @@ type Omission struct {
 	Message string `json:"message"`
 }
 
+// A Defect is provider-backup's reason why a backup is not good.
+type Defect struct {
+	Reason  string `json:"reason"`
+	Message string `json:"message"`
+}
+
 type encryption struct {
 	Recipients     []string `json:"recipients"`
 	LockedIdentity string   `json:"lockedIdentity,omitempty"`
@@ -94,6 +100,7 @@ type environmentExport struct {
 	progress `json:",inline"`
 
 	Name       string       `json:"name"`
+	Defect     *Defect      `json:"defect"`
 	Scheduled  bool         `json:"scheduled"`
 	Size       int64        `json:"size"`
 	DataAt     *metav1.Time `json:"dataAt"`
@@ -130,7 +137,14 @@ type allEnvironments struct {
 type restoreStatus struct {
 	progress `json:",inline"`
 
-	SafetyExport string `json:"safetyExport"`
+	SafetyExport string               `json:"safetyExport"`
+	Environments []environmentRestore `json:"environments"`
+}
+
+type environmentRestore struct {
+	Name string `json:"name"`
+	// Attempts is zero if the environment was never paused.
+	Attempts int32 `json:"attempts"`
 }
 
 type bundleRequest struct {

@@ -92,10 +92,10 @@ func backupRows(all []Backup) [][]string {
 	rows := [][]string{{"BACKUP", "ENVIRONMENT", "AS OF", "SIZE", "TRIGGER", "PHASE", "NOTES"}}
 	for _, b := range all {
 		amount := "-"
-		if b.complete() {
+		if b.sealed() && b.state() != stateLost {
 			amount = terminal.Bytes(b.Size)
 		}
-		rows = append(rows, []string{b.Export, b.Tenant + "/" + b.Environment, date(b.AsOf), amount, b.Trigger, b.Phase, strings.Join(b.notes(), "; ")})
+		rows = append(rows, []string{b.Export, b.Tenant + "/" + b.Environment, date(b.AsOf), amount, b.Trigger, b.state(), strings.Join(b.notes(), "; ")})
 	}
 	return rows
 }
@@ -127,7 +127,7 @@ func (o *listing) files(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	b, err := chooseForPath(cmd.Context(), o.caller, e, o.from)
+	b, err := chooseOrLeave(cmd.Context(), o.caller, e, o.from)
 	if err != nil {
 		return err
 	}

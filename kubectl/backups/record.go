@@ -8,6 +8,7 @@ import (
 	"io"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -31,6 +32,13 @@ const (
 	triggerRestore  = "Restore"
 )
 
+// States of a backup with a defect.
+const (
+	stateIncomplete = "Incomplete"
+	stateLost       = "Lost"
+	stateDamaged    = "Damaged"
+)
+
 // A Backup is one environment's part of a TenantExport. Its JSON is the output of backups -o json.
 type Backup struct {
 	Tenant      string `json:"tenant"`
@@ -46,6 +54,8 @@ type Backup struct {
 	Size        int64      `json:"size"`
 	ExpiresAt   time.Time  `json:"expiresAt,omitzero"`
 	NotIncluded []Omission `json:"notIncluded,omitempty"`
+	// Defect is set if the backup lacks a store, or its files are missing or damaged.
+	Defect *Defect `json:"defect,omitempty"`
 	// NeedsKey is true if the platform cannot open it.
 	NeedsKey bool `json:"needsKey,omitempty"`
 
@@ -60,7 +70,7 @@ func Of(exports []Export, environment string) []Backup {
 		for _, e := range x.Status.Environments {
 			b := Backup{
 				Tenant: tenant, Environment: e.Name, Export: x.Name, AsOf: cmp.Or(e.DataAt, e.StartedAt, &x.CreationTimestamp).Time, Phase: e.Phase,
-				Message: e.Message, Trigger: x.Spec.Trigger, Size: e.Size, NotIncluded: e.NotIncluded, NeedsKey: e.Encryption != nil, status: e,
+				Message: e.Message, Trigger: x.Spec.Trigger, Size: e.Size, NotIncluded: e.NotIncluded, Defect: e.Defect, NeedsKey: e.Encryption != nil, status: e,
 			}
 			switch {
 			case e.SafetyOf != "", x.Spec.Trigger == "Found" && safetyName.MatchString(x.Name):
@@ -95,20 +105,22 @@ func list(ctx context.Context, c *caller.Caller, scope caller.Scope, environment
 	return Of(all, environment), nil
 }
 
-// Last sums an environment's backups up in a line: the last good one, and a later one that runs or has failed. It may be empty.
+// Last sums an environment's backups up in a line: the last good one, and a later one that runs or is not good. It may be empty.
 func Last(all []Backup) string {
 	all = slices.DeleteFunc(slices.Clone(all), func(b Backup) bool { return b.Trigger == triggerRestore || b.Phase == phaseSkipped })
 	if len(all) == 0 {
 		return ""
 	}
 	line := "none"
-	if i := slices.IndexFunc(all, Backup.complete); i >= 0 {
+	if i := slices.IndexFunc(all, Backup.good); i >= 0 {
 		line = fmt.Sprintf("%s, %s, %s", date(all[i].AsOf), all[i].Export, terminal.Bytes(all[i].Size))
 	}
-	switch newest := all[0]; newest.Phase {
-	case phaseComplete:
+	switch newest := all[0]; {
+	case newest.good():
 		return line
-	case phaseFailed:
+	case newest.Defect != nil:
+		return line + "; " + newest.verdict()
+	case newest.Phase == phaseFailed:
 		return line + "; " + newest.Export + " has failed: " + newest.Message
 	default:
 		return line + "; " + newest.Export + " is under way"
@@ -117,9 +129,29 @@ func Last(all []Backup) string {
 
 func (b Backup) complete() bool { return b.Phase == phaseComplete }
 
-// broken reports whether a database did not work when the backup was made.
-func (b Backup) broken() bool {
-	return slices.ContainsFunc(b.NotIncluded, func(o Omission) bool { return o.Reason == string(steading.ReasonServerBroken) })
+func (b Backup) good() bool { return b.complete() && b.Defect == nil }
+
+// sealed reports whether the backup has ended with a bundle, good or not.
+func (b Backup) sealed() bool { return b.complete() || b.Defect != nil }
+
+// state is the phase, or a word for the defect.
+func (b Backup) state() string {
+	if b.Defect == nil {
+		return b.Phase
+	}
+	switch b.Defect.Reason {
+	case "BundleNotFound", "BundleIncomplete":
+		return stateLost
+	case "BundleDamaged":
+		return stateDamaged
+	default:
+		return stateIncomplete
+	}
+}
+
+// verdict says what is wrong with a backup that has a defect.
+func (b Backup) verdict() string {
+	return fmt.Sprintf("%s is %s: %s", b.Export, strings.ToLower(b.state()), b.Defect.Message)
 }
 
 // person returns whose environment it was, or "". Several people may have had one of the same name.
@@ -142,7 +174,8 @@ func moment(export string, at time.Time) string {
 	return fmt.Sprintf("backup %s of %s (%s ago)", export, date(at), duration.HumanDuration(max(0, time.Since(at))))
 }
 
-// choose returns the backup that a name stands for, or without a name the newest that a restore would want.
+// choose returns the backup that a name stands for, or without a name the newest that provider-backup calls good. If none is good, a
+// complete one will do.
 func choose(ctx context.Context, c *caller.Caller, e *steading.Environment, export string, progress io.Writer) (Backup, error) {
 	all, err := list(ctx, c, caller.Scope{Namespaces: []string{e.Namespace}}, e.Name)
 	if err != nil {
@@ -151,13 +184,16 @@ func choose(ctx context.Context, c *caller.Caller, e *steading.Environment, expo
 	if export != "" {
 		return named(all, e, export)
 	}
-	all = slices.DeleteFunc(all, func(b Backup) bool { return !b.complete() || b.Trigger == triggerRestore })
-	if len(all) == 0 {
+	all = slices.DeleteFunc(all, func(b Backup) bool { return !b.sealed() || b.Trigger == triggerRestore })
+	i := slices.IndexFunc(all, Backup.good)
+	if i < 0 {
+		i = slices.IndexFunc(all, Backup.complete)
+	}
+	if i < 0 {
 		return Backup{}, fmt.Errorf("environment %s has no backup that can be used: kubectl steading backups %s lists all attempts", e.Name, caller.NameOf(e))
 	}
-	i := max(0, slices.IndexFunc(all, func(b Backup) bool { return !b.broken() }))
 	if i > 0 {
-		terminal.Sayf(progress, "Passing over %s, in which a database is broken. To take it all the same: --from %s", all[0], all[0].Export)
+		terminal.Sayf(progress, "Passing over a newer backup, since %s", all[0].verdict())
 	}
 	return all[i], nil
 }
@@ -169,9 +205,9 @@ func Newest(ctx context.Context, c *caller.Caller, namespace, name string) (Back
 	return choose(ctx, c, e, "", io.Discard)
 }
 
-// chooseForPath leaves the choice to the platform, which looks for the newest backup that has the path, unless that needs a key.
-func chooseForPath(ctx context.Context, c *caller.Caller, e *steading.Environment, export string) (Backup, error) {
-	b, err := choose(ctx, c, e, export, nil)
+// chooseOrLeave leaves the choice to the platform, which sees the bucket, unless the backup is named or needs a key.
+func chooseOrLeave(ctx context.Context, c *caller.Caller, e *steading.Environment, export string) (Backup, error) {
+	b, err := choose(ctx, c, e, export, io.Discard)
 	if export == "" && !b.NeedsKey {
 		b = Backup{Environment: e.Name}
 	}
@@ -184,13 +220,13 @@ func named(all []Backup, e *steading.Environment, export string) (Backup, error)
 	if i < 0 { // A bundle that was found again is listed with a suffix.
 		i = slices.IndexFunc(all, func(b Backup) bool {
 			first, _, _ := names.BundleOf(b.status.Bundle)
-			return first == export && b.complete()
+			return first == export && b.sealed()
 		})
 	}
 	switch {
 	case i < 0:
 		return Backup{Environment: e.Name, Export: export}, nil
-	case !all[i].complete():
+	case !all[i].sealed():
 		return Backup{}, fmt.Errorf("backup %s is %s: %s", export, all[i].Phase, all[i].Message)
 	default:
 		return all[i], nil

@@ -4,11 +4,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/cmdline"
@@ -50,11 +52,11 @@ backup's version is put beside it. Without --path the environment is paused, a s
   # Everything, as it was in one backup
   kubectl steading restore web --from before-upgrade
 
-  # Each environment of the tenant acme, from its newest backup
+  # Each environment of the tenant acme, from its newest good backup
   kubectl steading restore --all acme`,
 		Args: o.args, ValidArgsFunction: c.CompleteEnvironment, RunE: o.run,
 	}
-	FromFlag(cmd, c, &o.from, "the newest")
+	FromFlag(cmd, c, &o.from, "the newest good one")
 	o.flags(cmd, "Restore only this component's data; devops is the home with all services", "Restore only this file or folder: absolute, or from the home")
 	cmd.Flags().StringVar(&o.service, "service", "", "Restore only this service's dumps, and the volumes that it writes to")
 	cmd.Flags().BoolVar(&o.overwrite, "overwrite", false, "Replace what is at the path now, without a safety copy")
@@ -92,7 +94,7 @@ func (o *restore) run(cmd *cobra.Command, args []string) error {
 		return fmt.Errorf("environment %s has expired; to get its data into a new one: kubectl steading clone %s NEW", e.Name, caller.NameOf(e))
 	}
 	o.caller.Announce(cmd.Context(), cmd.ErrOrStderr(), e)
-	b, err := o.choose(cmd, e)
+	b, err := chooseOrLeave(cmd.Context(), o.caller, e, o.from)
 	if err != nil {
 		return err
 	}
@@ -108,16 +110,14 @@ func (o *restore) run(cmd *cobra.Command, args []string) error {
 	return o.report(cmd, e, *status)
 }
 
-func (o *restore) choose(cmd *cobra.Command, e *steading.Environment) (Backup, error) {
-	if o.Path != "" {
-		return chooseForPath(cmd.Context(), o.caller, e, o.from)
+// sayBackup names the backup that the platform has taken.
+func (o *restore) sayBackup(cmd *cobra.Command, namespace, bundle string) {
+	_, environment, _ := names.BundleOf(bundle)
+	all, _ := list(cmd.Context(), o.caller, caller.Scope{Namespaces: []string{namespace}}, environment) // The result names the backup too.
+	if i := slices.IndexFunc(all, func(b Backup) bool { return b.status.Bundle == bundle }); i >= 0 {
+		terminal.Sayf(cmd.ErrOrStderr(), "Restoring from %s", all[i])
+		sayOmissions(cmd.ErrOrStderr(), all[i].NotIncluded)
 	}
-	b, err := choose(cmd.Context(), o.caller, e, o.from, cmd.ErrOrStderr())
-	if !b.AsOf.IsZero() {
-		terminal.Sayf(cmd.ErrOrStderr(), "Restoring from %s", b)
-		sayOmissions(cmd.ErrOrStderr(), b.NotIncluded)
-	}
-	return b, err
 }
 
 // carryOut returns no status while the restore may still run.
@@ -142,7 +142,14 @@ func (o *restore) submit(cmd *cobra.Command, namespace, name string, spec restor
 		return &tenantRestore{}, err
 	}
 	ref.Name = r.Name
-	r, err := follow(ctx, o.caller, ref, startSteps(cmd.ErrOrStderr()), func(r *tenantRestore) progress { return r.Status.progress })
+	said := spec.Path != "" // The result of a path names its backup soon enough.
+	r, err := follow(ctx, o.caller, ref, startSteps(cmd.ErrOrStderr()), func(r *tenantRestore) progress {
+		if r.Status.Bundle != "" && !said {
+			said = true
+			o.sayBackup(cmd, namespace, r.Status.Bundle)
+		}
+		return r.Status.progress
+	})
 	switch {
 	case errors.Is(err, errNotBegun): // It would otherwise replace the data when nobody expects it.
 		return &tenantRestore{}, errors.Join(fmt.Errorf("restore of %s: %w", name, err), discard(ctx, o.caller, ref))

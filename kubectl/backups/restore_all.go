@@ -48,10 +48,17 @@ func (o *restore) runAll(cmd *cobra.Command, tenant string) error {
 		return err
 	}
 	from := o.consent.Apply(steading.BackupSource{Export: o.from, KeySecretRef: loan.Secret})
+	lines := startSteps(cmd.ErrOrStderr())
 	r, err := o.submit(cmd, namespace, "all", restoreSpec{All: &allEnvironments{CreatedBy: newest}, From: from})
 	loan.TakeBackIf(ctx, r != nil)
 	if err != nil {
 		return err
+	}
+	for _, restored := range r.Status.Environments {
+		if restored.Attempts > 0 {
+			e := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: restored.Name}}
+			awaitResumed(ctx, o.caller, e, steading.Holder{Kind: "TenantRestore", Name: r.Name}, "the restore of "+e.Name+" has ended", lines)
+		}
 	}
 	return o.reportAll(cmd.OutOrStdout(), cmd.ErrOrStderr(), tenant, r.Status)
 }

@@ -114,7 +114,7 @@ func (o *Clone) create(ctx context.Context, template *steading.Environment, name
 		copies = append(copies, e)
 	}
 	for _, e := range copies {
-		err = errors.Join(err, o.Await(ctx, e, isFilled, func(c *chain.Chain) bool { return c.Failed() || c.BundleRefused() }))
+		err = errors.Join(err, o.awaitData(ctx, e))
 		if ctx.Err() != nil {
 			break
 		}
@@ -122,7 +122,21 @@ func (o *Clone) create(ctx context.Context, template *steading.Environment, name
 	return err
 }
 
-func isFilled(c *chain.Chain) bool {
-	e, ok := c.Claim.(*steading.Environment)
-	return ok && c.State.Urgency() == 0 && e.Status.GetCondition(steading.ConditionRestored).Status == corev1.ConditionTrue
+// awaitData waits until a copy runs, and repeats what the platform says about its restore, such as the name of a safety copy.
+func (o *Clone) awaitData(ctx context.Context, e *steading.Environment) error {
+	var result string
+	filled := func(c *chain.Chain) bool {
+		now, ok := c.Claim.(*steading.Environment)
+		if !ok {
+			return false
+		}
+		restored := now.Status.GetCondition(steading.ConditionRestored)
+		result = restored.Message
+		return c.State.Urgency() == 0 && restored.Status == corev1.ConditionTrue
+	}
+	err := o.Await(ctx, e, filled, func(c *chain.Chain) bool { return c.Failed() || c.BundleRefused() })
+	if err == nil && result != "" {
+		terminal.Say(o.Err, e.Name+": "+result)
+	}
+	return err
 }

@@ -78,8 +78,10 @@ func testFailedDumpIsCopiedCold(t *testing.T) {
 	w := newWorld(t, "sick")
 	e := w.newEnvironment(t)
 	must(t, os.Remove(w.files(t, e)[1]))
-	export := NewExport("sick", e)
-	w.Run(t, export, backupv1.Complete, "not included: dump of command db/rows")
+	export, me := NewExport("sick", e), NewOwner(t, suite, w.tenant)
+	me.Want("backup dev --name sick", 1, "backup sick is incomplete: it has no dump of command db/rows")
+	me.Want("status dev", 0, "sick is incomplete")
+	w.Await(t, export, backupv1.Complete, "not included: dump of command db/rows")
 	saved := export.Status.Environments[0]
 	if len(saved.Stores) != 2 || saved.Stores[0].Kind != "volume" || saved.Stores[1].Kind != "volume" || !strings.Contains(saved.NotIncluded[0].Message, "No such file") {
 		t.Errorf("want two volumes and the dump's error, have %+v and %+v", saved.Stores, saved.NotIncluded)

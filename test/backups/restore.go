@@ -150,6 +150,8 @@ func testDamagedBundleIsRefused(t *testing.T) {
 	must(t, err)
 	must(t, os.WriteFile(file, good[:len(good)-1], 0o600))
 	w.Run(t, NewRestore("undo", "first", e), backupv1.Failed, "no data was changed")
+	until(t, export, func() bool { return export.Status.Phase == backupv1.Failed })
+	NewOwner(t, suite, w.tenant).Want("backups dev", 0, "Damaged")
 	w.Run(t, claim(w.tenant, "copy", &steading.BackupSource{Export: "first", Environment: "dev"}), backupv1.Failed, string(bundle.BundleDamaged))
 	if err := suite.Reload(t.Context(), &runtimev1.Placement{ObjectMeta: inSystem("damaged-copy")}); !kerrors.IsNotFound(err) {
 		t.Errorf("a refused claim has a Placement: %v", err)

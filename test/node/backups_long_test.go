@@ -115,7 +115,7 @@ func TestRecovery(t *testing.T) {
 	d.AwaitResumed(t, e)
 	run("devops", `cd && perl -e 'unlink "notes" or die'`)
 	destroyDatabase(t, d, e)
-	me.Want("restore dev --component db", 0, "Passing over backup broken", "Restoring from backup good", "restored into empty volumes")
+	me.Want("restore dev --component db", 0, "Restoring from backup good", "restored into empty volumes", "backup broken is passed over")
 	d.AwaitResumed(t, e)
 	me.Want("restore dev --path notes", 0, "notes is back, from backup good")
 	wantData("notes mine\nGrüße\n")

@@ -123,6 +123,9 @@ func (h hookedShop) isRestored(t *testing.T) {
 	must(t, h.objects.Write(t.Context(), "uploads", "shop/later", "later"))
 	suite.PluginUser(t, "olga", "steading:operators").Want(t, "restore --all hooked --from first --restore-external-buckets", 0,
 		"hooked: restored shop", "To undo this", " --restore-external-buckets")
+	if paused := harness.Get(t, &suite, h.e).Status.GetCondition(steading.ConditionPaused); paused.Status == corev1.ConditionTrue {
+		t.Errorf("the command has ended, and the environment is %s", paused.Message)
+	}
 	h.AwaitResumed(t, h.e)
 	h.want(t, h.e, "left restore shop shop 15 1", "shop/logo.png")
 }
