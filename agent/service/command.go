@@ -36,6 +36,7 @@ func As(who string, command []string) error {
 	if own, _ := os.Getgroups(); slices.Contains(own, volumes.RuntimeGroup) { // It opens the volumes.
 		numbers = append(numbers, volumes.RuntimeGroup)
 	}
+	giveStreams(number(u.Uid), os.Stdin, os.Stdout, os.Stderr)
 	if err := errors.Join(syscall.Setgroups(numbers), syscall.Setgid(number(u.Gid)), syscall.Setuid(number(u.Uid))); err != nil {
 		return fmt.Errorf("cannot become user %s: %w", who, err)
 	}
@@ -44,6 +45,16 @@ func As(who string, command []string) error {
 		_ = os.Setenv("HOME", u.HomeDir)
 	}
 	return Become(command)
+}
+
+// giveStreams lets a user open /dev/stderr and its like, as runc does for a user in numbers. The images of PHP and nginx log to that path.
+func giveStreams(uid int, streams ...*os.File) {
+	null, _ := os.Stat(os.DevNull) // Without it, no stream is that device.
+	for _, f := range streams {
+		if info, err := f.Stat(); err == nil && !info.Mode().IsRegular() && !os.SameFile(info, null) {
+			_ = f.Chown(uid, -1) // The user can still write to the open stream.
+		}
+	}
 }
 
 // HandOver gives the home on a volume to a user, if it is another's, and then does what [As] does.

@@ -21,7 +21,7 @@ func testSetUp(t *testing.T) {
 		Ready: &steading.ReadyCheck{Command: []string{"true"}},
 		Setup: []steading.SetupStep{
 			{Name: "seed", When: steading.SetupOnce, Command: []string{"sh", "-c", "until [ -e go ]; do sleep 1; done; echo once >>runs"}},
-			{Name: "install", Command: []string{"sh", "-c", "echo each >>runs; id -u >/data/user; echo installed $((6*7))"}},
+			{Name: "install", Command: []string{"sh", "-c", "echo each >>runs; id -u >/data/user; echo installed $((6*7)) >/dev/stderr"}},
 		},
 	})
 	suite.Create(t, e)
