@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// Command is the agent's command: agent probe PORT PATH, or agent probe -- COMMAND...
+// Command is the agent's command: agent probe PORT PATH, or agent probe [--database] -- COMMAND...
 const Command = "probe"
 
 // AddressVariable holds the pod's address. A port has to answer there, as it has to for other pods.

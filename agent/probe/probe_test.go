@@ -60,3 +60,23 @@ func TestWhichAnswersPass(t *testing.T) {
 		t.Error("a closed port passes")
 	}
 }
+
+// As reported in docker-library/rabbitmq#695, a check that runs too early can even break the server.
+func TestADatabaseIsNotCheckedWhileItsEntrypointSeedsIt(t *testing.T) {
+	for name, tc := range map[string]struct {
+		inScript, want bool
+		open           []int32
+	}{
+		"a temporary server":           {inScript: true},
+		"RabbitMQ before its cookie":   {inScript: true, open: []int32{4369}},
+		"a script that stays a parent": {inScript: true, open: []int32{4369, 25672}, want: true},
+		"a server with only a socket":  {want: true},
+	} {
+		ran := false
+		d := Database{InScript: func() bool { return tc.inScript }, Open: func() []int32 { return tc.open }}
+		err := AfterSeeding(d, func(context.Context) error { ran = true; return nil })(t.Context())
+		if ran != tc.want || (err == nil) != tc.want {
+			t.Errorf("%s: the check ran: %t, and gave %v", name, ran, err)
+		}
+	}
+}

@@ -11,17 +11,21 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/agent/probe"
+	"github.com/steading-dev/steading/agent/process"
+	"github.com/steading-dev/steading/agent/ready"
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/agent/setup"
 )
 
-// runProbe takes PORT PATH, or -- COMMAND. The path and the command may be empty.
+// runProbe takes PORT PATH, or [--database] -- COMMAND. The path and the command may be empty.
 func runProbe(ctx context.Context, args []string) error {
 	address := net.JoinHostPort(os.Getenv(probe.AddressVariable), args[0])
 	var then probe.Check
 	switch {
 	case args[0] == "--":
 		then = commandCheck(args[1:])
+	case args[0] == probe.DatabaseFlag && len(args) > 1:
+		then = probe.AfterSeeding(probe.Database{InScript: process.InScript, Open: openPorts}, commandCheck(args[2:]))
 	case len(args) > 1 && args[1] != "":
 		then = probe.HTTP(address, args[1])
 	default:
@@ -31,6 +35,11 @@ func runProbe(ctx context.Context, args []string) error {
 	container, _ := os.Readlink("/proc/self/ns/mnt") // Without it, the first check after a crash comes later.
 	marker := "/dev/shm/.steading-ready-" + strings.Trim(container, "mnt:[]")
 	return probe.Probe{Check: afterSetup(then), Marker: marker, Now: time.Now, Sleep: time.Sleep}.Answer(ctx)
+}
+
+func openPorts() []int32 {
+	ports, _ := ready.Listening("/proc") // Without them, the check waits for the entrypoint's end.
+	return ports.Open
 }
 
 // afterSetup fails until the container's command has begun.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/probe"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
@@ -20,13 +21,21 @@ func (p *pod) addProbes(c *corev1.Container) {
 		c.StartupProbe = untilPassed(p.kubeletCheck(*check))
 		c.ReadinessProbe = &corev1.Probe{ProbeHandler: p.kubeletCheck(*check), TimeoutSeconds: 10, PeriodSeconds: 10}
 	case check != nil:
-		args := []string{strconv.Itoa(int(check.Port)), check.Path}
-		if len(check.Command) > 0 {
-			args = slices.Concat([]string{"--"}, p.as(), check.Command)
-		}
-		c.ReadinessProbe = &corev1.Probe{ProbeHandler: byAgent(probe.Command, args...), TimeoutSeconds: int32(probe.Timeout.Seconds()), PeriodSeconds: 1}
+		c.ReadinessProbe = &corev1.Probe{ProbeHandler: byAgent(probe.Command, p.probeArguments(*check)...), TimeoutSeconds: int32(probe.Timeout.Seconds()), PeriodSeconds: 1}
 	case (len(p.Setup) > 0 || p.heldSince() != "") && !p.Once:
 		c.StartupProbe = untilBegun()
+	}
+}
+
+func (p *pod) probeArguments(check steading.ReadyCheck) []string {
+	command := slices.Concat([]string{"--"}, p.as(), check.Command)
+	switch {
+	case len(check.Command) == 0:
+		return []string{strconv.Itoa(int(check.Port)), check.Path}
+	case p.runsDatabase() && p.env.Chart.Has(v1alpha1.FeatureComposeLike):
+		return slices.Insert(command, 0, probe.DatabaseFlag)
+	default:
+		return command
 	}
 }
 
