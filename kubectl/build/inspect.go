@@ -1,8 +1,11 @@
 package build
 
 import (
+	"bytes"
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/compose-spec/compose-go/v2/types"
@@ -36,7 +39,7 @@ func Inspect(ctx context.Context, image string) (compose.Image, error) {
 	if err != nil {
 		return compose.Image{}, err
 	}
-	found, err := remote.Image(ref, append(asDocker(ctx), remote.WithPlatform(v1.Platform{OS: "linux"}))...)
+	found, err := forLinux(ctx, ref)
 	if err != nil {
 		return compose.Image{}, err
 	}
@@ -46,6 +49,26 @@ func Inspect(ctx context.Context, image string) (compose.Image, error) {
 	}
 	c := file.Config
 	return compose.Image{HealthCheck: healthCheckOf(c.Healthcheck), Labels: c.Labels, Entrypoint: c.Entrypoint, Cmd: c.Cmd}, nil
+}
+
+// forLinux returns an image, or the first for Linux of an index. An index also lists Windows' images, and attestations.
+func forLinux(ctx context.Context, ref name.Reference) (v1.Image, error) {
+	found, err := remote.Get(ref, asDocker(ctx)...)
+	if err != nil {
+		return nil, err
+	}
+	if !found.MediaType.IsIndex() {
+		return found.Image()
+	}
+	index, err := v1.ParseIndexManifest(bytes.NewReader(found.Manifest))
+	if err != nil {
+		return nil, fmt.Errorf("cannot read its index: %w", err)
+	}
+	i := slices.IndexFunc(index.Manifests, func(d v1.Descriptor) bool { return d.Platform != nil && d.Platform.OS == "linux" })
+	if i < 0 {
+		return nil, errors.New("it has no image for Linux")
+	}
+	return remote.Image(ref.Context().Digest(index.Manifests[i].Digest.String()), asDocker(ctx)...)
 }
 
 func healthCheckOf(h *v1.HealthConfig) *types.HealthCheckConfig {
