@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/agent/volumes"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
@@ -124,6 +125,8 @@ func podState(pod *corev1.Pod) (state State, reason, message string) {
 	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		switch w, ended := c.State.Waiting, c.State.Terminated; {
 		case c.LastTerminationState.Terminated != nil && c.LastTerminationState.Terminated.Message == service.Finished:
+		case reportsVolumes(c):
+			return Waiting, string(pod.Status.Phase), "mounting the image's volumes"
 		case w != nil && w.Reason != "ContainerCreating" && w.Reason != "PodInitializing":
 			return Broken, w.Reason, containerOf(pod, c) + ": " + cmp.Or(exitOf(c.LastTerminationState.Terminated), w.Message)
 		case ended != nil && ended.ExitCode != 0:
@@ -136,6 +139,13 @@ func podState(pod *corev1.Pod) (state State, reason, message string) {
 		return Waiting, reasonNotReady, message
 	}
 	return state, string(pod.Status.Phase), message
+}
+
+// reportsVolumes is true of a container that has ended only to have further VOLUMEs mounted. Its pod is then replaced.
+func reportsVolumes(c corev1.ContainerStatus) bool {
+	ended := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated, &corev1.ContainerStateTerminated{})
+	report, _ := volumes.ParseReport(ended.Message)
+	return c.Name == volumes.Container && len(report.Missing) > 0
 }
 
 // containerOf names a container as people know it. That of every service has the same name.

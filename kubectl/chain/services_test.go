@@ -70,3 +70,18 @@ func TestAFunctionThatIsAwayRefusesNothing(t *testing.T) {
 		}
 	}
 }
+
+func TestAPodThatFindsFurtherVolumesHasNotFailed(t *testing.T) {
+	for message, want := range map[string]State{`{"missingVolumes":["/var/lib/docker"]}`: Waiting, "no space left on device": Broken} {
+		ended := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 1, Message: message}}
+		for _, c := range []corev1.ContainerStatus{
+			{Name: "prepare", State: ended},
+			{Name: "prepare", State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}}, LastTerminationState: ended},
+		} {
+			state, _, said := podState(&corev1.Pod{Status: corev1.PodStatus{Phase: corev1.PodPending, InitContainerStatuses: []corev1.ContainerStatus{c}}})
+			if state != want || strings.Contains(said, "exit code") != (want == Broken) {
+				t.Errorf("%s: the pod is %v: %s", message, state, said)
+			}
+		}
+	}
+}
