@@ -11,6 +11,7 @@ import (
 	"io"
 	"net"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -85,6 +86,16 @@ func (c *redisConn) call(args ...string) (string, error) {
 	return text, unexpected(err)
 }
 
+// list runs a command whose reply is an array of strings.
+func (c *redisConn) list(args ...string) ([]string, error) {
+	writeCommand(c.out, args...)
+	if err := c.out.Flush(); err != nil {
+		return nil, err
+	}
+	all, err := c.texts()
+	return all, unexpected(err)
+}
+
 func (r redis) Login(ctx context.Context) error {
 	return r.with(ctx, func(c *redisConn) error {
 		switch info, err := c.call("INFO"); {
@@ -100,6 +111,35 @@ func (r redis) Login(ctx context.Context) error {
 			return nil
 		}
 	})
+}
+
+// MayDump refuses a server with search indexes, which lie outside the keys. A server that saves nothing is dumped all the same: its
+// files would not even have the keys, and its clients create the indexes after each start.
+func (r redis) MayDump(ctx context.Context) error {
+	return r.with(ctx, func(c *redisConn) error {
+		indexes, err := c.list("FT._LIST")
+		if len(indexes) == 0 {
+			return unlessRefused(err) // The server has no search module.
+		}
+		if saves, err := c.saves(); !saves {
+			return err
+		}
+		return fmt.Errorf("the server has the search index %.100q, which a dump lacks: set the store's recipe to volume", indexes[0])
+	})
+}
+
+// saves reports whether the server writes its data to files. One that does not show its settings is taken to have the default ones.
+func (c *redisConn) saves() (bool, error) {
+	for setting, off := range map[string]string{"save": "", "appendonly": "no"} {
+		pair, err := c.list("CONFIG", "GET", setting)
+		if err := unlessRefused(err); err != nil {
+			return false, err
+		}
+		if !slices.Equal(pair, []string{setting, off}) {
+			return true, nil
+		}
+	}
+	return false, nil
 }
 
 // MayRestore refuses a replica.
@@ -156,12 +196,7 @@ func (c *redisConn) scan(cursor string) (next string, keys []string, err error) 
 	if next, err = c.text(); err != nil {
 		return "", nil, err
 	}
-	n, err := c.length('*')
-	for ; err == nil && n > 0; n-- {
-		var key string
-		key, err = c.text()
-		keys = append(keys, key)
-	}
+	keys, err = c.texts()
 	return next, keys, err
 }
 

@@ -27,6 +27,14 @@ func refusedWith(err error, prefix string) bool {
 	return ok && strings.HasPrefix(string(refusal), prefix)
 }
 
+// unlessRefused drops the error of a server that lacks a command, or forbids it.
+func unlessRefused(err error) error {
+	if refusedWith(err, "") {
+		return nil
+	}
+	return err
+}
+
 // writeStrings writes bulk strings. A buffered writer keeps its first error for Flush.
 func writeStrings(w *bufio.Writer, all ...string) {
 	for _, s := range all {
@@ -94,6 +102,17 @@ func (r respReader) text() (string, error) {
 		return "", unexpected(err)
 	}
 	return content.String()[:n], nil
+}
+
+// texts reads an array of values that are no arrays.
+func (r respReader) texts() (all []string, _ error) {
+	n, err := r.length('*')
+	for ; err == nil && n > 0; n-- {
+		var text string
+		text, err = r.text()
+		all = append(all, text)
+	}
+	return all, err
 }
 
 // copyBulk copies a bulk string whose head was read.
