@@ -19,7 +19,6 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/empty"
 	"github.com/google/go-containerregistry/pkg/v1/mutate"
-	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 )
 
@@ -76,7 +75,7 @@ func (r *Registry) PushPrograms(ctx context.Context, progress func(string), as s
 	if err != nil {
 		return "", err
 	}
-	return tag.String(), remote.Write(tag, image, remote.WithContext(ctx))
+	return tag.String(), PushIndex(ctx, tag, image)
 }
 
 // libraryOfLdd finds the paths in the output of ldd.

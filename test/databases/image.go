@@ -17,9 +17,10 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/empty"
 	"github.com/google/go-containerregistry/pkg/v1/mutate"
-	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/google/go-containerregistry/pkg/v1/static"
 	"github.com/google/go-containerregistry/pkg/v1/types"
+
+	"github.com/steading-dev/steading/local"
 )
 
 //go:embed postgres.sh
@@ -38,7 +39,7 @@ func PushPostgres(t testing.TB, registry string) string {
 	check(t, err)
 	ref, err := name.ParseReference(registry+"/library/postgres:15", name.Insecure)
 	check(t, err)
-	check(t, remote.Write(ref, image, remote.WithContext(t.Context())))
+	check(t, local.PushIndex(t.Context(), ref, image))
 	return ref.String()
 }
 
@@ -66,7 +67,7 @@ func postgresLayer(t testing.TB) []byte {
 func postgresFiles(t testing.TB) []string {
 	t.Helper()
 	Install(t, postgresPackages)
-	files := []string{"/bin/sh", "/bin/rm", "/bin/chmod", "/bin/cat", "/usr/bin/env", "/usr/bin/locale"}
+	files := []string{"/bin/sh", "/bin/rm", "/bin/chmod", "/bin/cat", "/bin/sleep", "/usr/bin/env", "/usr/bin/locale"}
 	for _, file := range strings.Fields("postgres initdb psql pg_dump pg_dumpall pg_restore pg_isready ../lib/plpgsql.so ../lib/dict_snowball.so") {
 		files = append(files, filepath.Join(PostgresBin, file))
 	}

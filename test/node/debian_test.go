@@ -17,9 +17,10 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/empty"
 	"github.com/google/go-containerregistry/pkg/v1/mutate"
-	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/google/go-containerregistry/pkg/v1/static"
 	"github.com/google/go-containerregistry/pkg/v1/types"
+
+	"github.com/steading-dev/steading/local"
 )
 
 // pushDebian pushes an image like the public ones, of this machine's shell, perl and git. It knows nothing of Steading, has a user
@@ -58,6 +59,6 @@ func pushDebian(t *testing.T) string {
 	check(err)
 	ref, err := name.ParseReference(suite.Registry.Host()+"/library/debian:12", name.Insecure)
 	check(err)
-	check(remote.Write(ref, image, remote.WithContext(t.Context())))
+	check(local.PushIndex(t.Context(), ref, image))
 	return ref.String()
 }

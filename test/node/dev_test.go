@@ -13,6 +13,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/google/go-containerregistry/pkg/v1/static"
 	"github.com/google/go-containerregistry/pkg/v1/types"
+
+	"github.com/steading-dev/steading/local"
 )
 
 // pushDev pushes BusyBox with the user dev, whose home has a tool and settings of this version, and with VOLUMEs.
@@ -58,6 +60,6 @@ func pushDevWith(t *testing.T, repository, version string, config v1.Config) str
 	image, err = mutate.Config(image, config)
 	check(err)
 	ref := parse("library/" + repository)
-	check(remote.Write(ref, image, remote.WithContext(t.Context())))
+	check(local.PushIndex(t.Context(), ref, image))
 	return ref.String()
 }

@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"github.com/google/go-containerregistry/pkg/name"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
+	"github.com/google/go-containerregistry/pkg/v1/mutate"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 
@@ -83,7 +85,7 @@ func testFirstSteps(t *testing.T) {
 	})
 }
 
-// save writes an image of a registry to a file, as docker save does.
+// save writes a variant of an image of a registry to a file, as docker save does.
 func save(t *testing.T, from, as, file string) {
 	t.Helper()
 	source, err := name.NewTag(from)
@@ -91,6 +93,9 @@ func save(t *testing.T, from, as, file string) {
 	tag, err := name.NewTag(as)
 	must(t, err)
 	image, err := remote.Image(source)
+	must(t, err)
+	// A node reports one digest for an image that it knows by several.
+	image, err = mutate.Config(image, v1.Config{Cmd: []string{"sh"}, Env: []string{"PATH=/bin"}, Labels: map[string]string{"saved": as}})
 	must(t, err)
 	must(t, tarball.WriteToFile(file, tag, image))
 }

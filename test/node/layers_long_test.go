@@ -23,6 +23,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/google/go-containerregistry/pkg/v1/static"
 	"github.com/google/go-containerregistry/pkg/v1/types"
+
+	"github.com/steading-dev/steading/local"
 )
 
 func tagOf(t *testing.T, image string) name.Tag {
@@ -34,7 +36,7 @@ func tagOf(t *testing.T, image string) name.Tag {
 
 func pushImage(t *testing.T, tag string, image v1.Image) {
 	t.Helper()
-	must(t, remote.Write(tagOf(t, tag), image))
+	must(t, local.PushIndex(t.Context(), tagOf(t, tag), image))
 }
 
 func busyboxWith(t *testing.T, layer v1.Layer, variables ...string) v1.Image {

@@ -36,6 +36,7 @@ func testTutorial(t *testing.T) {
 	}
 	text := strings.NewReplacer(
 		"postgres:17", pushPostgresOnBusybox(t, registry), "busybox:1", registry+"/local/busybox:1",
+		"pg_isready, -h, 127.0.0.1,", "pg_isready,", // As most files have it. It also passes against the entrypoint's temporary server.
 		"stop globex/web", "stop globex/web --dry-run=server", // Another story needs it, and then stops it.
 		"kubectl steading up ", "echo '"+standIn+"' >compose.override.yaml\nkubectl steading up ",
 	).Replace(script.String())
@@ -70,6 +71,6 @@ func pushPostgresOnBusybox(t *testing.T, registry string) string {
 	must(t, err)
 	tag, err := name.NewTag(registry + "/local/postgres:15")
 	must(t, err)
-	must(t, remote.Write(tag, image))
+	must(t, local.PushIndex(t.Context(), tag, image))
 	return tag.String()
 }
