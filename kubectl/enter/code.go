@@ -5,8 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"os"
 	"os/exec"
 	"path"
+	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -48,6 +51,10 @@ func codeCommand(c *caller.Caller) *cobra.Command {
 			if err := v.knownToSSH(cmd, f); err != nil {
 				return err
 			}
+			if startsOnWindows(program, os.Getenv("WSL_DISTRO_NAME")) {
+				v.say("Warning: %s starts the editor of Windows, which does not read the SSH settings of WSL. If it cannot find the host, "+
+					"install the plugin on Windows too, and run kubectl steading config-ssh there.", editor)
+			}
 			v.say("Opening %s on %s. The editor needs its extension Remote - SSH.", folder, v.host(f.suffix))
 			return runInFront(context.WithoutCancel(cmd.Context()), cmd, []string{program, "--folder-uri", folderURI(v.host(f.suffix), folder)})
 		},
@@ -57,6 +64,15 @@ func codeCommand(c *caller.Caller) *cobra.Command {
 	f.addFlags(cmd)
 	cmd.Flags().StringVar(&editor, "editor", "code", "Run this program, such as code-insiders, codium or cursor")
 	return cmd
+}
+
+// windowsEditor matches a program on a drive of Windows, and the command that such an editor puts into its terminals in WSL.
+var windowsEditor = regexp.MustCompile(`^(/mnt)?/[a-z]/|\.exe$|/remote-cli/`)
+
+// startsOnWindows reports whether a program of a WSL distribution opens an editor that runs on Windows.
+func startsOnWindows(program, distribution string) bool {
+	target, _ := filepath.EvalSymlinks(program) // Without it, the program's own path decides.
+	return distribution != "" && (windowsEditor.MatchString(program) || windowsEditor.MatchString(target))
 }
 
 // folder resolves a path against the project's folder. It also starts the environment, for which an editor would not wait.

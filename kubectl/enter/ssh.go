@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -42,7 +43,7 @@ func sshCommand(c *caller.Caller) *cobra.Command {
 		},
 		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			command, host := ch.takeService(cmd, args), args[0]
+			command, host := ch.takeService(cmd, args), sshconfig.HostOf(args[0])
 			if strings.Count(host, ".") == 3 { // SERVICE.TENANT.NAME.SUFFIX
 				ch.service, host, _ = strings.Cut(host, ".")
 			}
@@ -119,7 +120,7 @@ func (v *visit) runSSH(cmd *cobra.Command, args []string) error {
 
 // hosts returns the settings that make ssh run this program with the caller's login of now.
 func (ch *choice) hosts(cmd *cobra.Command, c *caller.Caller, suffix string) (sshconfig.Hosts, error) {
-	h := sshconfig.Hosts{Suffix: suffix}
+	h := sshconfig.Hosts{Suffix: suffix, System: runtime.GOOS}
 	if _, err := c.Config(); err != nil {
 		return h, err
 	}

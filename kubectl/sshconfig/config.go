@@ -59,7 +59,7 @@ func (c Config) StateOf(h Hosts) (State, error) {
 	}
 	sections, user, err := c.read()
 	switch have, found := sections[h.Suffix]; {
-	case found && proxyLine.FindString(have) != proxyLine.FindString(section):
+	case found && proxyOf(have) != proxyOf(section):
 		return Other, err
 	case have == section && c.without(user) != user:
 		return Same, err
@@ -116,6 +116,11 @@ var (
 	proxyLine      = regexp.MustCompile(`ProxyCommand .*`)
 )
 
+// proxyOf returns a section's command without what differs between the releases that may have written it.
+func proxyOf(section string) string {
+	return strings.NewReplacer(`'\''`, "", `'`, "", `"`, "", `\`, "/").Replace(proxyLine.FindString(section))
+}
+
 // read returns our sections by their suffix, and the user's file. Both files may be missing.
 func (c Config) read() (sections map[string]string, user string, _ error) {
 	var texts [2]string
@@ -136,7 +141,7 @@ func (c Config) read() (sections map[string]string, user string, _ error) {
 func (c Config) writeOwn(sections map[string]string) error {
 	parts := []string{preamble}
 	for _, suffix := range slices.Sorted(maps.Keys(sections)) {
-		parts = append(parts, sections[suffix])
+		parts = append(parts, strings.Replace(sections[suffix], unreadable, notDoubleQuoted, 1))
 	}
 	return replace(c.Own, strings.Join(parts, "\n"))
 }

@@ -1,3 +1,5 @@
+//go:build unix
+
 package sshconfig
 
 import (
@@ -9,27 +11,13 @@ import (
 	"testing"
 )
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
-func content(t *testing.T, file string) string {
-	t.Helper()
-	text, err := os.ReadFile(file)
-	must(t, err)
-	return string(text)
-}
-
 func TestTheUsersFileIsKeptAndRestored(t *testing.T) {
 	const mine = "# mine\r\nHost *\n\tUser me"
 	t.Setenv("HOME", t.TempDir())
 	c, err := At("")
 	dotfile := filepath.Join(t.TempDir(), "ssh")
 	must(t, errors.Join(err, os.WriteFile(dotfile, []byte(mine), 0o640), os.Mkdir(filepath.Dir(c.User), 0o700), os.Symlink(dotfile, c.User)))
-	first, second, moved := Hosts{"steading", []string{"one"}}, Hosts{"test", []string{"two"}}, Hosts{"steading", []string{"three"}}
+	first, second, moved := hostsOf("steading", "one"), hostsOf("test", "two"), hostsOf("steading", "three")
 	wantState := func(h Hosts, want State) {
 		t.Helper()
 		if got, err := c.StateOf(h); got != want || err != nil {
@@ -58,14 +46,14 @@ func TestTheUsersFileIsKeptAndRestored(t *testing.T) {
 }
 
 func TestTextCannotAddSettings(t *testing.T) {
-	for _, h := range []Hosts{{"*", []string{"a"}}, {"a b", []string{"a"}}, {"", []string{"a"}}, {"steading", []string{"a\nHost *"}}} {
+	for _, h := range []Hosts{hostsOf("*", "a"), hostsOf("a b", "a"), hostsOf("", "a"), hostsOf("steading", "a\nHost *")} {
 		if _, err := h.Section(); err == nil {
 			t.Errorf("%q is accepted", h)
 		}
 	}
 	// Since 9.6, ssh itself refuses a host's name with a quote.
-	if section, err := (Hosts{"steading", []string{"a", "50%h"}}).Section(); err != nil ||
-		!strings.HasPrefix(section, "Host *.steading \"!*'*\"\n  ProxyCommand a '50%%h' -- '%h'\n") {
+	if section, err := hostsOf("steading", "a", "50%h").Section(); err != nil ||
+		!strings.HasPrefix(section, "Host *.steading \"!*'*\"\n  ProxyCommand a \"50%%h\" -- '%h'\n") {
 		t.Errorf("got %q and %v", section, err)
 	}
 }
@@ -78,7 +66,7 @@ func FuzzAWordStaysText(f *testing.F) {
 		if strings.Contains(word, "\x00") {
 			return
 		}
-		if out, err := exec.Command("sh", "-c", "printf '[%s]' "+quote(word)).Output(); err != nil || string(out) != "["+word+"]" {
+		if out, err := exec.Command("sh", "-c", "printf '[%s]' "+quoteForShell(word)).Output(); err != nil || string(out) != "["+word+"]" {
 			t.Errorf("the shell reads %q, %v", out, err)
 		}
 	})

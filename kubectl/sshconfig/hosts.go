@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
-	"runtime"
 	"strings"
 	"unicode"
 )
@@ -19,7 +18,11 @@ type Hosts struct {
 	Suffix string
 	// Proxy is a program and its arguments. The host's name follows them.
 	Proxy []string
+	// System is the computer's, as in runtime.GOOS.
+	System string
 }
+
+const windows = "windows"
 
 // fixed are the settings beside ProxyCommand.
 var fixed = []string{
@@ -53,19 +56,31 @@ func (h Hosts) Arguments() ([]string, error) {
 	return args, err
 }
 
+// Patterns that leave out the hosts with a quote in their name. Editors read the file with a library that knows only double quotes.
+const (
+	notSingleQuoted = `"!*'*"`
+	notDoubleQuoted = `"!*\"*"`
+	// unreadable is how v0.4.0 and earlier wrote notDoubleQuoted. It empties an editor's list of hosts.
+	unreadable = `'!*"*'`
+)
+
 // heading leaves out the names that could end the quotes around %h. Others choose host names too, as in a git submodule's address.
 func (h Hosts) heading() string {
-	if runtime.GOOS == "windows" {
-		return "Host *." + h.Suffix + ` '!*"*'`
+	if h.System == windows {
+		return "Host *." + h.Suffix + " " + notDoubleQuoted
 	}
-	return "Host *." + h.Suffix + ` "!*'*"`
+	return "Host *." + h.Suffix + " " + notSingleQuoted
 }
 
 func (h Hosts) settings() ([]string, error) {
 	if !label.MatchString(h.Suffix) {
 		return nil, fmt.Errorf("%q is no suffix: write one word of lower-case letters, digits and hyphens", h.Suffix)
 	}
-	if runtime.GOOS == "windows" && h.Proxy[0] == "env" {
+	quote, host := quoteForShell, "'%h'"
+	if h.System == windows {
+		quote, host = quoteForWindows, `"%h"`
+	}
+	if h.System == windows && h.Proxy[0] == "env" {
 		return nil, errors.New("on Windows, ssh can use only one kubeconfig file: name it with --kubeconfig")
 	}
 	command := []string{"ProxyCommand"}
@@ -75,17 +90,40 @@ func (h Hosts) settings() ([]string, error) {
 		}
 		command = append(command, strings.ReplaceAll(quote(word), "%", "%%"))
 	}
-	return append([]string{strings.Join(command, " ") + " -- " + quote("%h")}, fixed...), nil
+	return append([]string{strings.Join(command, " ") + " -- " + host}, fixed...), nil
 }
 
-// quote makes one word for the user's shell, which runs a ProxyCommand. Fish too reads this as sh does.
-func quote(word string) string {
+// quoteForShell makes one word for the user's shell, which runs a ProxyCommand. Fish too reads this as sh does. VSCodium uses no shell
+// and knows only double quotes, so those are taken wherever they are safe.
+func quoteForShell(word string) string {
 	switch {
 	case plainWord.MatchString(word):
 		return word
-	case runtime.GOOS == "windows":
-		return `"` + strings.ReplaceAll(word, `"`, `\"`) + `"`
+	case !strings.ContainsAny(word, "\"$`\\!"):
+		return `"` + word + `"`
 	default:
 		return "'" + strings.NewReplacer(`'`, `'\''`, `\`, `'\\'`).Replace(word) + "'"
 	}
+}
+
+// windowsPath matches an absolute path, also as the value of a flag.
+var windowsPath = regexp.MustCompile(`^(--[a-z-]+=)?([A-Za-z]:|\\)\\`)
+
+// quoteForWindows writes a path with slashes, since VSCodium drops backslashes.
+func quoteForWindows(word string) string {
+	if windowsPath.MatchString(word) {
+		word = strings.ReplaceAll(word, `\`, "/")
+	}
+	if plainWord.MatchString(word) {
+		return word
+	}
+	return `"` + strings.ReplaceAll(word, `"`, `\"`) + `"`
+}
+
+// HostOf returns the name that a ProxyCommand has got. VSCodium passes on the quotes that are meant for a shell.
+func HostOf(argument string) string {
+	if len(argument) > 1 && argument[0] == '\'' && argument[len(argument)-1] == '\'' {
+		return argument[1 : len(argument)-1]
+	}
+	return argument
 }

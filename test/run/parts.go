@@ -43,6 +43,7 @@ var parts = []part{
 		{dir: "providers/runtime/usage/podmetrics"},
 		{dir: "kubectl/compose"},
 		{dir: "kubectl/devcontainer"},
+		{dir: "kubectl/sshconfig"},
 		{dir: "providers/internal/outbound"},
 	}},
 	{name: "mutants", target: "mutants"},
