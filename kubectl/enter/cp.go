@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"runtime"
 	"strings"
 
 	"github.com/pkg/sftp"
@@ -110,7 +111,7 @@ func (v *visit) copyFiles(cmd *cobra.Command, o copyOrder, quiet bool) error {
 	if err != nil {
 		return fmt.Errorf("cannot reach the files of environment %s: %w", v.env.Name, err)
 	}
-	job := files.Job{From: files.Remote{Client: remote}, To: files.Local{}, Sources: o.sources, Destination: o.destination}
+	job := files.Job{From: files.Remote{Client: remote}, To: files.Local{System: runtime.GOOS}, Sources: o.sources, Destination: o.destination}
 	if o.upload {
 		job.From, job.To = job.To, job.From
 	}

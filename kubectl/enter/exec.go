@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/url"
+	"runtime"
 	"strconv"
 	"strings"
 	"time"
@@ -92,6 +93,7 @@ func execute(ctx context.Context, streams terminal.Streams, p place, command []s
 			return fmt.Errorf("cannot set up the terminal: %w", err)
 		}
 		defer term.Restore(in, before) //nolint:errcheck // It fails only if the terminal is gone.
+		s.Stdin = terminal.Keyboard(s.Stdin, runtime.GOOS)
 		s.Tty, s.Stderr, s.TerminalSizeQueue = true, nil, &window{descriptor: terminal.Descriptor(s.Stdout), done: ctx.Done()}
 	}
 	return p.exec(ctx, url.Values{

@@ -86,7 +86,7 @@ func (c *copying) all(ctx context.Context, items []item) error {
 		return cmp.Or(ctx.Err(), err)
 	}
 	for _, it := range slices.Backward(made) {
-		if err := c.setAttributes(it.to, it.info); err != nil {
+		if err := c.setAttributes(it.to, it); err != nil {
 			return fmt.Errorf("cannot write %s: %w", it.to, Cause(err))
 		}
 	}
@@ -184,11 +184,11 @@ func (c *copying) file(ctx context.Context, source io.Reader, name string, it it
 	if err = cmp.Or(err, f.Close()); err != nil || it.inPlace {
 		return err
 	}
-	return c.setAttributes(name, it.info)
+	return c.setAttributes(name, it)
 }
 
-func (c *copying) setAttributes(name string, of fs.FileInfo) error {
-	return cmp.Or(c.To.Chtimes(name, of.ModTime(), of.ModTime()), c.To.Chmod(name, of.Mode().Perm()))
+func (c *copying) setAttributes(name string, of item) error {
+	return cmp.Or(c.To.Chtimes(name, of.info.ModTime(), of.info.ModTime()), c.To.Chmod(name, c.From.permissions(of.from, of.info)))
 }
 
 // A meter counts what is read or written through it.

@@ -1,3 +1,7 @@
+//go:build linux
+
+// These tests compare with GNU's tools.
+
 package files
 
 import (
@@ -164,5 +168,15 @@ func TestAFaultySourceHarmsNothing(t *testing.T) {
 		if left := sh(t, "ls -A . there"); err != nil || string(content) != "old\n" || left != ".: src there there: file" {
 			t.Errorf("the file holds %q, %v; the folders %q", content, err, left)
 		}
+	}
+}
+
+func TestFilesFromWindowsGetPermissionsByTheirContent(t *testing.T) {
+	t.Chdir(t.TempDir())
+	sh(t, `mkdir src; echo '#!/bin/sh' >src/run; printf '\177ELF' >src/tool; echo '-----BEGIN OPENSSH PRIVATE KEY-----' >src/key; : >src/notes
+		chmod 777 src; chmod 666 src/*`)
+	must(t, Job{From: Local{System: "windows"}, To: serve(t), Sources: []string{"src"}, Destination: "new", Progress: io.Discard}.Run(t.Context()))
+	if got := sh(t, "cd new; stat -c %a . run tool key notes"); got != "755 755 755 600 644" {
+		t.Errorf("the folder, a script, a program, a key and a text have %s", got)
 	}
 }

@@ -30,6 +30,8 @@ type Side interface {
 	// holds reports whether a name from the other side means one entry of a folder here.
 	holds(base string) bool
 	open(name string) (io.ReadCloser, error)
+	// permissions returns those that a copy gets.
+	permissions(name string, info fs.FileInfo) fs.FileMode
 	// create opens a file for writing. With os.O_EXCL, only its owner can read it.
 	create(name string, flags int) (io.WriteCloser, error)
 }
@@ -45,6 +47,8 @@ func (Remote) holds(base string) bool {
 
 func (r Remote) open(name string) (io.ReadCloser, error) { return r.Open(name) }
 
+func (Remote) permissions(_ string, info fs.FileInfo) fs.FileMode { return info.Mode().Perm() }
+
 func (r Remote) create(name string, flags int) (io.WriteCloser, error) {
 	f, err := r.OpenFile(name, os.O_WRONLY|flags)
 	if err == nil && flags&os.O_EXCL != 0 {
@@ -54,7 +58,10 @@ func (r Remote) create(name string, flags int) (io.WriteCloser, error) {
 }
 
 // Local is the files of this computer.
-type Local struct{}
+type Local struct {
+	// System is the computer's, as in runtime.GOOS.
+	System string
+}
 
 // Join joins the parts of a path.
 func (Local) Join(elem ...string) string { return filepath.Join(elem...) }
