@@ -85,20 +85,6 @@ func (j job) build(ctx context.Context, image string) error {
 	return j.explain(cmd.Run())
 }
 
-func (j job) buildFeatures(ctx context.Context, image string) error {
-	if _, err := exec.LookPath("devcontainer"); err != nil {
-		return errors.New("its features need the devcontainer CLI: run npm install -g @devcontainers/cli, or pass --image " + j.Name + "=IMAGE")
-	}
-	args := []string{"build", "--workspace-folder", j.Workspace, "--config", j.DevContainer, "--image-name", image}
-	if j.platform != "linux/"+runtime.GOARCH { // The flag needs BuildKit, and does not go with a compose file.
-		args = append(args, "--platform", j.platform)
-	}
-	if err := j.command(ctx, "devcontainer", args...).Run(); err != nil {
-		return fmt.Errorf("devcontainer build failed (%w): see its output above", err)
-	}
-	return nil
-}
-
 func (j job) explain(err error) error {
 	switch {
 	case err == nil:

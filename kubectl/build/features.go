@@ -1,0 +1,47 @@
+package build
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+)
+
+// buildFeatures has the reference CLI build a dev container's image.
+func (j job) buildFeatures(ctx context.Context, image string) error {
+	if _, err := exec.LookPath("devcontainer"); err != nil {
+		return errors.New("its features need the devcontainer CLI: run npm install -g @devcontainers/cli, or pass --image " + j.Name + "=IMAGE")
+	}
+	args := []string{"build", "--workspace-folder", j.Workspace, "--config", j.DevContainer, "--image-name", image}
+	if j.wouldAddLock(ctx) {
+		args = append(args, noLock)
+	}
+	cmd := j.command(ctx, "devcontainer", args...)
+	// The CLI refuses its own flag --platform beside a compose file. Docker and compose both read this variable.
+	cmd.Env = append(cmd.Env, "DOCKER_DEFAULT_PLATFORM="+j.platform)
+	if err := cmd.Run(); err != nil {
+		return fmt.Errorf("devcontainer build failed (%w): see its output above", err)
+	}
+	return nil
+}
+
+// noLock keeps the CLI from writing a lock file, and from reading one.
+const noLock = "--no-lockfile"
+
+// wouldAddLock reports whether the CLI would put a lock file into the project, which changes the tag during the build. An earlier CLI
+// writes none, and refuses [noLock].
+func (j job) wouldAddLock(ctx context.Context) bool {
+	folder, name := filepath.Split(j.DevContainer)
+	lock := "devcontainer-lock.json"
+	if strings.HasPrefix(name, ".") {
+		lock = "." + lock
+	}
+	if _, err := os.Stat(filepath.Join(folder, lock)); err == nil {
+		return false
+	}
+	help, _ := exec.CommandContext(ctx, "devcontainer", "build", "--help").Output() // The build reports a CLI that does not run.
+	return strings.Contains(string(help), noLock)
+}
