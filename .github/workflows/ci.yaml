@@ -38,6 +38,24 @@ jobs:
       - run: make lint-workflows
       - run: .ci/run
 
+  plugin: # People run it on their laptops.
+    if: github.event_name != 'schedule'
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-2025, macos-15]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 45
+    steps:
+      - run: git config --global core.autocrlf false
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+      - run: go test ./kubectl/...
+
   vulnerabilities:
     runs-on: ubuntu-24.04
     timeout-minutes: 30

@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -134,6 +135,9 @@ func TestAMachineKeepsTheImagesUser(t *testing.T) {
 }
 
 func TestTheCommandsRunInAShell(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("the commands are for a container's sh")
+	}
 	for commands, want := range map[string]string{
 		`"postCreateCommand": "echo b ${containerWorkspaceFolder} ${X}", "onCreateCommand": ["echo", "it's $X", ""]`: "it's $X \nb /workspaces/shop x\n",
 		`"onCreateCommand": {"a": "cat fifo", "b": ["sh", "-c", "echo both >fifo"]}`:                                 "both\n",

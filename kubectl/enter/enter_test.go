@@ -3,6 +3,7 @@ package enter
 import (
 	"errors"
 	"fmt"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -93,6 +94,9 @@ func FuzzParseTarget(f *testing.F) {
 }
 
 func TestACommandsExitCodeIsPassedOn(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows has neither sh nor signals")
+	}
 	for script, want := range map[string]error{"true": nil, "exit 3": terminal.Exit(3), "kill -KILL $$": terminal.Exit(128 + 9)} {
 		if err := runWith(t.Context(), &cobra.Command{}, nil, []string{"sh", "-c", script}); !errors.Is(err, want) {
 			t.Errorf("%s: got %#v, want %#v", script, err, want)

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"runtime"
 	"strings"
 	"testing"
 )
@@ -58,6 +59,9 @@ func TestGuard(t *testing.T) {
 }
 
 func TestOnlyItsOwnerReadsTheRedirect(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows has no modes, and gives each user a temporary folder")
+	}
 	t.Setenv("TMPDIR", t.TempDir())
 	path, err := writeRedirect("http://127.0.0.1:8484/SECRET/")
 	if err != nil {
