@@ -13,6 +13,9 @@ import (
 // RecipeOf returns the recipe of a compose file's build, without a repository. The project has its secrets, and may be nil.
 func RecipeOf(b compose.Build, p *compose.Project) Recipe {
 	r := Recipe{Name: b.Service}
+	for _, service := range slices.Sorted(maps.Keys(b.Views)) {
+		r.Views = append(r.Views, b.Views[service])
+	}
 	for _, c := range b.Copies {
 		r.Copies = append(r.Copies, Copy(c))
 	}

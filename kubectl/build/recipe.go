@@ -16,6 +16,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/steading-dev/steading/kubectl/compose"
 )
 
 // A Recipe says how an image is made. Its paths are absolute.
@@ -41,6 +43,8 @@ type Recipe struct {
 
 	// Copies are laid over the image.
 	Copies []Copy
+	// Views are those of the services that run the image. Without any, every file of the context counts for the tag.
+	Views []compose.View
 }
 
 // A Copy puts a file or folder of the working tree into an image.
@@ -87,7 +91,7 @@ func (r Recipe) describeContexts(to io.Writer) error {
 			return err
 		}
 	}
-	if err := describeContext(to, r.Context, r.dockerfile()+".dockerignore"); err != nil {
+	if err := r.describeOwnContext(to); err != nil {
 		return err
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.Contexts)) {
@@ -97,6 +101,23 @@ func (r Recipe) describeContexts(to io.Writer) error {
 		}
 	}
 	return nil
+}
+
+// describeOwnContext leaves out the files that a mount hides.
+func (r Recipe) describeOwnContext(to io.Writer) error {
+	if !filepath.IsAbs(r.Context) {
+		return describeContext(to, r.Context, "")
+	}
+	files, err := contextFiles(r.Context, r.dockerfile()+".dockerignore")
+	if err != nil {
+		return err
+	}
+	all, hidden := len(files), r.hidden()
+	files = slices.DeleteFunc(files, func(f file) bool { return f.name != "" && hidden(f.name) })
+	if len(files) < all { // The image does not suit a service with other mounts.
+		describe(to, r.Views)
+	}
+	return describeFiles(to, files)
 }
 
 func (r Recipe) dockerfile() string {

@@ -23,9 +23,11 @@ var insteadOfBuildKeys = map[string]string{
 // build gives the verdicts on the keys that say where the image comes from.
 func (s *service) build() {
 	given := s.options.Images[s.in.Name] != ""
-	switch {
+	switch builder, _ := s.project.builderOf(s.in); {
 	case s.in.Image != "" && given:
 		s.changed("image", "--image takes its place")
+	case builder.Name != s.in.Name:
+		s.changed("image", "it runs what %s builds", builder.Name)
 	case s.in.Image != "" && s.in.Build != nil:
 		s.changed("image", "what is built goes to the tenant's registry, and does not get this name")
 	}

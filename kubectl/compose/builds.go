@@ -1,8 +1,10 @@
 package compose
 
 import (
+	"maps"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -12,10 +14,39 @@ import (
 // A Build is an image that has to be made before a service can run.
 type Build struct {
 	Service string
-	// Config is the service's build. If it is nil, the copies are laid over Image.
+	// Builder is the service that has the key build. It is another one if Service only names that one's image.
+	Builder string
+	// Config is that key. If it is nil, the copies are laid over Image.
 	Config *types.BuildConfig
 	Image  string
 	Copies []Copy
+	// Views has the services that run the image.
+	Views map[string]View
+}
+
+// Serves reports whether a service runs the image.
+func (b Build) Serves(service string) bool {
+	_, found := b.Views[service]
+	return found || service == b.Service
+}
+
+// A View is what a service's mounts leave of its image. Its paths are those of the container.
+type View struct {
+	// Synced are the mounts of the project's folder, which hide the image's files. Others may get those files.
+	Synced, Others []string
+}
+
+// Hides reports whether the service can never see a path of its image.
+func (v View) Hides(name string) bool {
+	innermost := func(mounts []string) (length int) {
+		for _, m := range mounts {
+			if below(name, m) {
+				length = max(length, len(m))
+			}
+		}
+		return length
+	}
+	return innermost(v.Synced) > innermost(v.Others)
 }
 
 // A Copy is a bind mount of the working tree, which becomes a last layer of the image.
@@ -26,21 +57,51 @@ type Copy struct {
 	Without []string
 }
 
-// Builds returns the images to make, in the order of the services' names.
+// Builds returns the images to make, in the order of the services' names. A service that runs another one's image as it is has none.
 func (p *Project) Builds() []Build {
-	var all []Build
+	var own []Build
 	for _, s := range p.running() {
-		build := Build{Service: s.Name, Config: s.Build, Image: s.Image}
+		builder, _ := p.builderOf(s)
+		build := Build{Service: s.Name, Builder: builder.Name, Config: builder.Build, Image: s.Image, Views: map[string]View{s.Name: p.viewOf(s)}}
 		for _, b := range p.binds[s.Name] {
 			if b.kind == bindSource {
 				build.Copies = append(build.Copies, Copy{From: b.Source, To: b.Target, Without: p.without(s, b)})
 			}
 		}
 		if build.Config != nil || len(build.Copies) > 0 {
-			all = append(all, build)
+			own = append(own, build)
+		}
+	}
+	return joined(own)
+}
+
+// joined leaves out each build that would make the same image as its builder's.
+func joined(builds []Build) (all []Build) {
+	repeats := func(b, of Build) bool {
+		return b.Service != of.Service && b.Builder == of.Service && reflect.DeepEqual(b.Copies, of.Copies)
+	}
+	for _, b := range builds {
+		for _, other := range builds {
+			if repeats(other, b) {
+				maps.Copy(b.Views, other.Views)
+			}
+		}
+		if !slices.ContainsFunc(builds, func(other Build) bool { return repeats(b, other) }) {
+			all = append(all, b)
 		}
 	}
 	return all
+}
+
+func (p *Project) viewOf(s types.ServiceConfig) (v View) {
+	for _, m := range p.mountsOf(s) {
+		if slices.ContainsFunc(p.binds[s.Name], func(b bind) bool { return b.kind == bindFolder && b.Target == m.Target }) {
+			v.Synced = append(v.Synced, m.Target)
+		} else {
+			v.Others = append(v.Others, m.Target)
+		}
+	}
+	return v
 }
 
 // running returns the services that docker compose up would start, by name.

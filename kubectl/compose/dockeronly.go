@@ -23,6 +23,17 @@ var dockerAddresses = []struct {
 	{regexp.MustCompile(`\b(host|gateway)\.docker\.internal\b`), "docker's name for your computer, which an environment cannot reach"},
 }
 
+// labelProxies learn their routes from docker's socket.
+var labelProxies = []string{"traefik", "nginx-proxy", "caddy-docker-proxy"}
+
+// insteadOfHost says what to do about a mount of the host's own files.
+func (s *service) insteadOfHost(b bind) string {
+	if image, _ := nameAndTag(s.in.Image); slices.Contains(labelProxies, image) && filepath.Base(b.Source) == "docker.sock" {
+		return "without it this proxy has no routes. Put it under a profile, and let the platform route, as with --expose web --route web/api=api"
+	}
+	return "remove the mount"
+}
+
 // maxSearched files of a mounted folder are read. A folder with more is no folder of settings.
 const maxSearched = 200
 

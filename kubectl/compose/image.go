@@ -52,7 +52,7 @@ func (s *service) pullPolicy() {
 	const key = "pull_policy"
 	switch policy := s.in.PullPolicy; {
 	case policy == "", policy == types.PullPolicyMissing, policy == types.PullPolicyIfNotPresent:
-	case s.in.Build != nil, policy == types.PullPolicyBuild:
+	case s.project.BuildOf(s.in.Name) != nil, policy == types.PullPolicyBuild:
 		s.changed(key, "has no effect; an image is built when its files have changed, or with --build")
 	case policy == types.PullPolicyNever:
 		s.changed(key, "has no effect; a node pulls the image, since it cannot see those of your docker")

@@ -77,8 +77,9 @@ func (s *service) volume(mount types.ServiceVolumeConfig) {
 	declared, named := s.project.Volumes[mount.Source]
 	kind := declared.DriverOpts["type"]
 	switch {
-	case !named && slices.ContainsFunc(s.project.binds[s.in.Name], func(b bind) bool { return b.kind == bindSource && below(mount.Target, b.Target) }):
-		return // It only keeps the image's files, such as node_modules, from being hidden. A copy hides nothing.
+	case !named && s.onlyShowsImage(mount):
+		s.changed("volumes", "%s has the image's files, and what is written there is not kept; give the volume a name to keep it", mount.Target)
+		return
 	case !named && s.withinFolder(mount):
 		s.keepImageFiles(mount)
 		return
@@ -114,6 +115,25 @@ func (s *service) volume(mount types.ServiceVolumeConfig) {
 	}
 }
 
+// builtFolders hold packages, or what a build makes of the source.
+var builtFolders = []string{
+	"node_modules", "bower_components", "vendor", "venv", ".venv", "__pycache__", "deps", "_build", "build", "dist", "out", "target", "bin", "obj",
+	".angular", ".bundle", ".cache", ".git", ".gradle", ".next", ".nuxt", ".output", ".pnpm-store", ".svelte-kit", ".turbo", ".yarn",
+}
+
+// onlyShowsImage reports whether a volume without a name is there to keep the source tree from hiding what the image has built. A copy of
+// the source hides nothing, and a volume would keep the first image's packages for ever. At any other path the volume may hold data.
+func (s *service) onlyShowsImage(mount types.ServiceVolumeConfig) bool {
+	if slices.Contains(s.project.binding.Volumes, names.ComposeVolume(mount.Source)) {
+		return false
+	}
+	return slices.ContainsFunc(s.project.binds[s.in.Name], func(b bind) bool {
+		within := strings.Split(strings.TrimPrefix(mount.Target, b.Target), "/")
+		return b.kind == bindSource && below(mount.Target, b.Target) &&
+			slices.ContainsFunc(within, func(folder string) bool { return slices.Contains(builtFolders, folder) })
+	})
+}
+
 func (s *service) bind(b bind) {
 	source := s.project.shown(b.Source)
 	switch b.kind {
@@ -122,7 +142,7 @@ func (s *service) bind(b bind) {
 	case bindRandom:
 		s.changed("volumes", "%s is left out; the container has its own", source)
 	case bindHost:
-		s.refuse("volumes", "%s belongs to the host, which is closed to environments: remove the mount", source)
+		s.refuse("volumes", "%s belongs to the host, which is closed to environments: %s", source, s.insteadOfHost(b))
 	case bindForeign:
 		s.refuse("volumes", "%s is outside the repository, and is not sent: copy it there, or name it under secrets", source)
 	case bindData:

@@ -20,8 +20,9 @@ import (
 )
 
 func (s *service) image() {
-	given := s.options.Images[s.in.Name]
-	if s.in.Build == nil || given != "" {
+	builder, built := s.project.builderOf(s.in)
+	given := cmp.Or(s.options.Images[s.in.Name], s.options.Images[builder.Name])
+	if !built || given != "" {
 		s.out.Image = cmp.Or(given, s.in.Image)
 	}
 	if _, err := reference.ParseNormalizedNamed(s.out.Image); err != nil && s.out.Image != "" {

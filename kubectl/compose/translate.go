@@ -17,7 +17,8 @@ import (
 type Options struct {
 	// Tenant and Name of the environment.
 	Tenant, Name string
-	// Images replace those of services. A service that is in [Project.Builds] and not here stays without an image.
+	// Images replace those of services, and of the services that run what these build. A service that is built and not here stays
+	// without an image.
 	Images map[string]string
 	// Runtime names the service that becomes spec.runtime. Its source tree is left to the caller. Default: none.
 	Runtime string

@@ -139,8 +139,7 @@ func (p *Plan) Builds() []compose.Build {
 	var others []compose.Build
 	own := compose.Build{Service: p.Runtime, Image: p.text(p.Image), Config: p.buildConfig()}
 	if p.Project != nil {
-		s := p.Project.Services[p.Service]
-		own.Image, own.Config = s.Image, s.Build
+		own.Image, own.Config = p.Project.Services[p.Service].Image, p.Project.BuildOf(p.Service)
 		for _, b := range p.Project.Builds() {
 			if b.Service == p.Runtime {
 				own.Copies = b.Copies

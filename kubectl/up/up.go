@@ -98,7 +98,7 @@ func (o *Options) run(ctx context.Context, p *project.Project) error {
 	if err := o.apply(e.DeepCopy(), p, stack); err != nil { // A wrong flag should not cost a build.
 		return err
 	}
-	builds := slices.DeleteFunc(slices.Clone(p.Builds()), func(b compose.Build) bool { return images[b.Service] != "" || o.SecretOnly })
+	builds := slices.DeleteFunc(slices.Clone(p.Builds()), func(b compose.Build) bool { return images[b.Service]+images[b.Builder] != "" || o.SecretOnly })
 	if len(builds)+len(stack.Report.With(compose.Refused)) > 0 {
 		o.askAboutImages(ctx, e, stack)
 	}

@@ -1,0 +1,112 @@
+package build
+
+import (
+	"encoding/json"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// An instruction is a line of a Dockerfile.
+type instruction struct {
+	// name is in capitals.
+	name        string
+	flags, args []string
+}
+
+// flag returns the values of a flag.
+func (in instruction) flag(name string) (values []string) {
+	for _, f := range in.flags {
+		if value, ok := strings.CutPrefix(f, "--"+name+"="); ok {
+			values = append(values, value)
+		}
+	}
+	return values
+}
+
+// A stage is what follows a FROM, after the instructions of the stage that it starts from.
+type stage struct {
+	name  string
+	steps []instruction
+}
+
+// unread matches what would need BuildKit's own parser, which is too large a library for this one question: another escape character,
+// here-documents, triggers, and a stage that a variable names.
+var unread = regexp.MustCompile(`(?im)^\s*(#\s*escape\s*=|ONBUILD\s)|<<|from=\S*[$"']`)
+
+// stagesOf reads a Dockerfile. It returns none if it does not understand all of it.
+func stagesOf(text string) (all []stage) {
+	if unread.MatchString(text) {
+		return nil
+	}
+	for _, in := range instructionsOf(text) {
+		switch {
+		case in.name == "FROM" && len(in.args) > 0:
+			if len(all) > 0 && strings.Contains(in.args[0], "$") && !strings.Contains(in.args[0], ":") {
+				return nil // The variable may name a stage.
+			}
+			next := stage{steps: slices.Clone(findStage(all, in.args[0]).steps)}
+			if len(in.args) == 3 {
+				next.name = in.args[2]
+			}
+			all = append(all, next)
+		case len(all) > 0:
+			all[len(all)-1].steps = append(all[len(all)-1].steps, in)
+		}
+	}
+	return all
+}
+
+// findStage takes a name or a number. For any other image it returns a stage without steps.
+func findStage(all []stage, name string) *stage {
+	for i, s := range all {
+		if strings.EqualFold(s.name, name) || strconv.Itoa(i) == name {
+			return &all[i]
+		}
+	}
+	return &stage{}
+}
+
+func instructionsOf(text string) (all []instruction) {
+	var whole string
+	for line := range strings.Lines(strings.TrimPrefix(text, "\ufeff")) {
+		line = strings.TrimRight(line, " \t\r\n")
+		if rest := strings.TrimSpace(line); rest == "" || rest[0] == '#' {
+			continue
+		}
+		part, continues := strings.CutSuffix(line, `\`)
+		whole += part
+		if words := strings.Fields(whole); !continues && len(words) > 0 {
+			all, whole = append(all, instructionOf(words)), ""
+		}
+	}
+	return all
+}
+
+func instructionOf(words []string) instruction {
+	in := instruction{name: strings.ToUpper(words[0]), args: words[1:]}
+	for len(in.args) > 0 && strings.HasPrefix(in.args[0], "--") {
+		in.flags, in.args = append(in.flags, in.args[0]), in.args[1:]
+	}
+	var list []string
+	if json.Unmarshal([]byte(strings.Join(in.args, " ")), &list) == nil {
+		in.args = list
+	}
+	return in
+}
+
+// resolve returns the absolute form of a path in the image, or "" if the Dockerfile's text does not tell it.
+func resolve(folder, name string) string {
+	switch {
+	case strings.ContainsAny(name, `$"'\`):
+		return ""
+	case path.IsAbs(name):
+		return path.Clean(name)
+	case folder == "":
+		return ""
+	default:
+		return path.Join(folder, name)
+	}
+}

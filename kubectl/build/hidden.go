@@ -1,0 +1,163 @@
+package build
+
+import (
+	"cmp"
+	"os"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/steading-dev/steading/kubectl/compose"
+)
+
+// A usage says what a Dockerfile does with the files of its context.
+type usage struct {
+	// last are the folders that are copied after the last command, which so cannot have read them.
+	last []placement
+	// read are the patterns of all else that the build takes.
+	read []string
+}
+
+// A placement is a folder of the context, and its path in the image.
+type placement struct{ from, to string }
+
+// hidden returns a test for the files of the context that make no difference to any service: the Dockerfile only copies them, and only
+// to where the project's folder is mounted. An edit of such a file needs no build. In doubt, a file counts.
+func (r Recipe) hidden() func(name string) bool {
+	text := r.Inline
+	if text == "" {
+		content, _ := os.ReadFile(r.dockerfile()) // Its absence is reported with the tag.
+		text = string(content)
+	}
+	u := usageOf(stagesOf(text), r.target())
+	unseen := func(name string) bool {
+		return len(r.Views) > 0 && !slices.ContainsFunc(r.Views, func(v compose.View) bool { return !v.Hides(name) })
+	}
+	return func(name string) bool {
+		places := u.placesOf(name)
+		return len(places) > 0 && !slices.ContainsFunc(places, func(p string) bool { return !unseen(p) }) && !u.reads(name)
+	}
+}
+
+func (r Recipe) target() string {
+	for _, setting := range r.Settings {
+		if target, ok := strings.CutPrefix(setting, "--target="); ok {
+			return target
+		}
+	}
+	return ""
+}
+
+func usageOf(stages []stage, target string) (u usage) {
+	if len(stages) == 0 {
+		return u
+	}
+	final := stages[len(stages)-1]
+	if target != "" {
+		final = *findStage(stages, target)
+	}
+	folder := "" // The base image's is not known.
+	for i, in := range final.steps {
+		if in.name == "WORKDIR" {
+			folder = resolve(folder, strings.Join(in.args, " "))
+		}
+		if placements := placementsOf(in, folder); len(placements) > 0 && !slices.ContainsFunc(final.steps[i:], mayRead) {
+			u.last = append(u.last, placements...)
+		} else {
+			u.take(in, stages)
+		}
+	}
+	return u
+}
+
+// plainFlag matches the flags of a copy that change neither which files it takes nor where they go.
+var plainFlag = regexp.MustCompile(`^--(chown=|chmod=|link)`)
+
+// placementsOf returns nothing unless the instruction plainly copies paths of the context to a known place.
+func placementsOf(in instruction, folder string) (all []placement) {
+	if !copies(in) || slices.ContainsFunc(in.flags, func(f string) bool { return !plainFlag.MatchString(f) }) {
+		return nil
+	}
+	to := resolve(folder, in.args[len(in.args)-1])
+	for _, from := range in.args[:len(in.args)-1] {
+		if to == "" || strings.ContainsAny(from, `*?[$"'\`) {
+			return nil
+		}
+		all = append(all, placement{from: path.Join("/", from), to: to})
+	}
+	return all
+}
+
+func copies(in instruction) bool { return (in.name == "COPY" || in.name == "ADD") && len(in.args) > 1 }
+
+// blind matches commands that look into no file, such as those that end many Dockerfiles.
+var blind = regexp.MustCompile(`^((chmod|chown|mkdir)( [\w./:+=-]+)+( && |$))+$`)
+
+func mayRead(in instruction) bool {
+	return in.name == "RUN" && !blind.MatchString(strings.Join(in.args, " "))
+}
+
+// take notes what an instruction reads of the context, also by way of other stages. It empties those, so that it visits each once.
+func (u *usage) take(in instruction, stages []stage) {
+	froms := in.flag("from")
+	if copies(in) && len(froms) == 0 {
+		u.read = append(u.read, in.args[:len(in.args)-1]...)
+	}
+	for _, mount := range in.flag("mount") {
+		switch options := mountOptions(mount); {
+		case options["from"] != "":
+			froms = append(froms, options["from"])
+		case options["type"] == "bind":
+			u.read = append(u.read, cmp.Or(options["source"], options["src"], "."))
+		}
+	}
+	for _, from := range froms {
+		other := findStage(stages, from)
+		steps := other.steps
+		other.steps = nil
+		for _, step := range steps {
+			u.take(step, stages)
+		}
+	}
+}
+
+func mountOptions(text string) map[string]string {
+	options := map[string]string{"type": "bind"}
+	for option := range strings.SplitSeq(strings.ReplaceAll(text, `"`, ""), ",") {
+		key, value, _ := strings.Cut(option, "=")
+		options[key] = value
+	}
+	return options
+}
+
+// placesOf returns where the last copies put a file of the context.
+func (u *usage) placesOf(name string) (all []string) {
+	for _, p := range u.last {
+		if rest, ok := strings.CutPrefix("/"+name, strings.TrimSuffix(p.from, "/")+"/"); ok {
+			all = append(all, path.Join(p.to, rest))
+		}
+	}
+	return all
+}
+
+// reads also counts a file that a last copy names, since that may rename or unpack it.
+func (u *usage) reads(name string) bool {
+	return slices.ContainsFunc(u.last, func(p placement) bool { return p.from == "/"+name }) ||
+		slices.ContainsFunc(u.read, func(pattern string) bool { return takes(pattern, "/"+name) })
+}
+
+// takes reports whether a pattern may match a path or a folder above it.
+func takes(pattern, name string) bool {
+	if strings.ContainsAny(pattern, `$"'\`) || strings.Contains(pattern, "**") {
+		return true
+	}
+	for pattern = path.Join("/", pattern); ; name = path.Dir(name) {
+		if matches, err := path.Match(pattern, name); matches || err != nil {
+			return true
+		}
+		if name == "/" {
+			return false
+		}
+	}
+}

@@ -1,0 +1,43 @@
+package compose
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/compose-spec/compose-go/v2/types"
+	"github.com/distribution/reference"
+)
+
+// builderOf returns the service whose build makes a service's image: itself, or one that gives its build that name. Under docker
+// such an image is on the computer, so the name must not be looked up in a registry.
+func (p *Project) builderOf(s types.ServiceConfig) (builder types.ServiceConfig, found bool) {
+	if s.Build != nil || s.PullPolicy == types.PullPolicyAlways {
+		return s, s.Build != nil
+	}
+	// A service behind a profile may exist only to be built.
+	all := p.AllServices()
+	for _, name := range slices.Concat(p.ServiceNames(), slices.Sorted(maps.Keys(p.DisabledServices))) {
+		other := all[name]
+		if other.Build == nil {
+			continue
+		}
+		tags := slices.Concat([]string{cmp.Or(other.Image, p.Name+"-"+name)}, other.Build.Tags)
+		if slices.ContainsFunc(tags, func(tag string) bool { return sameImage(tag, s.Image) }) {
+			return other, true
+		}
+	}
+	return s, false
+}
+
+// BuildOf returns what a service's image is built from, or nil.
+func (p *Project) BuildOf(service string) *types.BuildConfig {
+	builder, _ := p.builderOf(p.Services[service])
+	return builder.Build
+}
+
+func sameImage(a, b string) bool {
+	first, errA := reference.ParseDockerRef(a)
+	second, errB := reference.ParseDockerRef(b)
+	return errA == nil && errB == nil && first.String() == second.String()
+}
