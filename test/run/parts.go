@@ -15,6 +15,7 @@ var parts = []part{
 	{name: "faults-context-late", tests: []selection{{dir: "test/exclusive", match: "LateOnAContext"}}},
 	{name: "drill", tests: []selection{{dir: "test/exclusive", match: "^TestDrill$"}}},
 	{name: "node-backups", tests: []selection{{dir: "test/node", match: "Recovery|Updates"}}},
+	{name: "node-incidents", tests: []selection{{dir: "test/node", match: "Incidents"}}},
 	{name: "node-hooks", tests: []selection{{dir: "test/node", match: "Hooks"}}},
 	{name: "node-services", tests: []selection{{dir: "test/node", match: "Services|DevContainer"}}},
 	{name: "node-sync", tests: []selection{{dir: "test/node", match: "Sync"}}},
