@@ -61,7 +61,8 @@ func TestALostVolumeIsNamedAndKeepsTheEnvironmentStopped(t *testing.T) {
 	l.in.Composite.SetAnnotations(map[string]string{names.AnnotationAcceptLoss: "lost-0"})
 	l.run().wantRelease(release, steading.PowerStopped, "")
 	l.in.Composite.SetAnnotations(map[string]string{names.AnnotationAcceptLoss: "lost-1"})
-	if l.run().wantRelease(release, steading.PowerStopped, "lost-1"); l.status().Phase != steading.EnvironmentProvisioning {
+	l.run().wantRelease(release, steading.PowerStopped, "lost-1")
+	if l.status().Phase != steading.EnvironmentProvisioning {
 		t.Errorf("after the acceptance the phase is %s", l.status().Phase)
 	}
 	l.report(release, home, "", "").wantRelease(release, steading.PowerRunning, "")

@@ -30,7 +30,7 @@ func (e *external) observeVolumes(ctx context.Context, s *observation) error {
 	if s.parameters.Workspace != nil {
 		e.noteSizes(claims)
 	}
-	if s.operation != nil && s.operation.running || s.foreign != nil {
+	if st := s.state(); st == stateBusy || st == stateForeign {
 		return nil // Helm may be removing a volume on purpose, and only its finished record tells.
 	}
 	for _, c := range claims {

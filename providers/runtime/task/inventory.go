@@ -66,7 +66,8 @@ func (e *external) takeInventory(ctx context.Context, _ workloads) (string, erro
 	if err := e.read(ctx, &in); err != nil {
 		return "", err
 	}
-	if waiting := e.noteLosses(releases, &in); waiting != "" || e.seen.Ended != nil {
+	waiting := e.noteLosses(releases, &in)
+	if waiting != "" || e.seen.Ended != nil {
 		return waiting, nil
 	}
 	found := in.inventory()

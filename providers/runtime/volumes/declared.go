@@ -27,7 +27,7 @@ func (d Declared) Wants(claim string) bool {
 
 // keepsDataIn is false for a replica that was scaled away, and for a StatefulSet whose volumes go at each stop.
 func keepsDataIn(set appsv1.StatefulSet, claim string) bool {
-	ordinal, claimed := OrdinalOf(set, claim)
+	ordinal, claimed := ordinalOf(set, claim)
 	policy := ptr.Deref(set.Spec.PersistentVolumeClaimRetentionPolicy, appsv1.StatefulSetPersistentVolumeClaimRetentionPolicy{})
 	if !claimed || policy.WhenScaled == appsv1.DeletePersistentVolumeClaimRetentionPolicyType {
 		return false
@@ -37,12 +37,12 @@ func keepsDataIn(set appsv1.StatefulSet, claim string) bool {
 	return replicas == 0 || ordinal < int64(first)+int64(replicas)
 }
 
-// OrdinalOf returns the replica for which a StatefulSet makes a volume claim of this name, and whether it does.
-func OrdinalOf(set appsv1.StatefulSet, claim string) (ordinal int64, claimed bool) {
+// ordinalOf returns the replica for which a StatefulSet makes a volume claim of this name, and whether it does.
+func ordinalOf(set appsv1.StatefulSet, claim string) (ordinal int64, claimed bool) {
 	for _, template := range set.Spec.VolumeClaimTemplates {
 		rest, fits := strings.CutPrefix(claim, template.Name+"-"+set.Name+"-")
-		if n, err := strconv.ParseUint(rest, 10, 31); fits && err == nil {
-			return int64(n), true //nolint:gosec // It has 31 bits.
+		if n, err := strconv.ParseInt(rest, 10, 32); fits && err == nil && n >= 0 {
+			return n, true
 		}
 	}
 	return 0, false
@@ -51,7 +51,7 @@ func OrdinalOf(set appsv1.StatefulSet, claim string) (ordinal int64, claimed boo
 // ClaimedBy reports whether one of the StatefulSets makes a volume claim of this name.
 func ClaimedBy(sets []appsv1.StatefulSet, claim string) bool {
 	return slices.ContainsFunc(sets, func(set appsv1.StatefulSet) bool {
-		_, claimed := OrdinalOf(set, claim)
+		_, claimed := ordinalOf(set, claim)
 		return claimed
 	})
 }

@@ -38,7 +38,7 @@ func Judge(before *v1alpha1.VolumeRecord, o Observed) *v1alpha1.VolumeRecord {
 		now.Claims = follow(before.Claims, o)
 	}
 	now.Loss = lossOf(now.Claims)
-	// A claim that is still being deleted would go after the next start, and take its successor's place until then.
+	// No successor can be made while the old claim is still being deleted.
 	if now.Loss != "" && now.Loss == o.AcceptLoss && len(now.Deleting()) == 0 {
 		now = &v1alpha1.VolumeRecord{Claims: now.With("")}
 	}
