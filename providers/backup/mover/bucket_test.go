@@ -26,7 +26,8 @@ func TestAFullBucketIsCalledFull(t *testing.T) {
 		b := bucket{transport: server.Client().Transport, patience: 5 * time.Second}
 		err := b.put(t.Context(), server.URL, io.NewSectionReader(strings.NewReader("part"), 0, 4), http.Header{})
 		server.Close()
-		if said := fmt.Sprint(err); reasonOf(err) != StoreRefused || !strings.Contains(said, "the bucket is full") || strings.Contains(said, "clocks") || requests.Load() != 1 {
+		said := fmt.Sprint(err)
+		if reasonOf(err) != StoreRefused || !strings.Contains(said, "the bucket is full") || strings.Contains(said, "clocks") || requests.Load() != 1 {
 			t.Errorf("%s gives %v after %d requests", code, err, requests.Load())
 		}
 	}

@@ -44,7 +44,8 @@ func TestAFullBucketNamesTheWayToRestore(t *testing.T) {
 	done := w.restoreFrom("skipping", steading.BackupSource{SkipSafetyCopy: true})
 	w.want(done.Progress, v1alpha1.Complete)
 	w.wantData("one")
-	if done.SafetyExport != "" || w.runtime.key != "key of one" || slices.ContainsFunc(w.runtime.ran, func(step string) bool { return strings.HasPrefix(step, "Dump") }) {
+	dumped := slices.ContainsFunc(w.runtime.ran, func(step string) bool { return strings.HasPrefix(step, "Dump") })
+	if done.SafetyExport != "" || w.runtime.key != "key of one" || dumped {
 		t.Errorf("it has the safety copy %q and the %s after %q", done.SafetyExport, w.runtime.key, w.runtime.ran)
 	}
 }

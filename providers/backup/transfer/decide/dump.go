@@ -26,9 +26,23 @@ func ExportDump(in Inventory, omitted []runtimev1.Omission) Dump {
 		if notDumped(failed, s) && !spared(s) && !s.Declaration.External() {
 			broken = append(broken, groupOf(s))
 		}
+		if notDumped(failed, s) && onlyAsDump(in, s) {
+			failed = append(failed, runtimev1.Omission{
+				Name: "volume of " + s.Describe(), Reason: string(steading.ReasonVolumeDeleting), Message: "it is being deleted, and the dump has failed",
+			})
+		}
 	}
 	served := func(s runtimev1.FoundStore) bool { return !in.Stopped || s.Declaration.External() }
 	return planDump(in, failed, served, broken)
+}
+
+// onlyAsDump reports whether a server has volumes that cannot be copied. The Task leaves out those that are being deleted, and counts
+// on the dump.
+func onlyAsDump(in Inventory, s runtimev1.FoundStore) bool {
+	if s.Host == "" || dumpedFirst(s) {
+		return false
+	}
+	return !slices.ContainsFunc(in.Stores, func(v runtimev1.FoundStore) bool { return v.CoveredBy == s.Workload })
 }
 
 // SafetyDump chooses the stores of a safety copy. It is a cold copy, which also works for a database that no longer starts. Only

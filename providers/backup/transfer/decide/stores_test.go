@@ -176,3 +176,17 @@ func TestAServiceWithoutAVolumeOutlivesTheRestoreOfAnother(t *testing.T) {
 		}
 	}
 }
+
+func TestAFailedDumpOfAVolumeThatIsBeingDeletedLeavesNoData(t *testing.T) {
+	for _, deleting := range []bool{false, true} {
+		in, p := inventoryOf(stores.Postgres), &v1alpha1.Progress{}
+		LeaveOut(p, in.Stores[2], "it fails")
+		if deleting {
+			in.Stores = slices.Delete(in.Stores, 1, 2)
+		}
+		omitted := ExportDump(in, p.NotIncluded).NotIncluded
+		if slices.ContainsFunc(omitted, func(o runtimev1.Omission) bool { return o.Reason == "VolumeDeleting" }) != deleting {
+			t.Errorf("deleting is %t, and it omits %+v", deleting, omitted)
+		}
+	}
+}
