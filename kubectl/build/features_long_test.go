@@ -23,7 +23,8 @@ func TestTheDevcontainerCLIBuildsAFeature(t *testing.T) {
 	t.Setenv("DOCKER_CONFIG", t.TempDir())
 
 	folder := write(t, t.TempDir(),
-		".devcontainer/devcontainer.json", `{"image": "`+host.Registry.Host()+`/local/busybox:1", "features": {"./greeting": {"word": "hello"}}}`,
+		".devcontainer/devcontainer.json", `{"build": {"dockerfile": "Dockerfile"}, "features": {"./greeting": {"word": "hello"}}}`,
+		".devcontainer/Dockerfile", "FROM "+host.Registry.Host()+"/local/busybox:1\nRUN echo root:x:0: >/etc/group\n",
 		".devcontainer/greeting/devcontainer-feature.json", `{"id": "greeting", "version": "1.0.0", "options": {"word": {"type": "string", "default": ""}}}`,
 		".devcontainer/greeting/install.sh", "#!/bin/sh\necho $WORD >/greeting\n")
 	r := Recipe{Name: "dev", Repository: host.Registry.Host() + "/shop-dev", Workspace: folder, DevContainer: filepath.Join(folder, ".devcontainer", "devcontainer.json")}
