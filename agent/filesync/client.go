@@ -13,13 +13,17 @@ import (
 // ErrUnread wraps the error of a file that could not be read to its end. The volume has not taken it, and the round goes on.
 var ErrUnread = errors.New("cannot read the file")
 
-// A Client is one connection to a synced volume. All methods but Close belong between Begin and Commit. After any error other than
+// A Client is one connection to a synced volume. All methods but Close, SetTimeout and Check belong between Begin and Commit. After any error other than
 // [ErrUnread], the connection is of no further use.
 type Client struct {
 	// Record is what was sent, by this client or any other. Callers only read it.
 	Record map[string]Entry
+	// Reads counts how often the record has arrived: in the first round, and after anybody else has written to it.
+	Reads int
+	// Extended is false for the agent of v0.4.0, which cannot adopt. It is known after the first Begin.
+	Extended bool
 
-	conn   io.Closer
+	conn   *timedConn
 	in     *decoder
 	buffer []byte
 	closed chan struct{}
@@ -31,7 +35,8 @@ type Client struct {
 
 // NewClient takes a connection to [Serve].
 func NewClient(conn io.ReadWriteCloser) *Client {
-	c := &Client{conn: conn, in: decompressing(conn), out: compressing(conn), buffer: make([]byte, 64<<10), closed: make(chan struct{})}
+	timed := &timedConn{conn: conn}
+	c := &Client{conn: timed, in: decompressing(timed), out: compressing(timed), buffer: make([]byte, 64<<10), closed: make(chan struct{})}
 	c.out.number(protocol)
 	go c.ping()
 	return c
@@ -51,8 +56,12 @@ func (c *Client) ping() {
 // Close ends the connection. Call it once.
 func (c *Client) Close() error {
 	close(c.closed)
-	return c.conn.Close()
+	return c.conn.conn.Close()
 }
+
+// SetTimeout ends the connection with [ErrSilent] when a request makes no progress for so long. The agent is also silent during a survey,
+// and while it waits for the lock in the first round. The agent of v0.4.0 is so in every round.
+func (c *Client) SetTimeout(d time.Duration) { c.conn.timeout.Store(int64(d)) }
 
 // tell writes a request that may wait in the buffer.
 func (c *Client) tell(request int64, arguments func()) {
@@ -74,7 +83,25 @@ func (c *Client) Begin() error {
 	if err := c.ask(requestBegin, func() {}); err != nil {
 		return err
 	}
-	if c.in.flag() {
+	first := c.Reads == 0
+	if err := c.readRecord(); err != nil || !first {
+		return err
+	}
+	e, err := c.Get(extensionsPath, io.Discard)
+	c.Extended = e.Kind == File
+	if c.Extended {
+		c.tell(requestKeepAlive, func() {})
+	}
+	return err
+}
+
+func (c *Client) readRecord() error {
+	answer := c.in.number(stillWaiting)
+	for answer == stillWaiting {
+		answer = c.in.number(stillWaiting)
+	}
+	if answer == recordFollows {
+		c.Reads++
 		c.Record = map[string]Entry{}
 		c.in.each(func() {
 			name := c.in.path()
@@ -82,6 +109,27 @@ func (c *Client) Begin() error {
 		})
 	}
 	return c.in.err
+}
+
+// Check runs an empty round, to learn whether the agent answers. Both of its requests leave together, so a connection that dies meanwhile
+// holds no lock.
+func (c *Client) Check() error {
+	if c.Reads == 0 { // The first round learns what the agent can do.
+		if err := c.Begin(); err != nil {
+			return err
+		}
+		_, err := c.Commit(nil)
+		return err
+	}
+	c.tell(requestBegin, func() {})
+	if err := c.ask(requestCommit, func() { c.out.number(0) }); err != nil {
+		return err
+	}
+	if err := c.readRecord(); err != nil {
+		return err
+	}
+	_, err := c.readCommit()
+	return err
 }
 
 // PutFolder makes a folder.
@@ -138,6 +186,21 @@ func (c *Client) drop(request int64, name string) {
 	delete(c.Record, name)
 }
 
+// Adopt records what was fetched, so that the next edit is no conflict. The zero entry takes a path out of the record. The volume's files
+// are not touched. It needs an extended agent.
+func (c *Client) Adopt(name string, e Entry) {
+	e.Mode &= 0o100
+	c.tell(requestAdopt, func() {
+		c.out.text(name)
+		c.out.entry(e)
+	})
+	if e.Kind == 0 {
+		delete(c.Record, name)
+	} else {
+		c.Record[name] = e
+	}
+}
+
 // Inside returns what differs from the record at or below the paths. Of a new folder it names only the folder, unless that is one of the paths.
 func (c *Client) Inside(paths []string) (all []Change, _ error) {
 	if err := c.ask(requestInside, func() { c.out.paths(paths) }); err != nil {
@@ -169,6 +232,10 @@ func (c *Client) Commit(places []Place) (Commit, error) {
 	if err != nil {
 		return Commit{}, err
 	}
+	return c.readCommit()
+}
+
+func (c *Client) readCommit() (Commit, error) {
 	done := Commit{Revisions: map[string]string{}}
 	c.in.each(func() {
 		name := c.in.path()

@@ -4,7 +4,7 @@
 // The volume holds:
 //
 //	data            what services mount
-//	sync/record     what was sent, so that nothing else is ever replaced or deleted
+//	sync/record     what was sent or fetched, so that nothing else is ever replaced or deleted
 //	sync/revisions  the paths whose first copy is complete, each with the revision of its files
 //	sync/incoming   a file until it is whole
 //

@@ -87,6 +87,9 @@ func (e Entry) SameContent(other Entry) bool { return e.Kind == other.Kind && e.
 // Executable reports whether the file's owner may run it.
 func (e Entry) Executable() bool { return e.Mode&0o100 != 0 }
 
+// Adopted reports whether a record's file was fetched from the volume, and not sent since. Its mode only says whether it can be run.
+func (e Entry) Adopted() bool { return e.Kind == File && e.Mode&0o400 == 0 }
+
 // A Place is a path that is mounted, or that another mount lies on. It has to exist before a container starts.
 type Place struct {
 	Path string

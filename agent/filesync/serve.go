@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"syscall"
 	"time"
 )
@@ -21,6 +22,8 @@ type server struct {
 	// round is nil between rounds.
 	round  *round
 	buffer []byte
+	// keepsAlive is set once the client has asked for it.
+	keepsAlive bool
 }
 
 // Serve applies a [Client]'s requests to the volume that is mounted at a path, until the input ends or falls silent.
@@ -36,7 +39,7 @@ func Serve(volume string, in io.Reader, out io.Writer) error {
 	}
 	var err error
 	for err == nil {
-		err = s.answer(s.in.number(requestCommit))
+		err = s.answer(s.in.number(requestKeepAlive))
 	}
 	if errors.Is(err, io.EOF) {
 		err = nil
@@ -75,6 +78,9 @@ func (s *server) answer(request int64) error {
 		return s.in.err
 	case request == requestPing:
 		return nil
+	case request == requestKeepAlive:
+		s.keepsAlive = true
+		return nil
 	case request == requestBegin && s.round == nil:
 		return s.begin()
 	case s.round == nil:
@@ -89,6 +95,8 @@ func (s *server) answer(request int64) error {
 			return s.in.err
 		}
 		return s.round.remove(name, request == requestRemove)
+	case requestAdopt:
+		return s.adopt()
 	case requestInside:
 		return s.inside()
 	case requestGet:
@@ -101,21 +109,60 @@ func (s *server) answer(request int64) error {
 }
 
 func (s *server) begin() (err error) {
-	if s.round, err = beginRound(s.volume, &s.record); err != nil {
+	stop := s.keepAlive()
+	s.round, err = beginRound(s.volume, &s.record)
+	stop()
+	if err != nil {
 		return err
 	}
 	read, err := s.record.open()
 	if err != nil {
 		return fmt.Errorf("cannot read the record of what was sent: %w", err)
 	}
-	if s.out.flag(read); read {
-		s.out.number(int64(len(s.record.entries)))
-		for name, e := range s.record.entries {
-			s.out.text(name)
-			s.out.entry(e.Entry)
-		}
+	if !read {
+		s.out.number(recordKnown)
+		return s.out.flush()
+	}
+	s.out.number(recordFollows)
+	s.out.number(int64(len(s.record.entries)))
+	for name, e := range s.record.entries {
+		s.out.text(name)
+		s.out.entry(e.Entry)
 	}
 	return s.out.flush()
+}
+
+// keepAlive lets the client tell a long wait for the lock from a dead connection.
+func (s *server) keepAlive() (stop func()) {
+	if !s.keepsAlive {
+		return func() {}
+	}
+	over := make(chan struct{})
+	var telling sync.WaitGroup
+	telling.Go(func() {
+		for {
+			select {
+			case <-over:
+				return
+			case <-time.After(keepAliveEvery):
+				s.out.number(stillWaiting)
+				_ = s.out.flush() // The answer gets the error too.
+			}
+		}
+	})
+	return func() {
+		close(over)
+		telling.Wait()
+	}
+}
+
+// adopt leaves the entry without a stamp, so the next survey reads the file.
+func (s *server) adopt() error {
+	name, e := s.in.path(), s.in.entry()
+	if s.in.err == nil {
+		s.round.note(name, sent{Entry: e})
+	}
+	return s.in.err
 }
 
 func (s *server) put(inPlace bool) error {
@@ -177,6 +224,8 @@ func (s *server) get() error {
 	var content io.Reader = strings.NewReader("")
 	var e Entry
 	switch info := s.round.stat(name); {
+	case name == extensionsPath:
+		e.Kind = File
 	case info == nil:
 	case KindOf(info.Mode()) == File:
 		f, err := openRegular(s.round.path(name))

@@ -13,8 +13,12 @@ import (
 	"github.com/klauspost/compress/s2"
 )
 
-// protocol changes with every change of the messages.
+// protocol changes when a message changes its meaning. Agents stay in running pods and plugins on laptops, so a new request is an
+// extension instead, which the client asks about.
 const protocol = 1
+
+// extensionsPath is no file. A get of it returns a file only if the agent knows the extensions.
+const extensionsPath = ".steading/extensions/1"
 
 // Requests of the client. Only begin, inside, get and commit are answered, so changes cost no round trip.
 const (
@@ -27,6 +31,17 @@ const (
 	requestInside
 	requestGet
 	requestCommit
+	// The extensions, since v0.5.0.
+	requestAdopt
+	requestKeepAlive
+)
+
+// Answers to begin.
+const (
+	recordKnown = iota
+	recordFollows
+	// stillWaiting comes any number of times before one of the others, to a client that has asked to be kept alive.
+	stillWaiting
 )
 
 const (
@@ -34,6 +49,8 @@ const (
 	blockSize = 256 << 10
 	// A client pings while it has nothing to say. The server leaves after a silence, since it may hold the lock.
 	pingEvery, maxSilence = 20 * time.Second, 2 * time.Minute
+	// keepAliveEvery is how often a server says that it still waits for the lock.
+	keepAliveEvery = 3 * time.Second
 )
 
 var errMalformed = errors.New("the other side of the sync sent a malformed message")
