@@ -80,6 +80,7 @@ func (b *Builder) ensure(ctx context.Context, r Recipe, log io.Writer) (string, 
 		}
 	}
 	_, _ = fmt.Fprintln(log, "building", tagged, "for", strings.Join(b.Platforms, " and "))
+	r.sayKeys(ctx, log)
 	digest, err := b.push(ctx, r, tagged, log)
 	if err != nil {
 		return "", fmt.Errorf("cannot build %s: %w", r.Name, err)

@@ -5,17 +5,17 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
-	"os/exec"
-	"path"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 
 	"github.com/moby/patternmatcher"
 	"github.com/moby/patternmatcher/ignorefile"
+
+	"github.com/steading-dev/steading/kubectl/folder"
 )
 
 // A file is a regular one, a folder or a link.
@@ -99,39 +99,34 @@ func bringsBack(p *patternmatcher.Pattern, folder string) bool {
 	return p.Exclusion() && strings.HasPrefix(pattern, folder+"/")
 }
 
-// files lists what goes into the image. A registry is no place for .git, for what git ignores, or for a .env that is not in git.
-func (c Copy) files(ctx context.Context) ([]file, error) {
-	ignored, tracked := map[string]bool{}, map[string]bool{}
-	ask := func(folder string) {
-		at := filepath.Join(c.From, folder)
-		if exec.CommandContext(ctx, "git", "-C", at, "check-ignore", "--quiet", "any-file").Run() == nil { //nolint:gosec // The project's folder.
-			return // The folder was named although git ignores it.
-		}
-		listByGit(ctx, at, folder, ignored, "--others", "--ignored", "--exclude-standard", "--directory")
-		listByGit(ctx, at, folder, tracked, "--", ".env", "*/.env")
-	}
-	ask("")
-	files, err := walk(c.From, func(name string, folder bool) (bool, error) {
-		base := path.Base(name)
-		left := base == ".git" || ignored[name] || slices.Contains(c.Without, name) || base == ".env" && !folder && !tracked[name]
-		if left && folder {
-			return true, fs.SkipDir
-		}
-		if _, err := os.Lstat(filepath.Join(c.From, name, ".git")); err == nil {
-			ask(name) // A submodule ignores files of its own.
-		}
-		return left, nil
-	})
-	if runtime.GOOS == "windows" {
-		guessModes(ctx, c.From, files)
-	}
-	return files, err
+// selection has no .env that is not in git, since a registry is no place for it.
+func (c Copy) selection() folder.Selection {
+	return folder.Selection{Local: c.From, Without: c.Without, WithoutEnv: true}
 }
 
-// listByGit adds the names that git ls-files gives. Without git or a repository there are none.
-func listByGit(ctx context.Context, at, prefix string, into map[string]bool, args ...string) {
-	out, _ := exec.CommandContext(ctx, "git", append([]string{"-C", at, "ls-files", "-z"}, args...)...).Output() //nolint:gosec // Fixed arguments.
-	for name := range strings.SplitSeq(string(out), "\x00") {
-		into[path.Join(prefix, name)] = true
+// files lists what goes into the image.
+func (c Copy) files(ctx context.Context) ([]file, error) {
+	selected, _, err := c.selection().List(ctx)
+	if err != nil {
+		return nil, err
+	}
+	files := make([]file, len(selected))
+	for i, s := range selected {
+		info, err := os.Lstat(s.Local)
+		if err != nil {
+			return nil, err
+		}
+		files[i] = file{path: s.Local, name: s.Name, info: info, link: s.Target, executable: s.Executable}
+	}
+	return files, nil
+}
+
+// sayKeys names the keys that stay out of the layer.
+func (r Recipe) sayKeys(ctx context.Context, log io.Writer) {
+	for _, c := range r.Copies {
+		_, keys, _ := c.selection().List(ctx) // The build reports a failure.
+		if len(keys) > 0 {
+			_, _ = fmt.Fprintf(log, "left out of %s: %s, %s\n", c.To, strings.Join(keys, ", "), folder.Key)
+		}
 	}
 }

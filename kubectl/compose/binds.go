@@ -1,11 +1,11 @@
 package compose
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
 	"slices"
@@ -13,11 +13,16 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/steading-dev/steading/agent/filesync"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/folder"
 )
 
 // maxBytesOfBinds is how much all bind mounts together send along. The rest of the Secret is for variables and secrets.
 const maxBytesOfBinds = steading.MostServiceBytes * 3 / 4
+
+// maxEntriesOfBind ends the look at a folder that is far too large for the Secret.
+const maxEntriesOfBind = 10 * steading.MostServiceFiles
 
 // A bindKind says what a bind mount is for.
 type bindKind int
@@ -52,6 +57,9 @@ type bind struct {
 	// files are those of settings, which may be a folder.
 	files  []localFile
 	folder bool
+	// keys stay out of the files. Failure says why the files cannot be chosen.
+	keys    []string
+	failure error
 }
 
 // A localFile is a file that goes along.
@@ -93,9 +101,8 @@ func (p *Project) sortBinds(ctx context.Context) {
 				sortOutside(&b)
 			}
 			if b.kind == bindSettings {
-				var size int64
-				var small bool
-				if b.files, size, small = smallFiles(b.Source); sent[b.Source] {
+				size, small := b.selectFiles(ctx)
+				if sent[b.Source] {
 					size = 0
 				}
 				if small && size <= room && files+len(b.files) <= steading.MostServiceFiles {
@@ -162,7 +169,7 @@ func (p *Project) sortInside(ctx context.Context, s types.ServiceConfig, b *bind
 		b.kind, b.why = bindData, "it is a database's folder"
 	case folder && isEmpty(b.Source):
 		b.kind, b.why = bindData, "it is empty"
-	case folder && !b.ReadOnly && ignored(ctx, b.Source):
+	case folder && !b.ReadOnly && b.isIgnored(ctx):
 		b.kind, b.why = bindData, "git ignores it; with :ro its files go along"
 	case folder && s.Build != nil && (inside(s.Build.Context, b.Source) || inside(b.Source, s.Build.Context)), folder && inside(b.Source, p.WorkingDir):
 		b.kind, b.why = bindSource, "it is the source tree"
@@ -173,29 +180,41 @@ func (p *Project) sortInside(ctx context.Context, s types.ServiceConfig, b *bind
 	}
 }
 
-// smallFiles lists the files at or below a path, unless they are more than one mount may send along.
-func smallFiles(source string) (files []localFile, size int64, small bool) {
-	if resolved, err := filepath.EvalSymlinks(source); err == nil {
-		source = resolved
+// selectFiles lists the files of settings, and reports whether one mount may send so much along. A Secret is the place for what git
+// ignores, such as a certificate's key.
+func (b *bind) selectFiles(ctx context.Context) (size int64, small bool) {
+	if !b.folder { // A file that a mount names is sent, whatever it is.
+		file := localFile{path: resolved(b.Source)}
+		if info, err := os.Stat(b.Source); err == nil { // Otherwise it is refused later.
+			size = info.Size()
+			file.executable = info.Mode()&0o100 != 0
+		}
+		b.files = []localFile{file}
+		return size, size <= maxBytesOfBinds
 	}
-	small = true
-	_ = filepath.WalkDir(source, func(name string, entry fs.DirEntry, err error) error { // What cannot be read is listed, and refused later.
-		if err == nil && entry.IsDir() {
-			return nil
+	selected, keys, err := folder.Selection{Local: b.Source, WithIgnored: true, Max: maxEntriesOfBind}.List(ctx)
+	if errors.Is(err, folder.ErrTooMany) {
+		return 0, false
+	}
+	b.keys = keys
+	b.failure = cmp.Or(b.failure, err)
+	for _, s := range selected {
+		if s.Kind == filesync.Folder {
+			continue
 		}
-		file := localFile{path: name, below: filepath.ToSlash(strings.TrimPrefix(name[len(source):], string(filepath.Separator)))}
-		if info, failure := os.Stat(name); failure == nil && err == nil {
-			// Only an image can hold a link to a folder.
-			size, file.executable, small = size+info.Size(), info.Mode()&0o100 != 0, info.Mode().IsRegular()
+		file := localFile{path: s.Local, below: s.Name, executable: s.Executable}
+		info, err := os.Stat(s.Local)
+		// Only an image can hold a link to a folder, or a name with a colon.
+		if err == nil && !info.Mode().IsRegular() || !mountPath.MatchString(path.Join("/folder", s.Name)) {
+			return 0, false
 		}
-		files = append(files, file)
-		small = small && mountPath.MatchString(path.Join("/folder", file.below)) // Only an image can hold a name with a colon.
-		if small = small && len(files) <= steading.MostServiceFiles && size <= maxBytesOfBinds; !small {
-			return filepath.SkipAll
+		if err == nil {
+			size += info.Size()
+			file.executable = file.executable || s.Kind == filesync.Link && info.Mode()&0o100 != 0
 		}
-		return nil
-	})
-	return files, size, small
+		b.files = append(b.files, file)
+	}
+	return size, len(b.files) <= steading.MostServiceFiles && size <= maxBytesOfBinds
 }
 
 // holds reports whether a path is in the repository, also after links are followed.
@@ -231,11 +250,10 @@ func isEmpty(folder string) bool {
 	})
 }
 
-// ignored reports whether git ignores a folder, or any file that could be in it. Without git it is false.
-func ignored(ctx context.Context, folder string) bool {
-	cmd := exec.CommandContext(ctx, "git", "check-ignore", "--quiet", "any-file")
-	cmd.Dir = folder
-	return cmd.Run() == nil
+// isIgnored reports whether git ignores all of a mounted folder, and notes if git cannot tell.
+func (b *bind) isIgnored(ctx context.Context) (ignored bool) {
+	ignored, b.failure = folder.IgnoresAll(ctx, b.Source)
+	return ignored
 }
 
 // shown is a path as people write it in a compose file. It is the same in every checkout, since volumes are named after it.

@@ -284,6 +284,17 @@ services:
 	}
 }
 
+func TestKeysInAMountedFolderStayOutOfTheSecret(t *testing.T) {
+	s := translate(t, files{
+		"compose.yaml":   `services: {a: {image: x, volumes: ["./conf:/conf:ro", "./conf/.netrc:/root/.netrc:ro"]}}`,
+		"conf/site.conf": "site", "conf/.npmrc": "token", "conf/.netrc": "named",
+	})
+	s.want(t, Changed, "left out of ./conf: .netrc, .npmrc, as keys")
+	if sent := fmt.Sprintf("%s", s.Secret); strings.Contains(sent, "token") || !strings.Contains(sent, "named") || !strings.Contains(sent, "site") {
+		t.Errorf("the Secret has %s", sent)
+	}
+}
+
 func TestNothingOutsideTheRepositoryIsSent(t *testing.T) {
 	dir := files{
 		"compose.yaml": "services: {a: {image: x, volumes: [../home/key:/key, ../home:/home, ./conf:/conf, ./link:/link]}}",

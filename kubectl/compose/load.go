@@ -16,6 +16,7 @@ import (
 	"github.com/sirupsen/logrus"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/folder"
 )
 
 // maxComposeFile is the size in bytes of the largest compose file that is read.
@@ -67,7 +68,7 @@ func Load(ctx context.Context, s Source) (*Project, error) {
 		return nil, fmt.Errorf("cannot read the compose file: %w", err)
 	}
 	p.Warnings = append(p.Warnings, p.unusedProfiles()...)
-	p.root = repositoryOf(p.WorkingDir)
+	p.root = folder.RootOf(p.WorkingDir)
 	if len(p.Services) <= steading.MostServices { // More are refused without a look at their folders.
 		p.sortBinds(ctx)
 	}
@@ -118,20 +119,6 @@ func checkFiles(paths []string) error {
 		}
 	}
 	return nil
-}
-
-// repositoryOf returns the folder with .git at or above dir, or else dir. A home that is itself kept in git does not count.
-func repositoryOf(dir string) string {
-	home, _ := os.UserHomeDir()
-	for at := dir; at != home && at != filepath.Dir(at); at = filepath.Dir(at) {
-		if _, err := os.Lstat(filepath.Join(at, ".git")); err == nil {
-			return at
-		}
-	}
-	if filepath.Base(dir) == ".devcontainer" {
-		return filepath.Dir(dir)
-	}
-	return dir
 }
 
 // logging guards the global logger, which is the only way in which the library warns.

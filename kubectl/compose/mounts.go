@@ -18,6 +18,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/folder"
 )
 
 func (s *service) mounts() {
@@ -163,6 +164,12 @@ func (s *service) bind(b bind) {
 			s.sendAlong(localFile{path: name}, path.Join(b.Target, filepath.ToSlash(relative)))
 		}
 	case bindSettings:
+		if b.failure != nil {
+			s.refuse("volumes", "%s is not sent: %v", source, b.failure)
+		}
+		if len(b.keys) > 0 {
+			s.changed("volumes", "left out of %s: %s, %s", source, strings.Join(b.keys, ", "), folder.Key)
+		}
 		if b.folder { // It hides the image's files, as under docker.
 			s.mount("volumes", steading.Mount{Path: b.Target, Temporary: true})
 		}

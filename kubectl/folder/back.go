@@ -2,185 +2,253 @@ package folder
 
 import (
 	"bytes"
+	"cmp"
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
-	"path/filepath"
-	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// maxFetched bounds a file that comes back, which is held in memory.
-const maxFetched = 64 << 20
+// maxFetched bounds a file that comes back, which is held in memory. So are all files of the question, up to maxAsked.
+const maxFetched, maxAsked = 64 << 20, 256 << 20
 
-// Reasons for which a file does not come back.
+// Reasons for which a change does not come back.
 var (
-	ErrActedOn    = errors.New("this computer would act on it")
-	ErrEditedHere = errors.New("it was edited here too")
-	ErrBehindLink = errors.New("a link is on the way to it")
-	ErrTooLarge   = fmt.Errorf("it is larger than %d MiB; use cp", maxFetched>>20)
-	ErrGone       = errors.New("it is gone in the environment, and nothing is deleted here")
-	ErrDeclined   = errors.New("you have not agreed")
+	ErrActedOn      = errors.New("this computer would act on it")
+	ErrDeletion     = errors.New("nothing is deleted here without a question")
+	ErrEditedHere   = errors.New("it was edited here too")
+	ErrBehindLink   = errors.New("a link is on the way to it")
+	ErrTooLarge     = fmt.Errorf("it is larger than %d MiB; use cp", maxFetched>>20)
+	ErrDeclined     = errors.New("you have not agreed")
+	ErrUnhidden     = errors.New("the .gitignore that hides it from git has not come back")
+	ErrChangedAgain = errors.New("it has changed again in the environment")
 )
 
-// BackOptions say what may come back of the files that the computer would act on.
+// BackOptions say what may come back of deletions, and of the files that the computer would act on. With the zero value none does.
 type BackOptions struct {
-	// Named are the paths of this computer that the user has asked for.
-	Named []string
-	// Agree shows the user such a file as it is here and inside, and asks. A link's content is its target.
-	Agree func(c Change, here, inside []byte) (bool, error)
+	// Offers reports whether such a change is part of the question.
+	Offers func(Change) bool
+	// Agree shows them to the user, and asks. It is called at most once.
+	Agree func([]*Incoming) (bool, error)
 }
 
-// Fetch writes one change into the project's folder, or returns why it may not. Err is the connection's.
-func (f *Folder) Fetch(ctx context.Context, c *filesync.Client, change Change, o BackOptions) (refused, err error) {
-	if change.Size > maxFetched {
-		return ErrTooLarge, nil
-	}
-	content := &limited{}
-	if err := errors.Join(ctx.Err(), c.Begin()); err != nil {
+// An Incoming change is on its way to this computer. Its kind is zero for a deletion.
+type Incoming struct {
+	Change
+	// Here and Inside are its contents during the question. A link's content is its target.
+	Here, Inside []byte
+	// Refused says why it has not come back, or is nil.
+	Refused error
+
+	// here is what the computer had when the change was judged.
+	here filesync.Entry
+	// asked is true for a part of the question, and settled if the computer had the change already.
+	asked, settled bool
+}
+
+// Fetch makes the changes in the project's folder, and returns each with its outcome. No file of the environment changes by that, now or
+// with the next round.
+func (f *Folder) Fetch(ctx context.Context, c *filesync.Client, changes []Change, o BackOptions) ([]*Incoming, error) {
+	if _, err := f.Scan(ctx); err != nil {
 		return nil, err
 	}
-	sent := c.Record[change.Path]
-	if change.Entry, err = c.Get(change.Path, content); err != nil {
+	if err := c.Begin(); err != nil {
+		return nil, err
+	}
+	all, goneFolders := f.incoming(c.Record, changes)
+	asked, err := f.prepareQuestion(ctx, c, all, o)
+	if err != nil {
 		return nil, err
 	}
 	if _, err := c.Commit(nil); err != nil { // No lock is held while a person reads a diff.
 		return nil, err
 	}
-	if refused := f.write(change, sent, content.held.Bytes(), o); refused != nil {
-		return refused, nil
+	if err := ask(asked, o); err != nil {
+		return nil, err
 	}
-	return nil, f.adopt(c, change, content.held.Bytes())
+	// Files and record change in one round, so that a watch never sends the one without the other.
+	if err := c.Begin(); err != nil {
+		return nil, err
+	}
+	if err := f.writeAll(ctx, c, all); err != nil {
+		return nil, err
+	}
+	f.removeEmptied(c, goneFolders, all)
+	if err := f.adopt(ctx, c, all); err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(all, func(in *Incoming) bool { return in.settled && in.Kind == 0 }), nil
 }
 
-// adopt records a file as sent, so that the next edit here is no conflict. If it has changed inside again, that version is kept aside.
-func (f *Folder) adopt(c *filesync.Client, change Change, content []byte) error {
-	err := c.Begin()
-	switch {
-	case err != nil:
-	case change.Kind == filesync.Link:
-		c.PutLink(change.Path, string(content))
-	default:
-		var mode fs.FileMode
-		for _, s := range f.Sources { // A scan joins their modes too.
-			if s.Has(change.Path) {
-				mode |= s.modeOf(change.Path, change.Mode)
-			}
+// incoming puts each .gitignore first, and the files of a removed folder in its place. The removed folders come innermost first.
+func (f *Folder) incoming(record map[string]filesync.Entry, changes []Change) (all []*Incoming, goneFolders []string) {
+	var removed []string
+	for _, change := range changes {
+		if change.Kind == 0 {
+			removed = append(removed, change.Path)
+		} else {
+			all = append(all, &Incoming{Change: change})
 		}
-		_, err = c.PutFile(change.Path, mode, f.isPlace(change.Path), bytes.NewReader(content))
 	}
-	if err == nil {
-		_, err = c.Commit(nil)
+	for name, e := range record {
+		switch {
+		case !withinAny(name, removed):
+		case e.Kind == filesync.Folder:
+			goneFolders = append(goneFolders, name)
+		default:
+			all = append(all, &Incoming{Change: Change{Change: filesync.Change{Path: name}, Local: f.sourceOf(name).localOf(name)}})
+		}
+	}
+	rank := map[bool]int{true: 0, false: 1}
+	slices.SortFunc(all, func(a, b *Incoming) int {
+		return cmp.Or(rank[isIgnoreFile(a.Change)]-rank[isIgnoreFile(b.Change)], cmp.Compare(a.Path, b.Path))
+	})
+	slices.SortFunc(goneFolders, func(a, b string) int { return cmp.Compare(b, a) })
+	return all, goneFolders
+}
+
+// prepareQuestion judges the changes that need the user's agreement, and returns those that can come back with it.
+func (f *Folder) prepareQuestion(ctx context.Context, c *filesync.Client, all []*Incoming, o BackOptions) (asked []*Incoming, _ error) {
+	room := int64(maxAsked)
+	for _, in := range all {
+		f.look(in)
+		if in.Refused != nil || f.needsAgreement(in) == nil || o.Offers == nil || !o.Offers(in.Change) || in.Size > room {
+			in.Here = nil
+			continue
+		}
+		if err := errors.Join(ctx.Err(), get(c, in)); err != nil {
+			return nil, err
+		}
+		in.judge(c.Record[in.Path])
+		if in.Refused == nil && !in.settled {
+			in.asked = true
+			room -= in.Size + int64(len(in.Here))
+			asked = append(asked, in)
+		}
+	}
+	return asked, nil
+}
+
+func ask(asked []*Incoming, o BackOptions) error {
+	if len(asked) == 0 {
+		return nil
+	}
+	agreed, err := o.Agree(asked)
+	for _, in := range asked {
+		if !agreed {
+			in.Refused = ErrDeclined
+		}
 	}
 	return err
 }
 
-func (f *Folder) write(change Change, sent filesync.Entry, content []byte, o BackOptions) error {
-	if change.Kind != filesync.File && change.Kind != filesync.Link {
-		return ErrGone
-	}
-	if f.behindLink(change.Local) {
-		return ErrBehindLink
-	}
-	here, had, err := readLocal(change.Local)
+// look reads what the computer has at a change's path.
+func (f *Folder) look(in *Incoming) {
 	switch {
-	case err != nil:
-		return err
-	case here.Kind == change.Kind && bytes.Equal(had, content):
-		return nil
-	case !here.SameContent(sent):
-		return ErrEditedHere
-	case !f.isActedOn(change, here, had):
-	case !slices.Contains(o.Named, change.Local):
+	case in.Size > maxFetched:
+		in.Refused = ErrTooLarge
+	case f.behindLink(in.Local):
+		in.Refused = ErrBehindLink
+	default:
+		in.here, in.Here, in.Refused = readLocal(in.Local)
+	}
+}
+
+// needsAgreement returns why, or nil.
+func (f *Folder) needsAgreement(in *Incoming) error {
+	switch {
+	case in.Kind == 0:
+		return ErrDeletion
+	case f.isActedOn(in):
 		return ErrActedOn
 	default:
-		if agreed, err := o.Agree(change, had, content); err != nil || !agreed {
-			return errors.Join(ErrDeclined, err)
-		}
-		if now, _, err := readLocal(change.Local); err != nil || now != here {
-			return ErrEditedHere
-		}
+		return nil
 	}
-	return f.replace(change, here, content)
 }
 
-// readLocal returns zero for a path that is missing.
-func readLocal(local string) (e filesync.Entry, content []byte, _ error) {
-	info, err := os.Lstat(local)
-	if errors.Is(err, fs.ErrNotExist) {
-		return e, nil, nil
-	} else if err != nil {
-		return e, nil, err
-	}
-	switch e.Kind, e.Mode = filesync.KindOf(info.Mode()), info.Mode().Perm(); e.Kind {
-	case filesync.File:
-		content, err = os.ReadFile(local) //nolint:gosec // A file of the caller's project.
-	case filesync.Link:
-		var target string
-		target, err = os.Readlink(local)
-		content = []byte(filepath.ToSlash(target))
-	default:
-		err = ErrEditedHere
-	}
-	e.Sum, _ = filesync.SumOf(bytes.NewReader(content)) // Memory can be read.
-	return e, content, err
-}
-
-var (
-	// runName matches the files that docker would find by itself, also if they are new.
-	runName = regexp.MustCompile(`^((docker-)?compose([.-].*)?[.]ya?ml|(.*[.])?(docker|container)file([.].*)?|.*[.]env)$`)
-	// composeText matches a file that a compose file may include or extend.
-	composeText = regexp.MustCompile(`(?m)^["']?(services|include|volumes|secrets|configs)["']?\s*:`)
-)
-
-// isActedOn reports whether a change could make this computer run or send something. Some file systems ignore case.
-func (f *Folder) isActedOn(change Change, here filesync.Entry, had []byte) bool {
-	below, base := filepath.ToSlash(change.Local[len(f.Root):]), strings.ToLower(filepath.Base(change.Local))
-	isYAML := strings.HasSuffix(base, ".yml") || strings.HasSuffix(base, ".yaml")
-	return change.Kind == filesync.Link || here.Kind == filesync.Link || change.Mode&0o111 != 0 || here.Mode&0o111 != 0 ||
-		strings.Contains("/"+below, "/.") || runName.MatchString(base) || isYAML && composeText.Match(had) ||
-		slices.ContainsFunc(f.Read, func(read string) bool { return strings.EqualFold(read, change.Local) })
-}
-
-// replace writes the file whole or not at all. The root refuses whatever leads out of the project.
-func (f *Folder) replace(change Change, here filesync.Entry, content []byte) error {
-	root, err := os.OpenRoot(f.Root)
-	if err != nil {
+// get reads a change as it is now. The error is the connection's.
+func get(c *filesync.Client, in *Incoming) error {
+	content := &limited{}
+	e, err := c.Get(in.Path, content)
+	if (e.Kind == 0) != (in.Kind == 0) {
+		in.Refused = ErrChangedAgain
 		return err
 	}
-	defer root.Close() //nolint:errcheck // Its files were closed.
-	name, err := filepath.Rel(f.Root, change.Local)
-	if err != nil {
-		return err
-	}
-	if err := root.MkdirAll(filepath.Dir(name), 0o777); err != nil {
-		return err
-	}
-	temporary, mode := filepath.Join(filepath.Dir(name), ".steading-"+rand.Text()), fs.FileMode(0o666)
-	if here.Kind == filesync.File {
-		mode = here.Mode &^ 0o111
-	}
-	if change.Executable() {
-		mode |= mode & 0o444 >> 2
-	}
-	if change.Kind == filesync.Link {
-		err = root.Symlink(filepath.FromSlash(string(content)), temporary)
-	} else {
-		err = root.WriteFile(temporary, content, mode)
-	}
-	if err == nil {
-		err = root.Rename(temporary, name)
-	}
-	if err != nil {
-		_ = root.Remove(temporary)
+	in.Entry, in.Inside = e, content.held.Bytes()
+	in.Sum, _ = filesync.SumOf(bytes.NewReader(in.Inside)) // Memory can be read.
+	if e.Kind == filesync.File {
+		in.Size = int64(len(in.Inside))
 	}
 	return err
+}
+
+// judge compares both sides with what was sent.
+func (in *Incoming) judge(sent filesync.Entry) {
+	in.settled = in.here.Kind == in.Kind && bytes.Equal(in.Here, in.Inside)
+	if in.Refused == nil && !in.settled && !in.here.SameContent(sent) {
+		in.Refused = ErrEditedHere
+	}
+}
+
+func (f *Folder) writeAll(ctx context.Context, c *filesync.Client, all []*Incoming) error {
+	arrived := map[string]bool{}
+	for _, in := range all {
+		if in.Refused == nil && in.hiddenBy != "" && !arrived[in.hiddenBy] {
+			in.Refused = ErrUnhidden
+		}
+		if in.Refused == nil {
+			if err := errors.Join(ctx.Err(), f.write(c, in)); err != nil {
+				return err
+			}
+		}
+		arrived[in.Path] = in.Refused == nil
+		in.Here, in.Inside = nil, nil
+	}
+	return nil
+}
+
+// write notes a refusal in the change. The error is the connection's.
+func (f *Folder) write(c *filesync.Client, in *Incoming) error {
+	before := in.here
+	f.look(in)
+	switch {
+	case in.Refused != nil:
+	case in.asked && in.here != before:
+		in.Refused = ErrEditedHere
+	case !in.asked: // Otherwise exactly what the user has seen is written.
+		if err := get(c, in); err != nil {
+			return err
+		}
+		in.judge(c.Record[in.Path])
+		if in.Refused == nil && !in.settled {
+			in.Refused = f.needsAgreement(in)
+		}
+	}
+	switch {
+	case in.Refused != nil, in.settled:
+	case in.Kind == 0:
+		in.Refused = f.removeLocal(in.Local)
+	default:
+		in.Refused = f.replace(in.Change, in.here, in.Inside)
+	}
+	return nil
+}
+
+// removeEmptied deletes the removed folders whose files have just been deleted. One that still has a file stays.
+func (f *Folder) removeEmptied(c *filesync.Client, folders []string, all []*Incoming) {
+	for _, name := range folders {
+		emptied := slices.ContainsFunc(all, func(in *Incoming) bool { return in.asked && in.Refused == nil && filesync.Within(in.Path, name) })
+		local := f.sourceOf(name).localOf(name)
+		if !emptied || f.holdsPlace(name) || isLink(local) {
+			continue
+		}
+		err := f.removeLocal(local)
+		if err == nil && c.Extended {
+			c.Adopt(name, filesync.Entry{})
+		}
+	}
 }
 
 // limited does not trust the size that the other side has stated.

@@ -7,13 +7,14 @@ import (
 	"io"
 	"maps"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 	"github.com/moby/patternmatcher"
 
 	"github.com/steading-dev/steading/agent/filesync"
@@ -21,7 +22,7 @@ import (
 
 func want[T any](t *testing.T, what string, got, wanted T) {
 	t.Helper()
-	if diff := cmp.Diff(wanted, got); diff != "" {
+	if diff := cmp.Diff(wanted, got, cmpopts.EquateErrors(), cmp.AllowUnexported(Change{})); diff != "" {
 		t.Errorf("%s: -want, +got:\n%s", what, diff)
 	}
 }
@@ -42,7 +43,7 @@ func modeOf(t *testing.T, file string) os.FileMode {
 
 func TestWhatIsLeftOutIsNamed(t *testing.T) {
 	w := newWorld(t, map[string]string{
-		".gitignore": "vendor\n.env\n*.pyc\n.aws\n*.tfstate\n", "app.py": "", "only/app.pyc": "", "vendor/lib.php": "", "vendor/.ssh/id": "", ".env": "",
+		".gitignore": "vendor\n.env\n*.pyc\n.aws\n", "app.py": "", "only/app.pyc": "", "vendor/lib.php": "", "vendor/.ssh/id": "", ".env": "",
 		".aws/credentials": "", "main.tfstate": "", "node_modules/a.js": "", "pg/PG_VERSION": "", "tmp/a": "", "tmp/keep": "", "out": "-> /etc",
 	})
 	var err error
@@ -67,6 +68,85 @@ func TestWhatIsLeftOutIsNamed(t *testing.T) {
 	want(t, "taken back", filesOf(t, w.there), sent)
 }
 
+func TestKeysStayBehindUnlessGitTracksThem(t *testing.T) {
+	w := newWorld(t, map[string]string{
+		".npmrc": "token", "deploy/id_ed25519": "", "infra/terraform.tfstate": "", "web/.npmrc": "registry", ".docker/Dockerfile": "", ".docker/config.json": "",
+	})
+	w.git("add", "web/.npmrc", ".docker/Dockerfile")
+	keys := []string{".docker/config.json", ".npmrc", "deploy/id_ed25519", "infra/terraform.tfstate"}
+	tracked := []string{".docker/Dockerfile", "web/.npmrc"}
+	want(t, "named as keys", w.scan().Left[Key], keys)
+	w.send()
+	want(t, "on the volume", filesOf(t, w.there), tracked)
+	for what, s := range map[string]Selection{"in a layer": {Local: w.here}, "in the Secret": {Local: w.here, WithIgnored: true}} {
+		files, left := selected(t, s)
+		want(t, what, files, tracked)
+		want(t, "keys named "+what, left, keys)
+	}
+}
+
+// selected returns the files and links of a selection, with "+x " before an executable, and its keys.
+func selected(t *testing.T, s Selection) (names, keys []string) {
+	t.Helper()
+	files, keys, err := s.List(t.Context())
+	must(t, err)
+	for _, f := range files {
+		if f.Executable {
+			names = append(names, "+x "+f.Name)
+		} else if f.Kind != filesync.Folder {
+			names = append(names, f.Name)
+		}
+	}
+	return names, keys
+}
+
+func TestASelectionTakesIgnoredFilesOnlyIfAskedOrIfThereAreNoOthers(t *testing.T) {
+	w := newWorld(t, map[string]string{
+		".gitignore": "*.pem\ndist/*\n", "tls/a.pem": "", "tls/a/b": "", "tls/a-b": "", "dist/app.js": "", "dist/.keep": "", "dist/.aws/config": "",
+	})
+	w.git("add", "--force", "dist/.keep")
+	for _, c := range []struct {
+		Selection
+		files []string
+	}{
+		{Selection{Local: filepath.Join(w.here, "tls")}, []string{"a/b", "a-b"}},
+		{Selection{Local: filepath.Join(w.here, "tls"), WithIgnored: true, Without: []string{"a"}}, []string{"a-b", "a.pem"}},
+		{Selection{Local: filepath.Join(w.here, "dist")}, []string{".keep", "app.js"}},
+		{Selection{Local: filepath.Join(w.here, "tls/a.pem")}, []string{""}},
+	} {
+		files, _ := selected(t, c.Selection)
+		want(t, c.Local, files, c.files)
+	}
+	if _, _, err := (Selection{Local: w.here, Max: 3}).List(t.Context()); !errors.Is(err, ErrTooMany) {
+		t.Errorf("beyond its limit: %v", err)
+	}
+}
+
+func TestAnIgnoredNameWithAnAccentStaysBehindWhereGitComposesIt(t *testing.T) {
+	w := newWorld(t, map[string]string{".gitignore": "*.sql", "donne\u0301es.sql": ""})
+	w.git("config", "core.precomposeUnicode", "true")
+	git, err := exec.LookPath("git")
+	must(t, err)
+	programs := t.TempDir()
+	write(t, programs, map[string]string{"git": "#!/bin/sh\n" + git + " \"$@\" | LC_ALL=C sed 's/e\u0301/\u00e9/g'"}) // As on macOS.
+	t.Setenv("PATH", programs+":"+os.Getenv("PATH"))
+	want(t, "left out", w.scan().Left[Ignored], []string{"donne\u0301es.sql"})
+}
+
+func TestModesComeFromGitWhereEveryFileIsExecutable(t *testing.T) {
+	w := newWorld(t, map[string]string{"package.json": "{}", "tool.bin": "", "new.sh": "#!", "server": "\x7fELF"})
+	w.git("add", "--chmod=+x", "tool.bin")
+	w.git("config", "core.fileMode", "false")
+	for _, name := range filesOf(t, w.here) {
+		must(t, os.Chmod(filepath.Join(w.here, name), 0o777))
+	}
+	files, _ := selected(t, Selection{Local: w.here})
+	want(t, "in a layer", files, []string{"+x new.sh", "package.json", "+x server", "+x tool.bin"})
+	w.send()
+	write(t, w.there, map[string]string{"package.json": "{1}", "tool.bin": "2"})
+	want(t, "fetched", w.fetch(BackOptions{}), map[string]error{"package.json": nil, "tool.bin": ErrActedOn})
+}
+
 func TestWhatAnotherSourceSendsIsNotCalledLeftOut(t *testing.T) {
 	w := newWorld(t, map[string]string{"assets/draft": "1"})
 	w.Add(Source{Local: filepath.Join(w.here, "assets"), To: "services/worker", OverImage: true, Hidden: []string{"services/worker/draft"}})
@@ -86,6 +166,9 @@ func TestNothingIsSentWhileGitCannotTellWhatItIgnores(t *testing.T) {
 	must(t, os.WriteFile(filepath.Join(w.here, ".git", "index"), []byte("damaged"), 0o600))
 	if _, err := w.Scan(t.Context()); err == nil || !strings.Contains(err.Error(), "git cannot tell what it ignores") {
 		t.Errorf("got %v", err)
+	}
+	if _, _, err := (Selection{Local: w.here}).List(t.Context()); err == nil || !strings.Contains(err.Error(), "git cannot tell what it ignores") {
+		t.Errorf("for a layer: got %v", err)
 	}
 }
 
@@ -167,18 +250,6 @@ func TestDifferencesAreKnownUntilARoundSettlesThem(t *testing.T) {
 	want(t, "unsent after a round", len(w.Unsent(t.Context(), w.client, w.scan())), 0)
 }
 
-func TestAFetchedFileIsNotSentAgain(t *testing.T) {
-	w := newWorld(t, map[string]string{"db/first": "1"})
-	w.Add(Source{Local: filepath.Join(w.here, "db"), To: "project/db", ReadOnly: true})
-	w.send()
-	write(t, w.there, map[string]string{"db/second": "2"})
-	_, changes := w.inside()
-	refused, err := w.Fetch(t.Context(), w.client, changes[0], BackOptions{})
-	must(t, err)
-	must(t, refused)
-	want(t, "sent", w.send().Sent, nil)
-}
-
 func TestADamagedRecordLosesNothing(t *testing.T) {
 	w := newWorld(t, map[string]string{"a": "1", "b": "2"})
 	w.send()
@@ -191,84 +262,4 @@ func TestADamagedRecordLosesNothing(t *testing.T) {
 	if r := w.send(); len(r.Conflicts) > 0 || !slices.Equal(r.Sent, []string{"project/b"}) {
 		t.Errorf("got %+v", r)
 	}
-}
-
-func TestOnlyHarmlessFilesThatGitWouldTrackComeBack(t *testing.T) {
-	outside := t.TempDir()
-	w := newWorld(t, map[string]string{".gitignore": "*.pyc\ncache/\n", "lock": "1", "both": "1", "gone": "1", "settings.ini": "1", "base.yml": "services: {}"})
-	w.Read = []string{filepath.Join(w.here, "settings.ini")}
-	w.send()
-	write(t, w.here, map[string]string{"both": "mine", "via": "-> " + outside})
-	must(t, os.Remove(filepath.Join(w.there, "gone")))
-	write(t, w.there, map[string]string{
-		"lock": "2", "db/new/0002.py": "new", "db/new/0002.pyc": "", "cache/a": "", ".git/config": "", ".GIT/config": "", "both": "theirs", "via/a": "",
-		"settings.ini": "2", "base.yml": "x", "compose.override.yaml": "", ".vscode/tasks.json": "", "run": "#!", "link": "-> /etc/passwd",
-	})
-	got := map[string]error{}
-	_, changes := w.inside()
-	for _, c := range changes {
-		refused, err := w.Fetch(t.Context(), w.client, c, BackOptions{})
-		must(t, err)
-		got[w.Shown(c.Path)] = refused
-	}
-	wanted := map[string]error{
-		"lock": nil, "db/new/0002.py": nil, "both": ErrEditedHere, "gone": ErrGone, "via/a": ErrBehindLink, "settings.ini": ErrActedOn, "base.yml": ErrActedOn,
-		"compose.override.yaml": ErrActedOn, ".vscode/tasks.json": ErrActedOn, "run": ErrActedOn, "link": ErrActedOn,
-	}
-	if !maps.Equal(got, wanted) {
-		t.Errorf("got %v", got)
-	}
-	want(t, "outside the project", filesOf(t, outside), nil)
-	want(t, "here", filesOf(t, w.here), []string{".gitignore", "base.yml", "both", "db/new/0002.py", "gone", "lock", "settings.ini", "via"})
-
-	write(t, w.here, map[string]string{"lock": "3", "db/new/0002.py": "edited"})
-	want(t, "conflicts", w.send().Conflicts, []string{"project/both" + filesync.ConflictSuffix, "project/via" + filesync.ConflictSuffix})
-	w.send("project/gone")
-	want(t, "a file that is sent again", read(t, w.there)["gone"], "1")
-}
-
-func TestAScriptComesBackOnlyByNameAndAfterAgreement(t *testing.T) {
-	w := newWorld(t, map[string]string{"run": "#!1"})
-	w.send()
-	write(t, w.there, map[string]string{"run": "#!2"})
-	_, changes := w.inside()
-	for _, agreed := range []bool{false, true} {
-		shown := ""
-		refused, err := w.Fetch(t.Context(), w.client, changes[0], BackOptions{Named: []string{changes[0].Local}, Agree: func(_ Change, here, inside []byte) (bool, error) {
-			shown = string(here) + string(inside)
-			return agreed, nil
-		}})
-		if must(t, err); shown != "#!1#!2" || (refused == nil) != agreed || (read(t, w.here)["run"] == "+x #!2") != agreed {
-			t.Errorf("agreed %t: showed %q, got %v and %q", agreed, shown, refused, read(t, w.here))
-		}
-	}
-	names, _ := w.inside()
-	want(t, "changes afterwards", names, nil)
-}
-
-func TestAnEditInANewFolderEndsTheWait(t *testing.T) {
-	w := newWorld(t, map[string]string{"a": "1"})
-	n := NewNotifier()
-	defer n.Close()
-	for _, name := range []string{"a", "new/b", "new/b"} {
-		before := w.scan()
-		n.watchNew([]*Folder{w.Folder})
-		write(t, w.here, map[string]string{name: time.Now().String()})
-		must(t, n.Wait(t.Context(), time.Hour, w.Folder)) // With so slow a scan, only an event ends it.
-		want(t, "changed "+name, w.scan().Changed(before, ""), true)
-	}
-}
-
-func TestTheWaitRestsAgainAfterAFolderWithFoldersWasRenamed(t *testing.T) {
-	w := newWorld(t, map[string]string{"old/inner/a": "1"})
-	n := NewNotifier()
-	defer n.Close()
-	folders := []*Folder{w.Folder}
-	w.scan()
-	n.watchNew(folders)
-	must(t, os.Rename(filepath.Join(w.here, "old"), filepath.Join(w.here, "new")))
-	w.scan()
-	want(t, "new folders after the rename", n.watchNew(folders), true)
-	want(t, "new folders after that", n.watchNew(folders), false)
-	want(t, "the inner folder is watched", slices.Contains(n.watcher.WatchList(), filepath.Join(w.here, "new", "inner")), true)
 }

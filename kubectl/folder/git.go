@@ -10,44 +10,93 @@ import (
 	"path"
 	"path/filepath"
 	"strings"
+
+	"golang.org/x/text/unicode/norm"
 )
 
-// A repository is what git says of a working tree. Paths are absolute.
+// A repository is what git says of a working tree. Paths are absolute. A nil one ignores nothing, and tracks nothing.
 type repository struct {
+	dir string
+	// composes is true where git composes accents, which a folder may list decomposed. The maps then have composed paths.
+	composes bool
 	// ignored has the outermost paths that git ignores.
 	ignored map[string]bool
-	// modes has the executables and links of the index, on a computer whose files cannot tell.
+	// modes has the executables and links of the index. It is nil where the files can tell.
 	modes map[string]fs.FileMode
+	// tracked has the paths that git was asked about, and the tracked ones below them.
+	tracked map[string]bool
 }
 
-func readRepository(ctx context.Context, dir string, withModes bool) (*repository, error) {
-	listed, err := git(ctx, dir, nil, "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory")
-	if err != nil {
-		return nil, err
+// openRepository reads no list of ignored paths yet.
+func openRepository(ctx context.Context, dir string, withModes bool) (*repository, error) {
+	// Git fails if neither is set. If it cannot work here at all, the first question about a file says so.
+	settings, _ := git(ctx, dir, nil, "config", "-z", "--type=bool", "--get-regexp", `^core\.(filemode|precomposeunicode)$`)
+	last := map[string]string{}
+	for _, setting := range settings {
+		name, value, _ := strings.Cut(setting, "\n")
+		last[name] = value
 	}
-	r := &repository{ignored: map[string]bool{}, modes: map[string]fs.FileMode{}}
-	for _, name := range listed {
-		r.ignored[filepath.Join(dir, name)] = true
-	}
-	// Git also lists a folder that merely has nothing else so far, and then its files too.
-	for _, name := range listed {
-		for above := path.Dir(strings.TrimSuffix(name, "/")); above != "."; above = path.Dir(above) {
-			delete(r.ignored, filepath.Join(dir, above))
-		}
-	}
-	if !withModes {
+	r := &repository{dir: dir, composes: last["core.precomposeunicode"] == "true", tracked: map[string]bool{}}
+	if !withModes && last["core.filemode"] != "false" {
 		return r, nil
 	}
+	r.modes = map[string]fs.FileMode{}
 	staged, err := git(ctx, dir, nil, "ls-files", "-z", "--stage")
 	for _, line := range staged {
 		switch _, name, _ := strings.Cut(line, "\t"); {
 		case strings.HasPrefix(line, "100755"):
-			r.modes[filepath.Join(dir, name)] = 0o755
+			r.modes[r.keyOf(filepath.Join(dir, name))] = 0o755
 		case strings.HasPrefix(line, "120000"):
-			r.modes[filepath.Join(dir, name)] = fs.ModeSymlink
+			r.modes[r.keyOf(filepath.Join(dir, name))] = fs.ModeSymlink
 		}
 	}
 	return r, err
+}
+
+func (r *repository) keyOf(local string) string {
+	if r.composes {
+		return norm.NFC.String(local)
+	}
+	return local
+}
+
+func (r *repository) listIgnored(ctx context.Context) (map[string]bool, error) {
+	listed, err := git(ctx, r.dir, nil, "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory")
+	ignored := map[string]bool{}
+	for _, name := range listed {
+		ignored[r.keyOf(filepath.Join(r.dir, name))] = true
+	}
+	// Git also lists a folder that merely has nothing else so far, and then its files too.
+	for _, name := range listed {
+		for above := path.Dir(strings.TrimSuffix(name, "/")); above != "."; above = path.Dir(above) {
+			delete(ignored, r.keyOf(filepath.Join(r.dir, above)))
+		}
+	}
+	return ignored, err
+}
+
+func (r *repository) ignores(local string) bool { return r != nil && r.ignored[r.keyOf(local)] }
+
+// tracks reports whether the index has a file, or a file below a folder. Git is asked once for each path.
+func (r *repository) tracks(ctx context.Context, local string) (bool, error) {
+	if r == nil {
+		return false, nil
+	}
+	key := r.keyOf(local)
+	if tracked, known := r.tracked[key]; known {
+		return tracked, nil
+	}
+	listed, err := git(ctx, r.dir, nil, "--literal-pathspecs", "ls-files", "-z", "--", "."+filepath.ToSlash(local[len(r.dir):]))
+	if err != nil {
+		return false, err
+	}
+	r.tracked[key] = false
+	for _, name := range listed {
+		for ; name != "."; name = path.Dir(name) {
+			r.tracked[r.keyOf(filepath.Join(r.dir, name))] = true
+		}
+	}
+	return r.tracked[key], nil
 }
 
 // repositoryOf returns the innermost working tree that has a path, or "".
@@ -77,8 +126,8 @@ func (p *Plan) wouldIgnore(ctx context.Context, locals []string) (map[string]boo
 		}
 	}
 	for dir, names := range byRepository {
-		listed, err := git(ctx, dir, names, "check-ignore", "-z", "--stdin")
-		if exit, ok := errors.AsType[*exec.ExitError](err); err != nil && (!ok || exit.ExitCode() != 1) { // With 1 it ignores none.
+		listed, err := checkIgnore(ctx, dir, names)
+		if err != nil {
 			return nil, err
 		}
 		for _, name := range listed {
@@ -86,6 +135,14 @@ func (p *Plan) wouldIgnore(ctx context.Context, locals []string) (map[string]boo
 		}
 	}
 	return ignored, nil
+}
+
+func checkIgnore(ctx context.Context, dir string, names []string, flags ...string) ([]string, error) {
+	listed, err := git(ctx, dir, names, append([]string{"check-ignore", "-z", "--stdin"}, flags...)...)
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 { // It ignores none.
+		return nil, nil
+	}
+	return listed, err
 }
 
 // git takes and returns names that end in a zero byte.

@@ -20,13 +20,15 @@ type Change struct {
 	Local string
 	// New was never sent.
 	New bool
+	// hiddenBy is the path on the volume of a .gitignore that hides it there, and has not come back yet.
+	hiddenBy string
 }
 
 // Within reports whether the change is at or below a path of this computer.
 func (c Change) Within(local string) bool { return inside(local, c.Local) }
 
-// Inside returns the changes that this computer's git would track, by their paths. Named are paths of this computer that count even if
-// git would ignore them.
+// Inside returns the changes that this computer's git would track, by their paths. It leaves out the folders that a new .gitignore
+// hides. Named are paths of this computer that count even if git would ignore them, unless they name the whole project.
 func (f *Folder) Inside(ctx context.Context, c *filesync.Client, named []string) ([]Change, error) {
 	if err := c.Begin(); err != nil {
 		return nil, err
@@ -34,7 +36,10 @@ func (f *Folder) Inside(ctx context.Context, c *filesync.Client, named []string)
 	var (
 		all     []Change
 		folders []string
+		pending pendingIgnores
 	)
+	defer pending.close()
+	named = slices.DeleteFunc(slices.Clone(named), func(name string) bool { return inside(name, f.Dir) })
 	for _, s := range f.Sources {
 		if !s.OverImage {
 			folders = append(folders, s.To)
@@ -46,7 +51,7 @@ func (f *Folder) Inside(ctx context.Context, c *filesync.Client, named []string)
 		if err != nil {
 			return nil, err
 		}
-		changes, err := f.tracked(ctx, c, found, named)
+		changes, err := f.tracked(ctx, c, f.candidates(c, found, named), named, &pending)
 		if err != nil {
 			return nil, err
 		}
@@ -64,8 +69,8 @@ func (f *Folder) Inside(ctx context.Context, c *filesync.Client, named []string)
 	return slices.CompactFunc(all, func(a, b Change) bool { return a.Path == b.Path }), err
 }
 
-func (f *Folder) tracked(ctx context.Context, c *filesync.Client, found []filesync.Change, named []string) (changes []Change, _ error) {
-	var asked []string
+// candidates leaves out what never comes back, whatever git says of it.
+func (f *Folder) candidates(c *filesync.Client, found []filesync.Change, named []string) (changes []Change) {
 	for _, one := range found {
 		s := f.sourceOf(one.Path)
 		if s == nil || s.OverImage || !isPortable(one.Path) {
@@ -73,24 +78,46 @@ func (f *Folder) tracked(ctx context.Context, c *filesync.Client, found []filesy
 		}
 		_, sent := c.Record[one.Path]
 		change := Change{Change: one, Local: s.localOf(one.Path), New: !sent}
-		wanted := slices.ContainsFunc(named, func(name string) bool { return inside(name, change.Local) || inside(change.Local, name) })
 		switch {
 		case one.Path != s.To && f.reasonFor(s, change.Local, one.Path) != "", isGits(one.Path):
-			continue
 		case change.New && one.Size == 0 && one.Kind == filesync.File && f.isPlace(one.Path):
-			continue
 		case strings.Contains(path.Base(one.Path), filesync.ConflictSuffix) && !slices.Contains(named, change.Local):
-			continue
-		case wanted, f.behindLink(change.Local): // Git refuses to judge the latter.
-		case one.Kind == filesync.Folder && !isLink(change.Local):
+		default:
+			changes = append(changes, change)
+		}
+	}
+	return changes
+}
+
+func (f *Folder) tracked(ctx context.Context, c *filesync.Client, changes []Change, named []string, pending *pendingIgnores) (kept []Change, _ error) {
+	var asked []string
+	for _, change := range changes {
+		switch {
+		case f.behindLink(change.Local): // Git refuses to judge it.
+		case change.Kind == filesync.Folder && !isLink(change.Local):
 			asked = append(asked, change.Local+string(filepath.Separator))
 		default:
 			asked = append(asked, change.Local)
 		}
-		changes = append(changes, change)
 	}
 	ignored, err := f.wouldIgnore(ctx, asked)
-	return slices.DeleteFunc(changes, func(change Change) bool { return ignored[change.Local] }), err
+	if err != nil {
+		return nil, err
+	}
+	if err := pending.add(ctx, c, changes); err != nil {
+		return nil, err
+	}
+	hiding, err := pending.hiding(ctx, changes)
+	for _, change := range changes {
+		if !ignored[change.Local] {
+			change.hiddenBy = hiding[change.Path]
+		}
+		wanted := slices.ContainsFunc(named, func(name string) bool { return inside(name, change.Local) || inside(change.Local, name) })
+		if wanted || !ignored[change.Local] && (change.hiddenBy == "" || change.Kind != filesync.Folder) {
+			kept = append(kept, change)
+		}
+	}
+	return kept, err
 }
 
 // isPortable is false for a name that would mean another path on this computer.

@@ -19,7 +19,7 @@ const (
 	Hidden     Reason = "since another mount hides it"
 	Database   Reason = "as a database's or a volume's own files"
 	Listed     Reason = "as the compose file says"
-	Key        Reason = "as keys or logins, unless a mount names them"
+	Key        Reason = "as keys or logins, unless git tracks them or a mount names them"
 	Ignored    Reason = "since git ignores it"
 	Special    Reason = "since it is a socket, a pipe or a device"
 	Unreadable Reason = "since it cannot be read"

@@ -21,10 +21,14 @@ type Folder struct {
 	*Plan
 	// modesFromGit is for a computer whose files have no executable bit, and are no links.
 	modesFromGit bool
+	// selection is nil unless the files travel once, outside of a sync.
+	selection *Selection
 
 	repositories map[string]*repository
 	last         *Tree
 	sums         *sums
+	// compared is the record with which all files were last compared.
+	compared recordVersion
 }
 
 // New reads nothing yet.
@@ -40,14 +44,17 @@ func (f *Folder) Scan(ctx context.Context) (*Tree, error) {
 			return t, nil
 		}
 	}
-	// A file that comes while git is asked may be one that git would have ignored.
+	// Scan again if an ignored file appeared while git ran.
+	before := f.repositories
 	for attempt := 1; ; attempt++ {
 		f.repositories = map[string]*repository{}
 		t, err := f.scan(ctx)
 		if err != nil {
+			f.repositories = before // They belong to the last tree.
 			return nil, err
 		}
-		if f.last = t; attempt == 3 || !f.ignoresMore(ctx, t) {
+		if attempt == 3 || !f.ignoresMore(ctx, t) {
+			f.last = t
 			return t, nil
 		}
 	}
@@ -62,13 +69,16 @@ func (f *Folder) ignoresMore(ctx context.Context, t *Tree) bool {
 	if !young {
 		return false
 	}
-	for dir, before := range f.repositories {
-		now, err := readRepository(ctx, dir, false)
+	for _, r := range f.repositories {
+		if r.ignored == nil {
+			continue
+		}
+		now, err := r.listIgnored(ctx)
 		if err != nil {
 			return true
 		}
-		for local := range now.ignored {
-			if !before.ignored[local] {
+		for local := range now {
+			if !r.ignored[local] {
 				return true
 			}
 		}
@@ -100,6 +110,8 @@ type spot struct {
 	ignored bool
 	// listed is a folder that is only searched for exceptions.
 	listed bool
+	// key is a key, or lies in a folder of keys. Only what git tracks is sent from there.
+	key bool
 }
 
 func (f *Folder) scan(ctx context.Context) (*Tree, error) {
@@ -155,7 +167,7 @@ func (w walk) begin(ctx context.Context) error {
 			return err
 		}
 		for above := at.local; above != dir; above = filepath.Dir(above) {
-			at.ignored = at.ignored || at.git.ignored[above]
+			at.ignored = at.ignored || at.git.ignores(above)
 		}
 	}
 	if at.ignored && !w.source.Named && !w.mayIgnored(at) {
@@ -164,11 +176,16 @@ func (w walk) begin(ctx context.Context) error {
 	return w.visit(ctx, at, info)
 }
 
-func (f *Folder) repository(ctx context.Context, dir string) (r *repository, err error) {
-	if r = f.repositories[dir]; r == nil {
-		if r, err = readRepository(ctx, dir, f.modesFromGit); err == nil {
-			f.repositories[dir] = r
-		}
+func (f *Folder) repository(ctx context.Context, dir string) (*repository, error) {
+	if r := f.repositories[dir]; r != nil {
+		return r, nil
+	}
+	r, err := openRepository(ctx, dir, f.modesFromGit)
+	if err == nil && (f.selection == nil || !f.selection.WithIgnored) {
+		r.ignored, err = r.listIgnored(ctx)
+	}
+	if err == nil {
+		f.repositories[dir] = r
 	}
 	return r, err
 }
@@ -225,10 +242,11 @@ func (w walk) visit(ctx context.Context, at spot, info fs.FileInfo) error {
 
 func (w walk) child(ctx context.Context, parent spot, e fs.FileInfo) error {
 	at := spot{local: parent.local + string(filepath.Separator) + e.Name(), name: parent.name + "/" + e.Name(), git: parent.git}
-	at.ignored = parent.ignored || at.git != nil && at.git.ignored[at.local]
-	why := w.reasonFor(w.source, at.local, at.name)
-	if why == "" && (at.ignored || at.git == nil) && isKey(e.Name()) && !slices.Contains(w.Settings, at.local) {
-		why = Key
+	at.ignored = parent.ignored || at.git.ignores(at.local)
+	at.key = parent.key || isKey(e.Name()) || w.selection != nil && w.selection.WithoutEnv && e.Name() == ".env" && !e.IsDir()
+	why, err := w.reasonAt(ctx, at)
+	if err != nil {
+		return err
 	}
 	if why != "" && !parent.listed {
 		w.leave(at, why)
@@ -243,6 +261,21 @@ func (w walk) child(ctx context.Context, parent spot, e fs.FileInfo) error {
 	return w.visit(ctx, at, e)
 }
 
+// reasonAt adds the keys to [Plan.reasonFor].
+func (w walk) reasonAt(ctx context.Context, at spot) (Reason, error) {
+	why := w.reasonFor(w.source, at.local, at.name)
+	if why != "" || !at.key || slices.Contains(w.Settings, at.local) {
+		return why, nil
+	}
+	if at.ignored {
+		return Key, nil
+	}
+	if tracked, err := at.git.tracks(ctx, at.local); tracked || err != nil {
+		return "", err
+	}
+	return Key, nil
+}
+
 func (w walk) add(at spot, info fs.FileInfo) error {
 	f := file{Entry: filesync.Entry{Kind: filesync.KindOf(info.Mode())}, local: at.local}
 	if f.Kind == 0 {
@@ -253,50 +286,28 @@ func (w walk) add(at spot, info fs.FileInfo) error {
 		f.stamp = stampOf(info)
 	}
 	mode := info.Mode()
-	if w.modesFromGit && f.Kind == filesync.File {
-		mode = modeByGit(at)
+	f.guessed = f.Kind == filesync.File && w.guessesMode(at, mode)
+	if f.guessed {
+		mode = w.guessMode(at, f.stamp)
 		f.linkAsText = mode == fs.ModeSymlink
 		f.Kind = filesync.KindOf(mode)
 	}
 	if f.Kind == filesync.File {
 		f.Size, f.Mode = info.Size(), w.source.modeOf(at.name, mode)|w.tree.files[at.name].Mode
 	}
-	if w.tree.files[at.name] = f; len(w.tree.files) > filesync.MaxFiles {
+	w.tree.files[at.name] = f
+	return w.checkCount()
+}
+
+func (w walk) checkCount() error {
+	switch count := len(w.tree.files); {
+	case w.selection != nil && w.selection.Max > 0 && count > w.selection.Max:
+		return ErrTooMany
+	case w.selection == nil && count > filesync.MaxFiles:
 		most := w.tree.largest(w.Plan, func(file) int64 { return 1 }, func(n int64) string { return strconv.FormatInt(n, 10) })
 		return fmt.Errorf("the project has more than %d files and folders, most of them in %s: list some under x-steading.ignore at the top of the compose file",
 			filesync.MaxFiles, most)
+	default:
+		return nil
 	}
-	return nil
-}
-
-// modeOf lets every user write. MySQL would ignore its settings then.
-func (s *Source) modeOf(name string, local fs.FileMode) fs.FileMode {
-	mode := fs.FileMode(0o666)
-	if s.ReadOnly || strings.HasSuffix(name, ".cnf") {
-		mode = 0o644
-	}
-	if local&0o100 != 0 {
-		mode |= 0o111
-	}
-	return mode
-}
-
-// modeByGit takes a script for executable, since one that was added on Windows is not so in git.
-func modeByGit(at spot) fs.FileMode {
-	if at.git != nil && at.git.modes[at.local] != 0 {
-		return at.git.modes[at.local]
-	}
-	if extension := filepath.Ext(at.local); extension != "" && extension != ".sh" {
-		return 0o644
-	}
-	f, err := os.Open(at.local)
-	if err != nil {
-		return 0o644
-	}
-	defer f.Close() //nolint:errcheck // Only read.
-	var first [2]byte
-	if _, _ = f.Read(first[:]); string(first[:]) == "#!" {
-		return 0o755
-	}
-	return 0o644
 }

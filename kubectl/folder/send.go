@@ -6,6 +6,8 @@ import (
 	"errors"
 	"io"
 	"io/fs"
+	"iter"
+	"maps"
 	"os"
 	"path"
 	"slices"
@@ -19,6 +21,9 @@ type SendOptions struct {
 	Progress io.Writer
 	// Again are paths of the volume that are sent, with all below them, although they have not changed here.
 	Again []string
+	// Only are the paths that [Folder.Update] has changed since the last round. The others are not compared, unless somebody else has
+	// written to the record. Default: all are.
+	Only []string
 }
 
 // A Result is what a round has done. Paths are those of the volume.
@@ -29,6 +34,14 @@ type Result struct {
 	Bytes         int64
 	// Failed are the files that could not be sent, each with the cause.
 	Failed map[string]error
+	// Tree is the one that was sent. It is a newer one if files were fetched since the scan.
+	Tree *Tree
+}
+
+// A recordVersion changes with each connection, and whenever somebody else has written to the record.
+type recordVersion struct {
+	client *filesync.Client
+	reads  int
 }
 
 // Touched reports whether a file of a source was sent or removed.
@@ -47,46 +60,83 @@ func (r Result) Spared(changes []Change) []Change {
 	return slices.DeleteFunc(slices.Clone(changes), func(c Change) bool { return replaced[c.Path] })
 }
 
-// Send makes the volume follow a tree, in one round. It compares contents, and never times.
+// Send makes the volume follow a tree, in one round. It compares checksums, not modification times.
 func (f *Folder) Send(ctx context.Context, c *filesync.Client, t *Tree, o SendOptions) (Result, error) {
-	r := Result{Failed: map[string]error{}}
-	var err error
-	begun := make(chan struct{})
-	go func() {
-		defer close(begun)
-		err = c.Begin()
-	}()
+	r := Result{Failed: map[string]error{}, Tree: t}
+	begun := make(chan error)
+	go func() { begun <- c.Begin() }()
 	f.sums.load()
-	if <-begun; err != nil {
+	if err := <-begun; err != nil {
 		return r, err
 	}
-	f.removeGone(c, t, &r)
-	differing := f.differing(ctx, c.Record, t, o.Again)
-	p := startProgress(o.Progress, t, differing)
-	defer p.end()
-	for _, name := range differing {
-		if err := errors.Join(ctx.Err(), f.put(c, name, t.files[name], p, &r)); err != nil {
+	version := recordVersion{c, c.Reads}
+	if version != f.compared {
+		o.Only = nil
+	}
+	gone, differing := f.gone(c.Record, t, o.Only), f.differing(ctx, c.Record, t, o)
+	if f.fetchedSince(t, c.Record, gone, differing) {
+		fresh, err := f.Scan(ctx)
+		if err != nil {
 			return r, err
 		}
-		p.files.Add(1)
+		r.Tree = fresh
+		gone, differing = f.gone(c.Record, fresh, nil), f.differing(ctx, c.Record, fresh, SendOptions{Again: o.Again})
 	}
-	if r.Commit, err = c.Commit(f.Places); err == nil {
-		f.sums.save(t)
+	f.remove(c, gone, &r)
+	if err := f.putAll(ctx, c, differing, o.Progress, &r); err != nil {
+		return r, err
+	}
+	var err error
+	r.Commit, err = c.Commit(f.Places)
+	if err == nil {
+		f.compared = version
+		f.sums.save(r.Tree)
 	}
 	return r, err
+}
+
+// fetchedSince reports whether the record may be newer than the tree, since another command has fetched files after the scan. That
+// command writes them during its round, so a scan in this round has them all.
+func (f *Folder) fetchedSince(t *Tree, record map[string]filesync.Entry, gone, differing []string) bool {
+	return slices.ContainsFunc(gone, f.isHere) || slices.ContainsFunc(differing, func(name string) bool {
+		if !record[name].Adopted() {
+			return false
+		}
+		info, err := os.Lstat(t.files[name].local)
+		return err == nil && stampOf(info) != t.files[name].stamp
+	})
+}
+
+func (f *Folder) isHere(name string) bool {
+	_, err := os.Lstat(f.sourceOf(name).localOf(name))
+	return err == nil
 }
 
 // Unsent returns the files and links that Send would send or remove. The client has had a round.
 func (f *Folder) Unsent(ctx context.Context, c *filesync.Client, t *Tree) []string {
 	f.sums.load()
-	return slices.DeleteFunc(append(f.differing(ctx, c.Record, t, nil), f.gone(c.Record, t)...), func(name string) bool {
+	return slices.DeleteFunc(append(f.differing(ctx, c.Record, t, SendOptions{}), f.gone(c.Record, t, nil)...), func(name string) bool {
 		return cmp.Or(t.files[name].Kind, c.Record[name].Kind) == filesync.Folder
 	})
 }
 
+// among returns the entries of a map that have one of the names, or all without names.
+func among[V any](all map[string]V, names []string) iter.Seq2[string, V] {
+	if names == nil {
+		return maps.All(all)
+	}
+	some := map[string]V{}
+	for _, name := range names {
+		if value, found := all[name]; found {
+			some[name] = value
+		}
+	}
+	return maps.All(some)
+}
+
 // gone leaves alone what the plan has no source for, such as the files of a service under another profile.
-func (f *Folder) gone(record map[string]filesync.Entry, t *Tree) (names []string) {
-	for name := range record {
+func (f *Folder) gone(record map[string]filesync.Entry, t *Tree, only []string) (names []string) {
+	for name := range among(record, only) {
 		if _, stays := t.files[name]; !stays && f.sourceOf(name) != nil && !f.holdsPlace(name) && !withinAny(name, t.unread) {
 			names = append(names, name)
 		}
@@ -95,28 +145,33 @@ func (f *Folder) gone(record map[string]filesync.Entry, t *Tree) (names []string
 	return names
 }
 
-func (f *Folder) removeGone(c *filesync.Client, t *Tree, r *Result) {
-	for _, name := range slices.Backward(f.gone(c.Record, t)) {
-		if c.Record[name].Kind != filesync.Folder {
-			r.Removed = append(r.Removed, name)
-		}
-		if _, err := os.Lstat(f.sourceOf(name).localOf(name)); err == nil {
-			c.Release(name)
-		} else {
+func (f *Folder) remove(c *filesync.Client, gone []string, r *Result) {
+	for _, name := range slices.Backward(gone) {
+		was := c.Record[name]
+		switch {
+		case !f.isHere(name):
 			c.Remove(name)
+		case was.Adopted() && c.Extended && r.Tree.leavesOut(name): // It was made there, so it is not this computer's to take back.
+			c.Adopt(name, filesync.Entry{})
+			continue
+		default:
+			c.Release(name)
+		}
+		if was.Kind != filesync.Folder {
+			r.Removed = append(r.Removed, name)
 		}
 	}
 }
 
 // differing returns the paths to send, each folder before its files.
-func (f *Folder) differing(ctx context.Context, record map[string]filesync.Entry, t *Tree, again []string) (names []string) {
+func (f *Folder) differing(ctx context.Context, record map[string]filesync.Entry, t *Tree, o SendOptions) (names []string) {
 	var (
 		doubtful []string
 		unread   []file
 	)
-	for name, here := range t.files {
+	for name, here := range among(t.files, o.Only) {
 		switch sent := record[name]; {
-		case here.Kind != sent.Kind, here.Mode != sent.Mode, here.Size != sent.Size, withinAny(name, again):
+		case here.Kind != sent.Kind, !sameMode(here.Entry, sent), here.Size != sent.Size, withinAny(name, o.Again):
 			names = append(names, name)
 		case here.Kind == filesync.Link:
 			if target, _ := here.target(); filesync.SumOfLink(target) != sent.Sum {
@@ -137,6 +192,22 @@ func (f *Folder) differing(ctx context.Context, record map[string]filesync.Entry
 	}
 	slices.Sort(names)
 	return names
+}
+
+func sameMode(here, sent filesync.Entry) bool {
+	return here.Mode == sent.Mode || sent.Adopted() && here.Executable() == sent.Executable()
+}
+
+func (f *Folder) putAll(ctx context.Context, c *filesync.Client, names []string, progressTo io.Writer, r *Result) error {
+	p := startProgress(progressTo, r.Tree, names)
+	defer p.end()
+	for _, name := range names {
+		if err := errors.Join(ctx.Err(), f.put(c, name, r.Tree.files[name], p, r)); err != nil {
+			return err
+		}
+		p.files.Add(1)
+	}
+	return nil
 }
 
 // put returns an error only if the connection has failed.

@@ -3,6 +3,7 @@ package folder
 import (
 	"cmp"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 
@@ -32,6 +33,8 @@ type file struct {
 	stamp stamp
 	// linkAsText is a link that git has checked out as a file with its target.
 	linkAsText bool
+	// guessed is true if its mode is not the file system's.
+	guessed bool
 }
 
 // Changed reports whether anything at or below a path of the volume was written, made or removed since an earlier scan.
@@ -41,6 +44,16 @@ func (t *Tree) Changed(before *Tree, below string) bool {
 			if pair[1].files[name] != f && filesync.Within(name, below) {
 				return true
 			}
+		}
+	}
+	return false
+}
+
+// leavesOut reports whether a path of the volume, or a folder above it, is left out on purpose.
+func (t *Tree) leavesOut(name string) bool {
+	for ; name != "."; name = path.Dir(name) {
+		if t.left[name] != "" {
+			return true
 		}
 	}
 	return false

@@ -169,3 +169,27 @@ func (w *world) inside() (names []string, changes []Change) {
 	}
 	return names, changes
 }
+
+// fetch brings back what git would track or is named, and returns why each change was refused.
+func (w *world) fetch(o BackOptions, named ...string) map[string]error {
+	w.t.Helper()
+	for i, name := range named {
+		named[i] = filepath.Join(w.here, name)
+	}
+	changes, err := w.Inside(w.t.Context(), w.client, named)
+	must(w.t, err)
+	all, err := w.Fetch(w.t.Context(), w.client, changes, o)
+	must(w.t, err)
+	outcomes := map[string]error{}
+	for _, in := range all {
+		outcomes[w.Shown(in.Path)] = in.Refused
+	}
+	return outcomes
+}
+
+// answering offers everything, and calls answer for the question.
+func answering(answer func(asked []*Incoming) bool) BackOptions {
+	return BackOptions{Offers: func(Change) bool { return true }, Agree: func(asked []*Incoming) (bool, error) { return answer(asked), nil }}
+}
+
+var agreeing = answering(func([]*Incoming) bool { return true })

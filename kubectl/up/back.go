@@ -1,26 +1,19 @@
 package up
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
-	"github.com/pmezard/go-difflib/difflib"
-
-	"github.com/steading-dev/steading/agent/filesync"
 	"github.com/steading-dev/steading/kubectl/folder"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// maxDiffed is the size of the largest file whose lines are compared.
-const maxDiffed = 1 << 20
-
-// fetch brings back what programs have made or changed. It fails if a file that the user has named stays.
+// fetch brings back what programs have made, changed or deleted. It fails if a file that the user has named stays.
 func (o *Sync) fetch(ctx context.Context, c *connection, f *projectFolder) error {
 	named, err := o.namedPaths()
 	if err != nil {
@@ -33,38 +26,28 @@ func (o *Sync) fetch(ctx context.Context, c *connection, f *projectFolder) error
 	if err != nil {
 		return err
 	}
-	changes = slices.DeleteFunc(changes, func(change folder.Change) bool {
-		return change.Kind == 0 || len(named) > 0 && !slices.ContainsFunc(named, change.Within)
-	})
+	isNamed := func(change folder.Change) bool { return slices.ContainsFunc(named, change.Within) }
+	changes = slices.DeleteFunc(changes, func(change folder.Change) bool { return len(named) > 0 && !isNamed(change) })
 	for i, name := range named {
 		if _, err := os.Lstat(name); err != nil && !slices.ContainsFunc(changes, func(change folder.Change) bool { return change.Within(name) }) {
-			return fmt.Errorf("%s is neither here nor among the files made in the environment: check the path, which begins in this folder", o.Paths[i])
+			return fmt.Errorf("%s is neither here nor among the files made in the environment. Paths are relative to the current folder", o.Paths[i])
 		}
 	}
-	if len(changes) == 0 {
+	options := f.askAtTerminal(ctx, o.Streams)
+	if o.Yes {
+		options.Offers = func(change folder.Change) bool { return change.Kind != 0 && isNamed(change) }
+		options.Agree = func(asked []*folder.Incoming) (bool, error) { return true, f.showChanges(o.Err, asked) }
+	}
+	all, err := f.fetch(ctx, c, changes, options, o.Out)
+	if err == nil && len(all) == 0 {
 		terminal.Say(o.Err, "Nothing to fetch")
 	}
-	options := folder.BackOptions{Named: named, Agree: func(change folder.Change, here, inside []byte) (bool, error) {
-		return o.agree(ctx, f.Shown(change.Path), change, here, inside)
-	}}
-	var outcome error
-	for _, change := range changes {
-		refused, err := f.Fetch(ctx, c.client, change, options)
-		switch shown := f.Shown(change.Path); {
-		case err != nil:
-			return fmt.Errorf("cannot fetch %s: %w", shown, err)
-		case refused == nil:
-			terminal.Say(o.Out, "Fetched "+shown)
-		case errors.Is(refused, folder.ErrActedOn):
-			terminal.Sayf(o.Err, "Not fetched: %s, since %v. To see its diff first, name it: %s --back -- PATH", shown, refused, c.syncCommand())
-		default:
-			terminal.Sayf(o.Err, "Not fetched: %s, since %v", shown, refused)
-		}
-		if refused != nil && slices.Contains(named, change.Local) {
-			outcome = terminal.Exit(1)
-		}
+	if slices.ContainsFunc(all, func(in *folder.Incoming) bool {
+		return in.Refused != nil && in.Kind != 0 && slices.Contains(named, in.Local)
+	}) {
+		return terminal.Exit(1)
 	}
-	return outcome
+	return err
 }
 
 // namedPaths makes the paths absolute, in the way of a [folder.Plan].
@@ -82,42 +65,35 @@ func (o *Sync) namedPaths() (all []string, _ error) {
 	return all, err
 }
 
-// agree shows what a file would become, and asks.
-func (o *Sync) agree(ctx context.Context, shown string, change folder.Change, here, inside []byte) (bool, error) {
-	switch {
-	case change.Kind == filesync.Link:
-		terminal.Sayf(o.Err, "%s is a link to %s in the environment", shown, inside)
-	case len(here)+len(inside) > maxDiffed || bytes.IndexByte(here, 0) >= 0 || bytes.IndexByte(inside, 0) >= 0:
-		terminal.Sayf(o.Err, "%s is too large for a diff, or no text: %s here, %s in the environment", shown, terminal.Bytes(int64(len(here))), terminal.Bytes(int64(len(inside))))
-	default:
-		diff, err := difflib.GetUnifiedDiffString(difflib.UnifiedDiff{
-			A: linesOf(here), B: linesOf(inside), FromFile: terminal.Plain(shown), ToFile: "in the environment", Context: 3,
-		})
-		if err != nil {
-			return false, err
+// fetch names on out what has come back, and warns of the rest.
+func (f *projectFolder) fetch(ctx context.Context, c *connection, changes []folder.Change, o folder.BackOptions, out io.Writer) ([]*folder.Incoming, error) {
+	if len(changes) == 0 {
+		return nil, nil
+	}
+	all, err := f.Fetch(ctx, c.client, changes, o)
+	if err != nil {
+		return nil, fmt.Errorf("cannot fetch the files: %w", err)
+	}
+	for _, in := range all {
+		switch shown := f.Shown(in.Path); {
+		case in.Refused == nil && in.Kind == 0:
+			terminal.Say(out, "Deleted "+shown)
+		case in.Refused == nil:
+			terminal.Say(out, "Fetched "+shown)
+		case in.Kind == 0:
+			terminal.Sayf(c.Err, "Not deleted: %s, since %v", shown, in.Refused)
+		default:
+			terminal.Sayf(c.Err, "Not fetched: %s, since %v", shown, in.Refused)
 		}
-		for line := range strings.Lines(diff) {
-			terminal.Say(o.Err, strings.TrimSuffix(line, "\n"))
-		}
 	}
-	if change.Executable() {
-		terminal.Say(o.Err, "It can be run.")
+	refusedAs := func(why error) bool {
+		return slices.ContainsFunc(all, func(in *folder.Incoming) bool { return errors.Is(in.Refused, why) })
 	}
 	switch {
-	case o.Yes:
-		return true, nil
-	case !terminal.Is(o.In):
-		terminal.Say(o.Err, "There is no terminal to ask at: pass --yes")
-		return false, nil
-	default:
-		return o.Confirm(ctx, "Write "+shown+"?")
+	case refusedAs(folder.ErrActedOn):
+		terminal.Sayf(c.Err, "At a terminal, %s --back shows the diffs and asks. Elsewhere add --yes -- PATH, for a file or folder.", c.syncCommand())
+	case refusedAs(folder.ErrDeletion):
+		terminal.Sayf(c.Err, "At a terminal, %s --back asks whether to delete them.", c.syncCommand())
 	}
-}
-
-// linesOf ends each line, also the last.
-func linesOf(text []byte) (all []string) {
-	for line := range strings.Lines(string(text)) {
-		all = append(all, strings.TrimSuffix(line, "\n")+"\n")
-	}
-	return all
+	return all, nil
 }

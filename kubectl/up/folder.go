@@ -112,7 +112,7 @@ func (f *projectFolder) scan(ctx context.Context) error {
 // askAboutIgnored asks once for each environment, and only a person.
 func (f *projectFolder) askAboutIgnored(ctx context.Context, s terminal.Streams, e *steading.Environment) error {
 	ignored := f.tree.Left[folder.Ignored]
-	if f.answer != "" || len(ignored) == 0 || !terminal.Is(s.In) || !terminal.Is(s.Err) {
+	if f.answer != "" || len(ignored) == 0 || !canAsk(s) {
 		return nil
 	}
 	terminal.Sayf(s.Err, "Under docker the services would also see what git ignores: %s.", some(ignored))

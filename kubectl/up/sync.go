@@ -26,7 +26,7 @@ type Sync struct {
 	SendIgnored *bool
 	// Overwrite also sends the files that have changed only in the environment.
 	Overwrite bool
-	// Back fetches files instead, or only those at or below Paths. Yes agrees to each diff.
+	// Back fetches files instead, or only those at or below Paths. Yes agrees to the diffs of those, and to no deletion.
 	Back, Yes bool
 	Paths     []string
 	// Force takes the environment even if it comes from git or from another project.

@@ -27,8 +27,8 @@ Only what was sent is ever replaced or deleted. Files that programs have made or
   # Fetch a new migration or lock file
   kubectl steading sync --back
 
-  # Fetch a script or a dotfile, after its diff
-  kubectl steading sync --back -- bin/setup`,
+  # In a script: also fetch the executables and dotfiles below bin
+  kubectl steading sync --back --yes -- bin`,
 		ValidArgsFunction: c.CompleteEnvironment,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			args, o.Paths = cmdline.SplitAtDash(cmd, args)
@@ -43,8 +43,8 @@ Only what was sent is ever replaced or deleted. Files that programs have made or
 	}
 	f := cmd.Flags()
 	f.SortFlags = false
-	f.BoolVar(&o.Back, "back", false, "Fetch what programs have made or changed there, and git would track")
-	f.BoolVarP(&o.Yes, "yes", "y", false, "With --back, do not ask after a diff")
+	f.BoolVar(&o.Back, "back", false, "Fetch what programs have made, changed or deleted there, and git would track")
+	f.BoolVarP(&o.Yes, "yes", "y", false, "With --back, agree to the diffs of the named paths; nothing is deleted")
 	f.BoolVar(&o.Overwrite, "overwrite", false, "Also send the files that have changed only there")
 	addSendIgnoredFlag(cmd)
 	cmd.MarkFlagsMutuallyExclusive("back", "overwrite")

@@ -1,0 +1,60 @@
+package folder
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"path"
+
+	"github.com/steading-dev/steading/agent/filesync"
+)
+
+// adopt records what has come back, so that the next edit here is no conflict, and ends the round. It records only what a scan would
+// send: any other file would count as deleted here.
+func (f *Folder) adopt(ctx context.Context, c *filesync.Client, all []*Incoming) error {
+	t, err := f.Scan(ctx)
+	if err != nil {
+		return err
+	}
+	for _, in := range all {
+		scanned := t.files[in.Path]
+		if in.Refused != nil || scanned.Kind != in.Kind {
+			continue
+		}
+		for above := path.Dir(in.Path); in.Kind != 0 && t.files[above].Kind == filesync.Folder && c.Record[above].Kind == 0; above = path.Dir(above) {
+			c.PutFolder(above) // It is there, so it is only recorded.
+		}
+		e := filesync.Entry{Kind: in.Kind, Mode: scanned.Mode, Size: in.Size, Sum: in.Sum}
+		if c.Extended {
+			c.Adopt(in.Path, e)
+		} else if err := f.adoptBySending(c, in.Path, e); err != nil {
+			return err
+		}
+	}
+	done, err := c.Commit(nil)
+	if err == nil && len(done.Conflicts) > 0 {
+		err = fmt.Errorf("a program wrote to a file while it was fetched, and its version is now %s in the environment", f.Shown(done.Conflicts[0]))
+	}
+	return err
+}
+
+// adoptBySending is for the agent of v0.4.0, which records only what it is sent. It gets the file as it has it at this moment, which
+// changes the file's time and nothing else. A file that has changed again, and a deletion, are left to the next round.
+func (f *Folder) adoptBySending(c *filesync.Client, name string, fetched filesync.Entry) error {
+	content := &limited{}
+	now, err := c.Get(name, content)
+	now.Sum, _ = filesync.SumOf(bytes.NewReader(content.held.Bytes())) // Memory can be read.
+	if err != nil || fetched.Kind == 0 || !now.SameContent(fetched) {
+		return err
+	}
+	if now.Kind == filesync.Link {
+		c.PutLink(name, content.held.String())
+		return nil
+	}
+	mode := now.Mode
+	if was := c.Record[name]; was.Kind == filesync.File && was.Executable() == now.Executable() { // The agent then keeps the file's mode.
+		mode = was.Mode
+	}
+	_, err = c.PutFile(name, mode, f.isPlace(name), &content.held)
+	return err
+}
