@@ -170,6 +170,9 @@ func (o *restore) report(cmd *cobra.Command, e *steading.Environment, status res
 	}
 	terminal.Sayf(cmd.OutOrStdout(), "%s: %s", caller.NameOf(e), strings.TrimSuffix(status.Message, "; "+strings.Join(status.Notes, "; ")))
 	sayNotes(cmd.ErrOrStderr(), status.progress)
+	if steading.SyncedVolume(e.Spec.Volumes) != nil && o.service+o.Component+o.Path == "" {
+		terminal.Sayf(cmd.ErrOrStderr(), "It has the backup's copy of the project's folder too. A running watch sends yours again, and so does kubectl steading sync %s", caller.NameOf(e))
+	}
 	if status.SafetyExport != "" {
 		o.sayUndo(cmd.ErrOrStderr(), caller.NameOf(e), status.SafetyExport)
 	}

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/tools/remotecommand"
@@ -24,7 +25,13 @@ import (
 )
 
 // A Stack is one login to the services of an environment, for a command that does several things there.
-type Stack struct{ namespace }
+type Stack struct {
+	namespace
+
+	mu sync.Mutex
+	// dropped is closed by the next call of DropStreams. It is nil until a stream needs it.
+	dropped chan struct{}
+}
 
 // OpenStack logs in. A relay that it needs lasts until ctx ends.
 func OpenStack(ctx context.Context, c *caller.Caller, e *steading.Environment, stderr io.Writer) (*Stack, error) {
@@ -40,7 +47,7 @@ func OpenStack(ctx context.Context, c *caller.Caller, e *steading.Environment, s
 	if !ok {
 		return nil, fmt.Errorf("environment %s is on a machine, which runs no services", e.Name)
 	}
-	return &Stack{*n}, nil
+	return &Stack{namespace: *n}, nil
 }
 
 // Lacks reports whether an error says that something does not run yet, or not any more.
@@ -55,6 +62,35 @@ func (s *Stack) of(service string) *namespace {
 	return &namespace{visit: &one, login: s.login}
 }
 
+// DropStreams ends the streams of the logs and the forwarded connections, for a caller who knows that the network has failed. The logs go
+// on where they have ended, and the ports take new connections.
+func (s *Stack) DropStreams() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.dropped != nil {
+		close(s.dropped)
+		s.dropped = nil
+	}
+}
+
+// untilDropped returns a context that also ends with the next call of DropStreams.
+func (s *Stack) untilDropped(ctx context.Context) (context.Context, context.CancelFunc) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.dropped == nil {
+		s.dropped = make(chan struct{})
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	go func(dropped <-chan struct{}) {
+		defer cancel()
+		select {
+		case <-dropped:
+		case <-ctx.Done():
+		}
+	}(s.dropped)
+	return ctx, cancel
+}
+
 // Sync connects to the pod of the synced volume. The connection lasts until it is closed or ctx ends.
 func (s *Stack) Sync(ctx context.Context) (io.ReadWriteCloser, error) {
 	p, err := s.memberPod(ctx, names.SyncService)
@@ -67,6 +103,7 @@ func (s *Stack) Sync(ctx context.Context) (io.ReadWriteCloser, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	input, toAgent := io.Pipe()
 	fromAgent, output := io.Pipe()
+	context.AfterFunc(ctx, func() { output.CloseWithError(ctx.Err()) }) // On a dead connection the exec may not end.
 	go func() {
 		said := &beginning{}
 		query := url.Values{
@@ -94,7 +131,7 @@ func (s *Stack) Exec(ctx context.Context, service string, command []string, out 
 
 // Forward puts a service's port on 127.0.0.1 until ctx ends. It takes a free port if local is zero or taken.
 func (s *Stack) Forward(ctx context.Context, service string, port, local uint16) (net.Addr, error) {
-	carry, err := s.port(ctx, service, strconv.Itoa(int(port)))
+	carry, err := s.lastingPort(ctx, service, strconv.Itoa(int(port)))
 	if err != nil && !Lacks(err) {
 		return nil, err
 	}
@@ -110,6 +147,28 @@ func (s *Stack) Forward(ctx context.Context, service string, port, local uint16)
 		}
 	}()
 	return l.Addr(), nil
+}
+
+// lastingPort is port with a new carrier after each call of DropStreams, since a carrier may keep one tunnel for all its connections.
+func (s *Stack) lastingPort(ctx context.Context, service, port string) (carrier, error) {
+	var mu sync.Mutex
+	valid, release := s.untilDropped(ctx)
+	carry, err := s.port(valid, service, port)
+	current := func() carrier {
+		mu.Lock()
+		defer mu.Unlock()
+		if valid.Err() != nil {
+			release()
+			valid, release = s.untilDropped(ctx)    //nolint:fatcontext // It replaces the last one.
+			carry, _ = s.port(valid, service, port) // The connection reports what is wrong.
+		}
+		return carry
+	}
+	return func(ctx context.Context, conn io.ReadWriter) error {
+		ctx, done := s.untilDropped(ctx)
+		defer done()
+		return unlessDone(ctx, current()(ctx, conn))
+	}, err
 }
 
 // A container is the one that runs a service's command.

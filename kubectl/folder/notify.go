@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 	"io/fs"
+	"maps"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"time"
 
@@ -15,28 +15,48 @@ import (
 )
 
 const (
-	// An editor's save is several events. A scan follows once they pause, or have gone on for long.
+	// An editor's save is several events. They count once they pause, or have gone on for long.
 	pauseOfEvents, longestBurst = 15 * time.Millisecond, 300 * time.Millisecond
 	// Scans without an event take at most a part of the time. With events they only make up for lost ones, as on a shared folder.
 	pollEvery, pollFactor       = 250 * time.Millisecond, 4
 	recheckEvery, recheckFactor = 3 * time.Second, 30
+	// maxEvents is how many paths are looked at one by one. For more, a scan is as quick.
+	maxEvents = 1000
+	// maxYields is how often in a row a routine scan gives way to an edit.
+	maxYields = 3
 )
 
-// A Notifier says when to scan again. An event is no more than that, so none can be misread, and one that is lost only delays a file.
+// A Notifier says where to look, and when to scan. An event only names a path, so none can be misread. Scans go on regularly, so an
+// event that is lost only delays a file.
 type Notifier struct {
 	// watcher is nil where the computer is polled.
 	watcher *fsnotify.Watcher
 	// aliases are folders that are watched under another name, as after a bind mount.
 	aliases map[string]bool
+	// due is the time of the next scan, and yields counts the scans that have begun since the last one ended.
+	due    time.Time
+	yields int
 }
 
-// NewNotifier polls on macOS, where a watcher holds every file open, and on Windows, where it keeps folders from being renamed.
-func NewNotifier() *Notifier {
+// A Notice says what may differ from the last scan. The zero value says that nothing does.
+type Notice struct {
+	// Paths of this computer have had events.
+	Paths []string
+	// Scan asks for a scan. A routine one may give way to an edit.
+	Scan, Routine bool
+}
+
+// NewNotifier polls where the project's folder gives no events.
+func NewNotifier(root string) *Notifier {
 	n := &Notifier{}
-	if runtime.GOOS == "linux" {
-		n.watcher, _ = fsnotify.NewBufferedWatcher(1024) // Without one it polls.
+	if !missesEvents(root) {
+		n.open()
 	}
 	return n
+}
+
+func (n *Notifier) open() {
+	n.watcher, _ = fsnotify.NewBufferedWatcher(1024) // Without one it polls.
 }
 
 // Close ends the events.
@@ -47,36 +67,81 @@ func (n *Notifier) Close() {
 	}
 }
 
-// Wait returns once the folders may differ from their last scans, which took so long.
-func (n *Notifier) Wait(ctx context.Context, took time.Duration, folders ...*Folder) error {
-	if n.watchNew(folders) { // Files may have come between the scan and the watch.
-		return ctx.Err()
+// Scanned watches what the folders' last scans have found, and plans the next ones by how long those took.
+func (n *Notifier) Scanned(took time.Duration, folders ...*Folder) {
+	n.yields = 0
+	switch {
+	case n.watchNew(folders): // Files may have come between the scan and the watch.
+		n.due = time.Now()
+	case n.watcher == nil:
+		n.due = time.Now().Add(max(pollEvery, pollFactor*took))
+	default:
+		n.due = time.Now().Add(max(recheckEvery, recheckFactor*took))
 	}
+}
+
+// Wait returns after events, when a scan is due, or with nothing after the timeout.
+func (n *Notifier) Wait(ctx context.Context, timeout time.Duration) Notice {
 	var (
 		events <-chan fsnotify.Event
 		lost   <-chan error
 	)
-	limit := time.After(max(pollEvery, pollFactor*took))
 	if n.watcher != nil {
-		events, lost, limit = n.watcher.Events, n.watcher.Errors, time.After(max(recheckEvery, recheckFactor*took))
+		events, lost = n.watcher.Events, n.watcher.Errors
 	}
-	var pause <-chan time.Time
+	if len(events) > 0 && n.yields < maxYields {
+		return n.collect(ctx, <-events)
+	}
+	select {
+	case <-ctx.Done():
+		return Notice{}
+	case <-time.After(timeout):
+		return Notice{}
+	case <-time.After(time.Until(n.due)):
+		return Notice{Scan: true, Routine: true}
+	case <-lost: //nolint:errcheck // Lost events only call for a scan.
+		return Notice{Scan: true}
+	case first := <-events:
+		return n.collect(ctx, first)
+	}
+}
+
+// collect gathers a burst of events.
+func (n *Notifier) collect(ctx context.Context, first fsnotify.Event) Notice {
+	paths := map[string]bool{first.Name: true}
+	limit := time.After(longestBurst)
 	for {
 		select {
+		case event := <-n.watcher.Events:
+			paths[event.Name] = true
+			continue
 		case <-ctx.Done():
-			return ctx.Err()
 		case <-limit:
-			return nil
-		case <-pause:
-			return nil
-		case <-lost: //nolint:errcheck // Lost events only call for a scan, as any event does.
-		case <-events:
+		case <-time.After(pauseOfEvents):
 		}
-		if pause == nil {
-			limit = time.After(longestBurst)
+		if len(paths) > maxEvents || len(n.aliases) > 0 || time.Since(n.due) > time.Minute { // Endless events put off no scan.
+			return Notice{Scan: true}
 		}
-		pause = time.After(pauseOfEvents)
+		return Notice{Paths: slices.Collect(maps.Keys(paths))}
 	}
+}
+
+// UntilEvent returns a context for a routine scan, which ends at an event, so that the edit need not wait. A scan that has given way too
+// often runs to its end.
+func (n *Notifier) UntilEvent(ctx context.Context) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancel(ctx)
+	n.yields++
+	if n.watcher == nil || n.yields > maxYields {
+		return ctx, cancel
+	}
+	events := n.watcher.Events
+	go func() {
+		defer cancel()
+		for len(events) == 0 && ctx.Err() == nil { // The event stays for Wait.
+			time.Sleep(pauseOfEvents / 3)
+		}
+	}()
+	return ctx, cancel
 }
 
 // watchNew reports whether there was a folder to add.
@@ -86,7 +151,8 @@ func (n *Notifier) watchNew(folders []*Folder) bool {
 	// The folders below one that was renamed keep their watches under the old names, and those may be given to new folders.
 	if len(n.unwatched(added)) > 0 {
 		n.Close()
-		*n = *NewNotifier()
+		n.open()
+		n.aliases = nil
 		aliases := map[string]bool{}
 		for _, dir := range n.unwatched(n.add(all)) {
 			aliases[dir] = true

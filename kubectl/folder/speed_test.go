@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// BenchmarkSync is for profiles of both sides. Each round begins as a new command does.
+// BenchmarkSync is for profiles of both sides. Each round but that of an edit begins as a new command does.
 func BenchmarkSync(b *testing.B) {
 	files := map[string]string{}
 	for i := range 50_000 {
@@ -32,6 +32,15 @@ func BenchmarkSync(b *testing.B) {
 	b.Run("unchanged", func(b *testing.B) {
 		for b.Loop() {
 			sync()
+		}
+	})
+	b.Run("edit", func(b *testing.B) {
+		const name = "src/package0/folder0/file0.js"
+		for b.Loop() {
+			write(b, w.here, map[string]string{name: time.Now().String()})
+			if r, _ := w.update(name); len(r.Sent) != 1 {
+				b.Fatalf("sent %q", r.Sent)
+			}
 		}
 	})
 }

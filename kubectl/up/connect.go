@@ -1,9 +1,9 @@
 package up
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"io"
 	"slices"
 	"time"
 
@@ -35,11 +35,16 @@ type connection struct {
 	// stack is nil until the environment has been deployed, and client while there is no connection.
 	stack  *enter.Stack
 	client *filesync.Client
+	// hangUp ends the client's stream.
+	hangUp context.CancelFunc
+	// silence is how long a request may go without an answer. Zero is no limit.
+	silence time.Duration
 }
 
 func (c *connection) close() {
 	if c != nil && c.client != nil {
 		_ = c.client.Close() // Each round was committed, or has failed already.
+		c.hangUp()
 		c.client = nil
 	}
 }
@@ -62,18 +67,40 @@ func (c *connection) dial(ctx context.Context) error {
 	if !slices.ContainsFunc(c.env.Status.Services, func(s steading.ServiceStatus) bool { return s.State != steading.ServicePending }) {
 		return errNoReceiver
 	}
-	var stream io.ReadWriteCloser
 	err := c.logIn(ctx)
 	if err == nil {
-		stream, err = c.stack.Sync(ctx)
+		err = c.open(ctx)
 	}
 	if enter.Lacks(err) {
 		return errNoReceiver
 	}
-	if err == nil {
-		c.client = filesync.NewClient(stream)
-	}
 	return err
+}
+
+// open limits only the search for the pod, since the stream lasts as long as its context.
+func (c *connection) open(ctx context.Context) error {
+	searching, done := c.answering(ctx)
+	defer done()
+	lasting, hangUp := context.WithCancel(ctx)
+	spare := context.AfterFunc(searching, hangUp)
+	stream, err := c.stack.Sync(lasting)
+	spare()
+	if err != nil {
+		hangUp()
+		return cmp.Or(context.Cause(searching), err)
+	}
+	c.hangUp = hangUp
+	c.client = filesync.NewClient(stream)
+	c.client.SetTimeout(c.silence)
+	return nil
+}
+
+// answering returns the context for one request.
+func (c *connection) answering(ctx context.Context) (context.Context, context.CancelFunc) {
+	if c.silence == 0 {
+		return context.WithCancel(ctx)
+	}
+	return context.WithTimeoutCause(ctx, c.silence, filesync.ErrSilent)
 }
 
 // await connects as soon as that pod runs, and shows the environment's progress meanwhile.
@@ -150,14 +177,19 @@ func (c *connection) start(ctx context.Context) error {
 
 // reload reads the claim again.
 func (c *connection) reload(ctx context.Context) error {
+	ctx, done := c.answering(ctx)
+	defer done()
 	now, err := caller.Get[steading.Environment](ctx, c.Caller, caller.RefOf(c.env))
-	if err == nil {
-		c.env = now
+	if err != nil {
+		return cmp.Or(context.Cause(ctx), err)
 	}
-	return err
+	c.env = now
+	return nil
 }
 
 // annotate sets annotations of the claim, and removes those that are nil.
 func (c *connection) annotate(ctx context.Context, annotations map[string]*string) error {
+	ctx, done := c.answering(ctx)
+	defer done()
 	return c.Caller.Patch(ctx, caller.RefOf(c.env), map[string]any{"metadata": map[string]any{"annotations": annotations}})
 }

@@ -40,7 +40,9 @@ func (f *projectFolder) react(ctx context.Context, c *connection, r folder.Resul
 		case compose.Rebuild:
 		}
 	}
-	crashed, failure := c.stack.Crashed(ctx)
+	asking, done := c.answering(ctx)
+	defer done()
+	crashed, failure := c.stack.Crashed(asking)
 	for _, s := range c.env.Spec.Services {
 		switch {
 		case !sees(s, r):

@@ -20,9 +20,11 @@ import (
 )
 
 // send runs one round with the last scan, and says what it has done.
-func (f *projectFolder) send(ctx context.Context, c *connection, again []string) (folder.Result, error) {
+func (f *projectFolder) send(ctx context.Context, c *connection, o folder.SendOptions) (folder.Result, error) {
 	began := time.Now()
-	r, err := f.Send(ctx, c.client, f.tree, folder.SendOptions{Progress: c.Err, Again: again})
+	o.Progress = c.Err
+	r, err := f.Send(ctx, c.client, f.tree, o)
+	f.tree = r.Tree
 	if err != nil {
 		c.close()
 		return r, fmt.Errorf("cannot send the project's files: %w", err)
@@ -45,7 +47,8 @@ func (f *projectFolder) send(ctx context.Context, c *connection, again []string)
 			terminal.Sayf(c.Err, "Warning: %s was not sent: %v", f.Shown(name), r.Failed[name])
 		}
 	}
-	f.delivered, f.failed = f.tree, map[string]bool{}
+	f.delivered = r.Tree
+	f.failed = map[string]bool{}
 	for name := range r.Failed {
 		f.failed[name] = true
 	}
@@ -67,7 +70,7 @@ func (f *projectFolder) count(paths []string) string {
 // deliver waits for a connection, and sends.
 func (f *projectFolder) deliver(ctx context.Context, c *connection, again []string) (r folder.Result, err error) {
 	err = c.attempt(ctx, func() (err error) {
-		r, err = f.send(ctx, c, again)
+		r, err = f.send(ctx, c, folder.SendOptions{Again: again})
 		return err
 	})
 	return r, err
@@ -98,9 +101,12 @@ func (o *Options) writeAndSend(ctx context.Context, stored, e *steading.Environm
 }
 
 // sendFirst sends the files to an environment that has the volume, and revises the claim that is about to be written. So a new pod never
-// runs the old files. It reports whether it has sent them.
+// runs the old files. It reports whether they are there.
 func (o *Options) sendFirst(ctx context.Context, stored, e *steading.Environment) (bool, error) {
 	had, has := steading.SyncedVolume(stored.Spec.Volumes), steading.SyncedVolume(e.Spec.Volumes)
+	if o.leavesFiles {
+		return true, nil
+	}
 	if o.folder == nil || had == nil || has == nil || *had != *has {
 		return false, nil
 	}

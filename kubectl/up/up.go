@@ -55,6 +55,8 @@ type Options struct {
 	written *steading.Environment
 	// watching is true after a watch's first deployment, and simulated if the cluster has no real pods.
 	watching, simulated bool
+	// leavesFiles is for a rebuild, beside which the watch goes on sending.
+	leavesFiles bool
 	// inspect is nil if no registry may be asked.
 	inspect compose.Inspect
 }

@@ -65,7 +65,7 @@ func (o *options) measureSync(ctx context.Context, r *figures.Run) error {
 	}
 	return o.withStackTools(ctx, onlySync, func(tools stackTools) (err error) {
 		s := &figures.Sync{Circumstances: tools.circumstances, Rounds: o.Sync.Rounds}
-		if s.Edit, err = tools.measureEdits(ctx, 4*o.Sync.Rounds); err != nil {
+		if err := tools.measureEdits(ctx, s, 4*o.Sync.Rounds, o.Sync.Files); err != nil {
 			return err
 		}
 		c, err := tools.startCopies(ctx)
@@ -93,12 +93,12 @@ func writeFiles(folder string, files map[string]string) (err error) {
 }
 
 // measureEdits lets the two watches take turns. The first edit only shows that each has begun.
-func (t stackTools) measureEdits(ctx context.Context, edits int) (figures.Latency, error) {
+func (t stackTools) measureEdits(ctx context.Context, s *figures.Sync, edits, files int) error {
 	ctx, cancel := context.WithCancel(ctx) // It ends the watches.
 	defer cancel()
 	l, err := new(net.ListenConfig).Listen(ctx, "tcp", "127.0.0.1:0")
 	if err != nil {
-		return figures.Latency{}, err
+		return err
 	}
 	_, port, _ := net.SplitHostPort(l.Addr().String()) // It is a listener's.
 	_ = l.Close()
@@ -112,12 +112,12 @@ func (t stackTools) measureEdits(ctx context.Context, edits int) (figures.Latenc
 		if err := writeFiles(folder(i), map[string]string{
 			"compose.yaml": strings.ReplaceAll(watchedFile, "PORT", port), "Dockerfile": "FROM " + t.image + "\nCOPY www /www\n", "www/page": "",
 		}); err != nil {
-			return figures.Latency{}, err
+			return err
 		}
 		cmd := w.tool.command(ctx, folder(i), w.line)
 		cmd.Stderr = os.Stderr
 		if err := cmd.Start(); err != nil {
-			return figures.Latency{}, err
+			return err
 		}
 		go cmd.Wait() //nolint:errcheck // A watch that has ended serves no edit.
 	}
@@ -126,15 +126,42 @@ func (t stackTools) measureEdits(ctx context.Context, edits int) (figures.Latenc
 			w := &watches[i]
 			took, err := timeEdit(ctx, filepath.Join(folder(i), "www", "page"), "http://"+net.JoinHostPort(w.host, port)+"/page", edit == 0)
 			if err != nil {
-				return figures.Latency{}, err
+				return err
 			}
 			say("%s: the edit is served after %.3fs", filepath.Base(w.tool.program), took.Seconds())
 			w.took = append(w.took, took)
 		}
 	}
+	beside, err := timeEditsBeside(ctx, folder(0), "http://"+net.JoinHostPort(watches[0].host, port)+"/page", edits, files)
+	if err != nil {
+		return err
+	}
+	s.Edit = figures.LatencyOf(0, watches[0].took[1:], watches[1].took[1:])
+	s.LargeEdit = new(figures.LatencyOf(0, beside, watches[0].took[1:]))
 	cancel()
 	_, err = t.ours.run(context.WithoutCancel(ctx), folder(0), t.ours.remove)
-	return figures.LatencyOf(0, watches[0].took[1:], watches[1].took[1:]), err
+	return err
+}
+
+// timeEditsBeside moves many files into a watched project, and times the same edit again.
+func timeEditsBeside(ctx context.Context, project, address string, edits, files int) (took []time.Duration, _ error) {
+	parked := filepath.Join(filepath.Dir(project), "parked")
+	if err := writeFiles(parked, sourceFiles(files)); err != nil {
+		return nil, err
+	}
+	if err := os.Rename(parked, filepath.Join(project, "www", "many")); err != nil {
+		return nil, err
+	}
+	const waiting = 2 // These edits wait for the copy.
+	for range waiting + edits {
+		one, err := timeEdit(ctx, filepath.Join(project, "www", "page"), address, false)
+		if err != nil {
+			return nil, err
+		}
+		say("beside %d files the edit is served after %.3fs", files, one.Seconds())
+		took = append(took, one)
+	}
+	return took[waiting:], nil
 }
 
 // timeEdit saves the file after a pause, and asks until the answer is new. With repeat it saves again and again, for a watch that is starting.

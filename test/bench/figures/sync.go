@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-const goalEditFactor = 0.5
+const goalEditFactor, goalLargeEditFactor = 0.5, 3
 
 // Sync is the project's folder on a real node.
 type Sync struct {
@@ -13,6 +13,8 @@ type Sync struct {
 	Rounds int `json:"rounds"`
 	// Edit is from a saved file to the new answer. Outside is docker compose watch.
 	Edit Latency `json:"edit"`
+	// LargeEdit is the same edit beside the files of Large. Outside is that edit without them. Earlier runs lack it.
+	LargeEdit *Latency `json:"largeEdit,omitempty"`
 	// Large has ten times the files of Small.
 	Small Copies `json:"small"`
 	Large Copies `json:"large"`
@@ -34,6 +36,9 @@ func (s *Sync) goals(t *strings.Builder) {
 		row(t, "real node, p50: "+what, goal, seconds(l.Platform.P50)+" against "+seconds(l.Outside.P50), l.Platform.P50 <= factor*l.Outside.P50)
 	}
 	compare("from a saved file to the new answer, against docker compose watch", "<= 0.5 times", s.Edit, goalEditFactor)
+	if s.LargeEdit != nil {
+		compare(fmt.Sprintf("the same beside %d files, against a small project", s.Large.Files), "<= 3 times", *s.LargeEdit, goalLargeEditFactor)
+	}
 	compare(fmt.Sprintf("the first sync of %d files, against rsync", s.Large.Files), "<= 1 times", s.Large.First, 1)
 	compare("the same without changes", "<= 1 times", s.Large.Check, 1)
 	first, check := s.Large.First.Platform.P50/s.Small.First.Platform.P50, s.Large.Check.Platform.P50/s.Small.Check.Platform.P50

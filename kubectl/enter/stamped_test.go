@@ -1,0 +1,35 @@
+package enter
+
+import (
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+)
+
+func TestAResumedLogLosesNoLineAndRepeatsNone(t *testing.T) {
+	const (
+		first  = "2026-01-02T03:04:05.1Z one\n2026-01-02T03:04:05.2Z two words\n"
+		second = first + "2026-01-02T03:04:05.2Z at the same time\n2026-01-02T03:04:06Z \nno time\n"
+	)
+	for _, size := range []int{1, 7, len(second)} {
+		out := &strings.Builder{}
+		lines := &stamped{to: &prefixed{mu: &sync.Mutex{}, to: out, prefix: "web | "}, onlyLast: true}
+		var asked []string
+		for _, log := range []string{first, second} {
+			query := lines.resume()
+			asked = append(asked, query["tailLines"]+query["sinceTime"])
+			for chunk := range slices.Chunk([]byte(log), size) {
+				if _, err := lines.Write(chunk); err != nil {
+					t.Fatal(err)
+				}
+			}
+		}
+		if want := "web | one\nweb | two words\nweb | at the same time\nweb | \nweb | no time\n"; out.String() != want {
+			t.Errorf("in chunks of %d:\n%s", size, out)
+		}
+		if !slices.Equal(asked, []string{earlierLines, "2026-01-02T03:04:05Z"}) {
+			t.Errorf("asked for %q", asked)
+		}
+	}
+}

@@ -1,0 +1,299 @@
+//go:build linux
+
+package up
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/httpstream"
+	"k8s.io/apimachinery/pkg/util/httpstream/spdy"
+	"k8s.io/apimachinery/pkg/util/remotecommand"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/rest"
+
+	"github.com/steading-dev/steading/agent/filesync"
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/compose"
+	"github.com/steading-dev/steading/kubectl/project"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// A site is a checkout in the current folder, and an API server with its environment. An exec over SPDY reaches the real agent's code.
+// What is written to a site is what the plugin has printed.
+type site struct {
+	t                   *testing.T
+	here, volume, there string
+	env                 *steading.Environment
+	by                  *caller.Caller
+	network             *network
+
+	// pods is held for reading by each exec, and replaced is closed to end those.
+	pods sync.RWMutex
+
+	mu       sync.Mutex
+	replaced chan struct{}
+	output   strings.Builder
+	lines    []string
+}
+
+func newSite(t *testing.T, files map[string]string) *site {
+	t.Helper()
+	dir, err := filepath.EvalSymlinks(t.TempDir())
+	s := &site{t: t, here: filepath.Join(dir, "shop"), volume: filepath.Join(dir, "volume"), replaced: make(chan struct{})}
+	s.must(err)
+	s.there = filepath.Join(s.volume, "data", "project")
+	s.must(os.Mkdir(s.volume, 0o700))
+	s.write(s.here, files)
+	t.Chdir(s.here)
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	t.Setenv("GIT_CONFIG_GLOBAL", os.DevNull)
+	s.must(exec.Command("git", "init", "--quiet").Run())
+
+	server := httptest.NewUnstartedServer(http.HandlerFunc(s.serve))
+	s.network = &network{Listener: server.Listener}
+	server.Listener = s.network
+	server.Start()
+	t.Cleanup(func() {
+		s.withoutPods(func() {})
+		server.CloseClientConnections()
+		server.Close()
+	})
+	s.by = caller.For(&rest.Config{Host: server.URL}, "tenant-acme")
+	return s
+}
+
+func (s *site) must(err error) {
+	s.t.Helper()
+	if err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+func (s *site) write(dir string, files map[string]string) {
+	s.t.Helper()
+	for name, content := range files {
+		s.must(os.MkdirAll(filepath.Dir(filepath.Join(dir, name)), 0o755))
+		s.must(os.WriteFile(filepath.Join(dir, name), []byte(content), 0o644))
+	}
+}
+
+// up makes the claim of the checkout, and sends its files.
+func (s *site) up(ctx context.Context) (*Options, *project.Project) {
+	s.t.Helper()
+	o := &Options{Writer: change.Writer{Streams: terminal.Streams{Out: s, Err: s}, Caller: s.by}}
+	p, err := o.Files.Read(ctx)
+	s.must(err)
+	p.Compose.Bind(compose.Binding{Synced: true})
+	stack := compose.Translate(p.Compose, compose.Options{Tenant: "acme", Name: "shop", Images: map[string]string{"web": "built-web", "client": "built-client"}})
+	s.env = &steading.Environment{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "shop", UID: "1", Annotations: map[string]string{names.AnnotationProject: p.Name}}, Spec: stack.Spec,
+	}
+	s.env.Spec.State = steading.StateRunning
+	s.env.Status.Context = &steading.PlacedContext{Name: steading.PlatformContext}
+	s.env.Status.Services = []steading.ServiceStatus{{Name: "web", State: steading.ServiceRunning}}
+	s.must(o.survey(ctx, s.env, stack))
+	_, err = o.folder.deliver(ctx, o.connect(s.env), nil)
+	s.must(err)
+	return o, p
+}
+
+func (s *site) serve(w http.ResponseWriter, r *http.Request) {
+	var answer any
+	switch path.Base(r.URL.Path) {
+	case "shop":
+		answer = s.env
+	case "selfsubjectaccessreviews":
+		answer = json.RawMessage(`{"status": {"allowed": true}}`)
+	case "pods":
+		pod := corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "env", Name: "pod", Labels: map[string]string{names.LabelService: "web"}}}
+		for _, name := range []string{names.SyncContainer, names.ServiceContainer} {
+			running := corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}
+			pod.Status.ContainerStatuses = append(pod.Status.ContainerStatuses, corev1.ContainerStatus{Name: name, ContainerID: name, State: running})
+		}
+		answer = corev1.PodList{Items: []corev1.Pod{pod}}
+	case "exec":
+		s.exec(w, r)
+		return
+	case "log":
+		s.follow(w, r)
+		return
+	default:
+		w.WriteHeader(http.StatusNotFound)
+		return
+	}
+	w.Header().Set("Content-Type", "application/json")
+	_ = json.NewEncoder(w).Encode(answer) //nolint:errchkjson // The client has left.
+}
+
+func (s *site) exec(w http.ResponseWriter, r *http.Request) {
+	s.pods.RLock()
+	defer s.pods.RUnlock()
+	s.mu.Lock()
+	replaced := s.replaced
+	s.mu.Unlock()
+	if _, err := httpstream.Handshake(r, w, []string{remotecommand.StreamProtocolV4Name}); err != nil {
+		return
+	}
+	opened := make(chan httpstream.Stream, 4)
+	conn := spdy.NewResponseUpgrader().UpgradeResponse(w, r, func(stream httpstream.Stream, replied <-chan struct{}) error {
+		go func() {
+			<-replied
+			opened <- stream
+		}()
+		return nil
+	})
+	if conn == nil {
+		return
+	}
+	defer conn.Close() //nolint:errcheck // The client sees the end.
+	streams := map[string]httpstream.Stream{}
+	for len(streams) < cap(opened) {
+		select {
+		case stream := <-opened:
+			streams[stream.Headers().Get(corev1.StreamType)] = stream
+		case <-replaced:
+			return
+		}
+	}
+	input, toAgent := io.Pipe()
+	go func() {
+		_, _ = io.Copy(toAgent, streams[corev1.StreamTypeStdin])
+		_ = toAgent.Close()
+	}()
+	go func() {
+		<-replaced
+		_ = toAgent.Close()
+	}()
+	_ = filesync.Serve(s.volume, input, streams[corev1.StreamTypeStdout])
+}
+
+// withoutPods ends all execs, and lets no new one begin during a call.
+func (s *site) withoutPods(call func()) {
+	s.mu.Lock()
+	close(s.replaced)
+	s.mu.Unlock()
+	s.pods.Lock()
+	defer s.pods.Unlock()
+	call()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.replaced = make(chan struct{})
+}
+
+// follow gives the whole log, as the kubelet does for lines of one second.
+func (s *site) follow(w http.ResponseWriter, r *http.Request) {
+	for next := 0; r.Context().Err() == nil; time.Sleep(20 * time.Millisecond) {
+		s.mu.Lock()
+		lines := s.lines
+		s.mu.Unlock()
+		for ; next < len(lines); next++ {
+			_, _ = fmt.Fprintf(w, "2026-01-02T03:04:05.%03dZ %s\n", next, lines[next])
+		}
+		_ = http.NewResponseController(w).Flush()
+	}
+}
+
+func (s *site) log(line string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.lines = append(s.lines, line)
+}
+
+func (s *site) Write(p []byte) (int, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.output.Write(p)
+}
+
+func (s *site) printed() string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.output.String()
+}
+
+func (s *site) await(what string, holds func() bool) {
+	s.t.Helper()
+	if wait.PollUntilContextTimeout(s.t.Context(), 20*time.Millisecond, 3*time.Minute, true, func(context.Context) (bool, error) { return holds(), nil }) != nil {
+		s.t.Fatalf("waited in vain until %s. The plugin has printed:\n%s", what, s.printed())
+	}
+}
+
+func (s *site) prints(phrase string) {
+	s.t.Helper()
+	s.await("it prints "+phrase, func() bool { return strings.Contains(s.printed(), phrase) })
+}
+
+func (s *site) has(name, content string) {
+	s.t.Helper()
+	s.await(name+" is "+content, func() bool {
+		got, _ := os.ReadFile(filepath.Join(s.there, name))
+		return string(got) == content
+	})
+}
+
+// A network can fail as it does for a laptop that sleeps: the open connections stay silent for good, and new ones end at once until it is mended.
+type network struct {
+	net.Listener
+	// era is odd during a failure.
+	era atomic.Int64
+}
+
+func (n *network) fail() { n.era.Add(1) }
+func (n *network) mend() { n.era.Add(1) }
+
+func (n *network) Accept() (net.Conn, error) {
+	for {
+		conn, err := n.Listener.Accept()
+		if era := n.era.Load(); err != nil || era%2 == 0 {
+			return &mortal{Conn: conn, network: n, era: era}, err
+		}
+		_ = conn.Close()
+	}
+}
+
+type mortal struct {
+	net.Conn
+	network *network
+	era     int64
+}
+
+func (m *mortal) isDead() bool { return m.era != m.network.era.Load() }
+
+func (m *mortal) Read(p []byte) (int, error) {
+	for {
+		n, err := m.Conn.Read(p)
+		if !m.isDead() {
+			return n, err
+		}
+		if err != nil {
+			return 0, err
+		}
+	}
+}
+
+func (m *mortal) Write(p []byte) (int, error) {
+	if m.isDead() {
+		return len(p), nil
+	}
+	return m.Conn.Write(p)
+}

@@ -1,0 +1,131 @@
+package up
+
+import (
+	"context"
+	"errors"
+	"net"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	utilnet "k8s.io/apimachinery/pkg/util/net"
+
+	"github.com/steading-dev/steading/agent/filesync"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/power"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// A watch that has nothing to send asks for an answer every checkEvery. So it notices a dead connection within the sum of the two.
+const checkEvery, maxSilence = 5 * time.Second, 15 * time.Second
+
+// A link is what a watch knows of its connection. A laptop's sleep or a VPN can end one without a word to either side.
+type link struct {
+	*connection
+	every   time.Duration
+	checked time.Time
+	// lost is true from the warning until the next answer.
+	lost bool
+	// reads is that of the client at the last answer.
+	reads int
+}
+
+// news is what a check has learned about the files in the environment.
+type news int
+
+const (
+	noNews news = iota
+	// othersHaveSent means that another command has written to the record.
+	othersHaveSent
+	reconnected
+)
+
+// limit sets how long a request may go without an answer.
+func (l *link) limit(silence time.Duration) {
+	l.silence = silence
+	if l.client != nil {
+		l.client.SetTimeout(silence)
+		l.reads = l.client.Reads
+	}
+}
+
+func (l *link) isDue() bool { return l.lost || time.Since(l.checked) >= l.every }
+
+// check asks the pod that receives files, and connects again if that has failed. It wakes nothing. Without files it asks the platform.
+func (l *link) check(ctx context.Context, hasFiles bool) (news, error) {
+	l.checked = time.Now()
+	if l.client != nil {
+		err := l.client.Check()
+		if err == nil && l.client.Reads == l.reads {
+			return noNews, nil
+		}
+		if err == nil {
+			l.noteAnswer()
+			return othersHaveSent, nil
+		}
+		l.close()
+		l.noteLoss(ctx, err)
+	}
+	if err := l.reload(ctx); err != nil {
+		return noNews, err
+	}
+	err := errNoReceiver
+	if hasFiles && runsUndisturbed(l.env) {
+		err = l.reconnect(ctx)
+	}
+	if err != nil && !errors.Is(err, errNoReceiver) {
+		return noNews, err
+	}
+	l.noteAnswer()
+	if l.client == nil {
+		return noNews, nil
+	}
+	return reconnected, nil
+}
+
+func (l *link) reconnect(ctx context.Context) error {
+	if err := l.dial(ctx); err != nil {
+		return err
+	}
+	err := l.client.Check()
+	if err != nil {
+		l.close()
+	}
+	return err
+}
+
+// runsUndisturbed is false while a restore may still replace the files.
+func runsUndisturbed(e *steading.Environment) bool {
+	return e.Spec.State == steading.StateRunning && !power.Asleep(e) && e.Status.GetCondition(steading.ConditionPaused).Status != corev1.ConditionTrue
+}
+
+// noteLoss reports whether an error is the network's, and says so once. The logs and the forwarded ports then begin anew too.
+func (l *link) noteLoss(ctx context.Context, err error) bool {
+	if ctx.Err() != nil || !isNetworks(err) {
+		return false
+	}
+	if !l.lost {
+		terminal.Sayf(l.Err, "Warning: the connection to %s is lost. The watch connects again, and then sends your edits.", caller.NameOf(l.env))
+		l.stack.DropStreams()
+	}
+	l.lost = true
+	if client, err := l.Caller.REST(); err == nil && client.Client != nil {
+		utilnet.CloseIdleConnectionsFor(client.Client.Transport)
+	}
+	return true
+}
+
+func isNetworks(err error) bool {
+	return errors.Is(err, filesync.ErrSilent) || errors.As(err, new(*net.OpError)) || utilnet.IsProbableEOF(err) || utilnet.IsHTTP2ConnectionLost(err)
+}
+
+func (l *link) noteAnswer() {
+	if l.lost {
+		terminal.Sayf(l.Err, "Connected to %s again", caller.NameOf(l.env))
+	}
+	l.lost = false
+	l.checked = time.Now()
+	if l.client != nil {
+		l.reads = l.client.Reads
+	}
+}

@@ -1,0 +1,283 @@
+package up
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/steading-dev/steading/agent/filesync"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/compose"
+	"github.com/steading-dev/steading/kubectl/folder"
+	"github.com/steading-dev/steading/kubectl/power"
+	"github.com/steading-dev/steading/kubectl/project"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+const (
+	// stepEvery is the longest pause of a watch, and retryEvery the pause after a failure.
+	stepEvery, retryEvery = 500 * time.Millisecond, 2 * time.Second
+	// idleAwake lets an idle environment start. From then on use keeps it running.
+	idleAwake = 10 * time.Minute
+)
+
+// A watch is up --watch after its first deployment.
+type watch struct {
+	*Options
+	link     link
+	rebuilds rebuilds
+	// definition is what the compose files were at the last deployment.
+	definition definition
+
+	// observed has the files of the rules that send none.
+	observed *folder.Folder
+	seen     *folder.Tree
+	// edited are the paths of the volume that have changed since the last round. If whole is set, any other may have too.
+	edited []string
+	whole  bool
+	// fired are the rules that wait for the next round.
+	fired []compose.Trigger
+	// problem is the last that was printed.
+	problem string
+}
+
+func newWatch(o *Options, p *project.Project) *watch {
+	if o.folder == nil {
+		terminal.Say(o.Err, "No service has a bind mount of the project or develop.watch, so no edit is sent")
+		o.folder = newFolder(&compose.Sync{}, o.connection.env, nil)
+	}
+	w := &watch{Options: o, link: link{connection: o.connection, every: checkEvery}, definition: definitionOf(p)}
+	w.link.limit(maxSilence)
+	w.rebuilds.run = rebuild
+	w.begin()
+	return w
+}
+
+// begin takes the rules and the folder of the last deployment.
+func (w *watch) begin() {
+	plan := &folder.Plan{Root: w.folder.Root, Dir: w.folder.Dir, Ignore: w.folder.Ignore}
+	for _, t := range w.folder.sync.Triggers {
+		if !t.Sent {
+			plan.Sources = append(plan.Sources, t.Source)
+		}
+	}
+	w.observed = folder.New(plan)
+}
+
+func (w *watch) loop(ctx context.Context) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer w.rebuilds.running.Wait()
+	defer cancel()
+	notifier := folder.NewNotifier(w.folder.Root)
+	defer notifier.Close()
+	for notice := (folder.Notice{Scan: true}); ctx.Err() == nil; {
+		err := w.step(ctx, notifier, notice)
+		if kerrors.IsNotFound(err) && kerrors.IsNotFound(w.connection.reload(ctx)) {
+			return fmt.Errorf("environment %s was deleted", caller.NameOf(w.connection.env))
+		}
+		if err == nil {
+			w.report(ctx, nil)
+			notice = notifier.Wait(ctx, stepEvery)
+			continue
+		}
+		if !w.link.noteLoss(ctx, err) {
+			w.report(ctx, err)
+		}
+		notice = folder.Notice{Scan: true}
+		select {
+		case <-ctx.Done():
+		case <-time.After(retryEvery):
+		}
+	}
+	return nil
+}
+
+func (w *watch) step(ctx context.Context, n *folder.Notifier, notice folder.Notice) error {
+	if w.takeRebuild(ctx) {
+		notice = folder.Notice{Scan: true}
+	}
+	if err := w.look(ctx, n, notice); err != nil {
+		return err
+	}
+	w.definition.sayChange(w.Err)
+	w.startRebuild(ctx)
+	if !w.hasEdits() && len(w.fired) == 0 && w.link.isDue() {
+		if err := w.check(ctx); err != nil {
+			return err
+		}
+	}
+	return w.act(ctx)
+}
+
+// report prints a problem once, however often it is tried again.
+func (w *watch) report(ctx context.Context, err error) {
+	problem := ""
+	if err != nil && ctx.Err() == nil {
+		problem = err.Error()
+	}
+	if problem != "" && problem != w.problem {
+		terminal.Say(w.Err, "Warning: "+problem+". The watch goes on.")
+	}
+	w.problem = problem
+}
+
+// look finds the edits, and notes the rules whose files have changed. It scans only if the events do not tell enough.
+func (w *watch) look(ctx context.Context, n *folder.Notifier, notice folder.Notice) error {
+	if !notice.Scan && (len(notice.Paths) == 0 || w.update(ctx, notice.Paths)) {
+		return nil
+	}
+	scanning := ctx
+	if notice.Routine {
+		var done context.CancelFunc
+		scanning, done = n.UntilEvent(ctx)
+		defer done()
+	}
+	began := time.Now()
+	err := w.scan(scanning)
+	if err != nil && scanning.Err() == nil {
+		return err
+	}
+	if err == nil {
+		n.Scanned(time.Since(began), w.folder.Folder, w.observed)
+	}
+	return nil
+}
+
+// update reports whether the paths have told all.
+func (w *watch) update(ctx context.Context, paths []string) bool {
+	changed, ok := w.observed.Update(ctx, paths)
+	if !ok {
+		return false
+	}
+	w.fire(func(below string) bool {
+		return slices.ContainsFunc(changed, func(name string) bool { return filesync.Within(name, below) })
+	})
+	changed, ok = w.folder.Update(ctx, paths)
+	w.edited = append(w.edited, changed...)
+	return ok
+}
+
+func (w *watch) scan(ctx context.Context) error {
+	now, err := w.observed.Scan(ctx)
+	if err != nil {
+		return err
+	}
+	w.fire(func(below string) bool { return w.seen != nil && now.Changed(w.seen, below) })
+	w.seen = now
+	f := w.folder
+	before := f.tree
+	if err := f.scan(ctx); err != nil {
+		return err
+	}
+	w.whole = w.whole || f.delivered == nil || f.tree.Changed(before, "")
+	return nil
+}
+
+// fire notes the rules that send nothing, and whose files have changed.
+func (w *watch) fire(changed func(below string) bool) {
+	for _, t := range w.folder.sync.Triggers {
+		switch {
+		case t.Sent, !changed(t.Source.To):
+		case t.Reaction == compose.Rebuild:
+			w.rebuilds.ask(t.Service)
+		default:
+			w.fired = append(w.fired, t)
+		}
+	}
+}
+
+func (w *watch) hasEdits() bool { return len(w.folder.Sources) > 0 && (w.whole || len(w.edited) > 0) }
+
+// check asks whether the environment answers, and whether it still has this folder's files. A restore ends the connection, and the files
+// are then sent again. What another computer sends is only named, since two watches would overwrite each other for ever.
+func (w *watch) check(ctx context.Context) error {
+	f, c := w.folder, w.connection
+	news, err := w.link.check(ctx, len(f.Sources) > 0)
+	if err != nil || news == noNews {
+		return err
+	}
+	if err := w.scan(ctx); err != nil {
+		return err
+	}
+	switch differing := f.Unsent(ctx, c.client, f.tree); {
+	case len(differing) == 0, w.whole:
+	case news == reconnected:
+		terminal.Sayf(w.Err, "The environment has come back with another version of %s, as after a restore", f.count(differing))
+		w.whole = true
+	default:
+		terminal.Sayf(w.Err, "Warning: the environment was sent another version of %s. Your next edit sends yours, and so does %s.", f.count(differing), c.syncCommand())
+	}
+	return nil
+}
+
+// act wakes the environment only for an edit, so that a watch alone is no use of it.
+func (w *watch) act(ctx context.Context) (err error) {
+	var r folder.Result
+	switch {
+	case w.hasEdits():
+		r, err = w.sendEdits(ctx)
+	case len(w.fired) > 0:
+		err = w.wake(ctx)
+	}
+	if err != nil {
+		return err
+	}
+	fired := w.fired
+	w.fired = nil
+	w.report(ctx, w.folder.react(ctx, w.connection, r, fired))
+	return nil
+}
+
+func (w *watch) sendEdits(ctx context.Context) (r folder.Result, _ error) {
+	f, c := w.folder, w.connection
+	if err := f.checkFits(c.env); err != nil {
+		return r, err
+	}
+	var o folder.SendOptions
+	if !w.whole {
+		o.Only = slices.AppendSeq(w.edited, maps.Keys(f.failed))
+	}
+	err := errNoReceiver
+	if c.client != nil {
+		r, err = f.send(ctx, c, o)
+	}
+	if err != nil { // The connection has died, or has ended as after an idle stop.
+		w.whole = true
+		w.link.noteLoss(ctx, err)
+		if err := w.wake(ctx); err != nil {
+			return r, err
+		}
+		r, err = f.deliver(ctx, c, nil)
+	}
+	if err == nil {
+		w.link.noteAnswer()
+		w.edited = nil
+		w.whole = false
+	}
+	return r, err
+}
+
+// wake never writes spec.state, so what a person has stopped stays stopped.
+func (w *watch) wake(ctx context.Context) error {
+	c := w.connection
+	if err := c.reload(ctx); err != nil {
+		return err
+	}
+	if c.env.Spec.State != steading.StateRunning {
+		return fmt.Errorf("%s is stopped, and gets the edits after kubectl steading start %[1]s", caller.NameOf(c.env))
+	}
+	if !power.Asleep(c.env) {
+		return nil
+	}
+	start := power.Change{State: steading.StateRunning}
+	if c.env.Status.Schedule.Is(steading.ScheduleIdle) {
+		start.Awake = idleAwake
+	}
+	terminal.Sayf(w.Err, "Waking %s", caller.NameOf(c.env))
+	return c.Caller.Patch(ctx, caller.RefOf(c.env), start.Edit(c.env.DeepCopy()))
+}

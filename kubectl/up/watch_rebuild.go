@@ -1,0 +1,164 @@
+package up
+
+import (
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/build"
+	"github.com/steading-dev/steading/kubectl/compose"
+	"github.com/steading-dev/steading/kubectl/project"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// A build begins once its files have not changed for quietFor, or after maxUnrest. An npm install would fail it otherwise.
+const quietFor, maxUnrest = time.Second, time.Minute
+
+// rebuilds runs one rebuild at a time, beside the watch.
+type rebuilds struct {
+	// waiting are services by their names in the claim, and asked is when the last one was added.
+	waiting []string
+	asked   time.Time
+	// outcome is nil unless a rebuild runs, or has ended unnoticed.
+	outcome chan rebuilt
+	running sync.WaitGroup
+	// run is [rebuild].
+	run func(ctx context.Context, o *Options, e *steading.Environment, services []string) rebuilt
+}
+
+// rebuilt is the outcome of a rebuild. It has a folder and a definition only if it has deployed changed compose files.
+type rebuilt struct {
+	err        error
+	folder     *projectFolder
+	definition definition
+}
+
+func (r *rebuilds) ask(service string) {
+	r.waiting = append(r.waiting, service)
+	r.asked = time.Now()
+}
+
+// startRebuild gives the rebuild options of its own. Unless the compose files have changed, it sends no files and restarts no other service.
+func (w *watch) startRebuild(ctx context.Context) {
+	r := &w.rebuilds
+	if r.outcome != nil || len(r.waiting) == 0 || time.Since(r.asked) < stepEvery/2 {
+		return
+	}
+	o, e := *w.Options, w.connection.env
+	o.connection = nil
+	o.written = nil
+	o.leavesFiles = !w.definition.changed()
+	services, outcome := slices.Compact(slices.Sorted(slices.Values(r.waiting))), make(chan rebuilt, 1)
+	r.waiting = nil
+	r.outcome = outcome
+	terminal.Say(w.Err, "Rebuilding "+strings.Join(services, ", "))
+	r.running.Go(func() { outcome <- r.run(ctx, &o, e, services) })
+}
+
+// takeRebuild reports whether a rebuild has ended with another folder to watch. One that has failed is not tried again until the next edit.
+func (w *watch) takeRebuild(ctx context.Context) bool {
+	if len(w.rebuilds.outcome) == 0 {
+		return false
+	}
+	done := <-w.rebuilds.outcome
+	w.rebuilds.outcome = nil
+	if !errors.Is(done.err, terminal.Exit(1)) { // That one has been explained.
+		w.report(ctx, done.err)
+	}
+	if done.folder == nil {
+		return false
+	}
+	_ = w.connection.reload(ctx) // The next check reports a lost connection.
+	w.folder = done.folder
+	w.definition = done.definition
+	w.begin()
+	return true
+}
+
+// rebuild is another up, in which the other services keep their images.
+func rebuild(ctx context.Context, o *Options, e *steading.Environment, services []string) rebuilt {
+	defer func() { o.connection.close() }()
+	p, err := o.Files.Read(ctx)
+	if err != nil {
+		return rebuilt{err: err}
+	}
+	deployed := definitionOf(p)
+	awaitQuiet(ctx, o.Err, o.recipesOf(p, services))
+	stored := &connection{Writer: o.Writer, env: e, silence: maxSilence}
+	if err := stored.reload(ctx); err != nil {
+		return rebuilt{err: err}
+	}
+	o.Images = append(o.otherImages(p, stored.env, services), o.Images...)
+	o.Build.Afresh = false
+	o.Build.Never = false
+	err = o.run(ctx, p)
+	if o.leavesFiles || o.written == nil {
+		return rebuilt{err: err}
+	}
+	return rebuilt{err: err, folder: o.folder, definition: deployed}
+}
+
+// servesAny takes services by their names in the claim.
+func (o *Options) servesAny(b compose.Build, services []string) bool {
+	for written, name := range o.serviceNames {
+		if b.Serves(written) && slices.Contains(services, name) {
+			return true
+		}
+	}
+	return false
+}
+
+func (o *Options) recipesOf(p *project.Project, services []string) (all []build.Recipe) {
+	for _, b := range p.Builds() {
+		if o.servesAny(b, services) {
+			b.Views = nil // Docker also reads the files that a mount will hide.
+			all = append(all, build.RecipeOf(b, p.Compose))
+		}
+	}
+	return all
+}
+
+// otherImages returns the built images of all other services, as for --image.
+func (o *Options) otherImages(p *project.Project, e *steading.Environment, services []string) (images []string) {
+	for _, b := range p.Builds() {
+		i := slices.IndexFunc(e.Spec.Services, func(s steading.Service) bool { return s.Name == o.serviceNames[b.Service] })
+		if i >= 0 && !o.servesAny(b, services) {
+			images = append(images, b.Service+"="+e.Spec.Services[i].Image)
+		}
+	}
+	return images
+}
+
+// awaitQuiet goes by the images' tags, which follow all that docker would send. That is more than a rule's files.
+func awaitQuiet(ctx context.Context, to io.Writer, recipes []build.Recipe) {
+	tags := func() (all []string) {
+		for _, r := range recipes {
+			tag, _ := r.Tag(ctx, nil) // The build reports a file that cannot be read.
+			all = append(all, tag)
+		}
+		return all
+	}
+	limit := time.After(maxUnrest)
+	for before, said := tags(), false; ; said = true {
+		select {
+		case <-ctx.Done():
+			return
+		case <-limit:
+			return
+		case <-time.After(quietFor):
+		}
+		now := tags()
+		if slices.Equal(now, before) {
+			return
+		}
+		before = now
+		if !said {
+			terminal.Say(to, "Waiting until the files of the build stop changing")
+		}
+	}
+}

@@ -1,0 +1,140 @@
+//go:build linux
+
+package up
+
+import (
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/build"
+)
+
+const mountingFile = `services: {web: {image: x, volumes: [".:/app"]}}`
+
+// startWatch goes on where up --watch has deployed, with short times.
+func (s *site) startWatch(change func(*watch)) {
+	ctx, cancel := context.WithCancel(s.t.Context())
+	o, p := s.up(ctx)
+	w := newWatch(o, p)
+	w.link.every = 0
+	if change != nil {
+		change(w)
+	}
+	ended := make(chan error, 2)
+	go func() { ended <- w.loop(ctx) }()
+	go func() {
+		o.connection.stack.FollowLogs(ctx, s)
+		ended <- nil
+	}()
+	s.t.Cleanup(func() {
+		cancel()
+		s.must(<-ended)
+		s.must(<-ended)
+		o.connection.close()
+	})
+}
+
+func TestAWatchNoticesADeadConnectionAndConnectsAgain(t *testing.T) {
+	s := newSite(t, map[string]string{"compose.yaml": mountingFile, "page": "one"})
+	s.log("before")
+	s.startWatch(func(w *watch) { w.link.limit(2 * time.Second) })
+	s.prints("web | before")
+
+	s.network.fail()
+	s.log("meanwhile")
+	s.prints("the connection to acme/shop is lost")
+	s.write(s.here, map[string]string{"page": "two"})
+	s.network.mend()
+	s.prints("Connected to acme/shop again")
+	s.has("page", "two")
+	s.prints("web | meanwhile")
+	if n := strings.Count(s.printed(), "web | before"); n != 1 {
+		t.Errorf("the first line of the log is there %d times", n)
+	}
+}
+
+func TestAWatchSendsItsFilesAgainAfterARestore(t *testing.T) {
+	s := newSite(t, map[string]string{"compose.yaml": mountingFile, "code": "old"})
+	s.startWatch(nil)
+	backup := filepath.Join(t.TempDir(), "backup")
+	s.must(os.CopyFS(backup, os.DirFS(s.volume)))
+	s.write(s.here, map[string]string{"code": "newer"})
+	s.prints("Sent code (")
+
+	s.withoutPods(func() {
+		s.must(os.RemoveAll(s.volume))
+		s.must(os.Rename(backup, s.volume))
+	})
+	s.prints("another version of code, as after a restore")
+	s.has("code", "newer")
+}
+
+func TestAWatchNamesAChangedComposeFile(t *testing.T) {
+	s := newSite(t, map[string]string{"compose.yaml": mountingFile})
+	s.startWatch(nil)
+	s.write(s.here, map[string]string{"compose.yaml": mountingFile + "\n# Changed."})
+	s.prints("compose.yaml has changed, and the environment runs as before")
+}
+
+const rebuildingFile = `services:
+  web: {build: web, volumes: ["./src:/app"], develop: {watch: [{action: rebuild, path: web/package.json}]}}
+  client: {build: client}
+`
+
+var rebuildingProject = map[string]string{"compose.yaml": rebuildingFile, "src/code": "one", "web/package.json": "{}", "web/Dockerfile": "FROM a", "client/Dockerfile": "FROM a"}
+
+func TestARebuildHoldsNoEditBack(t *testing.T) {
+	s := newSite(t, rebuildingProject)
+	s.startWatch(func(w *watch) {
+		w.rebuilds.run = func(ctx context.Context, o *Options, _ *steading.Environment, _ []string) rebuilt {
+			if !o.leavesFiles {
+				t.Error("the rebuild would send files too")
+			}
+			<-ctx.Done()
+			return rebuilt{}
+		}
+	})
+	s.write(s.here, map[string]string{"src/code": "two"}) // Once that has arrived, the watch knows the rule's file.
+	s.has("src/code", "two")
+	s.write(s.here, map[string]string{"web/package.json": "{ }"})
+	s.prints("Rebuilding web\n")
+	s.write(s.here, map[string]string{"src/code": "three"})
+	s.has("src/code", "three")
+}
+
+func TestARebuildKeepsTheImagesOfOtherServices(t *testing.T) {
+	s := newSite(t, rebuildingProject)
+	o, p := s.up(t.Context())
+	defer o.connection.close()
+	if got := strings.Join(o.otherImages(p, s.env, []string{"web"}), " "); got != "client=built-client" {
+		t.Errorf("it keeps %s", got)
+	}
+	if got := o.recipesOf(p, []string{"web"}); len(got) != 1 || got[0].Name != "web" {
+		t.Errorf("it waits for %+v", got)
+	}
+}
+
+func TestARebuildWaitsUntilItsFilesStopChanging(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		dir, began := t.TempDir(), time.Now()
+		go func() {
+			for i := range 8 {
+				if err := os.WriteFile(filepath.Join(dir, "installed"), []byte{byte(i)}, 0o600); err != nil {
+					t.Error(err)
+				}
+				time.Sleep(600 * time.Millisecond)
+			}
+		}()
+		awaitQuiet(t.Context(), io.Discard, []build.Recipe{{Context: dir, Inline: "FROM a"}})
+		if waited := time.Since(began); waited != 6*time.Second { // The last write is at 4.2 s.
+			t.Errorf("it has waited %s", waited)
+		}
+	})
+}
