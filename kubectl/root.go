@@ -53,7 +53,7 @@ func Command(pluginVersion string) *cobra.Command {
 	c := caller.New(root.PersistentFlags())
 	add(root, groupLook, status.Command(c), status.WhyCommand(c), status.PSCommand(c), ui.Command(c))
 	add(root, groupLook, statement.Command(c), dailyreport.Command(c), version.Command(c))
-	add(root, groupUse, append(enter.Commands(c, up.SayDifferences), mcp.Command(c))...)
+	add(root, groupUse, append(enter.Commands(c, up.BringBack), mcp.Command(c))...)
 	add(root, groupAct, up.Command(c), up.SyncCommand(c), up.DownCommand(c), lifecycle.CreateCommand(c), plan.Command(c))
 	add(root, groupAct, lifecycle.StopCommand(c), lifecycle.StartCommand(c), lifecycle.RestartCommand(c))
 	add(root, groupAct, lifecycle.UpdateCommand(c), share.Command(c), share.HandOverCommand(c), lifecycle.DeleteCommand(c))

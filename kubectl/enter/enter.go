@@ -23,13 +23,10 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// AfterRun is called once the command of run has ended, with whatever exit code.
-type AfterRun func(context.Context, terminal.Streams, *caller.Caller, *steading.Environment)
-
 // Commands returns the commands.
-func Commands(c *caller.Caller, after AfterRun) []*cobra.Command {
+func Commands(c *caller.Caller, around Around) []*cobra.Command {
 	return []*cobra.Command{
-		logsCommand(c), execCommand(c), runCommand(c, after), openCommand(c), tokenCommand(c), connectCommand(c), credentialCommand(c),
+		logsCommand(c), execCommand(c, around), runCommand(c, around), openCommand(c), tokenCommand(c), connectCommand(c), credentialCommand(c),
 		sshCommand(c), configSSHCommand(c), codeCommand(c), cpCommand(c),
 	}
 }

@@ -15,12 +15,13 @@ import (
 
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 var shell = []string{"sh", "-c", "if command -v bash >/dev/null; then exec bash; fi; exec sh"}
 
-func execCommand(c *caller.Caller) *cobra.Command {
+func execCommand(c *caller.Caller, around Around) *cobra.Command {
 	var (
 		ch                = choice{wakes: true}
 		stdin, tty, noTTY bool
@@ -59,10 +60,12 @@ func execCommand(c *caller.Caller) *cobra.Command {
 				stdin = true
 				tty = tty || !cmd.Flags().Changed("tty") && terminal.Is(streams.Out)
 			}
-			if len(command) > 0 {
-				return execute(ctx, streams, p, command, stdin, tty && !noTTY)
+			isShell := len(command) == 0
+			if isShell {
+				command, stdin, tty = shell, true, true
 			}
-			if err = execute(ctx, streams, p, shell, true, !noTTY); err != nil && strings.Contains(err.Error(), "executable file not found") {
+			err = around.call(cmd, c, project.Files{}, s, func(streams terminal.Streams) error { return execute(ctx, streams, p, command, stdin, tty && !noTTY) })
+			if isShell && err != nil && strings.Contains(err.Error(), "executable file not found") {
 				return fmt.Errorf("the image has no shell: name one of its programs, as in kubectl steading exec %s -- PROGRAM", strings.Join(args, " "))
 			}
 			return err
@@ -72,6 +75,7 @@ func execCommand(c *caller.Caller) *cobra.Command {
 	cmd.Flags().BoolVarP(&stdin, "stdin", "i", false, "Pass input to the command")
 	cmd.Flags().BoolVarP(&tty, "tty", "t", false, "Give the command a terminal, if the input is one; implies --stdin")
 	cmd.Flags().BoolVarP(&noTTY, "no-tty", "T", false, "Give the command no terminal, as with docker compose exec -T")
+	addBackFlag(cmd)
 	return cmd
 }
 

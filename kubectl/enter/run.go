@@ -46,7 +46,7 @@ type oneOff struct {
 	tty           bool
 }
 
-func runCommand(c *caller.Caller, after AfterRun) *cobra.Command {
+func runCommand(c *caller.Caller, around Around) *cobra.Command {
 	var (
 		ch         choice
 		o          oneOff
@@ -87,8 +87,10 @@ whose own command waits meanwhile, and which is replaced afterwards.`,
 			if err != nil {
 				return err
 			}
-			defer after(cmd.Context(), o.Streams, c, s.Environment)
-			return o.run(cmd.Context(), v)
+			return around.call(cmd, c, project.Files{}, s, func(streams terminal.Streams) error {
+				o.Streams = streams
+				return o.run(cmd.Context(), v)
+			})
 		},
 	}
 	f := cmd.Flags()
@@ -100,6 +102,7 @@ whose own command waits meanwhile, and which is replaced afterwards.`,
 		f.BoolP(name, short, true, "Has no effect: that is how the command always runs")
 		f.Lookup(name).Hidden = true
 	}
+	addBackFlag(cmd)
 	ch.addRelayFlag(cmd)
 	return cmd
 }

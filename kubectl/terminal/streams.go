@@ -7,7 +7,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"os"
 	"strings"
 
 	"golang.org/x/term"
@@ -21,7 +20,7 @@ type Streams struct {
 
 // Descriptor returns the file descriptor of a stream, or -1 if the stream is no file.
 func Descriptor(stream any) int {
-	if f, ok := stream.(*os.File); ok {
+	if f, ok := stream.(interface{ Fd() uintptr }); ok {
 		return int(f.Fd()) //nolint:gosec,nolintlint // Descriptors are small.
 	}
 	return -1

@@ -5,41 +5,9 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/steading-dev/steading/apis/names"
-	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
-	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/folder"
-	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
-
-// SayDifferences names the files in which the current folder and an environment's copy of it differ. It is for the end of a command,
-// so it says nothing if the environment has no such copy, or it cannot be reached.
-func SayDifferences(ctx context.Context, s terminal.Streams, by *caller.Caller, e *steading.Environment) {
-	if steading.SyncedVolume(e.Spec.Volumes) == nil {
-		return
-	}
-	p, err := new(project.Files).Read(ctx)
-	if err != nil || p.Name != e.Annotations[names.AnnotationProject] {
-		return
-	}
-	c := &connection{Writer: change.Writer{Streams: s, Caller: by}, env: e}
-	defer c.close()
-	sync, err := syncOf(p, e)
-	if err != nil || c.dial(ctx) != nil {
-		return
-	}
-	f := newFolder(sync, e, nil)
-	changes, err := f.scanBothSides(ctx, c)
-	if err != nil {
-		return
-	}
-	f.sayInside(c, changes)
-	if unsent := f.Unsent(ctx, c.client, f.tree); len(unsent) > 0 {
-		terminal.Sayf(c.Err, "Warning: the command has not seen your edits of %s. %s sends them.", f.count(unsent), c.syncCommand())
-	}
-}
 
 // scanBothSides scans here while the environment looks for what programs have made or changed there.
 func (f *projectFolder) scanBothSides(ctx context.Context, c *connection) ([]folder.Change, error) {
@@ -79,9 +47,9 @@ func (f *projectFolder) sayInside(c *connection, changes []folder.Change) {
 		terminal.Say(c.Err, "Changed in the environment: "+some(changed))
 	}
 	if len(made)+len(changed) > 0 {
-		terminal.Say(c.Err, c.syncCommand()+" --back fetches them; scripts and dotfiles only by name")
+		terminal.Say(c.Err, c.syncCommand()+" --back fetches them")
 	}
 	if len(removed) > 0 {
-		terminal.Say(c.Err, "Removed in the environment: "+some(removed)+"; "+c.syncCommand()+" --overwrite sends them again")
+		terminal.Say(c.Err, "Removed in the environment: "+some(removed)+"; "+c.syncCommand()+" --back deletes them here, and --overwrite sends them again")
 	}
 }

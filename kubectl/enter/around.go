@@ -1,0 +1,47 @@
+package enter
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/spf13/cobra"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/project"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// A UserCommand is that of run or exec.
+type UserCommand struct {
+	terminal.Streams
+	Caller      *caller.Caller
+	Environment *steading.Environment
+	// Files say how the project is read.
+	Files project.Files
+	// Service is empty if the user has named none.
+	Service string
+	// OneOff is true for run.
+	OneOff bool
+	// Back says whether the files that the command changes are fetched. Default: at a terminal they are.
+	Back *bool
+}
+
+// Around calls run once, with the streams that the command is to use, and returns its error.
+type Around func(ctx context.Context, c UserCommand, run func(terminal.Streams) error) error
+
+func addBackFlag(cmd *cobra.Command) {
+	cmd.Flags().Bool("back", false, "Afterwards fetch the project's files that the command has made or changed (default: at a terminal)")
+}
+
+// call runs a command of run or exec, which has the flag --back.
+func (a Around) call(cmd *cobra.Command, c *caller.Caller, files project.Files, s project.Subject, run func(terminal.Streams) error) error {
+	command := UserCommand{
+		Streams: cmdline.Streams(cmd), Caller: c, Environment: s.Environment, Files: files, Service: cmp.Or(s.Rest...), OneOff: cmd.Name() == "run",
+	}
+	if flag := cmd.Flag("back"); flag.Changed {
+		command.Back = new(flag.Value.String() == "true")
+	}
+	return a(cmd.Context(), command, run)
+}

@@ -1,0 +1,84 @@
+package terminal
+
+import (
+	"io"
+	"sync"
+)
+
+// Lend returns an input for a remote command, and the function that takes it back for a question. A library that copies the input is
+// still reading when the command ends, and would otherwise swallow the answer.
+func Lend(in io.Reader) (lent io.Reader, takeBack func() io.Reader) {
+	shared := &sharedInput{from: in, chunks: make(chan chunk)}
+	over := make(chan struct{})
+	return &loan{shared, over}, func() io.Reader {
+		close(over)
+		return &loan{shared, nil}
+	}
+}
+
+type chunk struct {
+	text []byte
+	err  error
+}
+
+// A sharedInput has at most one read under way, whose result goes to whoever waits by then.
+type sharedInput struct {
+	from   io.Reader
+	chunks chan chunk
+
+	// mu is held by the reader that waits.
+	mu      sync.Mutex
+	reading bool
+	rest    chunk
+}
+
+type loan struct {
+	*sharedInput
+	over <-chan struct{}
+}
+
+// Fd keeps a terminal a terminal for [Descriptor].
+func (l *loan) Fd() uintptr { return uintptr(Descriptor(l.from)) } //nolint:gosec // The conversion is undone there.
+
+// Read never returns once the loan is over, as if nobody typed any more. Libraries would print an error, or read again.
+func (l *loan) Read(p []byte) (int, error) {
+	n, lasts, err := l.read(p)
+	if !lasts {
+		select {}
+	}
+	return n, err
+}
+
+func (l *loan) read(p []byte) (n int, lasts bool, _ error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	select {
+	case <-l.over:
+		return 0, false, nil
+	default:
+	}
+	if len(l.rest.text) == 0 {
+		if !l.reading {
+			l.reading = true
+			go l.readOnce()
+		}
+		select {
+		case <-l.over:
+			return 0, false, nil
+		case l.rest = <-l.chunks:
+			l.reading = false
+		}
+	}
+	n = copy(p, l.rest.text)
+	l.rest.text = l.rest.text[n:]
+	if len(l.rest.text) > 0 {
+		return n, true, nil
+	}
+	return n, true, l.rest.err
+}
+
+func (s *sharedInput) readOnce() {
+	text := make([]byte, 4096)
+	n, err := s.from.Read(text)
+	s.chunks <- chunk{text[:n], err}
+}
