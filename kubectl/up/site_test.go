@@ -46,6 +46,8 @@ type site struct {
 	env                 *steading.Environment
 	by                  *caller.Caller
 	network             *network
+	// images are those of services with a build.
+	images map[string]string
 
 	// pods is held for reading by each exec, and replaced is closed to end those.
 	pods sync.RWMutex
@@ -54,6 +56,8 @@ type site struct {
 	replaced chan struct{}
 	output   strings.Builder
 	lines    []string
+	// patch is the last one of the claim. It is not applied.
+	patch []byte
 }
 
 func newSite(t *testing.T, files map[string]string) *site {
@@ -104,10 +108,11 @@ func (s *site) up(ctx context.Context) (*Options, *project.Project) {
 	p, err := o.Files.Read(ctx)
 	s.must(err)
 	p.Compose.Bind(compose.Binding{Synced: true})
-	stack := compose.Translate(p.Compose, compose.Options{Tenant: "acme", Name: "shop", Images: map[string]string{"web": "built-web", "client": "built-client"}})
+	stack := compose.Translate(p.Compose, compose.Options{Tenant: "acme", Name: "shop", Images: s.images})
 	s.env = &steading.Environment{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "shop", UID: "1", Annotations: map[string]string{names.AnnotationProject: p.Name}}, Spec: stack.Spec,
 	}
+	s.env.Spec.Type = steading.TypeRuntime
 	s.env.Spec.State = steading.StateRunning
 	s.env.Status.Context = &steading.PlacedContext{Name: steading.PlatformContext}
 	s.env.Status.Services = []steading.ServiceStatus{{Name: "web", State: steading.ServiceRunning}}
@@ -122,6 +127,11 @@ func (s *site) serve(w http.ResponseWriter, r *http.Request) {
 	switch path.Base(r.URL.Path) {
 	case "shop":
 		answer = s.env
+		if r.Method == http.MethodPatch {
+			s.mu.Lock()
+			defer s.mu.Unlock()
+			s.patch, _ = io.ReadAll(r.Body)
+		}
 	case "selfsubjectaccessreviews":
 		answer = json.RawMessage(`{"status": {"allowed": true}}`)
 	case "pods":

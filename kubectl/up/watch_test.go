@@ -4,7 +4,10 @@ package up
 
 import (
 	"context"
+	"encoding/json"
 	"io"
+	"log"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -12,6 +15,12 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/google/go-containerregistry/pkg/name"
+	"github.com/google/go-containerregistry/pkg/registry"
+	"github.com/google/go-containerregistry/pkg/v1/empty"
+	"github.com/google/go-containerregistry/pkg/v1/remote"
+
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/build"
 )
@@ -92,6 +101,7 @@ var rebuildingProject = map[string]string{"compose.yaml": rebuildingFile, "src/c
 
 func TestARebuildHoldsNoEditBack(t *testing.T) {
 	s := newSite(t, rebuildingProject)
+	s.images = map[string]string{"web": "web", "client": "client"}
 	s.startWatch(func(w *watch) {
 		w.rebuilds.run = func(ctx context.Context, o *Options, _ *steading.Environment, _ []string) rebuilt {
 			if !o.leavesFiles {
@@ -109,15 +119,36 @@ func TestARebuildHoldsNoEditBack(t *testing.T) {
 	s.has("src/code", "three")
 }
 
-func TestARebuildKeepsTheImagesOfOtherServices(t *testing.T) {
+func TestARebuildChangesOnlyTheImageOfItsService(t *testing.T) {
+	server := httptest.NewServer(registry.New(registry.Logger(log.New(io.Discard, "", 0))))
+	defer server.Close()
+	host := server.Listener.Addr().String()
 	s := newSite(t, rebuildingProject)
+	t.Setenv("DOCKER_CONFIG", t.TempDir())
+	s.images = map[string]string{"web": host + "/web:old", "client": host + "/client:old"}
 	o, p := s.up(t.Context())
-	defer o.connection.close()
-	if got := strings.Join(o.otherImages(p, s.env, []string{"web"}), " "); got != "client=built-client" {
-		t.Errorf("it keeps %s", got)
+	o.connection.close()
+	o.Name = "acme/shop"
+	o.Build = Build{Registry: host, Platforms: []string{"linux/amd64"}}
+	o.leavesFiles = true
+
+	// The registry has the new image of web, so no docker is needed. It lacks that of client.
+	repository := names.BuiltImage(host, p.Name, "web")
+	tag, err := build.RecipeOf(p.Builds()[1], p.Compose).Tag(t.Context(), o.Build.Platforms)
+	s.must(err)
+	ref, err := name.NewTag(repository + ":" + tag)
+	s.must(err)
+	s.must(remote.Write(ref, empty.Image))
+	s.write(s.here, map[string]string{"src/code": "two"})
+	s.must(rebuild(t.Context(), o, s.env, []string{"web"}).err)
+
+	var patched steading.Environment
+	s.must(json.Unmarshal(s.patch, &patched))
+	if all := patched.Spec.Services; len(all) != 2 || all[0].Image != s.images["client"] || !strings.HasPrefix(all[1].Image, repository+"@") {
+		t.Errorf("the patch is %s", s.patch)
 	}
-	if got := o.recipesOf(p, []string{"web"}); len(got) != 1 || got[0].Name != "web" {
-		t.Errorf("it waits for %+v", got)
+	if code, _ := os.ReadFile(filepath.Join(s.there, "src/code")); string(code) != "one" {
+		t.Errorf("it has sent an edit, which the watch's rules would then miss:\n%s", s.printed())
 	}
 }
 
