@@ -27,6 +27,7 @@ type job struct {
 	repo    *repo
 	name    string
 	needs   []string
+	always  bool
 	runsOn  []string
 	payload string
 	group   string
@@ -64,11 +65,16 @@ type NewJob struct {
 	Labels []string `json:"labels"`
 	// Payload is what the runner gets as the workflow. See package onejob.
 	Payload string `json:"payload,omitempty"`
-	// Needs other jobs, by name. They are shown, and nothing waits for them.
+	// With is the ID of a job whose workflow run this one joins. Zero: it has a run of its own.
+	With int64 `json:"with,omitempty"`
+	// Needs other jobs of the run, by name. The job is blocked until a runner's report finds them all finished.
 	Needs []string `json:"needs,omitempty"`
+	// Always runs the job even if a job that it needs did not pass.
+	Always bool `json:"always,omitempty"`
 	// Blocked jobs are in no list until [Server.Unblock].
 	Blocked bool `json:"blocked,omitempty"`
-	// Group is a concurrency group without cancel-in-progress. The job is listed as waiting, but no runner gets it before its turn.
+	// Group is its run's concurrency group, without cancel-in-progress. The job is listed as waiting, but no runner gets it before
+	// the run's turn.
 	Group string `json:"group,omitempty"`
 }
 
@@ -103,13 +109,20 @@ func (s *Server) Queue(n NewJob) (int64, error) {
 	if r == nil {
 		return 0, fmt.Errorf("there is no repository %q", n.Repository)
 	}
-	j := &job{id: s.nextID(), run: s.nextID(), repo: r, name: n.Name, needs: n.Needs, runsOn: slices.Clone(n.Labels), payload: n.Payload, group: n.Group}
+	j := &job{id: s.nextID(), run: s.nextID(), repo: r, name: n.Name, needs: n.Needs, always: n.Always, runsOn: slices.Clone(n.Labels), payload: n.Payload, group: n.Group}
+	if n.With != 0 {
+		other := slices.IndexFunc(s.jobs, func(o *job) bool { return o.id == n.With })
+		if other < 0 {
+			return 0, fmt.Errorf("there is no job %d", n.With)
+		}
+		j.run = s.jobs[other].run
+	}
 	if j.name == "" {
 		j.name = "job"
 	}
 	s.jobs = append(s.jobs, j)
 	s.attempt(j)
-	if n.Blocked {
+	if n.Blocked || len(n.Needs) > 0 {
 		j.status = StatusBlocked
 	}
 	return j.id, nil
@@ -249,7 +262,32 @@ func (s *Server) end(t *task, status string) {
 	t.job.status, t.job.updated = status, s.now()
 }
 
-// expire what has waited or run for too long. Forgejo looks every few minutes; here it is as soon as anybody looks.
+// resolve releases or skips the blocked jobs of a run whose needs have finished. Only a runner's last report makes Forgejo do that.
+func (s *Server) resolve(run int64) {
+	for _, j := range s.jobs {
+		if j.run != run || j.status != StatusBlocked || len(j.needs) == 0 {
+			continue
+		}
+		needed := func(is func(status string) bool) bool {
+			return slices.ContainsFunc(s.jobs, func(o *job) bool { return o.run == run && slices.Contains(j.needs, o.name) && is(o.status) })
+		}
+		switch {
+		case needed(func(status string) bool { return !finished(status) }):
+			continue
+		case !j.always && needed(func(status string) bool { return status != StatusSuccess }):
+			j.status = StatusSkipped
+		default:
+			j.status = StatusWaiting
+		}
+		j.updated = s.now()
+		s.tasksVersion++
+	}
+}
+
+// zombieSweep is the time between two of Forgejo's searches for tasks without reports.
+const zombieSweep = 5 * time.Minute
+
+// expire what has waited or run for too long.
 func (s *Server) expire() {
 	now := s.clock.Now()
 	for _, j := range s.jobs {
@@ -259,7 +297,7 @@ func (s *Server) expire() {
 			if now.Sub(j.updated) > s.timeouts.Abandoned {
 				s.stop(j, StatusCancelled, "")
 			}
-		case now.Sub(t.updated) > s.timeouts.Zombie, now.Sub(t.started) > s.timeouts.Endless:
+		case now.Truncate(zombieSweep).Sub(t.updated) > s.timeouts.Zombie, now.Sub(t.started) > s.timeouts.Endless:
 			s.stop(j, StatusFailure, "job stopped")
 		}
 	}
@@ -290,10 +328,10 @@ func (s *Server) pick(r *runner, fits func(*job) bool) *job {
 	return first
 }
 
-// queuedBehind reports whether a job of the same repository and concurrency group runs, or is older and not finished.
+// queuedBehind reports whether a job of another run with the same repository and group runs, or is older and not finished.
 func (s *Server) queuedBehind(j *job) bool {
 	return j.group != "" && slices.ContainsFunc(s.jobs, func(o *job) bool {
-		return o.repo == j.repo && o.group == j.group && (o.status == StatusRunning || o.id < j.id && !finished(o.status))
+		return o.run != j.run && o.repo == j.repo && o.group == j.group && (o.status == StatusRunning || o.id < j.id && !finished(o.status))
 	})
 }
 

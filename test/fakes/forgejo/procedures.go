@@ -151,6 +151,7 @@ func (s *Server) updateTask(_ *exchange, r *runner, req wire.UpdateTaskRequest) 
 		t.updated = s.now()
 	default:
 		s.end(t, status)
+		s.resolve(t.job.run)
 	}
 	if known && r.ephemeral {
 		s.deleteRunner(r, "job reported")

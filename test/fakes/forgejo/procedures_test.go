@@ -174,7 +174,7 @@ func TestTasksThatAreStoppedTakeTheirRunnerAlong(t *testing.T) {
 		why    string
 	}{
 		"Cancelled": {"Its user cancelled it.", func(w *world, _ *runner, _ *wire.Task, id int64) { must(w.t, w.Cancel(id)) }, forgejo.StatusCancelled, "job stopped"},
-		"Zombie":    {"Nothing was said for ten minutes.", func(w *world, _ *runner, _ *wire.Task, _ int64) { w.clock.Step(10*time.Minute + time.Second) }, forgejo.StatusFailure, "job stopped"},
+		"Zombie":    {"Nothing was said for ten minutes, and a sweep has seen that.", func(w *world, _ *runner, _ *wire.Task, _ int64) { w.clock.Step(15*time.Minute + time.Second) }, forgejo.StatusFailure, "job stopped"},
 		"NotZombie": {"Something was.", func(w *world, r *runner, x *wire.Task, _ int64) {
 			w.clock.Step(6 * time.Minute)
 			r.report(x, wire.Unspecified)

@@ -159,7 +159,7 @@ func (s *Server) getUser(c *scoped) answer {
 // A listedJob is in the list of jobs.
 type listedJob struct {
 	ID      int64    `json:"id"`
-	RunID   int64    `json:"run_id"`
+	RunID   int64    `json:"run_id,omitempty"`
 	Attempt int64    `json:"attempt"`
 	Handle  string   `json:"handle"`
 	RepoID  int64    `json:"repo_id"`
@@ -185,7 +185,7 @@ func (s *Server) listJobs(c *scoped) answer {
 			continue
 		}
 		if all := !given && !required; all || given && blank && !required && len(j.runsOn) == 0 || j.servedBy(labels) {
-			list = append(list, j.listed())
+			list = append(list, j.listed(s.major()))
 		}
 	}
 	if c.fault(FaultEmpty) != nil {
@@ -194,10 +194,13 @@ func (s *Server) listJobs(c *scoped) answer {
 	return jsonAnswer(http.StatusOK, list)
 }
 
-func (j *job) listed() listedJob {
+func (j *job) listed(major int64) listedJob {
 	l := listedJob{
-		ID: j.id, RunID: j.run, Attempt: j.attempt, Handle: j.handle, RepoID: j.repo.id, OwnerID: j.repo.owner.id,
+		ID: j.id, Attempt: j.attempt, Handle: j.handle, RepoID: j.repo.id, OwnerID: j.repo.owner.id,
 		Name: j.name, Needs: j.needs, RunsOn: j.runsOn, Status: j.status,
+	}
+	if major > 15 {
+		l.RunID = j.run
 	}
 	if j.task != nil {
 		l.TaskID = j.task.id

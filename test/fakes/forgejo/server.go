@@ -14,7 +14,7 @@ const DefaultVersion = "15.0.5+gitea-1.22.0"
 
 // Timeouts after which Forgejo gives up, as in its app.ini. What is 0 is as there by default.
 type Timeouts struct {
-	// Zombie is how long a task may go without any report. 10 minutes.
+	// Zombie is how long a task may go without any report. 10 minutes. It is checked every five minutes.
 	Zombie time.Duration
 	// Endless is how long a task may take. 3 hours.
 	Endless time.Duration
@@ -33,6 +33,7 @@ type Options struct {
 	// Clock of the server. Nil: the real one.
 	Clock clock.PassiveClock
 	// Version that it says. Empty: [DefaultVersion]. Before 15 it has no runners in its API, before 14 no jobs without labels.
+	// From 16 on its jobs name their runs.
 	Version string
 	// Timeouts of tasks and jobs.
 	Timeouts Timeouts

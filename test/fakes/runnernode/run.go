@@ -25,6 +25,8 @@ const (
 	callTimeout = time.Minute
 	// remount is how long after a volume could not be mounted it is tried again.
 	remount = 500 * time.Millisecond
+	// minGrace is what a kubelet leaves a container after SIGTERM, even with a grace period of 0.
+	minGrace = 2 * time.Second
 )
 
 // Exit codes of containers that did not end by themselves.
@@ -43,27 +45,22 @@ type ending struct {
 // A run is a pod on the node.
 type run struct {
 	pod *corev1.Pod // As it was seen first.
-	// leaving is closed when the pod is being deleted, and asked when that leaves the runner time to end.
-	leaving, asked chan struct{}
-	leave, ask     sync.Once
-	killed         <-chan struct{}
-	kill           context.CancelFunc
+	// leaving is closed when the pod is being deleted.
+	leaving chan struct{}
+	leave   sync.Once
+	killed  <-chan struct{}
+	kill    context.CancelFunc
 }
 
 func newRun(ctx context.Context, pod *corev1.Pod) *run {
 	ctx, kill := context.WithCancel(ctx)
-	return &run{pod: pod, leaving: make(chan struct{}), asked: make(chan struct{}), killed: ctx.Done(), kill: kill}
+	return &run{pod: pod, leaving: make(chan struct{}), killed: ctx.Done(), kill: kill}
 }
 
-// stop the runner: it is asked to end, and killed after a while if it has not. Without a while it is not asked.
+// stop the runner: it is asked to end, and killed after a while if it has not.
 func (r *run) stop(grace time.Duration) {
 	r.leave.Do(func() { close(r.leaving) })
-	if grace == 0 {
-		r.kill()
-		return
-	}
-	r.ask.Do(func() { close(r.asked) })
-	time.AfterFunc(grace, r.kill)
+	time.AfterFunc(max(grace, minGrace), r.kill)
 }
 
 // play a pod to its end. A pod that is being deleted goes with it.
@@ -120,7 +117,7 @@ func (n *Node) execute(ctx context.Context, r *run, o onejob.Options, kind Fault
 		o.Client.Transport = mortal{n.transport, kill}
 	}
 	if kind != FaultIgnoresStop {
-		o.Stop = r.asked
+		o.Stop = r.leaving
 		go func() {
 			<-r.killed
 			kill()

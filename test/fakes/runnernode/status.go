@@ -100,6 +100,6 @@ func waiting(reason, message string) corev1.ContainerState {
 
 func exited(e ending) corev1.ContainerState {
 	return corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{
-		ExitCode: int32(e.code), Reason: e.reason, Message: e.message, FinishedAt: metav1.Now(), //nolint:gosec // Exit codes are small.
+		ExitCode: int32(e.code), Reason: e.reason, Message: e.message, StartedAt: metav1.Now(), FinishedAt: metav1.Now(), //nolint:gosec // Exit codes are small.
 	}}
 }

@@ -6,6 +6,7 @@
 //	sleep: 200ms
 //	log: [first line, second line]
 //	dial: ["127.0.0.1:8080"] # logs whether each is open or closed
+//	touch: /tmp/published # makes the file after the sleep, as a later step would
 //	result: success
 //
 // The result is success, failure, crash (the runner ends without a word), hang (the task never ends, and is reported on) or
@@ -13,5 +14,5 @@
 //
 // It has the stock runner's habits that a pool has to live with: it declares before it fetches; the first report on a task
 // comes an interval, about a second, after the task was fetched, and until then the runner looks idle; a runner that was
-// deleted is not told so, and keeps trying; the exit code says whether a task was run, and not how it went.
+// deleted is not told so, and goes on with its steps; the exit code says whether a task was run, and not how it went.
 package onejob

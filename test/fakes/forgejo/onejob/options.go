@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/yaml"
 )
@@ -28,7 +29,7 @@ const (
 	jobTimeout   = 3 * time.Hour
 	fetchTimeout = 5 * time.Second
 	callTimeout  = time.Minute
-	maxRetries   = 10
+	maxReports   = 10
 )
 
 // Options of a runner.
@@ -51,29 +52,37 @@ type Options struct {
 	FetchInterval time.Duration
 	// ReportInterval between two reports on a task. 0: [ReportInterval].
 	ReportInterval time.Duration
-	// RetryDelay before the last report is made again, doubling up to ten times. 0: [RetryDelay].
+	// RetryDelay before the last report is made again, which doubles each time. 0: [RetryDelay].
 	RetryDelay time.Duration
+	// MaxRetryDelay bounds that delay. 0: nothing does.
+	MaxRetryDelay time.Duration
+	// MaxReports is how often the last report is made in all. 0: ten times.
+	MaxReports int
 	// Clock that intervals and sleeps go by. Nil: the real one.
 	Clock clock.WithTicker
 	// Log of the runner itself. Nil: none.
 	Log io.Writer
-	// Stop is what SIGTERM is to the command: when it is closed, polling ends well, and a task ends as cancelled. Nil: never.
+	// Stop is what SIGTERM is to the command: when it is closed, polling ends well, and a task ends as failed. Nil: never.
 	Stop <-chan struct{}
 	// Client for HTTP. Nil: one with the stock runner's timeout of a minute.
 	Client *http.Client
 }
 
-// Configure applies a config file. Of its settings the stand-in knows runner.timeout.
+// Configure applies a config file. Of its settings the stand-in knows runner.timeout and runner.report_retry.
 func (o *Options) Configure(file []byte) error {
 	var c struct {
 		Runner struct {
-			Timeout string `json:"timeout"`
+			Timeout     metav1.Duration `json:"timeout"`
+			ReportRetry struct {
+				MaxRetries int             `json:"max_retries"`
+				MaxDelay   metav1.Duration `json:"max_delay"`
+			} `json:"report_retry"`
 		} `json:"runner"`
 	}
 	err := yaml.UnmarshalStrict(file, &c)
-	if err == nil {
-		o.Timeout, err = time.ParseDuration(c.Runner.Timeout)
-	}
+	o.Timeout = c.Runner.Timeout.Duration
+	o.MaxReports = c.Runner.ReportRetry.MaxRetries
+	o.MaxRetryDelay = c.Runner.ReportRetry.MaxDelay.Duration
 	return err
 }
 
@@ -82,6 +91,7 @@ func (o *Options) setDefaults() {
 	o.FetchInterval = cmp.Or(o.FetchInterval, FetchInterval)
 	o.ReportInterval = cmp.Or(o.ReportInterval, ReportInterval)
 	o.RetryDelay = cmp.Or(o.RetryDelay, RetryDelay)
+	o.MaxReports = cmp.Or(o.MaxReports, maxReports)
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}

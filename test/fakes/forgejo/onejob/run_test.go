@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 	"github.com/steading-dev/steading/test/fakes/forgejo/onejob"
@@ -204,6 +205,21 @@ func TestRunnerOfACancelledJobIsNotTold(t *testing.T) {
 	}
 }
 
+func TestRunnerOfACancelledJobRunsItsLaterSteps(t *testing.T) {
+	w := newWorld(t)
+	published := filepath.Join(t.TempDir(), "published")
+	id := w.queue("{sleep: 1m, touch: " + published + "}")
+	o, clock := w.register(), clocktesting.NewFakeClock(time.Now())
+	o.Clock, o.MaxReports, o.ReportInterval = clock, 1, time.Hour
+	done := start(t.Context(), o)
+	w.await("sleeps", func() bool { return clock.Waiters() == 2 })
+	must(t, w.Cancel(id))
+	clock.Step(time.Minute)
+	must(t, <-done)
+	_, err := os.Stat(published)
+	must(t, err)
+}
+
 // TestRunnerThatIsKeptIsTold where it is not ephemeral, and so not deleted.
 func TestRunnerThatIsKeptIsTold(t *testing.T) {
 	w := newWorld(t)
@@ -214,6 +230,27 @@ func TestRunnerThatIsKeptIsTold(t *testing.T) {
 	must(t, w.Cancel(id))
 	if err := <-done; err != nil {
 		t.Errorf("ended with %v", err)
+	}
+}
+
+func TestJobsThatNeedAnotherWaitForItsRunnersReport(t *testing.T) {
+	for payload, want := range map[string][]string{
+		"result: success": {forgejo.StatusWaiting, forgejo.StatusWaiting},
+		"result: failure": {forgejo.StatusSkipped, forgejo.StatusWaiting},
+		"result: crash":   {forgejo.StatusBlocked, forgejo.StatusBlocked},
+	} {
+		w := newWorld(t)
+		first := w.queue(payload)
+		for _, always := range []bool{false, true} {
+			_, err := w.Queue(forgejo.NewJob{Repository: "root/web", Name: "next", Labels: []string{"docker"}, With: first, Needs: []string{"job"}, Always: always})
+			must(t, err)
+		}
+		if err := onejob.Run(t.Context(), w.register()); !errors.Is(err, onejob.ErrCrashed) {
+			must(t, err)
+		}
+		if diff := cmp.Diff(want, []string{w.Jobs()[1].Status, w.Jobs()[2].Status}); diff != "" {
+			t.Errorf("%s: -want, +have:\n%s", payload, diff)
+		}
 	}
 }
 
@@ -232,7 +269,7 @@ func TestSilentRunnersDoNotReport(t *testing.T) {
 	}
 }
 
-func TestStopEndsPollingWellAndTasksAsCancelled(t *testing.T) {
+func TestStopEndsPollingWellAndTasksAsFailed(t *testing.T) {
 	w := newWorld(t)
 	stop := make(chan struct{})
 	o := w.register()
@@ -248,7 +285,7 @@ func TestStopEndsPollingWellAndTasksAsCancelled(t *testing.T) {
 	if err := <-polling; err != nil {
 		t.Errorf("polling ended with %v", err)
 	}
-	if err := <-running; err != nil || w.job(id).Status != forgejo.StatusCancelled {
+	if err := <-running; err != nil || w.job(id).Status != forgejo.StatusFailure {
 		t.Errorf("running ended with %v: %+v", err, w.job(id))
 	}
 }
@@ -256,14 +293,16 @@ func TestStopEndsPollingWellAndTasksAsCancelled(t *testing.T) {
 func TestLastReportIsMadeAgain(t *testing.T) {
 	w := newWorld(t)
 	id := w.queue("")
-	must(t, w.SetFault(forgejo.Fault{Route: forgejo.RouteUpdateTask, Kind: forgejo.FaultUnavailable, Times: 10}))
+	must(t, w.SetFault(forgejo.Fault{Route: forgejo.RouteUpdateTask, Kind: forgejo.FaultUnavailable, Times: 9}))
 	if err := onejob.Run(t.Context(), w.register()); err != nil || w.job(id).Status != forgejo.StatusSuccess {
-		t.Errorf("after ten failures: %v, %+v", err, w.job(id))
+		t.Errorf("after nine failures: %v, %+v", err, w.job(id))
 	}
 	id = w.queue("")
-	must(t, w.SetFault(forgejo.Fault{Route: forgejo.RouteUpdateTask, Kind: forgejo.FaultUnavailable}))
-	if err := onejob.Run(t.Context(), w.register()); err != nil || w.job(id).Status != forgejo.StatusRunning {
-		t.Errorf("after eleven it ends, well: %v, %+v", err, w.job(id))
+	must(t, w.SetFault(forgejo.Fault{Route: forgejo.RouteUpdateTask, Kind: forgejo.FaultUnavailable, Times: 10}))
+	o := w.register()
+	o.ReportInterval = time.Hour
+	if err := onejob.Run(t.Context(), o); err != nil || w.job(id).Status != forgejo.StatusRunning {
+		t.Errorf("after ten it ends, well: %v, %+v", err, w.job(id))
 	}
 }
 

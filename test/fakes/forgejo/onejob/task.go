@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"os"
 	"time"
 
 	"sigs.k8s.io/yaml"
@@ -16,6 +17,7 @@ type payload struct {
 	Sleep  string   `json:"sleep"`
 	Log    []string `json:"log"`
 	Dial   []string `json:"dial"`
+	Touch  string   `json:"touch"`
 	Result string   `json:"result"`
 
 	sleep time.Duration
@@ -80,19 +82,12 @@ func (r *runner) run(ctx context.Context, t *wire.Task) error {
 		case <-ctx.Done():
 			return ctx.Err()
 		case <-r.Stop:
-			return rep.finish(ctx, wire.Cancelled)
+			return rep.finish(ctx, wire.Failure)
 		case <-end:
 			if p.sleep > r.Timeout {
 				return rep.finish(ctx, wire.Cancelled)
 			}
-			switch p.Result {
-			case crash:
-				return ErrCrashed
-			case failure:
-				return rep.finish(ctx, wire.Failure)
-			default:
-				return rep.finish(ctx, wire.Success)
-			}
+			return rep.lastStep(ctx, p)
 		case <-ticks.C():
 			if p.Result == silent {
 				continue
@@ -105,6 +100,21 @@ func (r *runner) run(ctx context.Context, t *wire.Task) error {
 				return rep.finish(ctx, told)
 			}
 		}
+	}
+}
+
+// lastStep follows the sleep, whatever the server has made of the task meanwhile.
+func (r *report) lastStep(ctx context.Context, p payload) error {
+	if p.Touch != "" && os.WriteFile(p.Touch, nil, 0o600) != nil {
+		p.Result = failure
+	}
+	switch p.Result {
+	case crash:
+		return ErrCrashed
+	case failure:
+		return r.finish(ctx, wire.Failure)
+	default:
+		return r.finish(ctx, wire.Success)
 	}
 }
 
@@ -142,14 +152,14 @@ func (r *report) update(ctx context.Context, result wire.Result) (wire.Result, e
 // change how the runner ends.
 func (r *report) finish(ctx context.Context, result wire.Result) error {
 	delay := r.RetryDelay
-	for n := 0; ; n++ {
+	for n := 1; ; n++ {
 		_, err := r.update(ctx, result)
 		if err == nil {
 			r.say("job %s", result)
 			return nil
 		}
 		r.say("failed to report the result: %v", err)
-		if n == maxRetries {
+		if n == r.MaxReports {
 			return nil
 		}
 		select {
@@ -157,6 +167,9 @@ func (r *report) finish(ctx context.Context, result wire.Result) error {
 			return ctx.Err()
 		case <-r.Clock.After(delay):
 			delay *= 2
+		}
+		if r.MaxRetryDelay > 0 {
+			delay = min(delay, r.MaxRetryDelay)
 		}
 	}
 }
