@@ -241,3 +241,14 @@ func TestMissingSamplesAreAGapAndLowerNothing(t *testing.T) {
 		t.Errorf("without a sample: %+v", dark)
 	}
 }
+
+func TestADeletedEnvironmentKeepsItsLastPerson(t *testing.T) {
+	made, gone := event("dev", provisioned, at(t, "11-02 09:00:00"), small), event("dev", deleted, at(t, "11-04 09:00:00"), small)
+	made.Spec.Person, gone.Spec.Person = "ann", "bob"
+	// The Deleted event is pruned, and the earlier one is counted again.
+	h := NewHistory("acme", nil, time.Time{}, daysOf(nil, made, gone))
+	h.Count([]v1alpha1.UsageEvent{made})
+	if e := Sum(h.Days(), at(t, "11-01 00:00:00"), at(t, "12-01 00:00:00"))[0].Environments[0]; e.Person != "bob" {
+		t.Errorf("it was of %q, want bob", e.Person)
+	}
+}

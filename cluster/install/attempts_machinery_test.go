@@ -2,6 +2,7 @@ package install
 
 import (
 	"context"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -113,6 +114,8 @@ func attemptsOnMachinery() map[string]map[string]attempt {
 			"a copy goes with its tenant": {reason: "The original stays.", as: namespaceController, do: remove(day + "tenant-acme/acme-20260101")},
 			"a day outlives everything":   {reason: "As events do.", as: namespaceController, do: remove(day + "steading-system/acme-20260101"), want: "only an operator"},
 			"the provider samples":        {reason: "It does.", as: provider, do: create(newSample)},
+			"a pool records a runner":     {reason: "CI is billed too.", as: packagedForgejo, do: create(newSample)},
+			"a pool samples another's":    {reason: "It runs no environment.", as: packagedForgejo, do: create(strings.Replace(newSample, "[]", "[{uid: x, milliCPU: 1, memory: 1}]", 1)), want: "nobody else may write one"},
 			"somebody samples":            {reason: "Nobody else measures.", as: argocd, do: create(newSample), want: "nobody else may write one"},
 		},
 		"refuse-writing-ledgers": {

@@ -16,7 +16,8 @@ func Command(c *caller.Caller) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "usage [TENANT | [TENANT/]ENVIRONMENT]",
 		Short: "Report reserved and used CPU, memory and storage hours, for billing and chargeback",
-		Long: `Show what tenants and environments reserved, to the second, and beside it what they really used.
+		Long: `Show what tenants and environments reserved, to the second, and beside it what they really used. Runner pools
+have the hours of their runners.
 
 Deleted environments are included. A stopped one counts with what it still holds. Owners see their own tenants.`,
 		Example: `  # This month so far
@@ -26,7 +27,10 @@ Deleted environments are included. A stopped one counts with what it still holds
   kubectl steading usage acme/dev --from 2026-12-01
 
   # A month for a spreadsheet
-  kubectl steading usage --month 2026-11 --time-zone Europe/Berlin -o csv`,
+  kubectl steading usage --month 2026-11 --time-zone Europe/Berlin -o csv
+
+  # The same for CI
+  kubectl steading usage --month 2026-11 --time-zone Europe/Berlin -o csv --runners`,
 		Args: cobra.MaximumNArgs(1),
 		ValidArgsFunction: func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 			if len(args) > 0 || strings.Contains(typed, "/") {
@@ -45,5 +49,6 @@ Deleted environments are included. A stopped one counts with what it still holds
 	cmd.Flags().StringVar(&o.Request.To, "to", "", "Last day, which is included, or a time (default: now)")
 	cmd.Flags().StringVar(&o.Request.Month, "month", "", "A whole month, such as 2026-12")
 	cmd.Flags().StringVar(&o.Request.TimeZone, "time-zone", "", "Zone in which days begin, such as Europe/Berlin (default: this computer's)")
+	cmd.Flags().BoolVar(&o.Runners, "runners", false, "Report only the runner pools; the CSV has them only with this flag")
 	return cmd
 }

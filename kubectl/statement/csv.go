@@ -43,6 +43,18 @@ func (s Statement) WriteCSV(out io.Writer) error {
 	return csv.NewWriter(out).WriteAll(rows)
 }
 
+// WriteRunnersCSV writes a row for each runner pool. Among the environments' rows they would change the sums of its columns.
+func (s Statement) WriteRunnersCSV(out io.Writer) error {
+	rows := [][]string{{"from", "to", "tenant", "tenant_uid", "pool", "pool_uid", "runner_hours"}}
+	for _, t := range s.Tenants {
+		for _, p := range t.Pools {
+			row := []string{s.stamp(s.From), s.stamp(s.To), text(t.Name), text(string(t.UID)), text(p.Name), text(string(p.UID))}
+			rows = append(rows, append(row, numbers(p.Hours)...))
+		}
+	}
+	return csv.NewWriter(out).WriteAll(rows)
+}
+
 func (s Statement) stamp(t time.Time) string {
 	if t.IsZero() {
 		return ""

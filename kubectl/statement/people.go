@@ -1,6 +1,7 @@
 package statement
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/steading-dev/steading/apis/usage"
@@ -8,15 +9,15 @@ import (
 	"github.com/steading-dev/steading/kubectl/caller"
 )
 
-// People says whose each environment is, by TENANT/NAME.
+// People says whose each living environment is, by TENANT/NAME.
 type People map[string]string
 
-// readPeople reads the claims, so it knows nothing of deleted environments. Without the right to list claims it knows nobody.
-func readPeople(ctx context.Context, c *caller.Caller, scope caller.Scope) People {
+// readPeople reads the claims that are older than the period's end. Without the right to list claims it knows nobody.
+func readPeople(ctx context.Context, c *caller.Caller, scope caller.Scope, p Period) People {
 	people := People{}
 	claims, _ := c.Claims(ctx, scope, caller.Environments, "")
 	for _, claim := range claims {
-		if e, ok := claim.(*steading.Environment); ok && caller.PersonOf(e) != "" {
+		if e, ok := claim.(*steading.Environment); ok && caller.PersonOf(e) != "" && !e.CreationTimestamp.After(p.To) {
 			people[caller.NameOf(e)] = caller.PersonOf(e)
 		}
 	}
@@ -26,7 +27,7 @@ func readPeople(ctx context.Context, c *caller.Caller, scope caller.Scope) Peopl
 // of returns whose an environment of the statement is, or "". A later one may have the name of one that was deleted.
 func (p People) of(t *usage.Tenant, e *usage.Environment) string {
 	if !e.Deleted.IsZero() {
-		return ""
+		return e.Person
 	}
-	return p[t.Name+"/"+e.Name]
+	return cmp.Or(p[t.Name+"/"+e.Name], e.Person)
 }

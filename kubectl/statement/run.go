@@ -25,6 +25,8 @@ type Options struct {
 	Name    string
 	Request Request
 	Format  string
+	// Runners reports the runner pools alone.
+	Runners bool
 }
 
 // Run shows the statement.
@@ -34,6 +36,9 @@ func (o *Options) Run(ctx context.Context) error {
 		return err
 	}
 	name := strings.TrimPrefix(o.Name, "tenant/") // As status takes it. No tenant may have that name.
+	if o.Runners {
+		return o.showRunners(ctx, name, period)
+	}
 	s, err := readUsage(ctx, o.Caller, name, period)
 	if bare := o.Name != "" && !strings.Contains(o.Name, "/"); bare && len(s.Tenants) == 0 { // It may be an environment, as for other commands.
 		if e, missing := o.Caller.Environment(ctx, name); missing == nil {
@@ -49,10 +54,31 @@ func (o *Options) Run(ctx context.Context) error {
 	if len(s.Tenants) == 0 {
 		terminal.Say(o.Err, nothingUsed(name, period))
 	}
-	switch o.Format {
-	case formatTable:
+	return o.write(s)
+}
+
+func (o *Options) showRunners(ctx context.Context, tenant string, p Period) error {
+	if strings.Contains(tenant, "/") {
+		return fmt.Errorf("--runners reports all pools of a tenant: name the tenant alone, in place of %s", tenant)
+	}
+	s, err := readUsage(ctx, o.Caller, tenant, p)
+	if err != nil {
+		return err
+	}
+	s = s.OnlyRunners()
+	if len(s.Tenants) == 0 {
+		terminal.Say(o.Err, "No runner"+ofTenant(tenant)+" ran "+during(p)+". A runner counts once it has ended.")
+	}
+	return o.write(s)
+}
+
+func (o *Options) write(s Statement) error {
+	switch {
+	case o.Format == formatTable:
 		return showUsage(o.Out, s)
-	case formatCSV:
+	case o.Format == formatCSV && o.Runners:
+		return s.WriteRunnersCSV(o.Out)
+	case o.Format == formatCSV:
 		return s.WriteCSV(o.Out)
 	default:
 		return terminal.Encode(o.Out, o.Format, s)
@@ -78,7 +104,7 @@ func readUsage(ctx context.Context, c *caller.Caller, name string, p Period) (St
 	}
 	s := New(days, p)
 	if len(s.Tenants) > 0 {
-		s.People = readPeople(ctx, c, scope)
+		s.People = readPeople(ctx, c, scope, p)
 	}
 	return s, nil
 }

@@ -77,12 +77,24 @@ func Copies(ctx context.Context, c *caller.Caller, namespace string, p Period) (
 	}
 }
 
-// Only drops the other environments from the days.
+// Only drops the pools and the other environments from the days.
 func Only(days []v1alpha1.UsageDay, environment string) {
 	for i := range days {
 		d := &days[i].Spec
+		d.Pools = nil
 		d.Environments = slices.DeleteFunc(d.Environments, func(e v1alpha1.EnvironmentDay) bool { return e.Name != environment })
 	}
+}
+
+// OnlyRunners returns the statement without its environments.
+func (s Statement) OnlyRunners() Statement {
+	only := Statement{Period: s.Period, Tenants: []*usage.Tenant{}}
+	for _, t := range s.Tenants {
+		if len(t.Pools) > 0 {
+			only.Tenants = append(only.Tenants, &usage.Tenant{Name: t.Name, UID: t.UID, Environments: []*usage.Environment{}, Pools: t.Pools})
+		}
+	}
+	return only
 }
 
 // Extended returns the names of the extended resources that were held, sorted.

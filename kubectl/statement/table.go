@@ -29,13 +29,11 @@ func showUsage(out io.Writer, st Statement) error {
 	reserved, used := terminal.Rows{append(head, "")}, terminal.Rows{{"REALLY USED", "CPU", "MEMORY-GI", "GAP"}}
 	unmeasured := 0
 	for i, t := range st.Tenants {
-		reserved = append(reserved, hours(t.Name, t.Hours, namesake(st.Tenants, i)))
+		if len(t.Environments) > 0 {
+			reserved = append(reserved, hours(t.Name, t.Hours, namesake(st.Tenants, i)))
+		}
 		for _, e := range t.Environments {
-			note := st.People.of(t, e)
-			if !e.Deleted.IsZero() {
-				note = "deleted " + e.Deleted.In(st.From.Location()).Format(time.DateOnly)
-			}
-			reserved = append(reserved, hours("  "+e.Name, e.Hours, note))
+			reserved = append(reserved, hours("  "+e.Name, e.Hours, st.note(t, e)))
 			if cpu, memory := Beside(e); e.Used != nil {
 				used.Add(t.Name+"/"+e.Name, cpu, memory, Gap(e))
 			} else if e.Running > 0 {
@@ -45,14 +43,38 @@ func showUsage(out io.Writer, st Statement) error {
 	}
 	s := terminal.NewScreen(out)
 	s.Paragraph("Usage " + during(st.Period))
-	s.Block(terminal.Cut, reserved)
-	if len(used) > 1 {
-		s.Block(terminal.Cut, used)
+	for _, rows := range []terminal.Rows{reserved, used, runnerRows(st.Tenants)} {
+		if len(rows) > 1 {
+			s.Block(terminal.Cut, rows)
+		}
 	}
 	if unmeasured > 0 {
 		s.Paragraph(fmt.Sprintf("Environments that ran without a sample: %d. Samples are taken every 15 minutes, on machines and on clusters with metrics-server.", unmeasured))
 	}
 	return s.Flush()
+}
+
+// note says when an environment was deleted, and whose it is or was.
+func (s Statement) note(t *usage.Tenant, e *usage.Environment) string {
+	person := s.People.of(t, e)
+	if e.Deleted.IsZero() {
+		return person
+	}
+	deleted := "deleted " + e.Deleted.In(s.From.Location()).Format(time.DateOnly)
+	if person == "" {
+		return deleted
+	}
+	return deleted + ", " + person
+}
+
+func runnerRows(tenants []*usage.Tenant) terminal.Rows {
+	rows := terminal.Rows{{"RUNNER POOL", "RUNNER-H", ""}}
+	for i, t := range tenants {
+		for _, p := range t.Pools {
+			rows.Add(t.Name+"/"+p.Name, Number(p.Hours), namesake(tenants, i))
+		}
+	}
+	return rows
 }
 
 // namesake tells tenants of one name apart.

@@ -30,7 +30,10 @@ type usageView struct {
 	// Users hold the most CPU, and More are left out.
 	Users []user
 	More  int
+	Pools []poolHours
 }
+
+type poolHours struct{ Name, Hours string }
 
 type chart struct {
 	Title, Total, Most string
@@ -48,8 +51,8 @@ type bar struct {
 func (b bar) Y() float64 { return 100 - b.Height }
 
 type user struct {
-	Name, Hours, CPU, Memory, Gap string
-	Deleted                       bool
+	Name, Person, Hours, CPU, Memory, Gap string
+	Deleted                               bool
 }
 
 // readUsage returns nil for a page that has no usage.
@@ -85,34 +88,49 @@ func newUsageView(days []v1alpha1.UsageDay, now time.Time) *usageView {
 	var all []*usage.Environment
 	for _, t := range usage.Sum(days, v.From, now) {
 		all = append(all, t.Environments...)
+		for _, p := range t.Pools {
+			v.Pools = append(v.Pools, poolHours{p.Name, statement.Number(p.Hours)})
+		}
 	}
-	if len(all) == 0 {
-		return v
+	cpu, memory, storage, runners := daily(days, now)
+	if len(all) > 0 {
+		v.Charts = []chart{
+			newChart("CPU hours reserved", cpu[:], now),
+			newChart("Memory reserved, Gi hours", memory[:], now),
+			newChart("Storage reserved, Gi hours", storage[:], now),
+		}
 	}
-	var cpu, memory, storage [chartDays]float64
+	if len(v.Pools) > 0 {
+		v.Charts = append(v.Charts, newChart("Runner hours", runners[:], now))
+	}
+
+	slices.SortStableFunc(all, func(a, b *usage.Environment) int { return cmp.Compare(b.CPU, a.CPU) })
+	v.More = max(0, len(all)-maxUsers)
+	for _, e := range all[:len(all)-v.More] {
+		u := user{Name: e.Name, Person: e.Person, Hours: statement.Number(e.CPU), Gap: statement.Gap(e), Deleted: !e.Deleted.IsZero()}
+		u.CPU, u.Memory = statement.Beside(e)
+		v.Users = append(v.Users, u)
+	}
+	return v
+}
+
+// daily returns the hours of each day of the charts.
+func daily(days []v1alpha1.UsageDay, now time.Time) (cpu, memory, storage, runners [chartDays]float64) {
 	for n := range chartDays {
 		end := now
 		if n < chartDays-1 {
 			end = dayOf(now, n+1)
 		}
 		for _, t := range usage.Sum(days, dayOf(now, n), end) {
-			cpu[n], memory[n], storage[n] = cpu[n]+t.CPU, memory[n]+t.Memory, storage[n]+t.Storage
+			cpu[n] += t.CPU
+			memory[n] += t.Memory
+			storage[n] += t.Storage
+			for _, p := range t.Pools {
+				runners[n] += p.Hours
+			}
 		}
 	}
-	v.Charts = []chart{
-		newChart("CPU hours reserved", cpu[:], now),
-		newChart("Memory reserved, Gi hours", memory[:], now),
-		newChart("Storage reserved, Gi hours", storage[:], now),
-	}
-
-	slices.SortStableFunc(all, func(a, b *usage.Environment) int { return cmp.Compare(b.CPU, a.CPU) })
-	v.More = max(0, len(all)-maxUsers)
-	for _, e := range all[:len(all)-v.More] {
-		u := user{Name: e.Name, Hours: statement.Number(e.CPU), Gap: statement.Gap(e), Deleted: !e.Deleted.IsZero()}
-		u.CPU, u.Memory = statement.Beside(e)
-		v.Users = append(v.Users, u)
-	}
-	return v
+	return cpu, memory, storage, runners
 }
 
 func newChart(title string, values []float64, now time.Time) chart {

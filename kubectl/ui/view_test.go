@@ -100,7 +100,7 @@ func everyPage(t *testing.T, s *server, text string) []byte {
 		Facts: []chain.Fact{{Name: text, Value: text}}, Stages: []chain.Stage{{Name: text}},
 		Events: []chain.Event{{Object: text, Reason: text, Message: text, Count: 2}},
 	}
-	used := &usageView{Name: text, Charts: []chart{{Bars: []bar{{Value: text}}}}, Users: []user{{Name: text}}}
+	used := &usageView{Name: text, Charts: []chart{{Bars: []bar{{Value: text}}}}, Users: []user{{Name: text, Person: text, Deleted: true}}, Pools: []poolHours{{Name: text}}}
 	requests := []request{{}, {kind: environments, claim: &caller.Ref{Name: text}}}
 	for _, k := range kinds {
 		requests = append(requests, request{kind: k}, request{kind: k, filter: filter{Text: text, Tenant: text, State: chain.State(text)}})

@@ -126,6 +126,10 @@ rules:
 - apiGroups: [engine.steading.dev]
   resources: [enginegroups]
   verbs: [get]
+# How long a runner ran, for its tenant's usage.
+- apiGroups: [runtime.steading.dev]
+  resources: [usagesamples]
+  verbs: [create]
 # Leader election.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]

@@ -2,7 +2,7 @@
 # delete steading-system. Besides operators:
 #   - provider-runtime creates events and prunes them. The schema makes their spec immutable.
 #   - It writes days in steading-system, and copies in their tenant's namespace, which go with that namespace.
-#   - It and provider-engine create samples.
+#   - It and provider-engine create samples of environments, and provider-forgejo those of runners.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -23,6 +23,8 @@ spec:
     expression: "request.userInfo.username in ['system:serviceaccount:steading-system:provider-runtime', 'system:serviceaccount:crossplane-system:provider-runtime']"
   - name: engine
     expression: "request.userInfo.username in ['system:serviceaccount:steading-system:provider-engine', 'system:serviceaccount:crossplane-system:provider-engine']"
+  - name: forgejo
+    expression: "request.userInfo.username in ['system:serviceaccount:steading-system:provider-forgejo', 'system:serviceaccount:crossplane-system:provider-forgejo']"
   - name: controller
     expression: "request.userInfo.username in ['system:serviceaccount:kube-system:generic-garbage-collector', 'system:serviceaccount:kube-system:namespace-controller', 'system:kube-controller-manager']"
   validations:
@@ -41,9 +43,10 @@ spec:
     message: usage days are kept by provider-runtime, in steading-system and in their tenant's namespace; only an operator may change or delete one
   - expression: >-
       request.resource.resource != 'usagesamples' || variables.operator || variables.provider
-      || (request.operation == 'DELETE' ? variables.controller : variables.engine)
+      || (request.operation == 'DELETE' ? variables.controller
+      : variables.engine || (variables.forgejo && size(dyn(object).spec.environments) == 0))
     reason: Forbidden
-    message: usage samples are taken by provider-runtime and provider-engine; nobody else may write one
+    message: usage samples are taken by the providers, each of what it runs; nobody else may write one
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

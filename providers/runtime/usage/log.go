@@ -21,11 +21,12 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/apis/usage"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
 // A Log of usage events, kept in steading-system.
 type Log struct {
-	// Client to write with, and to read Tenants from its cache.
+	// Client to write with, and to read claims and Placements from its cache.
 	Client client.Client
 	// Reader must be uncached, so that Provisioned sees every event.
 	Reader client.Reader
@@ -85,6 +86,7 @@ func (l Log) Record(ctx context.Context, e Entry) error {
 			Time:       metav1.NewTime(e.Time),
 			Version:    e.Version,
 			Context:    e.Context,
+			Person:     l.personOf(ctx, e.Identity),
 			Caps:       e.Caps,
 
 			TenantUID:         tenant.UID,
@@ -99,6 +101,15 @@ func (l Log) Record(ctx context.Context, e Entry) error {
 	}
 	return errors.Wrapf(err, "cannot record that environment %s/%s was %s", e.Identity.Tenant, e.Identity.Environment,
 		strings.ToLower(string(e.Transition)))
+}
+
+// personOf returns whose an environment is, as the plugin shows it, or "". It reads only caches, and an event matters more than its
+// person, so it ignores errors.
+func (l Log) personOf(ctx context.Context, id v1alpha1.Identity) string {
+	placement, claim := &v1alpha1.Placement{}, kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
+	_ = l.Client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Environment(id.Tenant, id.Environment)}, placement)
+	_ = l.Client.Get(ctx, client.ObjectKey{Namespace: names.TenantNamespace(id.Tenant), Name: id.Environment}, claim)
+	return cmp.Or(placement.Spec.ForProvider.Request.Person, claim.GetAnnotations()[names.AnnotationUpBy])
 }
 
 // whileStopped is empty only for a Tenant that is gone.

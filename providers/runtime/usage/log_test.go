@@ -149,3 +149,21 @@ func TestRecentIsNewestFirst(t *testing.T) {
 		t.Errorf("another tenant sees %+v, %v", rs, err)
 	}
 }
+
+func TestAnEventSaysWhoseTheEnvironmentIs(t *testing.T) {
+	l, c := newLog(t)
+	members := &v1alpha1.Placement{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-ann"}}
+	members.Spec.ForProvider.Request.Person = "ann"
+	owners := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "bob", Annotations: map[string]string{names.AnnotationUpBy: "bob"}}}
+	if err := errors.Join(c.Create(t.Context(), members), c.Create(t.Context(), owners)); err != nil {
+		t.Fatal(err)
+	}
+	for environment, want := range map[string]string{"ann": "ann", "bob": "bob", "staging": ""} {
+		deleted, event := entry(environment, v1alpha1.TransitionDeleted, 0, 0), &v1alpha1.UsageEvent{}
+		record(t, l, deleted)
+		err := c.Get(t.Context(), client.ObjectKey{Namespace: names.SystemNamespace, Name: deleted.Name()}, event)
+		if err != nil || event.Spec.Person != want {
+			t.Errorf("%s was of %q, want %q: %v", environment, event.Spec.Person, want, err)
+		}
+	}
+}

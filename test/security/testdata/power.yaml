@@ -1593,6 +1593,16 @@
     - update
   resource: runners/status
   role: Role steading-system/provider-forgejo
+- account: provider-forgejo
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: only runner pools need it
+    tests: test/shared
+    verbs:
+    - create
+  resource: usagesamples
+  role: Role steading-system/provider-forgejo
 - account: provider-runtime
   group: ""
   in: all namespaces

@@ -1,6 +1,7 @@
 package days
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -19,6 +20,9 @@ import (
 
 // fresh is how long after its creation an event may still be uncounted, although a later day exists.
 const fresh = time.Hour
+
+// keepRunners is how long a runner's sample stays. After a crash provider-forgejo creates it again, and has to find that it exists.
+const keepRunners = time.Hour
 
 // A Reconciler keeps the days of the tenants of one name.
 type Reconciler struct {
@@ -47,12 +51,30 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	if err := r.count(ctx, req.Name, s); err != nil {
 		return reconcile.Result{}, err
 	}
+	kept, err := r.deleteSamples(ctx, s)
+	if err != nil {
+		return reconcile.Result{}, err
+	}
+	next, err := r.prune(ctx, s)
+	if kept && err == nil {
+		next.RequeueAfter = cmp.Or(next.RequeueAfter, keepRunners)
+	}
+	return next, err
+}
+
+// deleteSamples deletes the samples, which are counted, and reports whether it has kept any.
+func (r *Reconciler) deleteSamples(ctx context.Context, s *sources) (kept bool, _ error) {
 	for i := range s.samples.Items {
-		if err := r.Client.Delete(ctx, s.samples.Items[i].DeepCopy()); client.IgnoreNotFound(err) != nil {
-			return reconcile.Result{}, errors.Wrap(err, "cannot delete a sample that is counted")
+		sample := &s.samples.Items[i]
+		if sample.Spec.Runner != nil && r.Clock.Since(sample.CreationTimestamp.Time) < keepRunners {
+			kept = true
+			continue
+		}
+		if err := r.Client.Delete(ctx, sample.DeepCopy()); client.IgnoreNotFound(err) != nil {
+			return kept, errors.Wrap(err, "cannot delete a sample that is counted")
 		}
 	}
-	return r.prune(ctx, s)
+	return kept, nil
 }
 
 func (r *Reconciler) read(ctx context.Context, tenant string) (*sources, error) {
@@ -96,6 +118,7 @@ func (r *Reconciler) count(ctx context.Context, tenant string, s *sources) error
 	for i := range s.samples.Items {
 		h.Sample(s.samples.Items[i].Spec)
 	}
+	h.CountRunners(s.samples.Items)
 	h.End(now, func(composite types.UID) bool { return s.living[composite] })
 	days := h.Days()
 

@@ -189,3 +189,37 @@ func TestAnOldEventThatIsRestoredIsCounted(t *testing.T) {
 	w.reconcile(t, restored)
 	w.want(t, 108, 0)
 }
+
+// The runner ran from 23:30 until 01:00.
+func TestARunnerCountsOnceWhicheverWriteFails(t *testing.T) {
+	for failAt := 1; ; failAt++ {
+		w := newWorld(t, "")
+		w.reconcile(t)
+		w.writes, w.failAt = 0, failAt
+		sample := &v1alpha1.UsageSample{ObjectMeta: meta("runner"), Spec: v1alpha1.UsageSampleSpec{
+			Time: metav1.NewTime(epoch.Add(39*day - 30*time.Minute)), Runner: &v1alpha1.RunnerUse{Name: "one", Pool: "linux", PoolUID: "linux", Seconds: 5400},
+		}}
+		sample.CreationTimestamp = metav1.NewTime(w.clock.Now())
+		w.reconcile(t, sample)
+		exists := func() bool { return w.Get(t.Context(), client.ObjectKeyFromObject(sample), sample) == nil }
+		if !exists() {
+			t.Fatal("the sample is gone at once, so a second one would count")
+		}
+		w.clock.Step(keepRunners)
+		w.reconcile(t)
+		w.reconcile(t)
+		for _, namespace := range []string{names.SystemNamespace, "tenant-acme"} {
+			s, err := w.r.shelf(t.Context(), namespace, "acme", epoch)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if pools := usage.Sum(s.days, epoch, w.clock.Now())[0].Pools; len(pools) != 1 || pools[0].Hours != 1.5 || exists() {
+				t.Errorf("write %d fails: %s has %+v, and the sample is left: %t", failAt, namespace, pools, exists())
+			}
+		}
+		w.want(t, 60, 0)
+		if w.writes < failAt {
+			return
+		}
+	}
+}
