@@ -11,6 +11,7 @@ import (
 	"net"
 	"os"
 	"strconv"
+	"strings"
 	"time"
 
 	"golang.org/x/crypto/ssh"
@@ -35,10 +36,11 @@ type Systemd struct {
 	sandbox *local.Sandbox
 }
 
-// StartSystemd boots a fresh machine. It needs root on Debian 12, where it installs qemu and builds the disk once.
-// Stop it when done; it also ends with this process.
-func StartSystemd(ctx context.Context, progress func(string)) (*Systemd, error) {
-	image, err := debianImage(ctx, progress, "busybox dbus openssh-server slirp4netns sudo", systemdHostScript)
+// StartSystemd boots a fresh machine, with further Debian packages unpacked. It needs root on Debian 12, where it installs qemu and
+// builds the disk once. Stop it when done; it also ends with this process.
+func StartSystemd(ctx context.Context, progress func(string), packages ...string) (*Systemd, error) {
+	packages = append([]string{"busybox dbus openssh-server slirp4netns sudo"}, packages...)
+	image, err := debianImage(ctx, progress, strings.Join(packages, " "), systemdHostScript)
 	if err != nil {
 		return nil, fmt.Errorf("cannot build the disk of a systemd host: %w", err)
 	}

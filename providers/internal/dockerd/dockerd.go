@@ -7,6 +7,27 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
+// confine keeps docker's containers within the daemon's own limits, and its state out of the socket's volume.
+//
+// On cgroup v2 a privileged container sees the node's cgroups, and dockerd would put its containers at their root. A cgroup whose
+// children have controllers may hold no process, so the daemon moves into a leaf. A probe may enter meanwhile, hence the retries.
+// The kubelet's memory.oom.group would have the kernel kill the daemon along with a container that takes too much.
+//
+// The default exec-root is /run/docker. In a volume it outlives a killed daemon, whose containerd.pid can then block the next start.
+const confine = `shift
+own=$(sed -n 's/^0:://p' /proc/self/cgroup) dir=/sys/fs/cgroup$own
+if [ "$own" != / ] && [ -f "$dir/cgroup.controllers" ] && mkdir -p "$dir/daemon"; then
+  echo 0 >"$dir/memory.oom.group"
+  for try in 1 2 3 4 5 6 7 8 9 10; do
+    for pid in $(cat "$dir/cgroup.procs"); do echo "$pid" 2>/dev/null >"$dir/daemon/cgroup.procs"; done
+    sed 's/[^ ][^ ]*/+&/g' "$dir/cgroup.controllers" >"$dir/cgroup.subtree_control" && break
+    sleep 1
+  done
+  set -- --cgroup-parent="$own/docker" "$@"
+fi
+set -- dockerd --exec-root=/run/dockerd "$@"
+`
+
 // start gives docker's bridges the pod's MTU. Behind a bridge with a larger one, containers lose large packets.
 const start = `mtu=$(cat /sys/class/net/eth0/mtu) || mtu=1500
 [ "$mtu" -ge 1500 ] || set -- "$@" --mtu="$mtu" --default-network-opt=bridge=com.docker.network.driver.mtu="$mtu"
@@ -23,6 +44,8 @@ type Daemon struct {
 	Socket corev1.VolumeMount
 	// Group owns the socket, so that clients need not be root.
 	Group int64
+	// Unconfined starts the daemon as releases before v0.5.0 did, so that an upgrade restarts no pod.
+	Unconfined bool
 }
 
 // Host returns the value of DOCKER_HOST for the socket in a volume.
@@ -30,10 +53,14 @@ func Host(socket corev1.VolumeMount) string { return "unix://" + socket.MountPat
 
 // Container returns the privileged container. A change to it restarts every environment that has a daemon.
 func (d Daemon) Container() corev1.Container {
+	script := confine + start
+	if d.Unconfined {
+		script = start
+	}
 	return corev1.Container{
 		Name:            d.Name,
 		Image:           d.Image,
-		Command:         []string{"sh", "-c", start, "sh"},
+		Command:         []string{"sh", "-c", script, "sh"},
 		Args:            []string{"dockerd", "--host=" + Host(d.Socket), fmt.Sprint("--group=", d.Group)},
 		Env:             []corev1.EnvVar{{Name: "DOCKER_HOST", Value: Host(d.Socket)}},
 		SecurityContext: &corev1.SecurityContext{Privileged: new(true), RunAsUser: new(int64(0))},

@@ -1,0 +1,114 @@
+//go:build node && long
+
+package dockerd
+
+import (
+	"errors"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"golang.org/x/crypto/ssh"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/test/hosts"
+)
+
+// prepareNode starts the machine's own daemon, which plays the kubelet. Its image finds all programs in the machine's /usr.
+const prepareNode = `modprobe overlay
+systemd-run --quiet --property=Delegate=yes dockerd --iptables=false --bridge=none --exec-opt=native.cgroupdriver=cgroupfs
+mkdir -p /image/tmp && cp -a /bin /sbin /lib /lib64 /image
+busybox tar -ch -f /dd.tar -C / bin/dd lib/x86_64-linux-gnu/libc.so.6 lib64/ld-linux-x86-64.so.2
+timeout 600 sh -c 'until docker info >/dev/null 2>&1; do sleep 1; done'
+busybox tar -c -C /image . | docker import - node`
+
+// asKubelet sets what the kubelet sets on each container's cgroup.
+const asKubelet = `echo 1 >"/sys/fs/cgroup$(sed -n 's/^0:://p' /proc/self/cgroup)/memory.oom.group" && exec "$@"`
+
+// hog takes more memory than the daemon's container has, and less than the machine.
+const hog = "dd if=/dev/zero of=/dev/null bs=400M count=1"
+
+// A machine has cgroup v2.
+type machine struct {
+	*testing.T
+	root *ssh.Client
+}
+
+func newMachine(t *testing.T) machine {
+	t.Helper()
+	if os.Geteuid() != 0 && os.Getenv("CI") != "true" {
+		t.Skip("an emulated machine needs root")
+	}
+	host, err := hosts.StartSystemd(t.Context(), func(line string) { t.Log(line) }, "docker.io", "sed")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = host.Stop() })
+	root, err := host.Login(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	m := machine{t, root}
+	m.want(0, prepareNode)
+	return m
+}
+
+// want runs a script, expects its exit code, and returns its output.
+func (m machine) want(code int, script string) string {
+	m.Helper()
+	session, err := m.root.NewSession()
+	if err != nil {
+		m.Fatal(err)
+	}
+	out, err := session.CombinedOutput("set -e\n" + script)
+	var exit *ssh.ExitError
+	if err == nil && code == 0 || errors.As(err, &exit) && exit.ExitStatus() == code {
+		return string(out)
+	}
+	m.Fatalf("%s\nended with %v, want exit code %d:\n%s", script, err, code, out)
+	return ""
+}
+
+// start runs the daemon's container as a node does: privileged, in the node's cgroup namespace, and probed by exec.
+func (m machine) start(d Daemon) {
+	m.Helper()
+	c := d.Container()
+	line := "docker run --detach --name=sidecar --privileged --cgroupns=host --network=none --memory=300m --volume=/usr:/usr:ro --volume=/dd.tar:/dd.tar"
+	for _, v := range c.VolumeMounts {
+		line += " --volume=" + v.Name + ":" + v.MountPath
+	}
+	line += " --env=DOCKER_HOST=" + Host(d.Socket) + " node"
+	for _, word := range slices.Concat([]string{"sh", "-c", asKubelet, "sh"}, c.Command, c.Args, []string{"--iptables=false", "--bridge=none"}) {
+		line += " '" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+	}
+	probe := "docker exec sidecar " + strings.Join(Answers().Exec.Command, " ")
+	m.want(0, line+"\ntimeout 600 sh -c 'until "+probe+"; do docker top sidecar || exit; done' >/dev/null 2>&1 || { docker logs sidecar; exit 1; }")
+}
+
+func TestContainersStayWithinTheDaemonsLimitsOnCgroupV2(t *testing.T) {
+	const docker, run = "docker exec -i sidecar docker ", "docker exec sidecar docker run --rm --network=none "
+	m := newMachine(t)
+	daemon := Daemon{Name: "images", Socket: corev1.VolumeMount{Name: "socket", MountPath: "/run/docker"}, Group: 2375}
+	m.start(daemon)
+	m.want(0, docker+"import /dd.tar dd")
+	m.want(137, run+"dd "+hog)
+	m.want(137, run+"--memory=20m dd dd if=/dev/zero of=/dev/null bs=40M count=1")
+	m.want(0, run+"dd dd if=/dev/zero of=/dev/null bs=40M count=1")
+	build := `printf 'FROM dd\nRUN ["` + strings.ReplaceAll(hog, " ", `", "`) + `"]' | docker exec -i -e DOCKER_BUILDKIT=1 sidecar docker build --network=none -`
+	if out := m.want(1, build); !strings.Contains(out, "137") {
+		t.Errorf("the build was not killed:\n%s", out)
+	}
+
+	// The daemon is killed, and leaves nothing in the pod's volume that the next one would trust.
+	if left := m.want(0, "docker rm --force sidecar >/dev/null; ls -R /var/lib/docker/volumes/socket"); strings.Contains(left, ".pid") {
+		t.Errorf("the socket's volume has:\n%s", left)
+	}
+	m.start(daemon)
+
+	// The earlier script shows that the limit is what kills the hog.
+	m.want(0, "docker rm --force sidecar")
+	daemon.Unconfined = true
+	m.start(daemon)
+	m.want(0, run+"dd "+hog)
+}
