@@ -27,7 +27,7 @@ type guest struct {
 }
 
 // register returns a runner of a pool of virtual machines, its ID, and the folder with the files of its disc.
-func register(t *testing.T, c *api.Client, label string) (mg *v1alpha1.RunnerInstance, id int64, disc string) {
+func register(t *testing.T, c *api.Client, label string, edits ...func(*v1alpha1.RunnerConfig)) (mg *v1alpha1.RunnerInstance, id int64, disc string) {
 	t.Helper()
 	r, err := c.Register(t.Context(), "guest", "")
 	must(t, err)
@@ -37,6 +37,9 @@ func register(t *testing.T, c *api.Client, label string) (mg *v1alpha1.RunnerIns
 		Gitea: &steading.ForgejoServer{URL: server.URL, CABundle: server.CA}, Labels: []string{label}, JobTimeoutSeconds: 600,
 		VM: &steading.RunnerVM{CredentialsDisk: "forgejo-runner"},
 	}
+	for _, edit := range edits {
+		edit(&mg.Spec.ForProvider.Config)
+	}
 	disc = t.TempDir()
 	for name, content := range child.Credentials(mg, child.Registration(r)).Data {
 		must(t, os.WriteFile(filepath.Join(disc, name), content, 0o400))
@@ -44,9 +47,9 @@ func register(t *testing.T, c *api.Client, label string) (mg *v1alpha1.RunnerIns
 	return mg, r.ID, disc
 }
 
-func boot(t *testing.T, c *api.Client, label string) *guest {
+func boot(t *testing.T, c *api.Client, label string, edits ...func(*v1alpha1.RunnerConfig)) *guest {
 	t.Helper()
-	_, id, disc := register(t, c, label)
+	_, id, disc := register(t, c, label, edits...)
 	home := t.TempDir()
 	g := &guest{Cmd: exec.CommandContext(t.Context(), "../../package/images/guest/steading-runner", disc), id: id, log: filepath.Join(home, "log")}
 	log, err := os.Create(g.log)

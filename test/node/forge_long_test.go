@@ -190,7 +190,7 @@ func forgeCutShort(t *testing.T) {
 	suite.WantGone(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: spare.Namespace, Name: names.RunnerCredentials(spare.Labels[names.LabelRunner])}})
 	p.must(suite.Admin.Delete(t.Context(), p.pod(true), client.GracePeriodSeconds(15)))
 	p.want("cancelled", "failure", "waiting") // Gitea does not go on to the jobs that need a zombie.
-	waitForEnds(t, p.pool, forgejov1.RunnerLost, 1)
+	waitForEnds(t, p.pool, forgejov1.RunnerEvicted, 1)
 
 	// The next spare is retired, and its registration goes with it.
 	p.pod(false)

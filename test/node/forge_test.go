@@ -47,7 +47,8 @@ func waitForEnds(t *testing.T, pool *steading.RunnerPool, reason forgejov1.Runne
 		}
 		have := 0
 		for _, ended := range pool.Status.Recent {
-			if ended.Reason == string(reason) {
+			// A busy node may report a runner's exit so late that its job counts as cancelled.
+			if ended.Reason == string(reason) || reason == forgejov1.RunnerConsumed && ended.Reason == string(forgejov1.JobCancelled) {
 				have++
 			}
 		}

@@ -248,7 +248,8 @@ func (w *runners) onlyHistory(ctx context.Context, pool *steading.RunnerPool) er
 			return fmt.Errorf("runner %s is %s %s", r.Name, r.Status.AtProvider.Phase, r.Status.AtProvider.Reason)
 		}
 		known[r.Name] = true
-		if r.Status.AtProvider.Reason == forgejov1.RunnerConsumed {
+		// A busy node may report a runner's exit so late that its job counts as cancelled.
+		if reason := r.Status.AtProvider.Reason; reason == forgejov1.RunnerConsumed || reason == forgejov1.JobCancelled {
 			consumed++
 		}
 	}

@@ -25,6 +25,8 @@ var parts = []part{
 	{name: "node-kills", tests: []selection{{dir: "test/node", match: "Kills"}}},
 	{name: "node-forge", tests: []selection{{dir: "test/node", match: "Forge"}}},
 	{name: "guest", tests: []selection{{dir: "test/forge", match: "Boots"}}},
+	{name: "forge-faults", tests: []selection{{dir: "test/forge", match: "CutShort"}}},
+	{name: "cgroups", tests: []selection{{dir: "providers/internal/dockerd"}}},
 	{name: "make-up", tests: []selection{{dir: "local/cli"}}},
 	{name: "argocd", tests: []selection{{dir: "test/argocd", match: "ArgoCD"}}},
 	{name: "previews", tests: []selection{{dir: "test/argocd", match: "EachPullRequest"}}},

@@ -6,6 +6,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -18,6 +21,7 @@ import (
 
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 	"github.com/steading-dev/steading/test/fakes/runnernode"
@@ -71,10 +75,29 @@ func testEveryJobGetsARunnerOfItsOwn(t *testing.T) {
 		return nil
 	})
 	w.wantHistory(t, "linux", 2)
+	w.wantBilled(t, "linux", 8)
 	suite.WantMetricsDocumented(t, names.ProviderForgejo)
 	suite.Delete(t, p)
 	suite.WantGone(t, p)
 	w.wantNothing(t)
+}
+
+// wantBilled expects the tenant's own copies of its usage to have at least so many runners of the pool.
+func (w *world) wantBilled(t *testing.T, pool string, runners int) {
+	t.Helper()
+	harness.Eventually(t, "usage of "+pool, func(ctx context.Context) error {
+		days, counted := &runtimev1.UsageDayList{}, 0
+		err := suite.Admin.List(ctx, days, client.InNamespace(names.TenantNamespace(w.tenant)))
+		for _, d := range days.Items {
+			if len(d.Spec.Pools) == 1 && d.Spec.Pools[0].Name == pool {
+				counted += len(d.Spec.Pools[0].Counted)
+			}
+		}
+		if err == nil && counted < runners {
+			return fmt.Errorf("%d runners are counted in %+v", counted, days.Items)
+		}
+		return err
+	})
 }
 
 // wantHistory expects so many records of consumed runners, each with its Job, and no credential.
@@ -201,8 +224,8 @@ func testAnImageThatCannotBePulledFreesItsSlot(t *testing.T) {
 	wantUsed(t, "jobs", "patch")
 }
 
-// testDeletingARecordKillsItsRunner: an operator deletes it, and Job, credential and registration go. The job is the server's to
-// give up.
+// testDeletingARecordKillsItsRunner: an operator deletes it, and Job, credential and registration go. The runner fails its
+// job first.
 func testDeletingARecordKillsItsRunner(t *testing.T) {
 	w := newWorld(t, "killed")
 	w.queue(t, 1, "result: hang")
@@ -224,6 +247,9 @@ func testDeletingARecordKillsItsRunner(t *testing.T) {
 	})
 	suite.Delete(t, &victim)
 	suite.WantGone(t, &victim)
+	if job := w.forgejo.Jobs()[0]; job.Status != forgejo.StatusFailure {
+		t.Errorf("the job is %s", job.Status)
+	}
 	for _, r := range w.forgejo.Registrations() {
 		if r.Name == victim.Name && r.Deleted.IsZero() {
 			t.Errorf("%s is registered still", r.Name)
@@ -234,6 +260,40 @@ func testDeletingARecordKillsItsRunner(t *testing.T) {
 		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace(), Name: names.RunnerCredentials(victim.Name)}},
 	} {
 		suite.WantGone(t, o)
+	}
+}
+
+// testACancelledJobIsStopped although no poll comes: a spare takes it, and the server does not tell the runner.
+func testACancelledJobIsStopped(t *testing.T) {
+	w := newWorld(t, "cancelled")
+	p := w.pool(1)
+	p.Spec.MinRunners = 1
+	p.Spec.PollIntervalSeconds = 600
+	suite.Create(t, p)
+	w.wait(t, p, "has a spare", oneSpare)
+	published := filepath.Join(t.TempDir(), "published")
+	w.queue(t, 1, "{sleep: 1m, touch: "+published+"}")
+	var busy string
+	harness.Eventually(t, "the spare is seen with the job", func(ctx context.Context) error {
+		all, err := w.instances(ctx, "linux")
+		if err != nil || len(all) != 1 || all[0].Status.AtProvider.ActiveTime == nil {
+			return fmt.Errorf("there are %+v: %w", all, err)
+		}
+		busy = all[0].Name
+		return nil
+	})
+	if err := w.forgejo.Cancel(w.forgejo.Jobs()[0].ID); err != nil {
+		t.Fatal(err)
+	}
+	w.wait(t, p, "says why", ended(string(forgejov1.JobCancelled)))
+	harness.Eventually(t, "the runner is stopped", func(context.Context) error {
+		if slices.ContainsFunc(w.node.Running(), func(pod string) bool { return strings.HasPrefix(pod, busy) }) {
+			return errors.New("it runs")
+		}
+		return nil
+	})
+	if _, err := os.Stat(published); err == nil {
+		t.Error("the cancelled job has published")
 	}
 }
 

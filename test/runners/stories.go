@@ -18,6 +18,7 @@ var Long = harness.Stories{
 	testANamespaceHasToBeGiven,
 	testAnImageThatCannotBePulledFreesItsSlot,
 	testDeletingARecordKillsItsRunner,
+	testACancelledJobIsStopped,
 	testAPoolIsDeletedWhateverIsGone,
 	testAServerThatIsDownDecidesNothing,
 	testASuspendedPoolMakesNone,

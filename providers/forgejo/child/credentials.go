@@ -39,9 +39,7 @@ func Credentials(mg *v1alpha1.RunnerInstance, r Registration) *corev1.Secret {
 	if c.Outbound.CABundle != "" {
 		s.Data[outbound.Key] = outbound.Bundle(c.Outbound.CABundle, string(c.Forge().CABundle))
 	}
-	if f := configFile(mg); f != nil {
-		s.Data[configKey] = f
-	}
+	s.Data[configKey] = configFile(mg)
 	return s
 }
 
@@ -53,10 +51,7 @@ func credentialFiles(mg *v1alpha1.RunnerInstance) []corev1.KeyToPath {
 	if len(c.Forge().CABundle) > 0 {
 		files = append(files, corev1.KeyToPath{Key: caKey, Path: path.Join(path.Base(caFolder), caKey)})
 	}
-	if configFile(mg) != nil {
-		files = append(files, corev1.KeyToPath{Key: configKey, Path: configKey})
-	}
-	return files
+	return append(files, corev1.KeyToPath{Key: configKey, Path: configKey})
 }
 
 // RegistrationOf returns the registration that a Secret from [Credentials] names. It returns false for any other Secret.

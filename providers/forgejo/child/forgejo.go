@@ -35,10 +35,7 @@ func (forgejoRunner) arguments(mg *v1alpha1.RunnerInstance, uuid string) []strin
 	if h := Handle(mg); h != "" {
 		args = append(args, "--handle", h)
 	}
-	if configFile(mg) != nil {
-		args = append(args, "--config", path.Join(credentialsFolder, configKey))
-	}
-	return append(args, "--wait")
+	return append(args, "--config", path.Join(credentialsFolder, configKey), "--wait")
 }
 
 func (forgejoRunner) credentialKey() string { return tokenKey }
@@ -58,8 +55,11 @@ func (forgejoRunner) credential(mg *v1alpha1.RunnerInstance, r Registration) map
 	return files
 }
 
-// configure lifts the runner's own time limit, for which it has no flag.
+// configure sets what the runner has no flags for.
 func (forgejoRunner) configure(s *settings, c v1alpha1.RunnerConfig) {
+	// By default the runner gives up on a job's result after 52 seconds without the server. These tries last almost 14 minutes, by
+	// when the server gives up on the job.
+	s.Runner.ReportRetry = retrySettings{MaxRetries: 90, MaxDelay: "10s"}
 	if c.JobTimeoutSeconds > defaultJobTimeout {
 		s.Runner.Timeout = fmt.Sprintf("%ds", c.JobTimeoutSeconds)
 	}

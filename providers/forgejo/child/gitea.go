@@ -52,6 +52,9 @@ func (giteaRunner) configure(s *settings, c v1alpha1.RunnerConfig) {
 	// Once this time has passed after SIGTERM, the runner cancels its job and reports it as a success. So it never passes: the job
 	// ends by itself, or the runner is killed and the server fails the job.
 	s.Runner.ShutdownTimeout = fmt.Sprintf("%ds", c.JobTimeoutSeconds+cleanUpTime)
+	// The runner tries a job's last log and then its result ten times each, but only for three times this long. So all tries fit, and
+	// last 100 seconds. It has no setting for more.
+	s.Runner.ReportCloseTimeout = "20s"
 	// A spare is there to take a job at once. By default an idle runner slows down, to one request in five seconds.
 	s.Runner.FetchIntervalMax = "2s"
 	switch {

@@ -51,6 +51,14 @@ type runnerSettings struct {
 	Timeout          string `json:"timeout,omitempty"`
 	ShutdownTimeout  string `json:"shutdown_timeout,omitempty"`
 	FetchIntervalMax string `json:"fetch_interval_max,omitempty"`
+	// ReportRetry is Forgejo's key, and ReportCloseTimeout Gitea's.
+	ReportRetry        retrySettings `json:"report_retry,omitzero"`
+	ReportCloseTimeout string        `json:"report_close_timeout,omitempty"`
+}
+
+type retrySettings struct {
+	MaxRetries int    `json:"max_retries"`
+	MaxDelay   string `json:"max_delay"`
 }
 
 type cacheSettings struct {
@@ -72,21 +80,18 @@ type hostSettings struct {
 	WorkdirParent string `json:"workdir_parent"`
 }
 
-// configFile returns the runner's config file, or nil if the program's defaults do.
+// configFile returns the runner's config file.
 func configFile(mg *v1alpha1.RunnerInstance) []byte {
 	c := mg.Spec.ForProvider.Config
 	var s settings
 	useCache(&s, mg)
 	useDocker(&s, c)
 	runnerOf(c).configure(&s, c)
-	if s == (settings{}) {
-		return nil
-	}
 	return s.file()
 }
 
 func (s settings) file() []byte {
-	file, _ := yaml.Marshal(s) // Strings and booleans cannot fail.
+	file, _ := yaml.Marshal(s) // Strings, numbers and booleans cannot fail.
 	return file
 }
 

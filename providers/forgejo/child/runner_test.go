@@ -2,10 +2,13 @@ package child
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
+	"net/http"
 	"net/http/httptest"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -68,6 +71,50 @@ func TestATargetedRunnerFinishesItsJob(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestAJobThatPassesDuringFiveMinutesWithoutTheServerIsGreen(t *testing.T) {
+	for configured, want := range map[bool]string{true: forgejo.StatusSuccess, false: forgejo.StatusRunning} {
+		synctest.Test(t, func(t *testing.T) {
+			server := forgejo.New(forgejo.Options{})
+			err := errors.Join(server.AddUser("root", true), server.AddRepository("root", "web", false), server.SetToken("pat", "root", "all"))
+			_, queued := server.Queue(forgejo.NewJob{Repository: "root/web", Labels: []string{"docker"}, Payload: "sleep: 2s"})
+			direct := &http.Client{Transport: outage{server, time.Now().Add(time.Second), 5 * time.Minute}}
+			request := httptest.NewRequest(http.MethodPost, "/api/v1/admin/actions/runners", strings.NewReader(`{"name":"one","ephemeral":true}`))
+			request.Header.Set("Authorization", "token pat")
+			answer := httptest.NewRecorder()
+			server.ServeHTTP(answer, request)
+			var r struct{ UUID, Token string }
+			err = errors.Join(err, queued, json.NewDecoder(answer.Body).Decode(&r))
+
+			o := onejob.Options{URL: "http://forgejo.test", UUID: r.UUID, Token: r.Token, Labels: []string{"docker:host"}, Client: direct}
+			if configured {
+				err = errors.Join(err, o.Configure(Credentials(instance(t, pod(t, plainPod)), sample).Data[configKey]))
+			}
+			if err := errors.Join(err, onejob.Run(t.Context(), o)); err != nil {
+				t.Fatal(err)
+			}
+			if have := server.Jobs()[0].Status; have != want {
+				t.Errorf("with the pool's settings %t: the job is %s, want %s", configured, have, want)
+			}
+		})
+	}
+}
+
+// An outage hands requests to a server without a network, except for a time.
+type outage struct {
+	server http.Handler
+	from   time.Time
+	lasts  time.Duration
+}
+
+func (o outage) RoundTrip(r *http.Request) (*http.Response, error) {
+	if since := time.Since(o.from); since >= 0 && since < o.lasts {
+		return nil, errors.New("connection refused")
+	}
+	answer := httptest.NewRecorder()
+	o.server.ServeHTTP(answer, r)
+	return answer.Result(), nil
 }
 
 // fastClock advances an hour each millisecond.

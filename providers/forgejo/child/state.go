@@ -50,6 +50,10 @@ type State struct {
 	Podless bool
 	// StartTime is when the runner started. Zero: not yet, or unknown.
 	StartTime time.Time
+	// EndTime is when the runner ended. Zero: not yet, or unknown.
+	EndTime time.Time
+	// Evicted says how the runner's pod was taken from it, by the cluster or by a person. Empty: it was not.
+	Evicted string
 	// Message says in stable words what a starting runner waits for, or how it ended. It may be empty.
 	Message string
 }
@@ -63,7 +67,9 @@ func OfJob(j *batchv1.Job, all []corev1.Pod, container string) State {
 	for i := range all {
 		s.see(&all[i], container)
 	}
-	switch complete, failed := condition(j, batchv1.JobComplete, batchv1.JobSuccessCriteriaMet), condition(j, batchv1.JobFailed, batchv1.JobFailureTarget); {
+	complete := condition(j, batchv1.JobComplete, batchv1.JobSuccessCriteriaMet)
+	failed := condition(j, batchv1.JobFailed, batchv1.JobFailureTarget)
+	switch {
 	case complete != nil:
 		s.Phase, s.ExitedZero = Ended, true
 	case failed != nil:
@@ -79,7 +85,33 @@ func OfJob(j *batchv1.Job, all []corev1.Pod, container string) State {
 		// A Job without pods is not quiet: it is about to create one.
 		s.Settling, s.Quiet, s.Podless = s.Quiet && s.Phase == Ended, false, len(all) == 0
 	}
+	switch {
+	case complete != nil, failed != nil && failed.Reason == batchv1.JobReasonDeadlineExceeded:
+	case len(all) > 0:
+		s.Evicted = eviction(&all[0])
+	case s.Phase == Ended:
+		s.Evicted = podDeleted
+	}
 	return s
+}
+
+const podDeleted = "its pod was deleted"
+
+// eviction says how a pod was taken from its runner, or returns "". The exit code does not tell: a runner answers SIGTERM with 0.
+func eviction(p *corev1.Pod) string {
+	for _, c := range p.Status.Conditions {
+		if c.Type == corev1.DisruptionTarget && c.Status == corev1.ConditionTrue {
+			return sentence("its pod was evicted", cmp.Or(c.Message, c.Reason))
+		}
+	}
+	switch {
+	case p.Status.Reason == "Evicted": // The kubelet sets no condition for a pod that exceeds its own limit of storage.
+		return sentence("its pod was evicted", p.Status.Message)
+	case p.DeletionTimestamp != nil:
+		return podDeleted
+	default:
+		return ""
+	}
 }
 
 // condition returns the first true condition of one of the types, or nil.
@@ -108,6 +140,7 @@ func (s *State) see(p *corev1.Pod, container string) {
 		switch {
 		case c.State.Terminated != nil:
 			s.Phase, s.ExitedZero, s.StartTime = Ended, c.State.Terminated.ExitCode == 0, c.State.Terminated.StartedAt.Time
+			s.EndTime = c.State.Terminated.FinishedAt.Time
 			s.Message = ending(c.State.Terminated)
 			return
 		case c.State.Running != nil:
@@ -168,9 +201,10 @@ func OfMachine(vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInst
 		s.Phase, s.Message = Ended, "the instance of its virtual machine was deleted, and started again"
 		return s
 	}
-	if s.StartTime = runsSince(vmi); !s.StartTime.IsZero() {
+	if s.StartTime = entered(vmi, kubevirtv1.Running); !s.StartTime.IsZero() {
 		s.InstanceUID = vmi.UID
 	}
+	s.EndTime = entered(vmi, kubevirtv1.Succeeded, kubevirtv1.Failed)
 	s.Quiet, s.Finished = vmi.IsFinal() && off, vmi.IsFinal() && vmi.DeletionTimestamp == nil
 	switch vmi.Status.Phase {
 	case kubevirtv1.Succeeded:
@@ -240,10 +274,10 @@ func machineWaitsFor(vm *kubevirtv1.VirtualMachine) string {
 // noInstance is KubeVirt's reason for a machine without an instance. It does not give the cause.
 const noInstance = "VMINotExists"
 
-// runsSince returns when an instance started running, by its node's clock, or zero.
-func runsSince(vmi *kubevirtv1.VirtualMachineInstance) time.Time {
+// entered returns when an instance entered one of the phases, by its node's clock, or zero.
+func entered(vmi *kubevirtv1.VirtualMachineInstance, phases ...kubevirtv1.VirtualMachineInstancePhase) time.Time {
 	for _, t := range vmi.Status.PhaseTransitionTimestamps {
-		if t.Phase == kubevirtv1.Running {
+		if slices.Contains(phases, t.Phase) {
 			return t.PhaseTransitionTimestamp.Time
 		}
 	}

@@ -109,7 +109,7 @@ func TestStateOfAJob(t *testing.T) {
 		"Evicted": {
 			reason: "the pod says why it has no containers",
 			job:    jobOf(with(batchv1.JobFailureTarget, "")), pods: []corev1.Pod{{Status: corev1.PodStatus{Phase: corev1.PodFailed, Reason: "Evicted", Message: "the node was low on memory"}}},
-			want: State{Phase: Ended, Quiet: true, Message: "its pod failed: Evicted: the node was low on memory"},
+			want: State{Phase: Ended, Quiet: true, Evicted: "its pod was evicted: the node was low on memory", Message: "its pod failed: Evicted: the node was low on memory"},
 		},
 		"InitContainerFailed": {
 			reason: "only that container's log has the cause",
@@ -125,12 +125,12 @@ func TestStateOfAJob(t *testing.T) {
 				ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: ptr.To(metav1.NewTime(started))},
 				Status:     corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{runs("job")}},
 			}},
-			want: State{Phase: Ended, Message: "its Job failed: a pod was deleted"},
+			want: State{Phase: Ended, Evicted: podDeleted, Message: "its Job failed: a pod was deleted"},
 		},
 		"Suspended": {
 			reason: "it was stopped",
 			job:    jobOf(func(j *batchv1.Job) { j.Spec.Suspend = ptr.To(true) }),
-			want:   State{Phase: Ended, Quiet: true, Message: "its Job is suspended"},
+			want:   State{Phase: Ended, Quiet: true, Evicted: podDeleted, Message: "its Job is suspended"},
 		},
 		"BeingDeleted": {
 			reason: "somebody takes it away",
@@ -165,6 +165,7 @@ func deleted(vmi *kubevirtv1.VirtualMachineInstance) *kubevirtv1.VirtualMachineI
 }
 
 func TestStateOfAMachine(t *testing.T) {
+	ended := started.Add(time.Second)
 	vmOf := func(change ...func(*kubevirtv1.VirtualMachine)) *kubevirtv1.VirtualMachine {
 		vm := &kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{UID: "vm-1"}}
 		for _, c := range change {
@@ -204,15 +205,15 @@ func TestStateOfAMachine(t *testing.T) {
 			vmi: vmiOf(kubevirtv1.Scheduling), want: State{Phase: Starting, Message: "its virtual machine is not ready: Guest VM is not reported as running"},
 		},
 		"Runs":      {reason: "since it came to run", vm: vmOf(), vmi: vmiOf(kubevirtv1.Scheduling, kubevirtv1.Running), want: State{Phase: Running, StartTime: started.Add(time.Second)}},
-		"Succeeded": {reason: "the guest shut down", vm: vmOf(), vmi: vmiOf(kubevirtv1.Running, kubevirtv1.Succeeded), want: State{Phase: Ended, ExitedZero: true, Finished: true, StartTime: started, Message: "its guest shut down"}},
-		"Failed":    {reason: "the machine crashed", vm: vmOf(), vmi: vmiOf(kubevirtv1.Running, kubevirtv1.Failed), want: State{Phase: Ended, Finished: true, StartTime: started, Message: "its virtual machine failed"}},
+		"Succeeded": {reason: "the guest shut down", vm: vmOf(), vmi: vmiOf(kubevirtv1.Running, kubevirtv1.Succeeded), want: State{Phase: Ended, ExitedZero: true, Finished: true, StartTime: started, EndTime: ended, Message: "its guest shut down"}},
+		"Failed":    {reason: "the machine crashed", vm: vmOf(), vmi: vmiOf(kubevirtv1.Running, kubevirtv1.Failed), want: State{Phase: Ended, Finished: true, StartTime: started, EndTime: ended, Message: "its virtual machine failed"}},
 		"FailedEarly": {
 			reason: "its launcher ended, and the guest never ran", vm: vmOf(), vmi: vmiOf(kubevirtv1.Scheduling, kubevirtv1.Failed),
-			want: State{Phase: Ended, Finished: true, Message: "its virtual machine failed before its guest ran"},
+			want: State{Phase: Ended, Finished: true, EndTime: ended, Message: "its virtual machine failed before its guest ran"},
 		},
 		"Destroyed": {
 			reason: "KubeVirt says of a guest that it destroyed without a grace period that it succeeded, which says nothing of a job", vm: vmOf(),
-			vmi: deleted(vmiOf(kubevirtv1.Running, kubevirtv1.Succeeded)), want: State{Phase: Ended, StartTime: started, Message: "its virtual machine was stopped"},
+			vmi: deleted(vmiOf(kubevirtv1.Running, kubevirtv1.Succeeded)), want: State{Phase: Ended, StartTime: started, EndTime: ended, Message: "its virtual machine was stopped"},
 		},
 		"StartedAgain": {
 			reason: "somebody deleted the instance, and KubeVirt made another, by the run strategy Once, too", vm: vmOf(),
@@ -252,7 +253,7 @@ func TestStateOfAMachine(t *testing.T) {
 		"Vanished": {reason: "an instance that ran and is gone was deleted, and KubeVirt is about to make another", vm: vmOf(), ran: "vmi-0", want: State{Phase: Ended, Message: "its virtual machine was stopped"}},
 		"Kept": {
 			reason: "whoever deletes its instance does not start it again", vm: vmOf(func(vm *kubevirtv1.VirtualMachine) { vm.Spec.RunStrategy = ptr.To(kubevirtv1.RunStrategyManual) }),
-			vmi: vmiOf(kubevirtv1.Running, kubevirtv1.Succeeded), want: State{Phase: Ended, ExitedZero: true, Quiet: true, Finished: true, StartTime: started, Message: "its guest shut down"},
+			vmi: vmiOf(kubevirtv1.Running, kubevirtv1.Succeeded), want: State{Phase: Ended, ExitedZero: true, Quiet: true, Finished: true, StartTime: started, EndTime: ended, Message: "its guest shut down"},
 		},
 		"Halted":  {reason: "it was stopped", vm: vmOf(func(vm *kubevirtv1.VirtualMachine) { vm.Spec.RunStrategy = ptr.To(kubevirtv1.RunStrategyHalted) }), want: State{Phase: Ended, Quiet: true, Message: "its virtual machine was stopped"}},
 		"Halting": {reason: "it runs until its instance is gone", vm: vmOf(func(vm *kubevirtv1.VirtualMachine) { vm.Spec.RunStrategy = ptr.To(kubevirtv1.RunStrategyHalted) }), vmi: vmiOf(kubevirtv1.Running), want: State{Phase: Running, StartTime: started}},

@@ -46,6 +46,9 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.RunnerInsta
 		return kit.Unknown, err
 	}
 	if left.none() {
+		if err := e.recordUsage(ctx, mg, mg.DeletionTimestamp.Time); err != nil {
+			return kit.Unknown, err
+		}
 		e.forget(mg)
 		return kit.Missing, nil
 	}
@@ -60,6 +63,9 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.RunnerInsta
 	}
 	if !givenUp {
 		return kit.Differs, nil
+	}
+	if err := e.recordUsage(ctx, mg, mg.DeletionTimestamp.Time); err != nil {
+		return kit.Unknown, err
 	}
 	e.letGo(ctx, mg, left)
 	return kit.Missing, nil
@@ -86,14 +92,14 @@ func (e *external) left(ctx context.Context, mg *v1alpha1.RunnerInstance) (remai
 	return r, nil
 }
 
-// Delete removes the child and the credential, which disables the runner, and then the registration. A failed deregistration is
-// retried until letGoAfter.
+// Delete removes the child and the credential, which disables the runner, and then the registration. A busy runner first gets to
+// report its job. A failed deregistration is retried until letGoAfter.
 func (e *external) Delete(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	e.RequeueAfter(retry)
 	err := errors.Join(
 		e.unlessNamespaceGoes(ctx, mg, e.children.delete(ctx, mg)),
 		e.unlessNamespaceGoes(ctx, mg, e.children.deleteCredentials(ctx, mg, e.memory.secret)))
-	if err != nil {
+	if err != nil || e.awaitReport(ctx, mg) {
 		return err
 	}
 	if err := e.deregister(ctx, mg); err != nil {

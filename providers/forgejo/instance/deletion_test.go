@@ -27,8 +27,9 @@ func TestDeletingTheRecordKillsTheRunner(t *testing.T) {
 	w.later(time.Second)
 	w.delete()
 	w.converge()
+	w.later(lastReport)
 	w.wantNothing(false)
-	if got := strings.Join(w.calls[:3], ", "); got != "delete Job, delete Secret, deregister" {
+	if got := strings.Join(w.calls[:2], ", "); got != "delete Job, delete Secret" {
 		t.Errorf("what has power goes first: %s", got)
 	}
 }
@@ -165,6 +166,7 @@ func TestTheJobNamespaceGoes(t *testing.T) {
 			w.later(time.Second)
 			must(t, w.forgejo.DeleteRunner(w.registrations()[0].ID))
 			w.later(time.Second)
+			w.later(exit)
 			if w.status().Reason == "" {
 				t.Fatal("no verdict")
 			}
@@ -194,7 +196,7 @@ func TestTheJobNamespaceGoesUnderAPool(t *testing.T) {
 		want   v1alpha1.RunnerReason
 	}{
 		"Pod":    {reason: "its Job went with the namespace", want: v1alpha1.RunnerExited},
-		"Judged": {reason: "what it ran in need not be stopped any more", judged: true, want: v1alpha1.RunnerConsumed},
+		"Judged": {reason: "what it ran in need not be stopped any more", judged: true, want: v1alpha1.JobCancelled},
 		"VM":     {reason: "its machine went with the namespace", change: []func(*v1alpha1.RunnerInstance){boots}, want: v1alpha1.RunnerExited},
 	}
 	for name, tc := range cases {
@@ -214,6 +216,7 @@ func TestTheJobNamespaceGoesUnderAPool(t *testing.T) {
 				w.later(time.Second)
 				must(t, w.forgejo.DeleteRunner(w.registrations()[0].ID))
 				w.later(time.Second)
+				w.later(exit)
 			}
 			w.closeNamespace()
 			w.later(grace)

@@ -7,6 +7,6 @@
 //
 // A verdict is a runner's final outcome, which [evidence.judge] decides once. The runner list is never enough for it: the
 // controller first reads the single registration, and only the server's own "not found" counts as gone. An error decides nothing.
-// After a verdict the runner is released: its registration and credential are deleted, and then its child is stopped. The
-// RunnerInstance and the child stay as history, and need no more work.
+// After a verdict the runner is released: its child is stopped, its credential and registration are deleted, and its time is
+// recorded. The RunnerInstance and the child stay as history, and need no more work.
 package instance

@@ -6,6 +6,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 )
@@ -52,8 +53,10 @@ func TestConsumed(t *testing.T) {
 		t.Errorf("with a job in hand: %+v", st)
 	}
 	w.report(task, "RESULT_FAILURE")
-	w.calls = nil
 	w.later(time.Second)
+	w.pod(corev1.PodRunning, corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{}})
+	w.calls = nil
+	w.converge()
 	if st := w.status(); st.Phase != v1alpha1.RunnerCompleted || st.Reason != v1alpha1.RunnerConsumed || st.CompletionTime == nil || st.Released {
 		t.Errorf("a job that failed is a job (its runner holds its slot while it ends): %+v", st)
 	}

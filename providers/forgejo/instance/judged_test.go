@@ -46,17 +46,17 @@ func TestVerdictsOnRunners(t *testing.T) {
 				w.ready()
 				must(w.t, w.forgejo.DeleteRunner(w.registrations()[0].ID))
 				w.later(time.Second)
-				w.later(shutdown)
+				w.later(exit)
 			},
 			want: v1alpha1.RegistrationLost, message: "its registration was deleted before it was seen to have a job", stopped: true,
 		},
 		"ShortJobAndSlowEnd": {
-			reason: "no poll saw its job, and it takes a while to shut down",
+			reason: "no reading saw its job, and its exit takes a moment to show",
 			story: func(w *world) {
 				w.ready()
 				w.report(w.take(), "RESULT_SUCCESS")
 				w.later(time.Second)
-				w.later(shutdown / 2)
+				w.later(exit - time.Second)
 				w.podEnds(0)
 				w.converge()
 			},

@@ -53,7 +53,7 @@ func TestAMachineIsConsumedAndHalted(t *testing.T) {
 		keys = append(keys, k)
 	}
 	slices.Sort(keys)
-	if diff := cmp.Diff([]string{"label", "token", "url", "uuid"}, keys); diff != "" {
+	if diff := cmp.Diff([]string{"config.yml", "label", "token", "url", "uuid"}, keys); diff != "" {
 		t.Errorf("files of the CDROM: -want, +got:\n%s", diff)
 	}
 	w.guest(kubevirtv1.Running)
@@ -67,6 +67,7 @@ func TestAMachineIsConsumedAndHalted(t *testing.T) {
 	w.later(time.Second)
 	w.report(task, "RESULT_SUCCESS")
 	w.later(time.Second)
+	w.later(exit)
 	if st := w.status(); st.Reason != v1alpha1.RunnerConsumed || st.Released {
 		t.Fatalf("%+v", st)
 	}

@@ -14,6 +14,8 @@ type memory struct {
 	registered time.Time
 	// gone, ended and idle are when the runner was first seen deregistered, exited, and without a job.
 	gone, ended, idle time.Time
+	// stopped is when the child of a busy runner was first told to stop.
+	stopped time.Time
 	// secret is the UID of the credentials Secret, and seen is when it was last known to exist.
 	secret types.UID
 	seen   time.Time

@@ -174,12 +174,15 @@ func (e *external) judge(ctx context.Context, mg *v1alpha1.RunnerInstance) (verd
 		return verdict{}, errors.Wrap(err, "cannot ask the server about the runner")
 	}
 	s.Track(st.Registration.ID, client.ObjectKeyFromObject(mg))
+	if st.StartTime != nil || st.OnlineTime != nil { // From now on it may take a job at any time.
+		s.Watch(client.ObjectKeyFromObject(mg))
+	}
 
 	r, began := s.Listed(st.Registration.ID)
 	if r != nil && !isOwn(mg, *r) {
 		r = nil // The ID was reused.
 	}
-	if r != nil {
+	if r != nil && st.State != v1alpha1.StateGone { // The listing may be older than that answer.
 		e.heard(mg, *r)
 	}
 	unlisted := r == nil && !began.IsZero() && began.After(e.memory.registered)
@@ -299,7 +302,7 @@ func (e *external) evaluate(ctx context.Context, from Server, mg *v1alpha1.Runne
 	st, p, now := mg.Status.AtProvider, mg.Spec.ForProvider, e.o.Clock.Now()
 	s := evidence{
 		now: now, created: mg.CreationTimestamp.Time, state: st.State,
-		online: st.OnlineTime != nil, active: st.ActiveTime != nil, child: e.child, drain: p.Drain,
+		online: st.OnlineTime != nil, active: st.ActiveTime != nil, child: e.child, drain: p.Drain, inPod: p.Config.Pod != nil,
 		goneFor:  since(&e.memory.gone, st.State == v1alpha1.StateGone, now),
 		endedFor: since(&e.memory.ended, e.child.Phase == child.Ended || e.child.Phase == child.Missing, now),
 		startup:  time.Duration(p.Config.StartupTimeoutSeconds) * time.Second,

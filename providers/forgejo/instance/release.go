@@ -11,24 +11,49 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/child"
 )
 
-// stopping is the requeue delay after stopping a child. It is only a fallback to the watch.
-const stopping = 30 * time.Second
+const (
+	// stopping is the requeue delay after stopping a child. It is only a fallback to the watch.
+	stopping = 30 * time.Second
+	// lastReport is how long a busy runner keeps its registration after its child was told to stop.
+	lastReport = 10 * time.Second
+)
 
-// release cleans up after a verdict: it deregisters the runner, deletes its credential and stops its child. A failed step does
-// not skip the others.
+// release cleans up after a verdict: it stops the child, deletes the credential and deregisters the runner. A failed step does not
+// skip the others.
 func (e *external) release(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	st := &mg.Status.AtProvider
-	deregistered := e.deregister(ctx, mg)
+	s, stopped := e.stop(ctx, mg)
 	deleted := e.spend(ctx, mg)
-	quiet, stopped := e.quiet(ctx, mg)
-	if err := errors.Join(deregistered, deleted, stopped); err != nil {
+	if st.Reason == v1alpha1.JobTimeout && e.awaitReport(ctx, mg) {
+		return errors.Join(stopped, deleted)
+	}
+	if err := errors.Join(stopped, deleted, e.deregister(ctx, mg)); err != nil || !s.Quiet {
 		return err
 	}
-	if quiet {
-		st.Released = true
-		e.forget(mg)
+	if err := e.recordUsage(ctx, mg, s.EndTime); err != nil {
+		return err
 	}
+	st.Released = true
+	e.forget(mg)
 	return nil
+}
+
+// awaitReport reports whether a runner that was told to stop may still report its job, and then asks for another reconcile. Without
+// that report the server shows the job as running for ten minutes or more, and never resolves the jobs that need it.
+func (e *external) awaitReport(ctx context.Context, mg *v1alpha1.RunnerInstance) bool {
+	st := &mg.Status.AtProvider
+	if st.Registration == nil || st.State == v1alpha1.StateGone || since(&e.memory.stopped, true, e.o.Clock.Now()) >= lastReport {
+		return false
+	}
+	s, err := e.session(ctx, mg)
+	if err == nil {
+		err = e.ask(ctx, s, mg)
+	}
+	if err != nil || st.State == v1alpha1.StateGone || st.ActiveTime == nil {
+		return false // Deregistering reports the error.
+	}
+	e.RequeueAfter(time.Second)
+	return true
 }
 
 // spend deletes the credential, unless this process has done so already.
@@ -76,19 +101,19 @@ func deregisterIfSame(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance
 	return s.Deregister(ctx, known.ID)
 }
 
-// quiet reports whether the child has stopped, and stops it after a grace period. The kubelet reports a container's exit before
-// the pod's. Suspending the Job in between would delete the pod and its log.
-func (e *external) quiet(ctx context.Context, mg *v1alpha1.RunnerInstance) (bool, error) {
+// stop stops the child, and returns its state before that. A child whose runner has exited gets a grace period: the kubelet reports
+// a container's exit before the pod's, and suspending the Job in between would delete the pod and its log.
+func (e *external) stop(ctx context.Context, mg *v1alpha1.RunnerInstance) (child.State, error) {
 	s, err := e.children.state(ctx, mg)
 	if err != nil || s.Quiet || s.Settling {
-		return s.Quiet, err
+		return s, err
 	}
-	if left := grace - e.o.Clock.Since(mg.Status.AtProvider.CompletionTime.Time); left > 0 && s.Phase != child.Starting && !s.Finished {
+	if left := grace - e.o.Clock.Since(mg.Status.AtProvider.CompletionTime.Time); left > 0 && s.Phase == child.Ended && !s.Finished {
 		e.RequeueAfter(left)
-		return false, nil
+		return s, nil
 	}
 	e.RequeueAfter(stopping)
-	return false, e.unlessNamespaceGoes(ctx, mg, e.children.stop(ctx, mg, s))
+	return s, e.unlessNamespaceGoes(ctx, mg, e.children.stop(ctx, mg, s))
 }
 
 // unlessNamespaceGoes drops err if the job namespace is gone or terminating.

@@ -56,6 +56,8 @@ func TestRequestsOfARunnersLife(t *testing.T) {
 	want := map[string]int{
 		// What was made, and the credential that is taken away.
 		"create Secret": 1, "create Job": 1, "delete Secret": 1,
+		// Its time, for the bill.
+		"create UsageSample": 1,
 		// Before and after it is made.
 		"update RunnerInstance": 2,
 		// That it is registered, made, has a child, runs, is online, has a job, is judged, and released.

@@ -29,13 +29,15 @@ type Server interface {
 	Job(ctx context.Context, handle string, labels []string, after time.Time) (api.JobStatus, error)
 	// Jobs lists the waiting and running jobs that need only these labels, and reports whether the list is complete.
 	Jobs(ctx context.Context, labels []string) (jobs []api.Job, all bool, err error)
-	// Listed returns a registration from the last poll, or nil, and when that poll began. The time is zero if there is no valid
-	// listing.
+	// Listed returns a registration from the last poll or the watch, or nil, and when that reading began. The time is zero if there
+	// is no valid listing.
 	Listed(id int64) (r *api.Runner, began time.Time)
 	// Recovered returns when the last outage ended, and its length. Both are zero if there was none, or polls are failing now.
 	Recovered() (at time.Time, outage time.Duration)
 	// Track enqueues the RunnerInstance when its registration's state changes, and after each poll that does not list it.
 	Track(id int64, instance client.ObjectKey)
+	// Watch reads a tracked registration every few seconds.
+	Watch(instance client.ObjectKey)
 }
 
 // Servers hands out sessions with servers.

@@ -125,6 +125,7 @@ func TestATokenOfAnotherUser(t *testing.T) {
 
 	w.api = ann
 	w.report(task, "RESULT_SUCCESS")
+	w.podEnds(0)
 	w.later(time.Second)
 	if st := w.status(); st.Reason != v1alpha1.RunnerConsumed {
 		t.Errorf("by its own user's token it is judged %q", st.Reason)

@@ -97,14 +97,3 @@ func (s session) Recovered() (at time.Time, outage time.Duration) {
 	}
 	return p.Since, p.Outage
 }
-
-func (s session) Listed(id int64) (*api.Runner, time.Time) {
-	listing, ok := s.Listing()
-	if !ok {
-		return nil, time.Time{}
-	}
-	if r, ok := listing.Runners[id]; ok {
-		return &r, listing.Began
-	}
-	return nil, listing.Began
-}

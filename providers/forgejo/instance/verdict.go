@@ -1,6 +1,7 @@
 package instance
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -13,7 +14,10 @@ const (
 	// grace is how long a child gets to end by itself, and the server to catch up. The server shows a runner as active for ten
 	// seconds after its last report.
 	grace = 10 * time.Second
-	// shutdown is how long a runner may take from its last report until its pod, guest or container is seen to have ended.
+	// exit is how long a runner may run on once its registration is seen to be gone. It exits right after its last report, but goes
+	// on with a job that was cancelled. With the watch's interval and the kubelet's two seconds to kill it, that stays below ten.
+	exit = 5 * time.Second
+	// shutdown is how long a guest or a machine's container may take from its last report until it is seen to have ended.
 	shutdown = time.Minute
 	// idleConfirmation is the time between the two readings that prove a runner idle. One is not enough: a runner shows as idle
 	// for a second after taking a job.
@@ -29,6 +33,8 @@ type evidence struct {
 	online, active bool
 	job            time.Time
 	child          child.State
+	// inPod means that the runner's exit is seen within seconds.
+	inPod bool
 	// credentialsLost means that a starting child's Secret is gone.
 	credentialsLost bool
 	// drain is whether the pool does not want the runner any more.
@@ -55,7 +61,7 @@ func (v verdict) phase() v1alpha1.RunnerPhase {
 	switch v.reason {
 	case "":
 		return v1alpha1.RunnerPending
-	case v1alpha1.RunnerConsumed, v1alpha1.Drained, v1alpha1.JobGone:
+	case v1alpha1.RunnerConsumed, v1alpha1.Drained, v1alpha1.JobGone, v1alpha1.JobCancelled:
 		return v1alpha1.RunnerCompleted
 	default:
 		return v1alpha1.RunnerFailed
@@ -72,21 +78,23 @@ func (s evidence) judge() verdict {
 	return verdict{again: s.deadline()}
 }
 
-// gone judges a runner whose registration has disappeared. It did its job if it was seen active or exits cleanly. An idle runner
-// that somebody deregistered does neither: it keeps asking for a job.
+// gone judges a runner whose registration has disappeared. The server deletes that when the job is reported, and when it is
+// cancelled. Only a runner that has reported exits.
 func (s evidence) gone() (verdict, bool) {
-	wait := grace
-	if s.online {
-		wait = shutdown
-	}
-	switch {
+	switch wait := s.exitWait(); {
 	case s.state != v1alpha1.StateGone:
 		return verdict{}, false
-	case s.active || s.child.ExitedZero:
+	case s.online && s.child.Evicted != "", s.active && s.child.Phase == child.Missing:
+		return s.evicted(), true
+	case s.child.ExitedZero, s.active && s.over():
 		return verdict{reason: v1alpha1.RunnerConsumed, message: "it took a job and reported it"}, true
-	case s.child.Phase != child.Ended && s.child.Phase != child.Missing && s.goneFor < wait:
-		// Its job may have run between two polls. In that case it exits cleanly soon.
+	case !s.over() && s.goneFor < wait:
 		return verdict{again: wait - s.goneFor}, true
+	case s.active && s.inPod:
+		return verdict{reason: v1alpha1.JobCancelled, message: "it went on after the server had ended its job, so it is stopped"}, true
+	case s.active:
+		// A guest that is slow to shut down looks the same as one whose job was cancelled.
+		return verdict{reason: v1alpha1.RunnerConsumed, message: "its job has ended on the server, so it is stopped"}, true
 	case s.online:
 		return verdict{reason: v1alpha1.RegistrationLost, message: explain("its registration was deleted before it was seen to have a job", s.child.Message)}, true
 	default:
@@ -94,10 +102,29 @@ func (s evidence) gone() (verdict, bool) {
 	}
 }
 
+// exitWait is how long a runner without a registration gets to exit. Only a clean exit shows that one which was never seen active
+// had a short job, so that one gets longer wherever its exit is seen late.
+func (s evidence) exitWait() time.Duration {
+	switch {
+	case s.active, s.online && s.inPod && s.child.Phase == child.Running:
+		return exit
+	case s.online:
+		return shutdown
+	default:
+		return grace
+	}
+}
+
+func (s evidence) over() bool { return s.child.Phase == child.Ended || s.child.Phase == child.Missing }
+
+func (s evidence) evicted() verdict {
+	return verdict{reason: v1alpha1.RunnerEvicted, message: explain("its job was cut short", cmp.Or(s.child.Evicted, s.ending()))}
+}
+
 // ended judges a runner that exited but is still registered, so it reported no job.
 func (s evidence) ended() (verdict, bool) {
 	switch {
-	case s.child.Phase != child.Ended && s.child.Phase != child.Missing, s.state == "":
+	case !s.over(), s.state == "":
 		return verdict{}, false
 	case !s.active && s.drain:
 		return verdict{reason: v1alpha1.Drained, message: "it ended without a job when its pool did not want it any more", free: true}, true
@@ -105,6 +132,8 @@ func (s evidence) ended() (verdict, bool) {
 		return verdict{reason: v1alpha1.RunnerExited, message: explain("it ended without having reported a job", s.ending())}, true
 	case s.endedFor < grace:
 		return verdict{again: grace - s.endedFor}, true
+	case s.child.Evicted != "", s.child.Phase == child.Missing:
+		return s.evicted(), true
 	default:
 		return verdict{reason: v1alpha1.RunnerLost, message: explain("it ended during a job", s.ending())}, true
 	}

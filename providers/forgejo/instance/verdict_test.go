@@ -36,9 +36,19 @@ func TestVerdicts(t *testing.T) {
 			want:     verdict{again: time.Second},
 		},
 		"Consumed": {
-			reason:   "a runner that was there and is gone reported its job, though it runs on for a moment",
-			evidence: evidence{state: v1alpha1.StateGone, online: true, active: true, child: running},
+			reason:   "a runner that is gone and exits has reported its job",
+			evidence: evidence{state: v1alpha1.StateGone, online: true, active: true, child: exited},
 			want:     verdict{reason: v1alpha1.RunnerConsumed, message: "it took a job and reported it"},
+		},
+		"ConsumedOrCancelled": {
+			reason:   "only its exit tells which",
+			evidence: evidence{state: v1alpha1.StateGone, online: true, active: true, inPod: true, child: running, goneFor: time.Second},
+			want:     verdict{again: 4 * time.Second},
+		},
+		"ShortJobInAGuest": {
+			reason:   "nobody saw its job, and a guest takes a while to shut down",
+			evidence: evidence{state: v1alpha1.StateGone, online: true, child: running, goneFor: 20 * time.Second},
+			want:     verdict{again: 40 * time.Second},
 		},
 		"ConsumedUnseen": {
 			reason:   "nobody saw a short job's runner online, but it ended as one does that reported",
@@ -47,7 +57,7 @@ func TestVerdicts(t *testing.T) {
 		},
 		"ConsumedWhileDrained": {
 			reason:   "gone is gone: it had a job after all",
-			evidence: evidence{state: v1alpha1.StateGone, online: true, active: true, drain: true, child: running},
+			evidence: evidence{state: v1alpha1.StateGone, online: true, active: true, drain: true, child: exited},
 			want:     verdict{reason: v1alpha1.RunnerConsumed, message: "it took a job and reported it"},
 		},
 		"ConsumedAndCrashed": {

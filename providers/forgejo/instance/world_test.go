@@ -70,6 +70,8 @@ type world struct {
 	// listed and looked are the last look at the server.
 	listed map[int64]api.Runner
 	polled time.Time
+	// watched is whether the registration is read between polls.
+	watched bool
 	// failing is since when looks fail, recovered when they went well again, and outage how long they had failed.
 	failing, recovered time.Time
 	outage             time.Duration
@@ -98,7 +100,7 @@ type world struct {
 func newWorld(t *testing.T) *world {
 	t.Helper()
 	s := runtime.NewScheme()
-	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, steading.AddToScheme, v1alpha1.AddToScheme, kubevirtv1.AddToScheme, enginev1.AddToScheme, metav1.AddMetaToScheme} {
+	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, steading.AddToScheme, v1alpha1.AddToScheme, kubevirtv1.AddToScheme, enginev1.AddToScheme, runtimev1.AddToScheme, metav1.AddMetaToScheme} {
 		must(t, add(s))
 	}
 	clock := clocktesting.NewFakeClock(time.Now().Truncate(time.Second))
@@ -339,6 +341,8 @@ func (s serverOf) Recovered() (at time.Time, outage time.Duration) {
 }
 
 func (s serverOf) Track(int64, client.ObjectKey) {}
+
+func (s serverOf) Watch(client.ObjectKey) { s.w.watched = true }
 
 // poll lists the runners as a session does. A failed poll leaves no listing.
 func (w *world) poll() {

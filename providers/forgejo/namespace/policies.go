@@ -44,6 +44,8 @@ type tenantState struct {
 	// verified has the namespaces whose policy objects were correct, and down those that were cleaned up.
 	verified map[string]verification
 	down     map[string]types.UID
+	// left has the UIDs of the deleted pools that have given up their namespaces, and may still be in the cache.
+	left map[types.UID]bool
 }
 
 // A verification records when a namespace's policy objects were correct, and for which inputs.
@@ -66,7 +68,7 @@ func (g *Policies) of(tenant string) *tenantState {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.tenants[tenant] == nil {
-		g.tenants[tenant] = &tenantState{verified: map[string]verification{}, down: map[string]types.UID{}}
+		g.tenants[tenant] = &tenantState{verified: map[string]verification{}, down: map[string]types.UID{}, left: map[types.UID]bool{}}
 	}
 	return g.tenants[tenant]
 }
@@ -134,6 +136,7 @@ func (g *Policies) Release(ctx context.Context, r *v1alpha1.Runner) error {
 		return err
 	}
 	users.without(r)
+	t.left[r.UID] = true
 	for _, ns := range r.JobNamespaces() {
 		err = errors.Join(err, g.release(ctx, r.Spec.ForProvider.Identity.Tenant, ns, users))
 	}
@@ -196,6 +199,7 @@ type users struct {
 	most map[string]int64
 }
 
+// usersOf needs the tenant's lock.
 func (g *Policies) usersOf(ctx context.Context, tenant string) (*users, error) {
 	u := &users{runners: map[string]*v1alpha1.Runner{}, most: map[string]int64{}}
 	of := []client.ListOption{client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: tenant}}
@@ -211,6 +215,15 @@ func (g *Policies) usersOf(ctx context.Context, tenant string) (*users, error) {
 		u.runners[rs.Items[i].Name] = &rs.Items[i]
 	}
 	u.count()
+	// Otherwise pools that are deleted together would each leave the policy objects to the others.
+	t, left := g.of(tenant), map[types.UID]bool{}
+	for i := range rs.Items {
+		if r := &rs.Items[i]; r.DeletionTimestamp != nil && (t.left[r.UID] || !slices.Contains(r.Finalizers, names.Finalizer)) {
+			left[r.UID] = true
+			u.without(r)
+		}
+	}
+	t.left = left
 	return u, nil
 }
 

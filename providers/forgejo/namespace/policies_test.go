@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/managedfields"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/utils/clock"
@@ -510,5 +511,26 @@ func TestProviderEngineReadsSecretsOnlyWhileAPoolNeedsIt(t *testing.T) {
 	must(t, w.g.Release(t.Context(), r))
 	if bound() {
 		t.Error("the binding outlives the pool")
+	}
+}
+
+func TestTheLastOfPoolsThatAreDeletedTogetherRemovesThePolicies(t *testing.T) {
+	pools := []*v1alpha1.Runner{pool("linux", "acme-ci", 1), pool("bsd", "acme-ci", 1), pool("windows", "acme-ci", 1)}
+	w := newWorld(t, ci("acme-ci"))
+	for _, p := range pools {
+		p.UID = types.UID(p.Name)
+		p.Finalizers = []string{names.Finalizer}
+		must(t, w.Create(t.Context(), p))
+		must(t, w.g.Ensure(t.Context(), p))
+		must(t, w.Delete(t.Context(), p))
+	}
+	for _, p := range pools {
+		if len(w.existing("acme-ci")) == 0 {
+			t.Fatalf("pool %s has no right left to sweep the namespace", p.Name)
+		}
+		must(t, w.g.Release(t.Context(), p))
+	}
+	if left := w.existing("acme-ci"); len(left) > 0 {
+		t.Errorf("left: %v", left)
 	}
 }

@@ -32,7 +32,7 @@ func (t Backoff) count(i *forgejov1.RunnerInstance, interval time.Duration) Back
 	t.Verdicts++
 	o := i.Status.AtProvider
 	switch {
-	case o.Reason == forgejov1.RunnerConsumed:
+	case o.Reason == forgejov1.RunnerConsumed, o.Reason == forgejov1.JobCancelled:
 		t.Failures, t.Next = 0, time.Time{}
 	case failedToStart(i) && madeAt(i, t) >= t.Raised:
 		t.Failures++

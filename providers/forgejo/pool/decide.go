@@ -37,7 +37,7 @@ type State struct {
 	// Jobs are the waiting jobs assigned to this pool, oldest first.
 	Jobs []api.Job
 	// Withheld are the Jobs that the server does not hand out yet.
-	Withheld map[jobKey]time.Time
+	Withheld map[jobKey]hold
 	// Instances of this pool.
 	Instances []forgejov1.RunnerInstance
 	// Plan that was left by the last decision.

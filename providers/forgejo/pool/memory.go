@@ -44,8 +44,8 @@ type memory struct {
 	starting map[string]time.Time
 	// waiting has the time at which each job was first seen waiting.
 	waiting map[jobKey]time.Time
-	// withheld are the jobs that an idle runner did not get, and when that was last seen.
-	withheld  map[jobKey]time.Time
+	// withheld are the jobs that an idle runner did not get.
+	withheld  map[jobKey]hold
 	preflight preflight
 	// taken is the last generation that passed the dry run.
 	taken int64

@@ -182,7 +182,7 @@ func lastFailure(ended []steading.EndedRunner) string {
 func lastFailed(ended []steading.EndedRunner) *steading.EndedRunner {
 	for n := range ended {
 		switch forgejov1.RunnerReason(ended[n].Reason) {
-		case forgejov1.RunnerConsumed, forgejov1.Drained, forgejov1.JobGone:
+		case forgejov1.RunnerConsumed, forgejov1.Drained, forgejov1.JobGone, forgejov1.JobCancelled:
 		default:
 			return &ended[n]
 		}

@@ -7,6 +7,7 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
 	"github.com/steading-dev/steading/providers/forgejo/child"
+	"github.com/steading-dev/steading/providers/forgejo/server"
 )
 
 const (
@@ -17,10 +18,17 @@ const (
 	withheldFor = 5 * time.Minute
 )
 
+// A hold marks a job as withheld.
+type hold struct {
+	// seen is when an idle runner last did not get the job.
+	seen       time.Time
+	repository int64
+}
+
 // withheld finds the jobs that the server lists as waiting but gives to no runner, as behind a concurrency group. The API does not
-// mark them, so the evidence is an idle runner that could have taken them. The result says when that was last seen. Waiting says
-// since when each job waits, and before is the previous result.
-func withheld(s State, waiting, before map[jobKey]time.Time) map[jobKey]time.Time {
+// mark them, so the evidence is an idle runner that could have taken them. Waiting says since when each job waits, and before is
+// the previous result.
+func withheld(s State, waiting map[jobKey]time.Time, before map[jobKey]hold) map[jobKey]hold {
 	snap, limit := snapshotOf(s), s.Listing.Began.Add(-withheldAfter)
 	var idle []*forgejov1.RunnerInstance
 	for n := range s.Instances {
@@ -28,15 +36,15 @@ func withheld(s State, waiting, before map[jobKey]time.Time) map[jobKey]time.Tim
 			idle = append(idle, i)
 		}
 	}
-	started := startedRuns(s.Listing.Jobs)
-	found := map[jobKey]time.Time{}
+	started, released := startedRuns(s.Listing.Jobs), releasedRepositories(s.Listing, before)
+	found := map[jobKey]hold{}
 	for _, j := range s.Jobs {
 		k := keyOf(queued(j))
 		switch {
-		case started[j.RunID], waiting[k].After(limit):
+		case started[j.RunID], j.RunID == 0 && released[j.RepoID], waiting[k].After(limit):
 		case slices.ContainsFunc(idle, func(i *forgejov1.RunnerInstance) bool { return asksFor(i, j) }):
-			found[k] = s.Listing.Began
-		case s.Listing.Began.Sub(before[k]) < withheldFor:
+			found[k] = hold{seen: s.Listing.Began, repository: j.RepoID}
+		case s.Listing.Began.Sub(before[k].seen) < withheldFor:
 			found[k] = before[k]
 		}
 	}
@@ -52,6 +60,22 @@ func startedRuns(jobs []api.Job) map[int64]bool {
 		}
 	}
 	return started
+}
+
+// releasedRepositories are those in which a withheld job has stopped waiting. Forgejo 15 does not say which run a job is of, so any
+// other job of the repository may have been released with it.
+func releasedRepositories(l *server.Listing, before map[jobKey]hold) map[int64]bool {
+	status := map[jobKey]api.JobStatus{}
+	for _, j := range l.Jobs {
+		status[keyOf(queued(j))] = j.Status
+	}
+	released := map[int64]bool{}
+	for k, h := range before {
+		if status[k] == api.JobRunning || status[k] == "" && l.All {
+			released[h.repository] = true
+		}
+	}
+	return released
 }
 
 // asksFor reports whether a runner would take a job.

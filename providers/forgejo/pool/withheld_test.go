@@ -2,7 +2,9 @@ package pool
 
 import (
 	"errors"
+	"net/http"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -17,12 +19,17 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo/onejob"
 )
 
+func (w *world) unjudged() []forgejov1.RunnerInstance {
+	w.t.Helper()
+	return slices.DeleteFunc(w.instances(), func(i forgejov1.RunnerInstance) bool { return judged(&i) })
+}
+
 // play some polls. After each, new runners come online, drained ones end, and the others ask the server for a job once.
 func (w *world) play(polls int, credentials map[string]api.Registration) {
 	w.t.Helper()
 	for range polls {
 		w.poll()
-		for _, i := range slices.DeleteFunc(w.instances(), func(i forgejov1.RunnerInstance) bool { return judged(&i) }) {
+		for _, i := range w.unjudged() {
 			if o := &i.Status.AtProvider; o.Registration == nil {
 				r, err := w.session().Client().Register(w.t.Context(), i.Name, names.RegistrationMark("xr", i.Name))
 				w.must(err)
@@ -71,12 +78,54 @@ func TestJobsBehindAConcurrencyGroupShareOneSpare(t *testing.T) {
 	}
 }
 
+func TestAMatrixThatIsReleasedGetsAllItsRunnersAtOnce(t *testing.T) {
+	for _, version := range []string{forgejo.DefaultVersion, "16.0.0+gitea-1.22.0"} {
+		t.Run(version, func(t *testing.T) {
+			w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.MaxRunners, s.IdleTimeoutSeconds = 8, 30 })
+			w.forgejo.SetVersion(version)
+			deploy := forgejo.NewJob{Repository: "acme/web", Labels: []string{"docker"}, Group: "deploy", Blocked: true}
+			ahead, err := w.forgejo.Queue(deploy)
+			w.must(err)
+			deploy.Blocked = false
+			for range 6 {
+				deploy.With, err = w.forgejo.Queue(deploy)
+				w.must(err)
+			}
+			credentials := map[string]api.Registration{}
+			w.play(24, credentials)
+			spare := w.unjudged()
+			if len(spare) != 1 {
+				t.Fatalf("%d runners wait for the matrix, want one spare: %+v", len(spare), w.get().Status.AtProvider)
+			}
+
+			w.must(w.forgejo.Cancel(ahead))
+			r := credentials[spare[0].Name]
+			silent := onejob.Options{URL: w.url, UUID: r.UUID, Token: r.Token, Labels: []string{"docker:host"}, Client: &http.Client{Transport: withoutReports{}}, MaxReports: 1}
+			w.must(onejob.Run(t.Context(), silent))
+			w.poll()
+			if have := len(w.unjudged()); have < 5 {
+				t.Errorf("one job of six has started, and there are %d runners", have)
+			}
+		})
+	}
+}
+
+// withoutReports loses a runner's reports, so that its job stays running.
+type withoutReports struct{}
+
+func (withoutReports) RoundTrip(r *http.Request) (*http.Response, error) {
+	if strings.HasSuffix(r.URL.Path, "/UpdateTask") {
+		return nil, errors.New("lost")
+	}
+	return http.DefaultTransport.RoundTrip(r)
+}
+
 func TestAJobIsWithheldOnlyForAWhile(t *testing.T) {
 	ofRun := func(j *api.Job) { j.RunID = 7 }
 	s := State{Settings: settings(), Listing: listing(nil), Jobs: []api.Job{job(1), job(2), job(3, ofRun)}}
-	s.Listing.Jobs = []api.Job{job(4, ofRun, func(j *api.Job) { j.Status = api.JobRunning })}
-	have := withheld(s, nil, map[jobKey]time.Time{"handle-1": epoch, "handle-2": epoch.Add(-withheldFor), "handle-3": epoch})
-	if len(have) != 1 || have["handle-1"].IsZero() {
+	s.Listing.Jobs = append(slices.Clone(s.Jobs), job(4, ofRun, func(j *api.Job) { j.Status = api.JobRunning }))
+	have := withheld(s, nil, map[jobKey]hold{"handle-1": {seen: epoch}, "handle-2": {seen: epoch.Add(-withheldFor)}, "handle-3": {seen: epoch}})
+	if len(have) != 1 || have["handle-1"].seen.IsZero() {
 		t.Errorf("withheld are %v; the evidence for job 2 is old, and the run of job 3 has started", have)
 	}
 }

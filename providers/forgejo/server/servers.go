@@ -241,7 +241,12 @@ func (s *Servers) Start(ctx context.Context) error {
 	defer running.Wait()
 	for {
 		for _, one := range s.begun.take() {
-			running.Go(func() { one.run(ctx) })
+			polling, stop := context.WithCancel(ctx)
+			running.Go(func() { one.watch(polling) })
+			running.Go(func() {
+				defer stop()
+				one.run(ctx)
+			})
 		}
 		select {
 		case <-ctx.Done():

@@ -65,6 +65,8 @@ type Session struct {
 	reading sync.Mutex
 	// nudge makes the poll loop recompute its timer.
 	nudge chan struct{}
+	// watching signals that a registration has to be watched.
+	watching chan struct{}
 
 	mu      sync.Mutex
 	refs    map[tokenRef]struct{}
@@ -72,7 +74,9 @@ type Session struct {
 	pools   map[client.ObjectKey]subscription
 	tracked map[client.ObjectKey]*track
 	gone    map[int64]struct{}
-	running bool
+	// readings are the watch's, by the registration's ID.
+	readings map[int64]reading
+	running  bool
 	// asked means that an early poll was requested.
 	asked bool
 	// began is the start of the last poll, successful or not.
@@ -95,12 +99,15 @@ type track struct {
 	id int64
 	// state is the status for which the instance was last enqueued, or empty.
 	state string
+	// watched is whether the registration is read between polls too.
+	watched bool
 }
 
 func newSession(s *Servers, key, url string, c *api.Client, d *dialer, b *api.Budget) *Session {
 	return &Session{
-		servers: s, key: key, url: url, client: c, dialer: d, budget: b, nudge: make(chan struct{}, 1),
-		refs: map[tokenRef]struct{}{}, pools: map[client.ObjectKey]subscription{}, tracked: map[client.ObjectKey]*track{}, gone: map[int64]struct{}{},
+		servers: s, key: key, url: url, client: c, dialer: d, budget: b, nudge: make(chan struct{}, 1), watching: make(chan struct{}, 1),
+		readings: map[int64]reading{},
+		refs:     map[tokenRef]struct{}{}, pools: map[client.ObjectKey]subscription{}, tracked: map[client.ObjectKey]*track{}, gone: map[int64]struct{}{},
 	}
 }
 
@@ -268,6 +275,7 @@ func (s *Session) untrack(instance client.ObjectKey) {
 	defer s.mu.Unlock()
 	if t := s.tracked[instance]; t != nil {
 		delete(s.gone, t.id)
+		delete(s.readings, t.id)
 		delete(s.tracked, instance)
 	}
 	s.again()

@@ -92,6 +92,18 @@ spec:
         - sh
         - -c
         - |
+          shift
+          own=$(sed -n 's/^0:://p' /proc/self/cgroup) dir=/sys/fs/cgroup$own
+          if [ "$own" != / ] && [ -f "$dir/cgroup.controllers" ] && mkdir -p "$dir/daemon"; then
+            echo 0 >"$dir/memory.oom.group"
+            for try in 1 2 3 4 5 6 7 8 9 10; do
+              for pid in $(cat "$dir/cgroup.procs"); do echo "$pid" 2>/dev/null >"$dir/daemon/cgroup.procs"; done
+              sed 's/[^ ][^ ]*/+&/g' "$dir/cgroup.controllers" >"$dir/cgroup.subtree_control" && break
+              sleep 1
+            done
+            set -- --cgroup-parent="$own/docker" "$@"
+          fi
+          set -- dockerd --exec-root=/run/dockerd "$@"
           mtu=$(cat /sys/class/net/eth0/mtu) || mtu=1500
           [ "$mtu" -ge 1500 ] || set -- "$@" --mtu="$mtu" --default-network-opt=bridge=com.docker.network.driver.mtu="$mtu"
           exec $(command -v dockerd-entrypoint.sh) "$@"
@@ -178,7 +190,7 @@ status: {}
 apiVersion: v1
 data:
   ca.crt: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0tCg==
-  config.yml: Y2FjaGU6CiAgZXh0ZXJuYWxfc2VjcmV0X2ZpbGU6IC9zdGVhZGluZy9jYWNoZS9zZWNyZXQKICBleHRlcm5hbF9zZXJ2ZXI6IGh0dHA6Ly9jYWNoZS1hY21lLWxpbnV4LmFjbWUtY2kuc3ZjOjgwODgvCmNvbnRhaW5lcjoKICBkb2NrZXJfaG9zdDogdW5peDovLy9zdGVhZGluZy9zaGFyZWQvZG9ja2VyLnNvY2sKICBvcHRpb25zOiAtLXZvbHVtZT0vc3RlYWRpbmcvY3JlZGVudGlhbHMvY2E6L3N0ZWFkaW5nL2NyZWRlbnRpYWxzL2NhOnJvIC0tZW52PSdTU0xfQ0VSVF9ESVI9L3N0ZWFkaW5nL2NyZWRlbnRpYWxzL2NhOi9ldGMvc3NsL2NlcnRzOi9ldGMvcGtpL3Rscy9jZXJ0cycKICAgIC0tZW52PSdOT0RFX0VYVFJBX0NBX0NFUlRTPS9zdGVhZGluZy9jcmVkZW50aWFscy9jYS9jYS5jcnQnIC0tZW52PSdHSVRfQ09ORklHX0NPVU5UPTEnCiAgICAtLWVudj0nR0lUX0NPTkZJR19LRVlfMD1odHRwLmh0dHBzOi8vZ2l0LmV4YW1wbGUuY29tLnNzbENBSW5mbycgLS1lbnY9J0dJVF9DT05GSUdfVkFMVUVfMD0vc3RlYWRpbmcvY3JlZGVudGlhbHMvY2EvY2EuY3J0JwogIHZhbGlkX3ZvbHVtZXM6CiAgLSAvc3RlYWRpbmcvY3JlZGVudGlhbHMvY2EKaG9zdDoKICB3b3JrZGlyX3BhcmVudDogL3N0ZWFkaW5nL3NoYXJlZC93b3JrCnJ1bm5lcjoKICBmZXRjaF9pbnRlcnZhbF9tYXg6IDJzCiAgZmlsZTogL3N0ZWFkaW5nL2NyZWRlbnRpYWxzL3J1bm5lci5qc29uCiAgc2h1dGRvd25fdGltZW91dDogMTIwMDBzCiAgdGltZW91dDogMTE0MDBzCg==
+  config.yml: Y2FjaGU6CiAgZXh0ZXJuYWxfc2VjcmV0X2ZpbGU6IC9zdGVhZGluZy9jYWNoZS9zZWNyZXQKICBleHRlcm5hbF9zZXJ2ZXI6IGh0dHA6Ly9jYWNoZS1hY21lLWxpbnV4LmFjbWUtY2kuc3ZjOjgwODgvCmNvbnRhaW5lcjoKICBkb2NrZXJfaG9zdDogdW5peDovLy9zdGVhZGluZy9zaGFyZWQvZG9ja2VyLnNvY2sKICBvcHRpb25zOiAtLXZvbHVtZT0vc3RlYWRpbmcvY3JlZGVudGlhbHMvY2E6L3N0ZWFkaW5nL2NyZWRlbnRpYWxzL2NhOnJvIC0tZW52PSdTU0xfQ0VSVF9ESVI9L3N0ZWFkaW5nL2NyZWRlbnRpYWxzL2NhOi9ldGMvc3NsL2NlcnRzOi9ldGMvcGtpL3Rscy9jZXJ0cycKICAgIC0tZW52PSdOT0RFX0VYVFJBX0NBX0NFUlRTPS9zdGVhZGluZy9jcmVkZW50aWFscy9jYS9jYS5jcnQnIC0tZW52PSdHSVRfQ09ORklHX0NPVU5UPTEnCiAgICAtLWVudj0nR0lUX0NPTkZJR19LRVlfMD1odHRwLmh0dHBzOi8vZ2l0LmV4YW1wbGUuY29tLnNzbENBSW5mbycgLS1lbnY9J0dJVF9DT05GSUdfVkFMVUVfMD0vc3RlYWRpbmcvY3JlZGVudGlhbHMvY2EvY2EuY3J0JwogIHZhbGlkX3ZvbHVtZXM6CiAgLSAvc3RlYWRpbmcvY3JlZGVudGlhbHMvY2EKaG9zdDoKICB3b3JrZGlyX3BhcmVudDogL3N0ZWFkaW5nL3NoYXJlZC93b3JrCnJ1bm5lcjoKICBmZXRjaF9pbnRlcnZhbF9tYXg6IDJzCiAgZmlsZTogL3N0ZWFkaW5nL2NyZWRlbnRpYWxzL3J1bm5lci5qc29uCiAgcmVwb3J0X2Nsb3NlX3RpbWVvdXQ6IDIwcwogIHNodXRkb3duX3RpbWVvdXQ6IDEyMDAwcwogIHRpbWVvdXQ6IDExNDAwcwo=
   runner.json: eyJpZCI6MTcsInV1aWQiOiIzYzFkMmI1Mi0wYzVmLTRkNWYtOWQzYS02YjBkM2ExZjdjMTEiLCJuYW1lIjoiYWNtZS1saW51eC00a3g5dmIybSIsInRva2VuIjoiNWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjMyIsImFkZHJlc3MiOiJodHRwczovL2dpdC5leGFtcGxlLmNvbSIsImxhYmVscyI6WyJkb2NrZXI6ZG9ja2VyOi8vbm9kZToyMiIsImxpbnV4LWFtZDY0Omhvc3QiXSwiZXBoZW1lcmFsIjp0cnVlfQ==
 immutable: true
 kind: Secret

@@ -40,6 +40,8 @@ spec:
         - docker:host
         - --label
         - linux-amd64:host
+        - --config
+        - /steading/credentials/config.yml
         - --wait
         command:
         - /steading/bin/forgejo-runner
@@ -101,12 +103,15 @@ spec:
             path: token
           - key: ca.crt
             path: ca/ca.crt
+          - key: config.yml
+            path: config.yml
           secretName: acme-linux-4kx9vb2m-credentials
 status: {}
 ---
 apiVersion: v1
 data:
   ca.crt: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0tCg==
+  config.yml: cnVubmVyOgogIHJlcG9ydF9yZXRyeToKICAgIG1heF9kZWxheTogMTBzCiAgICBtYXhfcmV0cmllczogOTAK
   token: NWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjMw==
 immutable: true
 kind: Secret

@@ -93,6 +93,18 @@ spec:
         - sh
         - -c
         - |
+          shift
+          own=$(sed -n 's/^0:://p' /proc/self/cgroup) dir=/sys/fs/cgroup$own
+          if [ "$own" != / ] && [ -f "$dir/cgroup.controllers" ] && mkdir -p "$dir/daemon"; then
+            echo 0 >"$dir/memory.oom.group"
+            for try in 1 2 3 4 5 6 7 8 9 10; do
+              for pid in $(cat "$dir/cgroup.procs"); do echo "$pid" 2>/dev/null >"$dir/daemon/cgroup.procs"; done
+              sed 's/[^ ][^ ]*/+&/g' "$dir/cgroup.controllers" >"$dir/cgroup.subtree_control" && break
+              sleep 1
+            done
+            set -- --cgroup-parent="$own/docker" "$@"
+          fi
+          set -- dockerd --exec-root=/run/dockerd "$@"
           mtu=$(cat /sys/class/net/eth0/mtu) || mtu=1500
           [ "$mtu" -ge 1500 ] || set -- "$@" --mtu="$mtu" --default-network-opt=bridge=com.docker.network.driver.mtu="$mtu"
           exec $(command -v dockerd-entrypoint.sh) "$@"
@@ -156,7 +168,7 @@ status: {}
 ---
 apiVersion: v1
 data:
-  config.yml: Y2FjaGU6CiAgZXh0ZXJuYWxfc2VydmVyOiBodHRwOi8vY2FjaGUtYWNtZS1saW51eC5hY21lLWNpLnN2Yzo4MDg4LwogIHNlY3JldF91cmw6IGZpbGU6Ly8vc3RlYWRpbmcvY2FjaGUvc2VjcmV0CmNvbnRhaW5lcjoKICBkb2NrZXJfaG9zdDogdW5peDovLy9zdGVhZGluZy9zaGFyZWQvZG9ja2VyLnNvY2sKaG9zdDoKICB3b3JrZGlyX3BhcmVudDogL3N0ZWFkaW5nL3NoYXJlZC93b3JrCg==
+  config.yml: Y2FjaGU6CiAgZXh0ZXJuYWxfc2VydmVyOiBodHRwOi8vY2FjaGUtYWNtZS1saW51eC5hY21lLWNpLnN2Yzo4MDg4LwogIHNlY3JldF91cmw6IGZpbGU6Ly8vc3RlYWRpbmcvY2FjaGUvc2VjcmV0CmNvbnRhaW5lcjoKICBkb2NrZXJfaG9zdDogdW5peDovLy9zdGVhZGluZy9zaGFyZWQvZG9ja2VyLnNvY2sKaG9zdDoKICB3b3JrZGlyX3BhcmVudDogL3N0ZWFkaW5nL3NoYXJlZC93b3JrCnJ1bm5lcjoKICByZXBvcnRfcmV0cnk6CiAgICBtYXhfZGVsYXk6IDEwcwogICAgbWF4X3JldHJpZXM6IDkwCg==
   token: NWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjMw==
 immutable: true
 kind: Secret

@@ -40,6 +40,8 @@ spec:
         - docker:host
         - --label
         - linux-amd64:host
+        - --config
+        - /steading/credentials/config.yml
         - --wait
         command:
         - /steading/bin/forgejo-runner
@@ -88,11 +90,14 @@ spec:
           items:
           - key: token
             path: token
+          - key: config.yml
+            path: config.yml
           secretName: acme-linux-4kx9vb2m-credentials
 status: {}
 ---
 apiVersion: v1
 data:
+  config.yml: cnVubmVyOgogIHJlcG9ydF9yZXRyeToKICAgIG1heF9kZWxheTogMTBzCiAgICBtYXhfcmV0cmllczogOTAK
   token: NWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjM2U3YzBmZmVlNWVjMw==
 immutable: true
 kind: Secret

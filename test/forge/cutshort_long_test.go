@@ -1,0 +1,121 @@
+//go:build node && long
+
+package forge
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
+	"github.com/steading-dev/steading/providers/forgejo/api"
+)
+
+// A pausedJob waits in its first step until the test resumes it. Its second step publishes, and another job needs it.
+type pausedJob struct {
+	*testing.T
+	dir string
+}
+
+func (j pausedJob) workflow() string {
+	return fmt.Sprintf(`on: push
+jobs:
+  first:
+    runs-on: box
+    steps:
+    - run: cd %[1]s; touch began; until test -e resume; do sleep 0.2; done
+    - run: touch %[1]s/published
+  second: {needs: first, if: always(), runs-on: box, steps: [{run: "true"}]}
+`, j.dir)
+}
+
+func (j pausedJob) waitFor(file string) {
+	j.Helper()
+	until(j.T, "the job has "+file, func() bool { _, err := os.Stat(filepath.Join(j.dir, file)); return err == nil })
+}
+
+func (j pausedJob) resume() {
+	j.Helper()
+	must(j.T, os.WriteFile(filepath.Join(j.dir, "resume"), nil, 0o600))
+}
+
+// This is why a pool watches registrations, and stops a runner whose registration is gone.
+func TestCutShortByASecondPushARunnerOnlyLosesItsRegistration(t *testing.T) {
+	t.Parallel()
+	job := pausedJob{t, t.TempDir()}
+	repository, c := push(t, "cancelled", job.workflow())
+	g := boot(t, c, "box")
+	job.waitFor("began")
+	until(t, "the runner is active", func() bool {
+		r, err := c.Runner(t.Context(), g.id)
+		return err == nil && r.Status == api.RunnerActive
+	})
+	must(t, repository.PushWorkflow(t.Context(), job.workflow()+"# again\n"))
+	until(t, "the registration is gone", func() bool { _, err := c.Runner(t.Context(), g.id); return errors.Is(err, api.ErrGone) })
+	wantConclusion(t, repository, "cancelled")
+	job.resume()
+	job.waitFor("published")
+}
+
+func TestCutShortByItsTimeoutAJobIsReportedAndTheNextIsQueued(t *testing.T) {
+	t.Parallel()
+	repository, c := push(t, "timeout", pausedJob{t, t.TempDir()}.workflow())
+	must(t, boot(t, c, "box", func(c *v1alpha1.RunnerConfig) { c.JobTimeoutSeconds = 15 }).Wait())
+	wantConclusion(t, repository, "failure")
+	until(t, "the second job waits", func() bool { jobs := queue(t, c, nil); return len(jobs) == 1 && jobs[0].Name == "second" })
+}
+
+// With its default settings the runner makes its last try after 56 seconds.
+func TestCutShortByAnOutageOfSeventySecondsAJobIsGreen(t *testing.T) {
+	t.Parallel()
+	job := pausedJob{t, t.TempDir()}
+	repository, c := push(t, "outage", job.workflow())
+	var down atomic.Bool
+	front := forward(t, &down)
+	g := boot(t, c, "box", func(c *v1alpha1.RunnerConfig) { c.Gitea.URL = "https://" + front })
+	job.waitFor("began")
+	down.Store(true)
+	job.resume()
+	job.waitFor("published")
+	defer time.AfterFunc(70*time.Second, func() { down.Store(false) }).Stop()
+	must(t, g.Wait())
+	wantConclusion(t, repository, "success")
+}
+
+// forward returns an address that leads to the server. While down is set, it breaks each connection that a client writes to.
+func forward(t *testing.T, down *atomic.Bool) string {
+	t.Helper()
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	must(t, err)
+	t.Cleanup(func() { _ = l.Close() })
+	go func() {
+		for client, err := l.Accept(); err == nil; client, err = l.Accept() {
+			go relay(client, down)
+		}
+	}()
+	return l.Addr().String()
+}
+
+func relay(client net.Conn, down *atomic.Bool) {
+	defer client.Close() //nolint:errcheck // The runner sees what matters.
+	upstream, err := net.Dial("tcp", strings.TrimPrefix(server.URL, "https://"))
+	if err != nil {
+		return
+	}
+	defer upstream.Close() //nolint:errcheck // As above.
+	go func() { _, _ = io.Copy(client, upstream) }()
+	for data := make([]byte, 1<<15); ; {
+		n, err := client.Read(data)
+		if err != nil || down.Load() {
+			return
+		}
+		_, _ = upstream.Write(data[:n])
+	}
+}
