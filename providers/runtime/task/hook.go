@@ -172,8 +172,12 @@ const lateTries = 100
 func (h hook) stop(ctx context.Context, running []corev1.Pod) error {
 	w := h.workload
 	gone := !slices.ContainsFunc(running, func(p corev1.Pod) bool { return p.UID == h.state.PodUID })
+	claims := &corev1.PersistentVolumeClaimList{}
+	if err := h.list(ctx, claims); err != nil {
+		return err
+	}
 	switch {
-	case gone, w.Object == nil, w.losesVolumes():
+	case gone, w.Object == nil, w.losesVolumes(), w.deletingOf(claims.Items) != "":
 	case w.replicas > 0:
 		before, _ := w.beforePause()
 		return h.set(ctx, w.Object, "replicas", 0, new(strconv.Itoa(int(before))))

@@ -86,6 +86,15 @@ func TestABackupSparesThePodOfAVolumeThatIsBeingDeleted(t *testing.T) {
 	w.wantRuntimeUp()
 }
 
+func TestAHookThatTakesTooLongDoesNotEndThatPod(t *testing.T) {
+	t.Parallel()
+	w := withHooks(t, &lossy.Line{}, 1)
+	w.deleteHome()
+	w.hang()
+	w.outliveHook("failed", w.hookIs(names.RuntimeContainer, steading.BeforeBackup, v1alpha1.HookFailed))
+	w.wantRuntimeUp()
+}
+
 func TestARestoreEndsRatherThanStopThatPod(t *testing.T) {
 	for _, listedBefore := range []bool{false, true} {
 		w := newWorld(t, &lossy.Line{})
