@@ -69,7 +69,7 @@ func TestALostVolumeIsRestoredInPlace(t *testing.T) {
 	w.stop()
 	w.loseVolume()
 	done := w.restore("undo", "")
-	w.want(done.Progress, v1alpha1.Complete, "Restored: ")
+	w.want(done.Progress, v1alpha1.Complete, "Restored: ", "the safety copy is incomplete, since it has no volume cache")
 	if w.wantData("one"); done.SafetyExport == "" || done.Safety.Good() || w.runtime.mark != done.Bundle {
 		t.Errorf("the safety copy %q is %+v, and the home has the mark %q", done.SafetyExport, done.Safety, w.runtime.mark)
 	}

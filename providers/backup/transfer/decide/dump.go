@@ -26,23 +26,32 @@ func ExportDump(in Inventory, omitted []runtimev1.Omission) Dump {
 		if notDumped(failed, s) && !spared(s) && !s.Declaration.External() {
 			broken = append(broken, groupOf(s))
 		}
-		if notDumped(failed, s) && onlyAsDump(in, s) {
-			failed = append(failed, runtimev1.Omission{
-				Name: "volume of " + s.Describe(), Reason: string(steading.ReasonVolumeDeleting), Message: "it is being deleted, and the dump has failed",
+	}
+	served := func(s runtimev1.FoundStore) bool { return !in.Stopped || s.Declaration.External() }
+	d := planDump(in, failed, served, broken)
+	for _, s := range in.Stores {
+		if !in.Stopped && !Includes(d.Stores, s.StoreReference) && onlyAsDump(in, s) {
+			d.NotIncluded = append(d.NotIncluded, runtimev1.Omission{
+				Name: "volume of " + s.Describe(), Reason: string(steading.ReasonVolumeDeleting), Message: "it is being deleted, and there is no dump",
 			})
 		}
 	}
-	served := func(s runtimev1.FoundStore) bool { return !in.Stopped || s.Declaration.External() }
-	return planDump(in, failed, served, broken)
+	return d
 }
 
 // onlyAsDump reports whether a server has volumes that cannot be copied. The Task leaves out those that are being deleted, and counts
-// on the dump.
+// on the dump. They still count in the server's capacity.
 func onlyAsDump(in Inventory, s runtimev1.FoundStore) bool {
 	if s.Host == "" || dumpedFirst(s) {
 		return false
 	}
-	return !slices.ContainsFunc(in.Stores, func(v runtimev1.FoundStore) bool { return v.CoveredBy == s.Workload })
+	var copyable int64
+	for _, v := range in.Stores {
+		if v.CoveredBy == s.Workload || slices.Contains(v.Users, s.Workload) {
+			copyable += v.Capacity
+		}
+	}
+	return copyable < s.Capacity
 }
 
 // SafetyDump chooses the stores of a safety copy. It is a cold copy, which also works for a database that no longer starts. Only

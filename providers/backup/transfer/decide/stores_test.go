@@ -177,16 +177,28 @@ func TestAServiceWithoutAVolumeOutlivesTheRestoreOfAnother(t *testing.T) {
 	}
 }
 
-func TestAFailedDumpOfAVolumeThatIsBeingDeletedLeavesNoData(t *testing.T) {
-	for _, deleting := range []bool{false, true} {
-		in, p := inventoryOf(stores.Postgres), &v1alpha1.Progress{}
-		LeaveOut(p, in.Stores[2], "it fails")
-		if deleting {
-			in.Stores = slices.Delete(in.Stores, 1, 2)
+func TestAVolumeThatIsBeingDeletedNeedsItsDump(t *testing.T) {
+	for name, tc := range map[string]struct {
+		deleting, missing bool
+		// fails is the index of the store whose dump fails: 2 is the server, and 4 another of its component.
+		fails int
+	}{
+		"its dump fails":                {deleting: true, fails: 2, missing: true},
+		"its component is copied cold":  {deleting: true, fails: 4, missing: true},
+		"it is dumped":                  {deleting: true},
+		"all volumes can still be read": {fails: 2},
+	} {
+		in, p := inventoryOf("postgres mariadb"), &v1alpha1.Progress{}
+		in.Stores[4].Component = in.Stores[2].Component
+		if tc.deleting { // The server has a second volume, which the Task has left out.
+			in.Stores[2].Capacity++
+		}
+		if tc.fails > 0 {
+			LeaveOut(p, in.Stores[tc.fails], "it fails")
 		}
 		omitted := ExportDump(in, p.NotIncluded).NotIncluded
-		if slices.ContainsFunc(omitted, func(o runtimev1.Omission) bool { return o.Reason == "VolumeDeleting" }) != deleting {
-			t.Errorf("deleting is %t, and it omits %+v", deleting, omitted)
+		if slices.ContainsFunc(omitted, func(o runtimev1.Omission) bool { return o.Reason == "VolumeDeleting" }) != tc.missing {
+			t.Errorf("%s: it omits %+v", name, omitted)
 		}
 	}
 }

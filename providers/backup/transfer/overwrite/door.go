@@ -123,8 +123,11 @@ func (d *Door) verify(ctx context.Context) error {
 	return nil
 }
 
-// noteWayBack names a clone's safety copy in its result, since owners cannot read an Origin.
+// noteWayBack says what the safety copy lacks. It also names that of a clone, since owners cannot read an Origin.
 func (d *Door) noteWayBack() {
+	if d.Safety != nil && d.Safety.Defect != nil {
+		d.Status.Note("the safety copy is incomplete, since %s", d.Safety.Defect.Message)
+	}
 	if !d.InPlace && d.SafetyExport != "" {
 		d.Status.Note("the objects of outside buckets were saved first; to get them back: kubectl steading restore %s/%s --from %s --restore-external-buckets",
 			d.Tenant(), d.Claim.Name, d.SafetyExport)

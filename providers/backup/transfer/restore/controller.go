@@ -130,5 +130,8 @@ func damage(status *v1alpha1.TenantRestoreStatus) string {
 	if status.SafetyExport == "" {
 		return strings.Join(parts, ", ") + "; there is no safety copy"
 	}
+	if status.Safety != nil && status.Safety.Defect != nil {
+		return strings.Join(parts, ", ") + "; the safety copy " + status.SafetyExport + " lacks the lost volume, so run the restore again"
+	}
 	return strings.Join(parts, ", ") + "; to go back, restore from export " + status.SafetyExport
 }
