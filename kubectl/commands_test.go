@@ -37,7 +37,7 @@ func TestMistakesSayWhatToDo(t *testing.T) {
 		"usage a/b/c":                 "TENANT/ENVIRONMENT",
 		"usage --from yesterday":      "as in 2026-12-01",
 		"start":                       "See 'kubectl steading start --help'",
-		"why":                         "give one name",
+		"why":                         "name an environment, or run this in a folder",
 		"stop pool/linux":             "is for environments",
 		"stop acme/web -n tenant-b":   "leave -n out",
 		"plan -f " + os.DevNull:       "give exactly one",

@@ -15,6 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -28,7 +29,7 @@ type backup struct {
 func backupCommand(c *caller.Caller) *cobra.Command {
 	o := &backup{caller: c}
 	cmd := &cobra.Command{
-		Use:   "backup [TENANT/]NAME",
+		Use:   "backup [[TENANT/]NAME]",
 		Short: "Make an encrypted, incremental backup of an environment",
 		Example: `  # Back it up, and wait until the backup is verified
   kubectl steading backup web
@@ -44,7 +45,7 @@ func backupCommand(c *caller.Caller) *cobra.Command {
 	cmd.Flags().StringVar(&o.keepFor, "keep-for", "", "Delete the backup after this long, such as 14d (default: it stays)")
 	cmd.Flags().BoolVar(&o.wait, "wait", true, "Print progress until it is done")
 	o.lock.flags(cmd, "passphrase-file")
-	return cmd
+	return project.InFolder(c, cmd)
 }
 
 func (o *backup) run(cmd *cobra.Command, args []string) error {

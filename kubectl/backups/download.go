@@ -20,6 +20,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/answer"
 	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -33,7 +34,7 @@ type download struct {
 func downloadCommand(c *caller.Caller) *cobra.Command {
 	o := &download{caller: c}
 	cmd := &cobra.Command{
-		Use:   "download [TENANT/]NAME",
+		Use:   "download [[TENANT/]NAME]",
 		Short: "Download a backup as one file that you can open with age and tar",
 		Long: `Download a backup as one file that you can open with age and tar.
 
@@ -50,7 +51,7 @@ It comes straight from the platform's bucket, which this machine has to reach.`,
 	cmd.Flags().StringVarP(&o.file, "file", "f", "", "The file to write (default: BACKUP.tar)")
 	o.lock.flags(cmd, "new-passphrase-file")
 	o.key.Flags(cmd)
-	return cmd
+	return project.InFolder(c, cmd)
 }
 
 func (o *download) run(cmd *cobra.Command, args []string) error {

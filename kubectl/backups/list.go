@@ -15,6 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/answer"
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -39,14 +40,21 @@ func listCommand(c *caller.Caller) *cobra.Command {
 
   # Look for a file in an older one
   kubectl steading backups web --from before-upgrade --path src --recursive`,
-		Args: cobra.MaximumNArgs(1), ValidArgsFunction: c.CompleteEnvironment, RunE: o.run,
+		Args: o.args, ValidArgsFunction: c.CompleteEnvironment, RunE: o.run,
 	}
 	cmdline.OutputFlag(cmd, &o.format)
 	FromFlag(cmd, c, &o.from, "the newest that has the path")
 	o.flags(cmd, "List a volume of this component instead of the home", "List the files at this path: absolute, or from the home")
 	cmd.Flags().BoolVarP(&o.recursive, "recursive", "R", false, "List the path's subfolders too")
 	o.key.Flags(cmd)
-	return cmd
+	return project.InFolder(c, cmd)
+}
+
+func (o *listing) args(cmd *cobra.Command, args []string) error {
+	if o.Path != "" {
+		return oneName(cmd, args)
+	}
+	return cobra.MaximumNArgs(1)(cmd, args)
 }
 
 func (o *listing) run(cmd *cobra.Command, args []string) error {
@@ -120,9 +128,6 @@ func (b Backup) notes() (all []string) {
 }
 
 func (o *listing) files(cmd *cobra.Command, args []string) error {
-	if err := oneName(cmd, args); err != nil {
-		return err
-	}
 	e, err := Source(cmd.Context(), o.caller, args[0])
 	if err != nil {
 		return err

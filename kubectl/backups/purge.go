@@ -13,20 +13,24 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 func purgeCommand(c *caller.Caller) *cobra.Command {
-	return &cobra.Command{
-		Use:   "purge [TENANT/]NAME COMPONENT|VOLUME...",
+	return project.InFolder(c, &cobra.Command{
+		Use:   "purge [[TENANT/]NAME] COMPONENT|VOLUME...",
 		Short: "Delete persistent volumes that were kept after you removed their component or entry",
 		Example: `  # All that the component db has left; status lists it
   kubectl steading purge web db`,
-		ValidArgsFunction: c.CompleteEnvironment,
-		RunE: func(cmd *cobra.Command, args []string) error {
+		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) < 2 {
 				return usageError(cmd, "name an environment, and then a removed component or a kept volume")
 			}
+			return nil
+		},
+		ValidArgsFunction: c.CompleteEnvironment,
+		RunE: func(cmd *cobra.Command, args []string) error {
 			e, err := c.Environment(cmd.Context(), args[0])
 			if err != nil {
 				return err
@@ -47,7 +51,7 @@ func purgeCommand(c *caller.Caller) *cobra.Command {
 			}
 			return nil
 		},
-	}
+	})
 }
 
 // keptVolumes returns those that the words name. Each word has to name some.

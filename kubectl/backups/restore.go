@@ -14,6 +14,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -34,7 +35,7 @@ type restore struct {
 func restoreCommand(c *caller.Caller) *cobra.Command {
 	o := &restore{caller: c}
 	cmd := &cobra.Command{
-		Use:   "restore [TENANT/]NAME",
+		Use:   "restore [[TENANT/]NAME]",
 		Short: "Restore a file, a service, a component or a whole environment from a backup",
 		Long: `Restore a file, a service, a component or a whole environment from a backup.
 
@@ -70,6 +71,9 @@ func (o *restore) args(cmd *cobra.Command, args []string) error {
 	if o.all && len(args) != 1 {
 		return usageError(cmd, "with --all, name one tenant")
 	}
+	if len(args) == 0 { // It is the project's.
+		return nil
+	}
 	return oneName(cmd, args)
 }
 
@@ -83,7 +87,11 @@ func (o *restore) run(cmd *cobra.Command, args []string) error {
 	if o.service != "" && o.Component+o.Path != "" {
 		return usageError(cmd, "--service restores a whole service, so it takes neither --component nor --path")
 	}
-	e, err := Source(cmd.Context(), o.caller, args[0])
+	name, err := project.Named(cmd.Context(), o.caller, args)
+	if err != nil {
+		return err
+	}
+	e, err := Source(cmd.Context(), o.caller, name)
 	if err != nil {
 		return err
 	}

@@ -2,6 +2,7 @@ package caller
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -109,6 +110,9 @@ func (c *Caller) Environment(ctx context.Context, name string) (*steading.Enviro
 	return e, err
 }
 
+// ErrWhichTenant means that a name lacks its tenant, and the caller has several.
+var ErrWhichTenant = errors.New("say which tenant it is for")
+
 // NewEnvironment returns an empty environment in the named tenant, or else in the caller's only one.
 func (c *Caller) NewEnvironment(ctx context.Context, text string) (*steading.Environment, error) {
 	name, err := ParseEnvironment(text)
@@ -120,7 +124,7 @@ func (c *Caller) NewEnvironment(ctx context.Context, text string) (*steading.Env
 		return nil, err
 	}
 	if len(scope.Namespaces) != 1 {
-		return nil, fmt.Errorf("say which tenant it is for: write TENANT/%s", name.Name)
+		return nil, fmt.Errorf("%w: write TENANT/%s", ErrWhichTenant, name.Name)
 	}
 	return &steading.Environment{
 		ObjectMeta: metav1.ObjectMeta{Namespace: scope.Namespaces[0], Name: name.Name},

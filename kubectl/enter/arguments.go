@@ -4,20 +4,46 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/project"
 )
 
-// environmentAndPart accepts an environment, and one more word such as a service.
+// environmentAndPart accepts an environment and one more word, such as a service. Either may be left out.
 func environmentAndPart(cmd *cobra.Command, args []string) error {
-	if len(args) == 1 || len(args) == 2 {
+	if len(args) <= 2 {
 		return nil
 	}
 	return fmt.Errorf("name one environment: kubectl steading %s", cmd.Use)
+}
+
+// oneService refuses a second word after the environment, which is a command without its dashes.
+func oneService(cmd *cobra.Command, s project.Subject) error {
+	if len(s.Rest) > 1 {
+		return fmt.Errorf("put -- before the command: kubectl steading %s %s -- %s", cmd.Name(), s.Rest[0], strings.Join(s.Rest[1:], " "))
+	}
+	return nil
+}
+
+// subjectWithPart reads [ENVIRONMENT] [PART] in the current folder. A lone argument that cannot name an environment is the part.
+func subjectWithPart(cmd *cobra.Command, c *caller.Caller, args []string) (project.Subject, error) {
+	s, err := subjectOf(cmd, c, &project.Files{}, args)
+	if err == nil || len(args) != 1 || args[0] == "" {
+		return s, err
+	}
+	_, notAName := caller.ParseEnvironment(args[0])
+	_, notAPort := strconv.ParseUint(args[0], 10, 16)
+	if notAName == nil && notAPort != nil {
+		return s, err
+	}
+	s, err = subjectOf(cmd, c, &project.Files{}, nil)
+	s.Rest = args
+	return s, err
 }
 
 // explainService helps those who name only a service, as they would with docker compose. Other errors stay as they are.

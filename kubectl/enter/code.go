@@ -16,6 +16,7 @@ import (
 
 	agent "github.com/steading-dev/steading/agent/session"
 	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/sshconfig"
 )
 
@@ -26,7 +27,7 @@ func codeCommand(c *caller.Caller) *cobra.Command {
 		editor string
 	)
 	cmd := &cobra.Command{
-		Use:   "code ENVIRONMENT [FOLDER]",
+		Use:   "code [ENVIRONMENT | SERVICE] [FOLDER]",
 		Short: "Open an environment's repository in VS Code, over SSH",
 		Example: `  # Open the clone
   kubectl steading code dev
@@ -40,11 +41,18 @@ func codeCommand(c *caller.Caller) *cobra.Command {
 			if err != nil {
 				return fmt.Errorf("%s is not on your PATH: let the editor install its shell command, or name another with --editor", editor)
 			}
-			v, err := ch.visit(cmd, c, args[0])
+			s, err := subjectWithPart(cmd, c, args)
 			if err != nil {
 				return err
 			}
-			folder, err := v.folder(cmd.Context(), strings.Join(args[1:], ""))
+			if s.InFolder && len(s.Rest) > 0 && (len(s.Rest) > 1 || project.HasMember(s.Environment, s.Rest[0])) {
+				ch.service, s.Rest = s.Rest[0], s.Rest[1:]
+			}
+			v, err := ch.visitOf(c, s.Environment, cmd.ErrOrStderr())
+			if err != nil {
+				return err
+			}
+			folder, err := v.folder(cmd.Context(), strings.Join(s.Rest, ""))
 			if err != nil {
 				return err
 			}
@@ -85,8 +93,8 @@ func (v *visit) folder(ctx context.Context, wanted string) (string, error) {
 	if path.IsAbs(wanted) {
 		return path.Clean(wanted), nil
 	}
-	project, err := agent.Project(client)
-	return path.Join("/", project, wanted), err
+	base, err := agent.Project(client)
+	return path.Join("/", base, wanted), err
 }
 
 // knownToSSH does what config-ssh does, if that has not run. It leaves hosts alone that may lead to another platform.

@@ -18,13 +18,14 @@ import (
 	"k8s.io/client-go/tools/clientcmd/api"
 
 	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 func connectCommand(c *caller.Caller) *cobra.Command {
 	var ch choice
 	cmd := &cobra.Command{
-		Use:   "connect ENVIRONMENT [-- COMMAND...]",
+		Use:   "connect [ENVIRONMENT] [-- COMMAND...]",
 		Short: "Print a kubeconfig for an environment's namespace, or run a command with it",
 		Example: `  # Run a command against the cluster that the environment is on
   kubectl steading connect dev -- kubectl get pods
@@ -34,11 +35,12 @@ func connectCommand(c *caller.Caller) *cobra.Command {
 		Args:              environmentAndCommand,
 		ValidArgsFunction: c.CompleteEnvironment,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			v, err := ch.visit(cmd, c, args[0])
+			args, command := cmdline.SplitAtDash(cmd, args)
+			v, err := ch.visit(cmd, c, args)
 			if err != nil {
 				return err
 			}
-			return v.connect(cmd, args[1:])
+			return v.connect(cmd, command)
 		},
 	}
 	ch.addRelayFlag(cmd)

@@ -1,6 +1,7 @@
 package enter
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/files"
+	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -32,13 +34,21 @@ func cpCommand(c *caller.Caller) *cobra.Command {
   kubectl steading cp ./public/. dev:/srv/www
 
   # Fetch a file
-  kubectl steading cp globex/dev:/var/log/app.log .`,
+  kubectl steading cp globex/dev:/var/log/app.log .
+
+  # In the project's folder, fetch a file of the service db
+  kubectl steading cp db:/tmp/dump.sql .`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o, err := parseCopy(args)
 			if err != nil {
 				return err
 			}
-			v, err := ch.visit(cmd, c, o.environment)
+			s, err := subjectOf(cmd, c, &project.Files{}, []string{o.environment})
+			if err != nil {
+				return err
+			}
+			ch.service = cmp.Or(cmp.Or(s.Rest...), ch.service)
+			v, err := ch.visitOf(c, s.Environment, cmd.ErrOrStderr())
 			if err != nil {
 				return err
 			}

@@ -28,7 +28,7 @@ func credentialCommand(c *caller.Caller) *cobra.Command {
 		Hidden: true,
 		Args:   cobra.ExactArgs(2),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			v, err := (&choice{}).visit(cmd, c, args[0])
+			v, err := new(choice).find(cmd.Context(), c, args[0], cmd.ErrOrStderr())
 			if err != nil {
 				return err
 			}

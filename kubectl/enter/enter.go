@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"io"
 	"net/url"
-	"strings"
 
 	"github.com/spf13/cobra"
 	corev1 "k8s.io/api/core/v1"
@@ -19,6 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -71,12 +71,13 @@ type visit struct {
 	stderr   io.Writer
 }
 
-func (ch *choice) visit(cmd *cobra.Command, c *caller.Caller, name string) (*visit, error) {
-	v, err := ch.find(cmd.Context(), c, name, cmd.ErrOrStderr())
-	if err != nil && strings.Contains(cmd.Use, "ENVIRONMENT [SERVICE") {
-		err = explainService(cmd.Context(), c, cmd.Name(), err)
+// visit reads [ENVIRONMENT] for a command that takes a whole environment.
+func (ch *choice) visit(cmd *cobra.Command, c *caller.Caller, args []string) (*visit, error) {
+	name, err := project.Named(cmd.Context(), c, args)
+	if err != nil {
+		return nil, err
 	}
-	return v, err
+	return ch.find(cmd.Context(), c, name, cmd.ErrOrStderr())
 }
 
 func (ch *choice) find(ctx context.Context, c *caller.Caller, name string, stderr io.Writer) (*visit, error) {
@@ -103,8 +104,8 @@ func (ch *choice) visitOf(c *caller.Caller, env *steading.Environment, stderr io
 }
 
 // subjectOf reads [ENVIRONMENT] [SERVICE] for a command, also in a project's folder.
-func subjectOf(cmd *cobra.Command, c *caller.Caller, args []string) (project.Subject, error) {
-	s, err := project.Find(cmd.Context(), c, args, cmd.ErrOrStderr())
+func subjectOf(cmd *cobra.Command, c *caller.Caller, files *project.Files, args []string) (project.Subject, error) {
+	s, err := files.Find(cmd.Context(), c, args, cmd.ErrOrStderr())
 	if err != nil {
 		return s, explainService(cmd.Context(), c, cmd.Name(), err)
 	}
@@ -169,9 +170,9 @@ func (v *visit) say(format string, args ...any) {
 	terminal.Sayf(v.stderr, format, args...)
 }
 
-// environmentAndCommand accepts ENVIRONMENT [-- COMMAND...].
+// environmentAndCommand accepts [ENVIRONMENT] [-- COMMAND...].
 func environmentAndCommand(cmd *cobra.Command, args []string) error {
-	if dash := cmd.ArgsLenAtDash(); dash == 1 || dash < 0 && len(args) == 1 {
+	if before, _ := cmdline.SplitAtDash(cmd, args); len(before) <= 1 {
 		return nil
 	}
 	return fmt.Errorf("name one environment, and put -- before a command: kubectl steading %s", cmd.Use)

@@ -1,6 +1,7 @@
 package enter
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/url"
@@ -24,6 +25,7 @@ var shell = []string{"sh", "-c", "if command -v bash >/dev/null; then exec bash;
 func execCommand(c *caller.Caller, around Around) *cobra.Command {
 	var (
 		ch                = choice{wakes: true}
+		files             project.Files
 		stdin, tty, noTTY bool
 	)
 	cmd := &cobra.Command{
@@ -40,17 +42,13 @@ func execCommand(c *caller.Caller, around Around) *cobra.Command {
 
   # Feed a file to a command in the component db
   kubectl steading exec dev --component db -i -- psql < schema.sql`,
-		Args:              serviceAndCommand,
 		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, streams := cmd.Context(), cmdline.Streams(cmd)
 			args, command := cmdline.SplitAtDash(cmd, args)
-			s, err := subjectOf(cmd, c, args)
-			if err != nil {
+			s, err := subjectOf(cmd, c, &files, args)
+			if err := cmp.Or(err, oneService(cmd, s)); err != nil {
 				return err
-			}
-			if len(s.Rest) > 1 {
-				return fmt.Errorf("put -- before the command: kubectl steading exec %s -- %s", s.Rest[0], s.Rest[1])
 			}
 			p, err := ch.enter(ctx, c, s, streams.Err)
 			if err != nil {
@@ -76,6 +74,7 @@ func execCommand(c *caller.Caller, around Around) *cobra.Command {
 	cmd.Flags().BoolVarP(&tty, "tty", "t", false, "Give the command a terminal, if the input is one; implies --stdin")
 	cmd.Flags().BoolVarP(&noTTY, "no-tty", "T", false, "Give the command no terminal, as with docker compose exec -T")
 	addBackFlag(cmd)
+	files.AddFlags(cmd)
 	return cmd
 }
 

@@ -12,12 +12,14 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 func logsCommand(c *caller.Caller) *cobra.Command {
 	var (
 		ch               choice
+		files            project.Files
 		follow, previous bool
 		tail             int
 		since            time.Duration
@@ -52,7 +54,7 @@ func logsCommand(c *caller.Caller) *cobra.Command {
 			if since > 0 {
 				query.Set("sinceSeconds", strconv.Itoa(int(math.Ceil(since.Seconds()))))
 			}
-			s, err := subjectOf(cmd, c, args)
+			s, err := subjectOf(cmd, c, &files, args)
 			if err != nil {
 				return err
 			}
@@ -75,6 +77,7 @@ func logsCommand(c *caller.Caller) *cobra.Command {
 	for _, other := range []string{"follow", "previous", "since", "container"} {
 		cmd.MarkFlagsMutuallyExclusive("rolled-back", other)
 	}
+	files.AddFlags(cmd)
 	return cmd
 }
 

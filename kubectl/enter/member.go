@@ -14,29 +14,19 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
 func (ch *choice) addServiceFlag(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&ch.service, "service", "", "Use this service instead of the runtime")
 }
 
-// serviceAndCommand accepts ENVIRONMENT [SERVICE] [-- COMMAND...].
+// serviceAndCommand accepts [ENVIRONMENT] [SERVICE] [-- COMMAND...].
 func serviceAndCommand(cmd *cobra.Command, args []string) error {
-	if cmd.ArgsLenAtDash() == 2 || cmd.ArgsLenAtDash() < 0 && len(args) == 2 {
+	if before, _ := cmdline.SplitAtDash(cmd, args); len(before) <= 2 {
 		return nil
 	}
-	return environmentAndCommand(cmd, args)
-}
-
-// takeService chooses the service that follows the environment's name, if any. It returns what follows --.
-func (ch *choice) takeService(cmd *cobra.Command, args []string) (command []string) {
-	if dash := cmd.ArgsLenAtDash(); dash > 0 {
-		args, command = args[:dash], args[dash:]
-	}
-	if len(args) > 1 {
-		ch.service = args[1]
-	}
-	return command
+	return fmt.Errorf("put -- before a command: kubectl steading %s", cmd.Use)
 }
 
 // completeService completes an environment's name, and then those of its services.

@@ -24,7 +24,7 @@ func openCommand(c *caller.Caller) *cobra.Command {
 		forward   bool
 	)
 	cmd := &cobra.Command{
-		Use:   "open ENVIRONMENT [SERVICE[:PORT] | PORT]",
+		Use:   "open [ENVIRONMENT] [SERVICE[:PORT] | PORT]",
 		Short: "Forward a port to localhost, or print a signed-in link to an environment's URL",
 		Example: `  # Reach the first exposed service
   kubectl steading open dev
@@ -37,11 +37,18 @@ func openCommand(c *caller.Caller) *cobra.Command {
 		Args:              environmentAndPart,
 		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			v, err := ch.visit(cmd, c, args[0])
+			s, err := subjectWithPart(cmd, c, args)
 			if err != nil {
 				return err
 			}
-			target := cmp.Or(cmp.Or(args[1:]...), ch.component, firstService(v.env))
+			if len(s.Rest) > 1 {
+				return fmt.Errorf("write the port behind a colon: kubectl steading open %s:%s", s.Rest[0], s.Rest[1])
+			}
+			v, err := ch.visitOf(c, s.Environment, cmd.ErrOrStderr())
+			if err != nil {
+				return err
+			}
+			target := cmp.Or(cmp.Or(s.Rest...), ch.component, firstService(v.env))
 			if service, ok := v.behindLogin(target); ok && !forward && localPort == 0 && ch == (choice{}) {
 				return v.signIn(cmd, service)
 			}

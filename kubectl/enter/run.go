@@ -49,6 +49,7 @@ type oneOff struct {
 func runCommand(c *caller.Caller, around Around) *cobra.Command {
 	var (
 		ch         choice
+		files      project.Files
 		o          oneOff
 		entrypoint string
 		noTTY      bool
@@ -68,12 +69,9 @@ whose own command waits meanwhile, and which is replaced afterwards.`,
 		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			args, o.command = cmdline.SplitAtDash(cmd, args)
-			s, err := subjectOfRun(cmd, c, args)
-			if err != nil {
+			s, err := subjectOfRun(cmd, c, &files, args)
+			if err := cmp.Or(err, oneService(cmd, s)); err != nil {
 				return err
-			}
-			if len(s.Rest) > 1 {
-				return fmt.Errorf("put -- before the command: kubectl steading run %s -- %s", s.Rest[0], s.Rest[1])
 			}
 			o.Streams = cmdline.Streams(cmd)
 			o.tty = !noTTY && terminal.Is(o.Out)
@@ -104,17 +102,19 @@ whose own command waits meanwhile, and which is replaced afterwards.`,
 	}
 	addBackFlag(cmd)
 	ch.addRelayFlag(cmd)
+	files.AddFlags(cmd)
 	return cmd
 }
 
-// subjectOfRun takes a lone argument for the project's service, even if an environment has that name.
-func subjectOfRun(cmd *cobra.Command, c *caller.Caller, args []string) (project.Subject, error) {
-	if len(args) == 1 {
-		if own := project.WithService(cmd.Context(), c, args[0]); own != nil {
-			return project.Subject{Environment: own, Rest: args, InFolder: true}, nil
+// subjectOfRun takes a lone argument for the project's service, even if an environment has that name, since run needs a service.
+func subjectOfRun(cmd *cobra.Command, c *caller.Caller, files *project.Files, args []string) (project.Subject, error) {
+	if len(args) == 1 && !strings.Contains(args[0], "/") {
+		if p, err := files.Read(cmd.Context()); err == nil && p.Has(args[0]) {
+			e, err := p.Environment(cmd.Context(), c)
+			return project.Subject{Environment: e, Rest: args, InFolder: true}, err
 		}
 	}
-	return subjectOf(cmd, c, args)
+	return subjectOf(cmd, c, files, args)
 }
 
 // withOwnValues gives a variable without a value that of this computer, and drops it if there is none.

@@ -1,6 +1,7 @@
 package enter
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,6 +16,8 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/sshconfig"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -25,7 +28,7 @@ func sshCommand(c *caller.Caller) *cobra.Command {
 		stdio bool
 	)
 	cmd := &cobra.Command{
-		Use:   "ssh ENVIRONMENT [SERVICE] [-- SSH_OPTIONS... COMMAND...]",
+		Use:   "ssh [ENVIRONMENT] [SERVICE] [-- SSH_OPTIONS... COMMAND...]",
 		Short: "Log in to an environment with OpenSSH; it starts if it is idle",
 		Example: `  # Start a login shell
   kubectl steading ssh dev
@@ -43,11 +46,11 @@ func sshCommand(c *caller.Caller) *cobra.Command {
 		},
 		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			command, host := ch.takeService(cmd, args), sshconfig.HostOf(args[0])
-			if strings.Count(host, ".") == 3 { // SERVICE.TENANT.NAME.SUFFIX
-				ch.service, host, _ = strings.Cut(host, ".")
+			var command []string
+			if !stdio {
+				args, command = cmdline.SplitAtDash(cmd, args)
 			}
-			v, err := ch.visit(cmd, c, environmentOfHost(host))
+			v, err := ch.visitHost(cmd, c, args, stdio)
 			switch {
 			case err != nil:
 				return err
@@ -61,6 +64,25 @@ func sshCommand(c *caller.Caller) *cobra.Command {
 	ch.addRelayFlag(cmd)
 	cmd.Flags().BoolVar(&stdio, "stdio", false, "Speak SSH on standard input and output, as a ProxyCommand")
 	return cmd
+}
+
+// visitHost reads [ENVIRONMENT] [SERVICE], where the environment may be a host's name. OpenSSH's proxy runs in any folder, and so
+// never means the project there.
+func (ch *choice) visitHost(cmd *cobra.Command, c *caller.Caller, args []string, proxy bool) (*visit, error) {
+	if proxy || len(args) > 0 && strings.Contains(args[0], ".") {
+		host := sshconfig.HostOf(args[0])
+		ch.service = cmp.Or(args[1:]...)
+		if strings.Count(host, ".") == 3 { // SERVICE.TENANT.NAME.SUFFIX
+			ch.service, host, _ = strings.Cut(host, ".")
+		}
+		return ch.find(cmd.Context(), c, environmentOfHost(host), cmd.ErrOrStderr())
+	}
+	s, err := subjectOf(cmd, c, &project.Files{}, args)
+	if err := cmp.Or(err, oneService(cmd, s)); err != nil {
+		return nil, err
+	}
+	ch.service = cmp.Or(s.Rest...)
+	return ch.visitOf(c, s.Environment, cmd.ErrOrStderr())
 }
 
 // environmentOfHost turns [TENANT.]NAME.SUFFIX into an environment's name. Names have no dots, so it leaves them as they are.

@@ -32,21 +32,21 @@ type ticketRequest struct {
 func tokenCommand(c *caller.Caller) *cobra.Command {
 	var lasts string
 	cmd := &cobra.Command{
-		Use:   "token ENVIRONMENT",
+		Use:   "token [ENVIRONMENT]",
 		Short: "Print an access token, so that a script can call a URL behind single sign-on (SSO)",
 		Example: `  # Call an address that is behind a login
   curl -H "` + site.HeaderToken + `: $(kubectl steading token dev)" https://web.acme-dev.example.com
 
   # Get one for a whole day
   kubectl steading token dev --duration 24h`,
-		Args:              cobra.ExactArgs(1),
+		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: c.CompleteEnvironment,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			life, err := time.ParseDuration(lasts)
 			if err != nil || life < time.Second || life > longestToken {
 				return fmt.Errorf("a token cannot last %s: give --duration between 1s and 24h, such as 90m", lasts)
 			}
-			v, err := (&choice{}).visit(cmd, c, args[0])
+			v, err := new(choice).visit(cmd, c, args)
 			if err != nil {
 				return err
 			}

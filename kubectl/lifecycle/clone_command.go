@@ -7,6 +7,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -14,7 +15,7 @@ import (
 func CloneCommand(c *caller.Caller) *cobra.Command {
 	o := &Clone{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
-		Use:   "clone [TENANT/]NAME NEW...",
+		Use:   "clone [[TENANT/]NAME] NEW...",
 		Short: "Create copies of an environment, with its data",
 		Long: `Create copies of an environment, with its data, and wait until they run.
 
@@ -28,12 +29,15 @@ An environment that was deleted or has expired is copied from its newest backup,
 
   # Only write the manifest, to change it first
   kubectl steading clone web small --from before-upgrade --dry-run=client -o yaml`,
-		ValidArgsFunction: c.CompleteEnvironment,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			o.Streams = cmdline.Streams(cmd)
+		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) < 2 {
 				return terminal.UsageError("name an environment, and then its copy")
 			}
+			return nil
+		},
+		ValidArgsFunction: c.CompleteEnvironment,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			o.Streams = cmdline.Streams(cmd)
 			o.Source = args[0]
 			o.Copies = args[1:]
 			return o.Run(cmd.Context())
@@ -45,5 +49,5 @@ An environment that was deleted or has expired is copied from its newest backup,
 	o.Key.Flags(cmd)
 	o.AddFlags(cmd)
 	o.AddWaitFlag(cmd)
-	return cmd
+	return project.InFolder(c, cmd)
 }

@@ -39,7 +39,7 @@ func (o *Power) Run(ctx context.Context) error {
 
 // Restart reads [ENVIRONMENT] [SERVICE...], and restarts the services, or else the environment.
 func (o *Power) Restart(ctx context.Context, args []string) error {
-	s, err := project.Find(ctx, o.Caller, args, o.Err)
+	s, err := new(project.Files).Find(ctx, o.Caller, args, o.Err)
 	if err != nil {
 		return err
 	}

@@ -6,13 +6,14 @@ import (
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/project"
 )
 
 // UpdateCommand returns the command update.
 func UpdateCommand(c *caller.Caller) *cobra.Command {
 	o := &Update{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
-		Use:   "update [TENANT/]NAME",
+		Use:   "update [[TENANT/]NAME]",
 		Short: "Update an environment to the newest images and charts that its policies allow",
 		Long: `Ask the registries now, and take the newest images and charts that the environment's update policies allow, even outside their hours.
 
@@ -33,5 +34,5 @@ completes even if you do not wait. The spec is not changed, so this also works f
 	}
 	o.AddFlags(cmd)
 	o.AddWaitFlag(cmd)
-	return cmd
+	return project.InFolder(c, cmd)
 }

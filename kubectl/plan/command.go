@@ -6,13 +6,14 @@ import (
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/project"
 )
 
 // Command returns the command plan.
 func Command(c *caller.Caller) *cobra.Command {
 	o := &Options{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
-		Use:   "plan ([TENANT/]NAME | -f FILE) [flags] [-- COMMAND...]",
+		Use:   "plan [[TENANT/]NAME | -f FILE] [flags] [-- COMMAND...]",
 		Short: "Dry-run a new or changed environment against the tenant's quota and policies",
 		Long: `Dry-run a new or changed environment against the tenant's quota and policies. The exit code is 1 if it would be refused.
 
@@ -29,6 +30,13 @@ It asks with a temporary claim, which it deletes again. The environment is not t
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Streams = cmdline.Streams(cmd)
 			o.Names, o.Settings.Command = cmdline.SplitAtDash(cmd, args)
+			if o.File == "" && len(o.Names) < 2 {
+				name, err := project.Named(cmd.Context(), c, o.Names)
+				if err != nil {
+					return err
+				}
+				o.Names = []string{name}
+			}
 			return o.Run(cmd.Context())
 		},
 	}

@@ -2,35 +2,30 @@ package power
 
 import (
 	"encoding/json"
-	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
 )
 
-// ArgoTrackingID is the annotation by which Argo CD marks what it applies.
-const ArgoTrackingID = "argocd.argoproj.io/tracking-id"
+// ArgoTrackingID is [caller.ArgoTrackingID].
+const ArgoTrackingID = caller.ArgoTrackingID
 
-const argoManager = "argocd-controller"
-
-// TrackedByArgo reports whether Argo CD applies the environment's manifest.
-func TrackedByArgo(e *steading.Environment) bool {
-	_, tracked := e.Annotations[ArgoTrackingID]
-	return tracked || slices.ContainsFunc(e.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == argoManager })
-}
+// TrackedByArgo is [caller.TrackedByArgo].
+func TrackedByArgo(e *steading.Environment) bool { return caller.TrackedByArgo(e) }
 
 // argoSetsState reports whether the manifest that Argo CD applies has spec.state. Without it, Argo CD leaves the field alone.
 func argoSetsState(e *steading.Environment) bool {
 	for _, entry := range e.ManagedFields {
-		if entry.Manager == argoManager && entry.Operation == metav1.ManagedFieldsOperationApply && entry.FieldsV1 != nil {
+		if entry.Manager == caller.ArgoManager && entry.Operation == metav1.ManagedFieldsOperationApply && entry.FieldsV1 != nil {
 			return hasField(entry.FieldsV1.Raw, "f:spec", "f:state")
 		}
 	}
 	// A client-side apply owns the defaults too, so only its record tells what the manifest had.
-	return TrackedByArgo(e) && hasField([]byte(e.Annotations[corev1.LastAppliedConfigAnnotation]), "spec", "state")
+	return caller.TrackedByArgo(e) && hasField([]byte(e.Annotations[corev1.LastAppliedConfigAnnotation]), "spec", "state")
 }
 
 func hasField(document []byte, path ...string) bool {

@@ -24,83 +24,178 @@ type Subject struct {
 	InFolder bool
 }
 
-// Find reads [ENVIRONMENT] [SERVICE...]. A first argument that names an environment means that environment. Only otherwise is it a
-// service of the project in the current folder. Notes gets a warning if it could be either.
-func Find(ctx context.Context, c *caller.Caller, args []string, notes io.Writer) (Subject, error) {
-	var notFound error
-	if len(args) > 0 {
-		e, err := c.Environment(ctx, args[0])
-		if err == nil {
-			warnOfNamesake(ctx, c, args[0], e, notes)
-		}
-		_, invalid := caller.ParseEnvironment(args[0])
-		if invalid == nil && !errors.As(err, new(*caller.NotFoundError)) {
-			return Subject{Environment: e, Rest: args[1:]}, err
-		}
-		notFound = err
+// Find reads [ENVIRONMENT] [SERVICE...]. A first argument that [Project.MeansService] is no environment, and the environment is then
+// the project's. If the project has none yet, the error is a [NotUpError], and the subject lacks only its environment.
+func (f *Files) Find(ctx context.Context, c *caller.Caller, args []string, notes io.Writer) (Subject, error) {
+	if len(args) == 0 {
+		e, err := f.environment(ctx, c)
+		return Subject{Environment: e, InFolder: true}, err
 	}
-	p, err := new(Files).Read(ctx)
-	switch {
-	case notFound != nil && (err != nil || !p.has(args[0])):
-		return Subject{}, notFound
-	case errors.Is(err, compose.ErrNoFile):
-		return Subject{}, terminal.UsageError("name an environment, or run this in a folder with a compose file or a dev container")
-	case err != nil:
+	if strings.Contains(args[0], "/") {
+		return named(ctx, c, args)
+	}
+	p, err := f.Read(ctx)
+	if err != nil {
+		return namedWithout(ctx, c, args, err)
+	}
+	service, err := p.MeansService(ctx, c, args[0], notes)
+	if err != nil {
 		return Subject{}, err
 	}
-	e, err := p.environment(ctx, c)
-	return Subject{Environment: e, Rest: args, InFolder: true}, err
+	if service {
+		e, err := p.Environment(ctx, c)
+		return Subject{Environment: e, Rest: args, InFolder: true}, err
+	}
+	s, err := named(ctx, c, args)
+	if !isOwn(ctx, c, s.Environment) {
+		// The environment may have services that these files lack, as after up -f.
+		if e, _ := p.Environment(ctx, c); e != nil && HasMember(e, args[0]) {
+			return Subject{Environment: e, Rest: args, InFolder: true}, nil
+		}
+	}
+	return s, err
 }
 
-func warnOfNamesake(ctx context.Context, c *caller.Caller, name string, e *steading.Environment, notes io.Writer) {
-	if own := WithService(ctx, c, name); own != nil && own.Name != e.Name {
-		terminal.Sayf(notes, "Warning: %s means the environment %s. For this project's service, write: %s %[1]s", name, caller.NameOf(e), own.Name)
+func named(ctx context.Context, c *caller.Caller, args []string) (Subject, error) {
+	e, err := c.Environment(ctx, args[0])
+	return Subject{Environment: e, Rest: args[1:]}, err
+}
+
+// namedWithout is for a folder whose project could not be read. If it has one, a lone name may be a service of it.
+func namedWithout(ctx context.Context, c *caller.Caller, args []string, unread error) (Subject, error) {
+	s, err := named(ctx, c, args)
+	switch {
+	case errors.Is(unread, compose.ErrNoFile), len(args) > 1:
+		return s, err
+	case errors.As(err, new(*caller.NotFoundError)):
+		return Subject{}, fmt.Errorf("%w\nIf it is a service: %w", err, unread)
+	case err == nil && c.Colleague(ctx, s.Environment) != "":
+		return Subject{}, fmt.Errorf("%s may be a service of this project: correct its files, or write %s for that environment: %w",
+			args[0], caller.NameOf(s.Environment), unread)
+	default:
+		return s, err
 	}
 }
 
-// WithService returns the caller's environment of the project in the current folder if that has the service, or else nil.
-func WithService(ctx context.Context, c *caller.Caller, service string) *steading.Environment {
-	if strings.Contains(service, "/") {
-		return nil
+// MeansService reports whether a word is a service of the project. It is, unless an environment of the caller's own has that name, and
+// notes then gets a warning.
+func (p *Project) MeansService(ctx context.Context, c *caller.Caller, word string, notes io.Writer) (bool, error) {
+	if !p.Has(word) {
+		return false, nil
+	}
+	scope, err := c.Scope(ctx)
+	if err != nil {
+		return false, err
+	}
+	namesakes, err := c.Claims(ctx, scope, caller.Environments, word)
+	for _, claim := range namesakes {
+		e, _ := claim.(*steading.Environment)
+		if !isOwn(ctx, c, e) {
+			continue
+		}
+		if other, _ := p.Environment(ctx, c); other != nil && other.Name != word {
+			terminal.Sayf(notes, "Warning: %s means your environment %s. For this project's service, write: %s %[1]s", word, caller.NameOf(e), other.Name)
+		}
+		return false, nil
+	}
+	return err == nil, err
+}
+
+// Has reports whether the compose file has a service, whatever its profiles.
+func (p *Project) Has(service string) bool { return slices.Contains(p.Services(), service) }
+
+// HasMember reports whether a service or the runtime of an environment has a name or an alias.
+func HasMember(e *steading.Environment, name string) bool {
+	return slices.ContainsFunc(e.Spec.Members(), func(m steading.Service) bool { return m.Name == name || slices.Contains(m.Aliases, name) })
+}
+
+// Named reads [ENVIRONMENT] for a command that takes a whole environment. It returns the name as it is, or without one that of the
+// project's environment. It refuses a name that means a service.
+func Named(ctx context.Context, c *caller.Caller, args []string) (string, error) {
+	if len(args) == 0 {
+		return Around(ctx, c, nil)
+	}
+	service, err := meansService(ctx, c, args[0])
+	if service {
+		return "", WholeOnly(args[0])
+	}
+	return args[0], err
+}
+
+// Around is [Named] for a command that only reads, and shows a service with the environment around it. KIND NAME is KIND/NAME, as with
+// kubectl get.
+func Around(ctx context.Context, c *caller.Caller, args []string) (string, error) {
+	if name := strings.Join(args, "/"); len(args) > 0 {
+		if service, err := meansService(ctx, c, name); !service {
+			return name, err
+		}
+	}
+	e, err := new(Files).environment(ctx, c)
+	if err != nil {
+		return "", err
+	}
+	return caller.ArgumentFor(e), nil
+}
+
+// WholeOnly is the error for a service's name where only an environment's can stand.
+func WholeOnly(service string) error {
+	return terminal.UsageError(fmt.Sprintf("%s is a service of this project, and this command takes a whole environment: "+
+		"leave the name out, or write TENANT/%[1]s for an environment of that name", service))
+}
+
+func meansService(ctx context.Context, c *caller.Caller, word string) (bool, error) {
+	if strings.Contains(word, "/") {
+		return false, nil
 	}
 	p, err := new(Files).Read(ctx)
-	if err != nil || !p.has(service) {
-		return nil
+	if err != nil {
+		return false, nil //nolint:nilerr // The command needs no project.
 	}
-	e, _ := p.environment(ctx, c)
-	return e
+	return p.MeansService(ctx, c, word, io.Discard)
 }
 
-func (p *Project) has(service string) bool {
-	return service == p.Runtime() || slices.Contains(p.Services(), service)
-}
-
-// environment returns the one that the caller's up has made under its default name.
-func (p *Project) environment(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
-	e, err := c.Environment(ctx, names.ComposeEnvironment(p.Name))
-	if !isOwn(ctx, c, e) {
-		if personal, _ := c.Environment(ctx, names.PersonalEnvironment(p.Name, c.UserName(ctx))); isOwn(ctx, c, personal) {
-			e, err = personal, nil
-		}
-	}
-	if !isOwn(ctx, c, e) {
-		scope, _ := c.Scope(ctx) // Its error is reported below.
-		if given, _ := handedOver(ctx, c, scope, p.Name); given != nil {
-			return given, nil
-		}
-	}
-	if missing, ok := errors.AsType[*caller.NotFoundError](err); ok {
-		return nil, fmt.Errorf("this project has no environment %s: run kubectl steading up, or name the environment first", missing.Name.Name)
+// environment returns that of the folder's project. A folder with a compose file may have brought up only its dev container.
+func (f *Files) environment(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
+	p, err := f.Read(ctx)
+	if errors.Is(err, compose.ErrNoFile) {
+		return nil, terminal.UsageError("name an environment, or run this in a folder with a compose file or a dev container")
 	}
 	if err != nil {
 		return nil, err
 	}
-	switch by := c.Colleague(ctx, e); {
+	e, err := p.Environment(ctx, c)
+	if errors.As(err, new(NotUpError)) && p.DevContainer == nil {
+		if dev, unread := (&Files{DevContainer: p.Folder}).Read(ctx); unread == nil {
+			if e, missing := dev.Environment(ctx, c); missing == nil {
+				return e, nil
+			}
+		}
+	}
+	return e, err
+}
+
+// A NotUpError names the environment that a project would have.
+type NotUpError string
+
+func (e NotUpError) Error() string {
+	return fmt.Sprintf("this project has no environment %s: run kubectl steading up, or name one as TENANT/NAME", string(e))
+}
+
+// Environment returns the one that up would change if it were given no name.
+func (p *Project) Environment(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
+	e, err := Target{Project: p.Name, Folder: p.Folder}.Lookup(ctx, c)
+	switch {
+	case errors.Is(err, caller.ErrWhichTenant):
+		return nil, NotUpError(names.ComposeEnvironment(p.Name))
+	case err != nil:
+		return nil, err
+	case e.UID == "":
+		return nil, NotUpError(e.Name)
 	case e.Annotations[names.AnnotationProject] != p.Name:
 		return nil, fmt.Errorf("%s does not come from this project: name the environment first", caller.NameOf(e))
-	case by != "": // A team's checkouts all have the same name.
-		return nil, fmt.Errorf("%s was created by %s: name it first, or name your own environment", caller.NameOf(e), by)
-	default:
-		return e, nil
 	}
+	if by := c.Colleague(ctx, e); by != "" { // A team's checkouts all have the same name.
+		return nil, fmt.Errorf("%s was created by %s: name it first, or name your own environment", caller.NameOf(e), by)
+	}
+	return e, nil
 }

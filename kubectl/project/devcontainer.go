@@ -52,6 +52,7 @@ func (f *Files) readDevContainer(ctx context.Context, path string) (*Project, er
 	}
 	p := &Project{
 		Name:         filepath.Base(file.Workspace) + "-dev", // The compose file of the same folder is another environment.
+		Folder:       file.Workspace,
 		Files:        []string{file.Path},
 		Compose:      plan.Project,
 		DevContainer: plan,

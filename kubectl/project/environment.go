@@ -3,22 +3,24 @@ package project
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
-	"github.com/steading-dev/steading/kubectl/power"
 )
 
 // A Target says which environment a command in a project's folder means.
 type Target struct {
-	// Project is the project's name. It may be empty if Name is set.
-	Project string
-	// Name is the environment as the caller has named it. Default: it is called as the project, and a member's also as the member.
+	// Project and Folder are the project's. They may be empty if Name is set.
+	Project, Folder string
+	// Name is the environment as the caller has named it. Default: the one that the checkout remembers, or else it is called as the
+	// project, and a member's also as the member.
 	Name string
 	// Force takes the environment even if git, another project or a colleague has made it.
 	Force bool
@@ -36,36 +38,67 @@ func (t Target) Empty(ctx context.Context, c *caller.Caller) (*steading.Environm
 // locate is [Target.Empty], but a caller with several tenants need not name the one in which their environment of the project is.
 func (t Target) locate(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
 	empty, err := t.Empty(ctx, c)
-	if err == nil {
-		return empty, nil
+	if !errors.Is(err, caller.ErrWhichTenant) {
+		return empty, err
 	}
-	e, missing := c.Environment(ctx, t.name())
-	if missing != nil || e.Annotations[names.AnnotationProject] != t.Project || c.Colleague(ctx, e) != "" {
-		return nil, err
+	scope, failure := c.Scope(ctx)
+	if failure != nil {
+		return nil, failure
 	}
-	return c.NewEnvironment(ctx, caller.ArgumentFor(e))
+	candidates := []string{t.name()}
+	if t.Name == "" {
+		candidates = append(candidates, names.PersonalEnvironment(t.Project, c.UserName(ctx)))
+	}
+	for _, name := range candidates {
+		namesakes, _ := c.Claims(ctx, scope, caller.Environments, name) // Without them the caller names the tenant.
+		namesakes = slices.DeleteFunc(namesakes, func(claim caller.Claim) bool {
+			e, ok := claim.(*steading.Environment)
+			return !ok || e.Annotations[names.AnnotationProject] != t.Project || c.Colleague(ctx, e) != ""
+		})
+		if len(namesakes) == 1 {
+			return c.NewEnvironment(ctx, "environment/"+caller.TenantOf(namesakes[0])+"/"+name)
+		}
+	}
+	if t.Name == "" {
+		if given, _ := handedOver(ctx, c, scope, t.Project); given != nil {
+			return c.NewEnvironment(ctx, caller.ArgumentFor(given))
+		}
+	}
+	return nil, err
 }
 
 func (t Target) name() string { return cmp.Or(t.Name, names.ComposeEnvironment(t.Project)) }
 
-// ToChange returns the environment as it is stored, or else [Target.Empty]. It refuses one that is not the caller's to change.
-func (t Target) ToChange(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
-	empty, err := t.locate(ctx, c)
-	if err != nil {
-		return nil, err
-	}
-	e, err := t.find(ctx, c, empty)
-	switch {
-	case kerrors.IsNotFound(err):
+// Lookup returns the environment as it is stored, or else without a spec and a UID.
+func (t Target) Lookup(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
+	empty, e, err := t.read(ctx, c)
+	if empty != nil && kerrors.IsNotFound(err) {
 		return empty, nil
-	case err != nil:
-		return nil, err
-	case t.Force:
-		return e, nil
+	}
+	return e, err
+}
+
+// read returns the environment without a spec, if it can be named, and as it is stored.
+func (t Target) read(ctx context.Context, c *caller.Caller) (empty, stored *steading.Environment, err error) {
+	if t.Name == "" {
+		t.Name = t.recalled(ctx, c)
+	}
+	if empty, err = t.locate(ctx, c); err != nil {
+		return nil, nil, err
+	}
+	stored, err = t.find(ctx, c, empty)
+	return empty, stored, err
+}
+
+// ToChange is [Target.Lookup], and refuses an environment that is not the caller's to change.
+func (t Target) ToChange(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
+	e, err := t.Lookup(ctx, c)
+	if err != nil || e.UID == "" || t.Force {
+		return e, err
 	}
 	project := e.Annotations[names.AnnotationProject]
 	switch full, named := caller.NameOf(e), t.Name != ""; {
-	case power.TrackedByArgo(e):
+	case caller.TrackedByArgo(e):
 		return nil, fmt.Errorf("git has %s, and Argo CD would undo a change: commit it, give another name, or pass --force", full)
 	case project == "", project != t.Project && !named:
 		return nil, fmt.Errorf("%s exists, and does not come from this project: give another name, or pass --force", full)
@@ -77,11 +110,9 @@ func (t Target) ToChange(ctx context.Context, c *caller.Caller) (*steading.Envir
 // ForSecrets returns [Target.Empty], for a command that writes only the Secrets. The claim may be git's, or not exist yet, but a
 // colleague's has to be named.
 func (t Target) ForSecrets(ctx context.Context, c *caller.Caller, notes io.Writer) (*steading.Environment, error) {
-	empty, err := t.locate(ctx, c)
-	if err != nil {
+	switch empty, e, err := t.read(ctx, c); {
+	case empty == nil:
 		return nil, err
-	}
-	switch e, err := t.find(ctx, c, empty); {
 	case kerrors.IsNotFound(err), kerrors.IsForbidden(err): // A CI job may have rights to Secrets alone.
 		return empty, nil
 	case err != nil:

@@ -2,10 +2,14 @@ package project
 
 import "github.com/spf13/cobra"
 
-// AddFlags adds the flags that say what to read. Most are those of docker compose.
+// AddFlags adds the flags that say what to read. Most are those of docker compose. Call it after the command's own flags that have letters.
 func (f *Files) AddFlags(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringArrayVarP(&f.Compose.Files, "file", "f", nil, "Compose `FILE`, or - for standard input (repeatable)")
+	short := "f"
+	if flags.ShorthandLookup(short) != nil { // It is --follow for logs.
+		short = ""
+	}
+	flags.StringArrayVarP(&f.Compose.Files, "file", short, nil, "Compose `FILE`, or - for standard input (repeatable)")
 	flags.StringArrayVar(&f.Compose.Profiles, "profile", nil, "`PROFILE` to enable (repeatable)")
 	flags.StringArrayVar(&f.Compose.EnvFiles, "env-file", nil, "`FILE` of variables for the compose file, instead of .env (repeatable)")
 	flags.StringVar(&f.Compose.Dir, "project-directory", "", "`FOLDER` in which relative paths begin (default: that of the first file)")

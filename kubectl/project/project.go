@@ -24,6 +24,8 @@ type Files struct {
 // A Project is what a folder's files say of its environment.
 type Project struct {
 	Name string
+	// Folder is the checkout's, and absolute.
+	Folder string
 	// Files are those that were read.
 	Files []string
 	// Compose is nil without a compose file.
@@ -48,7 +50,7 @@ func (f *Files) Read(ctx context.Context) (*Project, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Project{Name: loaded.Name, Files: loaded.ComposeFiles, Compose: loaded}, nil
+	return &Project{Name: loaded.Name, Folder: loaded.WorkingDir, Files: loaded.ComposeFiles, Compose: loaded}, nil
 }
 
 // Runtime returns the service that becomes spec.runtime, or "".

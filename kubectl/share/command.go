@@ -7,6 +7,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/project"
 )
 
 // Command returns the command share.
@@ -14,7 +15,7 @@ func Command(c *caller.Caller) *cobra.Command {
 	o := &Share{Writer: change.Writer{Caller: c}, May: steading.MayOpen}
 	var work, end bool
 	cmd := &cobra.Command{
-		Use:   "share [TENANT/]NAME",
+		Use:   "share [[TENANT/]NAME]",
 		Short: "Let colleagues open an environment's addresses, or work in it",
 		Example: `  # Let a group past its login
   kubectl steading share shop --with-group support
@@ -45,14 +46,14 @@ func Command(c *caller.Caller) *cobra.Command {
 	f.BoolVar(&end, "end", false, "Stop sharing it with them")
 	cmd.MarkFlagsMutuallyExclusive("work", "end")
 	o.AddDryRunFlags(cmd)
-	return cmd
+	return project.InFolder(c, cmd)
 }
 
 // HandOverCommand returns the command hand-over.
 func HandOverCommand(c *caller.Caller) *cobra.Command {
 	o := &HandOver{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
-		Use:   "hand-over [TENANT/]NAME --to USER",
+		Use:   "hand-over [[TENANT/]NAME] --to USER",
 		Short: "Give an environment to another person, with its Secrets",
 		Example: `  # As an owner of the tenant, make it Ben's
   kubectl steading hand-over shop --to ben@example.com`,
@@ -67,5 +68,5 @@ func HandOverCommand(c *caller.Caller) *cobra.Command {
 	cmd.Flags().StringVar(&o.To, "to", "", "The `USER`, as kubectl auth whoami prints the name")
 	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "Do not ask")
 	o.AddDryRunFlags(cmd)
-	return cmd
+	return project.InFolder(c, cmd)
 }

@@ -1,12 +1,11 @@
 package status
 
 import (
-	"strings"
-
 	"github.com/spf13/cobra"
 
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/project"
 )
 
 // Command returns the command status.
@@ -28,9 +27,13 @@ func Command(c *caller.Caller) *cobra.Command {
   kubectl steading status tenant/globex -o json`,
 		Args:              cobra.MaximumNArgs(2),
 		ValidArgsFunction: c.CompleteClaim,
-		RunE: func(cmd *cobra.Command, args []string) error {
+		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			o.Streams = cmdline.Streams(cmd)
-			o.Name = strings.Join(args, "/") // KIND NAME is KIND/NAME, as with kubectl get.
+			if len(args) > 0 { // A bare status lists everything, also in a project's folder.
+				if o.Name, err = project.Around(cmd.Context(), c, args); err != nil {
+					return err
+				}
+			}
 			return o.Run(cmd.Context())
 		},
 	}
@@ -45,7 +48,7 @@ func Command(c *caller.Caller) *cobra.Command {
 func WhyCommand(c *caller.Caller) *cobra.Command {
 	o := &Why{Caller: c}
 	cmd := &cobra.Command{
-		Use:   "why [KIND/][TENANT/]NAME",
+		Use:   "why [[KIND/][TENANT/]NAME]",
 		Short: "Show why something is not ready, and what to do",
 		Example: `  # Why does the environment not run?
   kubectl steading why globex/web
@@ -54,12 +57,11 @@ func WhyCommand(c *caller.Caller) *cobra.Command {
   kubectl steading why pool/builders`,
 		Args:              cobra.MaximumNArgs(2),
 		ValidArgsFunction: c.CompleteClaim,
-		RunE: func(cmd *cobra.Command, args []string) error {
+		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			o.Streams = cmdline.Streams(cmd)
-			if len(args) == 0 {
-				return cmdline.OneName(cmd, args)
+			if o.Name, err = project.Around(cmd.Context(), c, args); err != nil {
+				return err
 			}
-			o.Name = strings.Join(args, "/")
 			return o.Run(cmd.Context())
 		},
 	}
@@ -86,5 +88,6 @@ func PSCommand(c *caller.Caller) *cobra.Command {
 		},
 	}
 	cmdline.OutputFlag(cmd, &o.Format)
+	o.Files.AddFlags(cmd)
 	return cmd
 }

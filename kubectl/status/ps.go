@@ -20,6 +20,7 @@ import (
 type PS struct {
 	terminal.Streams
 	Caller *caller.Caller
+	Files  project.Files
 	// Args are [ENVIRONMENT] [SERVICE...].
 	Args   []string
 	Format string
@@ -43,7 +44,7 @@ func (p process) isCalled(name string) bool {
 
 // Run lists the services of an environment, also those that do not run.
 func (o *PS) Run(ctx context.Context) error {
-	subject, err := project.Find(ctx, o.Caller, o.Args, o.Err)
+	subject, err := o.Files.Find(ctx, o.Caller, o.Args, o.Err)
 	if err != nil {
 		return err
 	}

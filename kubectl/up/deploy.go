@@ -68,7 +68,11 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 		return err
 	}
 	began := time.Now()
-	if err := o.writeAndSend(ctx, stored, e, replaced); err != nil || !o.Wait {
+	err = o.writeAndSend(ctx, stored, e, replaced)
+	if o.written != nil && !o.watching {
+		project.Target{Project: p.Name, Folder: p.Folder, Name: o.Name}.Remember(ctx, o.Caller, e, o.Err)
+	}
+	if err != nil || !o.Wait {
 		return err
 	}
 	if e, err = o.awaitServices(ctx, stored, e, start, began); err != nil {

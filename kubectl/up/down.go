@@ -56,6 +56,7 @@ func (o *Down) target(ctx context.Context) (*steading.Environment, error) {
 			return nil, fmt.Errorf("%w; or give the environment's name", err)
 		}
 		target.Project = p.Name
+		target.Folder = p.Folder
 	}
 	return target.ToChange(ctx, o.Caller)
 }

@@ -42,7 +42,7 @@ func (o *Sync) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	e, err := project.Target{Project: p.Name, Name: o.Name, Force: o.Force}.ToChange(ctx, o.Caller)
+	e, err := project.Target{Project: p.Name, Folder: p.Folder, Name: o.Name, Force: o.Force}.ToChange(ctx, o.Caller)
 	if err != nil {
 		return err
 	}

@@ -130,7 +130,7 @@ func (o *Options) run(ctx context.Context, p *project.Project) error {
 // target returns the environment as it is stored, or an empty one without a UID.
 func (o *Options) target(ctx context.Context, p *project.Project) (*steading.Environment, error) {
 	o.role = &role{caller: o.Caller}
-	target := project.Target{Project: p.Name, Name: o.Name, Force: o.Force, GetsSecrets: true, IsMember: o.role.isMember}
+	target := project.Target{Project: p.Name, Folder: p.Folder, Name: o.Name, Force: o.Force, GetsSecrets: true, IsMember: o.role.isMember}
 	switch {
 	case o.DryRun == change.DryRunClient, o.SecretOnly && (o.IsDryRun() || o.Format != ""):
 		return target.Empty(ctx, o.Caller)

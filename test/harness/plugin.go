@@ -62,7 +62,7 @@ func (s *Suite) PluginUser(t *testing.T, name string, groups ...string) PluginUs
 // Command is kubectl steading with arguments, not yet started.
 func (u PluginUser) Command(ctx context.Context, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, u.Program, args...) //nolint:gosec // A command of ours.
-	cmd.Env = append(cmd.Environ(), "KUBECONFIG="+u.Kubeconfig)
+	cmd.Env = append(cmd.Environ(), "KUBECONFIG="+u.Kubeconfig, "XDG_CONFIG_HOME="+filepath.Dir(u.Kubeconfig))
 	return cmd
 }
 

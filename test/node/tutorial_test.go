@@ -42,7 +42,7 @@ func testTutorial(t *testing.T) {
 	).Replace(script.String())
 	file := filepath.Join(dir, "tutorial.sh")
 	must(t, os.WriteFile(file, []byte(text), 0o600))
-	out := typed(t, "TMPDIR="+dir+" XDG_CACHE_HOME="+dir+" timeout 20m bash -e "+file,
+	out := typed(t, "TMPDIR="+dir+" XDG_CACHE_HOME="+dir+" XDG_CONFIG_HOME="+dir+" timeout 20m bash -e "+file,
 		"CREATE TABLE", "Buy milk", "Opening soon\nSent public/news.txt", "s\nNow open\n", "Backup good is complete", "does not exist", "BUY MILK\nAbout us\n")
 	t.Log(out)
 	if line := regexp.MustCompile("Not included.*").FindString(out); line != "" { // The volume's copy would hide that the dump is missing.

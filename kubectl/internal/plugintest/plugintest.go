@@ -27,6 +27,10 @@ func Execute(ctx context.Context, t *testing.T, line string) (string, int) {
 func InFolderWith(t *testing.T, files map[string]string) {
 	t.Helper()
 	t.Chdir(t.TempDir())
+	settings := t.TempDir() // A checkout's environment is remembered there.
+	for _, variable := range []string{"XDG_CONFIG_HOME", "HOME", "AppData"} {
+		t.Setenv(variable, settings)
+	}
 	for name, content := range files {
 		if err := os.WriteFile(name, []byte(content), 0o600); err != nil {
 			t.Fatal(err)

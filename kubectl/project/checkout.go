@@ -1,0 +1,76 @@
+package project
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// Remember makes the named environment the one that commands in the project's folder mean from now on. A colleague's is not
+// remembered, so that it has to be named each time.
+func (t Target) Remember(ctx context.Context, c *caller.Caller, e *steading.Environment, notes io.Writer) {
+	if t.Name == "" || c.Colleague(ctx, e) != "" {
+		return
+	}
+	name, before := caller.ArgumentFor(e), t.recalled(ctx, c)
+	if name == before {
+		return
+	}
+	file, err := t.recordFile(ctx, c)
+	if err == nil {
+		err = os.MkdirAll(filepath.Dir(file), 0o700)
+	}
+	if err == nil {
+		err = os.WriteFile(file, []byte(name+"\n"), 0o600)
+	}
+	if err != nil {
+		terminal.Sayf(notes, "Warning: the next commands need the name %s too, since it cannot be stored: %v", caller.NameOf(e), err)
+		return
+	}
+	terminal.Sayf(notes, "In this folder, commands without a name now mean %s.", caller.NameOf(e))
+}
+
+// recalled returns the environment that the checkout remembers, or "". That may have been deleted: a second down --volumes then finds
+// nothing, and not the environment with the default name.
+func (t Target) recalled(ctx context.Context, c *caller.Caller) string {
+	file, err := t.recordFile(ctx, c)
+	if err != nil {
+		return ""
+	}
+	content, _ := os.ReadFile(filepath.Clean(file)) // Most checkouts have none.
+	text := strings.TrimSpace(string(content))
+	name, err := caller.ParseEnvironment(text)
+	if err != nil || name.Tenant == "" {
+		return ""
+	}
+	if _, err := c.ScopeOf(ctx, name.Tenant); err != nil { // The flag -n names another tenant.
+		return ""
+	}
+	return text
+}
+
+// recordFile is one for each folder, project, platform and user. It lies outside the folder, where git and the sync would find it.
+func (t Target) recordFile(ctx context.Context, c *caller.Caller) (string, error) {
+	settings, err := os.UserConfigDir()
+	if err != nil {
+		return "", err
+	}
+	folder, err := filepath.EvalSymlinks(t.Folder)
+	if err != nil {
+		return "", err
+	}
+	cfg, err := c.Config()
+	if err != nil {
+		return "", err
+	}
+	key := sha256.Sum256([]byte(strings.Join([]string{folder, t.Project, cfg.Host, c.UserName(ctx)}, "\x00")))
+	return filepath.Join(settings, "steading", "checkouts", fmt.Sprintf("%.16x", key)), nil
+}
