@@ -21,8 +21,12 @@ func restartsOf(annotations map[string]string, containers []steading.Container) 
 		if value := annotations[names.AnnotationHoldOf(c.Name)]; value != "" {
 			r.Held[c.Name] = fmt.Sprintf("%.64s", value)
 		}
+		// A one-off command needs a pod, also in a service that is stopped.
+		if annotations[names.AnnotationStopOf(c.Name)] == "true" && r.Held[c.Name] == "" && !c.IsRuntime() {
+			r.Stopped = append(r.Stopped, c.Name)
+		}
 	}
-	if len(r.Asked)+len(r.Held) == 0 {
+	if len(r.Asked)+len(r.Held)+len(r.Stopped) == 0 {
 		return nil
 	}
 	return r

@@ -33,6 +33,17 @@ func built(t *testing.T, in Input) Values {
 	return v
 }
 
+func TestAStoppedServiceLosesItsPodAndReplacesNone(t *testing.T) {
+	in := withProxies()
+	before := built(t, in).Workloads
+	in.Restarts.Stopped = []string{"app"}
+	for i, w := range built(t, in).Workloads {
+		if stopped := *w.Spec.Replicas == 0; stopped != (w.Service == "app") || !reflect.DeepEqual(w.Spec.Template, before[i].Spec.Template) {
+			t.Errorf("%s has %d replicas, or another pod", w.Name, *w.Spec.Replicas)
+		}
+	}
+}
+
 func TestWhichPodsAChangeReplaces(t *testing.T) {
 	db := func(in *Input) *steading.Service { return &in.Workspace.Stack.Services[0] }
 	restart := func(name string) func(*Input) {

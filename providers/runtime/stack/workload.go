@@ -36,9 +36,9 @@ func (p *pod) workload() Workload {
 		d.Annotations[quickstart.AnnotationObstacle] = why
 	}
 	switch {
-	case p.env.Stopped && start.Record != nil:
+	case p.stopped() && start.Record != nil:
 		start.Record.Annotate(d.Annotations)
-	case !p.env.Stopped && p.obstacle() == "" && start.Allows(template, preparation, p.facts.Digest, p.env.Claims):
+	case !p.stopped() && p.obstacle() == "" && start.Allows(template, preparation, p.facts.Digest, p.env.Claims):
 		p.shorten(&d, *start.Record)
 	}
 	w := Workload{Name: d.Name, Annotations: d.Annotations, Spec: d.Spec, Secret: p.secret, Settings: p.data}
@@ -47,6 +47,9 @@ func (p *pod) workload() Workload {
 	}
 	return w
 }
+
+// stopped is true if the environment is, or this service alone. Either leaves the pod's template as it is.
+func (p *pod) stopped() bool { return p.env.Stopped || slices.Contains(p.env.Restarts.Stopped, p.Name) }
 
 // deployment is that of a full start. Its selector never changes.
 func (p *pod) deployment() appsv1.Deployment {
@@ -57,7 +60,7 @@ func (p *pod) deployment() appsv1.Deployment {
 		ProgressDeadlineSeconds: new(int32(1800)),
 		Template:                corev1.PodTemplateSpec{Spec: *p.spec.DeepCopy()},
 	}}
-	if p.env.Stopped {
+	if p.stopped() {
 		d.Spec.Replicas = new(int32(0))
 	}
 	t := &d.Spec.Template

@@ -38,7 +38,7 @@ func (e *external) freezeOf(member workload) *v1alpha1.FreezeObservation {
 // awaitsFreeze reports whether a workload is a member that could change the backup, and has no freeze yet. A service without a
 // volume could do that only through a server or a bucket that is dumped.
 func (e *external) awaitsFreeze(w workload) bool {
-	if !w.isMember(e.want.Identity.Tenant) || e.freezeOf(w) != nil || e.up(w) || w.rests() {
+	if !w.isMember(e.want.Identity.Tenant) || e.freezeOf(w) != nil || e.up(w) || w.rests() || w.isStopped() {
 		return false
 	}
 	outside := slices.ContainsFunc(e.seen.Inventory.Stores, func(s v1alpha1.FoundStore) bool { return s.Declaration.External() })
@@ -55,6 +55,18 @@ func (e *external) scaled(w workload) bool {
 		return f.Pod == ""
 	}
 	return e.up(w)
+}
+
+// isStopped reports whether a service has no pod, and had none before the pause either.
+func (w workload) isStopped() bool {
+	before, _ := w.beforePause()
+	return w.isService() && before == 0 && w.replicas == 0 && w.existing == 0
+}
+
+// awaitsStopped reports whether a workload cannot start, since a service that it depends on is stopped.
+func (all workloads) awaitsStopped(w workload) bool {
+	needed := all.neededBy([]string{w.ref()})
+	return slices.ContainsFunc(all, func(other workload) bool { return other.isStopped() && slices.Contains(needed, other.ref()) })
 }
 
 // rests reports whether a member's pod has done its work, and only waits: a one-off service, or the pod that keeps the clone.

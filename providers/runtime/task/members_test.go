@@ -95,6 +95,18 @@ func TestOnlyAServiceThatCannotBeFrozenIsStopped(t *testing.T) {
 	}
 }
 
+func TestAStoppedServiceIsLeftAlone(t *testing.T) {
+	e, all := stackOf(t, "db", "web")
+	all[0].replicas, all[0].ready = 0, 0
+	all[1].SetAnnotations(map[string]string{"steading.dev/needs": "db"})
+	if have := fates(t, e, all, v1alpha1.Hold{Freeze: v1alpha1.FreezeAll}); have != "db:runs web:frozen" || e.freezeOf(all[0]) != nil {
+		t.Errorf("%s, with the freezes %+v", have, e.seen.ServiceFreezes)
+	}
+	if !all.awaitsStopped(all[1]) || all.awaitsStopped(all[0]) {
+		t.Error("the end of a pause waits for a service that cannot start")
+	}
+}
+
 func TestAFirstProcessRunsUntilTheHoldAsksForAll(t *testing.T) {
 	e, all := stackOf(t, "db", "bare")
 	if have := fates(t, e, all, v1alpha1.Hold{Freeze: v1alpha1.FreezePossible}); have != "db:frozen bare:frozen" {

@@ -185,7 +185,7 @@ func (e *external) lift(ctx context.Context) (back bool, _ error) {
 		if paused {
 			err = errors.Join(err, e.set(ctx, w.Object, "replicas", before, nil))
 		}
-		back = back && !paused && (w.settled(running) || w.failing(running))
+		back = back && !paused && (w.settled(running) || w.failing(running) || all.awaitsStopped(w))
 	}
 	return back, errors.Join(err, e.suspendCronJobs(ctx, false))
 }

@@ -73,6 +73,9 @@ func (w Workloads) judge(expected int, power steading.Power, now time.Time) (Pro
 	if power == steading.PowerStopped && waiting == "" && len(w.pods) > 0 {
 		waiting = "pods are stopping"
 	}
+	if i := slices.IndexFunc(w.stopped, w.stopping); i >= 0 && waiting == "" {
+		return Progress{Reason: steading.ReasonRollingOut, Message: "stopping service " + w.stopped[i]}, nil
+	}
 	if waiting == "" {
 		return Progress{Done: true, Pod: w.serving(), Facts: new(w.Facts()), FullStarts: w.fullStarts()}, nil
 	}
@@ -93,7 +96,7 @@ func (w Workloads) waiting() (string, error) {
 	objs := make([]client.Object, 0, len(w.deployments)+len(w.statefulSets))
 	for i := range w.deployments {
 		w.deployments[i].SetGroupVersionKind(appsv1.SchemeGroupVersion.WithKind("Deployment"))
-		if !w.finished(&w.deployments[i]) {
+		if !w.finished(&w.deployments[i]) && !w.needsStopped(&w.deployments[i]) {
 			objs = append(objs, &w.deployments[i])
 		}
 	}

@@ -49,7 +49,9 @@ func (w Workloads) standings(now time.Time) []standing {
 		var awaited []string
 		for _, d := range s.DependsOn {
 			j := slices.IndexFunc(all, func(o standing) bool { return o.Name == d.Service })
-			if j >= 0 && all[j].State != steading.ServiceRunning && all[j].State != steading.ServiceCompleted {
+			if slices.Contains(w.stopped, d.Service) {
+				awaited = append(awaited, d.Service+" (stopped)")
+			} else if j >= 0 && all[j].State != steading.ServiceRunning && all[j].State != steading.ServiceCompleted {
 				awaited = append(awaited, d.Service)
 			}
 		}
@@ -82,6 +84,8 @@ func (w Workloads) standingOf(s steading.Service, d *appsv1.Deployment, own []co
 	switch {
 	case d == nil:
 		st.State = steading.ServicePending
+	case ptr.Deref(d.Spec.Replicas, 1) == 0 && w.stopping(s.Name):
+		st.State, st.Message = steading.ServiceRunning, "it is stopping"
 	case ptr.Deref(d.Spec.Replicas, 1) == 0:
 		st.State = steading.ServiceStopped
 	case d.Status.ObservedGeneration < d.Generation || len(own) == 0:

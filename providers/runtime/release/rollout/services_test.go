@@ -54,6 +54,30 @@ func TestEachServiceSaysWhereItStands(t *testing.T) {
 	}
 }
 
+func TestAStoppedServiceHoldsNoRolloutUp(t *testing.T) {
+	w := Workloads{stopped: []string{"db"}, services: []steading.Service{
+		{Name: "db"}, {Name: "web", Links: steading.Links{DependsOn: []steading.Dependency{{Service: "db"}}}},
+	}}
+	for _, s := range w.services {
+		meta := metav1.ObjectMeta{Name: s.Name, Labels: map[string]string{names.LabelService: s.Name}}
+		w.deployments = append(w.deployments, appsv1.Deployment{ObjectMeta: meta})
+		w.pods = append(w.pods, corev1.Pod{ObjectMeta: meta})
+	}
+	w.deployments[0].Spec.Replicas = new(int32(0))
+	w.deployments[0].Status.Conditions = []appsv1.DeploymentCondition{
+		{Type: appsv1.DeploymentAvailable, Status: corev1.ConditionTrue},
+		{Type: appsv1.DeploymentProgressing, Status: corev1.ConditionTrue, Reason: "NewReplicaSetAvailable"},
+	}
+	w.deployments[1].Annotations = map[string]string{names.AnnotationNeeds: "db"}
+	for _, want := range []string{"false stopping service db: Running, waiting for db (stopped)", "true : Stopped, waiting for db (stopped)"} {
+		r, err := w.Judge(2, steading.PowerRunning, fixture.Now)
+		if got := fmt.Sprintf("%t %s: %s, %s", r.Done, r.Message, r.Services[0].State, r.Services[1].Message); err != nil || got != want {
+			t.Errorf("got %q, %v; want %q", got, err, want)
+		}
+		w.pods[0].Status.Phase = corev1.PodSucceeded
+	}
+}
+
 func TestANewServiceMayWaitForTheOthersToMakeRoom(t *testing.T) {
 	for ago, failing := range map[time.Duration]bool{5 * time.Second: false, makingRoom: true} {
 		w := Workloads{

@@ -32,6 +32,8 @@ type Workloads struct {
 	check *steading.ReadyCheck
 	// services are those of the release.
 	services []steading.Service
+	// stopped are those of them that are to have no pod while the others run.
+	stopped []string
 	// setup is the longest that the runtime's set-up steps may take together.
 	setup time.Duration
 	// Patience is how long a pod may be unschedulable. Zero means [DefaultPatience].
@@ -52,6 +54,9 @@ func Read(ctx context.Context, r client.Reader, p v1alpha1.ReleaseParameters, po
 		return Workloads{}, err
 	}
 	w := Workloads{services: p.Workspace.GetStack().Services}
+	if p.Restarts != nil {
+		w.stopped = p.Restarts.Stopped
+	}
 	if p.Workspace != nil && p.Workspace.Runtime != nil {
 		w.runtime = p.Workspace.Runtime.Container().Service
 		w.check = w.runtime.Check()

@@ -1,0 +1,28 @@
+package rollout
+
+import (
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+)
+
+// stopping reports whether a service that is stopped by itself still has a pod.
+func (w Workloads) stopping(service string) bool {
+	return slices.Contains(w.stopped, service) && slices.ContainsFunc(podsOf(w.pods, service), func(p corev1.Pod) bool {
+		return p.Status.Phase != corev1.PodFailed && p.Status.Phase != corev1.PodSucceeded
+	})
+}
+
+// needsStopped reports whether a Deployment depends on a service that is stopped. It may then wait or fail for good, which is what was
+// asked for. So it holds no rollout up, and the environment can still be ready and become idle.
+func (w Workloads) needsStopped(d *appsv1.Deployment) bool {
+	needs := strings.Fields(d.Annotations[names.AnnotationNeeds])
+	return slices.ContainsFunc(w.stopped, func(service string) bool {
+		other := w.deploymentOf(service)
+		return other != nil && slices.Contains(needs, other.Name)
+	})
+}
