@@ -5,6 +5,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -245,6 +246,9 @@ func TestRuntimeMayWhatItsOwnersMay(t *testing.T) {
 	objects, err := render(t, values())
 	if err != nil {
 		t.Fatal(err)
+	}
+	for i, rule := range owner.Rules { // The deployer on a tenant's cluster may be of an earlier release, which lacks this one.
+		owner.Rules[i].Resources = slices.DeleteFunc(rule.Resources, func(resource string) bool { return resource == "pods/attach" })
 	}
 	for _, r := range objectsOf[rbacv1.Role](t, objects, "Role") {
 		if diff := cmp.Diff(owner.Rules, r.Rules); diff != "" {

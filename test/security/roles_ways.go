@@ -54,7 +54,7 @@ func (c *crew) ways() map[string]way {
 			runs("logs crew/dev"), runs("exec crew/dev -- true"), runs("ssh --stdio crew/dev"), runs("cp crew/dev:a " + c.folder), runs("open crew/far"),
 		}},
 		"use its namespace without a token": {nil, []trial{
-			asks(try.List("Pod.v1 crew-dev/")), holds("crew-dev", "get create", inGroup("", "pods/exec pods/log pods/portforward")),
+			asks(try.List("Pod.v1 crew-dev/")), holds("crew-dev", "get create", inGroup("", "pods/attach pods/exec pods/log pods/portforward")),
 		}},
 		"enter it on a machine": {machines, machineRelay("exec", "log", "portforward")},
 		"change, stop and start it": {inGroup("steading.dev", "environments"), []trial{

@@ -49,7 +49,7 @@ rules:
   resources: [pods/log]
   verbs: [get, list, watch]
 - apiGroups: [""]
-  resources: [pods/exec, pods/portforward]
+  resources: [pods/attach, pods/exec, pods/portforward]
   verbs: [create, get]
 - apiGroups: [apps]
   resources: [daemonsets, replicasets]

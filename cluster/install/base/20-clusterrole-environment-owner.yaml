@@ -1,5 +1,5 @@
-# Lets a tenant's owners view objects, read logs, exec and port-forward in their environments. They cannot read Secrets, and
-# workloads change only through releases. It is bound as steading-owners in each environment.
+# Lets a tenant's owners view objects, read logs, attach, exec and port-forward in their environments. They cannot read Secrets,
+# and workloads change only through releases. It is bound as steading-owners in each environment.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -25,7 +25,7 @@ rules:
   verbs: [get]
 # Both verbs: create for SPDY, get for WebSockets of clients before Kubernetes 1.35.
 - apiGroups: [""]
-  resources: [pods/exec, pods/portforward]
+  resources: [pods/attach, pods/exec, pods/portforward]
   verbs: [create, get]
 - apiGroups: [apps]
   resources: [daemonsets, deployments, deployments/scale, replicasets, statefulsets, statefulsets/scale]

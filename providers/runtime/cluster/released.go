@@ -9,15 +9,33 @@ import (
 	"github.com/steading-dev/steading/providers/internal/keep"
 )
 
-// stillServes reports whether a cluster has the deployer role of the first release. A credential may be unable to add the newer
-// permissions, and charts that worked with that release do not need them.
+// stillServes reports whether a cluster has a role as an earlier release had it. A credential may be unable to add the newer
+// permissions, and what worked with that release does not need them.
 func stillServes(have, want *unstructured.Unstructured) bool {
-	return have != nil && want.GetName() == names.EnvironmentDeployerRole && keep.Within(releasedRules(want), have.Object["rules"])
+	switch name := want.GetName(); {
+	case have == nil, name != names.EnvironmentDeployerRole && name != names.EnvironmentOwnerRole:
+		return false
+	case keep.Within(withoutAttach(want), have.Object["rules"]):
+		return true
+	default:
+		return keep.Within(firstRelease(withoutAttach(want)), have.Object["rules"])
+	}
 }
 
-// releasedRules returns the role's rules without leases, writing events, and listing logs.
-func releasedRules(role *unstructured.Unstructured) []any {
+// withoutAttach returns the role's rules as they were up to v0.4.0.
+func withoutAttach(role *unstructured.Unstructured) []any {
 	rules, _, _ := unstructured.NestedSlice(role.Object, "rules")
+	for _, rule := range rules {
+		fields, _ := rule.(map[string]any)
+		if resources, ok := fields["resources"].([]any); ok {
+			fields["resources"] = slices.DeleteFunc(resources, func(resource any) bool { return resource == "pods/attach" })
+		}
+	}
+	return rules
+}
+
+// firstRelease returns such rules without leases, writing events, and listing logs.
+func firstRelease(rules []any) []any {
 	on := func(rule any, resource string) bool {
 		return keep.Within(map[string]any{"resources": []any{resource}}, rule)
 	}

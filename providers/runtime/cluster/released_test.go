@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"os"
@@ -46,5 +47,26 @@ func TestTheReleasedRoleStillServes(t *testing.T) {
 		if (f.roles == nil) != tc.serves {
 			t.Errorf("%d rules, foreign %t: %v", len(tc.rules), tc.foreign, f.roles)
 		}
+	}
+}
+
+func TestRolesWithoutAttachStillServe(t *testing.T) {
+	s := newAPIServer(t, nil)
+	g := guardAs(t, s, "acme-edge", "edge-admin")
+	installed(t, g)
+	for _, name := range []string{names.EnvironmentDeployerRole, names.EnvironmentOwnerRole} {
+		s.objects.change(name, func(u *unstructured.Unstructured) {
+			raw, err := yaml.Marshal(u.Object["rules"])
+			var rules []any
+			if err := errors.Join(err, yaml.Unmarshal(bytes.ReplaceAll(raw, []byte("  - pods/attach\n"), nil), &rules)); err != nil {
+				t.Error(err)
+			}
+			u.Object["rules"] = rules
+		})
+	}
+	g.client = cannotEscalate{g.client}
+	stale, f := g.stale(t.Context())
+	if g.install(t.Context(), stale, &f); len(stale) != 2 || f.roles != nil {
+		t.Errorf("%d roles are out of date: %v", len(stale), f.roles)
 	}
 }

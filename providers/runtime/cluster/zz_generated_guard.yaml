@@ -169,6 +169,7 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - pods/attach
   - pods/exec
   - pods/portforward
   verbs:
@@ -242,6 +243,7 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - pods/attach
   - pods/exec
   - pods/portforward
   verbs:

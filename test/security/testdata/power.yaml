@@ -3099,6 +3099,18 @@
   in: namespaces of environments
   rare:
   - reason: It is there for what charts bring along, to whose accounts they can hand
+      on no more than their deployer has.
+    tests: cluster/install
+    verbs:
+    - create
+    - get
+  resource: pods/attach
+  role: ClusterRole steading:environment-deployer
+- account: steading-deployer
+  group: ""
+  in: namespaces of environments
+  rare:
+  - reason: It is there for what charts bring along, to whose accounts they can hand
       on no more than their deployer has. On real nodes the provider also measures
       use with it.
     tests: cluster/install
