@@ -7,3 +7,8 @@ import _ "embed"
 //
 //go:embed reasons.yaml
 var Reasons []byte
+
+// ComposeCommands is the page whose table says what becomes of each command and flag of docker compose.
+//
+//go:embed reference/compose.md
+var ComposeCommands string

@@ -14,6 +14,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/dailyreport"
 	"github.com/steading-dev/steading/kubectl/doctor"
 	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/habits"
 	"github.com/steading-dev/steading/kubectl/lifecycle"
 	"github.com/steading-dev/steading/kubectl/mcp"
 	"github.com/steading-dev/steading/kubectl/plan"
@@ -53,13 +54,14 @@ func Command(pluginVersion string) *cobra.Command {
 	c := caller.New(root.PersistentFlags())
 	add(root, groupLook, status.Command(c), status.WhyCommand(c), status.PSCommand(c), ui.Command(c))
 	add(root, groupLook, statement.Command(c), dailyreport.Command(c), version.Command(c))
-	add(root, groupUse, append(enter.Commands(c, up.BringBack), mcp.Command(c))...)
+	add(root, groupUse, append(enter.Commands(c, up.Provide, up.BringBack), mcp.Command(c))...)
 	add(root, groupAct, up.Command(c), up.SyncCommand(c), up.DownCommand(c), lifecycle.CreateCommand(c), plan.Command(c))
 	add(root, groupAct, lifecycle.StopCommand(c), lifecycle.StartCommand(c), lifecycle.RestartCommand(c))
 	add(root, groupAct, lifecycle.UpdateCommand(c), share.Command(c), share.HandOverCommand(c), lifecycle.DeleteCommand(c))
 	add(root, groupData, append(backups.Commands(c), lifecycle.CloneCommand(c))...)
 	add(root, groupSetUp, doctor.Command(c), sealing.Command(), bundles.Command(c.Config))
 	root.AddCommand(completionCommand(), optionsCommand())
+	habits.Add(root)
 	completeKubectlFlags(root, c)
 	shortenHelp(root)
 	return root
@@ -89,6 +91,9 @@ func Run(ctx context.Context, root *cobra.Command) int {
 	}
 	for line := range strings.SplitSeq(strings.TrimSpace(describe(err)), "\n") {
 		terminal.Say(root.ErrOrStderr(), line)
+	}
+	if hint := habits.Hint(cmd, err); hint != "" {
+		terminal.Say(root.ErrOrStderr(), hint)
 	}
 	if errors.As(err, new(terminal.UsageError)) {
 		terminal.Sayf(root.ErrOrStderr(), "See '%s --help' for examples", cmd.CommandPath())

@@ -39,9 +39,7 @@ func (t *translation) otherKeys() {
 	if t.Privileged {
 		t.say(compose.Refused, "privileged", "it opens the host, which is closed to environments: remove it")
 	}
-	if len(t.ForwardPorts) > 0 {
-		t.say(compose.Changed, "forwardPorts", "the editor forwards what listens, and kubectl steading open reaches every port, such as %s", t.ForwardPorts[0])
-	}
+	t.forwardPorts()
 	if len(t.Build.Options) > 0 {
 		t.say(compose.Changed, "build", "its options have no effect")
 	}

@@ -1,17 +1,19 @@
 package enter
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
-	"net/url"
 	"path"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/tools/remotecommand"
+	"k8s.io/client-go/util/exec"
 
 	agent "github.com/steading-dev/steading/agent/session"
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -25,20 +27,40 @@ func (p pod) hasAgent(container string) bool {
 	})
 }
 
-// execByAgent runs a command in a session of the container's agent.
-func (p pod) execByAgent(ctx context.Context, container string, command []string, s remotecommand.StreamOptions) error {
+// takesSettings reports whether a container has an agent of chart 0.4.0 or later, which gives a command variables and a folder.
+func (p pod) takesSettings(container string) bool {
+	return p.Annotations[names.AnnotationPreparation] != "" && p.hasAgent(container)
+}
+
+// execByAgent runs a command in a session of the container's agent. The user is empty for the container's own.
+func (p pod) execByAgent(ctx context.Context, container, user string, command []string, s remotecommand.StreamOptions) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	input, toAgent := io.Pipe()
 	fromAgent, output := io.Pipe()
+	lastWords := make(chan string, 1)
 	go func() {
-		// The API server ignores "runs", but its audit log then shows the command.
-		query := url.Values{"container": {container}, "command": append(agent.AgentCommand(), p.author(ctx)...), "runs": command, "stdin": {"true"}, "stdout": {"true"}}
-		err := p.exec(ctx, query, remotecommand.StreamOptions{Stdin: input, Stdout: output})
+		said := &beginning{}
+		streams := remotecommand.StreamOptions{Stdin: input, Stdout: output}
+		if user != "" {
+			streams.Stderr = said
+		}
+		query := queryOf(streams)
+		query.Set("container", container)
+		query["command"] = asUser(user, append(agent.AgentCommand(), p.author(ctx)...))
+		query["runs"] = command // The API server ignores it, but its audit log then shows the command.
+		err := p.exec(ctx, query, streams)
+		if errors.As(err, new(exec.CodeExitError)) { // The streams have ended.
+			lastWords <- said.text
+		}
+		close(lastWords)
 		_ = input.CloseWithError(err) // It cannot fail.
 		output.CloseWithError(err)
 	}()
 	client, err := agent.Dial(fromAgent, toAgent)
+	if err != nil && user != "" {
+		return explainUser(user, cmp.Or(<-lastWords, err.Error()))
+	}
 	if err != nil {
 		return errNoSession
 	}

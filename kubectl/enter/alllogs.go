@@ -13,14 +13,13 @@ import (
 // longestLine is what is held back of a line that does not end.
 const longestLine = 64 << 10
 
-// allLogs prints the logs of all services, each line after its service's name. It follows them together, or else prints one after
+// allLogs prints the logs of several services, each line after its service's name. It follows them together, or else prints one after
 // another. It fails only if no service has a log.
-func (n *namespace) allLogs(ctx context.Context, query url.Values, out io.Writer) error {
+func (n *namespace) allLogs(ctx context.Context, services []string, query url.Values, out io.Writer) error {
 	var (
 		mu       sync.Mutex
 		all      sync.WaitGroup
 		width    int
-		services = serviceNames(n.env)
 		failures = make([]error, len(services))
 	)
 	for _, name := range services {
@@ -31,6 +30,9 @@ func (n *namespace) allLogs(ctx context.Context, query url.Values, out io.Writer
 		one.service = name
 		all.Go(func() {
 			lines := &prefixed{mu: &mu, to: out, prefix: fmt.Sprintf("%-*s | ", width, name)}
+			if n.noPrefix {
+				lines.prefix = ""
+			}
 			one.stderr = lines
 			err := (&namespace{visit: &one, login: n.login}).logs(ctx, query, lines)
 			if failures[i] = errors.Join(err, lines.flush()); err != nil && ctx.Err() == nil && !errors.As(err, new(lackError)) && !errors.Is(err, errSimulated) {

@@ -1,4 +1,4 @@
-// Package enter has the commands that reach into an environment: logs, exec, run, open and connect, and ssh, config-ssh, code and cp.
+// Package enter has the commands that reach into an environment: logs, exec, run, attach, open and connect, and ssh, config-ssh, code and cp.
 //
 // On the platform's cluster they use an owner's own login. For members, and on a Context, they use a token from an AccessRequest, through
 // provider-runtime's relay if the cluster is out of reach. On a machine they use provider-engine's relay.
@@ -19,15 +19,16 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // Commands returns the commands.
-func Commands(c *caller.Caller, around Around) []*cobra.Command {
+func Commands(c *caller.Caller, provide Provide, around Around) []*cobra.Command {
 	return []*cobra.Command{
-		logsCommand(c), execCommand(c, around), runCommand(c, around), openCommand(c), tokenCommand(c), connectCommand(c), credentialCommand(c),
-		sshCommand(c), configSSHCommand(c), codeCommand(c), cpCommand(c),
+		logsCommand(c), execCommand(c, around), runCommand(c, provide, around), attachCommand(c), openCommand(c), tokenCommand(c), connectCommand(c),
+		credentialCommand(c), sshCommand(c), configSSHCommand(c), codeCommand(c), cpCommand(c),
 	}
 }
 
@@ -44,8 +45,13 @@ type place interface {
 type choice struct {
 	service, component, container string
 	relay, rolledBack, byAgent    bool
+	// noPrefix leaves the services' names out of their logs.
+	noPrefix bool
 	// wakes is whether entering starts an environment that is idle or outside its hours.
 	wakes bool
+	// user runs commands in place of the container's own, and needsAgent is whether a command's line names the agent.
+	user       string
+	needsAgent bool
 }
 
 func (ch *choice) addRelayFlag(cmd *cobra.Command) {
@@ -161,6 +167,9 @@ type lackError struct{ error }
 func (v *visit) lacks(what string) error {
 	if stopped(v.env) {
 		return lackError{fmt.Errorf("environment %s is stopped: run kubectl steading start %s", v.env.Name, v.name())}
+	}
+	if power.IsStopped(v.env, v.service) {
+		return lackError{fmt.Errorf("service %s is stopped: run kubectl steading start %s %[1]s", v.service, v.name())}
 	}
 	return lackError{fmt.Errorf("environment %s has no %s: run kubectl steading why %s", v.env.Name, what, v.name())}
 }

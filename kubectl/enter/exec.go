@@ -3,6 +3,7 @@ package enter
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"net/url"
 	"runtime"
@@ -14,11 +15,15 @@ import (
 	"golang.org/x/term"
 	"k8s.io/client-go/tools/remotecommand"
 
+	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
+
+var errNoSettings = errors.New("-u, -w and -e need the agent of a service or runtime on a cluster, of chart 0.4.0 or later: " +
+	"leave them out, and put env or sh -c before the command")
 
 var shell = []string{"sh", "-c", "if command -v bash >/dev/null; then exec bash; fi; exec sh"}
 
@@ -26,6 +31,7 @@ func execCommand(c *caller.Caller, around Around) *cobra.Command {
 	var (
 		ch                = choice{wakes: true}
 		files             project.Files
+		settings          service.OneOff
 		stdin, tty, noTTY bool
 	)
 	cmd := &cobra.Command{
@@ -40,6 +46,9 @@ func execCommand(c *caller.Caller, around Around) *cobra.Command {
   # The same in the project's folder, with input and a terminal as under docker compose
   kubectl steading exec web -- rake db:seed
 
+  # As root, in another folder
+  kubectl steading exec -u root -w /etc web -- ls
+
   # Feed a file to a command in the component db
   kubectl steading exec dev --component db -i -- psql < schema.sql`,
 		ValidArgsFunction: completeService(c),
@@ -50,6 +59,9 @@ func execCommand(c *caller.Caller, around Around) *cobra.Command {
 			if err := cmp.Or(err, oneService(cmd, s)); err != nil {
 				return err
 			}
+			settings.Env = withOwnValues(settings.Env)
+			hasSettings := len(settings.Env) > 0 || settings.WorkingDir != ""
+			ch.needsAgent = hasSettings || ch.user != ""
 			p, err := ch.enter(ctx, c, s, streams.Err)
 			if err != nil {
 				return err
@@ -62,7 +74,10 @@ func execCommand(c *caller.Caller, around Around) *cobra.Command {
 			if isShell {
 				command, stdin, tty = shell, true, true
 			}
-			err = around.call(cmd, c, project.Files{}, s, func(streams terminal.Streams) error { return execute(ctx, streams, p, command, stdin, tty && !noTTY) })
+			if hasSettings {
+				command = withSettings(settings, command)
+			}
+			err = around.call(cmd, c, files, s, func(streams terminal.Streams) error { return execute(ctx, streams, p, command, stdin, tty && !noTTY) })
 			if isShell && err != nil && strings.Contains(err.Error(), "executable file not found") {
 				return fmt.Errorf("the image has no shell: name one of its programs, as in kubectl steading exec %s -- PROGRAM", strings.Join(args, " "))
 			}
@@ -74,8 +89,15 @@ func execCommand(c *caller.Caller, around Around) *cobra.Command {
 	cmd.Flags().BoolVarP(&tty, "tty", "t", false, "Give the command a terminal, if the input is one; implies --stdin")
 	cmd.Flags().BoolVarP(&noTTY, "no-tty", "T", false, "Give the command no terminal, as with docker compose exec -T")
 	addBackFlag(cmd)
+	ch.addUserFlag(cmd)
+	addSettingsFlags(cmd, &settings)
 	files.AddFlags(cmd)
 	return cmd
+}
+
+func addSettingsFlags(cmd *cobra.Command, o *service.OneOff) {
+	cmd.Flags().StringArrayVarP(&o.Env, "env", "e", nil, "Extra environment variable, as `NAME=VALUE`, or as NAME for the value that it has here (repeatable)")
+	cmd.Flags().StringVarP(&o.WorkingDir, "workdir", "w", "", "`FOLDER` in which the command starts (default: the service's)")
 }
 
 func execute(ctx context.Context, streams terminal.Streams, p place, command []string, stdin, tty bool) error {
@@ -85,24 +107,41 @@ func execute(ctx context.Context, streams terminal.Streams, p place, command []s
 	if stdin || tty {
 		s.Stdin = streams.In
 	}
-	if in := terminal.Descriptor(s.Stdin); tty && term.IsTerminal(in) {
+	if tty && term.IsTerminal(terminal.Descriptor(s.Stdin)) {
 		if m, ok := p.(machine); ok { // Ctrl-C could not end this wait in a raw terminal.
 			if err := m.await(ctx); err != nil {
 				return err
 			}
 		}
-		before, err := term.MakeRaw(in)
+		restore, err := makeRaw(ctx, streams, &s)
 		if err != nil {
-			return fmt.Errorf("cannot set up the terminal: %w", err)
+			return err
 		}
-		defer term.Restore(in, before) //nolint:errcheck // It fails only if the terminal is gone.
+		defer restore()
 		s.Stdin = terminal.Keyboard(s.Stdin, runtime.GOOS)
-		s.Tty, s.Stderr, s.TerminalSizeQueue = true, nil, &window{descriptor: terminal.Descriptor(s.Stdout), done: ctx.Done()}
 	}
-	return p.exec(ctx, url.Values{
-		"command": command, "stdout": {"true"},
-		"stdin": {strconv.FormatBool(s.Stdin != nil)}, "stderr": {strconv.FormatBool(!s.Tty)}, "tty": {strconv.FormatBool(s.Tty)},
-	}, s)
+	query := queryOf(s)
+	query["command"] = command
+	return p.exec(ctx, query, s)
+}
+
+// makeRaw hands the caller's terminal over to a stream, with its size until ctx ends.
+func makeRaw(ctx context.Context, streams terminal.Streams, s *remotecommand.StreamOptions) (restore func(), _ error) {
+	in := terminal.Descriptor(streams.In)
+	before, err := term.MakeRaw(in)
+	if err != nil {
+		return nil, fmt.Errorf("cannot set up the terminal: %w", err)
+	}
+	s.Tty, s.Stderr = true, nil
+	s.TerminalSizeQueue = &window{descriptor: terminal.Descriptor(streams.Out), done: ctx.Done()}
+	return func() { _ = term.Restore(in, before) }, nil // It fails only if the terminal is gone.
+}
+
+// queryOf names the streams for the API server.
+func queryOf(s remotecommand.StreamOptions) url.Values {
+	return url.Values{
+		"stdin": {strconv.FormatBool(s.Stdin != nil)}, "stdout": {"true"}, "stderr": {strconv.FormatBool(s.Stderr != nil)}, "tty": {strconv.FormatBool(s.Tty)},
+	}
 }
 
 // A window reports the sizes of a terminal. It polls, since Windows has no signal for a change.

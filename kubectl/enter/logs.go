@@ -13,32 +13,30 @@ import (
 
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/project"
-	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 func logsCommand(c *caller.Caller) *cobra.Command {
 	var (
-		ch               choice
-		files            project.Files
-		follow, previous bool
-		tail             int
-		since            time.Duration
+		ch                           choice
+		files                        project.Files
+		follow, previous, timestamps bool
+		tail                         int
+		since                        time.Duration
 	)
 	cmd := &cobra.Command{
-		Use:   "logs [ENVIRONMENT] [SERVICE]",
-		Short: "Print the log of an environment",
+		Use:   "logs [ENVIRONMENT] [SERVICE...]",
+		Short: "Print the log of an environment, or of some of its services",
 		Example: `  # Follow the runtime's log
   kubectl steading logs dev -f
 
   # Print the last lines of the service web
   kubectl steading logs shop web --tail 20
 
-  # The same in the project's folder
-  kubectl steading logs web --tail 20
+  # In the project's folder, follow two services
+  kubectl steading logs -f web worker
 
   # See why the component db crashed
   kubectl steading logs dev --component db --previous`,
-		Args:              cobra.MaximumNArgs(2),
 		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if since < 0 {
@@ -47,6 +45,9 @@ func logsCommand(c *caller.Caller) *cobra.Command {
 			query := url.Values{"follow": {strconv.FormatBool(follow)}}
 			if previous {
 				query.Set("previous", "true")
+			}
+			if timestamps {
+				query.Set("timestamps", "true")
 			}
 			if tail >= 0 {
 				query.Set("tailLines", strconv.Itoa(tail))
@@ -58,27 +59,38 @@ func logsCommand(c *caller.Caller) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if len(s.Rest) > 1 {
-				return terminal.UsageError("name one service, or none for the logs of all")
-			}
-			p, err := ch.enter(cmd.Context(), c, s, cmd.ErrOrStderr())
-			if err != nil {
-				return err
-			}
-			return unlessDone(cmd.Context(), p.logs(cmd.Context(), query, cmd.OutOrStdout()))
+			return unlessDone(cmd.Context(), ch.printLogs(cmd, c, s, query))
 		},
 	}
 	ch.addContainerFlags(cmd)
 	cmd.Flags().BoolVarP(&follow, "follow", "f", false, "Stream the log until the container stops")
 	cmd.Flags().BoolVarP(&previous, "previous", "p", false, "Print the log of the container's previous run")
+	cmd.Flags().BoolVarP(&timestamps, "timestamps", "t", false, "Begin each line with its time")
+	cmd.Flags().BoolVar(&ch.noPrefix, "no-log-prefix", false, "Do not begin each line of several logs with its service's name")
 	cmd.Flags().BoolVar(&ch.rolledBack, "rolled-back", false, "Print the end of the log of the last version that was rolled back")
 	cmd.Flags().IntVar(&tail, "tail", -1, "Number of lines to print from the end of the log; -1 prints all")
 	cmd.Flags().DurationVar(&since, "since", 0, "Print only lines newer than this, such as 10m")
-	for _, other := range []string{"follow", "previous", "since", "container"} {
+	for _, other := range []string{"follow", "previous", "since", "container", "timestamps"} {
 		cmd.MarkFlagsMutuallyExclusive("rolled-back", other)
 	}
 	files.AddFlags(cmd)
 	return cmd
+}
+
+func (ch *choice) printLogs(cmd *cobra.Command, c *caller.Caller, s project.Subject, query url.Values) error {
+	p, err := ch.enter(cmd.Context(), c, s, cmd.ErrOrStderr())
+	if err != nil {
+		return err
+	}
+	n, onCluster := p.(*namespace)
+	if len(s.Rest) < 2 || !onCluster {
+		return p.logs(cmd.Context(), query, cmd.OutOrStdout())
+	}
+	services, err := Members(s.Environment, s.Rest)
+	if err != nil {
+		return err
+	}
+	return n.allLogs(cmd.Context(), services, query, cmd.OutOrStdout())
 }
 
 // LogOptions choose the end of a log.

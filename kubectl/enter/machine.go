@@ -21,12 +21,18 @@ func newMachine(v *visit) (place, error) {
 	if v.component != "" || v.container != "" && v.container != names.RuntimeContainer {
 		return nil, fmt.Errorf("environment %s is one container on a machine: leave out --component and --container", v.env.Name)
 	}
+	if v.needsAgent {
+		return nil, errNoSettings
+	}
 	return machine{&relay{visit: v, group: names.MachineRelay, object: "environments/" + v.env.Name}}, nil
 }
 
 func (m machine) logs(ctx context.Context, query url.Values, out io.Writer) error {
 	if m.visit.rolledBack {
 		return fmt.Errorf("environment %s is on a machine, which keeps no log of a replaced container: leave out --rolled-back", m.visit.env.Name)
+	}
+	if query.Has("timestamps") {
+		return fmt.Errorf("environment %s is on a machine, whose log has no times: leave out --timestamps", m.visit.env.Name)
 	}
 	if query.Has("previous") {
 		return fmt.Errorf("environment %s is on a machine, where the log includes earlier runs: leave out --previous", m.visit.env.Name)

@@ -1,6 +1,7 @@
 package enter
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -108,6 +109,21 @@ func Service(env *steading.Environment, name string) (steading.Service, error) {
 		return steading.Service{}, err
 	}
 	return v.chosenService()
+}
+
+// Members returns the names in the claim of services that are given by their names or aliases. The runtime is among them as devops.
+func Members(env *steading.Environment, services []string) (all []string, _ error) {
+	for _, name := range services {
+		if name == "" {
+			return nil, errors.New("a service's name is empty")
+		}
+		m, err := Service(env, name)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, cmp.Or(m.Name, names.RuntimeContainer))
+	}
+	return all, nil
 }
 
 // checkLasting refuses a service that leaves no container to enter.

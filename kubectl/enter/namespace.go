@@ -28,7 +28,7 @@ func (n *namespace) logs(ctx context.Context, query url.Values, out io.Writer) e
 		return n.rolledBackLog(ctx, query, out)
 	}
 	if n.service+n.component == "" && n.env.Spec.ServicesAlone() && len(n.env.Spec.Services) > 1 {
-		return n.allLogs(ctx, query, out)
+		return n.allLogs(ctx, serviceNames(n.env), query, out)
 	}
 	p, err := n.chosenPod(ctx)
 	if err != nil {
@@ -73,8 +73,11 @@ func (n *namespace) execInPod(ctx context.Context, query url.Values, s remotecom
 	if !p.runs(n.containerOf(p)) {
 		return n.lacks("running container " + cmp.Or(n.container, n.service, n.containerOf(p)))
 	}
+	if n.needsAgent && !p.takesSettings(n.containerOf(p)) {
+		return errNoSettings
+	}
 	if p.hasAgent(n.containerOf(p)) {
-		if err := p.execByAgent(ctx, n.containerOf(p), query["command"], s); !errors.Is(err, errNoSession) {
+		if err := p.execByAgent(ctx, n.containerOf(p), n.user, query["command"], s); !errors.Is(err, errNoSession) {
 			return err
 		}
 	}

@@ -11,8 +11,8 @@ import (
 	"k8s.io/client-go/tools/remotecommand"
 )
 
-func (p pod) executors(query url.Values) (webSocket, bySPDY remotecommand.Executor, _ error) {
-	cfg, at, err := locate(p.via, p.path("exec"), query)
+func (p pod) executors(subresource string, query url.Values) (webSocket, bySPDY remotecommand.Executor, _ error) {
+	cfg, at, err := locate(p.via, p.path(subresource), query)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -24,7 +24,11 @@ func (p pod) executors(query url.Values) (webSocket, bySPDY remotecommand.Execut
 }
 
 func (p pod) exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
-	first, second, err := p.executors(query)
+	return p.stream(ctx, "exec", query, s)
+}
+
+func (p pod) stream(ctx context.Context, subresource string, query url.Values, s remotecommand.StreamOptions) error {
+	first, second, err := p.executors(subresource, query)
 	if err != nil {
 		return err
 	}
@@ -37,7 +41,7 @@ func (p pod) exec(ctx context.Context, query url.Values, s remotecommand.StreamO
 // execInBulk prefers SPDY, which the API server passes on as it is, where it has to translate each frame of a WebSocket. A proxy may
 // refuse SPDY in any words, so every failure before the first byte leads to a WebSocket.
 func (p pod) execInBulk(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
-	second, first, err := p.executors(query)
+	second, first, err := p.executors("exec", query)
 	if err != nil {
 		return err
 	}

@@ -34,25 +34,25 @@ type RestartOptions struct {
 
 // Restart gives services new pods, and runs the tasks among them again.
 func Restart(ctx context.Context, c *caller.Caller, env *steading.Environment, o RestartOptions) error {
-	asked, annotations := time.Now().UTC().Format(time.RFC3339Nano), map[string]*string{}
-	var members []string
-	for _, name := range o.Services {
-		m, err := Service(env, name)
-		if err != nil {
-			return err
-		}
-		members = append(members, cmp.Or(m.Name, names.RuntimeContainer))
-		annotations[names.AnnotationRestartOf(members[len(members)-1])] = &asked
+	members, err := Members(env, o.Services)
+	if err != nil {
+		return err
+	}
+	// A new pod would wait for a service that is stopped.
+	annotations := power.Starting(env, members).Edit(env.DeepCopy()).Metadata.Annotations
+	asked := time.Now().UTC().Format(time.RFC3339Nano)
+	for _, name := range members {
+		annotations[names.AnnotationRestartOf(name)] = &asked
 	}
 	v, err := new(choice).visitOf(c, env, o.Progress)
 	if err != nil {
 		return err
 	}
-	if stopped(env) {
+	if stopped(env) || env.Spec.State == steading.StateStopped {
 		return v.lacks("pod")
 	}
-	if env.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRolledBack {
-		return fmt.Errorf("the last change of %s was rolled back, and a new pod would get that change again: correct it first; see kubectl steading why %[1]s", caller.NameOf(env))
+	if err := power.CheckRollback(env); err != nil {
+		return err
 	}
 	if err := v.annotate(ctx, annotations, o.DryRun); err != nil {
 		return err
@@ -81,11 +81,7 @@ func Restart(ctx context.Context, c *caller.Caller, env *steading.Environment, o
 
 // annotate sets annotations of the claim, and removes those that are nil.
 func (v *visit) annotate(ctx context.Context, annotations map[string]*string, dryRun bool) error {
-	var patch struct {
-		Metadata struct {
-			Annotations map[string]*string `json:"annotations"`
-		} `json:"metadata"`
-	}
+	var patch power.AnnotationPatch
 	patch.Metadata.Annotations = annotations
 	ref := caller.RefOf(v.env)
 	ref.DryRun = dryRun

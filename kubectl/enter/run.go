@@ -18,11 +18,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/remotecommand"
 
-	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -46,10 +46,10 @@ type oneOff struct {
 	tty           bool
 }
 
-func runCommand(c *caller.Caller, around Around) *cobra.Command {
+func runCommand(c *caller.Caller, provide Provide, around Around) *cobra.Command {
 	var (
 		ch         choice
-		files      project.Files
+		prepare    = preparation{provide: provide}
 		o          oneOff
 		entrypoint string
 		noTTY      bool
@@ -60,7 +60,10 @@ func runCommand(c *caller.Caller, around Around) *cobra.Command {
 		Long: `Run a one-off command behind a service's entrypoint, with its image, user, variables and mounts, as docker compose run does.
 
 The command runs in the service's own container, and so within its part of the size. A service that crashes, waits or has ended gets a new pod
-whose own command waits meanwhile, and which is replaced afterwards.`,
+whose own command waits meanwhile, and which is replaced afterwards.
+
+The services that it depends on are started. In a project's folder, a service that the environment lacks is added first, and stays stopped.
+So this also works before the first up, and for a service behind a profile.`,
 		Example: `  # In the project's folder
   kubectl steading run web -- python manage.py makemigrations
 
@@ -69,7 +72,10 @@ whose own command waits meanwhile, and which is replaced afterwards.`,
 		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			args, o.command = cmdline.SplitAtDash(cmd, args)
-			s, err := subjectOfRun(cmd, c, &files, args)
+			s, err := subjectOfRun(cmd, c, &prepare.Files, args)
+			if len(s.Rest) > 0 && errors.As(err, new(project.NotUpError)) {
+				err = nil
+			}
 			if err := cmp.Or(err, oneService(cmd, s)); err != nil {
 				return err
 			}
@@ -81,11 +87,15 @@ whose own command waits meanwhile, and which is replaced afterwards.`,
 			}
 			o.Env = withOwnValues(o.Env)
 			ch.service = cmp.Or(s.Rest...)
+			w := change.Writer{Streams: o.Streams, Caller: c, Wait: true, Timeout: holdTimeout}
+			if s.Environment, err = prepare.run(cmd.Context(), w, s); err != nil {
+				return err
+			}
 			v, err := ch.visitOf(c, s.Environment, o.Err)
 			if err != nil {
 				return err
 			}
-			return around.call(cmd, c, project.Files{}, s, func(streams terminal.Streams) error {
+			return around.call(cmd, c, prepare.Files, s, func(streams terminal.Streams) error {
 				o.Streams = streams
 				return o.run(cmd.Context(), v)
 			})
@@ -93,16 +103,14 @@ whose own command waits meanwhile, and which is replaced afterwards.`,
 	}
 	f := cmd.Flags()
 	f.StringVar(&entrypoint, "entrypoint", "", "`PROGRAM` in place of the service's entrypoint; an empty one leaves it out")
-	f.StringArrayVarP(&o.Env, "env", "e", nil, "Extra environment variable, as `NAME=VALUE`, or as NAME for the value that it has here (repeatable)")
-	f.StringVarP(&o.WorkingDir, "workdir", "w", "", "`FOLDER` in which the command starts (default: the service's)")
+	addSettingsFlags(cmd, &o.OneOff)
+	ch.addUserFlag(cmd)
+	f.BoolVar(&prepare.noDeps, "no-deps", false, "Do not start the services that it depends on")
+	f.BoolVar(&prepare.Build, "build", false, "Build its image and bring it up to date first, as up --build SERVICE does")
 	f.BoolVarP(&noTTY, "no-tty", "T", false, "Give the command no terminal")
-	for name, short := range map[string]string{"rm": "", "no-deps": "", "interactive": "i", "tty": "t"} {
-		f.BoolP(name, short, true, "Has no effect: that is how the command always runs")
-		f.Lookup(name).Hidden = true
-	}
 	addBackFlag(cmd)
 	ch.addRelayFlag(cmd)
-	files.AddFlags(cmd)
+	prepare.Files.AddFlags(cmd)
 	return cmd
 }
 
@@ -141,11 +149,15 @@ func (o *oneOff) run(ctx context.Context, v *visit) error {
 		return err
 	}
 	p, err := n.memberPod(ctx, member.Name)
-	if err != nil {
+	hasNone := Lacks(err) && power.IsStopped(v.env, member.Name)
+	if err != nil && !hasNone {
 		return err
 	}
-	container := n.containerOf(p)
-	if p.Annotations[names.AnnotationPreparation] == "" || !p.hasAgent(container) {
+	container := names.ServiceContainer
+	if !hasNone {
+		container = n.containerOf(p)
+	}
+	if !hasNone && !p.takesSettings(container) {
 		return fmt.Errorf("environment %s runs without an agent that can do this: use exec, or if it has services, stop and start it once", v.env.Name)
 	}
 	if err := o.complete(ctx, n, member); err != nil {
@@ -164,8 +176,7 @@ func (o *oneOff) run(ctx context.Context, v *visit) error {
 			return err
 		}
 	}
-	command := slices.Concat([]string{agent.Program, service.RunCommand, service.Argument(o.OneOff)}, o.command)
-	return execute(ctx, o.Streams, inPod{n, p}, command, true, o.tty)
+	return execute(ctx, o.Streams, inPod{n, p}, withSettings(o.OneOff, o.command), true, o.tty)
 }
 
 // takesCommands reports whether a container will stay while a command runs in it. Held is what the claim asks of it.
@@ -272,7 +283,7 @@ type inPod struct {
 }
 
 func (in inPod) exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
-	err := in.chosen.execByAgent(ctx, in.containerOf(in.chosen), query["command"], s)
+	err := in.chosen.execByAgent(ctx, in.containerOf(in.chosen), in.user, query["command"], s)
 	if errors.Is(err, errNoSession) {
 		return errors.New("the container has ended before the command began: run it again")
 	}

@@ -1,12 +1,13 @@
 package lifecycle
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
@@ -19,67 +20,65 @@ import (
 // Power has the options of the commands stop, start and restart.
 type Power struct {
 	change.Writer
-	Name string
+	Files project.Files
+	// Args are [ENVIRONMENT] [SERVICE...].
+	Args []string
 	To   power.Change
 	// Force changes spec.state even where git sets it.
 	Force bool
 }
 
-// Run makes the change, and waits until it is complete.
+// Run makes the change to the services, or else to the environment, and waits until it is complete.
 func (o *Power) Run(ctx context.Context) error {
 	if o.To.Awake < 0 {
 		return terminal.UsageError("--for cannot be negative")
 	}
-	e, err := o.Caller.Environment(ctx, o.Name)
+	s, err := o.Files.Find(ctx, o.Caller, o.Args, o.Err)
 	if err != nil {
 		return err
 	}
-	return o.change(ctx, e)
-}
-
-// Restart reads [ENVIRONMENT] [SERVICE...], and restarts the services, or else the environment.
-func (o *Power) Restart(ctx context.Context, args []string) error {
-	s, err := new(project.Files).Find(ctx, o.Caller, args, o.Err)
+	e := s.Environment
+	services, err := enter.Members(e, s.Rest)
 	if err != nil {
 		return err
 	}
-	if len(s.Rest) == 0 {
-		o.Name = cmp.Or(cmp.Or(args...), caller.NameOf(s.Environment))
-		return o.change(ctx, s.Environment)
-	}
-	o.Caller.Announce(ctx, o.Err, s.Environment)
-	err = enter.Restart(ctx, o.Caller, s.Environment, enter.RestartOptions{
-		Services: s.Rest, Wait: o.Wait, Timeout: o.Timeout, DryRun: o.IsDryRun(), Progress: o.Err,
-	})
-	if err != nil {
-		return err
-	}
-	return o.Report(s.Environment, "restarted "+strings.Join(s.Rest, ", "))
-}
-
-func (o *Power) change(ctx context.Context, e *steading.Environment) error {
 	verb, done := o.verbs()
-	if err := o.check(e); err != nil {
-		return fmt.Errorf("cannot %s %s: %w", verb, o.Name, err)
-	}
-	o.Caller.Announce(ctx, o.Err, e)
-	patch := o.To.Edit(e)
-	if until := patch.Metadata.Annotations.AwakeUntil; until != "" {
-		terminal.Say(o.Err, "Hours and idleness apply again from "+until)
-	}
-	changed := patch != power.Patch{}
-	if changed && o.DryRun != change.DryRunClient {
-		if err := o.Caller.Patch(ctx, o.Ref(e), patch); err != nil {
-			return err
+	if len(services) == 0 || o.To.State == steading.StateRunning && !o.To.Restart { // These may change spec.state.
+		if err := o.check(e); err != nil {
+			return fmt.Errorf("cannot %s %s: %w", verb, e.Name, err)
 		}
 	}
-	if err := o.Await(ctx, e, o.To.Reached, o.To.Failed(e, patch)); err != nil {
+	o.Caller.Announce(ctx, o.Err, e)
+	changed, err := o.change(ctx, e, services)
+	switch {
+	case err != nil:
 		return err
-	}
-	if !changed {
+	case changed:
+		return o.Report(e, strings.TrimSpace(done+" "+strings.Join(s.Rest, ", ")))
+	default:
 		return o.Report(e, "unchanged")
 	}
-	return o.Report(e, done)
+}
+
+// change reports whether there was anything to do.
+func (o *Power) change(ctx context.Context, e *steading.Environment, services []string) (bool, error) {
+	stops := o.To.State == steading.StateStopped
+	switch {
+	case len(services) == 0 && stops:
+		return o.Switch(ctx, e, o.To, nil)
+	case len(services) == 0:
+		return o.Switch(ctx, e, o.To, power.StartingAll(e))
+	case o.To.Restart:
+		return true, enter.Restart(ctx, o.Caller, e, enter.RestartOptions{
+			Services: services, Wait: o.Wait, Timeout: o.Timeout, DryRun: o.IsDryRun(), Progress: o.Err,
+		})
+	case !stops:
+		return o.Switch(ctx, e, o.To, power.Starting(e, services))
+	case slices.Contains(services, names.RuntimeContainer):
+		return false, fmt.Errorf("the runtime stops only with its environment: run kubectl steading stop %s", caller.NameOf(e))
+	default:
+		return o.Stop(ctx, e, services)
+	}
 }
 
 func (o *Power) check(e *steading.Environment) error {

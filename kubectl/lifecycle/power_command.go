@@ -14,10 +14,13 @@ import (
 func StopCommand(c *caller.Caller) *cobra.Command {
 	o := &Power{Writer: change.Writer{Caller: c}, To: power.Change{State: steading.StateStopped}}
 	return powerCommand(o, &cobra.Command{
-		Use:   "stop [TENANT/]NAME",
-		Short: "Scale an environment to zero; it keeps its persistent volumes",
+		Use:   "stop [[TENANT/]NAME] [SERVICE...]",
+		Short: "Stop an environment, or some of its services; it keeps its persistent volumes",
 		Example: `  # Stop it, and wait until it is down
   kubectl steading stop web
+
+  # In the project's folder, stop one service. It keeps its part of the size
+  kubectl steading stop worker
 
   # Only print the changed manifest, for git
   kubectl steading stop web --dry-run=client -o yaml`,
@@ -28,10 +31,13 @@ func StopCommand(c *caller.Caller) *cobra.Command {
 func StartCommand(c *caller.Caller) *cobra.Command {
 	o := &Power{Writer: change.Writer{Caller: c}, To: power.Change{State: steading.StateRunning}}
 	cmd := powerCommand(o, &cobra.Command{
-		Use:   "start [TENANT/]NAME",
-		Short: "Start an environment that is stopped, idle or outside its hours",
+		Use:   "start [[TENANT/]NAME] [SERVICE...]",
+		Short: "Start an environment that is stopped, idle or outside its hours, or some of its services",
 		Example: `  # Start it, and wait until it runs
   kubectl steading start web
+
+  # In the project's folder, start one service and those that it depends on
+  kubectl steading start worker
 
   # Keep it running for the evening, whatever its hours say
   kubectl steading start web --for 5h`,
@@ -43,7 +49,7 @@ func StartCommand(c *caller.Caller) *cobra.Command {
 // RestartCommand returns the command restart.
 func RestartCommand(c *caller.Caller) *cobra.Command {
 	o := &Power{Writer: change.Writer{Caller: c}, To: power.Change{State: steading.StateRunning, Restart: true}}
-	cmd := powerCommand(o, &cobra.Command{
+	return powerCommand(o, &cobra.Command{
 		Use:   "restart [[TENANT/]NAME] [SERVICE...]",
 		Short: "Restart an environment, or some of its services; it keeps its data",
 		Long: `Stop an environment and start it again, with its components. It keeps its data, and gets changed variables.
@@ -59,24 +65,18 @@ The platform carries the restart out, so it completes even if you do not wait. A
   # In the project's folder, run the task migrate again
   kubectl steading restart migrate`,
 	})
-	cmd.Args = cobra.ArbitraryArgs
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		o.Streams = cmdline.Streams(cmd)
-		return o.Restart(cmd.Context(), args)
-	}
-	return cmd
 }
 
 func powerCommand(o *Power, cmd *cobra.Command) *cobra.Command {
-	cmd.Args = cmdline.OneName
 	cmd.ValidArgsFunction = o.Caller.CompleteEnvironment
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		o.Streams = cmdline.Streams(cmd)
-		o.Name = args[0]
+		o.Args = args
 		return o.Run(cmd.Context())
 	}
 	cmd.Flags().BoolVar(&o.Force, "force", false, "Change spec.state even if GitOps manages it")
 	o.AddFlags(cmd)
 	o.AddWaitFlag(cmd)
+	o.Files.AddFlags(cmd)
 	return cmd
 }

@@ -17,7 +17,7 @@ func Followers(e *steading.Environment, restarted []string) (all []Follower) {
 	for i := 0; i < len(restarted); i++ { // The list grows.
 		for _, c := range e.Spec.Containers() {
 			follows := slices.ContainsFunc(c.DependsOn, func(d steading.Dependency) bool { return d.Restart && d.Service == restarted[i] })
-			if follows && !slices.Contains(restarted, c.Name) {
+			if follows && !IsStopped(e, c.Name) && !slices.Contains(restarted, c.Name) {
 				restarted = append(restarted, c.Name)
 				all = append(all, Follower{Name: c.Name, Leader: restarted[i]})
 			}

@@ -195,7 +195,7 @@ func (p *Project) Environment(ctx context.Context, c *caller.Caller) (*steading.
 		return nil, fmt.Errorf("%s does not come from this project: name the environment first", caller.NameOf(e))
 	}
 	if by := c.Colleague(ctx, e); by != "" { // A team's checkouts all have the same name.
-		return nil, fmt.Errorf("%s was created by %s: name it first, or name your own environment", caller.NameOf(e), by)
+		return nil, fmt.Errorf("%s was created by %s: write %[1]s first, or name your own environment", caller.NameOf(e), by)
 	}
 	return e, nil
 }

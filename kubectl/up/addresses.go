@@ -10,6 +10,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/compose"
+	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -22,7 +23,7 @@ func (o *Options) showAddresses(p *project.Project, e *steading.Environment) err
 	}
 	s, table := terminal.NewScreen(out), terminal.Rows{}
 	for _, service := range e.Spec.Services {
-		if len(service.Ports) > 0 && !service.Once {
+		if len(service.Ports) > 0 && !service.Once && !power.IsStopped(e, service.Name) {
 			table.Add(service.Name, cmp.Or(chain.AddressOf(e, service.Name), "kubectl steading open "+caller.NameOf(e)+" "+service.Name))
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -21,9 +22,13 @@ var serviceMarks = map[steading.ServiceState]chain.State{
 }
 
 // awaitServices prints each service's steps until all run, and returns the claim as it then is.
-func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environment, start power.Change, began time.Time) (*steading.Environment, error) {
+func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environment, switches power.Switches, began time.Time) (*steading.Environment, error) {
 	shown := map[string]string{}
-	runs := func(c *chain.Chain) bool { return c.State == chain.Good && start.Reached(c) }
+	start := power.Change{State: steading.StateRunning}
+	// A platform before v0.5.0 stops no service, so only those that start are waited for.
+	switches = maps.Clone(switches)
+	maps.DeleteFunc(switches, func(_ string, runs bool) bool { return !runs })
+	runs := func(c *chain.Chain) bool { return c.State == chain.Good && start.Reached(c) && switches.Reached(e) }
 	last, err := show.AwaitSince(ctx, began, o.Caller, e, o.Timeout, o.Err, func(c *chain.Chain) bool {
 		if now, ok := c.Claim.(*steading.Environment); ok {
 			e = now

@@ -46,7 +46,7 @@ func (o *Options) keepBuiltImages(p *project.Project, e *steading.Environment, i
 				images[b.Service] = cmp.Or(images[b.Service], c.Image)
 			}
 		}
-		if images[b.Service] == "" {
+		if images[b.Service] == "" && o.selection.needs(b, stack) {
 			return fmt.Errorf("%s has no image yet: leave out --no-build, or pass --image %[1]s=IMAGE", b.Service)
 		}
 	}

@@ -26,12 +26,13 @@ func (o *Options) translate(p *project.Project, e *steading.Environment, images 
 	if p.DevContainer != nil {
 		p.DevContainer.Apply(stack, images[p.Runtime()])
 	}
-	return stack, nil
+	return stack, o.narrow(stack, e)
 }
 
 // apply writes the stack and the flags into a claim. What neither of them names stays as it is.
 func (o *Options) apply(e *steading.Environment, p *project.Project, stack *compose.Stack) error {
 	spec, from := &e.Spec, stack.Spec.DeepCopy()
+	o.selection.complete(from, *spec)
 	if e.Annotations == nil {
 		e.Annotations = map[string]string{}
 	}
@@ -64,7 +65,7 @@ func (o *Options) apply(e *steading.Environment, p *project.Project, stack *comp
 		spec.Size = from.Size
 	}
 	if o.guessesSize(e) {
-		spec.Size = sizeFor(spec, o.largest)
+		spec.Size = sizeFor(o.selection.sized(spec), o.largest)
 	}
 	if err := o.Settings.Apply(e); err != nil || o.SecretOnly {
 		return err

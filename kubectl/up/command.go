@@ -1,7 +1,6 @@
 package up
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -17,18 +16,22 @@ import (
 func Command(c *caller.Caller) *cobra.Command {
 	o := &Options{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
-		Use:   "up [[TENANT/]NAME] [flags]",
+		Use:   "up [[TENANT/]NAME] [SERVICE...] [flags]",
 		Short: "Run this folder's compose file or dev container as an environment",
 		Long: `Run this folder's compose file as an environment, and wait until its services run.
 
 It reads the files as docker compose does, and reports whether each key is kept, changed or refused.
-The environment gets the project's name. Run it again after a change: only what has changed restarts.
+The environment gets the project's name, or the one that this folder's last up was given.
+Run it again after a change: only what has changed restarts.
 Bind mounts show a copy of this folder. With --watch, each edit arrives there at once.`,
 		Example: `  # In a folder with a compose file
   kubectl steading up
 
   # Send each edit, follow the logs, and put the ports on localhost
   kubectl steading up --watch
+
+  # Only the service db, and those that it depends on
+  kubectl steading up db
 
   # Under a name of your own, with an address for the service web
   kubectl steading up globex/shop-ada --expose web
@@ -52,11 +55,8 @@ Bind mounts show a copy of this folder. With --watch, each edit arrives there at
 				o.Pull = args[i]
 				args = slices.Delete(args, i, i+1)
 			}
-			if err := atMostOneName(cmd, args); err != nil {
-				return err
-			}
 			o.Streams = cmdline.Streams(cmd)
-			o.Name = cmp.Or(args...)
+			o.Arguments = args
 			o.SendIgnored = sendIgnored(cmd)
 			return o.Run(cmd.Context())
 		},
@@ -85,8 +85,6 @@ Bind mounts show a copy of this folder. With --watch, each edit arrives there at
 	f.Lookup("no-expose").Usage = "Take its addresses away"
 	f.BoolVar(&o.SecretOnly, "secret-only", false, "Write only the Secret, for a claim that is in git")
 	f.BoolVar(&o.Force, "force", false, "Change the environment even if it comes from git or from another project")
-	f.BoolP("detach", "d", true, "Has no effect: the services always keep running")
-	f.Lookup("detach").Hidden = true
 	o.AddFlags(cmd)
 	o.AddWaitFlag(cmd)
 	return cmd
@@ -96,18 +94,20 @@ Bind mounts show a copy of this folder. With --watch, each edit arrives there at
 func DownCommand(c *caller.Caller) *cobra.Command {
 	o := &Down{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
-		Use:   "down [[TENANT/]NAME] [flags]",
+		Use:   "down [[TENANT/]NAME] [SERVICE...] [flags]",
 		Short: "Stop the environment of this folder's compose file; it keeps its volumes",
 		Example: `  # Stop it. The next up finds its data
   kubectl steading down
 
+  # Stop only the service worker
+  kubectl steading down worker
+
   # Delete it, with its volumes and its Secret
   kubectl steading down --volumes`,
-		Args:              atMostOneName,
 		ValidArgsFunction: c.CompleteEnvironment,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Streams = cmdline.Streams(cmd)
-			o.Name = cmp.Or(args...)
+			o.Arguments = args
 			return o.Run(cmd.Context())
 		},
 	}

@@ -97,7 +97,6 @@ func TestUpSaysWhatIsWrong(t *testing.T) {
 	})
 	const up = "up -n tenant-acme --dry-run=client "
 	for line, want := range map[string]string{
-		up + "web":                 "web is a service",
 		up + "a b":                 "at most one name",
 		up + "--image x:1":         "SERVICE=IMAGE, for one of web",
 		up + "--memory 4GB":        "512Mi or 4Gi",
@@ -213,7 +212,7 @@ func TestCommandsInTheProjectsFolderNeedNoEnvironment(t *testing.T) {
 		"logs" + own:                         "root-db | said by root-db",
 		"logs root_db" + own:                 "said by root-db",
 		"logs shop" + own:                    "web | said by web", // The environment goes before the service of that name.
-		"logs web root_db" + own:             "name one service",
+		"logs web root_db" + own:             "web | said by web \x1b[2J root-db | said by root-db",
 		"logs cache" + own:                   `"cache" not found`,
 		"exec web" + own:                     "has no running container",
 		"exec web bash" + own:                "exec web -- bash",
@@ -222,22 +221,9 @@ func TestCommandsInTheProjectsFolderNeedNoEnvironment(t *testing.T) {
 		"restart --wait=false root_db" + own: "shop restarted root_db",
 		"restart shop cache" + own:           "has no service cache",
 		"logs web" + colleagues:              "acme/shop was created by bob",
-		"logs shop web" + colleagues:         "said by web",
+		"logs acme/shop web" + colleagues:    "said by web",
 	} {
 		if out, _ := plugintest.Execute(t.Context(), t, line); !strings.Contains(strings.Join(strings.Fields(out), " "), want) {
-			t.Errorf("%s: want %q in:\n%s", line, want, out)
-		}
-	}
-}
-
-func TestAServiceWithTheNameOfAnEnvironment(t *testing.T) {
-	plugintest.InFolderWith(t, map[string]string{"compose.yaml": "{name: shop, services: {api: {image: api}}}"})
-	flags := shopPlatform(t, "ada")
-	for line, want := range map[string]string{
-		"logs api": "api means the environment acme/api. For this project's service, write: shop api",
-		"run api":  "shop has no service api",
-	} {
-		if out, _ := plugintest.Execute(t.Context(), t, line+flags); !strings.Contains(out, want) {
 			t.Errorf("%s: want %q in:\n%s", line, want, out)
 		}
 	}

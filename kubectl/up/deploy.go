@@ -45,6 +45,8 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 	if err := o.apply(e, p, stack); err != nil {
 		return err
 	}
+	switches := o.switches(stored, e)
+	switches.Edit(e)
 	sayLeavingVolumes(o.Streams, stored, e)
 	if o.DryRun == change.DryRunClient {
 		if len(stack.Secret)+len(stack.RuntimeSecret) > 0 {
@@ -67,6 +69,9 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 	if err != nil {
 		return err
 	}
+	if err := o.stopOthers(ctx, stored, switches); err != nil {
+		return err
+	}
 	began := time.Now()
 	err = o.writeAndSend(ctx, stored, e, replaced)
 	if o.written != nil && !o.watching {
@@ -75,11 +80,14 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 	if err != nil || !o.Wait {
 		return err
 	}
-	if e, err = o.awaitServices(ctx, stored, e, start, began); err != nil {
+	if e, err = o.awaitServices(ctx, stored, e, switches, began); err != nil {
 		return err
 	}
 	if err := secrets.prune(ctx); err != nil {
 		terminal.Say(o.Err, "Warning: earlier values stay in the Secret: "+err.Error())
+	}
+	if o.forRun {
+		return nil
 	}
 	return o.showAddresses(p, e)
 }

@@ -1,7 +1,9 @@
 package up
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -17,8 +19,8 @@ import (
 type Down struct {
 	change.Writer
 	Files project.Files
-	// Name of the environment. Default: that of the project.
-	Name string
+	// Arguments are [NAME] [SERVICE...]. Default: the project's environment.
+	Arguments []string
 	// Volumes deletes the environment, and Yes does so without a question.
 	Volumes, Yes bool
 	// Force takes the environment even if it comes from git or from another project.
@@ -27,6 +29,9 @@ type Down struct {
 
 // Run stops the project's environment, or deletes it with its Secrets.
 func (o *Down) Run(ctx context.Context) error {
+	if stopped, err := o.stopServices(ctx); stopped || err != nil {
+		return err
+	}
 	e, err := o.target(ctx)
 	if err != nil {
 		return err
@@ -38,7 +43,7 @@ func (o *Down) Run(ctx context.Context) error {
 		deletion := lifecycle.Delete{Writer: o.Writer, Names: []string{name}, Yes: o.Yes, Force: o.Force}
 		err = deletion.Run(ctx)
 	default:
-		stop := lifecycle.Power{Writer: o.Writer, Name: name, To: power.Change{State: steading.StateStopped}, Force: o.Force}
+		stop := lifecycle.Power{Writer: o.Writer, Args: []string{name}, To: power.Change{State: steading.StateStopped}, Force: o.Force}
 		err = stop.Run(ctx)
 	}
 	if err != nil || !o.Volumes || o.IsDryRun() {
@@ -47,10 +52,31 @@ func (o *Down) Run(ctx context.Context) error {
 	return secretsOf(ctx, &role{caller: o.Caller}, e).remove(ctx)
 }
 
+// stopServices reports whether the arguments name services, and then stops those. With --volumes it refuses them, so that no service's name
+// ever deletes an environment.
+func (o *Down) stopServices(ctx context.Context) (bool, error) {
+	if len(o.Arguments) == 0 {
+		return false, nil
+	}
+	s, err := o.Files.Find(ctx, o.Caller, o.Arguments, o.Err)
+	switch {
+	case len(s.Rest) > 0 && o.Volumes:
+		return false, terminal.UsageError(fmt.Sprintf("%s is a service, and --volumes deletes a whole environment: name none, or write TENANT/NAME. "+
+			"To delete one volume, remove it from the compose file, run up, and then purge", s.Rest[0]))
+	case len(s.Rest) == 0 && errors.As(err, new(*caller.NotFoundError)): // Its Secrets may be left.
+		return false, nil
+	case len(s.Rest) == 0 || err != nil:
+		return false, err
+	}
+	args := append([]string{caller.ArgumentFor(s.Environment)}, s.Rest...)
+	stop := lifecycle.Power{Writer: o.Writer, Args: args, To: power.Change{State: steading.StateStopped}}
+	return true, stop.Run(ctx)
+}
+
 // target reads the project's files only if the environment is not named.
 func (o *Down) target(ctx context.Context) (*steading.Environment, error) {
-	target := project.Target{Name: o.Name, Force: o.Force}
-	if o.Name == "" {
+	target := project.Target{Name: cmp.Or(o.Arguments...), Force: o.Force}
+	if len(o.Arguments) == 0 {
 		p, err := o.Files.Read(ctx)
 		if err != nil {
 			return nil, fmt.Errorf("%w; or give the environment's name", err)

@@ -40,7 +40,12 @@ type projectFolder struct {
 // syncs reports whether bind mounts become paths of a synced volume. Nobody sends files for a manifest in git, and a preview runs the
 // images that it is given. A dev container has its clone.
 func (o *Options) syncs(p *project.Project, e *steading.Environment) bool {
-	if o.NoSync || o.DryRun == change.DryRunClient || o.SecretOnly || p.Compose == nil || p.DevContainer != nil {
+	return !o.printsManifest() && o.wouldSync(p, e)
+}
+
+// wouldSync is [Options.syncs] for a real up with the same flags.
+func (o *Options) wouldSync(p *project.Project, e *steading.Environment) bool {
+	if o.NoSync || o.SecretOnly || p.Compose == nil || p.DevContainer != nil {
 		return false
 	}
 	return len(o.Images) == 0 || o.Watch || steading.SyncedVolume(e.Spec.Volumes) != nil
@@ -178,7 +183,7 @@ func (o *Options) checkRoom(ctx context.Context, e *steading.Environment, stack 
 		return tooLarge("raise x-steading.size there")
 	}
 	size := f.sizeIn(e)
-	if had := steading.SyncedVolume(e.Spec.Volumes); size == "" || had != nil && had.Size == size {
+	if had := steading.SyncedVolume(e.Spec.Volumes); size == "" || o.DryRun == change.DryRunClient || had != nil && had.Size == size {
 		return nil
 	}
 	tenant, err := caller.Get[steading.Tenant](ctx, o.Caller, caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace, Name: caller.TenantOf(e)})

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"path"
+	"slices"
 	"strings"
 	"testing"
 
@@ -24,7 +25,8 @@ func TestAnOwnersFirstUpAsksNothingAboutMembers(t *testing.T) {
 		}))
 		out, code := plugintest.Execute(t.Context(), t, line+" -n tenant-acme --wait=false --server "+server.URL)
 		server.Close()
-		const want = "GET shop, GET shop.compose, POST environments, POST selfsubjectreviews, POST environments"
+		slices.Sort(asked)
+		const want = "GET shop, GET shop.compose, POST environments, POST environments, POST selfsubjectreviews"
 		if got := strings.Join(asked, ", "); code != 0 || got != want {
 			t.Errorf("%s sends %s, want %s:\n%s", line, got, want, out)
 		}

@@ -21,8 +21,12 @@ import (
 type Options struct {
 	change.Writer
 	Files project.Files
+	// Arguments are [NAME] [SERVICE...], and set Name and Services once the project is read.
+	Arguments []string
 	// Name of the environment. Default: that of the project.
-	Name     string
+	Name string
+	// Services are brought up with those that they depend on, and the others stay as they are. Default: all.
+	Services []string
 	Settings settings.Settings
 	Build    Build
 	// Images are SERVICE=IMAGE, and Expose SERVICE[:PORT].
@@ -57,6 +61,9 @@ type Options struct {
 	watching, simulated bool
 	// leavesFiles is for a rebuild, beside which the watch goes on sending.
 	leavesFiles bool
+	// selection is nil unless services are named. ForRun adds them without starting them.
+	selection *selection
+	forRun    bool
 	// inspect is nil if no registry may be asked.
 	inspect compose.Inspect
 }
@@ -65,6 +72,9 @@ type Options struct {
 func (o *Options) Run(ctx context.Context) error {
 	defer func() { o.connection.close() }()
 	p, err := o.Files.Read(ctx)
+	if err == nil {
+		err = o.splitArguments(ctx, p)
+	}
 	switch {
 	case err != nil:
 		return err
@@ -84,6 +94,9 @@ func (o *Options) run(ctx context.Context, p *project.Project) error {
 	if err != nil {
 		return err
 	}
+	if err := o.enableProfiles(ctx, p, e); err != nil {
+		return err
+	}
 	o.largest = o.askLargestSize(ctx, e)
 	if err := o.copyData(ctx, e); err != nil {
 		return err
@@ -100,11 +113,16 @@ func (o *Options) run(ctx context.Context, p *project.Project) error {
 	if err := o.apply(e.DeepCopy(), p, stack); err != nil { // A wrong flag should not cost a build.
 		return err
 	}
-	builds := slices.DeleteFunc(slices.Clone(p.Builds()), func(b compose.Build) bool { return images[b.Service]+images[b.Builder] != "" || o.SecretOnly })
+	builds := slices.DeleteFunc(slices.Clone(p.Builds()), func(b compose.Build) bool {
+		return images[b.Service]+images[b.Builder] != "" || o.SecretOnly || !o.selection.needs(b, stack)
+	})
 	if len(builds)+len(stack.Report.With(compose.Refused)) > 0 {
 		o.askAboutImages(ctx, e, stack)
 	}
 	if err := showReport(o.Err, p, stack.Report); err != nil {
+		return err
+	}
+	if err := o.sayHowUpDiffers(p, e); err != nil {
 		return err
 	}
 	if err := o.survey(ctx, e, stack); err != nil {
@@ -144,12 +162,9 @@ func (o *Options) target(ctx context.Context, p *project.Project) (*steading.Env
 	return e, err
 }
 
-// givenImages returns the images of --image, by service. It also refuses a name that is a service, as docker compose up would take it.
+// givenImages returns the images of --image, by service.
 func (o *Options) givenImages(p *project.Project) (map[string]string, error) {
 	known := p.Services()
-	if o.Name != p.Name && slices.Contains(known, o.Name) {
-		return nil, terminal.UsageError(fmt.Sprintf("%s is a service, and up starts them all: leave it out, or write TENANT/%[1]s to give the environment that name", o.Name))
-	}
 	if p.Runtime() != "" {
 		known = append(known, p.Runtime())
 	}

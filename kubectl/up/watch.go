@@ -3,16 +3,11 @@ package up
 import (
 	"context"
 	"errors"
-	"fmt"
-	"slices"
-	"strconv"
-	"strings"
 	"sync"
 	"time"
 
 	"github.com/steading-dev/steading/apis/names"
-	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/compose"
+	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -56,6 +51,7 @@ func (o *Options) watch(ctx context.Context, p *project.Project) error {
 	background.Go(func() { holder.holdRollback(ctx) })
 	background.Go(func() { c.stack.FollowLogs(ctx, o.Out) })
 	o.watching = true
+	o.Name = caller.ArgumentFor(c.env) // Another up may make the checkout remember another environment.
 	if err := newWatch(o, p).loop(ctx); ctx.Err() == nil {
 		return err
 	}
@@ -79,37 +75,4 @@ func (o *Options) letRollBack(ctx context.Context, c *connection) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 3*time.Second)
 	defer cancel()
 	_ = c.annotate(ctx, map[string]*string{names.AnnotationRollbackNotBefore: nil}) // It runs out by itself.
-}
-
-// forwardPorts puts each of ports on localhost, at its published number if that is free.
-func (o *Options) forwardPorts(ctx context.Context, p *project.Project, c *connection) error {
-	table := terminal.Rows{}
-	for _, name := range p.Services() {
-		service := o.serviceNames[name]
-		if i := slices.IndexFunc(c.env.Spec.Services, func(s steading.Service) bool { return s.Name == service }); i < 0 || c.env.Spec.Services[i].Once {
-			continue
-		}
-		for _, port := range p.Compose.Services[name].Ports {
-			if port.Protocol != "" && port.Protocol != "tcp" {
-				continue
-			}
-			published, _ := strconv.ParseUint(port.Published, 10, 16)                             // For none or a range, any port will do.
-			address, err := c.stack.Forward(ctx, service, uint16(port.Target), uint16(published)) //nolint:gosec // The translation has checked it.
-			if err != nil {
-				return fmt.Errorf("cannot forward port %d of %s: %w", port.Target, name, err)
-			}
-			at := address.String()
-			if wanted := ":" + port.Published; published != 0 && !strings.HasSuffix(at, wanted) {
-				at += ", since port " + port.Published + " cannot be opened"
-			}
-			if !compose.NotHTTP(int32(port.Target)) { //nolint:gosec // As above.
-				at = "http://" + at
-			}
-			table.Add(fmt.Sprintf("%s:%d", name, port.Target), at)
-		}
-	}
-	s := terminal.NewScreen(o.Out)
-	s.Block(terminal.Wrap, table)
-	s.Gap()
-	return s.Flush()
 }

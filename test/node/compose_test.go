@@ -5,7 +5,9 @@ package node
 import (
 	"context"
 	"fmt"
+	"io"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -56,15 +58,55 @@ func (p composeUser) shows(want string, exactly bool, args ...string) {
 
 func (p composeUser) down() { p.Want(p.t, "down -f "+p.file+" --volumes --yes", 0) }
 
-// testTasks: a service that ends stays finished, takes a one-off command, and runs again at its restart.
+// prompt is a service that answers each line of its input, as a debugger does.
+const prompt = `
+  prompt: {<<: *idle, stdin_open: true, tty: true, command: [sh, -c, 'while read -r line; do echo "$$line is 42"; done; sleep 9999']}`
+
+// converse starts a command that attaches to such a service, and returns its input once the service has answered.
+func converse(t *testing.T, attach *exec.Cmd) io.Writer {
+	t.Helper()
+	screen, err := os.Create(filepath.Join(t.TempDir(), "screen"))
+	must(t, err)
+	defer screen.Close() //nolint:errcheck // The command has its own copy.
+	attach.Stdout, attach.Stderr = screen, screen
+	keyboard, err := attach.StdinPipe()
+	must(t, err)
+	must(t, attach.Start())
+	harness.Eventually(t, "the prompt answers", func(context.Context) error {
+		shown, err := os.ReadFile(screen.Name())
+		if err != nil || strings.Contains(string(shown), "total is 42") {
+			return err
+		}
+		// An answer can be lost in the moment of attaching, so the question is repeated.
+		if _, err := io.WriteString(keyboard, "total\n"); err != nil {
+			t.Fatalf("attach has ended: %s", shown)
+		}
+		return fmt.Errorf("it shows %q", shown)
+	})
+	return keyboard
+}
+
+// testTasks: a service that ends stays finished, takes a one-off command, and runs again at its restart. The service beside it is attached to,
+// entered as another user, stopped and started.
 func testTasks(t *testing.T) {
 	p := newComposeUser(t, "tasks")
-	p.up(`  flyway: {<<: *idle, command: [sh, -c, 'echo row | tee -a /data/rows'], volumes: ["data:/data"]}`, 0)
+	p.up(`  flyway: {<<: *idle, command: [sh, -c, 'echo row | tee -a /data/rows'], volumes: ["data:/data"]}`+prompt, 0)
 	p.shows("flyway Completed", false, "ps", "shop")
 	p.shows("row", true, "logs", "shop", "flyway")
 	p.Want(t, "run shop flyway -- test -e /nothing", 1)
 	p.says("flyway", "cat /data/rows", "row")
 	p.Want(t, "restart shop flyway", 0, "restarted flyway")
 	p.says("flyway", "cat /data/rows", "row row")
+
+	attach := p.Command(t.Context(), "attach", "shop", "prompt")
+	_, err := io.WriteString(converse(t, attach), "\x10\x11") // Ctrl-P, Ctrl-Q.
+	must(t, err)
+	must(t, attach.Wait())
+	p.shows("1234 56 /tmp hello", true, "exec", "shop", "prompt", "-u", "1234:56", "-w", "/tmp", "-e", "WORD=hello", "--", "sh", "-c", "id -u; id -g; pwd; echo $WORD")
+	p.Want(t, "stop shop prompt", 0, "stopped prompt")
+	p.shows("service prompt is stopped", false, "exec", "shop", "prompt", "--", "true")
+	p.says("flyway", "cat /data/rows", "row row")
+	p.Want(t, "start shop prompt", 0, "started prompt")
+	p.says("prompt", "echo back", "back")
 	p.down()
 }

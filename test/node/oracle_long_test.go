@@ -8,11 +8,13 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"io/fs"
 	"net"
 	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -36,6 +38,8 @@ type composeTool struct {
 	registry, host string
 	// up stays in the foreground. Back is empty if files need no fetching.
 	up, run, back, down, remove string
+	// dash stands between a service and its command. Generate is run for a generator, and backAll fetches its scripts too.
+	dash, generate, backAll string
 }
 
 // TestADayOfSyncGoesAsUnderDocker runs one script with both tools: Django behind nginx, PostgreSQL, and a builder of assets as another user.
@@ -52,15 +56,16 @@ func TestADayOfSyncGoesAsUnderDocker(t *testing.T) {
 	for i, tool := range []composeTool{{
 		program: databases.Conda(t, "docker-compose=2.40.1") + "docker-compose", env: []string{"DOCKER_HOST=" + docker.Socket, "DOCKER_CONFIG=" + t.TempDir()},
 		registry: docker.Registry.Host(), host: docker.Address, up: "up", run: "run --rm -T web", down: "down", remove: "down --volumes",
+		generate: "run --rm -T web",
 	}, {
 		program: owner.Program, env: []string{"KUBECONFIG=" + owner.Kubeconfig, "XDG_CACHE_HOME=" + t.TempDir()},
 		registry: suite.Registry.Host(), host: "127.0.0.1", up: "up --watch --cpu 2 --memory 2Gi --storage 8Gi", run: "run -T web --", back: "sync --back",
-		down: "down", remove: "down --volumes --yes",
+		down: "down", remove: "down --volumes --yes", dash: "--", generate: "run --back -T web --", backAll: "sync --back --yes -- .",
 	}} {
-		days[i] = newDay(t, tool).live()
+		days[i] = append(newDay(t, tool).live(), beginProject(t, tool)...)
 	}
 	if diff := cmp.Diff(days[0], days[1]); diff != "" {
-		t.Errorf("what git sees at the end of the day, -docker, +Steading:\n%s", diff)
+		t.Errorf("what git sees at the end of the day, and what the generator has made, -docker, +Steading:\n%s", diff)
 	}
 }
 
@@ -111,8 +116,13 @@ func (d workingDay) live() []string {
 	}
 	d.answers("/media/upload", "200 milk")
 
+	d.useVerbs()
+
 	end()
 	d.do(d.down)
+	d.do("up -d --wait db")
+	d.do("exec -T db " + d.dash + " pg_isready -h 127.0.0.1")
+	d.fails("exec -T web " + d.dash + " true")
 	end = d.begin()
 	d.answers("/notes", "200 notes: milk")
 	d.answers("/media/upload", "200 milk")
@@ -124,6 +134,62 @@ func (d workingDay) live() []string {
 		d.t.Errorf("the migration is not among:\n%s", changed)
 	}
 	return strings.Fields(string(changed))
+}
+
+// useVerbs works with single services.
+func (d workingDay) useVerbs() {
+	d.do("stop assets")
+	d.fails("exec -T assets " + d.dash + " true")
+	d.edit("styles/site.css", "blue", "green")
+	d.answers("/static/site.css", "200 a{color:blue}")
+	d.do("start assets")
+	d.answers("/static/site.css", "200 a{color:green}")
+
+	for _, verb := range []string{"exec", "run --rm"} {
+		d.prints(verb+" -T -u 1234 web "+d.dash+" id -u", "1234")
+		d.prints(verb+" -T -w /tmp web "+d.dash+" pwd", "/tmp")
+		d.prints(verb+" -T -e WORD=hello web "+d.dash+" sh -c env", "WORD=hello")
+	}
+	d.prints("run --rm -T tool "+d.dash+" cat styles/site.css", "green")
+
+	attach := d.command("attach prompt")
+	converse(d.t, attach)
+	must(d.t, attach.Process.Kill())
+	_ = attach.Wait() // It was killed.
+	d.prints("logs web prompt", "total is 42")
+}
+
+// beginProject runs a generator in a folder that has only a compose file, before any up. It returns the files that are there afterwards.
+func beginProject(t *testing.T, tool composeTool) (files []string) {
+	d := workingDay{composeTool: tool, t: t, dir: t.TempDir()}
+	githost.Write(t, d.dir, "compose.yaml", `name: fresh
+services:
+  web: {image: '`+d.registry+`/library/django:3', init: true, working_dir: /app, volumes: [".:/app"], command: [python3, manage.py, runserver]}`)
+	d.do(d.generate + " python3 -B -m django startproject mysite .")
+	d.do(d.backAll)
+	d.do(d.remove)
+	must(t, fs.WalkDir(os.DirFS(d.dir), ".", func(name string, _ fs.DirEntry, err error) error {
+		files = append(files, name)
+		return err
+	}))
+	if !slices.Contains(files, "manage.py") || !slices.Contains(files, "mysite/settings.py") {
+		t.Errorf("the generator has left %v", files)
+	}
+	return files
+}
+
+func (d workingDay) prints(line, want string) {
+	d.t.Helper()
+	if out, err := d.command(line).Output(); err != nil || !strings.Contains(string(out), want) {
+		d.t.Errorf("%s: %v, and want %q in:\n%s", line, err, want, out)
+	}
+}
+
+func (d workingDay) fails(line string) {
+	d.t.Helper()
+	if out, err := d.command(line).CombinedOutput(); err == nil {
+		d.t.Errorf("%s has not failed:\n%s", line, out)
+	}
 }
 
 func (d workingDay) command(line string) *exec.Cmd {

@@ -47,6 +47,7 @@ var parts = []part{
 		{dir: "kubectl/compose"},
 		{dir: "kubectl/devcontainer"},
 		{dir: "kubectl/sshconfig"},
+		{dir: "kubectl/habits"},
 		{dir: "providers/internal/outbound"},
 	}},
 	{name: "mutants", target: "mutants"},

@@ -78,8 +78,9 @@ func isContainersCommand(args []string) bool {
 	return os.Getpid() == 1 || len(args) > 0 && slices.Contains([]string{"install", "clone", "prepare", service.PrepareCommand, service.StartCommand}, args[0])
 }
 
-// usersCommands run as the container's user, also where the container starts as root to look that user up.
-var usersCommands = []string{"session", "sshd", "sample", jobs.Command, agent.HangUp}
+// usersCommands run as the container's user, also where the container starts as root to look that user up. A hang-up stays root,
+// since sessions may be any user's.
+var usersCommands = []string{"session", "sshd", "sample", jobs.Command}
 
 func run(ctx context.Context, args []string) error {
 	self, err := os.Executable()

@@ -27,4 +27,12 @@ services:
     ports: ["${PORT}:8080"]
     volumes: ["./nginx.conf:/etc/nginx.conf:ro", "./static:/srv/static:ro", "./media:/srv/media:ro"]
     depends_on: [web]
+  prompt:
+    <<: *app
+    stdin_open: true
+    command: [sh, -c, 'while read -r line; do echo "$$line is 42"; done; sleep 9999']
+  tool:
+    <<: *app
+    profiles: [tools]
+    command: ["true"]
 volumes: {data: {}}

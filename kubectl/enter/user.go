@@ -1,0 +1,45 @@
+package enter
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/steading-dev/steading/agent"
+	"github.com/steading-dev/steading/agent/service"
+)
+
+// addUserFlag adds compose's -u. Its long name there, --user, is kubectl's for a user of the kubeconfig.
+func (ch *choice) addUserFlag(cmd *cobra.Command) {
+	cmd.Flags().StringVarP(&ch.user, "container-user", "u", "", "`USER[:GROUP]` of the image who runs the command, by name or number (default: the service's)")
+}
+
+// asUser returns a command line of the agent that runs as another user. Without its variable, the agent does not go on to become the
+// container's own user.
+func asUser(user string, command []string) []string {
+	if user == "" {
+		return command
+	}
+	unnamed := service.OneOff{Env: []string{service.UserVariable + "="}}
+	return slices.Concat(withSettings(unnamed, []string{agent.Program, service.AsCommand, user}), command)
+}
+
+// withSettings returns a command line by which the agent runs a command.
+func withSettings(o service.OneOff, command []string) []string {
+	return slices.Concat([]string{agent.Program, service.RunCommand, service.Argument(o)}, command)
+}
+
+// explainUser turns the last words of an agent that was to become a user into an error.
+func explainUser(user, said string) error {
+	switch {
+	case strings.Contains(said, "does not know user"):
+		return fmt.Errorf("the image has no user %s: name one of its /etc/passwd, or write a number", user)
+	case strings.Contains(said, "cannot become user"):
+		return fmt.Errorf("cannot become %s, since the container has not started as root, and Kubernetes lets no command gain rights. "+
+			"Write the service's usual user by name in the compose file, as in user: node, and run up: it then starts as root, and goes on as that user", user)
+	default:
+		return fmt.Errorf("cannot run a command as %s: %s", user, strings.TrimSpace(said))
+	}
+}

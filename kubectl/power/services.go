@@ -1,0 +1,130 @@
+package power
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// IsStopped reports whether the claim keeps a service stopped while the others run.
+func IsStopped(e *steading.Environment, service string) bool {
+	return e.Annotations[names.AnnotationStopOf(service)] == "true"
+}
+
+// Needed returns the containers, and all that they depend on.
+func Needed(spec steading.EnvironmentSpec, containers []string) []string {
+	all := slices.Clone(containers)
+	for i := 0; i < len(all); i++ { // The list grows.
+		for _, c := range spec.Containers() {
+			for _, d := range c.DependsOn {
+				if c.Name == all[i] && !slices.Contains(all, d.Service) {
+					all = append(all, d.Service)
+				}
+			}
+		}
+	}
+	return all
+}
+
+// Switches say of single services whether they are to run. They have only those that change.
+type Switches map[string]bool
+
+// Stopping returns the switches that stop services.
+func Stopping(e *steading.Environment, services []string) Switches {
+	s := Switches{}
+	for _, name := range services {
+		if !IsStopped(e, name) || e.Annotations[names.AnnotationHoldOf(name)] != "" {
+			s[name] = false
+		}
+	}
+	return s
+}
+
+// Starting returns the switches that start services with all that they depend on. If a person has stopped the environment, the other
+// services stay stopped when it starts, except those that the runtime depends on.
+func Starting(e *steading.Environment, services []string) Switches {
+	alone := e.Spec.State == steading.StateStopped
+	if alone {
+		services = append(slices.Clone(services), names.RuntimeContainer)
+	}
+	s, needed := Switches{}, Needed(e.Spec, services)
+	for _, service := range e.Spec.Services {
+		runs, stopped := slices.Contains(needed, service.Name), IsStopped(e, service.Name)
+		if runs && stopped || alone && !runs && !stopped {
+			s[service.Name] = runs
+		}
+	}
+	return s
+}
+
+// StartingAll returns the switches that leave no service stopped, not even one that has left the claim.
+func StartingAll(e *steading.Environment) Switches {
+	s := Switches{}
+	for key := range e.Annotations {
+		if service, ok := strings.CutPrefix(key, names.AnnotationStopOf("")); ok {
+			s[service] = true
+		}
+	}
+	return s
+}
+
+// An AnnotationPatch is a JSON merge patch that sets annotations, and removes those that are nil.
+type AnnotationPatch struct {
+	Metadata struct {
+		Annotations map[string]*string `json:"annotations"`
+	} `json:"metadata"`
+}
+
+// Edit changes the environment in memory, and returns the same change as a patch.
+func (s Switches) Edit(e *steading.Environment) AnnotationPatch {
+	var p AnnotationPatch
+	p.Metadata.Annotations = map[string]*string{}
+	for service, runs := range s {
+		key := names.AnnotationStopOf(service)
+		if runs {
+			p.Metadata.Annotations[key] = nil
+			delete(e.Annotations, key)
+			continue
+		}
+		p.Metadata.Annotations[key] = new("true")
+		metav1.SetMetaDataAnnotation(&e.ObjectMeta, key, "true")
+		hold := names.AnnotationHoldOf(service) // It would keep the pod.
+		p.Metadata.Annotations[hold] = nil
+		delete(e.Annotations, hold)
+	}
+	return p
+}
+
+// Reached reports whether the status shows each service as it was switched. A change of annotations alone leaves no other sign of
+// whether the platform has answered.
+func (s Switches) Reached(e *steading.Environment) bool {
+	return !slices.ContainsFunc(e.Status.Services, func(seen steading.ServiceStatus) bool {
+		switch runs, switched := s[seen.Name]; {
+		case !switched:
+			return false
+		case runs:
+			return seen.State != steading.ServiceRunning && seen.State != steading.ServiceCompleted
+		default:
+			return seen.State != steading.ServiceStopped && e.Status.Phase != steading.EnvironmentPending
+		}
+	})
+}
+
+// Failed reports whether a service that was switched on has failed.
+func (s Switches) Failed(e *steading.Environment) bool {
+	return slices.ContainsFunc(e.Status.Services, func(seen steading.ServiceStatus) bool { return s[seen.Name] && seen.State == steading.ServiceFailed })
+}
+
+// CheckRollback refuses to change single pods of an environment that runs the version before its claim's.
+func CheckRollback(e *steading.Environment) error {
+	if e.Status.GetCondition(steading.ConditionDeployed).Reason != steading.ReasonRolledBack {
+		return nil
+	}
+	return fmt.Errorf("the last change of %s was rolled back, and a new pod would get that change again: correct it first; see kubectl steading why %[1]s", caller.NameOf(e))
+}

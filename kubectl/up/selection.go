@@ -1,0 +1,210 @@
+package up
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/compose"
+	"github.com/steading-dev/steading/kubectl/power"
+	"github.com/steading-dev/steading/kubectl/project"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// A selection is the part of a project that up SERVICE changes. The other services stay as the claim has them, or out of it. The nil
+// selection is the whole project.
+type selection struct {
+	// needed are the services that were named and all that they depend on, by their names in the claim.
+	needed []string
+	// whole is the spec with all services of the project.
+	whole steading.EnvironmentSpec
+}
+
+// splitArguments takes the environment from [NAME] [SERVICE...], unless that means a service.
+func (o *Options) splitArguments(ctx context.Context, p *project.Project) error {
+	if len(o.Arguments) == 0 {
+		return nil
+	}
+	service, err := o.meansService(ctx, p, o.Arguments[0])
+	if err != nil {
+		return err
+	}
+	o.Services = o.Arguments
+	if !service {
+		o.Name, o.Services = o.Arguments[0], o.Arguments[1:]
+	}
+	for _, name := range o.Services {
+		if !p.Has(name) {
+			return terminal.UsageError(fmt.Sprintf("%s is no service: give at most one name of an environment, and then services of %s", name, some(p.Services())))
+		}
+	}
+	return nil
+}
+
+// meansService lets the project's own name mean its first environment, even if a service has that name too.
+func (o *Options) meansService(ctx context.Context, p *project.Project, word string) (bool, error) {
+	if o.DryRun == change.DryRunClient || o.SecretOnly {
+		return p.Has(word) && word != p.Name, nil
+	}
+	service, err := p.MeansService(ctx, o.Caller, word, o.Err)
+	if service && word == p.Name {
+		_, missing := o.Caller.Environment(ctx, word)
+		return missing == nil, nil
+	}
+	return service, err
+}
+
+// enableProfiles reads the project again if a service that is named, or that the environment has and keeps, is behind a profile.
+func (o *Options) enableProfiles(ctx context.Context, p *project.Project, e *steading.Environment) error {
+	if len(o.Services) == 0 || p.Compose == nil {
+		return nil
+	}
+	var profiles []string
+	for name, s := range p.Compose.DisabledServices {
+		if slices.Contains(o.Services, name) || project.HasMember(e, name) {
+			profiles = append(profiles, s.Profiles...)
+		}
+	}
+	if len(profiles) == 0 {
+		return nil
+	}
+	files := o.Files
+	files.Compose.Profiles = slices.Concat(p.Compose.Profiles, profiles)
+	again, err := files.Read(ctx)
+	if err == nil {
+		*p = *again
+	}
+	return err
+}
+
+// narrow takes the services that were not asked for out of a stack. Its Secret stays whole, since a member's is replaced as a whole.
+func (o *Options) narrow(stack *compose.Stack, stored *steading.Environment) error {
+	if len(o.Services) == 0 || len(stack.Names) == 0 { // A project that cannot run at all has a report that says so.
+		return nil
+	}
+	s := &selection{whole: *stack.Spec.DeepCopy()}
+	roots := []string{names.RuntimeContainer}
+	for _, name := range o.Services {
+		if stack.Names[name] == "" {
+			return fmt.Errorf("%s has no replicas, or the dev container's runServices leave it out: change that, or name another service", name)
+		}
+		roots = append(roots, stack.Names[name])
+	}
+	for _, exposed := range stack.Spec.Expose.Services {
+		name, _, _ := strings.Cut(exposed, ":")
+		roots = append(roots, name)
+	}
+	s.needed = power.Needed(withRuntime(stack.Spec), roots)
+	o.selection = s
+
+	spec := &stack.Spec
+	spec.Services = slices.DeleteFunc(spec.Services, func(service steading.Service) bool { return !s.has(service.Name) })
+	spec.Volumes = slices.DeleteFunc(spec.Volumes, func(v steading.Volume) bool {
+		return !mounts(withRuntime(*spec), v.Name) && !mounts(stored.Spec, v.Name)
+	})
+	stack.Report = slices.DeleteFunc(stack.Report, func(f compose.Finding) bool {
+		name, isService := stack.Names[f.Service]
+		return isService && !s.has(name)
+	})
+	if stack.Sync != nil {
+		stack.Sync.Triggers = slices.DeleteFunc(stack.Sync.Triggers, func(t compose.Trigger) bool { return !s.has(t.Service) && !project.HasMember(stored, t.Service) })
+		if steading.SyncedVolume(s.whole.Volumes) != nil && steading.SyncedVolume(spec.Volumes) == nil {
+			stack.Sync = nil
+		}
+	}
+	return nil
+}
+
+// withRuntime keeps a runtime whose image is not built yet among a spec's containers.
+func withRuntime(spec steading.EnvironmentSpec) steading.EnvironmentSpec {
+	if spec.Runtime != nil {
+		spec.Version = "any"
+	}
+	return spec
+}
+
+func mounts(spec steading.EnvironmentSpec, volume string) bool {
+	return slices.ContainsFunc(spec.Containers(), func(c steading.Container) bool { return slices.Contains(c.MountedVolumes(), volume) })
+}
+
+func (s *selection) has(container string) bool {
+	return s == nil || slices.Contains(s.needed, container)
+}
+
+// needs reports whether a selected service runs the image of a build.
+func (s *selection) needs(b compose.Build, stack *compose.Stack) bool {
+	if s == nil {
+		return true
+	}
+	for service, name := range stack.Names {
+		if b.Serves(service) && s.has(name) {
+			return true
+		}
+	}
+	return false
+}
+
+// complete adds the stored services that were not selected to a spec, with their volumes.
+func (s *selection) complete(spec *steading.EnvironmentSpec, stored steading.EnvironmentSpec) {
+	if s == nil {
+		return
+	}
+	for _, service := range stored.Services {
+		if !s.has(service.Name) {
+			spec.Services = append(spec.Services, service)
+		}
+	}
+	for _, v := range stored.Volumes {
+		if mounts(*spec, v.Name) && !slices.ContainsFunc(spec.Volumes, func(other steading.Volume) bool { return other.Name == v.Name }) {
+			spec.Volumes = append(spec.Volumes, v)
+		}
+	}
+	// In the order of a whole up, the claim is unchanged if its services are.
+	place := func(service steading.Service) int {
+		return slices.IndexFunc(s.whole.Services, func(other steading.Service) bool { return other.Name == service.Name })
+	}
+	slices.SortStableFunc(spec.Services, func(a, b steading.Service) int { return cmp.Compare(place(a), place(b)) })
+	slices.SortFunc(spec.Volumes, func(a, b steading.Volume) int { return cmp.Compare(a.Name, b.Name) })
+}
+
+// sized returns the spec whose containers and volumes a size has to hold, also at a later up of all services.
+func (s *selection) sized(spec *steading.EnvironmentSpec) *steading.EnvironmentSpec {
+	if s == nil {
+		return spec
+	}
+	return &s.whole
+}
+
+// switches start the services of this up, for a claim that has its new services and its old state.
+func (o *Options) switches(stored, e *steading.Environment) power.Switches {
+	switch s := o.selection; {
+	case o.watching: // A rebuild starts nothing that was stopped meanwhile.
+		return nil
+	case s == nil:
+		return power.StartingAll(e)
+	case o.forRun: // What is added stays stopped, and the command run then starts what it needs.
+		switches, ofRuntime := power.Starting(e, nil), power.Needed(e.Spec, []string{names.RuntimeContainer})
+		for _, name := range s.needed {
+			if !project.HasMember(stored, name) && !slices.Contains(ofRuntime, name) {
+				switches[name] = false
+			}
+		}
+		return switches
+	default:
+		return power.Starting(e, s.needed)
+	}
+}
+
+// stopOthers writes the switches that stop services ahead of the claim, since files are sent first, and that starts the environment.
+func (o *Options) stopOthers(ctx context.Context, stored *steading.Environment, switches power.Switches) error {
+	if o.selection == nil || len(switches) == 0 || stored.Spec.State != steading.StateStopped {
+		return nil
+	}
+	return o.Caller.Patch(ctx, caller.RefOf(stored), switches.Edit(stored.DeepCopy()))
+}
