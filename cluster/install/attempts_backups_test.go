@@ -5,6 +5,8 @@ func attemptsOnBackups() map[string]map[string]attempt {
 		nightly = "TenantExport.backup.steading.dev/v1alpha1 tenant-acme/nightly"
 		origin  = "Origin.backup.steading.dev/v1alpha1 steading-system/acme-dev"
 		task    = "Task.runtime.steading.dev/v1alpha1 steading-system/acme-dev"
+		// needy was stored with a need that names nothing.
+		needy = "Environment.steading.dev/v1alpha1 tenant-acme/needy"
 	)
 	own, asPackage := account("steading-system", "provider-backup"), account("crossplane-system", "provider-backup")
 	runtime := account("crossplane-system", "provider-runtime")
@@ -19,6 +21,9 @@ func attemptsOnBackups() map[string]map[string]attempt {
 			"roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: '" + role + "'}\n" +
 			"subjects: [{kind: ServiceAccount, namespace: steading-system, name: " + account + "}]"
 	}
+	needs := func(names string) string {
+		return "{type: runtime, services: [{name: db, image: postgres}], components: [{name: cloud, chart: cloud, version: 1.0.0, hooks: {needs: [" + names + "]}}]}"
+	}
 	const role, orders, binds = "steading:backup-secrets", "writes the orders of tasks", "binds only"
 	return map[string]map[string]attempt{
 		"refuse-forging-backups": {
@@ -30,6 +35,14 @@ func attemptsOnBackups() map[string]map[string]attempt {
 			"an update exports":      {reason: "It asks as an owner does.", as: runtime, do: create(export("tenant-acme", ""))},
 			"an update elsewhere":    {reason: "It serves claims only.", as: runtime, do: create(export("acme-dev", "")), want: "set metadata.namespace"},
 			"an export elsewhere":    {reason: "It is nobody's.", as: argocd, do: create(export("tenant-squatter", "")), want: "set metadata.namespace"},
+		},
+		"refuse-unknown-needs": {
+			"needs that exist":        {reason: "The claim has them.", as: owner, do: create(environment("new", "tenant-acme", needs("db, cloud, devops")))},
+			"a wrong name":            {reason: "No clone could start.", as: owner, do: create(environment("new", "tenant-acme", needs("db, cache"))), want: `hooks.needs names "cache"`},
+			"a stored claim changes":  {reason: "Its wrong name is old.", as: owner, do: change(needy, "spec: {runtime: {image: newer}}")},
+			"a second wrong name":     {reason: "That one is new.", as: owner, do: change(needy, "spec: {runtime: {hooks: {needs: [gone, lost]}}}"), want: `"lost"`},
+			"a needed service leaves": {reason: "The name was right.", as: owner, do: change(needy, "spec: {services: null}"), want: `"db"`},
+			"a recovery":              {reason: "The claim was stored.", as: operator, do: create(environment("new", "tenant-acme, annotations: {steading.dev/adopt-from: lost}", needs("cache")))},
 		},
 		"refuse-provider-backup-elsewhere": {
 			"its lease":             {reason: "It elects a leader.", as: own, do: create("apiVersion: coordination.k8s.io/v1\nkind: Lease\nmetadata: {name: provider-backup, namespace: steading-system}")},

@@ -49,6 +49,9 @@ func Compose(in compose.Input) (compose.Output, error) {
 		return compose.Output{}, err
 	}
 	power.RecordRestart(e, &c.out)
+	if err := origin.Revise(e, c.out, deciders(e)); err != nil {
+		return compose.Output{}, err
+	}
 	current, err := observedCondition(e, c.out)
 	c.out.Conditions = append(c.out.Conditions, current...)
 	c.out.Status = &c.status

@@ -1,9 +1,14 @@
 package environment_test
 
 import (
+	"strings"
 	"testing"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/functions/compose"
@@ -42,4 +47,109 @@ func TestNothingStartsBeforeItsDataIsInPlace(t *testing.T) {
 	// An environment that runs gets no Origin.
 	delete(in.Children, origin)
 	next(3, steading.PowerRunning)
+}
+
+// A failedCopy is an environment whose hook has failed, from one run of the composer to the next.
+type failedCopy struct {
+	*testing.T
+	in  compose.Input
+	out compose.Output
+}
+
+func newFailedCopy(t *testing.T) *failedCopy {
+	t.Helper()
+	spec := steading.EnvironmentSpec{Type: steading.TypeRuntime, Version: "1.4.2", From: &steading.BackupSource{Export: "first"}}
+	c := &failedCopy{T: t, in: compose.Input{Composite: composite(t, spec, steading.EnvironmentStatus{})}}
+	c.run()
+	c.reach(backupv1.Running)
+	edit(t, c.in, placement, grant)
+	c.run()
+	edit(t, c.in, boundary, func(b *runtimev1.Boundary) { ready(b) })
+	edit(t, c.in, release, deployed)
+	c.reach(backupv1.Failed)
+	c.want(steading.PowerStopped, steading.ReasonRestoreFailed)
+	return c
+}
+
+func (c *failedCopy) run() {
+	c.Helper()
+	var err error
+	if c.out, err = environment.Compose(c.in); err != nil {
+		c.Fatal(err)
+	}
+	status := *c.out.Status.(*steading.EnvironmentStatus) //nolint:forcetypeassert // It is an environment's.
+	status.SetConditions(c.out.Conditions...)
+	c.in = observed(c.T, c.in, c.out)
+	c.in.Composite.Object["status"] = object(c.T, &status).Object
+}
+
+// reach reports a phase of the Origin for its present revision.
+func (c *failedCopy) reach(phase backupv1.Phase) {
+	c.Helper()
+	edit(c.T, c.in, origin, func(o *backupv1.Origin) {
+		o.Status.AtProvider = backupv1.Progress{Phase: phase, Bundle: "id", Reason: steading.ReasonRestored, Message: "the hook says no"}
+		o.Status.Tried.Revision = o.Spec.ForProvider.Revision
+	})
+	c.run()
+}
+
+// want expects a state that lasts.
+func (c *failedCopy) want(power steading.Power, reason xpv2.ConditionReason) {
+	c.Helper()
+	for range 3 {
+		c.run()
+		r, _ := c.out.Children[release].Object.(*runtimev1.Release)
+		if restored := condition(c.out, steading.ConditionRestored); r.Spec.ForProvider.Power != power || restored.Reason != reason {
+			c.Fatalf("it is %s with %+v, want %s with %s", r.Spec.ForProvider.Power, restored, power, reason)
+		}
+	}
+}
+
+func (c *failedCopy) revision() string {
+	o, _ := c.out.Children[origin].Object.(*backupv1.Origin)
+	return o.Spec.ForProvider.Revision
+}
+
+func TestRemovingFromOpensNoFailedCopy(t *testing.T) {
+	c := newFailedCopy(t)
+	unstructured.RemoveNestedField(c.in.Composite.Object, "spec", "from")
+	c.want(steading.PowerStopped, steading.ReasonRestoreFailed)
+	// Crossplane makes all conditions unknown while it cannot call the function.
+	unstructured.RemoveNestedField(c.in.Composite.Object, "status", "conditions")
+	c.want(steading.PowerStopped, steading.ReasonRestoreFailed)
+	if o, _ := c.out.Children[origin].Object.(*backupv1.Origin); o.Spec.ForProvider.From.Export != "first" {
+		t.Errorf("the Origin has %+v", o.Spec.ForProvider)
+	}
+	delete(c.in.Children, origin)
+	c.want(steading.PowerStopped, steading.ReasonRestoreFailed)
+}
+
+func TestAFailedCopyOpensByTheCommandInItsMessage(t *testing.T) {
+	c := newFailedCopy(t)
+	c.in.Composite.SetAnnotations(map[string]string{names.AnnotationAcceptRestore: "true"})
+	c.want(steading.PowerStopped, steading.ReasonRestoreFailed)
+	_, value, _ := strings.Cut(condition(c.out, steading.ConditionRestored).Message, "environment dev -n tenant-acme "+names.AnnotationAcceptRestore+"=")
+	c.in.Composite.SetAnnotations(map[string]string{names.AnnotationAcceptRestore: value})
+	c.want(steading.PowerRunning, steading.ReasonDataKept)
+	c.in.Composite.SetAnnotations(nil) // A tool that applies the claim may remove it.
+	c.want(steading.PowerRunning, steading.ReasonDataKept)
+}
+
+func TestAFailedCopyIsRestoredAgainOnceItsChangeIsDeployed(t *testing.T) {
+	c := newFailedCopy(t)
+	failed := c.revision()
+	if err := unstructured.SetNestedField(c.in.Composite.Object, "1.4.3", "spec", "version"); err != nil {
+		t.Fatal(err)
+	}
+	c.run()
+	if restored := condition(c.out, steading.ConditionRestored); c.revision() != failed || restored.Reason != steading.ReasonRestoring {
+		t.Errorf("before the change is admitted, it has the revision %s for %s, and %+v", c.revision(), failed, restored)
+	}
+	edit(t, c.in, placement, grant)
+	c.want(steading.PowerStopped, steading.ReasonRestoring)
+	if c.revision() == failed {
+		t.Error("the Origin does not learn of the change")
+	}
+	c.reach(backupv1.Complete)
+	c.want(steading.PowerRunning, steading.ReasonRestored)
 }

@@ -72,7 +72,7 @@ func (c *composition) message() string {
 }
 
 // harmless reasons never stand in front of a problem.
-var harmless = []xpv2.ConditionReason{steading.ReasonNotExposed, steading.ReasonNotKept, steading.ReasonNotListening}
+var harmless = []xpv2.ConditionReason{steading.ReasonNotExposed, steading.ReasonNotKept, steading.ReasonNotListening, steading.ReasonDataKept}
 
 // firstProblem returns the first message of a False condition that is not harmless.
 func firstProblem(cs []xpv2.Condition) string {

@@ -51,6 +51,8 @@ func StateOf(c xpv2.Condition) State {
 		return Off
 	case holds:
 		return Good
+	case c.Reason == steading.ReasonDataKept: // A person has decided to do without the restore.
+		return Off
 	case slices.Contains(progressing, c.Reason), slices.Contains(consequences, c.Reason):
 		return Waiting
 	default:

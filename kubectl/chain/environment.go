@@ -114,6 +114,12 @@ func (c *Chain) BundleRefused() bool {
 	return ok && e.Status.GetCondition(steading.ConditionRestored).Reason == steading.ReasonBundleRefused
 }
 
+// RestoreFailed reports whether an environment stays stopped, because the restore of its spec.from has failed.
+func (c *Chain) RestoreFailed() bool {
+	e, ok := c.Claim.(*steading.Environment)
+	return ok && c.Failed() && e.Status.GetCondition(steading.ConditionRestored).Reason == steading.ReasonRestoreFailed
+}
+
 // checkIsOverdue reports whether a ready check has used up its time. The reason alone is also that of one that may yet pass.
 func checkIsOverdue(claim caller.Claim) bool {
 	e, ok := claim.(*steading.Environment)

@@ -44,7 +44,9 @@ type place interface {
 // A choice has the flags that say what to enter, and how.
 type choice struct {
 	service, component, container string
-	relay, rolledBack, byAgent    bool
+	relay, byAgent                bool
+	// rolledBack and hook ask for a log that the platform has kept.
+	rolledBack, hook bool
 	// noPrefix leaves the services' names out of their logs.
 	noPrefix bool
 	// wakes is whether entering starts an environment that is idle or outside its hours.

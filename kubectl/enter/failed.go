@@ -51,19 +51,24 @@ func (p pod) status(container string) corev1.ContainerStatus {
 
 // rolledBackLog prints what the platform kept of the log of the last version that was rolled back.
 func (n *namespace) rolledBackLog(ctx context.Context, query url.Values, out io.Writer) error {
-	c, err := n.login(ctx)
-	if err != nil {
-		return err
-	}
 	release := names.Release(n.tenant)
 	if n.component != "" {
 		release = names.ComponentRelease(n.tenant, n.component)
 	}
+	return n.keptLog(ctx, names.FailedLog(release), "a version that was rolled back", query, out)
+}
+
+// keptLog prints a log that the platform has put into a ConfigMap, since its pod is gone.
+func (n *namespace) keptLog(ctx context.Context, configMap, of string, query url.Values, out io.Writer) error {
+	c, err := n.login(ctx)
+	if err != nil {
+		return err
+	}
 	kept, err := caller.Get[corev1.ConfigMap](ctx, c, caller.Ref{
-		Resource: corev1.SchemeGroupVersion.WithResource("configmaps"), Namespace: n.namespace(), Name: names.FailedLog(release),
+		Resource: corev1.SchemeGroupVersion.WithResource("configmaps"), Namespace: n.namespace(), Name: configMap,
 	})
 	if kerrors.IsNotFound(err) {
-		return fmt.Errorf("environment %s has no log of a version that was rolled back: run kubectl steading why %s", n.env.Name, n.name())
+		return fmt.Errorf("environment %s has no log of %s: run kubectl steading why %s", n.env.Name, of, n.name())
 	}
 	if err != nil {
 		return err

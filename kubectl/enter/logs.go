@@ -68,10 +68,11 @@ func logsCommand(c *caller.Caller) *cobra.Command {
 	cmd.Flags().BoolVarP(&timestamps, "timestamps", "t", false, "Begin each line with its time")
 	cmd.Flags().BoolVar(&ch.noPrefix, "no-log-prefix", false, "Do not begin each line of several logs with its service's name")
 	cmd.Flags().BoolVar(&ch.rolledBack, "rolled-back", false, "Print the end of the log of the last version that was rolled back")
+	cmd.Flags().BoolVar(&ch.hook, "hook", false, "Print the end of the output of the last backup or restore hook that has failed")
 	cmd.Flags().IntVar(&tail, "tail", -1, "Number of lines to print from the end of the log; -1 prints all")
 	cmd.Flags().DurationVar(&since, "since", 0, "Print only lines newer than this, such as 10m")
 	for _, other := range []string{"follow", "previous", "since", "container", "timestamps"} {
-		cmd.MarkFlagsMutuallyExclusive("rolled-back", other)
+		cmd.MarkFlagsMutuallyExclusive("rolled-back", "hook", other)
 	}
 	files.AddFlags(cmd)
 	return cmd

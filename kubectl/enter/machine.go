@@ -28,6 +28,9 @@ func newMachine(v *visit) (place, error) {
 }
 
 func (m machine) logs(ctx context.Context, query url.Values, out io.Writer) error {
+	if m.visit.hook {
+		return fmt.Errorf("environment %s is on a machine, where no hooks run: leave out --hook", m.visit.env.Name)
+	}
 	if m.visit.rolledBack {
 		return fmt.Errorf("environment %s is on a machine, which keeps no log of a replaced container: leave out --rolled-back", m.visit.env.Name)
 	}

@@ -14,6 +14,7 @@ import (
 	"k8s.io/client-go/tools/remotecommand"
 	"k8s.io/client-go/transport/spdy"
 
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/kubectl/caller"
 )
 
@@ -24,6 +25,9 @@ type namespace struct {
 }
 
 func (n *namespace) logs(ctx context.Context, query url.Values, out io.Writer) error {
+	if n.hook {
+		return n.keptLog(ctx, names.HookLog, "a hook that has failed", query, out)
+	}
 	if n.rolledBack {
 		return n.rolledBackLog(ctx, query, out)
 	}

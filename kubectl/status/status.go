@@ -54,7 +54,7 @@ func (o *Options) Run(ctx context.Context) error {
 			return err
 		}
 	}
-	if err := o.showOne(ctx, c); err != nil || !o.Watch || !wasRolledBack(c) {
+	if err := o.showOne(ctx, c); err != nil || !o.Watch || !hasFailed(c) {
 		return err
 	}
 	return terminal.Exit(1)
@@ -65,10 +65,13 @@ func isSettled(c *chain.Chain) bool {
 	if e, ok := c.Claim.(*steading.Environment); ok && e.Status.GetCondition(steading.ConditionPaused).Status == corev1.ConditionTrue {
 		return false
 	}
-	return c.State.Urgency() == 0 || wasRolledBack(c)
+	return c.State.Urgency() == 0 || hasFailed(c)
 }
 
-// wasRolledBack reports whether an environment's last change was undone. Unlike a refusal, that lasts until the next change.
+// hasFailed reports whether a fault lasts until the claim's next change, as a refusal need not.
+func hasFailed(c *chain.Chain) bool { return wasRolledBack(c) || c.RestoreFailed() }
+
+// wasRolledBack reports whether an environment's last change was undone.
 func wasRolledBack(c *chain.Chain) bool {
 	e, ok := c.Claim.(*steading.Environment)
 	return ok && c.State == chain.Broken && e.Status.Phase == steading.EnvironmentRunning &&

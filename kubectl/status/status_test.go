@@ -19,3 +19,13 @@ func TestAWatchWaitsForTheEndOfAPause(t *testing.T) {
 		}
 	}
 }
+
+func TestAWatchEndsWhenTheRestoreHasFailed(t *testing.T) {
+	for reason, want := range map[xpv2.ConditionReason]bool{steading.ReasonRestoreFailed: true, steading.ReasonRestoring: false} {
+		e := &steading.Environment{Status: steading.EnvironmentStatus{Phase: steading.EnvironmentFailed}}
+		e.Status.SetConditions(xpv2.Condition{Type: steading.ConditionRestored, Status: corev1.ConditionFalse, Reason: reason})
+		if c := (&chain.Chain{Summary: chain.Summary{State: chain.Broken}, Claim: e}); isSettled(c) != want || hasFailed(c) != want {
+			t.Errorf("with %s the watch is over: %t, want %t", reason, isSettled(c), want)
+		}
+	}
+}

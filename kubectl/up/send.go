@@ -110,7 +110,7 @@ func (o *Options) sendFirst(ctx context.Context, stored, e *steading.Environment
 	if o.leavesFiles {
 		return true, nil
 	}
-	if o.folder == nil || had == nil || has == nil || *had != *has {
+	if o.folder == nil || had == nil || has == nil || *had != *has || stored.AwaitsRestore() {
 		return false, nil
 	}
 	c := o.connect(stored)

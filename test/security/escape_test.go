@@ -11,6 +11,7 @@ var notOnTenants = []string{
 	"refuse-losing-composites", "refuse-provider-elsewhere", "refuse-provider-foreign-namespaces", "refuse-provider-forgejo-elsewhere",
 	"refuse-provider-engine-elsewhere", "refuse-changing-engines", "refuse-provider-backup-elsewhere", "refuse-forging-backups",
 	"refuse-others-environments", "refuse-others-requests", "refuse-others-secrets",
+	"refuse-unknown-needs", // It catches a mistake, and guards nothing.
 }
 
 func TestEveryPolicyOnTenantsHasAnAttempt(t *testing.T) {

@@ -67,5 +67,6 @@ resources:
 - 50-refuse-side-doors.yaml
 - 50-refuse-tenant-names.yaml
 - 50-refuse-tenants-elsewhere.yaml
+- 50-refuse-unknown-needs.yaml
 - 50-refuse-unlisted-images.yaml
 - 50-refuse-writing-ledgers.yaml

@@ -141,6 +141,11 @@ spec: {type: runtime}
 status: {context: {name: edge, reason: FirstWithRoom}}
 ---
 apiVersion: steading.dev/v1alpha1
+kind: Environment
+metadata: {name: needy, namespace: tenant-acme, annotations: {steading.dev/adopt-from: lost}}
+spec: {type: runtime, runtime: {image: shop, hooks: {needs: [db, gone]}}, services: [{name: db, image: postgres}]}
+---
+apiVersion: steading.dev/v1alpha1
 kind: XEnvironment
 metadata: {name: dev-x}
 spec:

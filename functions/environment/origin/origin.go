@@ -13,13 +13,21 @@ import (
 
 // Emit adds the Origin of an environment that starts from a backup.
 func Emit(e *observed.Environment, out *compose.Output) error {
-	if !restores(e) {
+	if !restores(e) || e.Spec.From == nil && e.Origin == nil {
 		return nil
+	}
+	p := backupv1.OriginParameters{Identity: e.ID, Claim: e.Claim, Revision: revision(e)}
+	if e.Origin != nil {
+		p.From = e.Origin.Spec.ForProvider.From
+		p.Revision = e.Origin.Spec.ForProvider.Revision // See [Revise].
+	}
+	if e.Spec.From != nil {
+		p.From = *e.Spec.From
 	}
 	desired := &backupv1.Origin{
 		TypeMeta:   observed.TypeMeta(backupv1.GroupVersion, backupv1.OriginKind),
 		ObjectMeta: e.ChildMeta(),
-		Spec:       backupv1.OriginSpec{ForProvider: backupv1.OriginParameters{Identity: e.ID, Claim: e.Claim, From: *e.Spec.From}},
+		Spec:       backupv1.OriginSpec{ForProvider: p},
 	}
 	return e.Add(out, observed.ChildOrigin, desired, e.Origin, true)
 }
@@ -29,14 +37,14 @@ func AwaitsBundle(e *observed.Environment) bool {
 	return restores(e) && e.Boundary == nil && progress(e).Bundle == ""
 }
 
-// AwaitsData reports whether the environment has to stay stopped, since it would start empty.
+// AwaitsData reports whether the environment has to stay stopped, since it would start empty, or on data that its hooks have not seen.
 func AwaitsData(e *observed.Environment) bool {
 	return restores(e) && progress(e).Phase != backupv1.Complete
 }
 
 // Phase is that of an environment that is deployed and awaits its data.
 func Phase(e *observed.Environment) steading.EnvironmentPhase {
-	if progress(e).Phase == backupv1.Failed {
+	if failed(e) {
 		return steading.EnvironmentFailed
 	}
 	return steading.EnvironmentProvisioning
@@ -47,7 +55,9 @@ func Conditions(e *observed.Environment) []xpv2.Condition {
 	const t = steading.ConditionRestored
 	p := progress(e)
 	switch {
-	case !restores(e) && unfinished(e):
+	case accepted(e):
+		return []xpv2.Condition{compose.False(t, steading.ReasonDataKept, "its restore has failed, and the data was accepted as it was")}
+	case !restores(e) && restored(e).Status == corev1.ConditionFalse:
 		return []xpv2.Condition{compose.False(t, steading.ReasonDataKept, "")}
 	case !restores(e):
 		return nil
@@ -57,6 +67,10 @@ func Conditions(e *observed.Environment) []xpv2.Condition {
 			all = append(all, compose.True(steading.ConditionSourceDiffers, reason, message))
 		}
 		return all
+	case failed(e):
+		return []xpv2.Condition{compose.False(t, steading.ReasonRestoreFailed, failure(e))}
+	case p.Phase == backupv1.Failed:
+		return []xpv2.Condition{compose.False(t, steading.ReasonRestoring, "the claim has changed, so the restore starts again")}
 	case p.Phase == "":
 		return []xpv2.Condition{compose.False(t, steading.ReasonRestoring, "")}
 	default:
@@ -65,18 +79,31 @@ func Conditions(e *observed.Environment) []xpv2.Condition {
 }
 
 // restores reports whether the environment starts from a backup. It is false on a machine, and if the environment had a namespace
-// before spec.from was set.
+// before spec.from was set. Once the restore may have written data, removing spec.from does not end it.
 func restores(e *observed.Environment) bool {
-	return e.Spec.From != nil && !e.OnMachine() && (e.Origin != nil || unfinished(e) || e.Boundary == nil && !e.Planned())
+	c := restored(e)
+	unfinished := c.Status == corev1.ConditionFalse
+	switch {
+	case e.OnMachine(), accepted(e), unfinished && c.Reason == steading.ReasonDataKept:
+		return false
+	case e.Spec.From == nil:
+		return e.Boundary != nil && (unfinished || e.Origin != nil && c.Status != corev1.ConditionTrue)
+	default:
+		return e.Origin != nil || unfinished || e.Boundary == nil && !e.Planned()
+	}
 }
 
-func unfinished(e *observed.Environment) bool {
-	return e.Status.GetCondition(steading.ConditionRestored).Status == corev1.ConditionFalse
+func restored(e *observed.Environment) xpv2.Condition {
+	return e.Status.GetCondition(steading.ConditionRestored)
 }
 
 func progress(e *observed.Environment) backupv1.Progress {
-	if e.Origin == nil {
+	switch {
+	case e.Origin != nil:
+		return e.Origin.Status.AtProvider
+	case e.Spec.From == nil:
+		return backupv1.Progress{Phase: backupv1.Failed, Message: "spec.from was removed before its restore had finished"}
+	default:
 		return backupv1.Progress{}
 	}
-	return e.Origin.Status.AtProvider
 }

@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"strings"
 	"syscall"
+
+	"github.com/steading-dev/steading/providers/internal/complaint"
 )
 
 // run executes a program of the image. If reading the input fails, it kills the program, which would otherwise see EOF and commit
@@ -19,7 +21,7 @@ func (t Target) run(ctx context.Context, in io.Reader, out io.Writer, command ..
 		return fmt.Errorf("the component's image has no %s in its PATH", command[0])
 	}
 	cmd := exec.CommandContext(ctx, program, command[1:]...) //nolint:gosec // Runs with the rights of the component that declares it.
-	said := &complaint{}
+	said := &complaint.Writer{}
 	cmd.Env, cmd.Stdout, cmd.Stderr = append([]string{}, t.Env...), out, said
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
@@ -31,8 +33,8 @@ func (t Target) run(ctx context.Context, in io.Reader, out io.Writer, command ..
 	if err == nil {
 		return nil
 	}
-	err = fmt.Errorf("%s: %s (%w)", filepath.Base(program), t.redact(said.String()), err)
-	return cmp.Or(input.err, context.Cause(ctx), error(exitError{err, said.last}))
+	err = fmt.Errorf("%s: %s (%w)", filepath.Base(program), t.redact(cmp.Or(said.String(), "no message")), err)
+	return cmp.Or(input.err, context.Cause(ctx), error(exitError{err, said.Last()}))
 }
 
 // An exitError is a program's own failure.

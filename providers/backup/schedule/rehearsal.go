@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -77,7 +76,7 @@ func (p *plan) judgeRehearsal(seen *v1alpha1.BackupScheduleObservation, claims [
 	}
 	switch restored := status.GetCondition(steading.ConditionRestored); restored.Reason {
 	case steading.ReasonRestored, steading.ReasonPartiallyRestored, steading.ReasonBundleRefused, steading.ReasonRestoreFailed:
-		endRehearsal(seen, restored.Reason == steading.ReasonRestored, strings.TrimSuffix(restored.Message, v1alpha1.RetryAdvice))
+		endRehearsal(seen, restored.Reason == steading.ReasonRestored, restored.Message)
 	default:
 		if p.now.Sub(seen.Scratch.StartedAt.Time) > p.settings.Window.Duration() {
 			endRehearsal(seen, false, fmt.Sprintf("it did not end within the window of %s: %s", p.settings.Window, status.Message))

@@ -12,56 +12,92 @@ import (
 
 	"github.com/coder/websocket"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/providers/internal/complaint"
 )
 
 const (
 	streamStderr = 2
 	// pingEvery keeps load balancers from closing the connection of a quiet command.
 	pingEvery = 20 * time.Second
-	// maxTail is how much of a command's stderr is kept, and maxMessage what the kubelet sends at once, with room to spare.
-	maxTail, maxMessage = 2 << 10, 1 << 20
+	// maxTail is how much of a command's output is kept, and maxMessage what the kubelet sends at once, with room to spare.
+	maxTail, maxMessage = 64 << 10, 1 << 20
 )
 
 // ErrUnfinished says that the end of a command was not seen. Kubernetes cannot stop one, so it may still run.
 var ErrUnfinished = errors.New("its end was not seen")
 
-// Run runs a command of any length in a container, as [Cluster.Exec] does, and returns the last line of its stderr.
-func (c *Cluster) Run(ctx context.Context, namespace, pod, container string, command []string) (string, error) {
+// Output is what a command has printed.
+type Output struct {
+	// Complaint is the line of its stderr that says best why it has failed.
+	Complaint string
+	// Tail has the last lines of its stdout and stderr together.
+	Tail string
+}
+
+// Run runs a command of any length in a container, as [Cluster.Exec] does.
+func (c *Cluster) Run(ctx context.Context, namespace, pod, container string, command []string) (Output, error) {
 	transport, address, err := c.execAt(ctx, namespace, pod)
 	if err != nil {
-		return "", err
+		return Output{}, err
 	}
 	return run(ctx, transport, address+"?"+url.Values{"container": {container}, "command": command, "stdout": {"true"}, "stderr": {"true"}}.Encode())
 }
 
-func run(ctx context.Context, transport http.RoundTripper, address string) (string, error) {
+func run(ctx context.Context, transport http.RoundTripper, address string) (Output, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	//nolint:bodyclose // Closing the connection closes the body.
 	conn, answer, err := websocket.Dial(ctx, address, &websocket.DialOptions{HTTPClient: &http.Client{Transport: transport}, Subprotocols: []string{execProtocol}})
 	switch {
 	case err != nil && answer != nil:
-		return "", fmt.Errorf("the cluster answers %d to its start", answer.StatusCode)
+		return Output{}, fmt.Errorf("the cluster answers %d to its start", answer.StatusCode)
 	case err != nil: // The error has the URL, and so the command.
-		return "", ErrUnfinished
+		return Output{}, ErrUnfinished
 	}
 	defer conn.CloseNow() //nolint:errcheck // It was only read.
 	conn.SetReadLimit(maxMessage)
 	go keepAlive(ctx, conn)
-	var tail []byte
+	printed := &transcript{}
 	for {
 		_, message, err := conn.Read(ctx)
 		switch {
 		case err != nil:
-			return lastLine(tail), ErrUnfinished
+			return printed.output(), ErrUnfinished
 		case len(message) < 2:
-		case message[0] == streamStderr:
-			tail = append(tail, message[1:]...)
-			tail = tail[max(0, len(tail)-maxTail):]
 		case message[0] == streamStatus:
-			return lastLine(tail), failureOf(message[1:])
+			return printed.output(), failureOf(message[1:])
+		default:
+			printed.add(message[0], message[1:])
 		}
 	}
+}
+
+// A transcript collects the [Output] of a command.
+type transcript struct {
+	stderr complaint.Writer
+	tail   []byte
+	// cut is true once the tail has lost its beginning.
+	cut bool
+}
+
+func (t *transcript) add(stream byte, text []byte) {
+	if stream == streamStderr {
+		_, _ = t.stderr.Write(text)
+	}
+	t.tail = append(t.tail, text...)
+	if over := len(t.tail) - maxTail; over > 0 {
+		t.tail = t.tail[over:]
+		t.cut = true
+	}
+}
+
+func (t *transcript) output() Output {
+	tail := t.tail
+	if t.cut { // Half a line may have half a secret, which nobody could redact.
+		_, tail, _ = bytes.Cut(tail, []byte("\n"))
+	}
+	return Output{Complaint: t.stderr.String(), Tail: string(tail)}
 }
 
 func keepAlive(ctx context.Context, conn *websocket.Conn) {
@@ -73,11 +109,6 @@ func keepAlive(ctx context.Context, conn *websocket.Conn) {
 			_ = conn.Ping(ctx) // The reader notices a connection that is gone.
 		}
 	}
-}
-
-func lastLine(text []byte) string {
-	text = bytes.TrimSpace(text)
-	return string(text[bytes.LastIndexByte(text, '\n')+1:])
 }
 
 // failureOf reads the status with which a command ends.

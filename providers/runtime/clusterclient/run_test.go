@@ -13,10 +13,12 @@ import (
 
 func TestRunTellsAFailureFromAnEndThatWasNotSeen(t *testing.T) {
 	const failed = "\x03" + `{"status":"Failure","details":{"causes":[{"reason":"ExitCode","message":"3"}]}}`
+	const psql = "ERROR:  no column\nLINE 1: SET phon = 1\n            ^\n"
 	noise := slices.Repeat([]string{"\x01" + strings.Repeat("a", 32<<10), "\x02" + strings.Repeat("b\n", 16<<10)}, 40)
 	for want, messages := range map[string][]string{
 		"b: <nil>":                               append(noise, "\x03"+`{"status":"Success"}`),
 		"no such table: exit code 3":             {"\x02first\nno such", "\x02 table\n", failed},
+		"ERROR:  no column: exit code 3":         {"\x01UPDATE 3\n", "\x02" + psql, failed},
 		": it did not start: there is no env":    {"\x03" + `{"status":"Failure","message":"there is no env"}`},
 		"working: " + ErrUnfinished.Error():      {"\x02working"},
 		": the cluster answers 403 to its start": nil,
@@ -35,9 +37,12 @@ func TestRunTellsAFailureFromAnEndThatWasNotSeen(t *testing.T) {
 			}
 			_ = conn.Close(websocket.StatusNormalClosure, "")
 		}))
-		stderr, err := run(t.Context(), Bounded(RefuseRedirects(s.Client().Transport)), s.URL)
-		if got := fmt.Sprintf("%s: %v", stderr, err); got != want {
+		printed, err := run(t.Context(), Bounded(RefuseRedirects(s.Client().Transport)), s.URL)
+		if got := fmt.Sprintf("%s: %v", printed.Complaint, err); got != want {
 			t.Errorf("got %.100q, want %q", got, want)
+		}
+		if strings.HasPrefix(want, "ERROR") && printed.Tail != "UPDATE 3\n"+psql || len(printed.Tail) > maxTail || strings.HasPrefix(printed.Tail, "a") {
+			t.Errorf("the output has %d bytes, and begins with %.100q", len(printed.Tail), printed.Tail)
 		}
 		s.Close()
 	}

@@ -7,6 +7,8 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
+
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // commandLife outlasts the longest hook.
@@ -28,7 +30,7 @@ type command struct {
 	once   sync.Once
 	cancel func()
 	done   chan struct{}
-	stderr string
+	output clusterclient.Output
 	err    error
 }
 
@@ -48,7 +50,7 @@ func (c *commands) planned(key string) *command {
 }
 
 // start begins the command unless it has begun, and reports whether it has ended. Most hooks are short, so it waits for a moment.
-func (c *command) start(ctx context.Context, timeout time.Duration, run func(context.Context) (string, error)) bool {
+func (c *command) start(ctx context.Context, timeout time.Duration, run func(context.Context) (clusterclient.Output, error)) bool {
 	c.once.Do(func() {
 		// The context is canceled instead of timing out, so that a slow hook does not trip the cluster's breaker.
 		ctx, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
@@ -57,7 +59,7 @@ func (c *command) start(ctx context.Context, timeout time.Duration, run func(con
 			defer close(c.done)
 			defer cancel(nil)
 			defer time.AfterFunc(timeout, func() { cancel(errTimeout) }).Stop()
-			c.stderr, c.err = run(ctx)
+			c.output, c.err = run(ctx)
 			if c.err != nil && errors.Is(context.Cause(ctx), errTimeout) {
 				c.err = errTimeout
 			}

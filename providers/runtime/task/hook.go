@@ -42,7 +42,7 @@ func (h hook) advance(ctx context.Context) (string, error) {
 	case v1alpha1.HookWaiting:
 		h.begin(running)
 	case v1alpha1.HookRunning:
-		h.follow(ctx)
+		err = h.follow(ctx)
 	default:
 		err = h.stop(ctx, running)
 	}
@@ -109,31 +109,56 @@ func (h hook) awaitsOthers(running []corev1.Pod) bool {
 }
 
 // follow starts the command, and notes its end.
-func (h hook) follow(ctx context.Context) {
+func (h hook) follow(ctx context.Context) error {
 	c := h.commands.planned(h.key())
 	if c == nil {
 		h.unfinished("provider-runtime was restarted meanwhile", true)
-		return
+		return nil
 	}
 	namespace, pod, run := h.boundary.Namespace, h.state.Pod, h.run
 	container, line := h.commandLine()
-	switch ended := c.start(ctx, h.declared.Timeout(), func(ctx context.Context) (string, error) { return run(ctx, namespace, pod, container, line) }); {
+	ended := c.start(ctx, h.declared.Timeout(), func(ctx context.Context) (clusterclient.Output, error) {
+		return run(ctx, namespace, pod, container, line)
+	})
+	switch {
 	case !ended && h.seen.Ended != nil && !h.repeatable():
 		c.cancel()
 		h.unfinished("the Task has ended", false)
 	case !ended:
 	case c.err == nil:
-		h.state.State = v1alpha1.HookSucceeded
-		h.state.Message = ""
+		return h.succeed(ctx)
+	default:
+		h.noteError(ctx, c)
+	}
+	return nil
+}
+
+func (h hook) succeed(ctx context.Context) error {
+	if h.state.Event == steading.AfterRestore { // The output of an earlier try may quote the data that this one has removed.
+		if err := h.dropLog(ctx); err != nil {
+			return err
+		}
+	}
+	h.state.State = v1alpha1.HookSucceeded
+	h.state.Message = ""
+	return nil
+}
+
+// noteError deals with a command that has ended with an error, and keeps its output unless the hook is tried again.
+func (h hook) noteError(ctx context.Context, c *command) {
+	switch {
 	case errors.Is(c.err, errTimeout):
 		h.unfinished(fmt.Sprintf("it did not end within %s; raise hooks.timeoutSeconds if it needs longer", h.declared.Timeout()), false)
 	case errors.Is(c.err, clusterclient.ErrUnfinished):
 		h.unfinished("the connection to its pod broke", true)
 	default:
-		h.fail(strings.TrimSuffix(fmt.Sprintf("%v: %.300s", c.err, h.withoutSecrets(ctx, c.stderr)), ": "))
+		h.fail(strings.TrimSuffix(fmt.Sprintf("%v: %.300s", c.err, h.withoutSecrets(ctx, c.output.Complaint)), ": "))
 		if h.repeatable() && !h.overdue() {
 			h.state.State = v1alpha1.HookWaiting
 		}
+	}
+	if h.state.State != v1alpha1.HookWaiting {
+		h.keepLog(ctx, c.output.Tail)
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
@@ -33,7 +34,7 @@ type app struct {
 	warnings []string
 }
 
-func (w *world) runHook(ctx context.Context, _, pod, _ string, command []string) (string, error) {
+func (w *world) runHook(ctx context.Context, _, pod, _ string, command []string) (clusterclient.Output, error) {
 	line := strings.Join(command, " ")
 	if w.node.frozen && pod == runtimePod {
 		w.Errorf("%s runs in a frozen pod", line)
@@ -41,9 +42,9 @@ func (w *world) runHook(ctx context.Context, _, pod, _ string, command []string)
 	switch line {
 	case w.app.hangs:
 		<-ctx.Done()
-		return "", clusterclient.ErrUnfinished
+		return clusterclient.Output{}, clusterclient.ErrUnfinished
 	case w.app.fails:
-		return "cannot log in with hunter2hunter2", errors.New("exit code 1")
+		return clusterclient.Output{Complaint: "cannot log in with hunter2hunter2", Tail: "connecting\ncannot log in with hunter2hunter2\n"}, errors.New("exit code 1")
 	}
 	err := w.line.Write("hook "+line, func() error {
 		w.app.maintenance = line == "down" || w.app.maintenance && line != "up"
@@ -51,9 +52,9 @@ func (w *world) runHook(ctx context.Context, _, pod, _ string, command []string)
 		return nil
 	})
 	if err != nil {
-		return "", clusterclient.ErrUnfinished
+		return clusterclient.Output{}, clusterclient.ErrUnfinished
 	}
-	return "", nil
+	return clusterclient.Output{}, nil
 }
 
 func call(of string, event steading.HookEvent, variables ...string) v1alpha1.HookCall {
@@ -91,6 +92,8 @@ func (w *world) wantOutOfMaintenance() {
 	if w.app.maintenance || len(w.app.warnings) > 0 {
 		w.Errorf("after %q the app is in maintenance: %t, with the warnings %q", w.app.ran, w.app.maintenance, w.app.warnings)
 	}
+	// The output of a hook that has failed is meant to stay.
+	w.must(client.IgnoreNotFound(w.api.Delete(w.Context(), &corev1.ConfigMap{ObjectMeta: inEnvironment(names.HookLog)})))
 	w.wantResumed()
 }
 
@@ -194,6 +197,17 @@ func TestAMaintenanceThatCannotBeEndedIsReported(t *testing.T) {
 	if diff := cmp.Diff(want, w.app.warnings); diff != "" {
 		t.Error(diff)
 	}
+	if log := w.hookLog(); !strings.HasPrefix(log, "# hook afterBackup of devops failed") || !strings.HasSuffix(log, "\nconnecting\ncannot log in with [redacted]\n") {
+		t.Errorf("its output is %q", log)
+	}
+}
+
+// hookLog is empty if none is kept.
+func (w *world) hookLog() string {
+	w.Helper()
+	log := &corev1.ConfigMap{ObjectMeta: inEnvironment(names.HookLog)}
+	w.must(client.IgnoreNotFound(w.api.Get(w.Context(), client.ObjectKeyFromObject(log), log)))
+	return string(log.BinaryData[names.FailedLogKey])
 }
 
 // TestRestoredDataLeavesItsMaintenance although an earlier hook has failed. A hook runs only once its workload is up.
@@ -204,6 +218,7 @@ func TestRestoredDataLeavesItsMaintenance(t *testing.T) {
 		w.start("home", homeStore, hold())
 		w.finish("home")
 		w.app = app{maintenance: true, fails: fails}
+		w.must(w.api.Create(t.Context(), &corev1.ConfigMap{ObjectMeta: inEnvironment(names.HookLog), BinaryData: map[string][]byte{names.FailedLogKey: []byte("a row")}}))
 		w.ask(func(p *v1alpha1.TaskParameters) {
 			p.Hold = hold(database)
 			p.Hooks = []v1alpha1.HookCall{call("db", steading.AfterRestore, "STEADING_RESTORE=clone")}
@@ -211,6 +226,9 @@ func TestRestoredDataLeavesItsMaintenance(t *testing.T) {
 		w.until("ended", func() bool { return w.seen().Hook("db", steading.AfterRestore).Ended() })
 		if running := w.running(); running != "db" {
 			t.Errorf("%q run during the hook", running)
+		}
+		if log := w.hookLog(); strings.Contains(log, "a row") || strings.Contains(log, "connecting") != (fails != "") {
+			t.Errorf("the kept output is %q", log)
 		}
 		w.deleteTask()
 		w.wantOutOfMaintenance()

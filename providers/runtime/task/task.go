@@ -56,7 +56,7 @@ type external struct {
 	deployer client.Client
 	logs     kubernetes.Interface
 	exec     func(ctx context.Context, namespace, pod, container string, command []string) ([]byte, error)
-	run      func(ctx context.Context, namespace, pod, container string, command []string) (stderr string, _ error)
+	run      func(ctx context.Context, namespace, pod, container string, command []string) (clusterclient.Output, error)
 }
 
 // Observe ends a Task that has expired or lost its environment, and reports whether there is anything to do or to undo.

@@ -101,6 +101,9 @@ func (c clone) begin(ctx context.Context, door *overwrite.Door) error {
 		c.Status.Wait("the bundle is intact; waiting for the environment's volumes")
 		return nil
 	}
+	if err := c.keepsHooks(); err != nil {
+		return err
+	}
 	return door.Begin(ctx)
 }
 
@@ -113,10 +116,10 @@ func (c clone) markHome() error {
 	adopted := c.Claim.Annotations[names.AnnotationAdoptFrom] != "" && seen.Inventory.HomeCreated.Before(&c.origin.CreationTimestamp)
 	switch {
 	case strings.HasPrefix(seen.RestoredFrom, stores.Unfinished):
-		// Its owner may have removed spec.from and worked on, so the data is not overwritten.
+		// Its owner may have accepted that and worked on, so the data is not overwritten.
+		c.origin.Status.Tried.Revision = "" // No change of the claim mends this.
 		return failure.New(steading.ReasonRestoreFailed,
-			"an earlier restore did not finish. To keep the data now in the volumes, remove spec.from. "+
-				"To restore again, delete and reapply the claim, which erases that data")
+			"an earlier restore did not finish, and deleting the claim erases what is in the volumes now")
 	case !decide.Touched(c.Status.Stores) && (seen.RestoredFrom != "" || adopted):
 		c.Status.Finish(v1alpha1.Complete, steading.ReasonDataKept, "the environment was adopted with its data, so nothing was restored")
 	default:

@@ -63,7 +63,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Origin) (kit.State,
 	switch {
 	case meta.WasDeleted(mg):
 		state = kit.Missing
-	case mg.Status.AtProvider.Phase.Final():
+	case mg.Status.AtProvider.Phase.Final() && !startsAgain(mg):
 		mg.SetConditions(mg.GetCondition(xpv2.TypeReady).WithObservedGeneration(mg.Generation))
 	default:
 		state = kit.Differs
@@ -74,6 +74,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Origin) (kit.State,
 
 // Apply takes the next step.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.Origin) error {
+	reopen(mg)
 	p, before := &mg.Status.AtProvider, mg.Status.AtProvider.DeepCopy()
 	c := clone{Run: e.platform.Start(mg, v1alpha1.OriginKind, mg.Spec.ForProvider.Claim, p), origin: mg}
 	e.RequeueAfter(c.Advance(ctx, func(ctx context.Context) error { return c.retryRefusal(c.step(ctx)) }))
@@ -81,7 +82,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Origin) error {
 	case v1alpha1.Complete:
 		kit.MarkReady(mg)
 	case v1alpha1.Failed:
-		kit.MarkNotReady(mg, steading.ReasonRestoreFailed, p.Message+v1alpha1.RetryAdvice)
+		kit.MarkNotReady(mg, steading.ReasonRestoreFailed, p.Message)
 	default:
 		// Each change of the status runs the composition, so bytes and seconds alone are written twice a minute.
 		if counting(*before, *p) && p.PausedSeconds-before.PausedSeconds < 30 {

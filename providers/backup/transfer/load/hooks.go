@@ -46,7 +46,8 @@ func (l Loader) Hooks(ctx context.Context) error {
 			l.Status.Wait(cmp.Or(l.Task.Says(), "running "+h.Describe()))
 			return nil
 		case seen.State == runtimev1.HookFailed:
-			return failure.New(steading.ReasonHookFailed, "%s failed: %s", h.Describe(), seen.Message)
+			return failure.New(steading.ReasonHookFailed, "%s failed: %s; for its output, run kubectl steading logs %s/%s --hook",
+				h.Describe(), seen.Message, l.Tenant(), l.Claim.Name)
 		}
 	}
 	return l.record(ctx)

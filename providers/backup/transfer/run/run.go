@@ -8,7 +8,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -137,7 +136,7 @@ func (r *Run) WithoutData() error {
 		return failure.New(failure.NotOnKubernetes, "it runs on a machine without Kubernetes, which backups do not reach")
 	case r.Runtime.Name == "":
 		return failure.New(failure.NoData, "nothing of it is deployed")
-	case r.Claim.Spec.From != nil && r.Claim.Status.GetCondition(steading.ConditionRestored).Status != corev1.ConditionTrue:
+	case r.Claim.AwaitsRestore():
 		return failure.New(failure.NoData, "its spec.from is not restored yet")
 	default:
 		return nil

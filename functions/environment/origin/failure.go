@@ -1,0 +1,71 @@
+package origin
+
+import (
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/functions/compose"
+	"github.com/steading-dev/steading/functions/environment/observed"
+)
+
+// A restore that has failed has two ways out. It starts again once the claim has changed, or a person accepts the data as it is.
+
+// Revise tells an unfinished Origin that the claim has changed. It waits until the children that deploy the change have answered, so
+// that the next attempt does not run on the old ones.
+func Revise(e *observed.Environment, out compose.Output, deploying []string) error {
+	desired, ok := out.Children[observed.ChildOrigin].Object.(*backupv1.Origin)
+	if !ok || progress(e).Phase == backupv1.Complete {
+		return nil
+	}
+	answered, err := e.Answered(out, deploying...)
+	if answered {
+		desired.Spec.ForProvider.Revision = revision(e)
+	}
+	return err
+}
+
+// revision changes with what may mend a restore. A restart counts, for causes outside the claim.
+func revision(e *observed.Environment) string {
+	spec := e.Spec
+	spec.From = nil
+	spec.State = ""
+	spec.Schedule = steading.Schedule{}
+	spec.People = steading.People{}
+	raw, _ := json.Marshal([]any{spec, e.AskedRestart()}) //nolint:errchkjson // The spec was read from JSON.
+	return fmt.Sprintf("%.8x", sha256.Sum256(raw))
+}
+
+// failed reports whether the restore has failed, and does not start again.
+func failed(e *observed.Environment) bool {
+	return progress(e).Phase == backupv1.Failed && (!canStartAgain(e) || e.Origin.Status.Tried.Revision == revision(e))
+}
+
+// canStartAgain is false for a restore that failed before v0.5.0.
+func canStartAgain(e *observed.Environment) bool {
+	return e.Origin != nil && e.Origin.Status.Tried.Revision != ""
+}
+
+// consent is the value of the annotation that accepts a failure. No manifest can have it beforehand, since it comes from the composite's UID.
+func consent(e *observed.Environment) string { return fmt.Sprintf("failed-%.8s", e.ID.UID) }
+
+func accepted(e *observed.Environment) bool {
+	return e.Annotations[names.AnnotationAcceptRestore] == consent(e) && (e.Origin == nil || failed(e))
+}
+
+// failure says why the restore has failed, and what to do.
+func failure(e *observed.Environment) string {
+	why := progress(e).Message
+	if e.Labels[names.LabelRehearsal] != "" { // Nobody mends a scratch environment.
+		return why
+	}
+	again := backupv1.RetryAdvice
+	if canStartAgain(e) {
+		again = "; to try again, correct the claim or restart the environment"
+	}
+	return fmt.Sprintf("%s%s; to start on unfinished data that no hook may have cleaned, run kubectl annotate --overwrite environment %s -n %s %s=%s",
+		why, again, e.Claim.Name, e.Claim.Namespace, names.AnnotationAcceptRestore, consent(e))
+}

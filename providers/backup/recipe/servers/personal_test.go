@@ -1,0 +1,91 @@
+//go:build node
+
+package servers
+
+import (
+	"bytes"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"sigs.k8s.io/yaml"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/stores"
+	"github.com/steading-dev/steading/test/bundles"
+	"github.com/steading-dev/steading/test/databases"
+)
+
+// personal is in each name, address and phone number of the source.
+const personal = "Lovelace"
+
+// hookOfThePage returns the command by which the manual removes personal data.
+func hookOfThePage(t *testing.T) []string {
+	t.Helper()
+	_, section, _ := strings.Cut(read(t, "../../../../docs/use/hooks.md"), "## Remove personal data from a preview\n")
+	_, block, _ := strings.Cut(section, "```yaml\n")
+	block, _, _ = strings.Cut(block, "```")
+	var spec steading.EnvironmentSpec
+	check(t, yaml.UnmarshalStrict([]byte(block), &spec))
+	return spec.Services[0].Hooks.AfterRestore
+}
+
+// holders returns the folders of a server's data directory in whose files personal data can be read.
+func holders(t *testing.T, dir string) (found []string) {
+	t.Helper()
+	check(t, fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
+		var content []byte
+		if err == nil && entry.Type().IsRegular() {
+			content, err = os.ReadFile(filepath.Join(dir, name))
+		}
+		if bytes.Contains(content, []byte(personal)) {
+			folder, _, _ := strings.Cut(name, "/")
+			found = append(found, folder)
+		}
+		if os.IsNotExist(err) { // The server is at work.
+			return nil
+		}
+		return err
+	}))
+	return slices.Compact(found)
+}
+
+func TestTheManualsHookLeavesNoPersonalData(t *testing.T) {
+	s := databases.Postgres(t)
+	c := newComponent(bundles.New(t), stores.Postgres, s.Host, s.Env...)
+	s.SQL(t, "app", `CREATE TABLE customers (id serial PRIMARY KEY, name text, email text UNIQUE, phone text);
+		INSERT INTO customers (name, email, phone) SELECT 'Ada Lovelace', 'Lovelace' || i || '@example.com', 'Lovelace-' || i FROM generate_series(1, 500) i;
+		CREATE MATERIALIZED VIEW mailing AS SELECT email FROM customers`)
+	c.restore(t, c.dump(t))
+	// After a larger restore the data is also in the statistics, and in segments of the log that wait to be used again.
+	s.SQL(t, "app", "ANALYZE;"+strings.Repeat("UPDATE customers SET name = name; SELECT pg_switch_wal();", 6)+"CHECKPOINT")
+	dir, hook := s.SQL(t, "app", "SHOW data_directory"), hookOfThePage(t)
+	run := func(environment string) ([]byte, error) {
+		cmd := exec.Command(hook[0], hook[1:]...)
+		// The image's client needs no address and no password, since it runs beside the server.
+		reach := slices.DeleteFunc(slices.Clone(s.ClientEnv), func(v string) bool { return strings.HasPrefix(v, "PGUSER=") })
+		cmd.Env = slices.Concat(s.Env, reach, []string{"TMPDIR=" + t.TempDir(), "STEADING_NEW_ENVIRONMENT=" + environment})
+		return cmd.CombinedOutput()
+	}
+	const first = "SELECT name, email, phone, (SELECT count(*) FROM mailing) FROM customers WHERE id = 1"
+
+	if out, err := run("shop"); err != nil || !strings.Contains(s.SQL(t, "app", first), personal) {
+		t.Fatalf("an environment that is no preview loses its data: %v: %s", err, out)
+	}
+	s.SQL(t, "app", "ALTER TABLE customers RENAME phone TO mobile")
+	if out, err := run("shop-pr-7"); err == nil || !bytes.Contains(out, []byte("ERROR")) {
+		t.Fatalf("the hook does not fail for a wrong column: %s", out)
+	}
+	s.SQL(t, "app", "ALTER TABLE customers RENAME mobile TO phone")
+	wantSame(t, "where the data is before the hook", "base pg_wal", strings.Join(holders(t, dir), " "))
+
+	if out, err := run("shop-pr-7"); err != nil || bytes.Contains(out, []byte(personal)) {
+		t.Fatalf("%v: %s", err, out)
+	}
+	wantSame(t, "where the data is after the hook", "", strings.Join(holders(t, dir), " "))
+	wantSame(t, "the first row", "Customer 1|1@example.org||500", s.SQL(t, "app", first))
+}

@@ -1,0 +1,58 @@
+package clone
+
+import (
+	"slices"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/transfer/failure"
+)
+
+// A restore that has failed starts again once its claim has changed. The environment has never run, so nothing is overwritten but
+// the data of the same bundle.
+
+// startsAgain is false for a restore that failed before v0.5.0, which has recorded no revision.
+func startsAgain(o *v1alpha1.Origin) bool {
+	tried := o.Status.Tried.Revision
+	return o.Status.AtProvider.Phase == v1alpha1.Failed && tried != "" && tried != o.Spec.ForProvider.Revision
+}
+
+// reopen makes a failed restore unfinished again, and notes the revision for which the next attempt begins.
+func reopen(o *v1alpha1.Origin) {
+	p := &o.Status.AtProvider
+	if p.Phase == v1alpha1.Failed {
+		p.Phase = v1alpha1.Running
+		p.CompletedAt = nil
+	}
+	if p.Task == "" {
+		o.Status.Tried.Revision = o.Spec.ForProvider.Revision
+	}
+}
+
+// keepsHooks refuses an attempt that lacks a hook of an earlier one. That hook may be what removes personal data from the copy.
+func (c clone) keepsHooks() error {
+	tried, now := &c.origin.Status.Tried, afterRestore(c.Claim.Spec)
+	for _, name := range tried.Hooks {
+		if c.Status.Attempts > 0 && !slices.Contains(now, name) {
+			return failure.New(steading.ReasonHookFailed,
+				`hook afterRestore of %s has left the claim before it could succeed: put it back, as ["true"] if it has nothing to do`, name)
+		}
+	}
+	tried.Hooks = now
+	return nil
+}
+
+// afterRestore names the components and containers that have that hook.
+func afterRestore(spec steading.EnvironmentSpec) (all []string) {
+	for _, c := range spec.Components {
+		if c.Hooks != nil && len(c.Hooks.AfterRestore) > 0 {
+			all = append(all, c.Name)
+		}
+	}
+	for _, c := range spec.Containers() {
+		if c.Hooks != nil && len(c.Hooks.AfterRestore) > 0 {
+			all = append(all, c.Name)
+		}
+	}
+	return all
+}
