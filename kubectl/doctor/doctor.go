@@ -78,7 +78,7 @@ func Examine(ctx context.Context, c *caller.Caller) ([]version.Check, error) {
 	}{
 		{"Kubernetes", at.checkKubernetes}, {"Crossplane", at.checkCrossplane}, {"Storage", at.checkStorage},
 		{"Network policies", at.checkPolicies}, {"Packages", at.checkPackages}, {"Settings", at.checkSettings},
-		{"Relay", at.checkRelay}, {"Ingress", at.checkIngress}, {"Bucket", at.checkBucket},
+		{"Relay", at.checkRelay}, {"Ingress", at.checkIngress}, {"Bucket", at.checkBucket}, {"Recovery kit", at.checkKit},
 		{"Nodes", at.withSettings(at.checkNodes)}, {"Certificates", at.withSettings(at.checkCertificates)}, {"Routes", at.withSettings(at.checkRoutes)},
 		{"Gate", at.withSettings(at.checkGate)}, {"Login", at.withSettings(at.checkLogin)}, {"Registries", at.withSettings(at.checkRegistries)},
 		{"Proxy and CA", at.withSettings(at.checkOutbound)},

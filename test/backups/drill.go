@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -16,6 +17,7 @@ import (
 )
 
 // testDrill loses a control plane with one environment on it and another on a context, and follows docs/operate/recovery.md on a new one.
+// It then imports the tenant once more, under another name.
 func testDrill(t *testing.T) {
 	w := newWorldAlone(t, "drill")
 	near := w.newEnvironment(t)
@@ -39,7 +41,9 @@ func testDrill(t *testing.T) {
 		must(t, err)
 	}
 	run("list")
-	run("kit kit.age --recipient " + identity.Recipient().String())
+	run("kit by-hand.age --recipient " + identity.Recipient().String())
+	run("--kit by-hand.age -i kit.key verify drill")
+	must(t, os.WriteFile(dir+"/kit.age", w.scheduledKit(t, identity.Recipient().String()), 0o600))
 
 	rebuild(t)
 	w.playOn(t, suite.Admin, suite.Plane.Config())
@@ -53,6 +57,26 @@ func testDrill(t *testing.T) {
 	w.wantData(t, near, "one")
 	w.Await(t, far, backupv1.Complete, "nothing was restored")
 	w.wantData(t, far, "newer than the backup")
+
+	heir := world{w.Destination, &players{tenant: "heir", dir: t.TempDir()}}
+	heir.playOn(t, suite.Admin, suite.Plane.Config())
+	run("import-tenant drill --as-tenant heir --environment dev")
+	imported := claim("heir", "dev", nil)
+	heir.Await(t, imported, backupv1.Complete)
+	heir.wantData(t, imported, "one")
+}
+
+// scheduledKit lets the provider save the platform, with its own rights, and takes the file from the bucket.
+func (w world) scheduledKit(t *testing.T, recipient string) []byte {
+	t.Helper()
+	c := config()
+	harness.Change(t, suite, c, func(c *backupv1.ClusterProviderConfig) {
+		c.Spec.RecoveryKit = &backupv1.RecoveryKit{Recipients: []string{recipient}}
+	})
+	until(t, c, func() bool { return c.Status.RecoveryKit != nil && c.Status.RecoveryKit.Newest != "" })
+	kit, err := os.ReadFile(filepath.Join(w.Objects, c.Spec.Destination.Prefix, c.Status.RecoveryKit.Newest))
+	must(t, err)
+	return kit
 }
 
 // rebuild stops the platform's providers, and gives the suite a new platform beside the old edge until the test ends.

@@ -1,5 +1,5 @@
 # Lets provider-backup save the Secrets and ConfigMaps that a claim names, and restore missing ones. It is bound as
-# steading-backup-<environment> in the tenant's namespace.
+# steading-backup-<environment> in the tenant's namespace, and as steading-backup-recovery.kit while all of them are read for a kit.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -8,4 +8,4 @@ metadata:
 rules:
 - apiGroups: [""]
   resources: [configmaps, secrets]
-  verbs: [create, get]
+  verbs: [create, get, list]

@@ -27,6 +27,16 @@ rules:
 - apiGroups: [runtime.steading.dev]
   resources: [homes, releases, tasks]
   verbs: [list, watch]
+# Recovery kits: the other claims, the UIDs of composites, and the other providers' settings.
+- apiGroups: [steading.dev]
+  resources: [contexts, runnerpools]
+  verbs: [list]
+- apiGroups: [steading.dev]
+  resources: [xcontexts, xenvironments, xrunnerpools, xtenants]
+  verbs: [get]
+- apiGroups: [engine.steading.dev, forgejo.steading.dev, runtime.steading.dev]
+  resources: [clusterproviderconfigs]
+  verbs: [list]
 # It lets itself into a tenant's namespace, for the Secrets and ConfigMaps that a claim names.
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [rolebindings]
@@ -98,6 +108,13 @@ rules:
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create, get]
+# Recovery kits.
+- apiGroups: [""]
+  resources: [secrets]
+  verbs: [list]
+- apiGroups: [runtime.steading.dev]
+  resources: [usagedays, usageevents]
+  verbs: [list]
 # Leader election.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]

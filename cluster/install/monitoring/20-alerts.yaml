@@ -135,6 +135,15 @@ spec:
         summary: "A backup could not be restored into a scratch environment."
         description: >-
           status.backup.rehearsal of Tenant {{ $labels.tenant }} says which, and why.
+    - alert: SteadingRecoveryKitLate
+      expr: >-
+        time() - (max(last_over_time(steading_backup_kit_due_timestamp_seconds[1h])) > 0) > 0
+      for: 1h
+      labels: {severity: critical}
+      annotations:
+        summary: "The platform has not saved its own state on schedule."
+        description: >-
+          A recovery kit is an hour overdue. kubectl steading doctor says why, and how old the newest is.
     - alert: SteadingComponentFailed
       expr: >-
         sum by (tenant) (steading_components{state=~"Failed|RolledBack"}) > 0

@@ -72,6 +72,11 @@ tests:
   - {expr: 'ALERTS', eval_time: 10m}
   - {expr: 'count(ALERTS{alertname="SteadingRehearsalFailed",alertstate="firing"})', eval_time: 3h, exp_samples: [{value: 1}]}
 - interval: 1m
+  input_series: [{series: 'steading_backup_kit_due_timestamp_seconds', values: 0x100 3600x100}]
+  promql_expr_test:
+  - {expr: 'ALERTS', eval_time: 90m}
+  - {expr: 'count(ALERTS{alertname="SteadingRecoveryKitLate",alertstate="firing"})', eval_time: 3h, exp_samples: [{value: 1}]}
+- interval: 1m
   input_series: [{series: 'steading_components{tenant="acme",state="RolledBack"}', values: 0x10 1x200}]
   promql_expr_test:
   - {expr: 'ALERTS', eval_time: 10m}

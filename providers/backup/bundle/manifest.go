@@ -63,6 +63,8 @@ type Manifest struct {
 	LockedIdentity string `json:"lockedIdentity,omitempty"`
 	// Claim is the environment's claim as it was.
 	Claim json.RawMessage `json:"claim,omitempty"`
+	// TenantSpec is the spec of the Tenant as it was. Bundles before v0.5.0 have none.
+	TenantSpec json.RawMessage `json:"tenantSpec,omitempty"`
 	// Programs have written the data. Bundles before v0.4.0 have none, and no URL.
 	Programs []Program `json:"programs,omitempty"`
 	// URL is the environment's first address.

@@ -52,6 +52,8 @@ type Catalog struct {
 	// Tenant is the catalog's tenant. Its Settings are zero without spec.backup.
 	Tenant   runtimev1.Identity
 	Settings steading.TenantBackup
+	// TenantSpec goes into new bundles, so that the Tenant can be created again.
+	TenantSpec steading.TenantSpec
 	// Encryption has the keys that an owner has chosen for new bundles, and Key names the one that an owner has lent. Both may be nil.
 	Encryption *v1alpha1.Encryption
 	Key        *steading.LocalSecretReference
@@ -94,6 +96,7 @@ func (cs *Catalogs) Open(ctx context.Context, tenant string) (*Catalog, error) {
 		client: cs.Client, catalogs: cs, adopted: claim.Annotations[names.AnnotationAdoptFrom], earlier: destinations[1:],
 	}
 	c.Config.Destination = destinations[0]
+	c.TenantSpec = claim.Spec
 	if c.Keys, err = bundle.ParseKeys(keys.Data); err != nil {
 		return nil, errors.Wrapf(err, "cannot use the keys in Secret %s/%s", keys.Namespace, keys.Name)
 	}

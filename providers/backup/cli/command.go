@@ -25,6 +25,9 @@ func Command(config func() (*rest.Config, error)) *cobra.Command {
   # Read a tenant's bundles back in full
   kubectl steading bundles verify acme
 
+  # Bring a deleted tenant back, with its environments
+  kubectl steading bundles import-tenant acme
+
   # Prepare for the loss of the control plane, and rebuild it
   kubectl steading bundles kit kit.age --recipient age1...
   kubectl steading bundles recover --kit kit.age -i kit.key`,
@@ -38,6 +41,7 @@ func Command(config func() (*rest.Config, error)) *cobra.Command {
 	parent.AddCommand(c.bucketCommands()...)
 	parent.AddCommand(c.fileCommands()...)
 	parent.AddCommand(c.kitCommands()...)
+	parent.AddCommand(c.importTenantCommand())
 	flags := parent.PersistentFlags()
 	flags.StringVar(&c.KitFile, "kit", "", "Take the bucket and the keys from this kit, not from the platform")
 	flags.StringVarP(&c.Identity, "identity", "i", "", "File with the age identity that opens the kit")
@@ -101,4 +105,16 @@ func (c *session) kitCommands() []*cobra.Command {
 	recovering := c.command(r, "recover", "Create the objects of --kit on a new control plane", 0)
 	recovering.Flags().DurationVar(&r.Timeout, "timeout", 5*time.Minute, "How long to wait for a tenant's namespace")
 	return []*cobra.Command{kit, recovering}
+}
+
+func (c *session) importTenantCommand() *cobra.Command {
+	i := &importTenantCommand{}
+	cmd := c.command(i, "import-tenant TENANT", "Create a tenant and its environments from their backups, or from those of the platform of --kit", 1, &i.Tenant)
+	flags := cmd.Flags()
+	flags.StringSliceVarP(&i.Environments, "environment", "e", nil, "Import only these (default: all that have a backup, also deleted ones)")
+	flags.StringVar(&i.As, "as-tenant", "", "Name that the tenant gets (default: the one that it had)")
+	flags.BoolVar(&i.DryRun, "dry-run", false, "Only say what would be created")
+	flags.StringVar(&i.OwnEndpoint, "own-endpoint", "", "With --kit, where this machine reaches the S3 server of the platform that gets the tenant")
+	flags.DurationVar(&i.Timeout, "timeout", 5*time.Minute, "How long to wait for the tenant's namespace")
+	return cmd
 }

@@ -4,11 +4,8 @@ import (
 	"context"
 	"errors"
 	"io"
-	"slices"
 	"time"
 
-	"github.com/steading-dev/steading/providers/backup/bucket"
-	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/recovery"
 )
 
@@ -22,17 +19,18 @@ func (x kitCommand) run(ctx context.Context, c *session) error {
 	if err != nil {
 		return err
 	}
-	kit, err := recovery.Collect(ctx, cluster)
+	kit, err := recovery.Collect(ctx, cluster, recovery.AsAdministrator)
 	if err != nil {
 		return err
 	}
-	switch d, err := recovery.OpenDestination(ctx, kit, ""); {
-	case errors.Is(err, recovery.ErrNoDestination):
+	d, err := recovery.OpenDestination(ctx, kit, "")
+	if err == nil {
+		err = d.CheckKitRecipients(x.Recipient)
+	}
+	if errors.Is(err, recovery.ErrNoDestination) {
 		c.sayf("warning: %v", err)
-	case err != nil:
+	} else if err != nil {
 		return err
-	case slices.Equal(x.Recipient, []string{d.Keys.Recipient()}):
-		return errors.New("that recipient is the platform's own, and its identity would be locked inside the kit: make another with age-keygen")
 	}
 	if err := writeNew(x.File, func(w io.Writer) error { return kit.Write(w, x.Recipient) }); err != nil {
 		return err
@@ -56,12 +54,8 @@ func (x recoverCommand) run(ctx context.Context, c *session) error {
 	}
 	// Create nothing while the bucket is unreachable, or environments would start empty.
 	d, err := recovery.OpenDestination(ctx, kit, c.Endpoint)
-	var buckets bucket.Set
 	if err == nil {
-		buckets, err = d.Holding("")
-	}
-	if err == nil {
-		r.Bundles, err = bundle.List(ctx, buckets, "")
+		r.Backups, err = d.Backups(ctx, "")
 	}
 	if err != nil && !errors.Is(err, recovery.ErrNoDestination) {
 		return err

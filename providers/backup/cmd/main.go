@@ -15,6 +15,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/final"
+	"github.com/steading-dev/steading/providers/backup/kits"
 	"github.com/steading-dev/steading/providers/backup/request"
 	"github.com/steading-dev/steading/providers/backup/review"
 	"github.com/steading-dev/steading/providers/backup/schedule"
@@ -33,7 +34,7 @@ var provider = program.Provider{
 	Setup: func(mgr manager.Manager, o kit.Options) error {
 		catalogs := &catalog.Catalogs{Client: mgr.GetClient()}
 		return errors.Join(catalogs.Setup(mgr, o), transfer.Setup(mgr, o, catalogs), final.Setup(mgr, o), request.Setup(mgr, o, catalogs),
-			review.Setup(mgr, o, catalogs), schedule.Setup(mgr, o, catalogs), schedule.SetupWarnings(mgr, o))
+			review.Setup(mgr, o, catalogs), schedule.Setup(mgr, o, catalogs), schedule.SetupWarnings(mgr, o), kits.Setup(mgr, o, catalogs))
 	},
 }
 

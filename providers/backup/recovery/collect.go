@@ -13,6 +13,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -21,7 +22,11 @@ import (
 
 const configKind = "ClusterProviderConfig"
 
-var secretKind = corev1.SchemeGroupVersion.WithKind("Secret")
+var (
+	secretKind      = corev1.SchemeGroupVersion.WithKind("Secret")
+	tenantKind      = steading.GroupVersion.WithKind(steading.TenantKind)
+	environmentKind = steading.GroupVersion.WithKind(steading.EnvironmentKind)
+)
 
 // kindOf returns a kind of a provider's API group.
 func kindOf(provider, kind string) schema.GroupVersionKind {
@@ -41,11 +46,11 @@ var (
 		kindOf("forgejo", configKind), kindOf("runtime", configKind),
 	}
 	systemKinds = []schema.GroupVersionKind{
-		secretKind, kindOf("runtime", dayKind), kindOf("runtime", eventKind), steading.GroupVersion.WithKind(steading.TenantKind),
+		secretKind, kindOf("runtime", dayKind), kindOf("runtime", eventKind), tenantKind,
 	}
 	tenantKinds = []schema.GroupVersionKind{
 		secretKind, corev1.SchemeGroupVersion.WithKind("ConfigMap"), steading.GroupVersion.WithKind(steading.ContextKind),
-		steading.GroupVersion.WithKind(steading.EnvironmentKind), steading.GroupVersion.WithKind(steading.RunnerPoolKind),
+		environmentKind, steading.GroupVersion.WithKind(steading.RunnerPoolKind),
 	}
 )
 
@@ -60,8 +65,14 @@ func belongs(o *unstructured.Unstructured) bool {
 	return slices.Contains(kindsIn(o.GetNamespace()), o.GroupVersionKind())
 }
 
-// Collect a kit from a running platform. The client has to read the Secrets in tenants' namespaces.
-func Collect(ctx context.Context, c Cluster) (*Kit, error) {
+// Access calls read while the caller may read a tenant's namespace. It may call it again after an error.
+type Access func(ctx context.Context, tenant string, read func() error) error
+
+// AsAdministrator is the [Access] of a caller who may read everything.
+func AsAdministrator(_ context.Context, _ string, read func() error) error { return read() }
+
+// Collect a kit from a running platform.
+func Collect(ctx context.Context, c Cluster, access Access) (*Kit, error) {
 	k := &Kit{Version: kitVersion}
 	if err := cmp.Or(k.collect(ctx, c, ""), k.collect(ctx, c, names.SystemNamespace)); err != nil {
 		return nil, err
@@ -70,14 +81,16 @@ func Collect(ctx context.Context, c Cluster) (*Kit, error) {
 		if item.GetKind() != steading.TenantKind {
 			continue
 		}
-		if err := k.collect(ctx, c, names.TenantNamespace(item.GetName())); err != nil {
+		if err := access(ctx, item.GetName(), func() error { return k.collect(ctx, c, names.TenantNamespace(item.GetName())) }); err != nil {
 			return nil, err
 		}
 	}
 	return k, nil
 }
 
+// collect adds all objects of a namespace, or none.
 func (k *Kit) collect(ctx context.Context, c Cluster, namespace string) error {
+	var items []*unstructured.Unstructured
 	for _, kind := range kindsIn(namespace) {
 		list, err := c.in(kind, namespace).List(ctx, metav1.ListOptions{})
 		if (namespace == "" || kind.Kind == dayKind) && kerrors.IsNotFound(err) {
@@ -93,9 +106,10 @@ func (k *Kit) collect(ctx context.Context, c Cluster, namespace string) error {
 			if err := prepare(ctx, c, &o); err != nil {
 				return err
 			}
-			k.Items = append(k.Items, &o)
+			items = append(items, &o)
 		}
 	}
+	k.Items = append(k.Items, items...)
 	return nil
 }
 
@@ -118,12 +132,12 @@ func prepare(ctx context.Context, c Cluster, o *unstructured.Unstructured) error
 	annotations := map[string]string{}
 	maps.Copy(annotations, o.GetAnnotations())
 	maps.DeleteFunc(annotations, func(name, _ string) bool { return transient.MatchString(name) })
-	if name := text(o, "spec", "resourceRef", "name"); name != "" {
-		composite, err := c.Get(ctx, steading.GroupVersion.WithKind(text(o, "spec", "resourceRef", "kind")), "", name)
-		if err != nil {
-			return fmt.Errorf("cannot read the composite of %s: %w", describe(o), err)
-		}
-		annotations[names.AnnotationAdoptFrom] = string(composite.GetUID())
+	uid, err := compositeUID(ctx, c, o)
+	if err != nil {
+		return err
+	}
+	if uid != "" {
+		annotations[names.AnnotationAdoptFrom] = uid
 	}
 	o.SetAnnotations(annotations)
 	// Pin the context, or admission might choose another and leave the data behind. Data on the platform's own cluster is lost
@@ -133,7 +147,7 @@ func prepare(ctx context.Context, c Cluster, o *unstructured.Unstructured) error
 			return err
 		}
 	}
-	if err := takeUpdates(o); err != nil {
+	if err := cmp.Or(takeUpdates(o), keepShut(o)); err != nil {
 		return err
 	}
 	delete(o.Object, "status")
@@ -142,6 +156,38 @@ func prepare(ctx context.Context, c Cluster, o *unstructured.Unstructured) error
 	}
 	for _, field := range []string{"uid", "resourceVersion", "generation", "managedFields", "finalizers", "ownerReferences"} {
 		unstructured.RemoveNestedField(o.Object, "metadata", field)
+	}
+	return nil
+}
+
+// compositeUID is empty for an object that is no claim, and for a claim whose composite does not exist yet.
+func compositeUID(ctx context.Context, c Cluster, o *unstructured.Unstructured) (string, error) {
+	name := text(o, "spec", "resourceRef", "name")
+	if name == "" {
+		return "", nil
+	}
+	composite, err := c.Get(ctx, steading.GroupVersion.WithKind(text(o, "spec", "resourceRef", "kind")), "", name)
+	if kerrors.IsNotFound(err) {
+		return "", nil
+	}
+	if err != nil {
+		return "", fmt.Errorf("cannot read the composite of %s: %w", describe(o), err)
+	}
+	return string(composite.GetUID()), nil
+}
+
+// keepShut gives a clone that has not finished its restore a spec.from again. Only its status holds it back, and a kit has no status.
+func keepShut(o *unstructured.Unstructured) error {
+	spec, _ := o.Object["spec"].(map[string]any)
+	if o.GetKind() != steading.EnvironmentKind || spec == nil || spec["from"] != nil {
+		return nil
+	}
+	e := &steading.Environment{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(map[string]any{"status": o.Object["status"]}, e); err != nil {
+		return fmt.Errorf("cannot read %s: %w", describe(o), err)
+	}
+	if e.AwaitsRestore() {
+		spec["from"] = map[string]any{}
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -56,6 +57,14 @@ func (d *Destination) Holding(folder string) (all bucket.Set, _ error) {
 		}
 	}
 	return append(all, d.Bucket), nil
+}
+
+// CheckKitRecipients refuses a kit that only the platform could open.
+func (d *Destination) CheckKitRecipients(recipients []string) error {
+	if slices.Equal(recipients, []string{d.Keys.Recipient()}) {
+		return errors.New("the kit's recipient is the platform's own, and its identity would be locked inside the kit: make another with age-keygen")
+	}
+	return nil
 }
 
 // OpenDestination reads the provider's config. An endpoint, if given, replaces that of the platform's destination.

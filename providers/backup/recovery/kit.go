@@ -1,5 +1,6 @@
 // Package recovery rebuilds a lost control plane. A [Kit] holds what git and the bundles lack: keys, credentials, usage events
-// and claims. Each claim comes with its old UID, so that the new one can adopt resources that still run.
+// and claims. Each claim comes with its old UID, so that the new one can adopt resources that still run. An [Import] brings back
+// one tenant, from its bundles alone.
 package recovery
 
 import (

@@ -4,9 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path"
 	"reflect"
-	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -23,8 +21,8 @@ import (
 // A Recovery creates a kit's objects on a platform that was installed anew. It changes none that exists, so it may run again.
 type Recovery struct {
 	Client Cluster
-	// Bundles are those in the bucket.
-	Bundles []bundle.Entry
+	// Backups are those in the bucket. They are nil if the platform has none.
+	Backups *Backups
 	// Patience is how long to wait for a tenant's namespace.
 	Patience time.Duration
 	// Say gets a line for each object, except for the records of usage.
@@ -38,7 +36,7 @@ func (r Recovery) Run(ctx context.Context, k *Kit) error {
 	for _, item := range k.Items {
 		namespace := item.GetNamespace()
 		if _, awaited := ready[namespace]; !awaited {
-			err := r.await(ctx, namespace)
+			err := awaitNamespace(ctx, r.Client, namespace, r.Patience)
 			ready[namespace], failures = err == nil, append(failures, err)
 		}
 		if ctx.Err() != nil {
@@ -57,9 +55,9 @@ func (r Recovery) Run(ctx context.Context, k *Kit) error {
 	return errors.Join(failures...)
 }
 
-func (r Recovery) await(ctx context.Context, namespace string) error {
-	err := wait.PollUntilContextTimeout(ctx, time.Second, r.Patience, true, func(ctx context.Context) (bool, error) {
-		_, err := r.Client.Get(ctx, corev1.SchemeGroupVersion.WithKind("Namespace"), "", namespace)
+func awaitNamespace(ctx context.Context, c Cluster, namespace string, patience time.Duration) error {
+	err := wait.PollUntilContextTimeout(ctx, time.Second, patience, true, func(ctx context.Context) (bool, error) {
+		_, err := c.Get(ctx, corev1.SchemeGroupVersion.WithKind("Namespace"), "", namespace)
 		if kerrors.IsNotFound(err) {
 			return false, nil
 		}
@@ -80,13 +78,16 @@ func (r Recovery) create(ctx context.Context, o *unstructured.Unstructured) (out
 	}
 	outcome = "created"
 	if spec, ok := o.Object["spec"].(map[string]any); ok && o.GetKind() == steading.EnvironmentKind && text(o, "spec", "type") == "runtime" {
-		switch {
-		case r.hasBundle(o):
-			spec["from"], outcome = map[string]any{}, "created; keeps its data, or else gets its newest bundle"
+		switch has, err := r.hasBundle(ctx, o); {
+		case err != nil:
+			return "", err
+		case has:
+			spec["from"] = newestGood()
+			outcome = "created; keeps its data, or else gets its newest good bundle"
 		case spec["from"] != nil:
 			outcome = "created; keeps its data, or else gets the bundle that it first came from"
 		default:
-			outcome = "created; has no bundle, and starts empty if its data is gone"
+			outcome = "created; has no good bundle, and starts empty if its data is gone"
 		}
 	}
 	_, err := r.Client.in(o.GroupVersionKind(), o.GetNamespace()).Create(ctx, o, metav1.CreateOptions{})
@@ -95,7 +96,7 @@ func (r Recovery) create(ctx context.Context, o *unstructured.Unstructured) (out
 
 func compare(wanted, existing *unstructured.Unstructured) (outcome string, _ error) {
 	if uid := wanted.GetAnnotations()[names.AnnotationAdoptFrom]; uid != "" && existing.GetAnnotations()[names.AnnotationAdoptFrom] != uid {
-		return "", fmt.Errorf("it exists without the annotation %s: %s, and so adopts nothing; see docs/operate/recovery.md", names.AnnotationAdoptFrom, uid)
+		return "", fmt.Errorf("it exists without the annotation %s: %s, and so adopts nothing; see docs/reference/recovery.md", names.AnnotationAdoptFrom, uid)
 	}
 	if !reflect.DeepEqual(wanted.Object["data"], existing.Object["data"]) {
 		return "exists with other data than the kit's, and is left so", nil
@@ -107,11 +108,17 @@ func compare(wanted, existing *unstructured.Unstructured) (outcome string, _ err
 }
 
 // hasBundle ignores bundles that are older than the claim: they are of an earlier environment with its name.
-func (r Recovery) hasBundle(claim *unstructured.Unstructured) bool {
+func (r Recovery) hasBundle(ctx context.Context, claim *unstructured.Unstructured) (bool, error) {
+	if r.Backups == nil {
+		return false, nil
+	}
 	tenant, _ := names.TenantOf(claim.GetNamespace())
-	return slices.ContainsFunc(r.Bundles, func(e bundle.Entry) bool {
-		export, environment, _ := names.BundleOf(e.ID)
-		earliest := names.Bundle(tenant, export, environment, claim.GetCreationTimestamp().Time, "")
-		return e.Complete && environment == claim.GetName() && path.Dir(e.ID) == path.Dir(earliest) && e.ID >= earliest
-	})
+	switch b, _, err := r.Backups.choose(ctx, tenant, claim.GetName()); {
+	case err == nil:
+		return !b.CreatedAt.Before(claim.GetCreationTimestamp().Time), nil
+	case bundle.ReasonOf(err) == "":
+		return false, err
+	default: // A refused bundle keeps the environment from starting empty, and its claim then says why.
+		return bundle.ReasonOf(err) != bundle.BundleNotFound, nil
+	}
 }

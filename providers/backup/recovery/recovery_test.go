@@ -17,7 +17,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
-	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 )
 
@@ -37,6 +36,11 @@ const lost = `
 - apiVersion: steading.dev/v1alpha1
   kind: Environment
   metadata: {name: rehearsal, namespace: tenant-acme, ownerReferences: [{apiVersion: steading.dev/v1alpha1, kind: XTenant, name: acme-x, uid: u}]}
+- apiVersion: steading.dev/v1alpha1
+  kind: Environment
+  metadata: {name: shut, namespace: tenant-acme}
+  spec: {type: runtime, resourceRef: {kind: XEnvironment, name: not-yet}}
+  status: {conditions: [{type: Restored, status: "False", reason: RestoreFailed}]}
 - {apiVersion: v1, kind: Secret, metadata: {name: order, namespace: steading-system}, type: steading.dev/task-order}
 - {apiVersion: v1, kind: Secret, metadata: {name: foreign, namespace: kube-system}}
 - {apiVersion: v1, kind: Secret, metadata: {name: db, namespace: tenant-acme}, data: {a: b2xk}}`
@@ -94,26 +98,26 @@ func throughAFile(k *Kit) (*Kit, error) {
 }
 
 func TestRecovery(t *testing.T) {
-	kit := must(throughAFile(must(Collect(t.Context(), cluster(lost)))))
+	kit := must(throughAFile(must(Collect(t.Context(), cluster(lost), AsAdministrator))))
 	var said []string
-	r := Recovery{Client: cluster(rebuilt), Patience: time.Minute, Say: func(line string) { said = append(said, line) }, Bundles: []bundle.Entry{
-		{ID: "acme/night/dev.20250201T000000Z-1", Complete: true},
-		{ID: "acme/night/reused.20250201T000000Z-1", Complete: true},
-		{ID: "acme/night/reused.20250401T000000Z-1"},
-		{ID: "globex/night/reused.20250401T000000Z-1", Complete: true},
-	}}
+	d := newDestination(t)
+	seal(t, d, "dev", time.February)
+	seal(t, d, "reused", time.February)
+	seal(t, d, "reused", time.April, lacksAVolume)
+	r := Recovery{Client: cluster(rebuilt), Patience: time.Minute, Say: func(line string) { said = append(said, line) }, Backups: must(d.Backups(t.Context(), ""))}
 	must(0, r.Run(t.Context(), kit))
 	if diff := cmp.Diff([]string{
 		"Tenant steading-system/acme: created",
 		"Secret tenant-acme/db: exists with other data than the kit's, and is left so",
-		"Environment tenant-acme/dev: created; keeps its data, or else gets its newest bundle",
-		"Environment tenant-acme/reused: created; has no bundle, and starts empty if its data is gone",
+		"Environment tenant-acme/dev: created; keeps its data, or else gets its newest good bundle",
+		"Environment tenant-acme/reused: created; has no good bundle, and starts empty if its data is gone",
+		"Environment tenant-acme/shut: created; keeps its data, or else gets the bundle that it first came from",
 	}, said); diff != "" {
 		t.Fatal(diff)
 	}
 	must(0, r.Run(t.Context(), kit))
 	dev := must(r.Client.Get(t.Context(), kit.Items[2].GroupVersionKind(), "tenant-acme", "dev"))
-	for _, want := range []string{`"annotations":{"steading.dev/adopt-from":"old"}`, `"spec":{"contextRef":{"name":"edge"},"from":{},"type":"runtime"}}`} {
+	for _, want := range []string{`"annotations":{"steading.dev/adopt-from":"old"}`, `"spec":{"contextRef":{"name":"edge"},"from":{"restorePersonalSecrets":true},"type":"runtime"}}`} {
 		if got := string(must(dev.MarshalJSON())); !strings.Contains(got, want) {
 			t.Errorf("got %s, want %s in it", got, want)
 		}

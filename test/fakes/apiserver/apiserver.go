@@ -76,7 +76,7 @@ func New(t *testing.T, given ...client.Object) *Server {
 	s.tracker = clienttesting.NewObjectTracker(scheme(), serializer.NewCodecFactory(scheme()).UniversalDecoder())
 	s.WithWatch = fake.NewClientBuilder().WithScheme(scheme()).WithObjectTracker(s.tracker).WithObjects(given...).
 		WithStatusSubresource(&runtimev1.Task{}, &backupv1.TenantExport{}, &backupv1.TenantRestore{}, &backupv1.Origin{},
-			&backupv1.FinalExport{}, &backupv1.BackupSchedule{}, &backupv1.BundleRequest{}).
+			&backupv1.FinalExport{}, &backupv1.BackupSchedule{}, &backupv1.BundleRequest{}, &backupv1.ClusterProviderConfig{}).
 		WithInterceptorFuncs(interceptor.Funcs{Create: s.create, Apply: s.apply, Get: s.get, List: s.list}).Build()
 	return s
 }

@@ -11,6 +11,10 @@
     verbs:
     - create
     - get
+  - reason: only recovery kits need it
+    tests: test/backups
+    verbs:
+    - list
   resource: configmaps
   role: ClusterRole steading:backup-secrets
 - account: provider-backup
@@ -22,6 +26,10 @@
     verbs:
     - create
     - get
+  - reason: only recovery kits need it
+    tests: test/backups
+    verbs:
+    - list
   resource: secrets
   role: ClusterRole steading:backup-secrets
 - account: provider-backup
@@ -210,6 +218,26 @@
   resource: tenantrestores/status
   role: ClusterRole steading:provider-backup
 - account: provider-backup
+  group: engine.steading.dev
+  in: all namespaces
+  rare:
+  - reason: only recovery kits need it
+    tests: test/backups
+    verbs:
+    - list
+  resource: clusterproviderconfigs
+  role: ClusterRole steading:provider-backup
+- account: provider-backup
+  group: forgejo.steading.dev
+  in: all namespaces
+  rare:
+  - reason: only recovery kits need it
+    tests: test/backups
+    verbs:
+    - list
+  resource: clusterproviderconfigs
+  role: ClusterRole steading:provider-backup
+- account: provider-backup
   group: rbac.authorization.k8s.io
   in: all namespaces
   names:
@@ -233,6 +261,16 @@
     - get
     - patch
   resource: rolebindings
+  role: ClusterRole steading:provider-backup
+- account: provider-backup
+  group: runtime.steading.dev
+  in: all namespaces
+  rare:
+  - reason: only recovery kits need it
+    tests: test/backups
+    verbs:
+    - list
+  resource: clusterproviderconfigs
   role: ClusterRole steading:provider-backup
 - account: provider-backup
   group: runtime.steading.dev
@@ -271,6 +309,16 @@
   group: steading.dev
   in: all namespaces
   rare:
+  - reason: only recovery kits need it
+    tests: test/backups
+    verbs:
+    - list
+  resource: contexts
+  role: ClusterRole steading:provider-backup
+- account: provider-backup
+  group: steading.dev
+  in: all namespaces
+  rare:
   - reason: only backups need it
     tests: test/backups
     verbs:
@@ -288,6 +336,16 @@
     verbs:
     - update
   resource: environments/status
+  role: ClusterRole steading:provider-backup
+- account: provider-backup
+  group: steading.dev
+  in: all namespaces
+  rare:
+  - reason: only recovery kits need it
+    tests: test/backups
+    verbs:
+    - list
+  resource: runnerpools
   role: ClusterRole steading:provider-backup
 - account: provider-backup
   group: steading.dev
@@ -312,6 +370,46 @@
   resource: tenants/status
   role: ClusterRole steading:provider-backup
 - account: provider-backup
+  group: steading.dev
+  in: all namespaces
+  rare:
+  - reason: only recovery kits need it
+    tests: test/backups
+    verbs:
+    - get
+  resource: xcontexts
+  role: ClusterRole steading:provider-backup
+- account: provider-backup
+  group: steading.dev
+  in: all namespaces
+  rare:
+  - reason: only recovery kits need it
+    tests: test/backups
+    verbs:
+    - get
+  resource: xenvironments
+  role: ClusterRole steading:provider-backup
+- account: provider-backup
+  group: steading.dev
+  in: all namespaces
+  rare:
+  - reason: only recovery kits need it
+    tests: test/backups
+    verbs:
+    - get
+  resource: xrunnerpools
+  role: ClusterRole steading:provider-backup
+- account: provider-backup
+  group: steading.dev
+  in: all namespaces
+  rare:
+  - reason: only recovery kits need it
+    tests: test/backups
+    verbs:
+    - get
+  resource: xtenants
+  role: ClusterRole steading:provider-backup
+- account: provider-backup
   group: ""
   in: namespace steading-system
   rare:
@@ -320,6 +418,10 @@
     verbs:
     - create
     - get
+  - reason: only recovery kits need it
+    tests: test/backups
+    verbs:
+    - list
   resource: secrets
   role: Role steading-system/provider-backup
 - account: provider-backup
@@ -468,6 +570,26 @@
     - get
     - patch
   resource: tasks
+  role: Role steading-system/provider-backup
+- account: provider-backup
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: only recovery kits need it
+    tests: test/backups
+    verbs:
+    - list
+  resource: usagedays
+  role: Role steading-system/provider-backup
+- account: provider-backup
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: only recovery kits need it
+    tests: test/backups
+    verbs:
+    - list
+  resource: usageevents
   role: Role steading-system/provider-backup
 - account: provider-engine
   group: ""

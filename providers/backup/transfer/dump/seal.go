@@ -2,6 +2,7 @@ package dump
 
 import (
 	"context"
+	"encoding/json"
 	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -35,6 +36,9 @@ func (w Writer) seal(ctx context.Context) error {
 		return err
 	}
 	m.Claim = claim
+	if m.TenantSpec, err = json.Marshal(w.Catalog.TenantSpec); err != nil {
+		return err
+	}
 	if err := secrets.Save(ctx, w.Run, &m); err != nil {
 		return err
 	}

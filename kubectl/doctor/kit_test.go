@@ -1,0 +1,39 @@
+package doctor
+
+import (
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/client-go/rest"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/chain"
+)
+
+func TestTheAgeOfTheRecoveryKitIsJudged(t *testing.T) {
+	in := func(hours time.Duration) string {
+		return "'" + time.Now().Add(hours*time.Hour).UTC().Format(time.RFC3339) + "'"
+	}
+	scheduled := func(status string) string {
+		return "{spec: {recoveryKit: {}}, status: {recoveryKit: {" + status + "}}}"
+	}
+	kit := "newest: kit.age, lastSuccess: " + in(-9)
+	for config, want := range map[string]finding{
+		"":                                   {chain.Off, "needs a bucket"},
+		"spec: {}":                           {chain.Waiting, "set spec.recoveryKit"},
+		scheduled(""):                        {chain.Waiting, "none yet"},
+		scheduled(kit + ", next: " + in(3)):  {chain.Good, "kit.age, written 9h ago"},
+		scheduled(kit + ", next: " + in(-3)): {chain.Broken, "check that provider-backup runs"},
+		scheduled(kit + ", next: " + in(0) + ", failure: full"): {chain.Waiting, "has failed: full"},
+		scheduled("next: " + in(-3) + ", failure: full"):        {chain.Broken, "none yet, and the next is overdue: full"},
+	} {
+		server := httptest.NewServer(answers{"/apis/backup.steading.dev/v1alpha1/clusterproviderconfigs/default": config})
+		got := cluster{Caller: caller.For(&rest.Config{Host: server.URL}, "")}.checkKit(t.Context())
+		server.Close()
+		if got.state != want.state || !strings.Contains(got.text, want.text) {
+			t.Errorf("with %s: got %+v, want %+v", config, got, want)
+		}
+	}
+}

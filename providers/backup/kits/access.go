@@ -1,0 +1,41 @@
+package kits
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/util/wait"
+	clientretry "k8s.io/client-go/util/retry"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/recovery"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/tenantrefs"
+)
+
+// borrowing lets the provider into one tenant's namespace at a time, for as long as it reads there. It skips a tenant that has no
+// namespace of its own, and so nothing to save.
+func borrowing(rights tenantrefs.Rights) recovery.Access {
+	return func(ctx context.Context, tenant string, read func() error) error {
+		home := &runtimev1.Home{}
+		if err := rights.Client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Home(tenant)}, home); err != nil {
+			return client.IgnoreNotFound(err)
+		}
+		id, claim := home.Spec.ForProvider.Identity, runtimev1.ClaimReference{Namespace: names.SystemNamespace, Name: tenant}
+		right := tenantrefs.Right(names.ProviderBackup, names.TenantNamespace(tenant), names.KitSecrets, names.BackupSecretsRole, id)
+		err := rights.Give(ctx, right, id, kit.TenantClaim(claim))
+		switch {
+		case kerrors.IsNotFound(err), kerrors.HasStatusCause(err, corev1.NamespaceTerminatingCause), kerrors.IsForbidden(err) && !kit.IsReady(home):
+			return nil
+		case err == nil: // Each API server of a cluster learns of the binding by itself.
+			err = clientretry.OnError(wait.Backoff{Steps: 20, Duration: 50 * time.Millisecond}, kerrors.IsForbidden, read)
+		}
+		return errors.Wrapf(cmp.Or(err, rights.Take(ctx, right)), "cannot save tenant %s", tenant)
+	}
+}

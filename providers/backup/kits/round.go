@@ -1,0 +1,135 @@
+package kits
+
+import (
+	"bytes"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/bucket"
+	"github.com/steading-dev/steading/providers/backup/policy"
+	"github.com/steading-dev/steading/providers/backup/recovery"
+)
+
+// A round is one reconcile of a config that asks for kits.
+type round struct {
+	saver
+	config *v1alpha1.ClusterProviderConfig
+	status *v1alpha1.RecoveryKitStatus
+	now    time.Time
+}
+
+func (r round) run(ctx context.Context) error {
+	schedule, err := policy.ParseSchedule(r.config.Spec.RecoveryKit.Schedule, "")
+	if err != nil {
+		return errors.Wrap(err, "correct spec.recoveryKit")
+	}
+	b, err := r.catalogs.PlatformBucket(ctx, r.config.Spec.Destination)
+	if err != nil {
+		return err
+	}
+	written, err := r.list(ctx, b)
+	if err != nil {
+		return err
+	}
+	r.describe(written, schedule)
+	if !r.status.Next.After(r.now) {
+		if err := r.write(ctx, b); err != nil {
+			return err
+		}
+		written = append(written, r.now)
+		r.status.Recipients = r.config.Spec.RecoveryKit.Recipients
+		r.describe(written, schedule)
+	}
+	if r.inherited() { // A platform that has saved nothing deletes nothing.
+		return nil
+	}
+	return r.expire(ctx, b, written)
+}
+
+// list returns the times of the kits in the bucket, the oldest first. A kit from the future is ignored, or it would keep others from being due.
+func (r round) list(ctx context.Context, b *bucket.Bucket) (written []time.Time, _ error) {
+	keys, err := b.List(ctx, names.Kits)
+	for _, key := range slices.Sorted(slices.Values(keys)) {
+		if at, ok := names.KitOf(key); ok && !at.After(r.now) {
+			written = append(written, at)
+		}
+	}
+	return written, err
+}
+
+// describe notes the newest kit in the status, and when the next one is due.
+func (r round) describe(written []time.Time, schedule *policy.Schedule) {
+	s := r.status
+	known := s.Newest
+	s.Newest = ""
+	s.LastSuccess = nil
+	if len(written) > 0 {
+		last := written[len(written)-1]
+		s.Newest = names.Kit(last)
+		s.LastSuccess = new(metav1.NewTime(last))
+	}
+	if s.Newest < known { // The kit that the recipients could open is gone.
+		s.Recipients = nil
+	}
+	switch {
+	case r.inherited():
+		// A rebuilt platform is empty until its recovery has run, and a kit of that must not become the newest.
+		s.Next = new(metav1.NewTime(schedule.Next(r.config.CreationTimestamp.Add(recoveryTime))))
+	case s.LastSuccess != nil && slices.Equal(s.Recipients, r.config.Spec.RecoveryKit.Recipients):
+		s.Next = new(metav1.NewTime(schedule.Next(s.LastSuccess.Time)))
+	case s.Next == nil || s.Next.After(r.now):
+		s.Next = new(metav1.NewTime(r.now))
+	}
+}
+
+// recoveryTime is how long a rebuilt platform writes no kit.
+const recoveryTime = time.Hour
+
+// inherited reports whether the newest kit is older than the config, and so of an earlier platform.
+func (r round) inherited() bool {
+	return r.status.LastSuccess != nil && r.status.LastSuccess.Before(&r.config.CreationTimestamp)
+}
+
+func (r round) write(ctx context.Context, b *bucket.Bucket) error {
+	k, err := r.collect(ctx)
+	if err != nil {
+		return err
+	}
+	// A kit without the keys of the bundles would be of no use.
+	d, err := recovery.OpenDestination(ctx, k, "")
+	if err != nil {
+		return err
+	}
+	recipients := r.config.Spec.RecoveryKit.Recipients
+	if err := d.CheckKitRecipients(recipients); err != nil {
+		return err
+	}
+	var file bytes.Buffer
+	if err := k.Write(&file, recipients); err != nil {
+		return errors.Wrap(err, "cannot encrypt to spec.recoveryKit.recipients")
+	}
+	return b.Put(ctx, names.Kit(r.now), &file, int64(file.Len()))
+}
+
+func (r round) expire(ctx context.Context, b *bucket.Bucket, written []time.Time) error {
+	var all []policy.Backup
+	for _, at := range slices.CompactFunc(written, time.Time.Equal) { // A kit replaces one of the same second.
+		all = append(all, policy.Backup{ID: names.Kit(at), Time: at, Scheduled: true, Verified: true})
+	}
+	k := ptr.Deref(r.config.Spec.RecoveryKit.Keep, steading.Retention{})
+	keep := policy.Keep{Last: int(k.Last), Daily: int(k.Daily), Weekly: int(k.Weekly), Monthly: int(k.Monthly), Yearly: int(k.Yearly)}
+	for _, key := range keep.Decide(all, time.UTC).Expired {
+		if err := b.Delete(ctx, key); err != nil {
+			return errors.Wrap(err, "the newest kit is written, and an old one stays")
+		}
+	}
+	return nil
+}

@@ -1,0 +1,62 @@
+package recovery
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/backup/bundle"
+)
+
+// Backups are the bundles below a folder, as one listing has found them.
+type Backups struct {
+	bundle.Source
+	keys  *bundle.Keys
+	files []string
+}
+
+// Backups lists a tenant's bundles, or all for "".
+func (d *Destination) Backups(ctx context.Context, tenant string) (*Backups, error) {
+	buckets, err := d.Holding(tenant)
+	if err != nil {
+		return nil, err
+	}
+	files, err := buckets.List(ctx, tenant)
+	return &Backups{Source: buckets, keys: d.Keys, files: files}, err
+}
+
+// List answers from the listing, so that choosing for each environment asks the bucket for no further one.
+func (b *Backups) List(_ context.Context, dir string) ([]string, error) {
+	return slices.DeleteFunc(slices.Clone(b.files), func(key string) bool { return dir != "" && !strings.HasPrefix(key, dir+"/") }), nil
+}
+
+// newestFirst returns the IDs of a tenant's complete bundles.
+func (b *Backups) newestFirst(ctx context.Context, tenant string) (ids []string, _ error) {
+	entries, err := bundle.List(ctx, b, tenant)
+	for _, e := range entries {
+		if e.Complete {
+			ids = append(ids, e.ID)
+		}
+	}
+	slices.SortStableFunc(ids, func(x, y string) int {
+		_, _, xStamp := names.BundleOf(x)
+		_, _, yStamp := names.BundleOf(y)
+		return strings.Compare(yStamp, xStamp)
+	})
+	return ids, err
+}
+
+// choose returns the bundle that an empty spec.from leads to. With owners, it looks only at the bundles of tenants with these UIDs.
+func (b *Backups) choose(ctx context.Context, tenant, environment string, owners ...string) (_ *bundle.Bundle, passedOver []string, _ error) {
+	return bundle.Choose(ctx, b, tenant, environment, func(id string) (*bundle.Bundle, error) {
+		opened, err := bundle.Open(ctx, b, b.keys, id)
+		if err == nil && len(owners) > 0 {
+			err = opened.BelongsTo(owners...)
+		}
+		return opened, err
+	})
+}
+
+// newestGood is the spec.from by which the provider makes the same choice. An operator brings back the Secrets of all members.
+func newestGood() map[string]any { return map[string]any{"restorePersonalSecrets": true} }
