@@ -31,7 +31,10 @@ func Revise(e *observed.Environment, out compose.Output, deploying []string) err
 // revision changes with what may mend a restore. A restart counts, for causes outside the claim.
 func revision(e *observed.Environment) string {
 	spec := e.Spec
-	spec.From = nil
+	from := source(e) // Its options count. The bundle stays the one that was accepted.
+	spec.From = &steading.BackupSource{
+		KeySecretRef: from.KeySecretRef, SkipVersionCheck: from.SkipVersionCheck, SkipSafetyCopy: from.SkipSafetyCopy,
+	}
 	spec.State = ""
 	spec.Schedule = steading.Schedule{}
 	spec.People = steading.People{}

@@ -2,6 +2,8 @@
 package origin
 
 import (
+	"cmp"
+
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 
@@ -16,13 +18,9 @@ func Emit(e *observed.Environment, out *compose.Output) error {
 	if !restores(e) || e.Spec.From == nil && e.Origin == nil {
 		return nil
 	}
-	p := backupv1.OriginParameters{Identity: e.ID, Claim: e.Claim, Revision: revision(e)}
+	p := backupv1.OriginParameters{Identity: e.ID, Claim: e.Claim, From: source(e), Revision: revision(e)}
 	if e.Origin != nil {
-		p.From = e.Origin.Spec.ForProvider.From
 		p.Revision = e.Origin.Spec.ForProvider.Revision // See [Revise].
-	}
-	if e.Spec.From != nil {
-		p.From = *e.Spec.From
 	}
 	desired := &backupv1.Origin{
 		TypeMeta:   observed.TypeMeta(backupv1.GroupVersion, backupv1.OriginKind),
@@ -91,6 +89,14 @@ func restores(e *observed.Environment) bool {
 	default:
 		return e.Origin != nil || unfinished || e.Boundary == nil && !e.Planned()
 	}
+}
+
+// source is spec.from, or what that was before it was removed.
+func source(e *observed.Environment) steading.BackupSource {
+	if e.Spec.From == nil && e.Origin != nil {
+		return e.Origin.Spec.ForProvider.From
+	}
+	return *cmp.Or(e.Spec.From, &steading.BackupSource{})
 }
 
 func restored(e *observed.Environment) xpv2.Condition {

@@ -47,12 +47,12 @@ func (b *Backups) newestFirst(ctx context.Context, tenant string) (ids []string,
 	return ids, err
 }
 
-// choose returns the bundle that an empty spec.from leads to. With owners, it looks only at the bundles of tenants with these UIDs.
-func (b *Backups) choose(ctx context.Context, tenant, environment string, owners ...string) (_ *bundle.Bundle, passedOver []string, _ error) {
+// choose returns the bundle that an empty spec.from leads to. It ignores those for which admit returns [bundle.ErrSkip].
+func (b *Backups) choose(ctx context.Context, tenant, environment string, admit func(*bundle.Bundle) error) (_ *bundle.Bundle, passedOver []string, _ error) {
 	return bundle.Choose(ctx, b, tenant, environment, func(id string) (*bundle.Bundle, error) {
 		opened, err := bundle.Open(ctx, b, b.keys, id)
-		if err == nil && len(owners) > 0 {
-			err = opened.BelongsTo(owners...)
+		if err == nil {
+			err = admit(opened)
 		}
 		return opened, err
 	})

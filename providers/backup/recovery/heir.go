@@ -21,6 +21,8 @@ type heir struct {
 	uid, predecessor string
 }
 
+func (h heir) admit(b *bundle.Bundle) error { return b.BelongsTo(h.uid, h.predecessor) }
+
 // readHeir takes the predecessor that the Tenant names, or else the tenant of the newest bundle that is not its own.
 func (i Import) readHeir(ctx context.Context, backups *Backups, newestFirst []string) (h heir, err error) {
 	switch claim, err := i.Client.Get(ctx, tenantKind, names.SystemNamespace, i.As); {

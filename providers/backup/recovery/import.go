@@ -116,7 +116,7 @@ func (i Import) choose(ctx context.Context, backups *Backups, environments []str
 		var b *bundle.Bundle
 		var passedOver []string
 		if kerrors.IsNotFound(err) {
-			b, passedOver, err = backups.choose(ctx, i.Tenant, name, h.uid, h.predecessor)
+			b, passedOver, err = backups.choose(ctx, i.Tenant, name, h.admit)
 		}
 		for _, why := range passedOver {
 			i.sayOf(name, why)

@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -78,16 +79,16 @@ func (r Recovery) create(ctx context.Context, o *unstructured.Unstructured) (out
 	}
 	outcome = "created"
 	if spec, ok := o.Object["spec"].(map[string]any); ok && o.GetKind() == steading.EnvironmentKind && text(o, "spec", "type") == "runtime" {
-		switch has, err := r.hasBundle(ctx, o); {
+		switch from, gets, err := r.source(ctx, o); {
 		case err != nil:
 			return "", err
-		case has:
-			spec["from"] = newestGood()
-			outcome = "created; keeps its data, or else gets its newest good bundle"
+		case from != nil:
+			spec["from"] = from
+			outcome = "created; keeps its data, or else gets " + gets
 		case spec["from"] != nil:
 			outcome = "created; keeps its data, or else gets the bundle that it first came from"
 		default:
-			outcome = "created; has no good bundle, and starts empty if its data is gone"
+			outcome = "created; has no bundle, and starts empty if its data is gone"
 		}
 	}
 	_, err := r.Client.in(o.GroupVersionKind(), o.GetNamespace()).Create(ctx, o, metav1.CreateOptions{})
@@ -107,18 +108,34 @@ func compare(wanted, existing *unstructured.Unstructured) (outcome string, _ err
 	return "exists", nil
 }
 
-// hasBundle ignores bundles that are older than the claim: they are of an earlier environment with its name.
-func (r Recovery) hasBundle(ctx context.Context, claim *unstructured.Unstructured) (bool, error) {
+// source returns the spec.from of a claim, and says what that leads to. It is nil if the claim has no bundle. Those that are older
+// than the claim do not count: they are of an earlier environment with its name.
+func (r Recovery) source(ctx context.Context, claim *unstructured.Unstructured) (from map[string]any, gets string, _ error) {
 	if r.Backups == nil {
-		return false, nil
+		return nil, "", nil
 	}
 	tenant, _ := names.TenantOf(claim.GetNamespace())
-	switch b, _, err := r.Backups.choose(ctx, tenant, claim.GetName()); {
-	case err == nil:
-		return !b.CreatedAt.Before(claim.GetCreationTimestamp().Time), nil
-	case bundle.ReasonOf(err) == "":
-		return false, err
-	default: // A refused bundle keeps the environment from starting empty, and its claim then says why.
-		return bundle.ReasonOf(err) != bundle.BundleNotFound, nil
+	var newest *bundle.Bundle
+	good, _, err := r.Backups.choose(ctx, tenant, claim.GetName(), func(b *bundle.Bundle) error {
+		if b.CreatedAt.Before(claim.GetCreationTimestamp().Time) || b.IsSafetyCopy() {
+			return bundle.ErrSkip
+		}
+		newest = cmp.Or(newest, b)
+		return nil
+	})
+	from = newestGood()
+	switch reason := bundle.ReasonOf(err); {
+	case err != nil && reason == "":
+		return nil, "", err
+	case good != nil && good.Defect() == nil:
+		return from, "its newest good bundle", nil
+	case err != nil && reason != bundle.BundleNotFound:
+		return from, fmt.Sprintf("no bundle, and waits: %v", err), nil
+	case newest == nil:
+		return nil, "", nil
 	}
+	// A part of its data is better than an empty start.
+	export := cmp.Or(good, newest).Export
+	from["export"] = export
+	return from, "what backup " + export + " has, although that is not whole", nil
 }

@@ -31,6 +31,10 @@ const lost = `
   status: {context: {name: edge}}
 - apiVersion: steading.dev/v1alpha1
   kind: Environment
+  metadata: {name: partial, namespace: tenant-acme, creationTimestamp: "2025-03-01T00:00:00Z"}
+  spec: {type: runtime}
+- apiVersion: steading.dev/v1alpha1
+  kind: Environment
   metadata: {name: reused, namespace: tenant-acme, creationTimestamp: "2025-03-01T00:00:00Z"}
   spec: {type: runtime}
 - apiVersion: steading.dev/v1alpha1
@@ -103,14 +107,16 @@ func TestRecovery(t *testing.T) {
 	d := newDestination(t)
 	seal(t, d, "dev", time.February)
 	seal(t, d, "reused", time.February)
-	seal(t, d, "reused", time.April, lacksAVolume)
+	seal(t, d, "partial", time.February)
+	seal(t, d, "partial", time.April, lacksAVolume)
 	r := Recovery{Client: cluster(rebuilt), Patience: time.Minute, Say: func(line string) { said = append(said, line) }, Backups: must(d.Backups(t.Context(), ""))}
 	must(0, r.Run(t.Context(), kit))
 	if diff := cmp.Diff([]string{
 		"Tenant steading-system/acme: created",
 		"Secret tenant-acme/db: exists with other data than the kit's, and is left so",
 		"Environment tenant-acme/dev: created; keeps its data, or else gets its newest good bundle",
-		"Environment tenant-acme/reused: created; has no good bundle, and starts empty if its data is gone",
+		"Environment tenant-acme/partial: created; keeps its data, or else gets what backup april has, although that is not whole",
+		"Environment tenant-acme/reused: created; has no bundle, and starts empty if its data is gone",
 		"Environment tenant-acme/shut: created; keeps its data, or else gets the bundle that it first came from",
 	}, said); diff != "" {
 		t.Fatal(diff)

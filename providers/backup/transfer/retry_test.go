@@ -66,3 +66,12 @@ func TestAnUpgradeStartsNoFailedCloneAgain(t *testing.T) {
 	w.reconcile(origin)
 	w.want(origin.Status.AtProvider, v1alpha1.Failed)
 }
+
+func TestACloneDoesNotStartAgainUnderAnOlderProgram(t *testing.T) {
+	w := exported(t, &lossy.Line{}, exportedAt(t, ""))
+	w.deploy("1.0.0")
+	origin := w.failedClone("a")
+	w.deploy("0.9.0")
+	w.revise(origin, "b")
+	w.want(origin.Status.AtProvider, v1alpha1.Failed, "OlderVersion")
+}

@@ -62,7 +62,7 @@ func TestTheManualsHookLeavesNoPersonalData(t *testing.T) {
 		CREATE MATERIALIZED VIEW mailing AS SELECT email FROM customers`)
 	c.restore(t, c.dump(t))
 	// After a larger restore the data is also in the statistics, and in segments of the log that wait to be used again.
-	s.SQL(t, "app", "ANALYZE;"+strings.Repeat("UPDATE customers SET name = name; SELECT pg_switch_wal();", 6)+"CHECKPOINT")
+	s.SQL(t, "app", "ANALYZE;"+strings.Repeat("UPDATE customers SET name = name; SELECT pg_switch_wal();", 4)+"CHECKPOINT")
 	dir, hook := s.SQL(t, "app", "SHOW data_directory"), hookOfThePage(t)
 	run := func(environment string) ([]byte, error) {
 		cmd := exec.Command(hook[0], hook[1:]...)

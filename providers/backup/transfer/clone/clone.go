@@ -101,7 +101,7 @@ func (c clone) begin(ctx context.Context, door *overwrite.Door) error {
 		c.Status.Wait("the bundle is intact; waiting for the environment's volumes")
 		return nil
 	}
-	if err := c.keepsHooks(); err != nil {
+	if err := c.checkChange(ctx); err != nil {
 		return err
 	}
 	return door.Begin(ctx)

@@ -1,11 +1,13 @@
 package clone
 
 import (
+	"context"
 	"slices"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
+	"github.com/steading-dev/steading/providers/backup/transfer/load"
 )
 
 // A restore that has failed starts again once its claim has changed. The environment has never run, so nothing is overwritten but
@@ -29,13 +31,17 @@ func reopen(o *v1alpha1.Origin) {
 	}
 }
 
-// keepsHooks refuses an attempt that lacks a hook of an earlier one. That hook may be what removes personal data from the copy.
-func (c clone) keepsHooks() error {
+// checkChange refuses a later attempt for a claim that no longer fits the bundle, or that lacks a hook of an earlier attempt. That hook
+// may be what removes personal data from the copy.
+func (c clone) checkChange(ctx context.Context) error {
 	tried, now := &c.origin.Status.Tried, afterRestore(c.Claim.Spec)
-	for _, name := range tried.Hooks {
-		if c.Status.Attempts > 0 && !slices.Contains(now, name) {
+	if c.Status.Attempts > 0 {
+		if i := slices.IndexFunc(tried.Hooks, func(name string) bool { return !slices.Contains(now, name) }); i >= 0 {
 			return failure.New(steading.ReasonHookFailed,
-				`hook afterRestore of %s has left the claim before it could succeed: put it back, as ["true"] if it has nothing to do`, name)
+				`hook afterRestore of %s has left the claim before it could succeed: put it back, as ["true"] if it has nothing to do`, tried.Hooks[i])
+		}
+		if err := load.StillFits(ctx, c.Run, c.origin.Spec.ForProvider.From); err != nil {
+			return err
 		}
 	}
 	tried.Hooks = now

@@ -61,6 +61,22 @@ func Find(ctx context.Context, r *run.Run, from steading.BackupSource, selector 
 	return &Source{Bundle: b, Wanted: wanted, Differences: differences, asked: from, passedOver: passedOver}, nil
 }
 
+// StillFits compares an accepted bundle with the claim again, for a later attempt of a clone.
+func StillFits(ctx context.Context, r *run.Run, from steading.BackupSource) error {
+	b, err := r.Catalog.Bundle(ctx, r.Status.Bundle)
+	if err != nil {
+		return err
+	}
+	if err := Fits(b.Manifest, b.Artifacts, r.Claim.Spec); err != nil {
+		return err
+	}
+	differences, err := compareVersions(b.Manifest, b.Artifacts, r.Claim, from.SkipVersionCheck)
+	if err == nil {
+		r.Status.Differences = differences
+	}
+	return err
+}
+
 // Accept creates the missing Secrets that the claim names, and then writes the bundle and its stores into the status.
 func Accept(ctx context.Context, r *run.Run, from *Source) error {
 	if err := secrets.CreateNamed(ctx, r, from.Bundle, from.asked); err != nil {
