@@ -29,6 +29,9 @@ func As(who string, command []string) error {
 	if err != nil {
 		return fmt.Errorf("the image does not know user %s: correct the container's user, or write numbers", who)
 	}
+	if uid := os.Getuid(); uid != 0 && uid == number(u.Uid) && (group == "" || os.Getgid() == number(u.Gid)) { // Only root may set groups.
+		return Become(command)
+	}
 	var numbers []int
 	for _, g := range groups {
 		numbers = append(numbers, number(g))

@@ -9,6 +9,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/settings"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -43,6 +44,11 @@ The flags are those of create, and describe the environments that it makes. Thes
 				}
 			}
 			o.Named, s.Command = cmdline.SplitAtDash(cmd, args)
+			for _, name := range o.Named {
+				if _, err := project.Named(cmd.Context(), c, []string{name}); err != nil {
+					return err
+				}
+			}
 			s.Unexposed = s.Unexposed || s.Access == ""
 			e := &steading.Environment{Spec: steading.EnvironmentSpec{Type: steading.TypeRuntime, Runtime: &steading.Runtime{}}}
 			if err := s.Apply(e); err != nil {

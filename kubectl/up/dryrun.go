@@ -11,8 +11,10 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// printsManifest reports whether the result is a manifest for git, to which nobody sends files.
-func (o *Options) printsManifest() bool { return o.DryRun == change.DryRunClient && o.Format != "" }
+// forGit reports whether the result is a manifest for git, or the images for one. Nobody sends files to such an environment.
+func (o *Options) forGit() bool {
+	return o.DryRun == change.DryRunClient && (o.Format != "" || o.Build.Afresh)
+}
 
 // sayHowUpDiffers follows the report of a dry run with all that a real up would do otherwise.
 func (o *Options) sayHowUpDiffers(p *project.Project, e *steading.Environment) error {
@@ -21,9 +23,9 @@ func (o *Options) sayHowUpDiffers(p *project.Project, e *steading.Environment) e
 	}
 	table := terminal.Rows{}
 	const label = "a real up"
-	if o.printsManifest() && o.wouldSync(p, e) && usesFolder(p) {
+	if o.forGit() && o.wouldSync(p, e) && usesFolder(p) {
 		table.Add(label, "syncs this folder, so bind mounts show your edits and keep what is written, and develop.watch works. "+
-			"Nobody sends files to a manifest in git: leave out -o to see the other")
+			"Nobody sends files to a manifest in git: without -o and --build, a dry run describes the real up")
 	}
 	table.Add(label, "asks the registries for each image's command, HEALTHCHECK and labels, and for a digest if it pulls")
 	if o.DryRun == change.DryRunClient {

@@ -40,7 +40,7 @@ type projectFolder struct {
 // syncs reports whether bind mounts become paths of a synced volume. Nobody sends files for a manifest in git, and a preview runs the
 // images that it is given. A dev container has its clone.
 func (o *Options) syncs(p *project.Project, e *steading.Environment) bool {
-	return !o.printsManifest() && o.wouldSync(p, e)
+	return !o.forGit() && o.wouldSync(p, e)
 }
 
 // wouldSync is [Options.syncs] for a real up with the same flags.

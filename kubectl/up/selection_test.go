@@ -29,7 +29,7 @@ func TestAServicesNameNeverReachesAColleaguesEnvironment(t *testing.T) {
 	s.want("up", "db: app shop: db web worker web: app")
 	s.want("stop web", "db: app shop: db (web) worker web: app")
 	s.want("restart web --wait=false", "db: app shop: db web worker web: app", "shop restarted web")
-	for _, line := range []string{"backup web", "restore db", "update web", "share web --with a", "connect web", "clone web copy", "down web -v -y"} {
+	for _, line := range []string{"backup web", "restore db", "update web", "share web --with a", "connect web", "mcp web", "clone web copy", "down web -v -y"} {
 		s.want(line, "db: app shop: db web worker web: app", "is a service", "TENANT/")
 	}
 	s.want("stop acme/web", "db: app shop: db web worker web: (app)", "belongs to bob")
