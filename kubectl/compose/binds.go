@@ -272,3 +272,11 @@ func (p *Project) shown(name string) string {
 		return filepath.ToSlash(relative)
 	}
 }
+
+// shownFile is [Project.shown] for a file whose links were followed. The checkout itself may lie behind one, as /tmp does on macOS.
+func (p *Project) shownFile(file localFile) string {
+	if within, err := filepath.Rel(resolved(p.root), file.path); err == nil && filepath.IsLocal(within) {
+		return p.shown(filepath.Join(p.root, within))
+	}
+	return p.shown(file.path)
+}

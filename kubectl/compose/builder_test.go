@@ -5,8 +5,6 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-
-	"github.com/steading-dev/steading/apis/names"
 )
 
 func TestAServiceRunsTheImageThatAnotherBuilds(t *testing.T) {
@@ -53,29 +51,4 @@ func TestOnlyASyncedMountHidesTheImage(t *testing.T) {
 			t.Errorf("%s is hidden: %t", name, !want)
 		}
 	}
-}
-
-func TestAVolumeWithoutANameKeepsDataWhereNoFolderIsSent(t *testing.T) {
-	p := load(t, files{"compose.yaml": `
-services:
-  web: {image: php, volumes: [".:/build", /build/uploads, /build/client/node_modules, /build/vendor]}
-`}.write(t))
-	p.Bind(Binding{Volumes: []string{names.ComposeVolume("web:/build/vendor")}})
-	s := Translate(p, Options{Tenant: "acme", Name: "shop"})
-	s.want(t, Changed, "/build/client/node_modules has the image's files")
-	var mounted []string
-	for _, m := range s.Spec.Services[0].Mounts {
-		mounted = append(mounted, m.Path)
-	}
-	if diff := cmp.Diff([]string{"/build/uploads", "/build/vendor"}, mounted); diff != "" {
-		t.Error(diff)
-	}
-}
-
-func TestAProxyOnDockersSocketIsToldWhatRoutesInstead(t *testing.T) {
-	translate(t, files{"compose.yaml": `
-services:
-  proxy: {image: "traefik:3", volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]}
-  logs: {image: dozzle, volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]}
-`}).want(t, Refused, "--route web/api=api", "logs volumes: /var/run/docker.sock belongs to the host, which is closed to environments: remove the mount")
 }

@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -54,11 +55,13 @@ type Project struct {
 	binds map[string][]bind
 	// binding is what [Project.Bind] was told.
 	binding Binding
+	// system is this computer's.
+	system string
 }
 
 // Load reads compose files. It also reads the process's variables, and the files that the compose files name.
 func Load(ctx context.Context, s Source) (*Project, error) {
-	p := &Project{origins: newOrigins()}
+	p := &Project{origins: newOrigins(), system: runtime.GOOS}
 	var err error
 	p.Warnings = warningsOf(func() { err = p.load(ctx, s) })
 	switch {

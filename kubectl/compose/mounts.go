@@ -1,7 +1,6 @@
 package compose
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"io"
@@ -10,7 +9,6 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
-	"runtime"
 	"slices"
 	"strings"
 
@@ -195,7 +193,7 @@ func (s *service) hiddenIn(b bind, target string) bool {
 
 func (s *service) sendAlong(file localFile, target string) {
 	if !s.project.holds(file.path) {
-		s.refuse("volumes", "%s leads out of the repository, and is not sent: copy the file there", s.project.shown(file.path))
+		s.refuse("volumes", "%s leads out of the repository, and is not sent: copy the file there", s.project.shownFile(file))
 		return
 	}
 	s.sendFile("volumes", file, target)
@@ -203,13 +201,13 @@ func (s *service) sendAlong(file localFile, target string) {
 
 // sendFile puts a file of this computer into the Secret. Any file may hold a password.
 func (s *service) sendFile(key string, file localFile, target string) {
-	source := s.project.shown(file.path)
+	source := s.project.shownFile(file)
 	content, err := readSmall(file.path)
 	if failure := new(*fs.PathError); errors.As(err, failure) {
 		err = (*failure).Err
 	}
 	// Windows has no bit for that.
-	file.executable = file.executable || runtime.GOOS == "windows" && bytes.HasPrefix(content, []byte("#!"))
+	file.executable = file.executable || s.project.system == "windows" && folder.BeginsAsProgram(file.path)
 	if err != nil {
 		s.refuse(key, "cannot read %s: %v", source, err)
 	} else if s.free(key, target) {

@@ -5,25 +5,20 @@ import (
 	"io/fs"
 	"os"
 	"regexp"
+
+	"github.com/steading-dev/steading/kubectl/folder"
 )
 
-var (
-	program    = regexp.MustCompile(`^(#!|\x7fELF)`)
-	privateKey = regexp.MustCompile(`^-----BEGIN [A-Z ]*PRIVATE KEY-----`)
-)
+var privateKey = regexp.MustCompile(`^-----BEGIN [A-Z ]*PRIVATE KEY-----`)
 
 // permissions goes by a file's beginning on Windows. Go reports 0666 for each file there, with which no script runs and ssh refuses a key.
 func (l Local) permissions(name string, info fs.FileInfo) fs.FileMode {
-	if l.System != "windows" {
+	switch {
+	case l.System != "windows":
 		return info.Mode().Perm()
-	}
-	if info.IsDir() {
+	case info.IsDir(), folder.BeginsAsProgram(name):
 		return 0o755
-	}
-	switch start := beginningOf(name); {
-	case program.Match(start):
-		return 0o755
-	case privateKey.Match(start):
+	case privateKey.Match(beginningOf(name)):
 		return 0o600
 	default:
 		return 0o644
