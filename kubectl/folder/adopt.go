@@ -11,7 +11,7 @@ import (
 
 // adopt records what has come back, so that the next edit here is no conflict, and ends the round. It records only what a scan would
 // send: any other file would count as deleted here.
-func (f *Folder) adopt(ctx context.Context, c *filesync.Client, all []*Incoming) error {
+func (f *Folder) adopt(ctx context.Context, c *filesync.Client, all []*Incoming, removedFolders []string) error {
 	t, err := f.Scan(ctx)
 	if err != nil {
 		return err
@@ -29,6 +29,11 @@ func (f *Folder) adopt(ctx context.Context, c *filesync.Client, all []*Incoming)
 			c.Adopt(in.Path, e)
 		} else if err := f.adoptBySending(c, in.Path, e); err != nil {
 			return err
+		}
+	}
+	for _, name := range removedFolders {
+		if c.Extended {
+			c.Adopt(name, filesync.Entry{})
 		}
 	}
 	done, err := c.Commit(nil)

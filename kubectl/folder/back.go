@@ -32,6 +32,8 @@ type BackOptions struct {
 	Offers func(Change) bool
 	// Agree shows them to the user, and asks. It is called at most once.
 	Agree func([]*Incoming) (bool, error)
+	// Copies leaves the record alone, for an environment that another checkout syncs. That one would delete the recorded files there.
+	Copies bool
 }
 
 // An Incoming change is on its way to this computer. Its kind is zero for a deletion.
@@ -75,8 +77,13 @@ func (f *Folder) Fetch(ctx context.Context, c *filesync.Client, changes []Change
 	if err := f.writeAll(ctx, c, all); err != nil {
 		return nil, err
 	}
-	f.removeEmptied(c, goneFolders, all)
-	if err := f.adopt(ctx, c, all); err != nil {
+	emptied := f.removeEmptied(goneFolders, all)
+	if o.Copies {
+		_, err = c.Commit(nil)
+	} else {
+		err = f.adopt(ctx, c, all, emptied)
+	}
+	if err != nil {
 		return nil, err
 	}
 	return slices.DeleteFunc(all, func(in *Incoming) bool { return in.settled && in.Kind == 0 }), nil
@@ -236,19 +243,19 @@ func (f *Folder) write(c *filesync.Client, in *Incoming) error {
 	return nil
 }
 
-// removeEmptied deletes the removed folders whose files have just been deleted. One that still has a file stays.
-func (f *Folder) removeEmptied(c *filesync.Client, folders []string, all []*Incoming) {
+// removeEmptied deletes the removed folders whose files have just been deleted, and returns them. One that still has a file stays.
+func (f *Folder) removeEmptied(folders []string, all []*Incoming) (removed []string) {
 	for _, name := range folders {
 		emptied := slices.ContainsFunc(all, func(in *Incoming) bool { return in.asked && in.Refused == nil && filesync.Within(in.Path, name) })
 		local := f.sourceOf(name).localOf(name)
 		if !emptied || f.holdsPlace(name) || isLink(local) {
 			continue
 		}
-		err := f.removeLocal(local)
-		if err == nil && c.Extended {
-			c.Adopt(name, filesync.Entry{})
+		if err := f.removeLocal(local); err == nil {
+			removed = append(removed, name)
 		}
 	}
+	return removed
 }
 
 // limited does not trust the size that the other side has stated.

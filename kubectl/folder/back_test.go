@@ -47,6 +47,16 @@ func TestAFetchedFileStaysInTheEnvironmentWhenGitIgnoresItLater(t *testing.T) {
 	want(t, "there", read(t, w.there)["uploads/a"], "photo")
 }
 
+func TestWhatAColleagueHasFetchedOutlivesTheOwnersNextSync(t *testing.T) {
+	w, colleague := newWorld(t, nil), newWorld(t, nil)
+	w.send()
+	write(t, w.there, map[string]string{"report": "1"})
+	colleague.client = w.client
+	want(t, "fetched", colleague.fetch(BackOptions{Copies: true}), map[string]error{"report": nil})
+	w.send()
+	want(t, "there", filesOf(t, w.there), []string{"report"})
+}
+
 func TestFetchingChangesNoFileInTheEnvironment(t *testing.T) {
 	withEachAgent(t, map[string]string{"app.db": "0", "run": "#!0"}, func(t *testing.T, w *world) {
 		write(t, w.there, map[string]string{"app.db": "1", "run": "#!1", "private": "1"})

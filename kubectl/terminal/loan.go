@@ -38,7 +38,7 @@ type loan struct {
 }
 
 // Fd keeps a terminal a terminal for [Descriptor].
-func (l *loan) Fd() uintptr { return uintptr(Descriptor(l.from)) } //nolint:gosec // The conversion is undone there.
+func (l *loan) Fd() uintptr { return uintptr(Descriptor(l.from)) } //nolint:gosec,nolintlint // The conversion is undone there.
 
 // Read never returns once the loan is over, as if nobody typed any more. Libraries would print an error, or read again.
 func (l *loan) Read(p []byte) (int, error) {

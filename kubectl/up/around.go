@@ -17,9 +17,13 @@ import (
 )
 
 // BringBack runs the command of run or exec, and then fetches the project's files that it has made, changed or deleted. Without a
-// terminal it only names them, unless they were requested. Outside of the project's folder it just runs the command.
+// terminal it only names them, unless they were requested. Outside of the project's folder and in a colleague's environment, it just
+// runs the command.
 func BringBack(ctx context.Context, cmd enter.UserCommand, run func(terminal.Streams) error) error {
 	requested := cmd.Back != nil && *cmd.Back
+	if cmd.Back != nil && !requested {
+		return run(cmd.Streams)
+	}
 	c := &connection{Writer: change.Writer{Streams: cmd.Streams, Caller: cmd.Caller}, env: cmd.Environment}
 	defer c.close()
 	f, before, err := lookBefore(ctx, c, cmd)
@@ -35,7 +39,7 @@ func BringBack(ctx context.Context, cmd enter.UserCommand, run func(terminal.Str
 	}
 	outcome := run(streams)
 	c.In = takeBack()
-	err = f.lookAfter(ctx, c, before, requested || cmd.Back == nil && canAsk(c.Streams))
+	err = f.lookAfter(ctx, c, before, requested || canAsk(c.Streams))
 	switch {
 	case err == nil, ctx.Err() != nil:
 	case requested && outcome == nil:
@@ -54,6 +58,9 @@ func lookBefore(ctx context.Context, c *connection, cmd enter.UserCommand) (*pro
 	p, err := cmd.Files.Read(ctx)
 	if err != nil || p.Name != c.env.Annotations[names.AnnotationProject] {
 		return nil, nil, errors.New("this is not the folder of the environment's project")
+	}
+	if cmd.Back == nil && c.Caller.Colleague(ctx, c.env) != "" {
+		return nil, nil, errors.New("the environment has the files of another checkout")
 	}
 	sync, err := syncOf(p, c.env)
 	if err != nil {

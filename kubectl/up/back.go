@@ -70,6 +70,7 @@ func (f *projectFolder) fetch(ctx context.Context, c *connection, changes []fold
 	if len(changes) == 0 {
 		return nil, nil
 	}
+	o.Copies = c.Caller.Colleague(ctx, c.env) != ""
 	all, err := f.Fetch(ctx, c.client, changes, o)
 	if err != nil {
 		return nil, fmt.Errorf("cannot fetch the files: %w", err)

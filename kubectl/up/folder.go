@@ -161,6 +161,9 @@ func (o *Options) survey(ctx context.Context, e *steading.Environment, stack *co
 	if err := o.folder.scan(ctx); err != nil {
 		return err
 	}
+	if o.leavesFiles { // The watch has named what it leaves out, and checks the room.
+		return nil
+	}
 	if !o.IsDryRun() && !o.watching {
 		if err := o.folder.askAboutIgnored(ctx, o.Streams, e); err != nil {
 			return err

@@ -22,7 +22,8 @@ const checkEvery, maxSilence = 5 * time.Second, 15 * time.Second
 // A link is what a watch knows of its connection. A laptop's sleep or a VPN can end one without a word to either side.
 type link struct {
 	*connection
-	every   time.Duration
+	every time.Duration
+	// checked is the time of the last answer.
 	checked time.Time
 	// lost is true from the warning until the next answer.
 	lost bool
@@ -53,10 +54,10 @@ func (l *link) isDue() bool { return l.lost || time.Since(l.checked) >= l.every 
 
 // check asks the pod that receives files, and connects again if that has failed. It wakes nothing. Without files it asks the platform.
 func (l *link) check(ctx context.Context, hasFiles bool) (news, error) {
-	l.checked = time.Now()
 	if l.client != nil {
 		err := l.client.Check()
 		if err == nil && l.client.Reads == l.reads {
+			l.noteAnswer()
 			return noNews, nil
 		}
 		if err == nil {
