@@ -36,6 +36,7 @@ func BenchmarkSync(b *testing.B) {
 	})
 	b.Run("edit", func(b *testing.B) {
 		const name = "src/package0/folder0/file0.js"
+		sync()
 		for b.Loop() {
 			write(b, w.here, map[string]string{name: time.Now().String()})
 			if r, _ := w.update(name); len(r.Sent) != 1 {

@@ -62,6 +62,9 @@ func lookBefore(ctx context.Context, c *connection, cmd enter.UserCommand) (*pro
 	if cmd.Back == nil && c.Caller.Colleague(ctx, c.env) != "" {
 		return nil, nil, errors.New("the environment has the files of another checkout")
 	}
+	if err := (&Options{Files: cmd.Files, Services: []string{cmd.Service}}).enableProfiles(ctx, p, c.env); err != nil {
+		return nil, nil, err
+	}
 	sync, err := syncOf(p, c.env)
 	if err != nil {
 		return nil, nil, err

@@ -93,6 +93,20 @@ func TestAtATerminalAllComesBackAfterOneQuestion(t *testing.T) {
 	}
 }
 
+func TestFilesComeBackFromAServiceBehindAProfile(t *testing.T) {
+	s := newSite(t, map[string]string{"compose.yaml": `services: {web: {image: x, volumes: [".:/app"], profiles: [tools]}, db: {image: x}}`})
+	t.Setenv("COMPOSE_PROFILES", "tools")
+	o, _ := s.up(t.Context())
+	o.connection.close()
+	t.Setenv("COMPOSE_PROFILES", "")
+	cmd := enter.UserCommand{Streams: o.Streams, Caller: s.by, Environment: s.env, Service: "web", Back: new(true)}
+	s.must(BringBack(t.Context(), cmd, func(terminal.Streams) error {
+		s.write(s.there, map[string]string{"made": "1"})
+		return nil
+	}))
+	s.wantHere(map[string]string{"made": "1"})
+}
+
 func (s *site) openTerminal() (keyboard, tty *os.File) {
 	s.t.Helper()
 	keyboard, err := os.OpenFile("/dev/ptmx", os.O_RDWR|unix.O_NOCTTY, 0)

@@ -43,6 +43,14 @@ func showReport(out io.Writer, p *project.Project, report compose.Report) error 
 	return errors.New("nothing was started: correct what is refused, here or in a further file for -f, where KEY: !reset null removes a key")
 }
 
+// reportTo spares people the same report at each rebuild.
+func (o *Options) reportTo(report compose.Report) io.Writer {
+	if o.leavesFiles && len(report.With(compose.Refused)) == 0 {
+		return io.Discard
+	}
+	return o.Err
+}
+
 // findingRows has one row for all services with the same finding.
 func findingRows(findings []compose.Finding) terminal.Rows {
 	var order []compose.Finding

@@ -119,7 +119,7 @@ func (o *Options) run(ctx context.Context, p *project.Project) error {
 	if len(builds)+len(stack.Report.With(compose.Refused)) > 0 {
 		o.askAboutImages(ctx, e, stack)
 	}
-	if err := showReport(o.Err, p, stack.Report); err != nil {
+	if err := showReport(o.reportTo(stack.Report), p, stack.Report); err != nil {
 		return err
 	}
 	if err := o.sayHowUpDiffers(p, e); err != nil {

@@ -83,7 +83,15 @@ func (w *watch) takeRebuild(ctx context.Context) bool {
 // rebuild is another up, in which the other services keep their images.
 func rebuild(ctx context.Context, o *Options, e *steading.Environment, services []string) rebuilt {
 	defer func() { o.connection.close() }()
+	for written, name := range o.serviceNames { // A watch of some services also has the rules of the others that run.
+		if len(o.Services) > 0 && slices.Contains(services, name) {
+			o.Services = append(slices.Clip(o.Services), written)
+		}
+	}
 	p, err := o.Files.Read(ctx)
+	if err == nil {
+		err = o.enableProfiles(ctx, p, e)
+	}
 	if err != nil {
 		return rebuilt{err: err}
 	}
