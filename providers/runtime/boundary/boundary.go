@@ -1,6 +1,7 @@
 package boundary
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strconv"
@@ -25,6 +26,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/runtime/blockers"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
+	"github.com/steading-dev/steading/providers/runtime/revocation"
 )
 
 const fieldManager = "steading-runtime"
@@ -60,6 +62,7 @@ type external struct {
 // Observe compares the namespace and its contents with the desired state. A missing namespace counts as Differs, because Missing would
 // cost every environment two more writes.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.Boundary) (kit.State, error) {
+	mg.Status.Roster = cmp.Or(mg.Status.Roster, revocation.FirstRoster(mg.Spec.ForProvider))
 	e.observeKept(ctx, mg)
 	if e.justMade(ctx, mg) {
 		return kit.Current, nil

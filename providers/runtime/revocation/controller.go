@@ -1,18 +1,18 @@
 // Package revocation ends the tokens and the open connections of an environment on a cluster when somebody loses access to it.
 //
 // Kubernetes checks a stream only when it begins, and tells a container nothing about the caller. So everybody's connections end, and
-// those who still may enter connect again. Who could enter is kept in memory, so nothing is written until somebody leaves.
+// those who still may enter connect again. The Boundary's status has who could enter, and what is left of a revocation. So a removal
+// also counts if the provider restarts meanwhile, or was down.
 package revocation
 
 import (
 	"context"
-	"sync"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	kerrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -34,7 +34,7 @@ const settle = 12 * time.Second
 // Setup adds the controller.
 func Setup(mgr manager.Manager, o kit.Options, set *clusterclient.Set) error {
 	c := clusters{set: set, claims: o.Claims}
-	r := &reconciler{client: mgr.GetClient(), uncached: mgr.GetAPIReader(), clock: o.Clock, steps: []step{c.revokeTokens, c.hangUp}}
+	r := &reconciler{client: mgr.GetClient(), uncached: mgr.GetAPIReader(), clock: o.Clock, revokeTokens: c.revokeTokens, hangUp: c.hangUp}
 	ofTenant := kit.Matching(r.client, func(b *v1alpha1.Boundary, home client.Object) bool {
 		return names.Home(b.Spec.ForProvider.Identity.Tenant) == home.GetName()
 	})
@@ -42,7 +42,11 @@ func Setup(mgr manager.Manager, o kit.Options, set *clusterclient.Set) error {
 		tenant, _ := names.TenantOf(claim.GetNamespace())
 		return kit.Requests(names.Environment(tenant, claim.GetName()))
 	}
+	recorded := kit.Changed(func(before, now *v1alpha1.Boundary) bool {
+		return before.Status.Roster == nil && now.Status.Roster != nil
+	})
 	return kit.Controller[*v1alpha1.Boundary]{Name: "revocation", Reconciler: r, Watches: []source.Source{
+		kit.Watch(mgr, &v1alpha1.Boundary{}, kit.ToEnvironment, recorded),
 		kit.Watch(mgr, &v1alpha1.Home{}, ofTenant, predicate.GenerationChangedPredicate{}),
 		kit.Watch(mgr, kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind)), ofClaim, predicate.GenerationChangedPredicate{}),
 	}}.Setup(mgr, o)
@@ -55,64 +59,61 @@ type reconciler struct {
 	client   client.Client
 	uncached client.Reader
 	clock    clock.PassiveClock
-	steps    []step
-	// records has a *record for each Boundary, by name.
-	records sync.Map
+
+	revokeTokens, hangUp step
 }
 
-// A record has the last roster of an environment, and what is left of its revocation.
-type record struct {
-	uid    types.UID
-	roster roster
-	left   []step
-	due    time.Time
-}
-
-// Reconcile compares an environment's roster with the last one, and takes the step that is due.
+// Reconcile records a changed roster, and takes the step that is due.
 func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	b := &v1alpha1.Boundary{}
-	switch err := r.client.Get(ctx, req.NamespacedName, b); {
-	case kerrors.IsNotFound(err), meta.WasDeleted(b):
-		r.records.Delete(req.Name)
-		return reconcile.Result{}, nil
-	case err != nil:
-		return reconcile.Result{}, err
+	if err := r.client.Get(ctx, req.NamespacedName, b); err != nil || meta.WasDeleted(b) || b.Status.Roster == nil {
+		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 	now, err := r.readRoster(ctx, b.Spec.ForProvider)
 	if err != nil {
 		return reconcile.Result{}, errors.Wrap(client.IgnoreNotFound(err), "cannot read who may enter")
 	}
-	last := r.recordOf(b)
-	if last.roster.lostBy(now) {
-		last.left = r.steps
-		last.due = r.clock.Now().Add(settle)
+	before := b.Status.DeepCopy()
+	if lost(*b.Status.Roster, now) {
+		b.Status.Revocation = r.schedule(v1alpha1.RevokeTokens)
 	}
-	last.roster = now
-	for len(last.left) > 0 {
-		if wait := last.due.Sub(r.clock.Now()); wait > 0 {
-			return reconcile.Result{RequeueAfter: wait}, nil
+	b.Status.Roster = &now
+	failed := r.advance(ctx, b)
+	if !equality.Semantic.DeepEqual(before, &b.Status) {
+		if err := r.client.Status().Update(ctx, b); err != nil {
+			return errors.SilentlyRequeueOnConflict(reconcile.Result{}, errors.Wrap(client.IgnoreNotFound(err), "cannot record who may enter"))
 		}
-		if err := last.left[0](ctx, b.Spec.ForProvider); err != nil {
-			return reconcile.Result{}, err
-		}
-		last.left = last.left[1:]
-		last.due = r.clock.Now().Add(settle)
 	}
-	return reconcile.Result{}, nil
+	if failed != nil || b.Status.Revocation == nil {
+		return reconcile.Result{}, failed
+	}
+	return reconcile.Result{RequeueAfter: max(b.Status.Revocation.Due.Sub(r.clock.Now()), time.Millisecond)}, nil
 }
 
-func (r *reconciler) recordOf(b *v1alpha1.Boundary) *record {
-	stored, _ := r.records.Load(b.Name)
-	last, known := stored.(*record)
-	if !known || last.uid != b.UID {
-		last = &record{uid: b.UID}
-		r.records.Store(b.Name, last)
+// advance takes a step if one is due, and notes the next.
+func (r *reconciler) advance(ctx context.Context, b *v1alpha1.Boundary) error {
+	switch pending := b.Status.Revocation; {
+	case pending == nil || pending.Due.After(r.clock.Now()):
+	case pending.Next == v1alpha1.RevokeTokens:
+		if err := r.revokeTokens(ctx, b.Spec.ForProvider); err != nil {
+			return err
+		}
+		b.Status.Revocation = r.schedule(v1alpha1.RevokeConnections)
+	default:
+		if err := r.hangUp(ctx, b.Spec.ForProvider); err != nil {
+			return err
+		}
+		b.Status.Revocation = nil
 	}
-	return last
+	return nil
+}
+
+func (r *reconciler) schedule(next v1alpha1.RevocationStep) *v1alpha1.Revocation {
+	return &v1alpha1.Revocation{Next: next, Due: metav1.NewTime(r.clock.Now().Add(settle))}
 }
 
 // readRoster asks the API server only in a tenant that has members.
-func (r *reconciler) readRoster(ctx context.Context, p v1alpha1.BoundaryParameters) (roster, error) {
+func (r *reconciler) readRoster(ctx context.Context, p v1alpha1.BoundaryParameters) (v1alpha1.Roster, error) {
 	home, claim := &v1alpha1.Home{}, &steading.Environment{}
 	err := r.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Home(p.Identity.Tenant)}, home)
 	members := home.Spec.ForProvider.Settings.Members

@@ -8,17 +8,20 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	clocktesting "k8s.io/utils/clock/testing"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/route"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/test/fakes/apiserver"
 )
 
 // parse reads OWNERS/MEMBERS/WORKERS, where the names of groups end in s.
-func parse(text string) roster {
+func parse(text string) v1alpha1.Roster {
 	var parts [3]route.Subjects
 	for i, part := range strings.Split(text, "/") {
 		for name := range strings.FieldsSeq(part) {
@@ -29,7 +32,7 @@ func parse(text string) roster {
 			parts[i].Add(kind, "", name)
 		}
 	}
-	return roster{owners: parts[0], members: parts[1], workers: parts[2]}
+	return v1alpha1.Roster{Owners: v1alpha1.Principals(parts[0]), Members: v1alpha1.Principals(parts[1]), Workers: v1alpha1.Principals(parts[2])}
 }
 
 func TestOnlyALossEndsConnections(t *testing.T) {
@@ -48,40 +51,57 @@ func TestOnlyALossEndsConnections(t *testing.T) {
 		"a handover":              {"olga/devs/ada", "olga/devs/ben", true},
 		"unshared with no member": {"olga/ada/ada vic", "olga/ada/ada", false},
 	} {
-		if got := parse(tc.before).lostBy(parse(tc.now)); got != tc.lost {
+		if got := lost(parse(tc.before), parse(tc.now)); got != tc.lost {
 			t.Errorf("%s: got %t", name, got)
 		}
 	}
 }
 
-func TestTokensEndBeforeConnections(t *testing.T) {
+// Each reconcile is that of a provider that has just started.
+func TestTokensEndBeforeConnectionsWhateverRestarts(t *testing.T) {
 	b := &v1alpha1.Boundary{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-dev"}}
-	b.Spec.ForProvider = v1alpha1.BoundaryParameters{Identity: v1alpha1.Identity{Tenant: "acme"}, Owners: []steading.Subject{{Kind: "User", Name: "olga"}}}
-	api := apiserver.New(t, b, &v1alpha1.Home{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: names.Home("acme")}})
+	b.Spec.ForProvider = v1alpha1.BoundaryParameters{
+		Identity: v1alpha1.Identity{Tenant: "acme"}, Claim: v1alpha1.ClaimReference{Namespace: "tenant-acme", Name: "dev"},
+		Owners: []steading.Subject{{Kind: "User", Name: "olga"}},
+	}
+	b.Status.Roster = FirstRoster(b.Spec.ForProvider)
+	home := &v1alpha1.Home{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: names.Home("acme")}}
+	claim := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev"}}
+	claim.Spec.Person = "ada"
+	scheme := runtime.NewScheme()
+	if err := errors.Join(v1alpha1.AddToScheme(scheme), steading.AddToScheme(scheme)); err != nil {
+		t.Fatal(err)
+	}
+	api := fake.NewClientBuilder().WithScheme(scheme).WithObjects(b, home, claim).WithStatusSubresource(b).Build()
+	clock := clocktesting.NewFakeClock(time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC))
 	var taken string
 	var trouble error
+	var uncached client.Reader // A tenant without members may cost no request.
 	noting := func(name string) step {
 		return func(context.Context, v1alpha1.BoundaryParameters) error {
 			taken += name
 			return trouble
 		}
 	}
-	// It has no uncached reader, since a tenant without members may cost no request.
-	r := &reconciler{client: api, clock: api.Clock, steps: []step{noting("tokens"), noting("connections")}}
 	after := func(d time.Duration, want string, again time.Duration) {
 		t.Helper()
 		taken = ""
-		api.Clock.Step(d)
+		clock.Step(d)
+		r := &reconciler{client: api, uncached: uncached, clock: clock, revokeTokens: noting("tokens"), hangUp: noting("connections")}
 		result, err := r.Reconcile(t.Context(), kit.Requests(b.Name)[0])
 		if taken != want || result.RequeueAfter != again || !errors.Is(err, trouble) {
 			t.Fatalf("it took %q and waits %s (%v), want %q and %s", taken, result.RequeueAfter, err, want, again)
 		}
 	}
+	update := func(obj client.Object) {
+		t.Helper()
+		if err := api.Update(t.Context(), obj); err != nil {
+			t.Fatal(err)
+		}
+	}
 	after(0, "", 0)
 	b.Spec.ForProvider.Owners = nil
-	if err := api.Update(t.Context(), b); err != nil {
-		t.Fatal(err)
-	}
+	update(b) // This is a conflict if the first roster was written again.
 	after(0, "", settle)
 	trouble = errors.New("the cluster is down")
 	after(settle, "tokens", 0)
@@ -89,4 +109,14 @@ func TestTokensEndBeforeConnections(t *testing.T) {
 	after(time.Hour, "tokens", settle)
 	after(settle, "connections", 0)
 	after(time.Hour, "", 0)
+
+	uncached = api
+	home.Spec.ForProvider.Settings.Members = []steading.Subject{{Kind: "User", Name: "ada"}}
+	update(home)
+	after(0, "", 0)
+	home.Spec.ForProvider.Settings.Members = nil
+	update(home)
+	after(time.Hour, "", settle)
+	after(settle, "tokens", settle)
+	after(settle, "connections", 0)
 }

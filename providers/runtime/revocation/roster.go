@@ -3,43 +3,52 @@ package revocation
 import (
 	"slices"
 
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/route"
 	"github.com/steading-dev/steading/providers/runtime/gating"
 )
 
-// A roster says who may enter an environment: the owners, and whoever is both a member and a worker.
-type roster struct{ owners, members, workers route.Subjects }
+// FirstRoster has only the owners, which is all that most environments ever have. The Boundary's controller records it together with
+// its first status, so that a new environment costs no further write.
+func FirstRoster(p v1alpha1.BoundaryParameters) *v1alpha1.Roster {
+	return new(rosterOf(p.Owners, nil, steading.People{}))
+}
 
-func rosterOf(owners, members []steading.Subject, people steading.People) roster {
-	r := roster{owners: gating.Subjects(owners), members: gating.Subjects(members)}
+func rosterOf(owners, members []steading.Subject, people steading.People) v1alpha1.Roster {
+	r := v1alpha1.Roster{Owners: v1alpha1.Principals(gating.Subjects(owners))}
+	var workers route.Subjects
 	for _, c := range people.Invited() {
 		if c.May == steading.MayWork {
-			r.workers.Add(c.Kind, "", c.Name)
+			workers.Add(c.Kind, "", c.Name)
 		}
+	}
+	r.Workers = v1alpha1.Principals(workers)
+	if !isEmpty(r.Workers) {
+		r.Members = v1alpha1.Principals(gating.Subjects(members))
 	}
 	return r
 }
 
-// lostBy reports whether somebody may have lost access with the next roster. The platform does not know who is in a group.
-func (r roster) lostBy(next roster) bool {
-	return !isEmpty(without(r.owners, next.owners)) ||
-		mayOverlap(without(r.members, next.members), r.workers) ||
-		mayOverlap(without(r.workers, next.workers), r.members)
+// lost reports whether somebody may have lost access between two rosters. The platform does not know who is in a group.
+func lost(last, next v1alpha1.Roster) bool {
+	return !isEmpty(without(last.Owners, next.Owners)) ||
+		mayOverlap(without(last.Members, next.Members), last.Workers) ||
+		mayOverlap(without(last.Workers, next.Workers), last.Members)
 }
 
-func without(all, some route.Subjects) route.Subjects {
+func without(all, some v1alpha1.Principals) v1alpha1.Principals {
 	rest := func(all, some []string) []string {
 		return slices.DeleteFunc(slices.Clone(all), func(name string) bool { return slices.Contains(some, name) })
 	}
-	return route.Subjects{Users: rest(all.Users, some.Users), Groups: rest(all.Groups, some.Groups)}
+	return v1alpha1.Principals{Users: rest(all.Users, some.Users), Groups: rest(all.Groups, some.Groups)}
 }
 
-func isEmpty(s route.Subjects) bool { return len(s.Users)+len(s.Groups) == 0 }
+func isEmpty(p v1alpha1.Principals) bool { return len(p.Users)+len(p.Groups) == 0 }
 
-func mayOverlap(a, b route.Subjects) bool {
+func mayOverlap(a, b v1alpha1.Principals) bool {
 	if isEmpty(a) || isEmpty(b) {
 		return false
 	}
-	return len(a.Groups)+len(b.Groups) > 0 || slices.ContainsFunc(a.Users, func(user string) bool { return b.Include(user, nil) })
+	return len(a.Groups)+len(b.Groups) > 0 || slices.ContainsFunc(a.Users, func(user string) bool { return slices.Contains(b.Users, user) })
 }
