@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 
-	"k8s.io/apimachinery/pkg/api/resource"
-
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
@@ -26,7 +24,11 @@ func (o *Options) askLargestSize(ctx context.Context, e *steading.Environment) *
 	if err != nil {
 		return nil
 	}
-	return tenant.Spec.Quota.WithDefaults().PerEnvironment
+	quota := tenant.Spec.Quota.WithDefaults()
+	if quota.PerPerson != nil && quota.PerPerson.Total != nil && o.role.isMember(ctx, e) {
+		return new(quota.PerEnvironment.Min(*quota.PerPerson.Total))
+	}
+	return quota.PerEnvironment
 }
 
 // sizeFor completes a size of which the flags name a part: 1 CPU and 1Gi for each container, and room for the volumes.
@@ -42,12 +44,5 @@ func sizeFor(spec *steading.EnvironmentSpec, largest *steading.Resources) *stead
 	if largest == nil {
 		return &size
 	}
-	return &steading.Resources{CPU: lesser(size.CPU, largest.CPU), Memory: lesser(size.Memory, largest.Memory), Storage: lesser(size.Storage, largest.Storage)}
-}
-
-func lesser(a, b resource.Quantity) resource.Quantity {
-	if a.Cmp(b) > 0 {
-		return b
-	}
-	return a
+	return new(size.Min(*largest))
 }

@@ -55,7 +55,7 @@ func (d *decider) docker(a Applicant, v *verdict) *v1alpha1.Refusal {
 
 // resources checks the requested size against the floor, the per-environment cap and the tenant's total.
 func (d *decider) resources(a Applicant, v *verdict) *v1alpha1.Refusal {
-	want := d.size(a.Request)
+	want := d.size(a)
 	for _, rule := range []func(Applicant, steading.Resources) *v1alpha1.Refusal{d.floor, d.environmentCap, d.personTotal, d.tenantTotal} {
 		if r := rule(a, want); r != nil {
 			return r
@@ -154,6 +154,9 @@ func (d *decider) raise(a Applicant, name string) string {
 		}
 		return "raise spec.size." + name
 	}
+	if size := amountOf(d.size(a), name); size.Cmp(amountOf(*d.Quota.PerEnvironment, name)) < 0 {
+		return "ask the operator to raise the Tenant's spec.quota.perPerson.total." + name
+	}
 	return fmt.Sprintf("ask the operator to raise the Tenant's spec.quota.perEnvironment.%s", name)
 }
 
@@ -203,7 +206,7 @@ func (d *decider) lower(a Applicant, name string) string {
 	if a.Request.Size != nil {
 		return "lower spec.size." + name
 	}
-	return fmt.Sprintf("set spec.size.%s below the default of %s", name, show(amountOf(*d.Quota.PerEnvironment, name)))
+	return fmt.Sprintf("set spec.size.%s below the default of %s", name, show(amountOf(d.size(a), name)))
 }
 
 // others returns the tenant's usage without the applicant.

@@ -38,7 +38,7 @@ func (a Applicant) keepsChart(g v1alpha1.Grant) bool {
 // chartFeatures refuses settings that the configured chart does not support.
 func (d *decider) chartFeatures(a Applicant, v *verdict) *v1alpha1.Refusal {
 	missing, sized := d.missingFeature(a), v.grant
-	sized.Caps = new(d.size(a.Request))
+	sized.Caps = new(d.size(a))
 	if missing == "" || d.Chart == nil || a.keepsChart(sized) {
 		return nil
 	}

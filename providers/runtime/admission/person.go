@@ -50,11 +50,11 @@ func (d *decider) personTotal(a Applicant, want steading.Resources) *v1alpha1.Re
 	return nil
 }
 
-func (d *decider) quotaOfPerson(a Applicant) steading.PersonQuota {
-	if a.Request.Person == "" || d.Quota.PerPerson == nil {
+func (s *State) quotaOfPerson(a Applicant) steading.PersonQuota {
+	if a.Request.Person == "" || s.Quota.PerPerson == nil {
 		return steading.PersonQuota{}
 	}
-	return *d.Quota.PerPerson
+	return *s.Quota.PerPerson
 }
 
 // othersOfPerson yields the person's other environments, with what they hold now. It tells them apart by allocation, because a plan

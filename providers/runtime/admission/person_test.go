@@ -49,3 +49,30 @@ func TestEachPersonHasALimit(t *testing.T) {
 		})
 	}
 }
+
+func TestTheDefaultSizeFitsThePersonsTotal(t *testing.T) {
+	unsized := func(person string) func(*v1alpha1.Request) {
+		return func(r *v1alpha1.Request) {
+			r.Person = person
+			r.Size = nil
+		}
+	}
+	handedOver := asks("a", unsized("ada")).holds("platform")
+	handedOver.Granted.Grant.Caps = sizeOf("12", "30Gi", "50Gi")
+	handedOver.Request.Version = "2"
+	for name, tc := range map[string]struct {
+		applicant Applicant
+		want      *steading.Resources
+	}{
+		"a member's":          {asks("a", unsized("ada")), sizeOf("8", "20Gi", "50Gi")},
+		"the owners'":         {asks("a", unsized("")), sizeOf("12", "30Gi", "50Gi")},
+		"one that was larger": {handedOver, sizeOf("12", "30Gi", "50Gi")},
+	} {
+		s := tenant(with(tc.applicant))
+		s.Quota.PerEnvironment = sizeOf("12", "30Gi", "50Gi")
+		s.Quota.PerPerson = &steading.PersonQuota{Total: sizeOf("8", "20Gi", "100Gi")}
+		if d := Decide(s)[0]; d.Refusal != nil || !d.Granted.Grant.Caps.Equal(*tc.want) {
+			t.Errorf("%s: got %+v and %+v, want %+v", name, d.Refusal, d.Granted, tc.want)
+		}
+	}
+}

@@ -221,10 +221,14 @@ func sameComponents(asked []v1alpha1.ComponentRequest, have []v1alpha1.GrantedCo
 // Placed reports whether the environment already has a context.
 func (a Applicant) Placed() bool { return a.Granted != nil && a.Granted.Grant.Context != "" }
 
-// size returns the requested size, by default the per-environment cap.
-func (s *State) size(r v1alpha1.Request) steading.Resources {
-	if r.Size != nil {
-		return *r.Size
+// size returns the requested size, by default the per-environment cap within the person's total. An environment that was handed to a
+// person with a lower total does not shrink.
+func (s *State) size(a Applicant) steading.Resources {
+	if a.Request.Size != nil {
+		return *a.Request.Size
+	}
+	if total := s.quotaOfPerson(a).Total; total != nil {
+		return s.Quota.PerEnvironment.Min(total.Max(capsOf(a)))
 	}
 	return *s.Quota.PerEnvironment
 }
