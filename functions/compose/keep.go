@@ -28,6 +28,7 @@ func Keep(observed client.Object) (client.Object, error) {
 	}
 	out.SetLabels(labels)
 	if labels[names.LabelRehearsal] != "" {
+		out.SetAnnotations(map[string]string{names.AnnotationSkipFinalExport: "true"})
 		out.Object["spec"] = raw["spec"] // A rehearsal's child is a claim, so it gets no finalizer: no provider would remove it.
 		return out, nil
 	}

@@ -30,6 +30,27 @@ func (l *life) exported() *life {
 	return l
 }
 
+// awaitsOnlyTheClaim reports whether there is a FinalExport with nothing to do until the claim is deleted.
+func (l *life) awaitsOnlyTheClaim() bool {
+	f, ok := l.out.Children[final].Object.(*backupv1.FinalExport)
+	return ok && f.Spec.ForProvider.Idle()
+}
+
+func TestTheLastBackupIsPreparedBeforeTheClaimIsDeleted(t *testing.T) {
+	l := provisioned(t)
+	if l.run(); l.out.Children[final].Object != nil || l.status().KeepDeleted != "" {
+		t.Fatalf("without keepDeleted: %+v", l.out.Children)
+	}
+	edit(t, l.in, placement, func(p *runtimev1.Placement) { p.Status.AtProvider.Tenant.KeepDeleted = "30d" })
+	if l.run(); !l.awaitsOnlyTheClaim() || !l.out.Ready || l.status().KeepDeleted != "30d" {
+		t.Fatalf("with keepDeleted: %+v, and %+v", l.out.Children, l.status())
+	}
+	l.in.Composite.SetAnnotations(map[string]string{names.AnnotationSkipFinalExport: "true"})
+	if l.run(); l.out.Children[final].Object != nil || l.status().KeepDeleted != "" {
+		t.Errorf("when it is skipped: %+v", l.out.Children)
+	}
+}
+
 func TestARemovedComponentStaysUntilItIsExported(t *testing.T) {
 	l := removing(t)
 	if p, _ := l.out.Children[placement].Object.(*runtimev1.Placement); len(p.Spec.ForProvider.Request.Components) != 2 {
@@ -42,14 +63,14 @@ func TestARemovedComponentStaysUntilItIsExported(t *testing.T) {
 	if c := condition(l.out, steading.ConditionDeletionSaved); c.Reason != steading.ReasonExportFailed || !strings.Contains(l.status().Message, "db waits for a backup: no bucket") {
 		t.Errorf("have %+v, and the message %q", c, l.status().Message)
 	}
-	if l.exported().run().wantEvent("DeletionSaved"); l.out.Children[childOf("db")].Object != nil || l.out.Children[final].Object != nil {
+	if l.exported().run().wantEvent("DeletionSaved"); l.out.Children[childOf("db")].Object != nil || !l.awaitsOnlyTheClaim() {
 		t.Errorf("children after the export: %+v", l.out.Children)
 	}
 }
 
 func TestAnExportCoversNoLaterRemoval(t *testing.T) {
 	l := removing(t).exported().setSpec(func(s *steading.EnvironmentSpec) { s.Components = nil }).run()
-	if l.out.Children[childOf("cache")].Object == nil || l.out.Children[final].Object == nil {
+	if l.out.Children[childOf("cache")].Object == nil || l.awaitsOnlyTheClaim() {
 		t.Errorf("cache is removed after an export that began before its last writes: %+v", l.out.Children)
 	}
 }

@@ -57,8 +57,11 @@ func emitBackup(in compose.Input, m compose.Machinery, xr *steading.Tenant, out 
 // emitScratch adds the Environment of a rehearsal. Crossplane deletes it once the BackupSchedule no longer names it.
 func emitScratch(tenant string, s backupv1.Scratch, out *compose.Output) error {
 	e := &steading.Environment{
-		TypeMeta:   metav1.TypeMeta{APIVersion: steading.GroupVersion.String(), Kind: steading.EnvironmentKind},
-		ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(tenant), Name: s.Name, Labels: map[string]string{names.LabelRehearsal: s.Of}},
+		TypeMeta: metav1.TypeMeta{APIVersion: steading.GroupVersion.String(), Kind: steading.EnvironmentKind},
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: names.TenantNamespace(tenant), Name: s.Name, Labels: map[string]string{names.LabelRehearsal: s.Of},
+			Annotations: map[string]string{names.AnnotationSkipFinalExport: "true"}, // Its data is a backup's.
+		},
 	}
 	if err := json.Unmarshal([]byte(s.Spec), &e.Spec); err != nil {
 		return fmt.Errorf("cannot read the scratch environment %s: %w", s.Name, err)

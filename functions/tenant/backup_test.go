@@ -92,7 +92,8 @@ func TestARehearsalGetsItsEnvironment(t *testing.T) {
 	}
 	out, _ := composed(t, rehearsing(`{"version": "1.4.2"}`))
 	e, ok := out.Children["rehearsal"].Object.(*steading.Environment)
-	if !ok || e.Namespace != "tenant-acme" || e.Labels[names.LabelRehearsal] != "shop" || e.Spec.Version != "1.4.2" {
+	if !ok || e.Namespace != "tenant-acme" || e.Labels[names.LabelRehearsal] != "shop" || e.Spec.Version != "1.4.2" ||
+		e.Annotations[names.AnnotationSkipFinalExport] != "true" {
 		t.Errorf("have %+v, want a copy of shop in tenant-acme", e)
 	}
 	if _, err := Compose(rehearsing("{")); err == nil || !strings.Contains(err.Error(), "scratch environment rehearsal") {

@@ -235,6 +235,10 @@ rules:
   - updaters
   - updaters/status
   verbs: [update]
+# A deleted environment keeps its data until its FinalExport is gone.
+- apiGroups: [backup.steading.dev]
+  resources: [finalexports]
+  verbs: [get]
 # Admission patches its counts into statuses that other controllers also write.
 - apiGroups: [runtime.steading.dev]
   resources: [clusters/status, homes/status]

@@ -20,6 +20,8 @@ import (
 // An Export is the backup that a deletion waits for, if any.
 type Export struct {
 	env *observed.Environment
+	// keepFor is empty if no deletion gets a backup.
+	keepFor steading.Period
 	// waiting is what waits for the export, or nil.
 	waiting *backupv1.FinalExportParameters
 	// done is true in the run that lets the deletion go on.
@@ -28,36 +30,47 @@ type Export struct {
 
 // Emit holds a deletion back until its export is done, where the Tenant asks for that. Until then, it puts removed components back
 // into the spec, so they keep their share of the size.
+//
+// While nothing waits, the FinalExport is idle. It has to exist beforehand, because no function runs once the claim is deleted.
 func Emit(e *observed.Environment, out *compose.Output) (Export, error) {
-	p := backupv1.FinalExportParameters{
-		Identity:   e.ID,
-		Claim:      e.Claim,
-		KeepFor:    keepFor(e),
-		Components: removed(e),
-		Expired:    e.Schedule().Is(steading.ScheduleExpired),
-	}
+	x := Export{env: e, keepFor: keepFor(e)}
 	// Crossplane deletes children one by one, so the Release can outlast the Boundary, which takes the data with it.
 	gone := e.Release == nil || meta.WasDeleted(e.Release) || e.Boundary == nil || meta.WasDeleted(e.Boundary)
-	skipped := p.KeepFor == "" || e.Annotations[names.AnnotationSkipFinalExport] == "true"
-	if gone || skipped || len(p.Components) == 0 && !p.Expired {
+	if gone || x.keepFor == "" || e.Annotations[names.AnnotationSkipFinalExport] == "true" {
 		return Export{env: e}, nil
 	}
-	desired := &backupv1.FinalExport{
+	idle := backupv1.FinalExportParameters{Identity: e.ID, Claim: e.Claim, KeepFor: x.keepFor}
+	p := idle
+	p.Components = removed(e)
+	p.Expired = e.Schedule().Is(steading.ScheduleExpired)
+	if !p.Idle() && e.FinalExport != nil {
+		done, err := compose.Satisfied(e.Input, observed.ChildFinalExport, e.FinalExport, objectOf(e, p))
+		if err != nil {
+			return x, err
+		}
+		x.done = done
+	}
+	switch {
+	case x.done && p.Expired:
+	case x.done, p.Idle():
+		out.Add(observed.ChildFinalExport, compose.Child{Object: objectOf(e, idle), Ready: true})
+	default:
+		out.Add(observed.ChildFinalExport, compose.Child{Object: objectOf(e, p)})
+		e.Spec.Components = slices.Concat(e.Spec.Components, p.Components)
+		x.waiting = &p
+	}
+	return x, nil
+}
+
+func objectOf(e *observed.Environment, p backupv1.FinalExportParameters) *backupv1.FinalExport {
+	return &backupv1.FinalExport{
 		TypeMeta:   observed.TypeMeta(backupv1.GroupVersion, backupv1.FinalExportKind),
 		ObjectMeta: e.ChildMeta(),
 		Spec:       backupv1.FinalExportSpec{ForProvider: p},
 	}
-	if e.FinalExport != nil {
-		if done, err := compose.Satisfied(e.Input, observed.ChildFinalExport, e.FinalExport, desired); done || err != nil {
-			return Export{env: e, done: done}, err
-		}
-	}
-	out.Add(observed.ChildFinalExport, compose.Child{Object: desired})
-	e.Spec.Components = slices.Concat(e.Spec.Components, p.Components)
-	return Export{env: e, waiting: &p}, nil
 }
 
-// keepFor returns the Tenant's setting. While the Placement does not tell it, an export that has begun goes on.
+// keepFor returns the Tenant's setting. While the Placement does not tell it, the FinalExport stays as it is.
 func keepFor(e *observed.Environment) steading.Period {
 	if e.Admission().Tenant == nil && e.FinalExport != nil {
 		return e.FinalExport.Spec.ForProvider.KeepFor
@@ -131,8 +144,9 @@ func (x Export) Message() string {
 	return x.Conditions()[0].Message
 }
 
-// Show says in the status which components wait for the export.
+// Show says in the status whether a deletion gets a backup, and which components wait for one.
 func (x Export) Show(st *steading.EnvironmentStatus) {
+	st.KeepDeleted = x.keepFor
 	if !x.Holds() {
 		return
 	}

@@ -1,5 +1,8 @@
-// Package final is the controller of FinalExports. It creates a TenantExport for each, tries again after a failure, and says when the
-// deletion that waits for it may go on.
+// Package final is the controller of FinalExports. It creates a TenantExport when a deletion waits for one, tries again after a failure,
+// and says when the deletion may go on.
+//
+// A removed component or an expiry waits until the FinalExport is ready. A deleted claim waits until the FinalExport is gone, since no
+// function runs for it that could ask for anything.
 package final
 
 import (
@@ -29,15 +32,25 @@ import (
 // Bounds of the time between a failure and the next export, which may pause the environment again.
 const firstRetry, lastRetry = time.Minute, 2 * time.Hour
 
+// afterLoss is that time if a volume is lost. Only a person can mend that, and each try leaves a full bundle of the other volumes.
+const afterLoss = 24 * time.Hour
+
 // Setup adds the controller.
 func Setup(mgr manager.Manager, o kit.Options) error {
 	return kit.Managed[*v1alpha1.FinalExport]{
-		Claim: func(mg *v1alpha1.FinalExport) kit.Claim { return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim) },
+		Claim: claimOf,
 		Connect: func(context.Context, *v1alpha1.FinalExport) (kit.External[*v1alpha1.FinalExport], error) {
-			return &external{client: mgr.GetClient(), uncached: mgr.GetAPIReader(), now: o.Clock.Now()}, nil
+			return &external{client: mgr.GetClient(), uncached: mgr.GetAPIReader(), claims: o.Claims, now: o.Clock.Now()}, nil
 		},
-		Watches: []source.Source{kit.Watch(mgr, &v1alpha1.TenantExport{}, served)},
+		Watches: []source.Source{
+			kit.Watch(mgr, &v1alpha1.TenantExport{}, served),
+			kit.Watch(mgr, kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind)), ofClaim, kit.Changed(skipChanged)),
+		},
 	}.Setup(mgr, o)
+}
+
+func claimOf(mg *v1alpha1.FinalExport) kit.Claim {
+	return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim)
 }
 
 // served maps a TenantExport to the FinalExport that made it.
@@ -55,67 +68,111 @@ type external struct {
 	client client.Client
 	// uncached keeps an export that was just created from being created twice.
 	uncached client.Reader
+	claims   *kit.ClaimReporter
 	now      time.Time
 	// replaced are the failed exports that a newer one has followed.
 	replaced []v1alpha1.TenantExport
+	// due is true if Apply has an export to delete or to create.
+	due bool
 }
 
-// labelOf changes with the spec: an export that began before a further component was removed lacks its last writes.
+// A verdict says how far the export is that a deletion waits for. The zero verdict lets the deletion go on.
+type verdict struct {
+	reason  xpv2.ConditionReason
+	message string
+}
+
+// labelOf changes with the spec, and with the deletion: an export that began before either lacks the last writes.
 func labelOf(mg *v1alpha1.FinalExport) map[string]string {
+	if meta.WasDeleted(mg) {
+		return map[string]string{names.LabelFinalExport: string(mg.UID) + "-deleted"}
+	}
 	return map[string]string{names.LabelFinalExport: fmt.Sprint(mg.UID, "-", mg.Generation)}
 }
 
-// Observe follows the newest export.
+// Observe sets Ready once nothing has to wait.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.FinalExport) (kit.State, error) {
-	if meta.WasDeleted(mg) {
-		return kit.Missing, nil
-	}
-	if kit.IsReady(mg) && mg.GetCondition(xpv2.TypeReady).ObservedGeneration == mg.Generation {
+	switch {
+	case meta.WasDeleted(mg):
+		return e.observeDeletion(ctx, mg)
+	case mg.Spec.ForProvider.Idle():
+		mg.Status.AtProvider = v1alpha1.FinalExportObservation{}
+		kit.MarkReady(mg)
+		return kit.Current, nil
+	case kit.IsReady(mg) && mg.GetCondition(xpv2.TypeReady).ObservedGeneration == mg.Generation:
 		return kit.Current, nil
 	}
-	mg.Status.AtProvider.Export = ""
-	l := &v1alpha1.TenantExportList{}
-	if err := e.uncached.List(ctx, l, client.InNamespace(mg.Spec.ForProvider.Claim.Namespace), client.MatchingLabels(labelOf(mg))); err != nil {
-		return kit.Unknown, errors.Wrap(err, "cannot list TenantExports")
+	v, err := e.follow(ctx, mg)
+	if err != nil {
+		return kit.Unknown, err
 	}
-	exports := slices.DeleteFunc(l.Items, func(x v1alpha1.TenantExport) bool { return x.Spec.Trigger != v1alpha1.TriggerDeletion })
-	if len(exports) == 0 {
-		kit.MarkNotReady(mg, steading.ReasonExporting, "")
-		return kit.Differs, nil
+	if v.reason == "" {
+		kit.MarkReady(mg)
+	} else {
+		kit.MarkNotReady(mg, v.reason, v.message)
 	}
-	slices.SortFunc(exports, func(a, b v1alpha1.TenantExport) int { return cmp.Compare(b.Name, a.Name) })
-	e.replaced = slices.DeleteFunc(exports[1:], func(x v1alpha1.TenantExport) bool { return x.Status.Phase != v1alpha1.Failed })
-	if len(e.replaced) > 0 {
-		return kit.Differs, nil
-	}
-	return e.judge(mg, &exports[0]), nil
+	return kit.CurrentIf(!e.due), nil
 }
 
-func (e *external) judge(mg *v1alpha1.FinalExport, export *v1alpha1.TenantExport) kit.State {
-	var p v1alpha1.Progress
-	if len(export.Status.Environments) > 0 {
-		p = export.Status.Environments[0].Progress
+// follow judges the newest export, and notes what Apply has to do.
+func (e *external) follow(ctx context.Context, mg *v1alpha1.FinalExport) (verdict, error) {
+	l := &v1alpha1.TenantExportList{}
+	if err := e.uncached.List(ctx, l, client.InNamespace(mg.Spec.ForProvider.Claim.Namespace), client.MatchingLabels(labelOf(mg))); err != nil {
+		return verdict{}, errors.Wrap(err, "cannot list TenantExports")
 	}
-	switch {
+	exports := slices.DeleteFunc(l.Items, func(x v1alpha1.TenantExport) bool { return x.Spec.Trigger != v1alpha1.TriggerDeletion })
+	seen := &mg.Status.AtProvider
+	seen.Export = ""
+	if len(exports) == 0 || seen.WaitingSince == nil {
+		seen.WaitingSince = new(metav1.NewTime(e.now).Rfc3339Copy())
+	}
+	slices.SortFunc(exports, func(a, b v1alpha1.TenantExport) int { return cmp.Compare(b.Name, a.Name) })
+	if len(exports) > 1 {
+		e.replaced = slices.DeleteFunc(exports[1:], func(x v1alpha1.TenantExport) bool {
+			return x.Status.Phase != v1alpha1.Failed || progressOf(&x).Sealed() // An incomplete bundle is better than none.
+		})
+	}
+	e.due = len(exports) == 0 || len(e.replaced) > 0
+	if e.due {
+		return verdict{reason: steading.ReasonExporting}, nil
+	}
+	return e.judge(seen, &exports[0]), nil
+}
+
+func progressOf(export *v1alpha1.TenantExport) *v1alpha1.EnvironmentExport {
+	if len(export.Status.Environments) == 0 {
+		return &v1alpha1.EnvironmentExport{}
+	}
+	return &export.Status.Environments[0]
+}
+
+func (e *external) judge(seen *v1alpha1.FinalExportObservation, export *v1alpha1.TenantExport) verdict {
+	switch p := progressOf(export).Progress; {
 	case p.Phase == v1alpha1.Complete:
-		mg.Status.AtProvider.Export = export.Name
-		kit.MarkReady(mg)
+		seen.Export = export.Name
+		return verdict{}
 	case failure.NothingToExport(p):
-		kit.MarkReady(mg)
+		return verdict{}
 	case p.Phase == v1alpha1.Failed:
-		kit.MarkNotReady(mg, steading.ReasonExportFailed, fmt.Sprintf("TenantExport %s failed, and is tried again: %s", export.Name, p.Message))
-		failedAt := cmp.Or(p.CompletedAt, &export.CreationTimestamp).Time
-		if left := failedAt.Add(min(max(failedAt.Sub(mg.CreationTimestamp.Time), firstRetry), lastRetry)).Sub(e.now); left > 0 {
-			e.RequeueAfter(left)
-			return kit.Current
-		}
-		return kit.Differs
+		left := nextTry(export, seen.WaitingSince.Time).Sub(e.now)
+		e.RequeueAfter(left)
+		e.due = left <= 0
+		return verdict{steading.ReasonExportFailed, fmt.Sprintf("TenantExport %s failed, and is tried again: %s", export.Name, p.Message)}
 	case p.Reason == steading.ReasonNoDestination:
-		kit.MarkNotReady(mg, steading.ReasonExportFailed, p.Message)
+		return verdict{steading.ReasonExportFailed, p.Message}
 	default: // Each change of the message would run the composition, so the export's own progress stays out of it.
-		kit.MarkNotReady(mg, steading.ReasonExporting, "TenantExport "+export.Name+" is under way")
+		return verdict{steading.ReasonExporting, "TenantExport " + export.Name + " is under way"}
 	}
-	return kit.Current
+}
+
+// nextTry returns when a failed export is repeated.
+func nextTry(export *v1alpha1.TenantExport, waitingSince time.Time) time.Time {
+	p := progressOf(export)
+	failedAt := cmp.Or(p.CompletedAt, &export.CreationTimestamp).Time
+	if p.Defect != nil && p.Defect.Reason == steading.ReasonVolumeLost {
+		return failedAt.Add(afterLoss)
+	}
+	return failedAt.Add(min(max(failedAt.Sub(waitingSince), firstRetry), lastRetry))
 }
 
 // Apply deletes the exports that were replaced, or else creates the next one.
@@ -131,6 +188,3 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.FinalExport) error {
 	})
 	return errors.Wrap(err, "cannot create a TenantExport")
 }
-
-// Delete has nothing to do: the bundle outlives the FinalExport.
-func (*external) Delete(context.Context, *v1alpha1.FinalExport) error { return nil }

@@ -11,7 +11,9 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/tools/record"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
@@ -29,13 +31,21 @@ type world struct {
 	api  *apiserver.Server
 	line *lossy.Line
 	mg   *v1alpha1.FinalExport
+
+	claims client.Client
+	events *record.FakeRecorder
 }
 
 func newWorld(t *testing.T, line *lossy.Line) *world {
 	t.Helper()
 	mg := &v1alpha1.FinalExport{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-dev"}}
-	mg.Spec.ForProvider = v1alpha1.FinalExportParameters{Claim: runtimev1.ClaimReference{Namespace: "tenant-acme", Name: "dev"}, KeepFor: "30d"}
-	return &world{T: t, api: apiserver.New(t, mg), line: line, mg: mg}
+	mg.Spec.ForProvider = v1alpha1.FinalExportParameters{
+		Identity: runtimev1.Identity{Tenant: "acme", Environment: "dev", UID: "composite"},
+		Claim:    runtimev1.ClaimReference{Namespace: "tenant-acme", Name: "dev"}, KeepFor: "30d", Expired: true,
+	}
+	api := apiserver.New(t, mg)
+	claims := fake.NewClientBuilder().WithScheme(api.Scheme()).WithObjects(emptyClaim()).WithStatusSubresource(emptyClaim()).Build()
+	return &world{T: t, api: api, line: line, mg: mg, claims: claims, events: record.NewFakeRecorder(100)}
 }
 
 func (w *world) must(err error) {
@@ -51,7 +61,7 @@ func (w *world) after(d time.Duration) []v1alpha1.TenantExport {
 	w.api.Clock.Step(d)
 	c, key := w.line.Client(w.api), client.ObjectKeyFromObject(w.mg)
 	connect := func(context.Context, *v1alpha1.FinalExport) (kit.External[*v1alpha1.FinalExport], error) {
-		return &external{client: c, uncached: c, now: w.api.Clock.Now()}, nil
+		return &external{client: c, uncached: c, claims: kit.NewClaimReporter(w.claims, w.claims, w.events), now: w.api.Clock.Now()}, nil
 	}
 	o := kit.Options{Log: logging.NewNopLogger(), Record: event.NewNopRecorder()}
 	for range 4 {
@@ -61,7 +71,7 @@ func (w *world) after(d time.Duration) []v1alpha1.TenantExport {
 		}
 	}
 	exports := &v1alpha1.TenantExportList{}
-	w.must(w.api.Get(w.Context(), key, w.mg))
+	w.must(client.IgnoreNotFound(w.api.Get(w.Context(), key, w.mg)))
 	w.must(w.api.List(w.Context(), exports))
 	return exports.Items
 }
@@ -139,6 +149,19 @@ func TestAFurtherRemovalNeedsItsOwnExport(t *testing.T) {
 	w.mg.Generation++
 	w.must(w.api.Update(t.Context(), w.mg))
 	if left := w.after(time.Second); len(left) != 2 || kit.IsReady(w.mg) {
+		t.Errorf("there are %d exports, and the FinalExport has %+v", len(left), w.mg.Status)
+	}
+}
+
+func TestAnIncompleteBundleOutlivesTheNextTry(t *testing.T) {
+	w := newWorld(t, &lossy.Line{})
+	w.report(v1alpha1.Progress{Phase: v1alpha1.Failed})
+	first := w.after(0)[0]
+	first.Status.Environments[0].Defect = &v1alpha1.Defect{Reason: steading.ReasonVolumeLost}
+	w.must(w.api.Status().Update(t.Context(), &first))
+	w.after(lastRetry)
+	w.wantCreated(1)
+	if left := w.after(afterLoss); len(left) != 2 || kit.IsReady(w.mg) {
 		t.Errorf("there are %d exports, and the FinalExport has %+v", len(left), w.mg.Status)
 	}
 }

@@ -183,6 +183,23 @@ func (r *ClaimReporter) WaitingFor(ctx context.Context, c Claim, message string)
 	return err
 }
 
+// Saving is WaitingFor for an environment's last backup.
+func (r *ClaimReporter) Saving(ctx context.Context, c Claim, message string) error {
+	_, err := r.update(ctx, c, func(s *claimStatus) {
+		s.saving = true
+		s.deleting(CleanMessage(message))
+	})
+	return err
+}
+
+// SavingFailed is Blocked for an environment's last backup.
+func (r *ClaimReporter) SavingFailed(ctx context.Context, c Claim, message string) error {
+	return r.blocked(ctx, c, steading.ReasonExportFailed, message, func(s *claimStatus) bool {
+		s.saving = true
+		return true
+	})
+}
+
 // judged sets DefinitionsCurrent on a deleted claim. Outdated CRDs also set DeletionBlocked, unless another blocker is already
 // reported.
 func (r *ClaimReporter) judged(ctx context.Context, c Claim, v definitions.Verdict) error {

@@ -22,6 +22,8 @@ type claimStatus struct {
 	// message is what kubectl get shows.
 	message string
 	changed bool
+	// saving is true while the last backup is made, which reads the components' versions from the status.
+	saving bool
 }
 
 // All kinds of claims share these two phases.
@@ -97,7 +99,9 @@ func (s *claimStatus) deleting(message string) {
 func (s *claimStatus) writeTo(u *unstructured.Unstructured) error {
 	s.Conditions = slices.DeleteFunc(s.Conditions, func(c xpv2.Condition) bool { return slices.Contains(passingConditions, c.Type) })
 	for _, field := range passingFields {
-		unstructured.RemoveNestedField(u.Object, "status", field)
+		if !s.saving || field != "components" {
+			unstructured.RemoveNestedField(u.Object, "status", field)
+		}
 	}
 	p := fieldpath.Pave(u.Object)
 	err := errors.Join(p.SetValue("status.conditions", s.Conditions), p.SetValue("status.phase", s.phase), p.SetValue("status.message", s.message))

@@ -39,6 +39,7 @@
 //   - Package keep compares Kubernetes objects with what is wanted, and repairs them.
 //   - A deletion waits for its [Dependents], and watches them with [Gone]. It tells the claim with [ClaimReporter.WaitingFor], or
 //     with [ClaimReporter.DeletionBlocked] if somebody has to act.
+//   - What holds an environment's data sets [Managed.Spared] from [AwaitsLastBackup].
 //
 // A controller that does not fit [External], such as one that decides for a whole tenant, hands its own reconciler to a [Controller].
 package kit

@@ -72,6 +72,8 @@ type Managed[T resource.ModernManaged] struct {
 	// Share names a group of objects that can be slow together, such as those on one tenant's clusters. A group gets at most a
 	// third of the controller's workers. Nil, or an empty name: no limit.
 	Share func(T) string
+	// Spared reports whether a deleted object has to go on working for now. The External then sees an object that lives. Nil: none has.
+	Spared func(context.Context, T) (bool, error)
 }
 
 // Setup adds the controller to the manager.

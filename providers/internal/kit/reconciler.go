@@ -125,10 +125,24 @@ func (r *reconciler[T]) run(ctx context.Context, mg T) (_ reconcile.Result, writ
 	if meta.WasDeleted(mg) && !policy.ShouldDelete() {
 		return r.removeFinalizer(ctx, mg)
 	}
+	if meta.WasDeleted(mg) && r.Spared != nil {
+		spared, err := r.Spared(ctx, mg)
+		if err != nil {
+			return r.failed(mg, "observe", err)
+		}
+		if spared {
+			return r.spare(ctx, mg, policy)
+		}
+	}
 	e, err := r.connect(ctx, mg)
 	if err != nil {
 		return r.failed(mg, "connect", err)
 	}
+	return r.converge(ctx, mg, e, policy)
+}
+
+// converge observes the outside world, and takes one step towards what mg asks for.
+func (r *reconciler[T]) converge(ctx context.Context, mg T, e External[T], policy managed.ManagementPoliciesChecker) (_ reconcile.Result, write bool) {
 	wasReady := IsReady(mg)
 	state, err := e.Observe(ctx, mg)
 	switch {

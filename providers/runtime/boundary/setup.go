@@ -37,7 +37,13 @@ func Setup(mgr ctrl.Manager, o kit.Options, clusterSet *clusterclient.Set) error
 		watches = append(watches, clusterSet.Subscribe(made, boundaryOf))
 	}
 	watches = append(watches, clusterSet.Subscribe(&corev1.PersistentVolumeClaim{}, keptBy))
-	return kit.Managed[*v1alpha1.Boundary]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf)}.Setup(mgr, o)
+	return kit.Managed[*v1alpha1.Boundary]{
+		Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf), Spared: c.spared,
+	}.Setup(mgr, o)
+}
+
+func (c *connector) spared(ctx context.Context, mg *v1alpha1.Boundary) (bool, error) {
+	return kit.AwaitsLastBackup(ctx, c.system, mg, mg.Spec.ForProvider.Identity, mg.Spec.ForProvider.Claim)
 }
 
 // boundaryOf maps a namespace, or one of Steading's objects in it, to the Boundary of the same name. It ignores the objects of charts.

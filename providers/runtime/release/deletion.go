@@ -21,6 +21,11 @@ import (
 // uninstallAttempts is the number of failures after which a release is left to its namespace's deletion, if that is pending.
 const uninstallAttempts = 3
 
+// spared keeps the release installed for the environment's last backup.
+func (c *connector) spared(ctx context.Context, mg *v1alpha1.Release) (bool, error) {
+	return kit.AwaitsLastBackup(ctx, c.system, mg, mg.Spec.ForProvider.Identity, mg.Spec.ForProvider.Claim)
+}
+
 // observeDeletion tracks the uninstall. It returns Missing once Helm has no record of ours, or the namespace is gone or terminating.
 func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Release, ns *corev1.Namespace, err error) (kit.State, error) {
 	if err != nil {

@@ -98,7 +98,9 @@ func Setup(mgr ctrl.Manager, o Options) error {
 	} {
 		watches = append(watches, o.ClusterSet.Subscribe(seen, w.object))
 	}
-	return kit.Managed[*v1alpha1.Release]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf)}.Setup(mgr, o.Options)
+	return kit.Managed[*v1alpha1.Release]{
+		Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf), Spared: c.spared,
+	}.Setup(mgr, o.Options)
 }
 
 // becameReady selects a Boundary that has become ready.

@@ -39,7 +39,7 @@ func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, pu
 	running := newCommands()
 	connect := func(_ context.Context, mg *v1alpha1.Task) (kit.External[*v1alpha1.Task], error) {
 		e := &external{
-			system: mgr.GetClient(), clusterSet: clusterSet, pull: pull, render: render, now: o.Clock.Now(),
+			system: mgr.GetClient(), uncached: mgr.GetAPIReader(), clusterSet: clusterSet, pull: pull, render: render, now: o.Clock.Now(),
 			task: mg, want: mg.Spec.ForProvider, seen: &mg.Status.AtProvider, commands: running,
 			warn: func(ctx context.Context, e event.Event) {
 				o.Claims.Event(ctx, kit.EnvironmentClaim(mg.Spec.ForProvider.Claim), e)

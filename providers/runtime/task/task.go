@@ -1,6 +1,7 @@
 package task
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -33,6 +34,7 @@ const (
 type external struct {
 	kit.Requeue
 	system     client.Client
+	uncached   client.Reader
 	clusterSet *clusterclient.Set
 	pull       ChartPuller
 	render     SecretRenderer
@@ -66,12 +68,16 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Task) (kit.State, e
 		return kit.Unknown, err
 	}
 	e.boundary = b.Spec.ForProvider
+	leaves, err := e.leaves(ctx, b)
+	if err != nil {
+		return kit.Unknown, err
+	}
 	running := slices.ContainsFunc(e.seen.Steps(), func(s *v1alpha1.StepObservation) bool { return !s.Exited })
 	if e.seen.PausedAt != nil && e.want.Step != nil && e.want.Step.Limit != nil {
 		running = false // Such a step may be waiting for provider-backup.
 	}
 	switch {
-	case e.boundary.Identity != e.want.Identity || e.boundary.Context != e.want.Context || meta.WasDeleted(b):
+	case e.boundary.Identity != e.want.Identity || e.boundary.Context != e.want.Context || leaves:
 		e.end(v1alpha1.ReasonCannotRun, "the environment was deleted")
 		e.seen.PausedAt, e.seen.Step, e.seen.Beside = nil, nil, nil
 	case meta.WasDeleted(mg):
@@ -90,6 +96,12 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Task) (kit.State, e
 	e.RequeueAfter(e.pollEvery())
 	resuming := e.want.Hold == nil && e.seen.PausedAt != nil
 	return kit.CurrentIf(!e.seen.Frozen() && !resuming && kit.IsReady(mg) && mg.GetCondition(xpv2.TypeReady).ObservedGeneration == mg.Generation), nil
+}
+
+// leaves reports whether the Boundary or a Release is deleted, and does not stay for the environment's last backup.
+func (e *external) leaves(ctx context.Context, mg metav1.Object) (bool, error) {
+	spared, err := kit.AwaitsLastBackup(ctx, e.uncached, mg, e.want.Identity, e.want.Claim)
+	return meta.WasDeleted(mg) && !spared, err
 }
 
 // left is how long the hold may still last.
@@ -203,12 +215,17 @@ func (e *external) list(ctx context.Context, lists ...client.ObjectList) error {
 	return nil
 }
 
-// releases lists the environment's Releases, sorted by name, except those being deleted.
+// releases lists the environment's Releases, sorted by name, except those that leave.
 func (e *external) releases(ctx context.Context) ([]v1alpha1.Release, error) {
 	l := &v1alpha1.ReleaseList{}
 	err := e.system.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelComposite: string(e.want.Identity.UID)})
 	slices.SortFunc(l.Items, func(a, b v1alpha1.Release) int { return strings.Compare(a.Name, b.Name) })
-	return slices.DeleteFunc(l.Items, func(r v1alpha1.Release) bool { return meta.WasDeleted(&r) }), errors.Wrap(err, "cannot list Releases")
+	staying := slices.DeleteFunc(l.Items, func(r v1alpha1.Release) bool {
+		leaves, unknown := e.leaves(ctx, &r)
+		err = cmp.Or(err, unknown)
+		return leaves
+	})
+	return staying, errors.Wrap(err, "cannot list Releases")
 }
 
 // AnnotationRestoredComponents on a home's volume claim lists the components that were restored, separated by spaces.

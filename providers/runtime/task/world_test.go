@@ -135,7 +135,7 @@ func (w *world) restart() {
 	c := w.line.Client(w.api)
 	running := newCommands()
 	connect := func(_ context.Context, mg *v1alpha1.Task) (kit.External[*v1alpha1.Task], error) {
-		e := &external{system: c, pull: pullNothing, render: renderKey, now: w.api.Clock.Now(), task: mg, want: mg.Spec.ForProvider, seen: &mg.Status.AtProvider}
+		e := &external{system: c, uncached: c, pull: pullNothing, render: renderKey, now: w.api.Clock.Now(), task: mg, want: mg.Spec.ForProvider, seen: &mg.Status.AtProvider}
 		e.commands = running
 		e.warn = func(_ context.Context, e event.Event) { w.app.warnings = append(w.app.warnings, e.Message) }
 		e.connect = func(context.Context) (err error) {

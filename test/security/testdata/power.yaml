@@ -2819,6 +2819,13 @@
   resource: leases
   role: Role steading-system/provider-runtime
 - account: provider-runtime
+  group: backup.steading.dev
+  in: namespace steading-system
+  resource: finalexports
+  role: Role steading-system/provider-runtime
+  verbs:
+  - get
+- account: provider-runtime
   group: engine.steading.dev
   in: namespace steading-system
   rare:

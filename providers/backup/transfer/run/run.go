@@ -111,7 +111,7 @@ func (r *Run) ReadEnvironment(ctx context.Context, uid types.UID) error {
 		err = r.Uncached.Get(ctx, key, r.Claim)
 	}
 	switch {
-	case kerrors.IsNotFound(err) || meta.WasDeleted(r.Claim):
+	case kerrors.IsNotFound(err) || meta.WasDeleted(r.Claim) && !r.precedesDeletion():
 		return failure.New(failure.NoEnvironment, "there is no Environment %s in namespace %s", key.Name, key.Namespace)
 	case err != nil:
 		return err
@@ -119,6 +119,12 @@ func (r *Run) ReadEnvironment(ctx context.Context, uid types.UID) error {
 		return failure.New(failure.NoEnvironment, "this was meant for the Environment with UID %.40s, and %s has UID %s", uid, key.Name, r.Claim.UID)
 	}
 	return client.IgnoreNotFound(r.Client.Get(ctx, r.Key(), r.Runtime))
+}
+
+// precedesDeletion reports whether a deletion waits for this transfer. The data of a deleted claim stays for such an export alone.
+func (r *Run) precedesDeletion() bool {
+	export, ok := r.Owner.(*v1alpha1.TenantExport)
+	return ok && export.Spec.Trigger == v1alpha1.TriggerDeletion
 }
 
 // ClosedTo says why a member may neither copy nor replace the environment's data. A nil requester is an owner.
