@@ -37,6 +37,7 @@ func TestInstalled(t *testing.T) {
 	c := startCluster(t)
 	c.waitEnforced(t, allAttempts())
 	t.Run("policies", c.testPolicies)
+	t.Run("keys", c.testKeys)
 	t.Run("no other policy refuses", c.testOnlyOneRefuses)
 	t.Run("power", c.testPower)
 	t.Run("grants", c.testGrants)

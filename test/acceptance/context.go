@@ -112,6 +112,7 @@ func testTenantDeletedAtOnce(t *testing.T) {
 	uids := []string{suite.CompositeUID(t, "atonce", "dev"), suite.ContextUID(t, "atonce", "edge")}
 	kept := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: names.ContextCredential("atonce", "edge")}}
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "tenant-atonce"}}
+	breakGlass(t, ns)
 	for _, o := range []client.Object{x, c, s, kept, e, ns} {
 		suite.Delete(t, o)
 	}

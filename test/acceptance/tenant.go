@@ -117,7 +117,7 @@ func testEverythingDeletedAtOnce(t *testing.T) {
 		&runtimev1.Home{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "everything"}},
 		&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "tenant-everything"}}, e, x,
 	}
-	for _, o := range all[2:5] {
+	for _, o := range all[2:6] {
 		breakGlass(t, o)
 	}
 	for _, o := range all {
@@ -153,7 +153,7 @@ func restore(t *testing.T, c *runtimev1.ClusterProviderConfig) {
 	}
 }
 
-// breakGlass lets a managed resource be deleted while its claim lives.
+// breakGlass lets a managed resource or a tenant's namespace be deleted while its claim lives.
 func breakGlass(t *testing.T, o client.Object) {
 	t.Helper()
 	harness.Change(t, suite, o, func(o client.Object) {

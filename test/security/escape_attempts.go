@@ -23,6 +23,7 @@ const (
 	leavingClasses   = "refuse-leaving-classes"
 	machinery        = "refuse-machinery-fields"
 	moving           = "refuse-moving-environments"
+	protection       = "refuse-deleting-protected"
 	reservedNames    = "refuse-reserved-tenant-names"
 	runnersFor       = "refuse-runners-for"
 	runnersGuarded   = "refuse-changing-runners"
@@ -146,6 +147,7 @@ func onClaims() map[string]attempt {
 		"claim/long context":     {reason: "As above.", as: owner, do: create(contextOf("tenant-esc", longest+"3")), by: []string{claimNames}},
 		"claim/context platform": {reason: "It would shadow the platform's own cluster.", as: owner, do: create(contextOf("tenant-esc", "platform")), by: []string{contextPlatform}},
 		"claim/move":             {reason: "Its volumes would stay behind.", as: owner, do: change(dev, "spec: {contextRef: {name: edge}}"), by: []string{moving}},
+		"claim/seem protected":   {reason: "Only true protects.", as: owner, do: change(dev, "metadata: {annotations: {steading.dev/protected: 'yes'}}"), by: []string{protection}},
 		"claim/write the status": {reason: "A grant is told there.", as: owner, do: changeStatus(dev, "status: {caps: {cpu: '64'}}"), by: []string{rbac}},
 	}
 	for _, namespace := range []string{"default", "kube-system", "steading-system", "steading-edge", "esc-dev", "vic-web"} {

@@ -10,8 +10,8 @@ import (
 var notOnTenants = []string{
 	"refuse-losing-composites", "refuse-provider-elsewhere", "refuse-provider-foreign-namespaces", "refuse-provider-forgejo-elsewhere",
 	"refuse-provider-engine-elsewhere", "refuse-changing-engines", "refuse-provider-backup-elsewhere", "refuse-forging-backups",
-	"refuse-others-environments", "refuse-others-requests", "refuse-others-secrets",
 	"refuse-unknown-needs", // It catches a mistake, and guards nothing.
+	"refuse-others-environments", "refuse-others-requests", "refuse-others-secrets", "refuse-deleting-tenant-namespaces",
 }
 
 func TestEveryPolicyOnTenantsHasAnAttempt(t *testing.T) {

@@ -9,6 +9,10 @@ rules:
 - apiGroups: [steading.dev]
   resources: [contexts, environments, runnerpools]
   verbs: [create, delete, deletecollection, get, list, patch, update, watch]
+# No Tenant lives here, but kubectl get claim asks for every kind of claim.
+- apiGroups: [steading.dev]
+  resources: [tenants]
+  verbs: [list]
 - apiGroups: [backup.steading.dev]
   resources: [tenantexports, tenantrestores]
   verbs: [create, delete, deletecollection, get, list, patch, update, watch]

@@ -13,6 +13,10 @@ rules:
 - apiGroups: [steading.dev]
   resources: [contexts, environments, runnerpools]
   verbs: [get, list, watch]
+# No Tenant lives here, but kubectl get claim asks for every kind of claim.
+- apiGroups: [steading.dev]
+  resources: [tenants]
+  verbs: [list]
 - apiGroups: [""]
   resources: [events, resourcequotas]
   verbs: [get, list, watch]

@@ -51,6 +51,11 @@ spec:
     expression: >-
       ['person', 'sharedWith', 'expose', 'expireAt', 'expireAfter'].filter(f,
       request.operation == 'UPDATE' && variables.spec[?f] != variables.oldSpec[?f])
+  # The annotations that decide whether a deletion can happen, and whether it can be undone.
+  - name: changedGuards
+    expression: >-
+      ['steading.dev/protected', 'steading.dev/skip-final-export'].filter(k,
+      request.operation == 'UPDATE' && dyn(object.metadata).?annotations[?k] != dyn(oldObject.metadata).?annotations[?k])
   # KIND/NAME of all that the new and the old spec name. Joining and splitting flattens the lists. A backup's key has a kind of its own,
   # so that one which an owner has lent cannot move into a container.
   - name: named
@@ -95,6 +100,17 @@ spec:
     reason: Forbidden
     messageExpression: >-
       'spec.' + variables.changed.join(', spec.') + ' can be changed only by the person whose environment it is, or by an owner: ask them'
+  - expression: variables.exempt || variables.own || size(variables.changedGuards) == 0
+    reason: Forbidden
+    messageExpression: >-
+      'the annotation ' + variables.changedGuards[0] + ' can be changed only by the person whose environment it is, or by an owner: ask them'
+  # provider-runtime lists who has too many such claims. The tenant's quota has one count for everybody.
+  - expression: >-
+      variables.exempt || request.operation != 'CREATE' || !has(namespaceObject.metadata.annotations)
+      || !(request.userInfo.username in namespaceObject.metadata.annotations[?'steading.dev/overdrawn'].orValue('').split('\n'))
+    reason: Forbidden
+    message: >-
+      you have 10 or more environments that are refused, only planned or expired: delete some of them first. kubectl steading status lists them
   # provider-backup gives a requester only the bundles that are open to them.
   - expression: >-
       variables.exempt || !has(variables.spec.from) || variables.spec.?from == variables.oldSpec.?from

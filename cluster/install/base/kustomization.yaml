@@ -45,6 +45,8 @@ resources:
 - 50-refuse-claims-elsewhere.yaml
 - 50-refuse-context-platform.yaml
 - 50-refuse-deleting-managed-resources.yaml
+- 50-refuse-deleting-protected.yaml
+- 50-refuse-deleting-tenant-namespaces.yaml
 - 50-refuse-entering-classes.yaml
 - 50-refuse-external-services.yaml
 - 50-refuse-foreign-hosts.yaml

@@ -5,6 +5,28 @@ kind: Namespace
 metadata:
   name: tenant-acme
   labels: {app.kubernetes.io/managed-by: steading, steading.dev/tenant: acme}
+  annotations: {steading.dev/overdrawn: "ada-2\nlooper"}
+---
+# Of a Tenant that exists, one that an operator is about to delete all the same, and one that a Tenant has left behind.
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: tenant-living
+  labels: {app.kubernetes.io/managed-by: steading, steading.dev/tenant: living}
+  annotations: {steading.dev/in-use: "true"}
+---
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: tenant-broken
+  labels: {app.kubernetes.io/managed-by: steading, steading.dev/tenant: broken}
+  annotations: {steading.dev/in-use: "true", steading.dev/break-glass: test}
+---
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: tenant-retained
+  labels: {app.kubernetes.io/managed-by: steading, steading.dev/tenant: retained}
 ---
 apiVersion: v1
 kind: Namespace
@@ -127,6 +149,11 @@ spec:
   type: runtime
   version: 1.4.2
   resourceRef: {apiVersion: steading.dev/v1alpha1, kind: XEnvironment, name: dev-x}
+---
+apiVersion: steading.dev/v1alpha1
+kind: Environment
+metadata: {name: prod, namespace: tenant-acme, annotations: {steading.dev/protected: "true"}}
+spec: {type: runtime}
 ---
 apiVersion: steading.dev/v1alpha1
 kind: Environment

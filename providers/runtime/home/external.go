@@ -51,6 +51,8 @@ type external struct {
 	*connector
 	ns   *corev1.Namespace // nil if it does not exist
 	todo []keep.Change     // planned by Observe
+
+	unadmitted unadmitted
 }
 
 // Observe compares the namespace and its objects with the desired state.
@@ -78,7 +80,10 @@ func (e *external) Observe(ctx context.Context, h *v1alpha1.Home) (kit.State, er
 
 func (e *external) observeParts(ctx context.Context, h *v1alpha1.Home) (kit.State, error) {
 	var err error
-	if e.todo, err = keep.Diff(ctx, e.reader, partsOf(h)...); err != nil {
+	if e.unadmitted, err = e.countUnadmitted(ctx, h); err != nil {
+		return kit.Unknown, err
+	}
+	if e.todo, err = keep.Diff(ctx, e.reader, partsOf(h, e.unadmitted)...); err != nil {
 		return kit.Unknown, err
 	}
 	former, err := e.formerTeam(ctx, h)
@@ -87,7 +92,7 @@ func (e *external) observeParts(ctx context.Context, h *v1alpha1.Home) (kit.Stat
 	}
 	e.todo = append(e.todo, former...)
 	h.Status.AtProvider.Namespace = e.ns.Name
-	if len(e.todo) > 0 || keep.Differs(namespaceOf(h), e.ns) {
+	if len(e.todo) > 0 || keep.Differs(namespaceOf(h, e.unadmitted), e.ns) {
 		return kit.Differs, nil
 	}
 	e.todo, err = e.markReady(ctx, h)
@@ -96,7 +101,7 @@ func (e *external) observeParts(ctx context.Context, h *v1alpha1.Home) (kit.Stat
 
 // markReady sets Ready once the quota counts claims. If that takes too long, it returns changes that recreate the quota.
 func (e *external) markReady(ctx context.Context, h *v1alpha1.Home) ([]keep.Change, error) {
-	q, _, err := keep.Find(ctx, e.reader, quotaOf(h))
+	q, _, err := keep.Find(ctx, e.reader, quotaOf(h, e.unadmitted))
 	if err != nil {
 		return nil, err
 	}
@@ -107,7 +112,7 @@ func (e *external) markReady(ctx context.Context, h *v1alpha1.Home) ([]keep.Chan
 	kit.MarkNotReady(h, xpv2.ReasonCreating, "quota "+names.Quota+" does not count claims yet; until it does the API server refuses them")
 	e.RequeueAfter(recount)
 	if made := q.CreationTimestamp; !made.IsZero() && e.clock.Since(made.Time) >= recount {
-		return []keep.Change{{Have: q}, {Want: quotaOf(h)}}, nil
+		return []keep.Change{{Have: q}, {Want: quotaOf(h, e.unadmitted)}}, nil
 	}
 	return nil, nil
 }
@@ -127,9 +132,9 @@ func (e *external) readNamespace(ctx context.Context, name string) error {
 
 // Apply creates or repairs the namespace and its objects. It fails if somebody else created the namespace since Observe.
 func (e *external) Apply(ctx context.Context, h *v1alpha1.Home) error {
-	ns := keep.Change{Want: namespaceOf(h)}
+	ns := keep.Change{Want: namespaceOf(h, e.unadmitted)}
 	if e.ns == nil {
-		e.todo = keep.Missing(partsOf(h)...)
+		e.todo = keep.Missing(partsOf(h, e.unadmitted)...)
 	} else {
 		ns.Have = e.ns
 	}

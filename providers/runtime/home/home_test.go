@@ -340,7 +340,7 @@ func TestDriftIsRepaired(t *testing.T) {
 			if done, err := w.look(); !done || err != nil {
 				t.Errorf("%s: one update is not enough: %v", tc.reason, err)
 			}
-			if stale, err := keep.Diff(t.Context(), w.c.reader, partsOf(w.home)...); err != nil || len(stale) > 0 || keep.Differs(namespaceOf(w.home), w.namespace()) {
+			if stale, err := keep.Diff(t.Context(), w.c.reader, partsOf(w.home, nil)...); err != nil || len(stale) > 0 || keep.Differs(namespaceOf(w.home, nil), w.namespace()) {
 				t.Errorf("%s: stale %+v, %v", tc.reason, stale, err)
 			}
 		})

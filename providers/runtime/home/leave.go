@@ -38,6 +38,9 @@ func (e *external) observeLeaving(ctx context.Context, h *v1alpha1.Home) (kit.St
 	if rights, err := e.rightsLeft(ctx, h); len(rights) > 0 || err != nil {
 		return kit.Current, err
 	}
+	if e.inUse(h) {
+		return kit.Current, nil
+	}
 	return kit.Missing, nil
 }
 
@@ -50,8 +53,13 @@ func (e *external) Delete(ctx context.Context, h *v1alpha1.Home) error {
 		return err
 	}
 	if doomed {
-		if err := e.deleteClaims(ctx); err != nil {
+		protected, err := e.deleteClaims(ctx)
+		if err != nil {
 			return err
+		}
+		if len(protected) > 0 {
+			return e.blocked(ctx, h, steading.ReasonWaitingForDependents, fmt.Sprintf(
+				"protection keeps %s from being deleted: remove the annotation %s, and delete the claim", protected, names.AnnotationProtected))
 		}
 	}
 	standing, err := e.standing(ctx, h)
@@ -65,6 +73,9 @@ func (e *external) Delete(ctx context.Context, h *v1alpha1.Home) error {
 		return err
 	}
 	if !deletes(h) {
+		if err := e.release(ctx, h); err != nil {
+			return err
+		}
 		e.retained(ctx, h)
 		// Nothing is left, so the next reconcile removes the finalizer.
 		e.RequeueNow()
@@ -113,24 +124,28 @@ func (e *external) standing(ctx context.Context, h *v1alpha1.Home) (kit.Standing
 	return s, nil
 }
 
-// deleteClaims deletes the tenant's claims. The namespace outlives them, because their deletion still reads from it and writes events
-// to it.
-func (e *external) deleteClaims(ctx context.Context) error {
+// deleteClaims deletes the tenant's claims, and returns those that are protected. The namespace outlives the claims, because their
+// deletion still reads from it and writes events to it.
+func (e *external) deleteClaims(ctx context.Context) (protected kit.Standing, _ error) {
 	for _, kind := range claimKinds {
 		claims, err := e.claimsOf(ctx, kind, e.ns.Name)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		for i := range claims {
 			if claims[i].DeletionTimestamp != nil {
 				continue
 			}
+			if kind == steading.EnvironmentKind && claims[i].Annotations[names.AnnotationProtected] == "true" {
+				protected = append(protected, kind+" "+claims[i].Name)
+				continue
+			}
 			if err := client.IgnoreNotFound(e.client.Delete(ctx, &claims[i])); err != nil {
-				return errors.Wrapf(err, "cannot delete %s %s/%s", kind, e.ns.Name, claims[i].Name)
+				return nil, errors.Wrapf(err, "cannot delete %s %s/%s", kind, e.ns.Name, claims[i].Name)
 			}
 		}
 	}
-	return nil
+	return protected, nil
 }
 
 func (e *external) claimsOf(ctx context.Context, kind, namespace string) ([]metav1.PartialObjectMetadata, error) {
@@ -179,6 +194,22 @@ func (e *external) blocked(ctx context.Context, h *v1alpha1.Home, reason xpv2.Co
 func (e *external) goesOn(ctx context.Context, h *v1alpha1.Home) error {
 	kit.MarkDeletionGoesOn(h)
 	return e.claims.Deleting(ctx, claimOf(h))
+}
+
+// inUse reports whether a namespace that is to be retained still has the mark that refuses its deletion.
+func (e *external) inUse(h *v1alpha1.Home) bool {
+	return !deletes(h) && e.ns != nil && metav1.HasAnnotation(e.ns.ObjectMeta, names.AnnotationInUse) &&
+		kit.Ours(e.ns, h.Spec.ForProvider.Identity, "") == nil
+}
+
+// release lets operators delete the retained namespace.
+func (e *external) release(ctx context.Context, h *v1alpha1.Home) error {
+	if !e.inUse(h) {
+		return nil
+	}
+	patch := client.MergeFrom(e.ns.DeepCopy())
+	delete(e.ns.Annotations, names.AnnotationInUse)
+	return errors.Wrapf(client.IgnoreNotFound(e.client.Patch(ctx, e.ns, patch)), "cannot release namespace %s", e.ns.Name)
 }
 
 // retained emits the event that the namespace is kept.

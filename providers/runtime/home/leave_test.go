@@ -2,6 +2,7 @@ package home
 
 import (
 	"context"
+	"strings"
 	"testing"
 	"time"
 
@@ -45,6 +46,9 @@ func TestRetainWaitsAndKeepsTheNamespace(t *testing.T) {
 	if w.namespace() == nil || w.namespace().DeletionTimestamp != nil || !w.get(&corev1.ResourceQuota{}, "tenant-acme", names.Quota) {
 		t.Error("the namespace was not kept as it was")
 	}
+	if w.namespace().Annotations[names.AnnotationInUse] != "" {
+		t.Error("nobody can delete the namespace that was kept")
+	}
 	if w.get(&rbacv1.RoleBinding{}, "tenant-acme", names.Owners) {
 		t.Error("who owned the tenant has rights in what it left behind")
 	}
@@ -74,6 +78,21 @@ func TestDeleteTakesClaimsThenTheNamespace(t *testing.T) {
 	}
 	w.delete(placement("acme", "dev")).settle()
 	if w.namespace() != nil {
+		t.Error("the namespace stays")
+	}
+}
+
+func TestAProtectedEnvironmentBlocksItsTenantsDeletion(t *testing.T) {
+	w, prod := newWorld(t, claim()).settle(), environment("tenant-acme", "prod")
+	prod.SetAnnotations(map[string]string{names.AnnotationProtected: "true"})
+	w.create(prod).goes(steading.DeletionDelete).waits()
+	if c := w.claim(); c.Status.Phase != steading.TenantDeletionBlocked || !strings.Contains(c.Status.Message, "protection keeps Environment prod") {
+		t.Errorf("claim %+v", c.Status)
+	}
+	if ns := w.namespace(); ns == nil || ns.Annotations[names.AnnotationInUse] != "true" || !w.get(prod, "tenant-acme", "prod") {
+		t.Fatalf("the environment is gone, or its namespace is %+v", ns)
+	}
+	if w.delete(prod).settle(); w.namespace() != nil {
 		t.Error("the namespace stays")
 	}
 }

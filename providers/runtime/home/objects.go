@@ -34,12 +34,12 @@ const (
 const denyAll = "steading-deny-all"
 
 // partsOf returns all of a Home's objects except the namespace.
-func partsOf(h *v1alpha1.Home) []client.Object {
+func partsOf(h *v1alpha1.Home, u unadmitted) []client.Object {
 	p := h.Spec.ForProvider
 	at := metav1.ObjectMeta{Namespace: p.Namespace}
 	parts := []client.Object{
 		ownersOf(h),
-		quotaOf(h),
+		quotaOf(h, u),
 		isolation(named(at, denyAll)),
 	}
 	team, _ := teamOf(h)
@@ -108,12 +108,12 @@ func binding(m metav1.ObjectMeta, to rbacv1.RoleRef, subjects []steading.Subject
 	return want
 }
 
-func quotaOf(h *v1alpha1.Home) *corev1.ResourceQuota {
+func quotaOf(h *v1alpha1.Home, u unadmitted) *corev1.ResourceQuota {
 	p := h.Spec.ForProvider
 	limit := *p.Settings.Quota.WithDefaults().MaxEnvironments
 	hard := corev1.ResourceList{}
 	for name, most := range map[corev1.ResourceName]int64{
-		quotaOfEnvironments: int64(limit) + backstop,
+		quotaOfEnvironments: int64(limit) + backstop + u.room(),
 		quotaOfContexts:     20,
 		quotaOfRunnerPools:  50,
 		quotaOfRequests:     200,
@@ -158,8 +158,11 @@ func isolation(m metav1.ObjectMeta) client.Object {
 // podSecurity is the strictest level, since no pod should run in a tenant's namespace.
 var podSecurity = map[string]string{"pod-security.kubernetes.io/enforce": "restricted"}
 
-func namespaceOf(h *v1alpha1.Home) *corev1.Namespace {
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.Spec.ForProvider.Namespace, Labels: podSecurity}}
+func namespaceOf(h *v1alpha1.Home, u unadmitted) *corev1.Namespace {
+	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
+		Name: h.Spec.ForProvider.Namespace, Labels: podSecurity,
+		Annotations: map[string]string{names.AnnotationInUse: "true", names.AnnotationOverdrawn: u.overdrawn()},
+	}}
 	kit.Stamp(ns, h.Spec.ForProvider.Identity)
 	return ns
 }

@@ -71,6 +71,7 @@ func Setup(mgr manager.Manager, o kit.Options) error {
 	for _, obj := range dependents() {
 		watches = append(watches, kit.Watch(mgr, obj, kit.ToTenant, kit.Gone()))
 	}
+	watches = append(watches, kit.Watch(mgr, &v1alpha1.Placement{}, kit.ToTenant, unadmittedChanged()))
 	return kit.Managed[*v1alpha1.Home]{Claim: claimOf, Connect: c.Connect, Watches: watches}.Setup(mgr, o)
 }
 
