@@ -11,6 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/kustomize/api/krusty"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
+
+	"github.com/steading-dev/steading/apis/names"
 )
 
 const (
@@ -42,6 +44,16 @@ func TestExampleHoldsTogether(t *testing.T) {
 			if !allows(project, o, text(app, "spec", "destination", "namespace")) {
 				t.Errorf("project %s does not let %s hold %s %s/%s", project.GetName(), name, o.GetKind(), o.GetNamespace(), o.GetName())
 			}
+		}
+	}
+}
+
+func TestExampleAsksBeforeItDeletesAllButPreviews(t *testing.T) {
+	for _, stage := range []string{"acme/dev", "acme/prod", "acme/preview", "globex/dev", "globex/prod"} {
+		marks := kustomize(t, exampleFolder+"/tenants/"+stage)[0].GetAnnotations()
+		asks, protected := marks["argocd.argoproj.io/sync-options"] == "Prune=confirm,Delete=confirm", marks[names.AnnotationProtected] == "true"
+		if asks == (filepath.Base(stage) == "preview") || protected != (filepath.Base(stage) == "prod") {
+			t.Errorf("%s has the annotations %v", stage, marks)
 		}
 	}
 }

@@ -40,6 +40,10 @@ func removesClaim(t *testing.T, w *world) {
 	w.platform.write(t, folder+"kustomization.yaml", stage)
 	w.platform.git(t, "rm", "--quiet", folder+"second.yaml")
 	revision = w.push(t, "One less")
+	w.wait(t, "globex-dev", "asks", func(a application) bool {
+		return strings.Contains(a.text("operationState", "message"), "pruning confirmation")
+	})
+	w.confirm(t, "globex-dev", "globex", "second-dev")
 	harness.Eventually(t, "the claim says what blocks it", func(context.Context) error {
 		if e := w.environment(t, "globex", "second-dev"); e.Status.Phase != steading.EnvironmentDeletionBlocked {
 			return errors.New(harness.Describe(e))
@@ -58,13 +62,23 @@ func removesClaim(t *testing.T, w *world) {
 	w.wantGone(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "globex-second-dev"}})
 }
 
-// removesTenant with its folder. What lives in it goes, and the Tenant itself once a person says so.
+// removesTenant with its folder, once prod is no longer protected. The environments and the Tenant go when a person says so.
 func removesTenant(t *testing.T, w *world) {
+	if err := w.admin.Delete(t.Context(), w.environment(t, "globex", "web-prod"), client.DryRunAll); !kerrors.IsForbidden(err) {
+		t.Errorf("deleting prod gives %v", err)
+	}
+	w.platform.edit(t, "tenants/globex/prod/kustomization.yaml", `protected: "true"`, `protected: "false"`)
+	revision := w.push(t, "No protection")
+	w.wait(t, "globex-prod", "is settled", func(a application) bool { return a.settled(revision) })
 	w.platform.edit(t, "tenants/kustomization.yaml", "- globex/application.yaml\n", "")
 	w.platform.git(t, "rm", "--quiet", "-r", "tenants/globex")
 	w.push(t, "No globex")
+	for _, stage := range []string{"dev", "prod"} {
+		w.wait(t, "globex-"+stage, "is being deleted", func(a application) bool { return a.GetDeletionTimestamp() != nil })
+		w.confirm(t, "globex-"+stage, "globex", "web-"+stage)
+	}
 	tenant := &steading.Tenant{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "globex"}}
-	app := w.wait(t, "globex-tenant", "is being deleted", func(a application) bool { return a.GetDeletionTimestamp() != nil })
+	w.wait(t, "globex-tenant", "is being deleted", func(a application) bool { return a.GetDeletionTimestamp() != nil })
 	for _, stage := range []string{"dev", "prod"} {
 		w.wantGone(t, &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-globex", Name: "web-" + stage}})
 	}
@@ -78,10 +92,7 @@ func removesTenant(t *testing.T, w *world) {
 	if err := w.admin.Get(t.Context(), client.ObjectKeyFromObject(tenant), tenant); err != nil || tenant.DeletionTimestamp != nil {
 		t.Fatalf("the Tenant went before a person said so: %v", err)
 	}
-	approve := fmt.Sprintf(`{"metadata":{"annotations":{"argocd.argoproj.io/deletion-approved":%q}}}`, time.Now().UTC().Format(time.RFC3339))
-	if err := w.plane.Client().Patch(t.Context(), app.Unstructured, client.RawPatch("application/merge-patch+json", []byte(approve))); err != nil {
-		t.Fatal(err)
-	}
+	w.approve(t, "globex-tenant")
 	for _, name := range []string{"globex-tenant", "globex"} {
 		harness.Eventually(t, name+" is gone", func(ctx context.Context) error {
 			if _, err := w.application(ctx, name); err == nil {
@@ -103,6 +114,8 @@ func removesStage(t *testing.T, w *world) {
 	w.platform.write(t, file, strings.Join(kept, "---\n"))
 	w.platform.git(t, "rm", "--quiet", "-r", "tenants/acme/dev")
 	revision := w.push(t, "No dev")
+	w.wait(t, "acme-dev", "is being deleted", func(a application) bool { return a.GetDeletionTimestamp() != nil })
+	w.confirm(t, "acme-dev", "acme", "shop-dev")
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "acme-shop-dev"}}
 	edge, err := harness.Client(w.edge.Config())
 	if err != nil {
@@ -121,6 +134,28 @@ func removesStage(t *testing.T, w *world) {
 	}
 	for _, name := range []string{"acme", "acme-prod"} {
 		w.wait(t, name, "is settled", func(a application) bool { return a.settled(revision) })
+	}
+}
+
+// confirm lets an Application delete an environment that has waited for that.
+func (w *world) confirm(t *testing.T, app, tenant, environment string) {
+	t.Helper()
+	if w.environment(t, tenant, environment).DeletionTimestamp != nil {
+		t.Fatalf("environment %s went before a person said so", environment)
+	}
+	w.approve(t, app)
+}
+
+// approve does what argocd app confirm-deletion does.
+func (w *world) approve(t *testing.T, name string) {
+	t.Helper()
+	app, err := w.application(t.Context(), name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{"argocd.argoproj.io/deletion-approved":%q}}}`, time.Now().UTC().Format(time.RFC3339))
+	if err := w.plane.Client().Patch(t.Context(), app.Unstructured, client.RawPatch("application/merge-patch+json", patch)); err != nil {
+		t.Fatal(err)
 	}
 }
 

@@ -3,6 +3,9 @@ kind: Environment
 metadata:
   name: shop
   namespace: tenant-acme
+  annotations:
+    # A person says so in Argo CD before an environment goes with its data.
+    argocd.argoproj.io/sync-options: Prune=confirm,Delete=confirm
 spec:
   type: runtime
   contextRef:
