@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"io"
+	"time"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -42,15 +43,30 @@ func (c *Caller) AsMember(ctx context.Context, namespace string, send func(*stea
 // CreateOwn calls create, which sends a new environment. A member's names that member, and an owner's nobody.
 func (c *Caller) CreateOwn(ctx context.Context, e *steading.Environment, create func() error) error {
 	return c.AsMember(ctx, e.Namespace, func(who *steading.Requester) error {
-		if who == nil {
-			return create()
-		}
-		e.Spec.Person = who.User
-		if e.Spec.From != nil {
-			e.Spec.From.Requester = who
+		if who != nil {
+			assign(e, who)
 		}
 		return create()
 	})
+}
+
+// NamePerson names a member in a manifest that is only printed, so that the member can apply it. Without a cluster it names nobody.
+func (c *Caller) NamePerson(ctx context.Context, e *steading.Environment) {
+	ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
+	defer cancel()
+	if !c.InTeam(ctx, e.Namespace) {
+		return
+	}
+	if who, err := c.User(ctx); err == nil {
+		assign(e, &steading.Requester{User: who.Username, Groups: who.Groups})
+	}
+}
+
+func assign(e *steading.Environment, who *steading.Requester) {
+	e.Spec.Person = who.User
+	if e.Spec.From != nil {
+		e.Spec.From.Requester = who
+	}
 }
 
 // Colleague returns the user whose environment it is, or "" if it is the caller's or nobody's.

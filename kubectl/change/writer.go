@@ -79,6 +79,7 @@ func (w *Writer) Await(ctx context.Context, e *steading.Environment, succeeded, 
 // Submit creates a claim as the caller's, as far as --dry-run allows.
 func (w *Writer) Submit(ctx context.Context, e *steading.Environment) error {
 	if w.DryRun == DryRunClient {
+		w.Caller.NamePerson(ctx, e)
 		return nil
 	}
 	if !w.IsDryRun() {

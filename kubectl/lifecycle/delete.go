@@ -8,12 +8,14 @@ import (
 	"strings"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/backups"
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/change"
-	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/show"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -27,6 +29,8 @@ type Delete struct {
 	// Force also deletes an environment that git manages.
 	Force          bool
 	IgnoreNotFound bool
+	// SkipBackup gives up the last backup, also that of a deletion which is under way.
+	SkipBackup bool
 }
 
 // Run deletes the environments, and waits until they are gone. If a name is wrong, it deletes none.
@@ -45,12 +49,8 @@ func (o *Delete) Run(ctx context.Context) error {
 		return err
 	}
 	for _, e := range all {
-		ref := o.Ref(e)
-		ref.UID = e.UID
-		if o.DryRun != change.DryRunClient {
-			if err := o.Caller.Delete(ctx, ref); err != nil {
-				return err
-			}
+		if err := o.delete(ctx, e); err != nil {
+			return err
 		}
 	}
 	for _, e := range all {
@@ -60,8 +60,62 @@ func (o *Delete) Run(ctx context.Context) error {
 		if err := o.Report(e, "deleted"); err != nil {
 			return err
 		}
+		o.sayWayBack(ctx, e)
 	}
 	return nil
+}
+
+// BacksUp reports whether the environment gets a last backup.
+func (o *Delete) BacksUp(e *steading.Environment) bool {
+	return e.Status.KeepDeleted != "" && !o.SkipBackup && e.Annotations[names.AnnotationSkipFinalExport] != "true"
+}
+
+func (o *Delete) delete(ctx context.Context, e *steading.Environment) error {
+	if o.DryRun == change.DryRunClient {
+		return nil
+	}
+	ref := o.Ref(e)
+	ref.UID = e.UID
+	if o.SkipBackup {
+		if err := o.skipBackup(ctx, e); err != nil {
+			return err
+		}
+	}
+	if err := o.Caller.Delete(ctx, ref); err != nil {
+		return err
+	}
+	if o.BacksUp(e) && !o.IsDryRun() {
+		terminal.Sayf(o.Err, "%s gets a last backup, which stays for %s.", caller.NameOf(e), e.Status.KeepDeleted)
+	}
+	return nil
+}
+
+// skipBackup tries the deletion first, so that an environment which stays also keeps its last backup.
+func (o *Delete) skipBackup(ctx context.Context, e *steading.Environment) error {
+	trial := caller.RefOf(e)
+	trial.DryRun = true
+	if err := o.Caller.Delete(ctx, trial); err != nil {
+		return err
+	}
+	skip := metav1.ObjectMeta{UID: e.UID, Annotations: map[string]string{names.AnnotationSkipFinalExport: "true"}}
+	if err := o.Caller.Patch(ctx, o.Ref(e), map[string]any{"metadata": skip}); !kerrors.IsNotFound(err) {
+		return err
+	}
+	return nil
+}
+
+// sayWayBack names the command that brings the environment back, if it has a backup.
+func (o *Delete) sayWayBack(ctx context.Context, e *steading.Environment) {
+	clone := "kubectl steading clone " + chain.Summarize(e).Argument() + " " + e.Name
+	switch {
+	case o.IsDryRun():
+	case !o.Wait && o.BacksUp(e):
+		terminal.Say(o.Err, "To get it back once it is gone: "+clone)
+	default:
+		if b, err := backups.Newest(ctx, o.Caller, e.Namespace, e.Name); err == nil {
+			terminal.Sayf(o.Err, "To get it back from %s: %s --from %s", b, clone, b.Export)
+		}
+	}
 }
 
 func (o *Delete) find(ctx context.Context) ([]*steading.Environment, error) {
@@ -71,7 +125,10 @@ func (o *Delete) find(ctx context.Context) ([]*steading.Environment, error) {
 		case o.IgnoreNotFound && errors.As(err, new(*caller.NotFoundError)):
 		case err != nil:
 			return nil, err
-		case !o.Force && e.DeletionTimestamp == nil && power.TrackedByArgo(e):
+		case e.DeletionTimestamp == nil && e.Annotations[names.AnnotationProtected] == "true":
+			return nil, fmt.Errorf("cannot delete %s: it is protected. To lift that: kubectl annotate environment %s -n %s %s-",
+				name, e.Name, e.Namespace, names.AnnotationProtected)
+		case !o.Force && e.DeletionTimestamp == nil && caller.TrackedByArgo(e):
 			return nil, fmt.Errorf("cannot delete %s: git has it, and Argo CD would create it again without its data. "+
 				"Remove it from git, or pass --force", name)
 		case !slices.ContainsFunc(all, func(other *steading.Environment) bool { return other.UID == e.UID }):
@@ -90,7 +147,11 @@ func (o *Delete) confirm(ctx context.Context, all []*steading.Environment) error
 	for _, e := range all {
 		doomed = append(doomed, chain.Summarize(e).Argument())
 	}
-	yes, err := o.Confirm(ctx, "Delete "+strings.Join(doomed, ", ")+", with the home and all other volumes?")
+	question := "Delete " + strings.Join(doomed, ", ") + ", with the home and all other volumes?"
+	if !slices.ContainsFunc(all, func(e *steading.Environment) bool { return !o.BacksUp(e) }) {
+		question = "Back up and delete " + strings.Join(doomed, ", ") + "?"
+	}
+	yes, err := o.Confirm(ctx, question)
 	if err == nil && !yes {
 		return errors.New("nothing was deleted")
 	}

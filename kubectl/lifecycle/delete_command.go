@@ -16,7 +16,8 @@ func DeleteCommand(c *caller.Caller) *cobra.Command {
 		Short: "Delete environments with their data, and wait until they are gone",
 		Long: `Delete environments with their data, and wait until they are gone.
 
-On a terminal it asks first. If a name is wrong, it deletes nothing.`,
+On a terminal it asks first. If a name is wrong, it deletes nothing.
+If the Tenant has backup.keepDeleted, each gets a last backup first, from which clone brings it back.`,
 		Example: `  # Delete it
   kubectl steading delete web
 
@@ -34,6 +35,7 @@ On a terminal it asks first. If a name is wrong, it deletes nothing.`,
 	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "Do not ask")
 	cmd.Flags().BoolVar(&o.Force, "force", false, "Delete it even if GitOps manages it")
 	cmd.Flags().BoolVar(&o.IgnoreNotFound, "ignore-not-found", false, "Count an environment that does not exist as deleted")
+	cmd.Flags().BoolVar(&o.SkipBackup, "skip-backup", false, "Make no last backup, or stop waiting for one")
 	o.AddFlags(cmd)
 	o.AddWaitFlag(cmd)
 	return cmd

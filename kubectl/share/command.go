@@ -67,6 +67,7 @@ func HandOverCommand(c *caller.Caller) *cobra.Command {
 	}
 	cmd.Flags().StringVar(&o.To, "to", "", "The `USER`, as kubectl auth whoami prints the name")
 	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "Do not ask")
+	cmd.Flags().BoolVar(&o.Force, "force", false, "Do it even if GitOps manages the environment")
 	o.AddDryRunFlags(cmd)
 	return project.InFolder(c, cmd)
 }

@@ -3,8 +3,10 @@ package share
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -15,12 +17,21 @@ type HandOver struct {
 	Name, To string
 	// Yes skips the question on a terminal.
 	Yes bool
+	// Force also changes an environment that git manages.
+	Force bool
 }
 
 // Run changes the environment's spec.person.
 func (o *HandOver) Run(ctx context.Context) error {
 	if o.To == "" {
 		return terminal.UsageError("name its new person with --to")
+	}
+	e, err := o.Caller.Environment(ctx, o.Name)
+	if err != nil {
+		return err
+	}
+	if !o.Force && caller.TrackedByArgo(e) {
+		return fmt.Errorf("git has %s, and Argo CD would undo a handover or fail on it: set spec.person in git, or pass --force", caller.NameOf(e))
 	}
 	terminal.Sayf(o.Err, "Its files and all Secrets that it names go along: %s can then read them.", o.To)
 	if !o.Yes && !o.IsDryRun() && terminal.Is(o.In) {
@@ -31,7 +42,7 @@ func (o *HandOver) Run(ctx context.Context) error {
 			return errors.New("nothing was changed")
 		}
 	}
-	e, err := write(ctx, &o.Writer, o.Name, func(p *steading.People) error {
+	e, err = write(ctx, &o.Writer, e, func(p *steading.People) error {
 		p.Person = o.To
 		return nil
 	})

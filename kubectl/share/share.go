@@ -29,7 +29,11 @@ func (o *Share) Run(ctx context.Context) error {
 	if len(o.Users)+len(o.Groups) == 0 {
 		return terminal.UsageError("name somebody with --with or --with-group; kubectl steading status shows with whom it is shared")
 	}
-	e, err := write(ctx, &o.Writer, o.Name, o.edit)
+	e, err := o.Caller.Environment(ctx, o.Name)
+	if err != nil {
+		return err
+	}
+	e, err = write(ctx, &o.Writer, e, o.edit)
 	switch {
 	case err != nil:
 		return err
@@ -69,14 +73,10 @@ func (o *Share) colleagues(kind string, names []string) (all []steading.Colleagu
 }
 
 // write edits an environment's people. It starts anew after a conflict, so that it brings back nobody who was removed meanwhile.
-func write(ctx context.Context, w *change.Writer, name string, edit func(*steading.People) error) (*steading.Environment, error) {
-	e, err := w.Caller.Environment(ctx, name)
-	if err != nil {
-		return nil, err
-	}
+func write(ctx context.Context, w *change.Writer, e *steading.Environment, edit func(*steading.People) error) (*steading.Environment, error) {
 	w.Caller.Announce(ctx, w.Err, e)
 	ref, before := caller.RefOf(e), e.Spec.Invited()
-	err = retry.RetryOnConflict(retry.DefaultBackoff, func() (err error) {
+	err := retry.RetryOnConflict(retry.DefaultBackoff, func() (err error) {
 		if e, err = caller.Get[steading.Environment](ctx, w.Caller, ref); err != nil {
 			return err
 		}

@@ -114,6 +114,7 @@ func DownCommand(c *caller.Caller) *cobra.Command {
 	o.Files.AddFlags(cmd)
 	cmd.Flags().BoolVarP(&o.Volumes, "volumes", "v", false, "Delete the environment, with its volumes and its Secret")
 	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "Do not ask before deleting")
+	cmd.Flags().BoolVar(&o.SkipBackup, "skip-backup", false, "With --volumes, make no last backup")
 	cmd.Flags().BoolVar(&o.Force, "force", false, "Do it even if the environment comes from git or from another project")
 	o.AddFlags(cmd)
 	o.AddWaitFlag(cmd)

@@ -25,10 +25,15 @@ type Down struct {
 	Volumes, Yes bool
 	// Force takes the environment even if it comes from git or from another project.
 	Force bool
+	// SkipBackup deletes it without a last backup.
+	SkipBackup bool
 }
 
 // Run stops the project's environment, or deletes it with its Secrets.
 func (o *Down) Run(ctx context.Context) error {
+	if o.SkipBackup && !o.Volumes {
+		return terminal.UsageError("--skip-backup is for --volumes: down alone deletes nothing")
+	}
 	if stopped, err := o.stopServices(ctx); stopped || err != nil {
 		return err
 	}
@@ -40,8 +45,12 @@ func (o *Down) Run(ctx context.Context) error {
 	case e.UID == "":
 		terminal.Say(o.Err, "There is no environment "+caller.NameOf(e))
 	case o.Volumes:
-		deletion := lifecycle.Delete{Writer: o.Writer, Names: []string{name}, Yes: o.Yes, Force: o.Force}
+		deletion := lifecycle.Delete{Writer: o.Writer, Names: []string{name}, Yes: o.Yes, Force: o.Force, SkipBackup: o.SkipBackup}
 		err = deletion.Run(ctx)
+		if err == nil && !o.Wait && !o.IsDryRun() && deletion.BacksUp(e) {
+			terminal.Say(o.Err, "Its Secret stays for that backup. To delete the Secret afterwards, run down --volumes again.")
+			return nil
+		}
 	default:
 		stop := lifecycle.Power{Writer: o.Writer, Args: []string{name}, To: power.Change{State: steading.StateStopped}, Force: o.Force}
 		err = stop.Run(ctx)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -110,6 +111,37 @@ func testDeletionWaitsForItsExport(t *testing.T) {
 	if saved := removal.Status.Environments[0]; !strings.Contains(saved.Claim, "chart: database") || time.Until(saved.ExpiresAt.Time) < 29*24*time.Hour {
 		t.Errorf("the export expires at %s, and has the claim\n%s", saved.ExpiresAt, saved.Claim)
 	}
+}
+
+// testDeletionIsUndone deletes a claim as a prune would, and gets its data back. It then gives up a last backup that fails.
+func testDeletionIsUndone(t *testing.T) {
+	w := newWorld(t, "undone")
+	e := w.newEnvironment(t, func(e *steading.Environment) { e.Annotations = map[string]string{names.AnnotationProtected: "true"} })
+	w.ask(t, steading.TenantBackup{KeepDeleted: "30d"})
+	for _, guarded := range []client.Object{e, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: e.Namespace}}} {
+		if err := suite.Admin.Delete(t.Context(), guarded, client.DryRunAll); !kerrors.IsForbidden(err) {
+			t.Errorf("deleting %s gives %v", guarded.GetName(), err)
+		}
+	}
+	harness.Change(t, suite, e, func(e *steading.Environment) { delete(e.Annotations, names.AnnotationProtected) })
+	prepared := func(e *steading.Environment) bool { return e.Status.KeepDeleted == "30d" }
+	suite.WaitFor(t, e, "prepared for its last backup", prepared)
+	remove(t, e)
+
+	me := NewOwner(t, suite, w.tenant)
+	me.Want("clone dev dev", 0, "Copying backup dev-final-")
+	again := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: e.Name}}
+	w.wantData(t, suite.WaitFor(t, again, "prepared for its last backup", prepared), "one")
+
+	w.ask(t, steading.TenantBackup{KeepDeleted: "30d", Recipients: []string{"age1nonsense"}})
+	me.Want("delete dev --wait=false", 0, "gets a last backup, which stays for 30d")
+	suite.WaitFor(t, again, "blocked by its last backup", func(e *steading.Environment) bool {
+		return e.Status.GetCondition(steading.ConditionDeletionBlocked).Reason == steading.ReasonExportFailed
+	})
+	if ns := harness.Get(t, suite, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "undone-dev"}}); ns.DeletionTimestamp != nil {
+		t.Error("the data goes without its last backup")
+	}
+	me.Want("delete dev --skip-backup", 0, "dev deleted", "kubectl steading clone undone/dev dev --from dev-final-")
 }
 
 func testExpiredEnvironmentIsCloned(t *testing.T) {

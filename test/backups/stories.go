@@ -11,7 +11,7 @@ var Shared = harness.Stories{
 	testOnlyChangesAreStored,
 	testOwnerRestoresAndClones,
 	testDataMovesBetweenClusters,
-	testDeletionWaitsForItsExport,
+	testDeletionIsUndone,
 	testDamagedBundleIsRefused,
 }
 
@@ -36,6 +36,7 @@ var LongShared = harness.Stories{
 	testOwnerRestoresAComponentAndUndoesIt,
 	testOwnKeysAloneOpenABundle,
 	testKeptVolumesAreFoundAndPurged,
+	testDeletionWaitsForItsExport,
 	testExpiredEnvironmentIsCloned,
 	testBackupsFollowTheirMember,
 }
