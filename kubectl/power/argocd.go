@@ -11,12 +11,6 @@ import (
 	"github.com/steading-dev/steading/kubectl/caller"
 )
 
-// ArgoTrackingID is [caller.ArgoTrackingID].
-const ArgoTrackingID = caller.ArgoTrackingID
-
-// TrackedByArgo is [caller.TrackedByArgo].
-func TrackedByArgo(e *steading.Environment) bool { return caller.TrackedByArgo(e) }
-
 // argoSetsState reports whether the manifest that Argo CD applies has spec.state. Without it, Argo CD leaves the field alone.
 func argoSetsState(e *steading.Environment) bool {
 	for _, entry := range e.ManagedFields {
