@@ -38,15 +38,20 @@ const afterLoss = 24 * time.Hour
 // Setup adds the controller.
 func Setup(mgr manager.Manager, o kit.Options) error {
 	return kit.Managed[*v1alpha1.FinalExport]{
-		Claim: claimOf,
-		Connect: func(context.Context, *v1alpha1.FinalExport) (kit.External[*v1alpha1.FinalExport], error) {
-			return &external{client: mgr.GetClient(), uncached: mgr.GetAPIReader(), claims: o.Claims, now: o.Clock.Now()}, nil
-		},
+		Claim:   claimOf,
+		Connect: Connector(mgr.GetClient(), mgr.GetAPIReader(), o),
 		Watches: []source.Source{
 			kit.Watch(mgr, &v1alpha1.TenantExport{}, served),
 			kit.Watch(mgr, kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind)), ofClaim, kit.Changed(skipChanged)),
 		},
 	}.Setup(mgr, o)
+}
+
+// Connector returns what reconciles a FinalExport.
+func Connector(c client.Client, uncached client.Reader, o kit.Options) func(context.Context, *v1alpha1.FinalExport) (kit.External[*v1alpha1.FinalExport], error) {
+	return func(context.Context, *v1alpha1.FinalExport) (kit.External[*v1alpha1.FinalExport], error) {
+		return &external{client: c, uncached: uncached, claims: o.Claims, now: o.Clock.Now()}, nil
+	}
 }
 
 func claimOf(mg *v1alpha1.FinalExport) kit.Claim {

@@ -113,7 +113,7 @@ func (w *world) actAsRuntime() {
 	if seen.Inventory == nil {
 		seen.Inventory, seen.RestoredFrom = inventory(w.release.Spec.ForProvider.Power != steading.PowerStopped), w.runtime.mark
 		w.completeInventory(seen.Inventory, want)
-		seen.Inventory.NotIncluded = w.runtime.omitted
+		w.runtime.omit(seen.Inventory, want)
 	}
 	w.runHooks(task)
 	w.hold(want.Hold, seen)
@@ -133,6 +133,14 @@ func (w *world) actAsRuntime() {
 	if seen.RestoredFrom = w.runtime.mark; !equality.Semantic.DeepEqual(before, &task.Status) {
 		w.must(w.api.Status().Update(w.Context(), task))
 	}
+}
+
+// omit names what is not included. The successor of a lost volume is a store only for a restore, which fills it.
+func (r *fakeRuntime) omit(in *runtimev1.Inventory, want runtimev1.TaskParameters) {
+	in.NotIncluded = r.omitted
+	in.Stores = slices.DeleteFunc(in.Stores, func(s runtimev1.FoundStore) bool {
+		return len(want.Expected) == 0 && slices.ContainsFunc(r.omitted, func(o runtimev1.Omission) bool { return o.Name == "volume "+s.VolumeClaim })
+	})
 }
 
 func (w *world) carrySecrets(task *runtimev1.Task) {

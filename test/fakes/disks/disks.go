@@ -1,0 +1,59 @@
+// Package disks is an environment's namespace, as far as volume claims go. The judge of provider-runtime follows them, so that a test
+// of another provider learns what the environment's claim would say.
+package disks
+
+import (
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/volumes"
+)
+
+// A Namespace has volume claims. The zero value has none.
+type Namespace struct {
+	claims []corev1.PersistentVolumeClaim
+	made   int
+	record *runtimev1.VolumeRecord
+}
+
+// Deploy makes the claims that are missing, as Helm does. Each is bound at once, and has a new UID.
+func (n *Namespace) Deploy(claims ...string) {
+	for _, name := range claims {
+		if n.index(name) >= 0 {
+			continue
+		}
+		n.made++
+		n.claims = append(n.claims, corev1.PersistentVolumeClaim{
+			ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(fmt.Sprint("claim-", n.made))},
+			Status:     corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimBound},
+		})
+	}
+}
+
+// Delete a claim that no pod holds.
+func (n *Namespace) Delete(claim string) {
+	n.claims = slices.DeleteFunc(n.claims, func(c corev1.PersistentVolumeClaim) bool { return c.Name == claim })
+}
+
+// Fill marks the successors of all lost volumes, as a restore does at its end.
+func (n *Namespace) Fill() {
+	for _, lost := range n.record.Lost() {
+		n.claims[n.index(lost.Name)].Annotations = map[string]string{names.AnnotationReplaces: string(lost.UID)}
+	}
+}
+
+// Judge returns the record of the environment's Release, given the claim's annotation that accepts a loss.
+func (n *Namespace) Judge(acceptLoss string) *runtimev1.VolumeRecord {
+	n.record = volumes.Judge(n.record, volumes.Observed{Claims: n.claims, AcceptLoss: acceptLoss})
+	return n.record
+}
+
+func (n *Namespace) index(claim string) int {
+	return slices.IndexFunc(n.claims, func(c corev1.PersistentVolumeClaim) bool { return c.Name == claim })
+}
