@@ -3,6 +3,7 @@
 package gitea
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/tls"
@@ -15,6 +16,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"time"
 
 	"github.com/steading-dev/steading/local"
 )
@@ -28,7 +30,7 @@ const (
 	component = "gitea"
 )
 
-// settings keep the server from asking the internet. It fails the job of a runner that has died after a minute, in place of ten.
+// settings keep the server from asking the internet.
 const settings = `WORK_PATH = %s
 RUN_USER = nobody
 [server]
@@ -52,7 +54,7 @@ DISABLE_REGISTRATION = true
 ENABLED = false
 [actions]
 DEFAULT_ACTIONS_URL = self
-ZOMBIE_TASK_TIMEOUT = 1m
+ZOMBIE_TASK_TIMEOUT = %[4]s
 [cron.stop_zombie_tasks]
 SCHEDULE = @every 5s
 [cron.update_checker]
@@ -67,6 +69,8 @@ type Options struct {
 	Host string
 	// Progress gets progress lines while the program is first fetched. Optional.
 	Progress func(string)
+	// ZombieTimeout is how long a job may go without a report before the server fails it. Zero: a minute, in place of Gitea's ten.
+	ZombieTimeout time.Duration
 }
 
 // A Server ends with this process at the latest.
@@ -131,7 +135,7 @@ func (s *Server) install(ctx context.Context, o Options) error {
 		return err
 	}
 	s.URL = "https://" + net.JoinHostPort(o.Host, strconv.Itoa(port))
-	if err := os.WriteFile(filepath.Join(s.dir, "app.ini"), fmt.Appendf(nil, settings, s.dir, o.Host, port), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(s.dir, "app.ini"), fmt.Appendf(nil, settings, s.dir, o.Host, port, cmp.Or(o.ZombieTimeout, time.Minute)), 0o600); err != nil {
 		return err
 	}
 	for _, line := range [][]string{

@@ -15,12 +15,13 @@ import (
 	"github.com/steading-dev/steading/test/hosts"
 )
 
-// prepareNode starts the machine's own daemon, which plays the kubelet. Its image finds all programs in the machine's /usr.
+// prepareNode starts the machine's own daemon, which plays the kubelet. Its image finds all programs in the machine's /usr. On a
+// busy machine a daemon gives up on its containerd, so it is started again.
 const prepareNode = `modprobe overlay
-systemd-run --quiet --property=Delegate=yes dockerd --iptables=false --bridge=none --exec-opt=native.cgroupdriver=cgroupfs
-mkdir -p /image/tmp && cp -a /bin /sbin /lib /lib64 /image
+systemd-run --quiet --unit=node -p Delegate=yes -p Restart=always dockerd --iptables=false --bridge=none --exec-opt=native.cgroupdriver=cgroupfs
+mkdir -p /image/tmp /image/run /image/var && ln -s /run /image/var/run && cp -a /bin /sbin /lib /lib64 /image
 busybox tar -ch -f /dd.tar -C / bin/dd lib/x86_64-linux-gnu/libc.so.6 lib64/ld-linux-x86-64.so.2
-timeout 600 sh -c 'until docker info >/dev/null 2>&1; do sleep 1; done'
+timeout 240 sh -c 'until journalctl --unit=node | grep -q "API listen"; do sleep 5; done' || { journalctl --unit=node --lines=20; exit 1; }
 busybox tar -c -C /image . | docker import - node`
 
 // asKubelet sets what the kubelet sets on each container's cgroup.
@@ -70,7 +71,7 @@ func (m machine) want(code int, script string) string {
 	return ""
 }
 
-// start runs the daemon's container as a node does: privileged, in the node's cgroup namespace, and probed by exec.
+// start replaces the daemon's container as a node does: privileged, in the node's cgroup namespace, probed by exec, and anew if it fails.
 func (m machine) start(d Daemon) {
 	m.Helper()
 	c := d.Container()
@@ -83,7 +84,14 @@ func (m machine) start(d Daemon) {
 		line += " '" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 	}
 	probe := "docker exec sidecar " + strings.Join(Answers().Exec.Command, " ")
-	m.want(0, line+"\ntimeout 600 sh -c 'until "+probe+"; do docker top sidecar || exit; done' >/dev/null 2>&1 || { docker logs sidecar; exit 1; }")
+	// A probe during the start would take the one processor from containerd, which has 15 seconds.
+	m.want(0, `for try in 1 2 3; do
+		docker rm --force sidecar 2>/dev/null || true
+		`+line+`
+		export log="$(docker inspect --format '{{.LogPath}}' sidecar)"
+		timeout 240 sh -c 'until grep -qE "API listen|failed to start" "$log"; do sleep 2; done' && `+probe+` >/dev/null && exit
+		docker logs --tail=20 sidecar
+	done; exit 1`)
 }
 
 func TestContainersStayWithinTheDaemonsLimitsOnCgroupV2(t *testing.T) {
@@ -107,7 +115,6 @@ func TestContainersStayWithinTheDaemonsLimitsOnCgroupV2(t *testing.T) {
 	m.start(daemon)
 
 	// The earlier script shows that the limit is what kills the hog.
-	m.want(0, "docker rm --force sidecar")
 	daemon.Unconfined = true
 	m.start(daemon)
 	m.want(0, run+"dd "+hog)
