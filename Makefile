@@ -37,7 +37,7 @@ help: ## List the commands.
 # Gets the programs of a control plane and shows progress. GOGC makes the compiler faster.
 PREPARE = @echo 'Checking the programs. The first time, Go begins by compiling its standard library.'; GOGC=400 $(GO) run ./local/cmd/prepare
 
-# Without STEADING_GCFLAGS, make up and the tests share what Go compiles: docs/operate/programs.md.
+# Without STEADING_GCFLAGS, make up and the tests share what Go compiles: docs/reference/programs.md.
 LOCAL = @$(GO) run -gcflags="all=$${STEADING_GCFLAGS:-}" -gcflags=std= ./local/cmd/steading-local
 
 .PHONY: up
