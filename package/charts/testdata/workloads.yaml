@@ -400,7 +400,7 @@ spec:
   selector:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: service
-    steading.dev/revision: cd6f10c8cd3d4b529ad5cee3
+    steading.dev/revision: 6ee0d29e55a08a5dae9af1c7
     steading.dev/service: db
 ---
 apiVersion: v1
@@ -479,7 +479,7 @@ metadata:
       from its registry: ask the operator for a pull Secret'
     steading.dev/image-facts: '{"image":"postgres:17","volumes":["/var/lib/postgresql/data"],"cmd":["postgres"]}'
     steading.dev/needs: ""
-    steading.dev/template: 295e3bb17c798abc392904d6
+    steading.dev/template: 2447c7015674fdb6ca098609
   labels:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: service
@@ -503,11 +503,11 @@ spec:
       annotations:
         kubectl.kubernetes.io/default-container: service
         steading.dev/memory: 1Gi
-        steading.dev/preparation: e6249e9db0075919d7a386a8
+        steading.dev/preparation: 3bc5a6a42fa4d2023d77db7f
       labels:
         app.kubernetes.io/instance: acme-devops
         app.kubernetes.io/name: service
-        steading.dev/revision: cd6f10c8cd3d4b529ad5cee3
+        steading.dev/revision: 6ee0d29e55a08a5dae9af1c7
         steading.dev/service: db
     spec:
       affinity:
@@ -658,7 +658,7 @@ metadata:
   annotations:
     steading.dev/full-start: localhost, and an alias with _ or a dot, need a sidecar
     steading.dev/needs: acme-devops-service-db
-    steading.dev/template: c2d987a38351df500f2a8a23
+    steading.dev/template: 61bdc03b3e736c0ca018ad30
   labels:
     app.kubernetes.io/component: devops
     app.kubernetes.io/instance: acme-devops
@@ -683,7 +683,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: devops
-        steading.dev/preparation: 75bc10631b054bdd40906ef5
+        steading.dev/preparation: a654fad8e388ca0fb6414958
       labels:
         app.kubernetes.io/instance: acme-devops
         app.kubernetes.io/name: runtime
