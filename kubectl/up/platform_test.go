@@ -37,9 +37,10 @@ type claimStore struct {
 	stored func(map[string]string)
 }
 
-func newClaimStore(t *testing.T, composeFile string) *claimStore {
+// newClaimStore also changes to a folder with stackFile.
+func newClaimStore(t *testing.T) *claimStore {
 	t.Helper()
-	plugintest.InFolderWith(t, map[string]string{"compose.yaml": composeFile})
+	plugintest.InFolderWith(t, map[string]string{"compose.yaml": stackFile})
 	s := &claimStore{t: t, claims: map[string]*steading.Environment{}}
 	s.server = httptest.NewServer(s)
 	t.Cleanup(s.server.Close)

@@ -19,7 +19,7 @@ volumes: {data: {}, jobs: {}}
 `
 
 func TestAServicesNameNeverReachesAColleaguesEnvironment(t *testing.T) {
-	s := newClaimStore(t, stackFile)
+	s := newClaimStore(t)
 	s.add("web", "bob")
 	s.add("db", "") // Git has made it.
 	const others = "db: app web: app"
@@ -42,7 +42,7 @@ func TestAServicesNameNeverReachesAColleaguesEnvironment(t *testing.T) {
 }
 
 func TestAnEnvironmentOfOnesOwnGoesBeforeAService(t *testing.T) {
-	s := newClaimStore(t, stackFile)
+	s := newClaimStore(t)
 	s.add("web", "ada")
 	s.want("up", "shop: db web worker web: app")
 	s.want("stop web", "shop: db web worker web: (app)", "web means your environment acme/web. For this project's service, write: shop web")
@@ -50,7 +50,7 @@ func TestAnEnvironmentOfOnesOwnGoesBeforeAService(t *testing.T) {
 }
 
 func TestTheCheckoutRemembersItsEnvironment(t *testing.T) {
-	s := newClaimStore(t, stackFile)
+	s := newClaimStore(t)
 	s.want("up db", "shop: db")
 	s.want("up mine worker", "mine: worker shop: db", "commands without a name now mean acme/mine")
 	s.want("up", "mine: db web worker shop: db")
@@ -70,7 +70,7 @@ func TestTheCheckoutRemembersItsEnvironment(t *testing.T) {
 }
 
 func TestSomeServicesGoUpAndDown(t *testing.T) {
-	s := newClaimStore(t, stackFile)
+	s := newClaimStore(t)
 	s.want("up web", "shop: db web")
 	if volumes := s.claims["shop"].Spec.Volumes; len(volumes) != 1 {
 		t.Errorf("the volumes are %v", volumes)
@@ -94,7 +94,7 @@ func TestSomeServicesGoUpAndDown(t *testing.T) {
 }
 
 func TestUpOfOneServiceLeavesTheOthersAsTheyAre(t *testing.T) {
-	s := newClaimStore(t, stackFile)
+	s := newClaimStore(t)
 	s.want("up", "shop: db web worker")
 	changed := strings.NewReplacer("infinity", "'9'", "jobs:/jobs\"]", "jobs:/jobs\"], privileged: true").Replace(stackFile)
 	if err := os.WriteFile("compose.yaml", []byte(changed), 0o600); err != nil {
