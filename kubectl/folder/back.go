@@ -240,7 +240,7 @@ func (f *Folder) write(c *filesync.Client, in *Incoming) error {
 	default:
 		in.Refused = f.replace(in.Change, in.here, in.Inside)
 	}
-	return nil
+	return nil //nolint:nilerr // A refusal is the change's outcome, and the others go on.
 }
 
 // removeEmptied deletes the removed folders whose files have just been deleted, and returns them. One that still has a file stays.

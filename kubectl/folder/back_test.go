@@ -115,7 +115,7 @@ func TestOnlyHarmlessFilesThatGitWouldTrackComeBackUnasked(t *testing.T) {
 	wanted := map[string]error{"lock": nil, "db/new/0002.py": nil, "log/.keep": nil, "both": ErrEditedHere, "gone": ErrDeletion, "via/a": ErrBehindLink}
 	for name, content := range map[string]string{
 		"settings.ini": "2", "base.yml": "x", "compose.override.yaml": "", ".vscode/tasks.json": "", ".vscode/.keep": "", "full/.keep": "text", "run": "#!",
-		"link": "-> /etc/passwd", "gradlew.bat": "", "mvnw.CMD": "", "setup.ps1": "", "tool.exe. ": "",
+		"link": "-> /etc/passwd", "gradlew.bat": "", "mvnw.CMD": "", "setup.ps1": "", "tool.exe.": "",
 	} {
 		write(t, w.there, map[string]string{name: content})
 		wanted[name] = ErrActedOn

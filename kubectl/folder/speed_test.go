@@ -39,7 +39,7 @@ func BenchmarkSync(b *testing.B) {
 		sync()
 		for b.Loop() {
 			write(b, w.here, map[string]string{name: time.Now().String()})
-			if r, _ := w.update(name); len(r.Sent) != 1 {
+			if r := w.update(name); len(r.Sent) != 1 {
 				b.Fatalf("sent %q", r.Sent)
 			}
 		}

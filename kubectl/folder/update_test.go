@@ -3,11 +3,11 @@
 package folder
 
 import (
-	"fmt"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"testing"
 	"time"
 
@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// update sends what has changed at some paths, and reports whether that was possible without a scan.
-func (w *world) update(names ...string) (Result, bool) {
+// update sends what has changed at some paths, which must need no scan.
+func (w *world) update(names ...string) Result {
 	w.t.Helper()
 	var locals []string
 	for _, name := range names {
@@ -25,11 +25,11 @@ func (w *world) update(names ...string) (Result, bool) {
 	}
 	changed, ok := w.Update(w.t.Context(), locals)
 	if !ok || len(changed) == 0 {
-		return Result{}, ok
+		w.t.Fatalf("the update of %q has found nothing, or needs a scan", names)
 	}
 	r, err := w.Send(w.t.Context(), w.client, w.last, SendOptions{Only: changed})
 	must(w.t, err)
-	return r, true
+	return r
 }
 
 func TestAnEditLooksOnlyAtItsFilesAndAScanFindsTheRest(t *testing.T) {
@@ -37,7 +37,7 @@ func TestAnEditLooksOnlyAtItsFilesAndAScanFindsTheRest(t *testing.T) {
 	w.send()
 	write(t, w.here, map[string]string{"edited": "22", "new": "22", "missed": "22"})
 	must(t, os.Remove(filepath.Join(w.here, "removed")))
-	r, _ := w.update("edited", "new", "removed", "temporary")
+	r := w.update("edited", "new", "removed", "temporary")
 	want(t, "sent", r.Sent, []string{"project/edited", "project/new"})
 	want(t, "removed", r.Removed, []string{"project/removed"})
 	want(t, "sent after a scan", w.send().Sent, []string{"project/missed"})
@@ -52,7 +52,7 @@ func TestAnEditComparesAllFilesAfterSomebodyElseHasSent(t *testing.T) {
 	_, err := w.client.Commit(nil)
 	must(t, err)
 	write(t, w.here, map[string]string{"edited": "22"})
-	r, _ := w.update("edited")
+	r := w.update("edited")
 	want(t, "sent", r.Sent, []string{"project/edited", "project/other"})
 }
 
@@ -103,7 +103,7 @@ func TestAnEditInANewFolderEndsTheWait(t *testing.T) {
 			w.scan()
 			n.Scanned(time.Hour, w.Folder) // With so slow a scan, only an event ends the wait.
 		}
-		write(t, w.here, map[string]string{c.written: fmt.Sprint(i)})
+		write(t, w.here, map[string]string{c.written: strconv.Itoa(i)})
 		for notice := (Notice{}); !slices.Contains(notice.Paths, filepath.Join(w.here, c.noticed)); {
 			notice = n.Wait(t.Context(), time.Hour)
 			want(t, "a scan is asked for", notice.Scan, false)
