@@ -51,7 +51,7 @@ func TestCutShortByASecondPushARunnerOnlyLosesItsRegistration(t *testing.T) {
 	t.Parallel()
 	job := pausedJob{t, t.TempDir()}
 	repository, c := push(t, "cancelled", job.workflow())
-	g := boot(t, c, "box")
+	g := boot(t, c)
 	job.waitFor("began")
 	until(t, "the runner is active", func() bool {
 		r, err := c.Runner(t.Context(), g.id)
@@ -67,7 +67,7 @@ func TestCutShortByASecondPushARunnerOnlyLosesItsRegistration(t *testing.T) {
 func TestCutShortByItsTimeoutAJobIsReportedAndTheNextIsQueued(t *testing.T) {
 	t.Parallel()
 	repository, c := push(t, "timeout", pausedJob{t, t.TempDir()}.workflow())
-	must(t, boot(t, c, "box", func(c *v1alpha1.RunnerConfig) { c.JobTimeoutSeconds = 15 }).Wait())
+	must(t, boot(t, c, func(c *v1alpha1.RunnerConfig) { c.JobTimeoutSeconds = 15 }).Wait())
 	wantConclusion(t, repository, "failure")
 	until(t, "the second job waits", func() bool { jobs := queue(t, c, nil); return len(jobs) == 1 && jobs[0].Name == "second" })
 }
@@ -79,7 +79,7 @@ func TestCutShortByAnOutageOfSeventySecondsAJobIsGreen(t *testing.T) {
 	repository, c := push(t, "outage", job.workflow())
 	var down atomic.Bool
 	front := forward(t, &down)
-	g := boot(t, c, "box", func(c *v1alpha1.RunnerConfig) { c.Gitea.URL = "https://" + front })
+	g := boot(t, c, func(c *v1alpha1.RunnerConfig) { c.Gitea.URL = "https://" + front })
 	job.waitFor("began")
 	down.Store(true)
 	job.resume()

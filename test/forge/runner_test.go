@@ -47,9 +47,10 @@ func register(t *testing.T, c *api.Client, label string, edits ...func(*v1alpha1
 	return mg, r.ID, disc
 }
 
-func boot(t *testing.T, c *api.Client, label string, edits ...func(*v1alpha1.RunnerConfig)) *guest {
+// boot starts a runner with the label box.
+func boot(t *testing.T, c *api.Client, edits ...func(*v1alpha1.RunnerConfig)) *guest {
 	t.Helper()
-	_, id, disc := register(t, c, label, edits...)
+	_, id, disc := register(t, c, "box", edits...)
 	home := t.TempDir()
 	g := &guest{Cmd: exec.CommandContext(t.Context(), "../../package/images/guest/steading-runner", disc), id: id, log: filepath.Join(home, "log")}
 	log, err := os.Create(g.log)
@@ -119,7 +120,7 @@ jobs:
 	if jobs := queue(t, c, []string{"other"}); len(jobs) != 0 {
 		t.Errorf("the queue of another label is %+v", jobs)
 	}
-	g := boot(t, c, "box")
+	g := boot(t, c)
 	must(t, g.Wait())
 	wantConclusion(t, repository, "success")
 	if _, err := c.Runner(t.Context(), g.id); !errors.Is(err, api.ErrGone) {
@@ -142,7 +143,7 @@ jobs:
     steps:
     - run: cd %s; touch began; until test -e resume; do sleep 0.2; done; exit 1
 `, dir))
-	g := boot(t, c, "box")
+	g := boot(t, c)
 	until(t, "the step runs", func() bool { _, err := os.Stat(filepath.Join(dir, "began")); return err == nil })
 	if jobs := queue(t, c, nil); len(jobs) != 1 || jobs[0].Status != api.JobRunning || jobs[0].RunnerID != g.id {
 		t.Errorf("the queue is %+v, want a job of runner %d", jobs, g.id)

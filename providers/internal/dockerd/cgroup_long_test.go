@@ -75,19 +75,19 @@ func (m machine) want(code int, script string) string {
 func (m machine) start(d Daemon) {
 	m.Helper()
 	c := d.Container()
-	line := "docker run --detach --name=sidecar --privileged --cgroupns=host --network=none --memory=300m --volume=/usr:/usr:ro --volume=/dd.tar:/dd.tar"
+	words := []string{"docker run --detach --name=sidecar --privileged --cgroupns=host --network=none --memory=300m --volume=/usr:/usr:ro --volume=/dd.tar:/dd.tar"}
 	for _, v := range c.VolumeMounts {
-		line += " --volume=" + v.Name + ":" + v.MountPath
+		words = append(words, "--volume="+v.Name+":"+v.MountPath)
 	}
-	line += " --env=DOCKER_HOST=" + Host(d.Socket) + " node"
+	words = append(words, "--env=DOCKER_HOST="+Host(d.Socket), "node")
 	for _, word := range slices.Concat([]string{"sh", "-c", asKubelet, "sh"}, c.Command, c.Args, []string{"--iptables=false", "--bridge=none"}) {
-		line += " '" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+		words = append(words, "'"+strings.ReplaceAll(word, "'", `'\''`)+"'")
 	}
 	probe := "docker exec sidecar " + strings.Join(Answers().Exec.Command, " ")
 	// A probe during the start would take the one processor from containerd, which has 15 seconds.
 	m.want(0, `for try in 1 2 3; do
 		docker rm --force sidecar 2>/dev/null || true
-		`+line+`
+		`+strings.Join(words, " ")+`
 		export log="$(docker inspect --format '{{.LogPath}}' sidecar)"
 		timeout 240 sh -c 'until grep -qE "API listen|failed to start" "$log"; do sleep 2; done' && `+probe+` >/dev/null && exit
 		docker logs --tail=20 sidecar
