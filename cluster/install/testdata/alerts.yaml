@@ -12,7 +12,7 @@ tests:
   - {expr: 'ALERTS', eval_time: 10m}
   - {expr: 'count(ALERTS{alertname="SteadingEnvironmentFailed",alertstate="firing"})', eval_time: 3h, exp_samples: [{value: 1}]}
 - interval: 1m
-  input_series: [{series: 'steading_lost_volumes{tenant="acme",fate="Deleting"}', values: 0x10 1x200}]
+  input_series: [{series: 'steading_lost_volumes{tenant="acme",state="Deleting"}', values: 0x10 1x200}]
   promql_expr_test:
   - {expr: 'ALERTS', eval_time: 10m}
   - {expr: 'count(ALERTS{alertname="SteadingVolumeLost",alertstate="firing"})', eval_time: 3h, exp_samples: [{value: 1}]}

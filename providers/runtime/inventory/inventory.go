@@ -26,7 +26,7 @@ var (
 	updates = prometheus.NewDesc("steading_updates",
 		"Images and charts that are updated automatically, by state (Current, Available, Updating, Failed, Unknown).", []string{"tenant", "state"}, nil)
 	lost = prometheus.NewDesc("steading_lost_volumes",
-		"Deleted volumes that are neither restored nor given up, by fate (Deleting, Gone, Replaced).", []string{"tenant", "fate"}, nil)
+		"Deleted volumes that are neither restored nor given up, by state (Deleting, Gone, Replaced).", []string{"tenant", "state"}, nil)
 	gated = prometheus.NewDesc("steading_gated_environments",
 		"Environments that need a gate, on any cluster, by the reason of GateReady (Gated, Exposing, GateMissing, GateDown, SideDoor).", []string{"tenant", "reason"}, nil)
 )

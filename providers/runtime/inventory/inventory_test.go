@@ -50,7 +50,7 @@ func TestTenantsAndWhatTheyRunAreCounted(t *testing.T) {
 	for _, want := range []string{
 		"steading_tenants 2", `steading_components{state="Failed",tenant="acme"} 2`, `steading_components{state="Deploying",tenant="acme"} 1`,
 		`steading_updates{state="Failed",tenant="acme"} 1`, `steading_gated_environments{reason="GateDown",tenant="acme"} 1`,
-		`steading_lost_volumes{fate="Gone",tenant="acme"} 1`,
+		`steading_lost_volumes{state="Gone",tenant="acme"} 1`,
 	} {
 		if !strings.Contains(string(got), "\n"+want+"\n") {
 			t.Errorf("%s is missing in:\n%s", want, got)
