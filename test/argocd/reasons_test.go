@@ -16,7 +16,7 @@ import (
 var passing = []string{
 	"PendingDecision", "WaitingForPlacement", "WaitingForBoundary", "WaitingForDependents", "WaitingForQueue", "TenantNotReady", "NotAdmitted",
 	"Restoring", "Planned", "Record", "RollingOut", "Unschedulable", "Exposing", "Issuing", "NotExposed", "DefinitionsNotReady",
-	"CredentialPending", "Expired", "Updating", "SettingUp", "CheckFailing", "Exporting",
+	"CredentialPending", "Expired", "Updating", "SettingUp", "CheckFailing", "Exporting", "Resizing",
 }
 
 // good are the reasons of conditions that hold.
