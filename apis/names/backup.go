@@ -49,7 +49,7 @@ const (
 	HookLog = "steading.hook-log"
 	// KitSecrets is the RoleBinding in a tenant's namespace by which provider-backup reads what goes into a recovery kit. No
 	// environment has a dot in its name, so it is no [BackupSecrets].
-	KitSecrets = "steading-backup-recovery.kit" //nolint:gosec // A name, not a secret.
+	KitSecrets = "steading-backup-recovery.kit"
 	// Kits is the folder in the bucket with the recovery kits. No tenant has an underscore in its name.
 	Kits = "recovery_kits"
 	// IdentityKey is the entry with age private keys in the Secret of a keySecretRef.

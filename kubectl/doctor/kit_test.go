@@ -13,8 +13,8 @@ import (
 )
 
 func TestTheAgeOfTheRecoveryKitIsJudged(t *testing.T) {
-	in := func(hours time.Duration) string {
-		return "'" + time.Now().Add(hours*time.Hour).UTC().Format(time.RFC3339) + "'"
+	in := func(hours int) string {
+		return "'" + time.Now().Add(time.Duration(hours)*time.Hour).UTC().Format(time.RFC3339) + "'"
 	}
 	scheduled := func(status string) string {
 		return "{spec: {recoveryKit: {}}, status: {recoveryKit: {" + status + "}}}"
