@@ -89,7 +89,8 @@ func (o *Clone) freeNames(ctx context.Context, source *steading.Environment, tex
 		ref.DryRun = true
 		err = o.Caller.CreateOwn(ctx, e, func() error { return o.Caller.Create(ctx, ref, manifest.Of(e)) })
 		if kerrors.IsAlreadyExists(err) || slices.Contains(free, name.Name) {
-			return nil, fmt.Errorf("the name %s is taken: choose another, or replace its data with kubectl steading restore", name.Name)
+			return nil, fmt.Errorf("the name %s is taken in tenant %s: choose another, or replace its data with kubectl steading restore",
+				name.Name, caller.TenantOf(source))
 		}
 		if err != nil {
 			return nil, err

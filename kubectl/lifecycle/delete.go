@@ -127,10 +127,10 @@ func (o *Delete) find(ctx context.Context) ([]*steading.Environment, error) {
 			return nil, err
 		case e.DeletionTimestamp == nil && e.Annotations[names.AnnotationProtected] == "true":
 			return nil, fmt.Errorf("cannot delete %s: it is protected. To lift that: kubectl annotate environment %s -n %s %s-",
-				name, e.Name, e.Namespace, names.AnnotationProtected)
+				caller.NameOf(e), e.Name, e.Namespace, names.AnnotationProtected)
 		case !o.Force && e.DeletionTimestamp == nil && caller.TrackedByArgo(e):
 			return nil, fmt.Errorf("cannot delete %s: git has it, and Argo CD would create it again without its data. "+
-				"Remove it from git, or pass --force", name)
+				"Remove it from git, or pass --force", caller.NameOf(e))
 		case !slices.ContainsFunc(all, func(other *steading.Environment) bool { return other.UID == e.UID }):
 			all = append(all, e)
 		}

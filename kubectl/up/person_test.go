@@ -136,7 +136,7 @@ func TestDownKeepsTheSecretForTheLastBackup(t *testing.T) {
 		t.Errorf("with --skip-backup it prints %s and writes %s", out, writes)
 	}
 	p.environments[0].Annotations[names.AnnotationProtected] = "true"
-	if out, writes := p.run(t, "down --volumes --skip-backup --force"); !strings.Contains(out, "it is protected") || writes != "" {
+	if out, writes := p.run(t, "down --volumes --skip-backup --force"); !strings.Contains(out, "cannot delete acme/shop: it is protected") || writes != "" {
 		t.Errorf("protected, it prints %s and writes %s", out, writes)
 	}
 }
