@@ -2,8 +2,10 @@ package backups
 
 import (
 	"context"
+	"slices"
 	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -20,15 +22,39 @@ func awaitResumed(ctx context.Context, c *caller.Caller, e *steading.Environment
 	ctx, cancel := context.WithTimeout(ctx, resumeWithin)
 	defer cancel()
 	ref := caller.Ref{Resource: caller.Environments, Namespace: e.Namespace, Name: e.Name}
-	_, err := follow(ctx, c, ref, lines, func(e *steading.Environment) progress {
-		if pausedBy(e, holder) {
+	// An environment with a lost volume is stopped, so it starts only after the pause of its restore.
+	restored, stopped := holder.Kind == "TenantRestore", hasLostVolume(e)
+	last, err := follow(ctx, c, ref, lines, func(e *steading.Environment) progress {
+		stopped = stopped || hasLostVolume(e)
+		if pausedBy(e, holder) || restored && stopped && starts(e) {
 			return progress{Phase: phasePending, Message: done + "; waiting for the environment to resume"}
 		}
 		return progress{Phase: phaseComplete}
 	})
-	if err != nil {
+	switch {
+	case err != nil:
 		terminal.Sayf(lines.out, "The environment may still be paused: kubectl steading why %s", caller.NameOf(e))
+	case restored && stopped && !isReady(last):
+		terminal.Sayf(lines.out, "The environment does not run yet: kubectl steading why %s", caller.NameOf(e))
 	}
+}
+
+func hasLostVolume(e *steading.Environment) bool {
+	return e.Status.GetCondition(steading.ConditionDataKept).Reason == steading.ReasonVolumeLost
+}
+
+func isReady(e *steading.Environment) bool {
+	return e.Status.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue
+}
+
+// starts reports whether an environment is on its way to Ready, and nothing of it has failed or was refused.
+func starts(e *steading.Environment) bool {
+	failed := func(c steading.ComponentStatus) bool {
+		return c.State == steading.ComponentFailed || c.State == steading.ComponentRolledBack
+	}
+	refused := e.Status.GetCondition(steading.ConditionAdmitted).Status == corev1.ConditionFalse
+	return !isReady(e) && !refused && e.Status.Phase != steading.EnvironmentFailed && e.Status.Rollback == nil &&
+		!slices.ContainsFunc(e.Status.Components, failed)
 }
 
 // pausedBy reports whether a holder pauses the environment. An earlier platform names no holder, so each of its pauses counts.

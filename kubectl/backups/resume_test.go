@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/client-go/rest"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -44,6 +45,28 @@ func TestABackupWaitsForTheEndOfItsOwnPause(t *testing.T) {
 		server.Close()
 		if got := out.String(); strings.Contains(got, "saved; waiting") != waits || strings.Contains(got, "why acme/dev") != waits {
 			t.Errorf("%s: want a wait to be %t, and got %q", status, waits, got)
+		}
+	}
+}
+
+func TestTheRestoreOfALostVolumeWaitsForTheStart(t *testing.T) {
+	lost := dev.DeepCopy()
+	lost.Status.SetConditions(xpv2.Condition{Type: steading.ConditionDataKept, Reason: steading.ReasonVolumeLost})
+	for status, want := range map[string]string{
+		`"phase": "Provisioning"`: "back; waiting",
+		`"phase": "Failed"`:       "does not run yet",
+		`"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]`: "",
+	} {
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			_, _ = fmt.Fprintf(w, `{"status": {%s}}`, status)
+		}))
+		ctx, cancel := context.WithCancel(t.Context())
+		out := &interrupter{cancel: cancel}
+		awaitResumed(ctx, caller.For(&rest.Config{Host: server.URL}, dev.Namespace), lost, steading.Holder{Kind: "TenantRestore"}, "back", startSteps(out))
+		cancel()
+		server.Close()
+		if got := out.String(); !strings.Contains(got, want) || want == "" && got != "" {
+			t.Errorf("%s: got %q, want %q", status, got, want)
 		}
 	}
 }

@@ -88,6 +88,11 @@ func (c *Chain) NamesRemedy() bool {
 	return c.Refused() && !slices.Contains(foreignRefusals, xpv2.ConditionReason(c.Cause.Reason))
 }
 
+// LacksVolume reports whether the cause is a deleted volume, which no change of the claim mends.
+func (c *Chain) LacksVolume() bool {
+	return c.Cause != nil && slices.Contains(losses, xpv2.ConditionReason(c.Cause.Reason))
+}
+
 // Failed reports whether an environment was refused, or could not be deployed. Other faults often pass by themselves.
 func (c *Chain) Failed() bool {
 	e, ok := c.Claim.(*steading.Environment)

@@ -72,7 +72,9 @@ func (w *Writer) Await(ctx context.Context, e *steading.Environment, succeeded, 
 	s := terminal.NewScreen(w.Err)
 	s.Gap()
 	show.Why(s, last)
-	s.Paragraph("The claim stays. To correct it: kubectl edit environment " + e.Name + " -n " + e.Namespace)
+	if !last.LacksVolume() {
+		s.Paragraph("The claim stays. To correct it: kubectl edit environment " + e.Name + " -n " + e.Namespace)
+	}
 	return errors.Join(s.Flush(), terminal.Exit(1))
 }
 

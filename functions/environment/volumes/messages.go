@@ -38,7 +38,7 @@ func Problem(e *observed.Environment) (reason xpv2.ConditionReason, message stri
 	if len(deleting) > 0 {
 		causes = append(causes, subject(deleting, "is", "are")+" being deleted, and the files go with the pods that still use them")
 		reason = steading.ReasonVolumeDeleting
-		remedy = "Copy them out now with kubectl steading cp. Then run kubectl steading restart " + target + " and " + restore
+		remedy = "Copy them out now with kubectl steading cp. Then run kubectl steading restart " + target + ", which ends with the environment stopped, and " + restore
 	}
 	return reason, fmt.Sprintf("%s. %s, or to go on without them run kubectl annotate --overwrite environment %s -n %s %s=%s",
 		strings.Join(causes, "; "), remedy, e.Claim.Name, e.Claim.Namespace, names.AnnotationAcceptLoss, losses(e))
