@@ -19,7 +19,7 @@ spec:
   variables:
   # Each of the next three lists has an item for the new spec, and one for the old.
   - name: specs
-    expression: "[dyn(object.spec), oldObject != null ? dyn(oldObject.spec) : dyn({})]"
+    expression: "[has(object.spec) ? dyn(object.spec) : dyn({}), oldObject != null && has(oldObject.spec) ? dyn(oldObject.spec) : dyn({})]"
   - name: known
     expression: "variables.specs.map(s, (s.?services.orValue([]) + s.?components.orValue([])).map(x, x.name) + ['devops'])"
   - name: needs
