@@ -57,7 +57,7 @@ func (k kitStatus) judge(now time.Time) finding {
 	case late:
 		return broken("%s, and the next is overdue: check that provider-backup runs", newest)
 	case k.Failure != "":
-		return doubtful("%s, and the last try has failed: %s", newest, k.Failure)
+		return broken("%s, and the last try has failed: %s", newest, k.Failure)
 	case k.LastSuccess == nil:
 		return doubtful("%s: if that lasts, check that provider-backup runs", newest)
 	}

@@ -26,7 +26,7 @@ func TestTheAgeOfTheRecoveryKitIsJudged(t *testing.T) {
 		scheduled(""):                        {chain.Waiting, "none yet"},
 		scheduled(kit + ", next: " + in(3)):  {chain.Good, "kit.age, written 9h ago"},
 		scheduled(kit + ", next: " + in(-3)): {chain.Broken, "check that provider-backup runs"},
-		scheduled(kit + ", next: " + in(0) + ", failure: full"): {chain.Waiting, "has failed: full"},
+		scheduled(kit + ", next: " + in(0) + ", failure: full"): {chain.Broken, "has failed: full"},
 		scheduled("next: " + in(-3) + ", failure: full"):        {chain.Broken, "none yet, and the next is overdue: full"},
 	} {
 		server := httptest.NewServer(answers{"/apis/backup.steading.dev/v1alpha1/clusterproviderconfigs/default": config})

@@ -2,8 +2,8 @@ package recovery
 
 import (
 	"context"
+	"strings"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -14,10 +14,13 @@ import (
 // is part of the plugin, whose every start they would slow down.
 type Cluster struct{ dynamic.Interface }
 
-// in relies on the regular plurals of a kit's kinds.
+// resourceOf relies on each of a kit's kinds having its plural in "s". Kubernetes' own guess would be "usagedaies".
+func resourceOf(kind schema.GroupVersionKind) schema.GroupVersionResource {
+	return kind.GroupVersion().WithResource(strings.ToLower(kind.Kind) + "s")
+}
+
 func (c Cluster) in(kind schema.GroupVersionKind, namespace string) dynamic.ResourceInterface {
-	resource, _ := meta.UnsafeGuessKindToResource(kind)
-	return c.Resource(resource).Namespace(namespace)
+	return c.Resource(resourceOf(kind)).Namespace(namespace)
 }
 
 // Get reads an object.

@@ -2,6 +2,8 @@ package recovery
 
 import (
 	"bytes"
+	"os"
+	"path/filepath"
 	"reflect"
 	"slices"
 	"strings"
@@ -13,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic/fake"
 	"sigs.k8s.io/yaml"
 
@@ -66,15 +69,33 @@ func parse(text string) (objects []*unstructured.Unstructured) {
 }
 
 func cluster(text string) Cluster {
-	scheme := runtime.NewScheme()
+	lists := map[schema.GroupVersionResource]string{}
 	for _, kind := range slices.Concat(clusterKinds, systemKinds, tenantKinds) {
-		scheme.AddKnownTypeWithName(kind.GroupVersion().WithKind(kind.Kind+"List"), &unstructured.UnstructuredList{})
+		lists[resourceOf(kind)] = kind.Kind + "List"
 	}
 	var objects []runtime.Object
 	for _, o := range parse(text) {
 		objects = append(objects, o)
 	}
-	return Cluster{fake.NewSimpleDynamicClient(scheme, objects...)}
+	return Cluster{fake.NewSimpleDynamicClientWithCustomListKinds(runtime.NewScheme(), lists, objects...)}
+}
+
+func TestEachKindIsAskedForByItsDefinitionsPlural(t *testing.T) {
+	var definitions []byte
+	for _, file := range slices.Concat(must(filepath.Glob("../../../package/*/crds/*.yaml")), must(filepath.Glob("../../../xrds/*.yaml"))) {
+		definitions = append(definitions, must(os.ReadFile(file))...)
+	}
+	for _, kind := range slices.Concat(clusterKinds, systemKinds, tenantKinds) {
+		claim := kind.Group == tenantKind.Group
+		if claim { // The definition has the name of the composite, whose plural the kit needs too.
+			kind.Kind = "X" + kind.Kind
+		}
+		r := resourceOf(kind)
+		named := bytes.Contains(definitions, []byte("  name: "+r.GroupResource().String()+"\n"))
+		if kind.Group != "" && !named || claim && !bytes.Contains(definitions, []byte("plural: "+r.Resource[1:]+"\n")) {
+			t.Errorf("no definition is called %s", r.GroupResource())
+		}
+	}
 }
 
 func TestTheBucketIsOpenedAsTheProviderDoes(t *testing.T) {
