@@ -30,6 +30,7 @@ func TestFetchedFilesThatAScanLeavesOutStayInTheEnvironment(t *testing.T) {
 		write(t, w.there, map[string]string{"uploads/a": "photo", "main.tfstate": "state"})
 		want(t, "fetched", w.fetch(BackOptions{}, "uploads"), map[string]error{"uploads/a": nil, "main.tfstate": nil})
 		want(t, "removed by the next sync", w.send().Removed, nil)
+		want(t, "fetched again", w.fetch(BackOptions{}), map[string]error{})
 		must(t, os.RemoveAll(filepath.Join(w.here, "uploads")))
 		w.send()
 		want(t, "there", filesOf(t, w.there), []string{".gitignore", "main.tfstate", "page", "uploads/a"})

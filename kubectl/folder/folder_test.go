@@ -85,6 +85,21 @@ func TestKeysStayBehindUnlessGitTracksThem(t *testing.T) {
 	}
 }
 
+func TestAnAgeIdentityStaysBehindAndACertificatesKeyIsNamed(t *testing.T) {
+	const private = "-----BEGIN EC PRIVATE KEY-----\n"
+	w := newWorld(t, map[string]string{
+		"kit.key": "# created\nAGE-SECRET-KEY-1", "id_dsa": "", "tls.key": private, "tracked.pem": private, "ca.pem": "-----BEGIN CERTIFICATE-----",
+	})
+	w.git("add", "tracked.pem")
+	want(t, "left out", w.scan().Left[Key], []string{"id_dsa", "kit.key"})
+	want(t, "named", w.scan().SentKeys, []string{"tls.key"})
+	w.send()
+	want(t, "sent", filesOf(t, w.there), []string{"ca.pem", "tls.key", "tracked.pem"})
+	write(t, w.here, map[string]string{"new.key": "AGE-SECRET-KEY-2"})
+	_, ok := w.Update(t.Context(), []string{filepath.Join(w.here, "new.key")})
+	want(t, "a new one is sent without a scan", ok, false)
+}
+
 // selected returns the files and links of a selection, with "+x " before an executable, and its keys.
 func selected(t *testing.T, s Selection) (names, keys []string) {
 	t.Helper()

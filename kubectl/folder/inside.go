@@ -57,9 +57,13 @@ func (f *Folder) Inside(ctx context.Context, c *filesync.Client, named []string)
 		}
 		folders = nil
 		for _, change := range changes {
-			if change.Kind == filesync.Folder {
+			fetched, err := isFetchedKey(c, change)
+			switch {
+			case err != nil:
+				return nil, err
+			case change.Kind == filesync.Folder:
 				folders = append(folders, change.Path)
-			} else {
+			case !fetched:
 				all = append(all, change)
 			}
 		}
@@ -67,6 +71,19 @@ func (f *Folder) Inside(ctx context.Context, c *filesync.Client, named []string)
 	slices.SortFunc(all, func(a, b Change) int { return cmp.Compare(a.Path, b.Path) })
 	_, err := c.Commit(nil)
 	return slices.CompactFunc(all, func(a, b Change) bool { return a.Path == b.Path }), err
+}
+
+// isFetchedKey reports whether the computer has a new key already. A key is never recorded, and would otherwise count as new for ever.
+func isFetchedKey(c *filesync.Client, change Change) (bool, error) {
+	if !change.New || change.Kind != filesync.File || !mayBeKey(change.Path) {
+		return false, nil
+	}
+	here, _, _ := readLocal(change.Local) // One that cannot be read differs.
+	if here.Kind != filesync.File {
+		return false, nil
+	}
+	sum, err := sumInside(c, change.Path)
+	return sum == here.Sum, err
 }
 
 // candidates leaves out what never comes back, whatever git says of it.

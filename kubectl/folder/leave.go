@@ -33,7 +33,7 @@ func Reasons() []Reason {
 var (
 	keyNames = []string{
 		".ssh", ".aws", ".azure", ".gcloud", ".kube", ".docker", ".gnupg", ".terraform", ".netrc", ".npmrc", ".pypirc", ".pgpass",
-		".git-credentials", ".vault-token", ".terraformrc", "kubeconfig", "id_rsa", "id_ecdsa", "id_ed25519",
+		".git-credentials", ".vault-token", ".terraformrc", "kubeconfig", "id_rsa", "id_dsa", "id_ecdsa", "id_ed25519",
 	}
 	keySuffixes = []string{".tfstate", ".tfstate.backup", ".tfvars", ".kubeconfig"}
 	// databaseFiles are in the folders of PostgreSQL, MySQL and MongoDB.

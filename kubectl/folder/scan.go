@@ -135,6 +135,7 @@ func (f *Folder) scan(ctx context.Context) (*Tree, error) {
 	for why, shown := range t.Left {
 		t.Left[why] = slices.Compact(slices.Sorted(slices.Values(shown)))
 	}
+	t.SentKeys = slices.Compact(slices.Sorted(slices.Values(t.SentKeys)))
 	t.Ignored = slices.Compact(slices.Sorted(slices.Values(t.Ignored)))
 	return t, nil
 }
@@ -243,7 +244,9 @@ func (w walk) visit(ctx context.Context, at spot, info fs.FileInfo) error {
 func (w walk) child(ctx context.Context, parent spot, e fs.FileInfo) error {
 	at := spot{local: parent.local + string(filepath.Separator) + e.Name(), name: parent.name + "/" + e.Name(), git: parent.git}
 	at.ignored = parent.ignored || at.git.ignores(at.local)
-	at.key = parent.key || isKey(e.Name()) || w.selection != nil && w.selection.WithoutEnv && e.Name() == ".env" && !e.IsDir()
+	text := keyText(at.local, e)
+	at.key = parent.key || isKey(e.Name()) || text != nil && ageIdentity.Match(text) ||
+		w.selection != nil && w.selection.WithoutEnv && e.Name() == ".env" && !e.IsDir()
 	why, err := w.reasonAt(ctx, at)
 	if err != nil {
 		return err
@@ -257,6 +260,10 @@ func (w walk) child(ctx context.Context, parent spot, e fs.FileInfo) error {
 		return nil
 	case !e.IsDir() && w.source.Include != nil && !matches(w.source.Include, at.name[len(w.source.To)+1:]):
 		return nil
+	case text != nil && pemKey.Match(text):
+		if err := w.noteSentKey(ctx, at); err != nil {
+			return err
+		}
 	}
 	return w.visit(ctx, at, e)
 }

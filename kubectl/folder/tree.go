@@ -18,6 +18,8 @@ type Tree struct {
 	// Left are the outermost paths that are not sent, and Ignored those that are sent although git ignores them. Both are as they are shown.
 	Left    map[Reason][]string
 	Ignored []string
+	// SentKeys are private keys that are sent although git does not track them, as they are shown.
+	SentKeys []string
 
 	// files and left are by their paths on the volume.
 	files map[string]file

@@ -8,7 +8,6 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/steading-dev/steading/agent/filesync"
 )
@@ -71,7 +70,7 @@ func (f *Folder) sendsNew(ctx context.Context, edits *Tree) bool {
 		if now.Kind == 0 || f.last.files[name].Kind != 0 {
 			continue
 		}
-		if f.last.files[path.Dir(name)].Kind != filesync.Folder || slices.ContainsFunc(strings.Split(name, "/"), isKey) {
+		if f.last.files[path.Dir(name)].Kind != filesync.Folder || mayBeKey(name) {
 			return false
 		}
 		locals = append(locals, now.local)

@@ -68,6 +68,12 @@ func TestRequestedFilesComeBackUnlessTheyNeedAQuestion(t *testing.T) {
 	s.wantHere(map[string]string{"routes": "2", "version": "3", "db/migration": "1", "upload": "", "old": "1", ".gitignore": "", "master.key": ""})
 	s.prints("Not deleted: old")
 
+	mistaken := &Sync{Back: true, Name: "db"}
+	mistaken.Caller = s.by
+	if err := mistaken.Run(t.Context()); err == nil || !strings.Contains(err.Error(), "sync --back -- db") {
+		t.Errorf("a path without dashes: %v", err)
+	}
+
 	o := &Sync{Back: true, Yes: true, Paths: []string{"."}, Name: "acme/shop"}
 	o.Caller, o.Streams = s.by, terminal.Streams{Out: s, Err: s}
 	s.must(o.Run(t.Context()))

@@ -142,6 +142,9 @@ func (f *projectFolder) showLeftOut(s terminal.Streams) error {
 	if len(f.tree.Ignored) > 0 {
 		table.Add("sent", some(f.tree.Ignored)+", although git ignores it; --send-ignored=false takes it back")
 	}
+	if len(f.tree.SentKeys) > 0 {
+		table.Add("sent", some(f.tree.SentKeys)+", with a private key that git does not track; x-steading.ignore keeps it here")
+	}
 	if len(table) == 0 {
 		return nil
 	}

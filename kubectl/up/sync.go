@@ -43,6 +43,9 @@ func (o *Sync) Run(ctx context.Context) error {
 		return err
 	}
 	e, err := project.Target{Project: p.Name, Folder: p.Folder, Name: o.Name, Force: o.Force}.ToChange(ctx, o.Caller)
+	if o.Back && o.Name != "" && len(o.Paths) == 0 && (err != nil || e.UID == "") {
+		return fmt.Errorf("%w\nIf %s is a path, write: kubectl steading sync --back -- %[2]s", cmp.Or(err, fmt.Errorf("there is no environment %s", o.Name)), o.Name)
+	}
 	if err != nil {
 		return err
 	}
