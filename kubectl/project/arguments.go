@@ -115,11 +115,18 @@ func Named(ctx context.Context, c *caller.Caller, args []string) (string, error)
 	if len(args) == 0 {
 		return Around(ctx, c, nil)
 	}
-	service, err := meansService(ctx, c, args[0])
-	if service {
-		return "", WholeOnly(args[0])
+	p := projectFor(ctx, args[0])
+	if p == nil {
+		return args[0], nil
 	}
-	return args[0], err
+	switch service, err := p.MeansService(ctx, c, args[0], io.Discard); {
+	case err != nil:
+		return "", err
+	case service:
+		return "", WholeOnly(args[0])
+	default:
+		return Target{Project: p.Name, Folder: p.Folder}.withTenant(ctx, c, args[0]), nil
+	}
 }
 
 // Around is [Named] for a command that only reads, and shows a service with the environment around it. KIND NAME is KIND/NAME, as with
@@ -144,14 +151,19 @@ func WholeOnly(service string) error {
 }
 
 func meansService(ctx context.Context, c *caller.Caller, word string) (bool, error) {
+	if p := projectFor(ctx, word); p != nil {
+		return p.MeansService(ctx, c, word, io.Discard)
+	}
+	return false, nil
+}
+
+// projectFor returns the project of the current folder, or nil if there is none or it has no say in what a word means.
+func projectFor(ctx context.Context, word string) *Project {
 	if strings.Contains(word, "/") {
-		return false, nil
+		return nil
 	}
-	p, err := new(Files).Read(ctx)
-	if err != nil {
-		return false, nil //nolint:nilerr // The command needs no project.
-	}
-	return p.MeansService(ctx, c, word, io.Discard)
+	p, _ := new(Files).Read(ctx) // The command needs no project.
+	return p
 }
 
 // environment returns that of the folder's project. A folder with a compose file may have brought up only its dev container.

@@ -57,6 +57,19 @@ func (t Target) recalled(ctx context.Context, c *caller.Caller) string {
 	return text
 }
 
+// withTenant adds the tenant to the name that the checkout remembers, for a caller with several tenants. Once that environment is deleted,
+// the bare name would otherwise find its namesake in another tenant.
+func (t Target) withTenant(ctx context.Context, c *caller.Caller, name string) string {
+	remembered := t.recalled(ctx, c)
+	if !strings.HasSuffix(remembered, "/"+name) {
+		return name
+	}
+	if scope, err := c.Scope(ctx); err != nil || len(scope.Namespaces) == 1 {
+		return name
+	}
+	return remembered
+}
+
 // recordFile is one for each folder, project, platform and user. It lies outside the folder, where git and the sync would find it.
 func (t Target) recordFile(ctx context.Context, c *caller.Caller) (string, error) {
 	settings, err := os.UserConfigDir()

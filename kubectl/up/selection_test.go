@@ -61,6 +61,9 @@ func TestTheCheckoutRemembersItsEnvironment(t *testing.T) {
 	s.want("delete", "mine: (db) (web) (worker) shop: db", "give a name")
 	s.want("down --volumes --yes --wait=false", "shop: db")
 	s.want("down --volumes --yes --wait=false", "shop: db", "There is no environment acme/mine")
+	if out, _ := plugintest.Execute(t.Context(), t, "clone mine mine --server "+s.server.URL); !strings.Contains(out, "not found in tenant acme") {
+		t.Errorf("a caller with several tenants is not led to the remembered one:\n%s", out)
+	}
 
 	t.Chdir(t.TempDir()) // Another checkout of the project.
 	if err := os.WriteFile("compose.yaml", []byte(stackFile), 0o600); err != nil {
