@@ -83,7 +83,8 @@ func keyGroups() map[string]keyGroup {
 			keys: "min-version stands-for supports workload workload-namespace workload-uid",
 		},
 		// Anybody may set these on a claim. With rehearsal, the function only keeps its own scratch claim and words a message.
-		"no provider reads them": {
+		// A backup copies project and send-ignored for the plugin.
+		"no provider acts on them": {
 			keys: "agent compose-of entrypoints project rehearsal send-ignored up-by",
 		},
 		"no label or annotation": {

@@ -4,9 +4,11 @@ import (
 	"encoding/json"
 	"maps"
 	"regexp"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
@@ -28,11 +30,14 @@ func restoringClaim(claim *steading.Environment, export string) ([]byte, error) 
 var ofTools = regexp.MustCompile(`^app\.kubernetes\.io/(instance|managed-by)$|` +
 	`(^|\.)(kubectl\.kubernetes\.io|argoproj\.io|fluxcd\.io|helm\.sh|crossplane\.io|steading\.dev)/`)
 
+// ofProject are kept all the same. With them, up knows a deleted environment that comes back, and keeps its files that git ignores.
+var ofProject = []string{names.AnnotationProject, names.AnnotationSendIgnored}
+
 // ownMetadata returns a claim's name, and the labels and annotations that its owner has given it.
 func ownMetadata(claim metav1.ObjectMeta) metav1.ObjectMeta {
 	own := func(all map[string]string) map[string]string {
 		all = maps.Clone(all)
-		maps.DeleteFunc(all, func(key, _ string) bool { return ofTools.MatchString(key) })
+		maps.DeleteFunc(all, func(key, _ string) bool { return ofTools.MatchString(key) && !slices.Contains(ofProject, key) })
 		return all
 	}
 	return metav1.ObjectMeta{Namespace: claim.Namespace, Name: claim.Name, Labels: own(claim.Labels), Annotations: own(claim.Annotations)}
