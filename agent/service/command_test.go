@@ -11,7 +11,7 @@ import (
 )
 
 func TestAUserGetsThePipesOfItsStreamsAndNoOtherFile(t *testing.T) {
-	if os.Geteuid() != 0 {
+	if os.Geteuid() != 0 && os.Getenv("CI") != "true" {
 		t.Skip("only root can give a file away")
 	}
 	const uid = 33
