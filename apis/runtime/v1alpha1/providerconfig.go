@@ -169,7 +169,15 @@ const DNSUpsertOnly = "upsert-only"
 type Certificates struct {
 	// IssuerRef names cert-manager's issuer. Certificates are made in namespace steading-edge of the control plane.
 	IssuerRef IssuerReference `json:"issuerRef"`
+	// Challenge is how the issuer checks a name. With DNS01 each environment gets a wildcard certificate. With HTTP01 its certificate
+	// lists its hosts, and is issued again for a new host. Only hosts on the platform's own cluster can answer HTTP01. Default DNS01.
+	// +optional
+	// +kubebuilder:validation:Enum=DNS01;HTTP01
+	Challenge string `json:"challenge,omitempty"`
 }
+
+// ChallengeHTTP01 is the challenge of an issuer that asks each host over http, and so issues no wildcard certificates.
+const ChallengeHTTP01 = "HTTP01"
 
 // IssuerReference names an issuer of cert-manager.
 type IssuerReference struct {
