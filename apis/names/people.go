@@ -48,6 +48,10 @@ func PersonalPrefix(user string) string {
 	return personalPrefix + escapedInPrefix.ReplaceAllStringFunc(user, func(c string) string { return "-" + hex.EncodeToString([]byte(c)) }) + "."
 }
 
+// NotOnePerson matches the user names that a role's session gets from the clients of AWS. Everybody who assumes the role has the
+// first, and the others change with each session. The admission policies repeat the expression.
+const NotOnePerson = `(^|[/:])(EKSGetTokenAuth|(botocore-session|aws-go-sdk|aws-sdk-js)-[0-9]+|[{][{]SessionName(Raw)?[}][}])$|:assumed-role/.+/[0-9]{13,}$`
+
 // PersonalEnvironment is the default name of a member's environment for a project.
 func PersonalEnvironment(project, user string) string {
 	short, _, _ := strings.Cut(user[strings.LastIndexAny(user, ":#/")+1:], "@")

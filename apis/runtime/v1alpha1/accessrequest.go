@@ -6,8 +6,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// An AccessRequest asks for a way into an environment of its namespace. kubectl steading creates it. The provider answers it once,
-// and deletes it after five minutes.
+// An AccessRequest asks for a way into an environment or a Workload of its namespace. kubectl steading creates it. The provider answers
+// it once, and deletes it after five minutes.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -28,11 +28,18 @@ type AccessRequest struct {
 // +kubebuilder:validation:XValidation:rule="self == oldSelf",message="spec cannot be changed: create another AccessRequest"
 // +kubebuilder:validation:XValidation:rule="self.type == 'Ticket' || has(self.recipient) == (self.type == 'Token')",message="set recipient for type Token, and only for that"
 // +kubebuilder:validation:XValidation:rule="self.type == 'Ticket' ? has(self.ticket) && has(self.recipient) : !has(self.ticket)",message="type Ticket needs ticket and recipient, and no other type has a ticket"
+// +kubebuilder:validation:XValidation:rule="has(self.workload) ? !has(self.environment) && self.type == 'Relay' : has(self.environment)",message="set environment, or set workload with type Relay"
 type AccessRequestSpec struct {
-	// Environment by name.
+	// Environment by name. It is required unless workload is set.
+	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
-	Environment string `json:"environment"`
+	Environment string `json:"environment,omitempty"`
+	// Workload by name, for an operator's request of type Relay in steading-system.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	Workload string `json:"workload,omitempty"`
 	// Type is Token for a token of the environment's namespace, Relay for a connection through a provider, or Ticket for a way past
 	// the login of its addresses.
 	Type AccessType `json:"type"`

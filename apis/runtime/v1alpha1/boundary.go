@@ -136,6 +136,21 @@ type BoundaryStatus struct {
 	// Revocation is under way after somebody has lost access. Absent: none is.
 	// +optional
 	Revocation *Revocation `json:"revocation,omitempty"`
+	// Sidecars are what the cluster adds to each pod of the namespace. The quota has room for them beyond the caps. Absent: none was seen.
+	// +optional
+	Sidecars *Sidecars `json:"sidecars,omitempty"`
+}
+
+// Sidecars are containers that a cluster injects into pods, as a service mesh does.
+type Sidecars struct {
+	// Containers by name. Absent until the quota has had room for a pod with them.
+	// +optional
+	// +listType=atomic
+	Containers []string `json:"containers,omitempty"`
+	// CPU that they add to a pod's limits.
+	CPU resource.Quantity `json:"cpu"`
+	// Memory that they add to a pod's limits.
+	Memory resource.Quantity `json:"memory"`
 }
 
 // BoundaryObservation is what was seen of a Boundary.
