@@ -10,6 +10,7 @@ import (
 var unaligned = []string{
 	"argocd", "external-secrets", // Written for older Kubernetes libraries.
 	"gitea-runner", // Only make forge and its tests build it.
+	"buildkit",     // Needs a newer gRPC and containerd.
 	"crank github.com/crossplane/crossplane-runtime/v2", "crank github.com/mattn/go-runewidth", "openfga github.com/spf13/cast",
 	"addons github.com/coreos/go-systemd/v22", // Of ours only the shim imports it.
 	"addons k8s.io/component-helpers",         // There only the provisioner imports a small package of it.

@@ -37,6 +37,9 @@ const (
 	S3 Tool = "s3"
 	// OpenFGA is an authorization server, for the test of its backup recipe.
 	OpenFGA Tool = "openfga"
+	// BuildKit builds images, and Buildctl is its client. Both run in the pods of builders.
+	BuildKit Tool = "buildkitd"
+	Buildctl Tool = "buildctl"
 )
 
 // The tools of a real node. The last four run there as pods.
