@@ -40,6 +40,10 @@ DockerDenied:
   conditions: [Admitted]
   means: The Tenant does not allow the docker sidecar.
   do: Set `spec.docker.enabled` to false, or have the operator allow it.
+BuildsDenied:
+  conditions: [Admitted]
+  means: The environment is a builder, and the Tenant does not allow builds.
+  do: Build with `up --builder docker`, or have the operator set `spec.builds` of the Tenant.
 ClassDenied:
   conditions: [Admitted]
   means: The operator has no such class, or the Tenant does not allow it.

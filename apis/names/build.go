@@ -1,13 +1,53 @@
 package names
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"regexp"
+	"slices"
 	"strings"
 )
 
 var notInRepository = regexp.MustCompile(`[^a-z0-9]+`)
 
-// BuiltImage is the repository to which kubectl steading up pushes the image of a project's service.
+// BuiltImage is the repository to which the local docker pushes the image of a project's service.
 func BuiltImage(prefix, project, service string) string {
-	return prefix + "/" + strings.Trim(notInRepository.ReplaceAllString(strings.ToLower(project+"-"+service), "-"), "-")
+	return prefix + "/" + ServiceImage(project, service)
+}
+
+// ServiceImage names the image of a project's service. The name has no two hyphens in a row.
+func ServiceImage(project, service string) string {
+	return strings.Trim(notInRepository.ReplaceAllString(strings.ToLower(project+"-"+service), "-"), "-")
+}
+
+// Builder names the Environment that builds for a person in a scope, which may be empty.
+func Builder(person, scope string) string {
+	return labelFor("builder-"+shortName(person)+"-"+scope, 35, false) + "-" + shortDigest(person+"\n"+scope, 3)
+}
+
+// BuilderScope makes a builder's scope of any words. Empty words are left out.
+func BuilderScope(words ...string) string {
+	text := strings.Join(slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w == "" }), "-")
+	if text == "" || len(text) <= 63 && text == ServiceImage(text, "") {
+		return text
+	}
+	return labelFor(ServiceImage(text, ""), 54, false) + "-" + shortDigest(text, 4)
+}
+
+// BuilderRepository is where the platform pushes a builder's image. No part has two hyphens in a row, so no choice of scope and image
+// leads to another person's repository, or to one of [BuiltImage]. The name has no further slash, which some registries refuse.
+func BuilderRepository(prefix, tenant, person, scope, image string) string {
+	parts := []string{ServiceImage(tenant, labelFor(shortName(person), 20, false)) + "-" + shortDigest(person, 6), scope, image}
+	return prefix + "/" + strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), "--")
+}
+
+// shortName is a user's name without its issuer and its domain.
+func shortName(user string) string {
+	short, _, _ := strings.Cut(user[strings.LastIndexAny(user, ":#/")+1:], "@")
+	return short
+}
+
+func shortDigest(text string, bytes int) string {
+	sum := sha256.Sum256([]byte(text))
+	return hex.EncodeToString(sum[:bytes])
 }

@@ -1,7 +1,6 @@
 package names
 
 import (
-	"crypto/sha256"
 	"encoding/hex"
 	"regexp"
 	"strings"
@@ -54,7 +53,5 @@ const NotOnePerson = `(^|[/:])(EKSGetTokenAuth|(botocore-session|aws-go-sdk|aws-
 
 // PersonalEnvironment is the default name of a member's environment for a project.
 func PersonalEnvironment(project, user string) string {
-	short, _, _ := strings.Cut(user[strings.LastIndexAny(user, ":#/")+1:], "@")
-	sum := sha256.Sum256([]byte(user))
-	return labelFor(project+"-"+short, 37, false) + "-" + hex.EncodeToString(sum[:2])
+	return labelFor(project+"-"+shortName(user), 37, false) + "-" + shortDigest(user, 2)
 }

@@ -144,6 +144,7 @@ const (
 	ReasonPersonLimit         xpv2.ConditionReason = "PersonLimitReached"
 	ReasonNeedsCluster        xpv2.ConditionReason = "NeedsCluster"
 	ReasonDockerDenied        xpv2.ConditionReason = "DockerDenied"
+	ReasonBuildsDenied        xpv2.ConditionReason = "BuildsDenied"
 	ReasonImageDenied         xpv2.ConditionReason = "ImageDenied"
 	ReasonHomeCannotShrink    xpv2.ConditionReason = "HomeCannotShrink"
 	ReasonServicesInvalid     xpv2.ConditionReason = "ServicesInvalid"

@@ -47,6 +47,9 @@ type Environment struct {
 // +kubebuilder:validation:XValidation:rule="self.type == 'runtime' || !(has(self.services) || has(self.volumes))",message="services and volumes are for type runtime only; remove them or set type: runtime"
 // +kubebuilder:validation:XValidation:rule="!has(self.update) || self.type == 'runtime' && (has(self.runtime) && has(self.runtime.image) || has(self.version) && has(self.update.range))",message="update needs type runtime with runtime.image, or with version and update.range"
 // +kubebuilder:validation:XValidation:rule="!has(self.update) || !has(self.runtime) || !has(self.runtime.image) || !self.runtime.image.contains('@') || self.runtime.image.matches(':[^/@]+@')",message="update follows a tag, and runtime.image has only a digest; add the tag, as in node:22@sha256:..."
+// +kubebuilder:validation:XValidation:rule="!has(self.builder) || self.type == 'runtime' && has(self.person)",message="a builder needs type runtime and a person"
+// +kubebuilder:validation:XValidation:rule="!has(self.builder) || !(has(self.version) || has(self.runtime) || has(self.update) || has(self.services) || has(self.volumes) || has(self.repository) || has(self.from) || has(self.backup) || has(self.hours) || has(self.stopAfterIdle) || has(self.sharedWith) || has(self.size) || has(self.class) || has(self.components) || self.?docker.?enabled.orValue(false))",message="a builder runs only BuildKit, for one person and as the Tenant's spec.builds says; keep only person, contextRef, network, state and the expiry"
+// +kubebuilder:validation:XValidation:rule="has(self.builder) == has(oldSelf.builder) && (!has(self.builder) || self.builder == oldSelf.builder && self.?person == oldSelf.?person)",message="builder and its person are immutable; delete the environment and create it anew"
 type EnvironmentSpec struct {
 	// Type is runtime, remote-agent or local-agent. The platform deploys runtime only. The other two are records of
 	// environments that run elsewhere, and stay Registered. It cannot be changed.
@@ -163,6 +166,11 @@ type EnvironmentSpec struct {
 	// +listType=map
 	// +listMapKey=name
 	Components []Component `json:"components,omitempty"`
+
+	// Builder makes the environment a builder of images, which the Tenant's spec.builds has to allow. kubectl steading up creates and
+	// starts it. It cannot be added, changed or removed later. Default: none.
+	// +optional
+	Builder *Builder `json:"builder,omitempty"`
 }
 
 // EnvironmentType says who deploys an environment.

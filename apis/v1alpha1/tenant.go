@@ -29,6 +29,9 @@ type Tenant struct {
 }
 
 // TenantSpec says who the tenant is and what it may use.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.builds) || has(self.registry)",message="builds need a registry for their images; set spec.registry"
+// +kubebuilder:validation:XValidation:rule="!has(self.builds) || !has(self.builds.pushSecretRef) || self.?registry.?pullSecretRef.?name != self.builds.pushSecretRef.?name",message="builds can read the pull Secret; give builds.pushSecretRef a Secret of its own, and registry.pullSecretRef one that can only pull"
 type TenantSpec struct {
 	// DisplayName is the name people read. It has no effect on anything else.
 	// +optional
@@ -78,6 +81,11 @@ type TenantSpec struct {
 	// run the platform's canonical image. A change redeploys the runtime of every environment.
 	// +optional
 	Registry *Registry `json:"registry,omitempty"`
+
+	// Builds lets kubectl steading up build images in the cluster; {} is enough. Builders run without root, but also without seccomp
+	// and AppArmor. Default: none, and each developer's docker builds. After its removal nothing is pushed, and no builder is added.
+	// +optional
+	Builds *Builds `json:"builds,omitempty"`
 
 	// PlatformCluster says whether environments may be placed on the platform's own cluster. Fallback: only while the tenant
 	// has no Context. Allowed: also when an environment names it. Denied: never. Default Fallback. A change applies to later

@@ -29,6 +29,7 @@ type AccessRequest struct {
 // +kubebuilder:validation:XValidation:rule="self.type == 'Ticket' || has(self.recipient) == (self.type == 'Token')",message="set recipient for type Token, and only for that"
 // +kubebuilder:validation:XValidation:rule="self.type == 'Ticket' ? has(self.ticket) && has(self.recipient) : !has(self.ticket)",message="type Ticket needs ticket and recipient, and no other type has a ticket"
 // +kubebuilder:validation:XValidation:rule="has(self.workload) ? !has(self.environment) && self.type == 'Relay' : has(self.environment)",message="set environment, or set workload with type Relay"
+// +kubebuilder:validation:XValidation:rule="has(self.image) == (self.type == 'Image')",message="set image for type Image, and only for that"
 type AccessRequestSpec struct {
 	// Environment by name. It is required unless workload is set.
 	// +optional
@@ -40,8 +41,8 @@ type AccessRequestSpec struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Workload string `json:"workload,omitempty"`
-	// Type is Token for a token of the environment's namespace, Relay for a connection through a provider, or Ticket for a way past
-	// the login of its addresses.
+	// Type is Token for a token of the environment's namespace, Relay for a connection through a provider, Ticket for a way past
+	// the login of its addresses, or Image for a builder's way into the registry.
 	Type AccessType `json:"type"`
 	// Recipient is the age public key to which the token is encrypted.
 	// +optional
@@ -50,6 +51,9 @@ type AccessRequestSpec struct {
 	// Ticket says who asks for a ticket, and for which kind.
 	// +optional
 	Ticket *TicketRequest `json:"ticket,omitempty"`
+	// Image says which image of a builder is looked up or pushed.
+	// +optional
+	Image *ImageRequest `json:"image,omitempty"`
 	// Requester is required of members and viewers, who get only what the environment allows them.
 	// +optional
 	Requester *steading.Requester `json:"requester,omitempty"`
@@ -77,7 +81,7 @@ type TicketRequest struct {
 }
 
 // AccessType is what an AccessRequest asks for.
-// +kubebuilder:validation:Enum=Token;Relay;Ticket
+// +kubebuilder:validation:Enum=Token;Relay;Ticket;Image
 type AccessType string
 
 // Types of access.
@@ -85,6 +89,7 @@ const (
 	AccessToken  AccessType = "Token"
 	AccessRelay  AccessType = "Relay"
 	AccessTicket AccessType = "Ticket"
+	AccessImage  AccessType = "Image"
 )
 
 // AccessRequestStatus has exactly one field once the request is answered.
@@ -95,6 +100,9 @@ type AccessRequestStatus struct {
 	// Relay answers a request of type Relay. It is an API group that is served while the request exists.
 	// +optional
 	Relay string `json:"relay,omitempty"`
+	// Image answers a request of type Image.
+	// +optional
+	Image *BuiltImage `json:"image,omitempty"`
 	// Refusal says why there is no access, and what to do.
 	// +optional
 	Refusal string `json:"refusal,omitempty"`

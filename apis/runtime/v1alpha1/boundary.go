@@ -55,6 +55,9 @@ type BoundaryParameters struct {
 	// Docker is whether the privileged docker sidecar may run. The namespace's Pod Security level depends on it.
 	// +optional
 	Docker bool `json:"docker,omitempty"`
+	// Builder is whether a builder's pod may run, which has neither seccomp nor AppArmor. The Pod Security level depends on it too.
+	// +optional
+	Builder bool `json:"builder,omitempty"`
 	// Class that every pod and volume has to keep to. Absent: none.
 	// +optional
 	Class *GrantedClass `json:"class,omitempty"`

@@ -73,6 +73,9 @@ type Request struct {
 	// Docker asks for the docker sidecar.
 	// +optional
 	Docker bool `json:"docker,omitempty"`
+	// Builder asks for a builder. Admission takes its image, size, class and idle period from the operator's settings.
+	// +optional
+	Builder bool `json:"builder,omitempty"`
 	// Components to deploy beside the runtime. In a Ledger they are left out: the grant tells what was asked for.
 	// +optional
 	// +listType=map
@@ -236,6 +239,9 @@ type Grant struct {
 	// Docker is whether the docker sidecar was granted.
 	// +optional
 	Docker bool `json:"docker,omitempty"`
+	// Builder that was granted. Absent: the environment is none.
+	// +optional
+	Builder *GrantedBuilder `json:"builder,omitempty"`
 	// Chart to deploy.
 	// +optional
 	Chart *Chart `json:"chart,omitempty"`

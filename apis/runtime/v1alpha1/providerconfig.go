@@ -24,6 +24,11 @@ type ProviderConfigSpec struct {
 	// +optional
 	AgentImage string `json:"agentImage,omitempty"`
 
+	// BuilderImage is the rootless BuildKit that builders run, with its tag. Set it for a mirror. A change restarts the builders that
+	// run. Default docker.io/moby/buildkit:v0.35.1-rootless.
+	// +optional
+	BuilderImage string `json:"builderImage,omitempty"`
+
 	// AllowedImages are the registries, paths or repositories that spec.runtime.image of environments may come from:
 	// docker.io/library, ghcr.io/acme/tools. A tenant's own registry is always allowed to it. Default: no others. Removing
 	// one stops nothing that runs.

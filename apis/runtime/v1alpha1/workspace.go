@@ -110,6 +110,9 @@ type Workspace struct {
 	// +kubebuilder:validation:Type=object
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Stack *Stack `json:"stack,omitempty"`
+	// Builder makes the runtime a builder, and its home the cache. Absent: it is none.
+	// +optional
+	Builder *GrantedBuilder `json:"builder,omitempty"`
 }
 
 // Image that the claim names. Empty: there is no workspace, or it runs the default image.

@@ -1,0 +1,40 @@
+package v1alpha1
+
+// DefaultBuilderImage is BuildKit as its makers publish it, for a user other than root.
+const DefaultBuilderImage = "docker.io/moby/buildkit:v0.35.1-rootless"
+
+// A GrantedBuilder is what the operator has set for a builder's pod.
+type GrantedBuilder struct {
+	// Image of BuildKit.
+	Image string `json:"image"`
+	// InsecureRegistries are the hosts from which base images come by plain HTTP.
+	// +optional
+	// +listType=atomic
+	InsecureRegistries []string `json:"insecureRegistries,omitempty"`
+}
+
+// An ImageRequest asks about one of a builder's images. With a digest, the provider first pushes that image from the builder.
+type ImageRequest struct {
+	// Name of the image among the builder's, such as shop-web.
+	// +kubebuilder:validation:MaxLength=100
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]+(-[a-z0-9]+)*$`
+	Name string `json:"name"`
+	// Tag of the image.
+	// +kubebuilder:validation:MaxLength=128
+	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9_][A-Za-z0-9._-]*$`
+	Tag string `json:"tag"`
+	// Digest of the image that the builder has made. Absent: nothing is pushed.
+	// +optional
+	// +kubebuilder:validation:MaxLength=71
+	// +kubebuilder:validation:Pattern=`^sha256:[0-9a-f]{64}$`
+	Digest string `json:"digest,omitempty"`
+}
+
+// A BuiltImage is a builder's image in the tenant's registry.
+type BuiltImage struct {
+	// Repository that the platform has chosen.
+	Repository string `json:"repository"`
+	// Digest that the tag has there. Absent: the registry lacks the tag.
+	// +optional
+	Digest string `json:"digest,omitempty"`
+}
