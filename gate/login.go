@@ -6,6 +6,7 @@ import (
 	"crypto/ed25519"
 	"log/slog"
 	"net"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -32,6 +33,8 @@ type Login struct {
 	Config   *rest.Config
 	Listener net.Listener
 	Options  login.Options
+	// Page makes the handler of all paths that are not the login's own.
+	Page func(Sessions) http.Handler
 	// Drain is how long open requests may take after the end.
 	Drain time.Duration
 	// Ready is called once the hosts and owners are read.

@@ -39,20 +39,22 @@ type Colleague struct {
 	// +kubebuilder:validation:MaxLength=512
 	Name string `json:"name"`
 
-	// May is Open or Work. Open: they pass the login of its addresses. Work: members also enter and change it, and so can read the
-	// Secrets that it names. Default Open. A change holds for new connections.
+	// May is Open, Copy or Work. Open: they pass the login of its addresses. Copy: members also read the backups that are made from
+	// then on. Work: members also enter and change it, and so can read the Secrets that it names. Default Open. A change holds for
+	// new connections.
 	// +optional
 	// +kubebuilder:default=Open
 	May Permission `json:"may,omitempty"`
 }
 
 // A Permission says what a colleague may do with an environment.
-// +kubebuilder:validation:Enum=Open;Work
+// +kubebuilder:validation:Enum=Open;Copy;Work
 type Permission string
 
 // Permissions of colleagues.
 const (
 	MayOpen Permission = "Open"
+	MayCopy Permission = "Copy"
 	MayWork Permission = "Work"
 )
 
@@ -65,10 +67,17 @@ func (p People) Invited() []Colleague {
 }
 
 // LetsWork reports whether a member may work in the environment.
-func (p People) LetsWork(user string, groups []string) bool {
+func (p People) LetsWork(user string, groups []string) bool { return p.lets(user, groups, MayWork) }
+
+// LetsCopy reports whether a member may read the environment's backups.
+func (p People) LetsCopy(user string, groups []string) bool {
+	return p.lets(user, groups, MayCopy, MayWork)
+}
+
+func (p People) lets(user string, groups []string, anyOf ...Permission) bool {
 	return slices.ContainsFunc(p.Invited(), func(c Colleague) bool {
 		named := c.Kind == rbacv1.UserKind && c.Name == user || c.Kind == rbacv1.GroupKind && slices.Contains(groups, c.Name)
-		return named && c.May == MayWork
+		return named && slices.Contains(anyOf, c.May)
 	})
 }
 

@@ -22,6 +22,14 @@ const (
 // StartPath is where a gate sends a browser on the login's host.
 const StartPath = "/start"
 
+// Paths of the login for the page that it hosts.
+const (
+	// LoginSignInPath signs a browser in at the login's own host, and returns to the path in [ParamReturn].
+	LoginSignInPath = "/sign-in"
+	// LoginSignOutPath ends that session. It takes a POST.
+	LoginSignOutPath = "/sign-out"
+)
+
 // Parameters of queries.
 const (
 	// ParamTicket is the ticket at [EnterPath].

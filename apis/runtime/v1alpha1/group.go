@@ -31,6 +31,8 @@ const (
 	TaskKind                  = "Task"
 	UpdaterKind               = "Updater"
 	AccessRequestKind         = "AccessRequest"
+	AccountKind               = "Account"
+	SignInKind                = "SignIn"
 	LedgerKind                = "Ledger"
 	UsageEventKind            = "UsageEvent"
 	UsageDayKind              = "UsageDay"

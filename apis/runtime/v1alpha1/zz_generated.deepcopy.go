@@ -4065,3 +4065,15 @@ func (in *WorkspaceRequest) DeepCopy() *WorkspaceRequest {
 	in.DeepCopyInto(out)
 	return out
 }
+
+// DeepCopyObject is replaced by make generate.
+func (in *Account) DeepCopyObject() runtime.Object { return new(*in) }
+
+// DeepCopyObject is replaced by make generate.
+func (in *AccountList) DeepCopyObject() runtime.Object { return new(*in) }
+
+// DeepCopyObject is replaced by make generate.
+func (in *SignIn) DeepCopyObject() runtime.Object { return new(*in) }
+
+// DeepCopyObject is replaced by make generate.
+func (in *SignInList) DeepCopyObject() runtime.Object { return new(*in) }

@@ -1,6 +1,6 @@
 # Kinds that Argo CD does not watch. Ours are written often, never by hand, and belong to nothing in git.
 - apiGroups: [runtime.steading.dev]
-  kinds: [AccessRequest, Ledger, ProviderConfigUsage, Task, UsageDay, UsageEvent, UsageSample]
+  kinds: [AccessRequest, Account, Ledger, ProviderConfigUsage, SignIn, Task, UsageDay, UsageEvent, UsageSample]
 - apiGroups: [backup.steading.dev, engine.steading.dev, forgejo.steading.dev]
   kinds: [BundleRequest, ProviderConfigUsage]
 # Argo CD 3.2 has these as its default, which this list takes the place of.

@@ -45,7 +45,7 @@ configMapGenerator:
   - resource.customizations.health.runtime.steading.dev_Home=health/reconciled.lua
   - resource.customizations.health.runtime.steading.dev_Placement=health/reconciled.lua
   - resource.customizations.health.runtime.steading.dev_Release=health/reconciled.lua
-  # What else is ours. AccessRequest, BundleRequest, Ledger, Task, the usage records and ProviderConfigUsage are excluded.
+  # What else is ours. AccessRequest, Account, BundleRequest, Ledger, SignIn, Task, the usage records and ProviderConfigUsage are excluded.
   - resource.customizations.health.backup.steading.dev_TenantExport=health/backup.lua
   - resource.customizations.health.backup.steading.dev_TenantRestore=health/backup.lua
   - resource.customizations.health.forgejo.steading.dev_RunnerInstance=health/runnerinstance.lua

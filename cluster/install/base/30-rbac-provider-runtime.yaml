@@ -74,6 +74,7 @@ rules:
   resources: [customresourcedefinitions]
   resourceNames:
   - accessrequests.runtime.steading.dev
+  - accounts.runtime.steading.dev
   - boundaries.runtime.steading.dev
   - clusterproviderconfigs.runtime.steading.dev
   - clusters.runtime.steading.dev
@@ -85,6 +86,7 @@ rules:
   - providerconfigs.runtime.steading.dev
   - providerconfigusages.runtime.steading.dev
   - releases.runtime.steading.dev
+  - signins.runtime.steading.dev
   - tasks.runtime.steading.dev
   - updaters.runtime.steading.dev
   - usagedays.runtime.steading.dev

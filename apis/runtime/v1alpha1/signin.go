@@ -1,0 +1,84 @@
+package v1alpha1
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// A SignIn is the login's word on who somebody is, in steading-system. If a Tenant names that person, the provider answers with a token
+// that may act as them. It deletes the SignIn after a minute.
+//
+// +kubebuilder:object:root=true
+// +kubebuilder:subresource:status
+// +kubebuilder:resource:scope=Namespaced
+// +kubebuilder:printcolumn:name="USER",type="string",JSONPath=".spec.user"
+// +kubebuilder:printcolumn:name="REFUSAL",type="string",JSONPath=".status.refusal"
+// +kubebuilder:printcolumn:name="AGE",type="date",JSONPath=".metadata.creationTimestamp"
+type SignIn struct {
+	metav1.TypeMeta   `json:",inline"`
+	metav1.ObjectMeta `json:"metadata,omitempty"`
+
+	Spec   SignInSpec   `json:"spec"`
+	Status SignInStatus `json:"status,omitempty"`
+}
+
+// SignInSpec says who has signed in, and how. It cannot be changed.
+// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="spec cannot be changed: create another SignIn"
+// +kubebuilder:validation:XValidation:rule="has(self.provider) != has(self.invitation)",message="set either provider or invitation"
+// +kubebuilder:validation:XValidation:rule="has(self.provider) || !has(self.groups)",message="only a provider gives groups"
+type SignInSpec struct {
+	// User is the name at the API server. It begins with login:.
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^login:.+$`
+	User string `json:"user"`
+	// Groups of that user. Each begins with login:. Only those that Tenants name count.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=512
+	// +kubebuilder:validation:items:MaxLength=253
+	// +kubebuilder:validation:items:Pattern=`^login:.+$`
+	Groups []string `json:"groups,omitempty"`
+	// Provider is the person at the identity provider. The first SignIn binds the name to it.
+	// +optional
+	Provider *ProviderSubject `json:"provider,omitempty"`
+	// Invitation is the digest that the user's Account has.
+	// +optional
+	// +kubebuilder:validation:MaxLength=22
+	Invitation string `json:"invitation,omitempty"`
+	// Recipient is the age public key to which the token is encrypted.
+	// +kubebuilder:validation:MaxLength=62
+	Recipient string `json:"recipient"`
+}
+
+// SignInStatus has a token, a refusal or a failure once the SignIn is answered.
+type SignInStatus struct {
+	// Token is a bearer token, encrypted with age. It may impersonate the user and the groups, and do nothing else.
+	// +optional
+	Token []byte `json:"token,omitempty"`
+	// ExpiresAt is when the token ends.
+	// +optional
+	ExpiresAt *metav1.Time `json:"expiresAt,omitempty"`
+	// Groups that the token may impersonate.
+	// +optional
+	// +listType=atomic
+	Groups []string `json:"groups,omitempty"`
+	// Refusal tells the person why there is no token, and what to do.
+	// +optional
+	Refusal string `json:"refusal,omitempty"`
+	// Failure tells the operator why no token could be made.
+	// +optional
+	Failure string `json:"failure,omitempty"`
+}
+
+// Answered reports whether the provider has answered.
+func (s SignInStatus) Answered() bool { return len(s.Token) > 0 || s.Refusal != "" || s.Failure != "" }
+
+// SignInList is a list of sign-ins.
+//
+// +kubebuilder:object:root=true
+type SignInList struct {
+	metav1.TypeMeta `json:",inline"`
+	metav1.ListMeta `json:"metadata,omitempty"`
+	Items           []SignIn `json:"items"`
+}
+
+func init() { SchemeBuilder.Register(&SignIn{}, &SignInList{}) }
