@@ -4,6 +4,7 @@ import (
 	"context"
 	"embed"
 	"fmt"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -15,10 +16,24 @@ import (
 //go:embed addons/*.yaml
 var addons embed.FS
 
-// applyAddons applies the addons and waits for their rollout.
-func (p *Plane) applyAddons(ctx context.Context) error {
-	p.progress("starting CoreDNS, the provisioner of volumes and what enforces network policies")
-	all, err := p.readAddons()
+// EnforcePolicies starts what enforces network policies on a real node, unless it runs. It gets the tool if that is missing.
+func (p *Plane) EnforcePolicies(ctx context.Context) error {
+	if p.images[NetworkPolicies] == "" {
+		tools, err := BuildTools(ctx, p.progress, NetworkPolicies)
+		if err != nil {
+			return err
+		}
+		if err := p.pushNodeImages(ctx, tools, NetworkPolicies); err != nil {
+			return err
+		}
+	}
+	return p.applyAddons(ctx, "network-policies")
+}
+
+// applyAddons applies addons and waits for their rollout.
+func (p *Plane) applyAddons(ctx context.Context, names ...string) error {
+	p.progress("starting " + strings.Join(names, " and "))
+	all, err := p.readAddons(names...)
 	if err != nil {
 		return err
 	}
@@ -28,21 +43,17 @@ func (p *Plane) applyAddons(ctx context.Context) error {
 	return p.waitRolledOut(ctx, all...)
 }
 
-// readAddons parses the addons with their placeholders filled in.
-func (p *Plane) readAddons() ([]*unstructured.Unstructured, error) {
-	files, err := addons.ReadDir("addons")
-	if err != nil {
-		return nil, err
-	}
+// readAddons parses addons with their placeholders filled in.
+func (p *Plane) readAddons(names ...string) ([]*unstructured.Unstructured, error) {
 	var all []*unstructured.Unstructured
-	for _, f := range files {
-		b, err := addons.ReadFile("addons/" + f.Name())
+	for _, name := range names {
+		b, err := addons.ReadFile("addons/" + name + ".yaml")
 		if err != nil {
 			return nil, err
 		}
 		objects, err := parseObjects([]byte(p.filled(string(b))))
 		if err != nil {
-			return nil, fmt.Errorf("cannot read addon %s: %w", f.Name(), err)
+			return nil, fmt.Errorf("cannot read addon %s: %w", name, err)
 		}
 		all = append(all, objects...)
 	}

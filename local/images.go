@@ -14,16 +14,15 @@ var imageFolders = map[Tool]map[string]string{
 }
 
 // pushNodeImages makes images of those tools that run as pods and pushes them to the plane's registry.
-func (p *Plane) pushNodeImages(ctx context.Context, tools ...Tool) error {
+func (p *Plane) pushNodeImages(ctx context.Context, from *Toolchain, tools ...Tool) error {
 	p.progress("making images of what runs as pods")
-	p.images = map[Tool]string{}
 	for _, tool := range tools {
 		if !slices.Contains([]Tool{Pause, CoreDNS, Provisioner, NetworkPolicies, Crossplane}, tool) {
 			continue
 		}
-		program := build.Program{Name: string(tool), File: p.tools.Path(tool), Folders: map[string]string{}}
+		program := build.Program{Name: string(tool), File: from.Path(tool), Folders: map[string]string{}}
 		for to, asset := range imageFolders[tool] {
-			program.Folders[to] = p.tools.Asset(tool, asset)
+			program.Folders[to] = from.Asset(tool, asset)
 		}
 		image, err := build.ProgramImage(path.Join(p.registry.Host(), "local"), program)
 		if err != nil {

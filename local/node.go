@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -40,6 +41,9 @@ func (p *Plane) startReal(ctx context.Context, o Options) error {
 		return err
 	}
 	tools := append([]Tool{Etcd, KubeAPIServer, ControllerManager, Scheduler}, NodeTools...)
+	if o.PoliciesLater {
+		tools = slices.DeleteFunc(tools, func(t Tool) bool { return t == NetworkPolicies })
+	}
 	if o.Crossplane {
 		tools = append(tools, Crossplane)
 	}
@@ -67,16 +71,20 @@ func (p *Plane) startReal(ctx context.Context, o Options) error {
 
 // startCluster starts Kubernetes, the node, and the pods that every plane has.
 func (p *Plane) startCluster(ctx context.Context, o Options, tools []Tool) error {
-	if err := Together(func() error { return p.startKubernetes(ctx) }, func() error { return p.pushNodeImages(ctx, tools...) }); err != nil {
+	if err := Together(func() error { return p.startKubernetes(ctx) }, func() error { return p.pushNodeImages(ctx, p.tools, tools...) }); err != nil {
 		return err
 	}
 	if err := Together(func() error { return p.startControllers(ctx) }, func() error { return p.startNode(ctx) }); err != nil {
 		return err
 	}
-	if !o.Crossplane {
-		return p.applyAddons(ctx)
+	steps := []func() error{func() error { return p.applyAddons(ctx, "coredns", "provisioner") }}
+	if !o.PoliciesLater {
+		steps = append(steps, func() error { return p.EnforcePolicies(ctx) })
 	}
-	return Together(func() error { return p.applyAddons(ctx) }, func() error { return p.installCrossplane(ctx, o.CrossplaneArgs) })
+	if o.Crossplane {
+		steps = append(steps, func() error { return p.installCrossplane(ctx, o.CrossplaneArgs) })
+	}
+	return Together(steps...)
 }
 
 // nodeFile returns the path of a node's file as the machine sees it.

@@ -26,7 +26,7 @@ func TestNodesSettingsAreFilledIn(t *testing.T) {
 }
 
 func TestAddonsAreFilledIn(t *testing.T) {
-	all, err := told().readAddons()
+	all, err := told().readAddons("coredns", "provisioner", "network-policies")
 	if err != nil {
 		t.Fatal(err)
 	}

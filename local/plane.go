@@ -52,6 +52,8 @@ type Options struct {
 	FixedPorts bool
 	// Uplink gives a real node and its pods this machine's network access. Without it, they reach only the machine.
 	Uplink bool
+	// PoliciesLater leaves the network policies of a real node without effect until [Plane.EnforcePolicies].
+	PoliciesLater bool
 	// Meanwhile runs while a plane with a real node starts. It may use the plane's Address and Registry. Optional.
 	Meanwhile func(context.Context, *Plane) error
 	// Progress gets a line for every step that takes time. Optional.
@@ -108,7 +110,7 @@ func Start(ctx context.Context, o Options) (*Plane, error) {
 }
 
 func newPlane(o Options) (*Plane, error) {
-	p := &Plane{name: o.Name, dir: o.Dir, progress: o.Progress, front: o.Front, host: cmp.Or(o.Address, "127.0.0.1")}
+	p := &Plane{name: o.Name, dir: o.Dir, progress: o.Progress, front: o.Front, images: map[Tool]string{}, host: cmp.Or(o.Address, "127.0.0.1")}
 	if p.name == "" {
 		p.name = "local"
 	}

@@ -194,10 +194,7 @@ func (s *supervisor) install(ctx context.Context, req upRequest) message {
 		return message{Error: err.Error(), Last: true}
 	}
 	p := s.running()
-	page := make(chan error, 1)
-	go func() { page <- p.StartPage(ctx) }()
-	claims, err := p.ApplyClaims(ctx, req.Examples, req.Timeout)
-	err = errors.Join(err, <-page)
+	claims, err := p.Complete(ctx, req.Examples, req.Timeout)
 	m := message{Report: s.reportOn(p), Last: true}
 	m.Report.Claims = claims
 	if err != nil {
@@ -220,7 +217,7 @@ func (s *supervisor) startOrUpdate(ctx context.Context, wanted local.Node) error
 	s.node, s.pods = node, describeNode(node, why)
 	s.tell(s.pods)
 	p, err := s.start(ctx, platform.Options{
-		Name: s.state.name, Dir: s.state.platform(), Node: node, Edge: s.edge, Backups: true, Uplink: true, Addresses: true, Progress: s.tell,
+		Name: s.state.name, Dir: s.state.platform(), Node: node, Gradual: true, Edge: s.edge, Backups: true, Uplink: true, Addresses: true, Progress: s.tell,
 		Providers:  []string{platform.Provider, platform.RunnersProvider, platform.EngineProvider},
 		FixedPorts: s.state.isDefault() && toolchain.FixedPortsFree(ctx),
 	})
@@ -256,9 +253,9 @@ func (s *supervisor) reportOn(p *platform.Platform) *report {
 		}
 	}
 	add("", p.Plane)
-	if p.Edge != nil {
-		r.Edge = p.Edge.Kubeconfig()
-		add("edge/", p.Edge)
+	if edge := p.RunningEdge(); edge != nil {
+		r.Edge = edge.Kubeconfig()
+		add("edge/", edge)
 	}
 	return r
 }

@@ -3,6 +3,8 @@ package cli
 import (
 	"cmp"
 	"io"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -53,6 +55,9 @@ func printAccess(w io.Writer, r *report) {
 		line(w, "edge cluster: "+r.Edge)
 	}
 	line(w, "kubectl of the same version: "+r.Kubectl)
+	if _, err := os.Stat(filepath.Join(r.Bin, "crossplane")); err != nil {
+		line(w, "the crossplane command: `make tools` compiles it, and the next `make up` puts it on the PATH below")
+	}
 	line(w, "\nPaste these lines to use kubectl and `kubectl steading`:")
 	line(w, "export KUBECONFIG="+quoted(r.Kubeconfig))
 	line(w, "export PATH="+quoted(r.Bin)+`:"$PATH" STEADING_REGISTRY=`+r.Registry)

@@ -53,3 +53,16 @@ func (p *Platform) StartBackups(ctx context.Context) error {
 		}},
 	)
 }
+
+// ensureBackups calls [Platform.StartBackups] unless that has succeeded before.
+func (p *Platform) ensureBackups(ctx context.Context) error {
+	if p.Store != nil {
+		return nil
+	}
+	err := p.StartBackups(ctx)
+	if err != nil && p.Store != nil {
+		p.Store.Stop()
+		p.Store = nil
+	}
+	return err
+}

@@ -64,6 +64,10 @@ func (p *Platform) ApplyClaims(ctx context.Context, path string, within time.Dur
 	if err != nil {
 		return nil, err
 	}
+	return p.applyAll(ctx, todo, within)
+}
+
+func (p *Platform) applyAll(ctx context.Context, todo []*unstructured.Unstructured, within time.Duration) ([]Claim, error) {
 	if err := p.fill(ctx, todo); err != nil {
 		return nil, err
 	}

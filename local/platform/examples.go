@@ -4,10 +4,17 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/steading-dev/steading/apis/names"
 )
+
+// containersFolder holds the examples that need a real node.
+const containersFolder = "containers"
 
 // examples reads the objects at path. With a real node, it adds those in the subfolder "containers" and pushes their image.
 func (p *Platform) examples(ctx context.Context, path string) ([]*unstructured.Unstructured, error) {
@@ -15,7 +22,7 @@ func (p *Platform) examples(ctx context.Context, path string) ([]*unstructured.U
 	if err != nil {
 		return nil, err
 	}
-	folder := filepath.Join(path, "containers")
+	folder := filepath.Join(path, containersFolder)
 	if _, err := os.Stat(folder); err == nil && p.real() {
 		more, err := objectsOf(folder)
 		if err != nil {
@@ -30,4 +37,40 @@ func (p *Platform) examples(ctx context.Context, path string) ([]*unstructured.U
 		replaced(o.Object, strings.NewReplacer("${STEADING_REGISTRY}", p.Registry.Host()).Replace)
 	}
 	return all, nil
+}
+
+// applyFirst applies the examples in the subfolder "containers" with their tenants, and says their addresses.
+func (p *Platform) applyFirst(ctx context.Context, path string, within time.Duration) ([]Claim, error) {
+	folder := filepath.Join(path, containersFolder)
+	if _, err := os.Stat(folder); err != nil {
+		return nil, nil //nolint:nilerr // Without the folder, no example comes first.
+	}
+	own, err := objectsOf(folder)
+	if err != nil {
+		return nil, err
+	}
+	all, err := p.examples(ctx, path)
+	if err != nil {
+		return nil, err
+	}
+	claims, err := p.applyAll(ctx, withTenants(all, len(own)), within)
+	for _, c := range claims {
+		if c.URL != "" {
+			p.say("== the first link is ready: " + c.URL)
+		}
+	}
+	return claims, err
+}
+
+// withTenants returns the last n objects, after the Tenants that they belong to.
+func withTenants(all []*unstructured.Unstructured, n int) []*unstructured.Unstructured {
+	others, last := all[:len(all)-n], all[len(all)-n:]
+	var tenants []*unstructured.Unstructured
+	for _, o := range others {
+		inside := func(l *unstructured.Unstructured) bool { return l.GetNamespace() == names.TenantNamespace(o.GetName()) }
+		if o.GetKind() == "Tenant" && slices.ContainsFunc(last, inside) {
+			tenants = append(tenants, o)
+		}
+	}
+	return append(tenants, last...)
 }

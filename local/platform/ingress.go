@@ -38,7 +38,7 @@ func (p *Platform) startIngress(ctx context.Context) error {
 	if err := p.Plane.Client().Create(ctx, class); client.IgnoreAlreadyExists(err) != nil {
 		return fmt.Errorf("cannot create the IngressClass %s: %w", ingressClass, err)
 	}
-	port, err := p.Plane.ReservePort()
+	port, err := p.userPort()
 	if err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"strconv"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/toolchain"
 )
 
 const page = "page"
@@ -27,11 +28,11 @@ func (p *Platform) StartPage(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := os.Symlink(p.Kubectl(), filepath.Join(p.Bin(), "kubectl")); err != nil && !errors.Is(err, fs.ErrExist) {
+	if err := errors.Join(p.link(p.Kubectl(), "kubectl"), p.linkCrossplane(ctx)); err != nil {
 		return err
 	}
 	if p.pagePort == 0 {
-		if p.pagePort, err = p.Plane.ReservePort(); err != nil {
+		if p.pagePort, err = p.userPort(); err != nil {
 			return err
 		}
 	}
@@ -43,6 +44,28 @@ func (p *Platform) StartPage(ctx context.Context) error {
 		Ready: func(ctx context.Context) error { return ready(p.Page())(ctx) },
 	})
 }
+
+// linkCrossplane puts Crossplane's command line tool into Bin, if the cache has it. It takes minutes to compile.
+func (p *Platform) linkCrossplane(ctx context.Context) error {
+	cache, err := toolchain.Open(ctx, toolchain.Options{})
+	if err != nil {
+		return err
+	}
+	if path, ok := cache.Cached(toolchain.Crank); ok {
+		return p.link(path, "crossplane")
+	}
+	return nil
+}
+
+func (p *Platform) link(program, name string) error {
+	if err := os.Symlink(program, filepath.Join(p.Bin(), name)); !errors.Is(err, fs.ErrExist) {
+		return err
+	}
+	return nil
+}
+
+// userPort reserves a port of 127.0.0.1 for a server that the user's browser or plugin has to reach.
+func (p *Platform) userPort() (int, error) { return p.Plane.ReservePort() }
 
 // Page is the address of the page, with its secret. It is empty before [Platform.StartPage].
 func (p *Platform) Page() string {

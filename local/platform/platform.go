@@ -69,6 +69,8 @@ type Options struct {
 	Addresses bool
 	// Edge starts a second control plane, a cluster for tenants to register.
 	Edge bool
+	// Gradual leaves out of Start what the first link does not need, such as the edge and backups. [Platform.Complete] adds it.
+	Gradual bool
 	// FunctionArgs and ProviderArgs are appended to the arguments of the function and of every provider, and override them.
 	FunctionArgs, ProviderArgs []string
 	// CrossplaneArgs follow the arguments of Crossplane's core.
@@ -113,6 +115,7 @@ type Platform struct {
 	options Options
 	began   atomic.Pointer[time.Time] // start of the current Start or Install
 	say     func(string)
+	left    atomic.Int32 // steps up to the end of Complete
 
 	pagePort int
 	ingress  *ingress // nil without Options.Addresses
@@ -197,6 +200,7 @@ func (p *Platform) start(ctx context.Context) error {
 	if p.real() {
 		return p.startReal(ctx)
 	}
+	p.plan(1)
 	var err error
 	if p.Registry, err = local.StartRegistry(filepath.Join(p.dir, "registry")); err != nil {
 		return err
@@ -215,7 +219,11 @@ func (p *Platform) start(ctx context.Context) error {
 	if err := p.install(ctx, built); err != nil {
 		return err
 	}
-	return p.teachCollector(ctx)
+	if err := p.teachCollector(ctx); err != nil {
+		return err
+	}
+	p.done("Kubernetes and Steading")
+	return nil
 }
 
 func (p *Platform) startPlanes(ctx context.Context) error {
@@ -223,17 +231,38 @@ func (p *Platform) startPlanes(ctx context.Context) error {
 		p.Plane, err = local.Start(ctx, local.Options{Name: p.name, Dir: filepath.Join(p.dir, "plane"), Crossplane: true, FixedPorts: p.options.FixedPorts, Progress: p.say, Front: p.options.Front, CrossplaneArgs: p.options.CrossplaneArgs})
 		return err
 	}
-	if !p.options.Edge {
+	if !p.options.Edge || p.options.Gradual {
 		return plane()
 	}
 	return local.Together(plane, func() error { return p.startEdge(ctx, "") })
 }
 
 // startEdge starts the edge at an address of this machine that the provider reaches.
-func (p *Platform) startEdge(ctx context.Context, address string) (err error) {
+func (p *Platform) startEdge(ctx context.Context, address string) error {
 	say := func(line string) { p.say("edge: " + line) }
-	p.Edge, err = local.Start(ctx, local.Options{Name: p.name + "-edge", Dir: filepath.Join(p.dir, "edge"), Address: address, Progress: say})
+	edge, err := local.Start(ctx, local.Options{Name: p.name + "-edge", Dir: filepath.Join(p.dir, "edge"), Address: address, Progress: say})
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.Edge = edge
 	return err
+}
+
+// ensureEdge starts the edge unless it runs.
+func (p *Platform) ensureEdge(ctx context.Context) error {
+	if p.Edge != nil {
+		return nil
+	}
+	if err := os.RemoveAll(filepath.Join(p.dir, "edge")); err != nil { // A start that failed has left its logs.
+		return err
+	}
+	return p.startEdge(ctx, p.Plane.Address())
+}
+
+// RunningEdge returns Edge. It may be called while [Platform.Complete] starts the edge.
+func (p *Platform) RunningEdge() *local.Plane {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.Edge
 }
 
 type built struct {
@@ -253,6 +282,15 @@ func (p *Platform) build(ctx context.Context) (b built, err error) {
 // Install builds the source tree and updates the running platform to it. It may be called at any time.
 func (p *Platform) Install(ctx context.Context) error {
 	p.began.Store(new(time.Now()))
+	p.plan(1)
+	if err := p.update(ctx); err != nil {
+		return err
+	}
+	p.done("Steading")
+	return nil
+}
+
+func (p *Platform) update(ctx context.Context) error {
 	if p.real() {
 		return p.installPackages(ctx)
 	}

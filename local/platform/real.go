@@ -15,17 +15,23 @@ func (p *Platform) real() bool { return p.options.Node == local.NodeContainerd }
 
 // startReal starts a plane with a real node and the optional edge, and installs Steading the way users do.
 func (p *Platform) startReal(ctx context.Context) error {
+	p.plan(2)
+	tools := slices.Concat(local.AllTools, local.NodeTools)
+	if p.options.Gradual {
+		tools = toolchain.FirstTools
+	}
 	var err error
-	if p.tools, err = toolchain.Get(ctx, toolchain.Options{FixedPorts: p.options.FixedPorts, Progress: p.say}, slices.Concat(local.AllTools, local.NodeTools)...); err != nil {
+	if p.tools, err = toolchain.Get(ctx, toolchain.Options{FixedPorts: p.options.FixedPorts, Progress: p.say}, tools...); err != nil {
 		return err
 	}
 	p.Plane, err = local.Start(ctx, local.Options{
 		Name: p.name, Dir: filepath.Join(p.dir, "plane"), Node: p.options.Node, Crossplane: true, FixedPorts: p.options.FixedPorts, CrossplaneArgs: p.options.CrossplaneArgs, Progress: p.say,
-		Uplink: p.options.Uplink, Meanwhile: p.publishAndStartEdge,
+		Uplink: p.options.Uplink, PoliciesLater: p.options.Gradual, Meanwhile: p.publishAndStartEdge,
 	})
 	if err != nil {
 		return err
 	}
+	p.done("Kubernetes")
 	if p.options.Addresses {
 		if err := p.startIngress(ctx); err != nil {
 			return err
@@ -34,12 +40,16 @@ func (p *Platform) startReal(ctx context.Context) error {
 	if err := p.InstallRelease(ctx, p.published); err != nil {
 		return err
 	}
-	if p.options.Backups {
+	if p.options.Backups && !p.options.Gradual {
 		if err := p.StartBackups(ctx); err != nil {
 			return err
 		}
 	}
-	return p.teachCollector(ctx)
+	if err := p.teachCollector(ctx); err != nil {
+		return err
+	}
+	p.done("Steading")
+	return nil
 }
 
 // publishAndStartEdge does the work that needs only the address and the registry of the plane.
@@ -51,7 +61,7 @@ func (p *Platform) publishAndStartEdge(ctx context.Context, plane *local.Plane) 
 		}
 		return err
 	}}
-	if p.options.Edge {
+	if p.options.Edge && !p.options.Gradual {
 		steps = append(steps, func() error { return p.startEdge(ctx, plane.Address()) })
 	}
 	return local.Together(steps...)

@@ -18,14 +18,10 @@ import (
 	"github.com/steading-dev/steading/local/toolchain"
 )
 
-// ours are the programs of Steading that make up builds.
+// ours are the programs of Steading that the first link needs. The plugin follows it.
 var ours = []string{
-	"./local/cmd/steading-local", "./kubectl/cmd/kubectl-steading", "./functions/cmd", "./providers/.../cmd",
-	"./providers/engine/process/shim", "./package/images/...",
+	"./local/cmd/steading-local", "./functions/cmd", "./providers/.../cmd", "./providers/engine/process/shim", "./package/images/...",
 }
-
-// withContainers are the tools of a platform with a real node.
-var withContainers = slices.Concat(toolchain.AllTools, toolchain.NodeTools, []toolchain.Tool{toolchain.S3})
 
 // forTests are the tools of make test. A suite that compiled one itself would wait for it in silence, starved by other suites.
 var forTests = slices.Concat(toolchain.AllTools, []toolchain.Tool{toolchain.Crank, toolchain.S3})
@@ -49,9 +45,9 @@ func run() error {
 			progress("a new platform will simulate its pods: " + err.Error())
 			return prepareUp(ctx, progress, toolchain.AllTools)
 		}
-		return prepareUp(ctx, progress, withContainers)
+		return prepareUp(ctx, progress, toolchain.FirstTools)
 	case "up containerd":
-		return prepareUp(ctx, progress, withContainers)
+		return prepareUp(ctx, progress, toolchain.FirstTools)
 	case "up kwok":
 		return prepareUp(ctx, progress, toolchain.AllTools)
 	case "tests":
@@ -79,6 +75,9 @@ func prepareUp(ctx context.Context, progress func(string), tools []toolchain.Too
 			fail(err)
 		}
 	})
+	if !slices.Contains(tools, toolchain.KWOK) {
+		compiling.Go(func() { cache.Fetch(ctx, toolchain.KWOK) }) // For the edge. The platform itself asks no release site.
+	}
 	if _, err := cache.Get(ctx, tools...); err != nil {
 		fail(err)
 	}

@@ -96,6 +96,7 @@ func (c *Cache) Get(ctx context.Context, tools ...Tool) (*Toolchain, error) {
 	t := &Toolchain{dirs: map[Tool]string{}}
 	var mu sync.Mutex
 	var all sync.WaitGroup
+	missing := c.missing(byProject)
 	for name, wanted := range byProject {
 		all.Go(func() {
 			dirs, err := c.getProject(ctx, projectOf(wanted[0]), wanted)
@@ -105,6 +106,10 @@ func (c *Cache) Get(ctx context.Context, tools ...Tool) (*Toolchain, error) {
 			mu.Lock()
 			defer mu.Unlock()
 			maps.Copy(t.dirs, dirs)
+			if err == nil && missing[name] {
+				delete(missing, name)
+				c.sayLeft(name, slices.Sorted(maps.Keys(missing)))
+			}
 		})
 	}
 	all.Wait()
@@ -114,49 +119,90 @@ func (c *Cache) Get(ctx context.Context, tools ...Tool) (*Toolchain, error) {
 	return t, nil
 }
 
+// missing returns the names of the projects whose tools are not in the cache.
+func (c *Cache) missing(byProject map[string][]Tool) map[string]bool {
+	missing := map[string]bool{}
+	for name, wanted := range byProject {
+		own := name == "kubernetes" && os.Getenv(KubernetesVariable) != ""
+		if !own && c.cached(projectOf(wanted[0]), wanted) == nil {
+			missing[name] = true
+		}
+	}
+	return missing
+}
+
 // getProject returns the folders of the wanted tools, which all come from one source.
 func (c *Cache) getProject(ctx context.Context, p project, wanted []Tool) (map[Tool]string, error) {
 	if dir := os.Getenv(KubernetesVariable); dir != "" && p.name == "kubernetes" {
 		return ownKubernetes(dir, wanted)
 	}
-	offers := c.offers(p)
-	for _, o := range offers {
+	if dirs := c.cached(p, wanted); dirs != nil {
+		return dirs, nil
+	}
+	dirs, reasons := c.fetchFirst(ctx, p, wanted)
+	switch {
+	case dirs != nil:
+		return dirs, nil
+	case ctx.Err() != nil:
+		return nil, ctx.Err()
+	case recipes[wanted[0]].module == "":
+		return nil, fmt.Errorf("%sit comes only from conda-forge, for amd64: install micromamba, and allow conda in %s", reasons, SourcesVariable)
+	case !slices.Contains(c.allowed, Build):
+		return nil, fmt.Errorf("%sadd build to %s to compile it", reasons, SourcesVariable)
+	}
+	built, err := c.buildFolders(wanted)
+	if err != nil {
+		return nil, err
+	}
+	return built, c.build(ctx, wanted, built)
+}
+
+// Cached returns the path of a tool, if the cache holds it.
+func (c *Cache) Cached(tool Tool) (path string, ok bool) {
+	dirs := c.cached(projectOf(tool), []Tool{tool})
+	return filepath.Join(dirs[tool], string(tool)), dirs != nil
+}
+
+// Fetch gets a tool into the cache if a source has it prebuilt. It compiles nothing.
+func (c *Cache) Fetch(ctx context.Context, tool Tool) {
+	if _, ok := c.Cached(tool); !ok {
+		c.fetchFirst(ctx, projectOf(tool), []Tool{tool})
+	}
+}
+
+// cached returns the folders of the wanted tools, or nil unless the cache holds them all.
+func (c *Cache) cached(p project, wanted []Tool) map[Tool]string {
+	for _, o := range c.offers(p) {
 		if o.unusable == nil && exists(o.dir) {
-			return o.folders(wanted), nil
+			return o.folders(wanted)
 		}
 	}
-	hasModule := recipes[wanted[0]].module != ""
-	mayBuild := hasModule && slices.Contains(c.allowed, Build)
-	var built map[Tool]string
-	if mayBuild {
-		var err error
-		if built, err = c.buildFolders(wanted); err != nil {
-			return nil, err
-		}
-		if !slices.ContainsFunc(wanted, func(tool Tool) bool { return !exists(built[tool]) }) {
-			return built, nil
-		}
+	if recipes[wanted[0]].module == "" || !slices.Contains(c.allowed, Build) {
+		return nil
 	}
+	built, err := c.buildFolders(wanted) // A build reports the error.
+	if err != nil || slices.ContainsFunc(wanted, func(tool Tool) bool { return !exists(built[tool]) }) {
+		return nil
+	}
+	return built
+}
+
+// fetchFirst returns the folders of the wanted tools from the first source that has them prebuilt, or else why none has.
+func (c *Cache) fetchFirst(ctx context.Context, p project, wanted []Tool) (map[Tool]string, string) {
 	var reasons strings.Builder
-	for _, o := range offers {
+	for _, o := range c.offers(p) {
 		if !slices.Contains(c.asked, o.source) {
 			continue
 		}
 		err := c.fetch(ctx, p, o)
 		if err == nil {
-			return o.folders(wanted), nil
+			return o.folders(wanted), ""
 		}
 		if ctx.Err() != nil {
-			return nil, ctx.Err()
+			break
 		}
 		c.say(p.name, "skipping %s: %v", o.source, err)
 		fmt.Fprintf(&reasons, "%s: %v; ", o.source, err)
 	}
-	if !hasModule {
-		return nil, fmt.Errorf("%sit comes only from conda-forge, for amd64: install micromamba, and allow conda in %s", reasons.String(), SourcesVariable)
-	}
-	if !mayBuild {
-		return nil, fmt.Errorf("%sadd build to %s to compile it", reasons.String(), SourcesVariable)
-	}
-	return built, c.build(ctx, wanted, built)
+	return nil, reasons.String()
 }

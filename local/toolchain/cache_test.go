@@ -219,3 +219,22 @@ func TestCompileReportsWhatTheCompilerSays(t *testing.T) {
 	write(t, m.root+"/main.go", "package main\nfunc main() { missing() }\n")
 	wantError(t, m.Compile(t.Context(), "."), "undefined: missing")
 }
+
+func TestFetchAndCachedCompileNothing(t *testing.T) {
+	m := newMachine(t, "release,build")
+	m.Fetch(t.Context(), KWOK)
+	m.Fetch(t.Context(), Pause)
+	if path, ok := m.Cached(KWOK); !ok || !exists(path) {
+		t.Errorf("the cache lacks KWOK's release: %s", path)
+	}
+	if path, ok := m.Cached(Pause); ok {
+		t.Errorf("%s was compiled", path)
+	}
+}
+
+func TestItSaysWhichProgramsAreLeft(t *testing.T) {
+	m := newMachine(t, "release")
+	m.wantFrom(t, Release, KWOK)
+	m.wantFrom(t, Release, KWOK, Etcd, Kubectl)
+	m.wantSaid(t, "ready; 1 left: ")
+}

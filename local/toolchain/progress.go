@@ -2,6 +2,7 @@ package toolchain
 
 import (
 	"fmt"
+	"strings"
 	"sync"
 	"time"
 )
@@ -16,6 +17,15 @@ func (c *Cache) say(name, format string, args ...any) {
 	c.saying.Lock()
 	defer c.saying.Unlock()
 	c.options.Progress(name + ": " + fmt.Sprintf(format, args...))
+}
+
+// sayLeft says that a project's tools are there, and which projects are not yet.
+func (c *Cache) sayLeft(name string, left []string) {
+	if len(left) == 0 {
+		c.say(name, "ready")
+		return
+	}
+	c.say(name, "ready; %d left: %s", len(left), strings.Join(left, ", "))
 }
 
 // report prints a step's state at intervals until stop is called.

@@ -28,7 +28,7 @@ import (
 func testFirstSteps(t *testing.T) {
 	must(t, local.InstallPrograms(t.Context(), func(line string) { t.Log(line) }, t.Name(), map[string]string{"/usr/bin/curl": "curl"}))
 	up := makeUp.printed
-	for _, text := range []string{"pods: real containers", "environment/hello", "\npage: "} {
+	for _, text := range []string{"pods: real containers", "the first link is ready: http://web.globex-hello.localhost:", "1 step left", "environment/hello", "\npage: "} {
 		if !strings.Contains(up, text) {
 			t.Fatalf("want %q in what make up prints:\n%s", text, up)
 		}

@@ -1,0 +1,85 @@
+package platform
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/steading-dev/steading/local"
+)
+
+// A step adds something to a platform that runs. Each make up runs it again, so it leaves alone what is there.
+type step struct {
+	name   string
+	wanted func(*Platform) bool
+	run    func(*Platform, context.Context) error
+}
+
+// later lists what the first link does not need. These steps run side by side, and each gets its own tools.
+var later = []step{
+	{name: "the plugin and the web UI", wanted: func(*Platform) bool { return true }, run: (*Platform).StartPage},
+	{name: "network policies", wanted: (*Platform).real, run: func(p *Platform, ctx context.Context) error { return p.Plane.EnforcePolicies(ctx) }},
+	{name: "backups", wanted: func(p *Platform) bool { return p.real() && p.options.Backups }, run: (*Platform).ensureBackups},
+	{name: "the edge cluster", wanted: func(p *Platform) bool { return p.options.Edge }, run: (*Platform).ensureEdge},
+}
+
+// Complete follows [Start] with Options.Gradual, or [Platform.Install]. It applies the first examples and says their addresses, adds
+// what Start has left out, and then does what [Platform.ApplyClaims] does.
+func (p *Platform) Complete(ctx context.Context, examples string, within time.Duration) ([]Claim, error) {
+	if p.real() {
+		if claims, err := p.applyFirst(ctx, examples, within); err != nil {
+			return claims, err
+		}
+		p.done("the first example")
+	}
+	var steps []func() error
+	for _, s := range p.laterSteps() {
+		steps = append(steps, func() error {
+			if err := s.run(p, ctx); err != nil {
+				return fmt.Errorf("cannot start %s: %w", s.name, err)
+			}
+			p.done(s.name)
+			return nil
+		})
+	}
+	if err := local.Together(steps...); err != nil {
+		return nil, err
+	}
+	claims, err := p.ApplyClaims(ctx, examples, within)
+	if err == nil {
+		p.done("all examples")
+	}
+	return claims, err
+}
+
+func (p *Platform) laterSteps() []step {
+	return slices.DeleteFunc(slices.Clone(later), func(s step) bool { return !s.wanted(p) })
+}
+
+// plan counts the steps up to the end of [Platform.Complete], given the number of those before it.
+func (p *Platform) plan(before int) {
+	left := before + len(p.laterSteps()) + 1
+	if p.real() {
+		left++
+	}
+	p.left.Store(int32(left)) //nolint:gosec // A handful.
+	if p.options.Gradual {
+		p.say(fmt.Sprintf("== %d steps to go", left))
+	}
+}
+
+// done says that a step has ended, and how many are left.
+func (p *Platform) done(name string) {
+	if !p.options.Gradual {
+		return
+	}
+	switch left := p.left.Add(-1); {
+	case left > 1:
+		p.say(fmt.Sprintf("== ready: %s; %d steps left", name, left))
+	case left == 1:
+		p.say("== ready: " + name + "; 1 step left")
+	default:
+		p.say("== ready: " + name)
+	}
+}
