@@ -79,6 +79,22 @@ spec:
                 required:
                 - schedule
                 type: object
+              builder:
+                description: |-
+                  Builder makes the environment a builder of images, which the Tenant's spec.builds has to allow. kubectl steading up creates and
+                  starts it. It cannot be added, changed or removed later. Default: none.
+                properties:
+                  scope:
+                    description: |-
+                      Scope tells one person's builders apart, such as that of a pull request: shop-pr-12. Each has its own cache and its own
+                      repositories. Default: none.
+                    maxLength: 63
+                    type: string
+                    x-kubernetes-validations:
+                    - message: write lower-case letters and digits, with single hyphens
+                        between them, such as pr-7
+                      rule: self.matches("^[a-z0-9]+(-[a-z0-9]+)*$")
+                type: object
               class:
                 description: |-
                   Class names one of the operator's classes, which says on which nodes and volumes the environment runs, in which sandbox, and with
@@ -2400,10 +2416,12 @@ spec:
                     may:
                       default: Open
                       description: |-
-                        May is Open or Work. Open: they pass the login of its addresses. Work: members also enter and change it, and so can read the
-                        Secrets that it names. Default Open. A change holds for new connections.
+                        May is Open, Copy or Work. Open: they pass the login of its addresses. Copy: members also read the backups that are made from
+                        then on. Work: members also enter and change it, and so can read the Secrets that it names. Default Open. A change holds for
+                        new connections.
                       enum:
                       - Open
+                      - Copy
                       - Work
                       type: string
                     name:
@@ -2670,6 +2688,20 @@ spec:
                 add the tag, as in node:22@sha256:...
               rule: '!has(self.update) || !has(self.runtime) || !has(self.runtime.image)
                 || !self.runtime.image.contains(''@'') || self.runtime.image.matches('':[^/@]+@'')'
+            - message: a builder needs type runtime and a person
+              rule: '!has(self.builder) || self.type == ''runtime'' && has(self.person)'
+            - message: a builder runs only BuildKit, for one person and as the Tenant's
+                spec.builds says; keep only person, contextRef, network, state and
+                the expiry
+              rule: '!has(self.builder) || !(has(self.version) || has(self.runtime)
+                || has(self.update) || has(self.services) || has(self.volumes) ||
+                has(self.repository) || has(self.from) || has(self.backup) || has(self.hours)
+                || has(self.stopAfterIdle) || has(self.sharedWith) || has(self.size)
+                || has(self.class) || has(self.components) || self.?docker.?enabled.orValue(false))'
+            - message: builder and its person are immutable; delete the environment
+                and create it anew
+              rule: has(self.builder) == has(oldSelf.builder) && (!has(self.builder)
+                || self.builder == oldSelf.builder && self.?person == oldSelf.?person)
           status:
             description: EnvironmentStatus is what is true of an environment.
             properties:

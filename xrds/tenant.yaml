@@ -166,6 +166,115 @@ spec:
                 - message: recipientsOnly needs at least one of recipients
                   rule: '!self.?recipientsOnly.orValue(false) || size(self.?recipients.orValue([]))
                     > 0'
+              builds:
+                description: |-
+                  Builds lets kubectl steading up build images in the cluster; {} is enough. Builders run without root, but also without seccomp
+                  and AppArmor. Default: none, and each developer's docker builds. After its removal nothing is pushed, and no builder is added.
+                properties:
+                  class:
+                    description: |-
+                      Class says on which nodes builders run. It is one that spec.classes allows. A builder takes a change up when it next stops.
+                      Default: the tenant's default class, or none.
+                    maxLength: 63
+                    type: string
+                    x-kubernetes-validations:
+                    - message: write a name of lower-case letters, digits and hyphens,
+                        with a letter or digit at both ends
+                      rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
+                  pushSecretRef:
+                    description: |-
+                      PushSecretRef names a Secret of type kubernetes.io/dockerconfigjson in steading-system with a credential that can push below
+                      spec.registry.prefix. It never leaves that namespace. Default: none, for a registry without logins.
+                    properties:
+                      name:
+                        description: Name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: write a name of lower-case letters, digits, hyphens
+                            and dots, with a letter or digit at both ends and without
+                            a namespace
+                          rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$")
+                    required:
+                    - name
+                    type: object
+                  size:
+                    description: |-
+                      Size of each builder. Its storage holds the cache. A change restarts the builders that run, and shrinks no cache. Default: 2 CPU,
+                      4Gi memory and 20Gi storage, but no more than quota.perEnvironment.
+                    properties:
+                      cpu:
+                        allOf:
+                        - anyOf:
+                          - enum:
+                            - 'a whole number, or a fraction in quotes: ''0.5'''
+                          - multipleOf: 1
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: CPU is the sum of the containers' CPU limits,
+                          in cores ("16") or millicores ("500m").
+                        x-kubernetes-int-or-string: true
+                        x-kubernetes-validations:
+                        - message: 'write a number and its unit without a space or
+                            a final B, and with capitals as here: 2, 500m, 512Mi,
+                            4Gi'
+                          rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
+                      memory:
+                        allOf:
+                        - anyOf:
+                          - enum:
+                            - 'a whole number, or a fraction in quotes: ''0.5'''
+                          - multipleOf: 1
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: Memory is the sum of the containers' memory limits,
+                          in bytes with a unit ("36864Mi").
+                        x-kubernetes-int-or-string: true
+                        x-kubernetes-validations:
+                        - message: 'write a number and its unit without a space or
+                            a final B, and with capitals as here: 2, 500m, 512Mi,
+                            4Gi'
+                          rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
+                      storage:
+                        allOf:
+                        - anyOf:
+                          - enum:
+                            - 'a whole number, or a fraction in quotes: ''0.5'''
+                          - multipleOf: 1
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: Storage is the sum of the volume claims' requests,
+                          in bytes with a unit ("72Gi").
+                        x-kubernetes-int-or-string: true
+                        x-kubernetes-validations:
+                        - message: 'write a number and its unit without a space or
+                            a final B, and with capitals as here: 2, 500m, 512Mi,
+                            4Gi'
+                          rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
+                    required:
+                    - cpu
+                    - memory
+                    - storage
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'an amount is zero or more and below 1E, in digits
+                        and a unit, without sign and exponent: 8, 500m, 20Gi'
+                      rule: '[self.cpu, self.memory, self.storage].all(q, string(q).matches(''^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$'')
+                        && quantity(string(q)).compareTo(quantity(''1E'')) < 0)'
+                  stopAfterIdle:
+                    description: StopAfterIdle is how long a builder runs on after
+                      a build. Default 10m.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: write one number up to 9999 and one of s, m, h, d,
+                        such as 90m or 14d; for no limit, leave the field out
+                      rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+                type: object
               classes:
                 description: 'Classes says which of the operator''s classes environments
                   may have, and which one they have by default. Default: none.'
@@ -809,6 +918,14 @@ spec:
                 maxItems: 64
                 type: array
             type: object
+            x-kubernetes-validations:
+            - message: builds need a registry for their images; set spec.registry
+              rule: '!has(self.builds) || has(self.registry)'
+            - message: builds can read the pull Secret; give builds.pushSecretRef
+                a Secret of its own, and registry.pullSecretRef one that can only
+                pull
+              rule: '!has(self.builds) || !has(self.builds.pushSecretRef) || self.?registry.?pullSecretRef.?name
+                != self.builds.pushSecretRef.?name'
           status:
             description: TenantStatus is what is true of a tenant.
             properties:

@@ -10,6 +10,18 @@ schema:
         environment:
           maxLength: 63
           type: string
+        image:
+          properties:
+            digest:
+              maxLength: 71
+              type: string
+            name:
+              maxLength: 100
+              type: string
+            tag:
+              maxLength: 128
+              type: string
+          type: object
         recipient:
           maxLength: 62
           type: string
@@ -49,10 +61,22 @@ schema:
           - Token
           - Relay
           - Ticket
+          - Image
+          type: string
+        workload:
+          maxLength: 253
+          minLength: 1
           type: string
       type: object
     status:
       properties:
+        image:
+          properties:
+            digest:
+              type: string
+            repository:
+              type: string
+          type: object
         refusal:
           type: string
         relay:

@@ -15,6 +15,8 @@ schema:
               type: array
             behindLogin:
               type: boolean
+            builder:
+              type: boolean
             caps:
               properties:
                 cpu: {}
@@ -301,6 +303,15 @@ schema:
                     type: string
                   type: array
               type: object
+          type: object
+        sidecars:
+          properties:
+            containers:
+              items:
+                type: string
+              type: array
+            cpu: {}
+            memory: {}
           type: object
       type: object
   type: object

@@ -100,6 +100,7 @@ schema:
                   may:
                     enum:
                     - Open
+                    - Copy
                     - Work
                     type: string
                   name:

@@ -81,6 +81,28 @@ schema:
                       maxLength: 32
                       type: string
                   type: object
+                builds:
+                  properties:
+                    class:
+                      maxLength: 63
+                      type: string
+                    pushSecretRef:
+                      properties:
+                        name:
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      type: object
+                    size:
+                      properties:
+                        cpu: {}
+                        memory: {}
+                        storage: {}
+                      type: object
+                    stopAfterIdle:
+                      maxLength: 32
+                      type: string
+                  type: object
                 classes:
                   properties:
                     allowed:

@@ -10,6 +10,15 @@ schema:
         properties:
           grant:
             properties:
+              builder:
+                properties:
+                  image:
+                    type: string
+                  insecureRegistries:
+                    items:
+                      type: string
+                    type: array
+                type: object
               caps:
                 properties:
                   cpu: {}
@@ -173,6 +182,8 @@ schema:
             type: string
           request:
             properties:
+              builder:
+                type: boolean
               class:
                 type: string
               clusterOnly:

@@ -27,6 +27,8 @@ schema:
               type: object
             request:
               properties:
+                builder:
+                  type: boolean
                 class:
                   type: string
                 clusterOnly:
@@ -240,6 +242,15 @@ schema:
               type: string
             grant:
               properties:
+                builder:
+                  properties:
+                    image:
+                      type: string
+                    insecureRegistries:
+                      items:
+                        type: string
+                      type: array
+                  type: object
                 caps:
                   properties:
                     cpu: {}

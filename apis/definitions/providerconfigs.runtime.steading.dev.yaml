@@ -23,11 +23,18 @@ schema:
           items:
             type: string
           type: array
+        builderImage:
+          type: string
         canonicalImage:
           minLength: 1
           type: string
         certificates:
           properties:
+            challenge:
+              enum:
+              - DNS01
+              - HTTP01
+              type: string
             issuerRef:
               properties:
                 kind:

@@ -196,6 +196,15 @@ schema:
               type: string
             workspace:
               properties:
+                builder:
+                  properties:
+                    image:
+                      type: string
+                    insecureRegistries:
+                      items:
+                        type: string
+                      type: array
+                  type: object
                 exposed:
                   items:
                     type: string

@@ -15,6 +15,12 @@ schema:
               maxLength: 128
               type: string
           type: object
+        builder:
+          properties:
+            scope:
+              maxLength: 63
+              type: string
+          type: object
         class:
           maxLength: 63
           type: string
@@ -1043,6 +1049,7 @@ schema:
               may:
                 enum:
                 - Open
+                - Copy
                 - Work
                 type: string
               name:

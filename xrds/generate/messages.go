@@ -24,6 +24,7 @@ var messages = map[string]string{
 	`^[A-Za-z_][A-Za-z0-9_.-]*$`:         "write only the variable's name, such as LOG_LEVEL, which may not begin with a digit",
 	`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`:    "write a name of lower-case letters, digits and hyphens, with a letter or digit at both ends",
 	`^[a-z]([-a-z0-9]*[a-z0-9])?$`:       "write a name of lower-case letters, digits and hyphens, which begins with a letter and does not end in a hyphen",
+	`^[a-z0-9]+(-[a-z0-9]+)*$`:           "write lower-case letters and digits, with single hyphens between them, such as pr-7",
 	`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`:   objectName,
 
 	`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`:       objectName,

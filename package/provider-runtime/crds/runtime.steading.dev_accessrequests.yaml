@@ -31,8 +31,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          An AccessRequest asks for a way into an environment of its namespace. kubectl steading creates it. The provider answers it once,
-          and deletes it after five minutes.
+          An AccessRequest asks for a way into an environment or a Workload of its namespace. kubectl steading creates it. The provider answers
+          it once, and deletes it after five minutes.
         properties:
           apiVersion:
             description: |-
@@ -55,10 +55,34 @@ spec:
             description: AccessRequestSpec is what is asked for. It cannot be changed.
             properties:
               environment:
-                description: Environment by name.
+                description: Environment by name. It is required unless workload is
+                  set.
                 maxLength: 63
                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                 type: string
+              image:
+                description: Image says which image of a builder is looked up or pushed.
+                properties:
+                  digest:
+                    description: 'Digest of the image that the builder has made. Absent:
+                      nothing is pushed.'
+                    maxLength: 71
+                    pattern: ^sha256:[0-9a-f]{64}$
+                    type: string
+                  name:
+                    description: Name of the image among the builder's, such as shop-web.
+                    maxLength: 100
+                    pattern: ^[a-z0-9]+(-[a-z0-9]+)*$
+                    type: string
+                  tag:
+                    description: Tag of the image.
+                    maxLength: 128
+                    pattern: ^[A-Za-z0-9_][A-Za-z0-9._-]*$
+                    type: string
+                required:
+                - name
+                - tag
+                type: object
               recipient:
                 description: Recipient is the age public key to which the token is
                   encrypted.
@@ -119,15 +143,21 @@ spec:
                 type: object
               type:
                 description: |-
-                  Type is Token for a token of the environment's namespace, Relay for a connection through a provider, or Ticket for a way past
-                  the login of its addresses.
+                  Type is Token for a token of the environment's namespace, Relay for a connection through a provider, Ticket for a way past
+                  the login of its addresses, or Image for a builder's way into the registry.
                 enum:
                 - Token
                 - Relay
                 - Ticket
+                - Image
+                type: string
+              workload:
+                description: Workload by name, for an operator's request of type Relay
+                  in steading-system.
+                maxLength: 253
+                minLength: 1
                 type: string
             required:
-            - environment
             - type
             type: object
             x-kubernetes-validations:
@@ -140,10 +170,28 @@ spec:
                 a ticket
               rule: 'self.type == ''Ticket'' ? has(self.ticket) && has(self.recipient)
                 : !has(self.ticket)'
+            - message: set environment, or set workload with type Relay
+              rule: 'has(self.workload) ? !has(self.environment) && self.type == ''Relay''
+                : has(self.environment)'
+            - message: set image for type Image, and only for that
+              rule: has(self.image) == (self.type == 'Image')
           status:
             description: AccessRequestStatus has exactly one field once the request
               is answered.
             properties:
+              image:
+                description: Image answers a request of type Image.
+                properties:
+                  digest:
+                    description: 'Digest that the tag has there. Absent: the registry
+                      lacks the tag.'
+                    type: string
+                  repository:
+                    description: Repository that the platform has chosen.
+                    type: string
+                required:
+                - repository
+                type: object
               refusal:
                 description: Refusal says why there is no access, and what to do.
                 type: string

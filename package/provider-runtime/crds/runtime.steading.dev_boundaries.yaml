@@ -76,6 +76,11 @@ spec:
                     description: BehindLogin is whether only the gate may reach the
                       namespace's pods. Admission then refuses other ways in.
                     type: boolean
+                  builder:
+                    description: Builder is whether a builder's pod may run, which
+                      has neither seccomp nor AppArmor. The Pod Security level depends
+                      on it too.
+                    type: boolean
                   caps:
                     description: Caps of the namespace.
                     properties:
@@ -721,6 +726,36 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                     type: object
+                type: object
+              sidecars:
+                description: 'Sidecars are what the cluster adds to each pod of the
+                  namespace. The quota has room for them beyond the caps. Absent:
+                  none was seen.'
+                properties:
+                  containers:
+                    description: Containers by name. Absent until the quota has had
+                      room for a pod with them.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  cpu:
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    description: CPU that they add to a pod's limits.
+                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                    x-kubernetes-int-or-string: true
+                  memory:
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    description: Memory that they add to a pod's limits.
+                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                    x-kubernetes-int-or-string: true
+                required:
+                - cpu
+                - memory
                 type: object
             type: object
         required:

@@ -88,6 +88,11 @@ spec:
                   type: string
                 type: array
                 x-kubernetes-list-type: set
+              builderImage:
+                description: |-
+                  BuilderImage is the rootless BuildKit that builders run, with its tag. Set it for a mirror. A change restarts the builders that
+                  run. Default docker.io/moby/buildkit:v0.35.1-rootless.
+                type: string
               canonicalImage:
                 description: |-
                   CanonicalImage is the platform's own runtime image, without tag: ghcr.io/steading-dev/devops. It runs where a tenant
@@ -98,6 +103,14 @@ spec:
                 description: 'Certificates says who issues the certificates of exposed
                   services. Default: none, and they have no certificates.'
                 properties:
+                  challenge:
+                    description: |-
+                      Challenge is how the issuer checks a name. With DNS01 each environment gets a wildcard certificate. With HTTP01 its certificate
+                      lists its hosts, and is issued again for a new host. Only hosts on the platform's own cluster can answer HTTP01. Default DNS01.
+                    enum:
+                    - DNS01
+                    - HTTP01
+                    type: string
                   issuerRef:
                     description: IssuerRef names cert-manager's issuer. Certificates
                       are made in namespace steading-edge of the control plane.

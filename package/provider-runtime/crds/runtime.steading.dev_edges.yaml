@@ -245,10 +245,12 @@ spec:
                         may:
                           default: Open
                           description: |-
-                            May is Open or Work. Open: they pass the login of its addresses. Work: members also enter and change it, and so can read the
-                            Secrets that it names. Default Open. A change holds for new connections.
+                            May is Open, Copy or Work. Open: they pass the login of its addresses. Copy: members also read the backups that are made from
+                            then on. Work: members also enter and change it, and so can read the Secrets that it names. Default Open. A change holds for
+                            new connections.
                           enum:
                           - Open
+                          - Copy
                           - Work
                           type: string
                         name:

@@ -226,6 +226,85 @@ spec:
                         - message: recipientsOnly needs at least one of recipients
                           rule: '!self.?recipientsOnly.orValue(false) || size(self.?recipients.orValue([]))
                             > 0'
+                      builds:
+                        description: |-
+                          Builds lets kubectl steading up build images in the cluster; {} is enough. Builders run without root, but also without seccomp
+                          and AppArmor. Default: none, and each developer's docker builds. After its removal nothing is pushed, and no builder is added.
+                        properties:
+                          class:
+                            description: |-
+                              Class says on which nodes builders run. It is one that spec.classes allows. A builder takes a change up when it next stops.
+                              Default: the tenant's default class, or none.
+                            maxLength: 63
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                            type: string
+                          pushSecretRef:
+                            description: |-
+                              PushSecretRef names a Secret of type kubernetes.io/dockerconfigjson in steading-system with a credential that can push below
+                              spec.registry.prefix. It never leaves that namespace. Default: none, for a registry without logins.
+                            properties:
+                              name:
+                                description: Name of the Secret.
+                                maxLength: 253
+                                minLength: 1
+                                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                type: string
+                            required:
+                            - name
+                            type: object
+                          size:
+                            description: |-
+                              Size of each builder. Its storage holds the cache. A change restarts the builders that run, and shrinks no cache. Default: 2 CPU,
+                              4Gi memory and 20Gi storage, but no more than quota.perEnvironment.
+                            properties:
+                              cpu:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: CPU is the sum of the containers' CPU
+                                  limits, in cores ("16") or millicores ("500m").
+                                pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                x-kubernetes-int-or-string: true
+                              memory:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Memory is the sum of the containers'
+                                  memory limits, in bytes with a unit ("36864Mi").
+                                pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                x-kubernetes-int-or-string: true
+                              storage:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Storage is the sum of the volume claims'
+                                  requests, in bytes with a unit ("72Gi").
+                                pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                x-kubernetes-int-or-string: true
+                            required:
+                            - cpu
+                            - memory
+                            - storage
+                            type: object
+                            x-kubernetes-validations:
+                            - message: 'an amount is zero or more and below 1E, in
+                                digits and a unit, without sign and exponent: 8, 500m,
+                                20Gi'
+                              rule: '[self.cpu, self.memory, self.storage].all(q,
+                                string(q).matches(''^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$'')
+                                && quantity(string(q)).compareTo(quantity(''1E''))
+                                < 0)'
+                          stopAfterIdle:
+                            description: StopAfterIdle is how long a builder runs
+                              on after a build. Default 10m.
+                            maxLength: 32
+                            type: string
+                            x-kubernetes-validations:
+                            - message: write one number up to 9999 and one of s, m,
+                                h, d, such as 90m or 14d; for no limit, leave the
+                                field out
+                              rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
+                        type: object
                       classes:
                         description: 'Classes says which of the operator''s classes
                           environments may have, and which one they have by default.
@@ -791,6 +870,14 @@ spec:
                         maxItems: 64
                         type: array
                     type: object
+                    x-kubernetes-validations:
+                    - message: builds need a registry for their images; set spec.registry
+                      rule: '!has(self.builds) || has(self.registry)'
+                    - message: builds can read the pull Secret; give builds.pushSecretRef
+                        a Secret of its own, and registry.pullSecretRef one that can
+                        only pull
+                      rule: '!has(self.builds) || !has(self.builds.pushSecretRef)
+                        || self.?registry.?pullSecretRef.?name != self.builds.pushSecretRef.?name'
                 required:
                 - claim
                 - identity

@@ -43,6 +43,23 @@ spec:
                 grant:
                   description: Grant it holds.
                   properties:
+                    builder:
+                      description: 'Builder that was granted. Absent: the environment
+                        is none.'
+                      properties:
+                        image:
+                          description: Image of BuildKit.
+                          type: string
+                        insecureRegistries:
+                          description: InsecureRegistries are the hosts from which
+                            base images come by plain HTTP.
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - image
+                      type: object
                     caps:
                       description: Caps are the size. Absent for records.
                       properties:
@@ -445,6 +462,10 @@ spec:
                   description: Request that the grant answers. A Placement that asks
                     for the same again is not decided again.
                   properties:
+                    builder:
+                      description: Builder asks for a builder. Admission takes its
+                        image, size, class and idle period from the operator's settings.
+                      type: boolean
                     class:
                       description: 'Class asked for by name. Empty: the tenant''s
                         default, if it has one.'

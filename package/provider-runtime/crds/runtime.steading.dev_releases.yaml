@@ -455,6 +455,23 @@ spec:
                     description: 'Workspace shapes the runtime. Absent: it is as its
                       chart has it.'
                     properties:
+                      builder:
+                        description: 'Builder makes the runtime a builder, and its
+                          home the cache. Absent: it is none.'
+                        properties:
+                          image:
+                            description: Image of BuildKit.
+                            type: string
+                          insecureRegistries:
+                            description: InsecureRegistries are the hosts from which
+                              base images come by plain HTTP.
+                            items:
+                              type: string
+                            type: array
+                            x-kubernetes-list-type: atomic
+                        required:
+                        - image
+                        type: object
                       exposed:
                         description: Exposed are the names of the ports that may be
                           reached from outside the namespace.

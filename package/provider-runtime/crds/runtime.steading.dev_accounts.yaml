@@ -1,0 +1,152 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.20.0
+  name: accounts.runtime.steading.dev
+spec:
+  group: runtime.steading.dev
+  names:
+    kind: Account
+    listKind: AccountList
+    plural: accounts
+    singular: account
+  scope: Cluster
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.user
+      name: USER
+      type: string
+    - jsonPath: .spec.provider.issuer
+      name: ISSUER
+      type: string
+    - jsonPath: .status.acceptedAt
+      name: ACCEPTED
+      type: date
+    - jsonPath: .metadata.creationTimestamp
+      name: AGE
+      type: date
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          An Account binds a user's name to one person: to an invitation, or to whoever first signed in with that name at the identity
+          provider. It gives no role; Tenants do. Deleting it ends the user's sessions and tokens, and frees the name.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: AccountSpec says whose a name is. It cannot be changed.
+            properties:
+              invitation:
+                description: Invitation is what kubectl steading invite has written.
+                properties:
+                  ci:
+                    description: 'CI makes the code work any number of times until
+                      it expires, and in no browser. Default: it works once.'
+                    type: boolean
+                  digest:
+                    description: Digest of the code. The code itself is stored nowhere.
+                    maxLength: 22
+                    minLength: 22
+                    type: string
+                  expiresAt:
+                    description: ExpiresAt is when the code ends. A person who has
+                      accepted it by then stays signed in.
+                    format: date-time
+                    type: string
+                required:
+                - digest
+                - expiresAt
+                type: object
+              provider:
+                description: Provider is the person at the identity provider.
+                properties:
+                  issuer:
+                    description: Issuer is the provider's URL.
+                    maxLength: 512
+                    type: string
+                  subject:
+                    description: Subject is the claim sub.
+                    maxLength: 512
+                    minLength: 1
+                    type: string
+                required:
+                - issuer
+                - subject
+                type: object
+              user:
+                description: User is the name at the API server. It begins with login:.
+                maxLength: 253
+                pattern: ^login:.+$
+                type: string
+            required:
+            - user
+            type: object
+            x-kubernetes-validations:
+            - message: 'spec cannot be changed: delete the Account to free its name'
+              rule: self == oldSelf
+            - message: set either provider or invitation
+              rule: has(self.provider) != has(self.invitation)
+          status:
+            description: AccountStatus is written by the login, and its serviceAccounts
+              by provider-runtime.
+            properties:
+              acceptedAt:
+                description: AcceptedAt is when the invitation was used.
+                format: date-time
+                type: string
+              ended:
+                description: Ended has the IDs of the latest sessions that were signed
+                  out of, and of the links for browsers that were used.
+                items:
+                  maxLength: 32
+                  type: string
+                maxItems: 256
+                type: array
+                x-kubernetes-list-type: atomic
+              serviceAccounts:
+                description: ServiceAccounts in steading-accounts may act as the user,
+                  each with one list of groups. One goes after a day without use.
+                items:
+                  description: An AccountUse is a ServiceAccount of an Account.
+                  properties:
+                    name:
+                      description: Name of the ServiceAccount.
+                      type: string
+                    usedAt:
+                      description: UsedAt is when it last got a token, to the hour.
+                      format: date-time
+                      type: string
+                  required:
+                  - name
+                  - usedAt
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
