@@ -31,32 +31,27 @@ var (
 
 // follow reads an object whenever it changes, until it has ended. Each step gets a line.
 func follow[T any](ctx context.Context, c *caller.Caller, ref caller.Ref, lines steps, progressOf func(*T) progress) (*T, error) {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	changed, read := make(chan struct{}, 1), time.Now()
-	go c.Notify(ctx, ref, changed)
-	for {
+	var ended *T
+	read := time.Now()
+	err := c.Await(ctx, ref, 0, func() (bool, error) {
 		object, err := caller.Get[T](ctx, c, ref)
 		switch {
 		case kerrors.IsNotFound(err):
-			return nil, fmt.Errorf("%s was deleted", ref.Name)
+			return false, fmt.Errorf("%s was deleted", ref.Name)
 		case kerrors.IsForbidden(err), err != nil && time.Since(read) > timeout:
-			return nil, err
+			return false, err
 		case err == nil:
 			p := progressOf(object)
 			if err := stuck(p, time.Since(lines.began)); err != nil || p.final() {
-				return object, err
+				ended = object
+				return true, err
 			}
 			read = time.Now()
 			lines.show(p.Message)
 		}
-		select {
-		case <-changed:
-		case <-time.After(repeatAfter):
-		case <-ctx.Done():
-			return nil, ctx.Err()
-		}
-	}
+		return false, nil
+	})
+	return ended, err
 }
 
 func stuck(p progress, waited time.Duration) error {

@@ -2,13 +2,13 @@ package backups
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -90,11 +90,11 @@ func purge(ctx context.Context, c *caller.Caller, e *steading.Environment, doome
 		return err
 	}
 	const limit = 5 * time.Minute
-	err := wait.PollUntilContextTimeout(ctx, 500*time.Millisecond, limit, false, func(ctx context.Context) (bool, error) {
+	err := c.Await(ctx, caller.RefOf(e), limit, func() (bool, error) {
 		now, err := caller.Get[steading.Environment](ctx, c, caller.RefOf(e))
 		return err == nil && !slices.ContainsFunc(now.Status.KeptVolumes, func(v steading.KeptVolume) bool { return slices.Contains(uids, string(v.UID)) }), err
 	})
-	if wait.Interrupted(err) && ctx.Err() == nil {
+	if errors.Is(err, caller.ErrTimeout) {
 		return fmt.Errorf("the volumes are not gone after %s; the platform keeps trying: kubectl steading why %s", limit, caller.NameOf(e))
 	}
 	if err != nil {

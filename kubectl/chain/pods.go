@@ -9,9 +9,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/steading-dev/steading/agent/service"
-	"github.com/steading-dev/steading/agent/volumes"
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
 )
@@ -105,47 +104,42 @@ func podPart(pod *corev1.Pod) Part {
 }
 
 func podState(pod *corev1.Pod) (state State, reason, message string) {
-	switch {
-	case pod.DeletionTimestamp != nil:
+	v, phase := podstate.Judge(pod), string(pod.Status.Phase)
+	c := v.Container
+	switch v.State {
+	case podstate.Terminating:
 		return Waiting, "Terminating", ""
-	case pod.Status.Phase == corev1.PodSucceeded:
-		return Off, "Completed", ""
-	case pod.Status.Phase == corev1.PodFailed: // Its controller has replaced it, or reports the failure.
-		return Off, cmp.Or(pod.Status.Reason, "Failed"), pod.Status.Message
-	}
-	state = Waiting
-	for _, c := range pod.Status.Conditions {
-		switch {
-		case c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse:
-			return Waiting, c.Reason, c.Message
-		case c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue:
-			state = Good
+	case podstate.Ended:
+		if pod.Status.Phase == corev1.PodSucceeded {
+			return Off, "Completed", ""
 		}
+		return Off, cmp.Or(v.Reason, phase), v.Detail
+	case podstate.Unscheduled:
+		return Waiting, v.Reason, v.Detail
+	case podstate.FindsVolumes:
+		return Waiting, phase, "mounting the image's volumes"
+	case podstate.Unprepared:
+		return Waiting, phase, "preparing the volumes again"
+	case podstate.Retrying, podstate.NotPulled, podstate.Crashing:
+		return Broken, v.Reason, containerOf(pod, c) + ": " + cmp.Or(exitOf(cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)), v.Detail)
+	case podstate.Completed:
+		return Good, phase, ""
+	case podstate.Ready:
+		return Good, phase, restartsOf(pod, c)
+	case podstate.Starting, podstate.Held:
 	}
-	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
-		switch w, ended := c.State.Waiting, c.State.Terminated; {
-		case c.LastTerminationState.Terminated != nil && c.LastTerminationState.Terminated.Message == service.Finished:
-		case reportsVolumes(c):
-			return Waiting, string(pod.Status.Phase), "mounting the image's volumes"
-		case w != nil && w.Reason != "ContainerCreating" && w.Reason != "PodInitializing":
-			return Broken, w.Reason, containerOf(pod, c) + ": " + cmp.Or(exitOf(c.LastTerminationState.Terminated), w.Message)
-		case ended != nil && ended.ExitCode != 0:
-			return Broken, ended.Reason, containerOf(pod, c) + ": " + exitOf(ended)
-		case c.RestartCount > 0:
-			message = fmt.Sprintf("%s, restart %d: %s", containerOf(pod, c), c.RestartCount, exitOf(c.LastTerminationState.Terminated))
-		}
+	if pod.Status.Phase == corev1.PodRunning {
+		return Waiting, reasonNotReady, restartsOf(pod, c)
 	}
-	if state == Waiting && pod.Status.Phase == corev1.PodRunning {
-		return Waiting, reasonNotReady, message
-	}
-	return state, string(pod.Status.Phase), message
+	return Waiting, phase, restartsOf(pod, c)
 }
 
-// reportsVolumes is true of a container that has ended only to have further VOLUMEs mounted. Its pod is then replaced.
-func reportsVolumes(c corev1.ContainerStatus) bool {
-	ended := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated, &corev1.ContainerStateTerminated{})
-	report, _ := volumes.ParseReport(ended.Message)
-	return c.Name == volumes.Container && len(report.Missing) > 0
+// restartsOf says why a container was last restarted, or returns "".
+func restartsOf(pod *corev1.Pod, c corev1.ContainerStatus) string {
+	if c.RestartCount == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%s, restart %d: %s", containerOf(pod, c), c.RestartCount, exitOf(c.LastTerminationState.Terminated))
 }
 
 // containerOf names a container as people know it. That of every service has the same name.

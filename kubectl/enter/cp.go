@@ -16,7 +16,6 @@ import (
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/files"
 	"github.com/steading-dev/steading/kubectl/project"
-	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 func cpCommand(c *caller.Caller) *cobra.Command {
@@ -125,7 +124,7 @@ func (v *visit) copyFiles(cmd *cobra.Command, o copyOrder, quiet bool) error {
 	if o.upload {
 		job.From, job.To = job.To, job.From
 	}
-	job.Progress, job.Live = v.stderr, terminal.Is(v.stderr)
+	job.Progress = v.stderr
 	if quiet {
 		job.Progress = io.Discard
 	}

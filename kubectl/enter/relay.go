@@ -76,7 +76,7 @@ func (r *relay) await(ctx context.Context) error {
 	if _, err := r.visit.request(ctx, requestSpec{Type: "Relay"}); err != nil {
 		return err
 	}
-	if err := poll(ctx, patience, served); !errors.Is(err, errTimeout) {
+	if err := caller.Poll(ctx, patience, served); !errors.Is(err, caller.ErrTimeout) {
 		return err
 	}
 	return fmt.Errorf("the platform does not serve %s: ask its operator whether the API server reaches the provider's port 9443", r.group)

@@ -19,8 +19,6 @@ import (
 // patience outlasts a change of a provider's leader.
 const patience = time.Minute
 
-var errTimeout = errors.New("timed out")
-
 var accessRequests = schema.GroupVersionResource{Group: "runtime.steading.dev", Version: "v1alpha1", Resource: "accessrequests"}
 
 // An accessRequest repeats the kind of apis/runtime, whose imports would add 15 MB to the plugin.
@@ -93,7 +91,7 @@ func (v *visit) request(ctx context.Context, spec requestSpec) (*requestStatus, 
 	}
 	ref := caller.Ref{Resource: accessRequests, Namespace: v.env.Namespace}
 	var err error
-	_ = poll(ctx, patience, func() (bool, error) { // The last answer says more than a timeout.
+	_ = caller.Poll(ctx, patience, func() (bool, error) { // The last answer says more than a timeout.
 		err = v.platform.AsMember(ctx, ref.Namespace, func(who *steading.Requester) error {
 			q.Spec.Requester = who
 			return v.platform.Create(ctx, ref, q)
@@ -104,7 +102,7 @@ func (v *visit) request(ctx context.Context, spec requestSpec) (*requestStatus, 
 		return nil, fmt.Errorf("cannot ask for access to environment %s: %w", v.env.Name, err)
 	}
 	ref.Name = q.Name
-	err = poll(ctx, patience, func() (_ bool, err error) {
+	err = caller.Poll(ctx, patience, func() (_ bool, err error) {
 		q, err = caller.Get[accessRequest](ctx, v.platform, ref)
 		return err == nil && q.Status != requestStatus{}, err
 	})
@@ -112,7 +110,7 @@ func (v *visit) request(ctx context.Context, spec requestSpec) (*requestStatus, 
 		_ = v.platform.Delete(ctx, ref) // The provider deletes it otherwise.
 	}
 	switch {
-	case errors.Is(err, errTimeout):
+	case errors.Is(err, caller.ErrTimeout):
 		return nil, fmt.Errorf("provider-runtime did not answer within %s: ask the platform's operator whether it runs", patience)
 	case err != nil:
 		return nil, err
@@ -120,19 +118,4 @@ func (v *visit) request(ctx context.Context, spec requestSpec) (*requestStatus, 
 		return nil, fmt.Errorf("no access to environment %s: %s", v.env.Name, q.Status.Refusal)
 	}
 	return &q.Status, nil
-}
-
-// poll asks at growing intervals, since most answers take milliseconds. It returns errTimeout after the limit.
-func poll(ctx context.Context, limit time.Duration, done func() (bool, error)) error {
-	for start := time.Now(); time.Since(start) < limit; {
-		if ok, err := done(); ok || err != nil {
-			return err
-		}
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(min(10*time.Millisecond+time.Since(start)/4, time.Second)):
-		}
-	}
-	return errTimeout
 }

@@ -1,12 +1,10 @@
 package enter
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"math"
 	"slices"
 	"time"
 
@@ -14,6 +12,7 @@ import (
 
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/power"
@@ -102,7 +101,7 @@ func (n *namespace) awaitPod(ctx context.Context, member string, timeout time.Du
 		n.say("Still waiting for a new pod of %s: see kubectl steading why %s. A platform before v0.4.0 makes none.", member, n.name())
 	})
 	defer slow.Stop()
-	err := poll(ctx, cmp.Or(timeout, math.MaxInt64), func() (_ bool, err error) {
+	err := caller.Poll(ctx, timeout, func() (_ bool, err error) {
 		p, err = n.memberPod(ctx, member)
 		switch {
 		case errors.As(err, new(lackError)):
@@ -113,16 +112,16 @@ func (n *namespace) awaitPod(ctx context.Context, member string, timeout time.Du
 			return false, nil
 		}
 		slow.Stop()
-		switch {
+		switch v := podstate.Judge(&p.Pod); {
 		case done(p):
 			return true, nil
-		case p.failure() != "":
-			return false, fmt.Errorf("%s does not start (%s): run kubectl steading logs %s %[1]s", member, p.failure(), n.name())
+		case v.Failing():
+			return false, fmt.Errorf("%s does not start (%s): run kubectl steading logs %s %[1]s", member, v.Reason, n.name())
 		default:
 			return false, nil
 		}
 	})
-	if errors.Is(err, errTimeout) {
+	if errors.Is(err, caller.ErrTimeout) {
 		return p, fmt.Errorf("%s has not started within %s: run kubectl steading why %s", member, timeout, n.name())
 	}
 	return p, err
@@ -134,17 +133,4 @@ func (p pod) restartedAt(asked string) bool {
 	})
 }
 
-func (p pod) isReady() bool {
-	return slices.ContainsFunc(p.Status.Conditions, func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue })
-}
-
-// failure is the kubelet's reason for giving a container up for now, or "".
-func (p pod) failure() string {
-	for _, c := range slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses) {
-		completed := c.LastTerminationState.Terminated != nil && c.LastTerminationState.Terminated.Message == service.Finished
-		if w := c.State.Waiting; w != nil && !completed && (w.Reason == "CrashLoopBackOff" || w.Reason == "ImagePullBackOff") {
-			return w.Reason
-		}
-	}
-	return ""
-}
+func (p pod) isReady() bool { return podstate.IsReady(&p.Pod) }

@@ -141,7 +141,7 @@ func (s *session) check(ctx context.Context, timeout time.Duration) error {
 		return err
 	}
 	defer s.refused.Store(false)
-	_ = poll(ctx, 15*time.Second, func() (bool, error) { // The last answer says more than a timeout.
+	_ = caller.Poll(ctx, 15*time.Second, func() (bool, error) { // The last answer says more than a timeout.
 		ctx, cancel := context.WithTimeout(ctx, timeout)
 		defer cancel()
 		_, err = caller.Get[corev1.ServiceAccount](ctx, c, caller.Ref{

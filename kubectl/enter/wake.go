@@ -14,12 +14,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/show"
 )
 
-const (
-	// startTimeout is as long as kubectl steading start waits.
-	startTimeout = 10 * time.Minute
-	// idleAwake lets an idle environment start. From then on use keeps it running.
-	idleAwake = 10 * time.Minute
-)
+// startTimeout is as long as kubectl steading start waits.
+const startTimeout = 10 * time.Minute
 
 // asleep reports whether only hours or idleness keep an environment from running.
 func asleep(e *steading.Environment) bool {
@@ -62,7 +58,7 @@ func (v *visit) arrive(ctx context.Context, wake bool) (door, error) {
 		d    door
 		said string
 	)
-	err = poll(ctx, startTimeout, func() (bool, error) {
+	err = caller.Poll(ctx, startTimeout, func() (bool, error) {
 		if !asleep(v.env) {
 			var err error
 			if d, err = p.door(ctx); !errors.As(err, new(lackError)) || !starting(v.env, woken) {
@@ -79,7 +75,7 @@ func (v *visit) arrive(ctx context.Context, wake bool) (door, error) {
 		}
 		return false, err
 	})
-	if errors.Is(err, errTimeout) {
+	if errors.Is(err, caller.ErrTimeout) {
 		err = fmt.Errorf("environment %s did not start within %s: run kubectl steading why %s", v.env.Name, startTimeout, v.name())
 	}
 	return d, err
@@ -87,11 +83,11 @@ func (v *visit) arrive(ctx context.Context, wake bool) (door, error) {
 
 // wake never writes spec.state, so what a person or git has stopped stays stopped.
 func (v *visit) wake(ctx context.Context) error {
-	change, why := power.Change{State: steading.StateRunning}, "outside its hours"
+	why := "outside its hours"
 	if v.env.Status.Schedule.Is(steading.ScheduleIdle) {
-		change.Awake, why = idleAwake, "idle"
+		why = "idle"
 	}
-	patch := change.Edit(v.env.DeepCopy())
+	patch := power.Waking(v.env).Edit(v.env.DeepCopy())
 	if err := v.platform.Patch(ctx, caller.RefOf(v.env), patch); err != nil {
 		return fmt.Errorf("environment %s is %s, and cannot be started: %w", v.env.Name, why, err)
 	}

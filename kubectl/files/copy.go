@@ -16,9 +16,12 @@ import (
 	"regexp"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/pkg/sftp"
 	"golang.org/x/sync/errgroup"
+
+	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 const (
@@ -34,9 +37,8 @@ type Job struct {
 	From, To    Side
 	Sources     []string
 	Destination string
-	// Progress gets a summary. If it is Live, it also gets a line that is redrawn.
+	// Progress gets that of a long copy, and a summary.
 	Progress io.Writer
-	Live     bool
 }
 
 // Run copies. It goes on past what cannot be read, and names that in its error. It stops at what cannot be written.
@@ -45,18 +47,41 @@ func (j Job) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	c := &copying{Job: j, progress: startProgress(j.Progress, j.Live, p.items), skipped: p.skipped}
+	c, began := &copying{Job: j, progress: startMeter(j.Progress, p.items), skipped: p.skipped}, time.Now()
 	err = c.all(ctx, p.items)
-	c.progress.end(err == nil)
+	c.progress.Stop()
+	if err == nil {
+		terminal.Sayf(j.Progress, "Copied %s, %s, in %.1fs", count(c.progress.Files.Load()), terminal.Bytes(c.progress.Bytes.Load()), time.Since(began).Seconds())
+	}
 	if more := len(c.skipped) - maxNamed; more > 0 {
 		c.skipped = append(c.skipped[:maxNamed], fmt.Errorf("%d more are not copied", more))
 	}
 	return errors.Join(append(c.skipped, err)...)
 }
 
+func startMeter(to io.Writer, items []item) *terminal.Meter {
+	var files, bytes int64
+	for _, it := range items {
+		if !it.info.IsDir() {
+			files++
+		}
+		if it.info.Mode().IsRegular() {
+			bytes += it.info.Size()
+		}
+	}
+	return terminal.StartMeter(to, "Copying", files, bytes)
+}
+
+func count(files int64) string {
+	if files == 1 {
+		return "1 file"
+	}
+	return fmt.Sprintf("%d files", files)
+}
+
 type copying struct {
 	Job
-	progress *progress
+	progress *terminal.Meter
 
 	mu      sync.Mutex
 	skipped []error
@@ -130,7 +155,7 @@ func (c *copying) entry(ctx context.Context, it item) error {
 	if err := c.place(it, write); err != nil {
 		return fmt.Errorf("cannot copy %s to %s: %w", it.from, it.to, Cause(err))
 	}
-	c.progress.files.Add(1)
+	c.progress.Files.Add(1)
 	return nil
 }
 
@@ -172,7 +197,7 @@ func (c *copying) file(ctx context.Context, source io.Reader, name string, it it
 		return err
 	}
 	counted := meter{from: source, to: f, count: func(n int) error {
-		c.progress.bytes.Add(int64(n))
+		c.progress.Bytes.Add(int64(n))
 		return ctx.Err()
 	}}
 	// Only these two ways keep many requests under way.

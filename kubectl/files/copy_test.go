@@ -81,14 +81,14 @@ func TestCopiesInBothDirections(t *testing.T) {
 				sh(t, tree+tc.before)
 				args, said := strings.Fields(tc.args), &strings.Builder{}
 				last := len(args) - 1
-				err := Job{From: sides[0], To: sides[1], Sources: args[:last], Destination: args[last], Progress: said, Live: true}.Run(t.Context())
+				err := Job{From: sides[0], To: sides[1], Sources: args[:last], Destination: args[last], Progress: said}.Run(t.Context())
 				if (err == nil) != (tc.err == "") || err != nil && !strings.Contains(err.Error(), tc.err) {
 					t.Fatalf("got %v, want %q", err, tc.err)
 				}
 				if got := sh(t, tc.check+"\nfind . -name '.steading-*'"); got != tc.want {
 					t.Errorf("got %q, want %q", got, tc.want)
 				}
-				if err == nil && (!strings.Contains(said.String(), "of 2.9Mi") || !strings.Contains(said.String(), "Copied")) {
+				if err == nil && (!strings.Contains(said.String(), ", 2.9Mi, in ") || !strings.Contains(said.String(), "Copied")) {
 					t.Errorf("the progress is %q", said)
 				}
 			})

@@ -13,6 +13,7 @@ import (
 	"slices"
 
 	"github.com/steading-dev/steading/agent/filesync"
+	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // SendOptions may be zero.
@@ -199,19 +200,23 @@ func sameMode(here, sent filesync.Entry) bool {
 }
 
 func (f *Folder) putAll(ctx context.Context, c *filesync.Client, names []string, progressTo io.Writer, r *Result) error {
-	p := startProgress(progressTo, r.Tree, names)
-	defer p.end()
+	var size int64
+	for _, name := range names {
+		size += r.Tree.files[name].Size
+	}
+	p := terminal.StartMeter(progressTo, "Sending", int64(len(names)), size)
+	defer p.Stop()
 	for _, name := range names {
 		if err := errors.Join(ctx.Err(), f.put(c, name, r.Tree.files[name], p, r)); err != nil {
 			return err
 		}
-		p.files.Add(1)
+		p.Files.Add(1)
 	}
 	return nil
 }
 
 // put returns an error only if the connection has failed.
-func (f *Folder) put(c *filesync.Client, name string, here file, p *progress, r *Result) error {
+func (f *Folder) put(c *filesync.Client, name string, here file, p *terminal.Meter, r *Result) error {
 	var failed error
 	switch here.Kind {
 	case filesync.Folder:
@@ -242,13 +247,13 @@ func (f *Folder) put(c *filesync.Client, name string, here file, p *progress, r 
 }
 
 // putFile returns the file's error, and the connection's.
-func (f *Folder) putFile(c *filesync.Client, name string, here file, p *progress) (failed, _ error) {
+func (f *Folder) putFile(c *filesync.Client, name string, here file, p *terminal.Meter) (failed, _ error) {
 	content, failed := open(here)
 	if failed != nil {
 		return failed, nil
 	}
 	defer content.close()
-	content.count = &p.bytes
+	content.count = &p.Bytes
 	e, err := c.PutFile(name, here.Mode, f.isPlace(name), content)
 	if errors.Is(err, filesync.ErrUnread) {
 		return err, nil

@@ -62,6 +62,14 @@ func Asleep(e *steading.Environment) bool {
 	return e.Status.Schedule.Is(steading.ScheduleOutsideHours) || e.Status.Schedule.Is(steading.ScheduleIdle)
 }
 
+// Waking returns the change that starts an environment which is asleep. An idle one gets ten minutes, after which use keeps it running.
+func Waking(e *steading.Environment) *Change {
+	if e.Status.Schedule.Is(steading.ScheduleIdle) {
+		return &Change{State: steading.StateRunning, Awake: 10 * time.Minute}
+	}
+	return &Change{State: steading.StateRunning}
+}
+
 // A Patch is a change as a JSON merge patch. The zero value changes nothing.
 type Patch struct {
 	Metadata struct {

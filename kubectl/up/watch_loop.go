@@ -22,8 +22,6 @@ import (
 const (
 	// stepEvery is the longest pause of a watch, and retryEvery the pause after a failure.
 	stepEvery, retryEvery = 500 * time.Millisecond, 2 * time.Second
-	// idleAwake lets an idle environment start. From then on use keeps it running.
-	idleAwake = 10 * time.Minute
 )
 
 // A watch is up --watch after its first deployment.
@@ -274,10 +272,6 @@ func (w *watch) wake(ctx context.Context) error {
 	if !power.Asleep(c.env) {
 		return nil
 	}
-	start := power.Change{State: steading.StateRunning}
-	if c.env.Status.Schedule.Is(steading.ScheduleIdle) {
-		start.Awake = idleAwake
-	}
 	terminal.Sayf(w.Err, "Waking %s", caller.NameOf(c.env))
-	return c.Caller.Patch(ctx, caller.RefOf(c.env), start.Edit(c.env.DeepCopy()))
+	return c.Caller.Patch(ctx, caller.RefOf(c.env), power.Waking(c.env).Edit(c.env.DeepCopy()))
 }

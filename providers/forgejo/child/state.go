@@ -12,7 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/steading-dev/steading/providers/internal/pods"
+	"github.com/steading-dev/steading/apis/podstate"
 )
 
 // A Phase is how far the runner in a child has got.
@@ -165,20 +165,11 @@ func ending(t *corev1.ContainerStateTerminated) string {
 
 // waitsFor says what keeps a pod from starting, or returns "" if nothing does.
 func waitsFor(p *corev1.Pod) string {
-	for _, c := range p.Status.Conditions {
-		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
-			return sentence("no node takes its pod", c.Message)
-		}
+	if v := podstate.Judge(p); v.State == podstate.Unscheduled {
+		return sentence("no node takes its pod", v.Detail)
 	}
-	for _, c := range slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses) {
-		switch w, t := c.State.Waiting, c.State.Terminated; {
-		case pods.NotPulled(c):
-			return pods.PullFailure(c)
-		case w != nil && w.Reason != "ContainerCreating" && w.Reason != "PodInitializing" && w.Reason != "":
-			return pods.Crash(c)
-		case t != nil && t.ExitCode != 0:
-			return sentence(fmt.Sprintf("container %s ended with exit code %d", c.Name, t.ExitCode), t.Message)
-		}
+	if v := podstate.JudgeContainers(p); v.Failing() || v.State == podstate.Retrying {
+		return v.Message()
 	}
 	return ""
 }

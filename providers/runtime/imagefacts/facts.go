@@ -16,14 +16,12 @@ import (
 	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/volumes"
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
 // Annotation of the runtime's Deployment that holds its [Facts] as JSON.
 const Annotation = names.AnnotationImageFacts
-
-// AnnotationReport of a pod without init containers holds what those of an earlier pod have reported.
-const AnnotationReport = "steading.dev/report"
 
 // Facts about an image.
 type Facts struct {
@@ -120,5 +118,5 @@ func ReportOf(pod *corev1.Pod) (volumes.Report, bool) {
 			}
 		}
 	}
-	return volumes.ParseReport(pod.Annotations[AnnotationReport])
+	return volumes.ParseReport(pod.Annotations[podstate.AnnotationReport])
 }

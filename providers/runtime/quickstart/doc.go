@@ -5,5 +5,5 @@
 // the same, a later pod has nothing to do again: [Shorten] takes the init containers out, pins the image to that digest, and puts the
 // agent in front of the command to wait for other services.
 //
-// Whoever cannot vouch for the volumes calls [Undo]: a restore, a rollback, and a deployment after a quick pod has [Failed].
+// Whoever cannot vouch for the volumes calls [Undo]: a restore, a rollback, and a deployment after a quick start has failed.
 package quickstart

@@ -9,10 +9,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
-	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/agent/volumes"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/internal/pods"
+	"github.com/steading-dev/steading/apis/podstate"
 	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 )
 
@@ -62,7 +61,7 @@ func Observe(d *appsv1.Deployment, own []corev1.Pod, claims map[string]types.UID
 		s.Running = d.Annotations[AnnotationTemplate]
 	}
 	switch {
-	case slices.ContainsFunc(own, Failed):
+	case slices.ContainsFunc(own, isUnprepared):
 		return State{}
 	case s.Quick || s.Running == "":
 		if json.Unmarshal([]byte(d.Annotations[annotationRecord]), &s.Record) != nil {
@@ -126,24 +125,4 @@ func recordOf(pod corev1.Pod, image imagefacts.Facts, claims map[string]types.UI
 	return r
 }
 
-// IsQuick reports whether a pod was started without its init containers.
-func IsQuick(pod corev1.Pod) bool { return pod.Annotations[imagefacts.AnnotationReport] != "" }
-
-// cannotRun are the kubelet's reasons for a container whose program did not begin.
-var cannotRun = []string{"CreateContainerError", "CreateContainerConfigError", "RunContainerError", "StartError"}
-
-// Failed reports whether a quick pod needs a full start: its agent is gone or cannot be run, its digest cannot be pulled, or a folder
-// has been emptied.
-func Failed(pod corev1.Pod) bool {
-	return IsQuick(pod) && slices.ContainsFunc(slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses), func(c corev1.ContainerStatus) bool {
-		if c.State.Running != nil {
-			return false
-		}
-		for _, ended := range []*corev1.ContainerStateTerminated{c.State.Terminated, c.LastTerminationState.Terminated} {
-			if ended != nil && (ended.Message == service.Unprepared || slices.Contains(cannotRun, ended.Reason)) {
-				return true
-			}
-		}
-		return pods.NotPulled(c) || c.State.Waiting != nil && slices.Contains(cannotRun, c.State.Waiting.Reason)
-	})
-}
+func isUnprepared(pod corev1.Pod) bool { return podstate.Judge(&pod).State == podstate.Unprepared }

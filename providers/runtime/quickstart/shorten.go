@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
+	"github.com/steading-dev/steading/apis/podstate"
 )
 
 // annotationLeftOut of a Deployment holds its [leftOut].
@@ -47,7 +47,7 @@ func Shorten(d *appsv1.Deployment, s Short) {
 	}
 	report, _ := json.Marshal(s.Record.Report) //nolint:errchkjson // It holds only text.
 	d.Annotations[annotationLeftOut] = string(full)
-	d.Spec.Template.Annotations[imagefacts.AnnotationReport] = string(report)
+	d.Spec.Template.Annotations[podstate.AnnotationReport] = string(report)
 	s.Record.Annotate(d.Annotations)
 
 	// A command that runs once is an init container itself.
@@ -85,6 +85,6 @@ func Undo(d *appsv1.Deployment) (changed bool) {
 	pod.InitContainers = full.InitContainers
 	pod.Containers[0] = full.Main
 	delete(d.Annotations, annotationLeftOut)
-	delete(d.Spec.Template.Annotations, imagefacts.AnnotationReport)
+	delete(d.Spec.Template.Annotations, podstate.AnnotationReport)
 	return true
 }

@@ -34,6 +34,9 @@ type Chart struct {
 	} `json:"docker"`
 }
 
+// FeatureComposeLike is the pods and the agent of the runtime chart 0.5.0.
+const FeatureComposeLike v1alpha1.ChartFeature = "compose-like"
+
 // Has reports whether the chart supports a feature.
 func (c Chart) Has(feature v1alpha1.ChartFeature) bool { return slices.Contains(c.Features, feature) }
 

@@ -24,7 +24,7 @@ func podsBeforeAndAfter(t *testing.T, in Input, service string) (before, after c
 		}
 		return v.Workloads[slices.IndexFunc(v.Workloads, func(w Workload) bool { return w.Service == service })].Spec.Template.Spec
 	}
-	return build(v1alpha1.FeatureWorkloads), build(v1alpha1.FeatureWorkloads, v1alpha1.FeatureComposeLike)
+	return build(v1alpha1.FeatureWorkloads), build(v1alpha1.FeatureWorkloads, FeatureComposeLike)
 }
 
 func TestOnlyADatabasesCheckWaitsForItsEntrypoint(t *testing.T) {

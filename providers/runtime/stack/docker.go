@@ -8,7 +8,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/dockerd"
 )
@@ -22,7 +21,7 @@ func (p *pod) addDocker() {
 	chart := p.env.Chart
 	daemon := dockerd.Daemon{
 		Name: dockerContainer, Image: chart.Docker.Image, Socket: dockerSocket, Group: chart.Runtime.User,
-		Unconfined: !chart.Has(v1alpha1.FeatureComposeLike),
+		Unconfined: !chart.Has(FeatureComposeLike),
 	}.Container()
 	daemon.Resources = chart.Docker.Resources
 	daemon.StartupProbe = &corev1.Probe{ProbeHandler: dockerd.Answers(), PeriodSeconds: 2, TimeoutSeconds: 5, FailureThreshold: 30}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/probe"
-	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
@@ -32,7 +31,7 @@ func (p *pod) probeArguments(check steading.ReadyCheck) []string {
 	switch {
 	case len(check.Command) == 0:
 		return []string{strconv.Itoa(int(check.Port)), check.Path}
-	case p.runsDatabase() && p.env.Chart.Has(v1alpha1.FeatureComposeLike):
+	case p.runsDatabase() && p.env.Chart.Has(FeatureComposeLike):
 		return slices.Insert(command, 0, probe.DatabaseFlag)
 	default:
 		return command

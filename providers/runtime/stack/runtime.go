@@ -13,7 +13,6 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/agent/volumes"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/dockerd"
 )
@@ -52,7 +51,7 @@ func (p *pod) completeRuntime() {
 	main.VolumeMounts = slices.Concat(main.VolumeMounts, p.mounts)
 	p.spec.Containers = []corev1.Container{main}
 	p.spec.ServiceAccountName = names.Release(env.Tenant)
-	if p.ordinary() && env.Chart.Has(v1alpha1.FeatureComposeLike) { // RabbitMQ names its data folder after the host.
+	if p.ordinary() && env.Chart.Has(FeatureComposeLike) { // RabbitMQ names its data folder after the host.
 		p.spec.Hostname = cmp.Or(p.Hostname, p.Name)
 	}
 	if env.Docker {

@@ -3,14 +3,13 @@ package task
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/steading-dev/steading/apis/podstate"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/pods"
 )
 
 // startTimeout is how long an inventory waits for a server that is only starting. Nothing is paused meanwhile.
@@ -41,17 +40,17 @@ func (e *external) markBroken(ctx context.Context, all workloads, found []v1alph
 // trouble says why a workload's pods fail, and whether they crash: at least this often.
 func (w workload) trouble(running []corev1.Pod, restarts int32) (why string, crashes bool) {
 	for _, pod := range running {
-		if !w.owns(pod) || pod.DeletionTimestamp != nil {
+		if !w.owns(pod) {
 			continue
 		}
-		for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
-			switch last := c.LastTerminationState.Terminated; {
-			case pods.NotPulled(c):
-				return pods.PullFailure(c), false
-			case !c.Ready && c.RestartCount >= restarts && last != nil && c.State.Running == nil:
-				// Its own message is left out, since it may quote data.
-				return fmt.Sprintf("container %s keeps crashing: exit code %d (%s)", c.Name, last.ExitCode, last.Reason), true
-			}
+		v := podstate.Judge(&pod)
+		c := v.Container
+		switch last := c.LastTerminationState.Terminated; {
+		case v.State == podstate.NotPulled, v.State == podstate.Unprepared:
+			return v.Message(), false
+		case v.State != podstate.Completed && c.State.Running == nil && c.RestartCount >= restarts && last != nil:
+			// Its own message is left out, since it may quote data.
+			return fmt.Sprintf("container %s keeps crashing: exit code %d (%s)", c.Name, last.ExitCode, last.Reason), true
 		}
 	}
 	return "", false

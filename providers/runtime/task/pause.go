@@ -17,9 +17,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/podstate"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/pods"
 )
 
 // pause freezes the runtime and the services, scales the other workloads to zero, or up where the Task needs them, and waits until
@@ -196,9 +196,8 @@ func (w workload) failing(running []corev1.Pod) bool {
 
 // broken reports whether a pod is failing rather than slow. The hold then ends, so that its Release can report it.
 func broken(pod corev1.Pod) bool {
-	return slices.ContainsFunc(slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses), func(c corev1.ContainerStatus) bool {
-		return pods.NotPulled(c) || c.RestartCount > 2
-	})
+	v := podstate.Judge(&pod)
+	return v.State == podstate.NotPulled || v.State == podstate.Unprepared || v.Container.RestartCount > 2
 }
 
 // beforePause returns the replicas that the workload has when it is not paused.

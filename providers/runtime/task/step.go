@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/podstate"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/address"
 	"github.com/steading-dev/steading/providers/internal/class"
@@ -292,18 +293,11 @@ func (e stepJob) follow(ctx context.Context, pod corev1.Pod) (waiting string) {
 // whyPending says what keeps a Job's pod from starting, if that is known.
 func (e *external) whyPending(ctx context.Context, job *batchv1.Job, made []corev1.Pod) string {
 	for _, pod := range made {
-		for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
-			if pods.NotPulled(c) {
-				return pods.PullFailure(c)
-			}
-			if c.State.Waiting != nil && c.State.Waiting.Message != "" {
-				return c.State.Waiting.Message
-			}
-		}
-		for _, c := range pod.Status.Conditions {
-			if c.Reason == corev1.PodReasonUnschedulable {
-				return "no node takes the pod: " + c.Message
-			}
+		switch v := podstate.Judge(&pod); {
+		case v.State == podstate.Unscheduled:
+			return "no node takes the pod: " + v.Detail
+		case v.Failing(), v.State == podstate.Retrying:
+			return v.Message()
 		}
 	}
 	events := &corev1.EventList{}

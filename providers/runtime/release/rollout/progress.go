@@ -17,8 +17,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/pods"
 	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 )
 
@@ -154,24 +154,21 @@ func rejectedPod(message string) Progress {
 	return r
 }
 
-// crashReasons are the kubelet's waiting reasons for a container that failed to run.
-var crashReasons = []string{"CrashLoopBackOff", "CreateContainerConfigError", "CreateContainerError", "RunContainerError", "StartError"}
-
 func (w Workloads) failedPods(string, time.Time) (Progress, bool) {
 	for _, pod := range podsOf(w.upcoming(), "") {
-		for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
-			if c.State.Waiting == nil {
-				continue
-			}
-			switch why := c.State.Waiting.Reason; {
-			case pods.NotPulled(c):
-				return Progress{Failing: true, Reason: steading.ReasonImagePull, Message: pods.PullFailure(c)}, true
-			case slices.Contains(crashReasons, why):
-				return Progress{Failing: true, Reason: steading.ReasonContainerCrashing, Message: strings.TrimSuffix(pods.Crash(c)+": "+OutOfMemory(pod, c), ": ")}, true
-			}
+		if v := podstate.Judge(&pod); v.Failing() {
+			return Progress{Failing: true, Reason: reasonOf(v), Message: strings.TrimSuffix(v.Message()+": "+OutOfMemory(pod, v.Container), ": ")}, true
 		}
 	}
 	return Progress{}, false
+}
+
+// reasonOf is for a pod that is failing.
+func reasonOf(v podstate.Verdict) xpv2.ConditionReason {
+	if v.State == podstate.NotPulled {
+		return steading.ReasonImagePull
+	}
+	return steading.ReasonContainerCrashing
 }
 
 // pastDeadline detects an exceeded progress deadline, not counting the wait for a node.

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/quickstart"
 )
@@ -40,14 +41,14 @@ func (w Workloads) fullStarts() (all []steading.FullStart) {
 
 // failedQuickStarts asks for another deployment, which starts the pods in full.
 func (w Workloads) failedQuickStarts(string, time.Time) (Progress, bool) {
-	failed := slices.ContainsFunc(w.upcoming(), quickstart.Failed)
+	failed := anyIs(w.upcoming(), podstate.Unprepared)
 	return Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: "preparing the volumes again"}, failed
 }
 
 // began returns when a running container's own command can have begun. After a quick start the container runs while it still waits for
 // others, and the result is false during that time.
 func (w Workloads) began(c steading.Service, pod corev1.Pod, started time.Time) (time.Time, bool) {
-	if !quickstart.IsQuick(pod) {
+	if !podstate.IsQuick(&pod) {
 		return started, true
 	}
 	for _, d := range c.DependsOn {

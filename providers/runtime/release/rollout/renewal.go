@@ -9,8 +9,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/quickstart"
 )
 
 // RenewalOf returns what the next deployment writes as [names.AnnotationRenewal] of a service, or for "" of the runtime. It changes when
@@ -48,7 +48,7 @@ func commandBegan(pods []corev1.Pod) time.Time {
 		for _, c := range pod.Status.ContainerStatuses {
 			switch {
 			case c.State.Running == nil, c.ContainerID == "", pod.Annotations[names.AnnotationHeld] != "":
-			case quickstart.IsQuick(pod):
+			case podstate.IsQuick(&pod):
 				return readySince([]corev1.Pod{pod})
 			default:
 				return c.State.Running.StartedAt.Time

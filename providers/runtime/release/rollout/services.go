@@ -11,11 +11,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/steading-dev/steading/agent/volumes"
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/pods"
 )
 
 // A standing is a service's status, and what that means for the rollout if it has failed or may fail.
@@ -97,35 +96,27 @@ func (w Workloads) standingOf(s steading.Service, d *appsv1.Deployment, own []co
 }
 
 func (s *standing) by(w Workloads, service steading.Service, pod corev1.Pod, now time.Time) standing {
-	if hasFinished(pod) {
-		s.State = steading.ServiceCompleted
-		return *s
-	}
-	if isHeld(pod) {
-		s.State, s.Message = steading.ServiceStarting, heldMessage
-		return *s
+	v := podstate.Judge(&pod)
+	if v.Failing() {
+		return s.fail(Progress{Reason: reasonOf(v), Message: failureOf(service, pod, v)})
 	}
 	var main corev1.ContainerStatus
 	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
-		switch {
-		case pods.NotPulled(c):
-			return s.fail(Progress{Reason: steading.ReasonImagePull, Message: withoutContainer(pods.PullFailure(c), c)})
-		case c.State.Waiting != nil && slices.Contains(crashReasons, c.State.Waiting.Reason) && !reportsVolumes(c):
-			return s.fail(Progress{Reason: steading.ReasonContainerCrashing, Message: crash(service, pod, c)})
-		case c.Name == names.ServiceContainer:
+		if c.Name == names.ServiceContainer {
 			main = c
 		}
 	}
-	ready := slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue })
 	var began time.Time
 	hasBegun := main.State.Running != nil
 	if hasBegun {
 		began, hasBegun = w.began(service, pod, main.State.Running.StartedAt.Time)
 	}
 	switch check := service.Check(); {
-	case ready && service.Once:
+	case v.State == podstate.Held:
+		s.State, s.Message = steading.ServiceStarting, heldMessage
+	case v.State == podstate.Completed, v.State == podstate.Ready && service.Once:
 		s.State = steading.ServiceCompleted
-	case ready:
+	case v.State == podstate.Ready:
 		s.State, s.Message = steading.ServiceRunning, OutOfMemory(pod, main)
 	case hasBegun && check != nil:
 		left := setupTime(service) + time.Duration(check.WithinSeconds)*time.Second - now.Sub(began)
@@ -140,15 +131,10 @@ func (s *standing) by(w Workloads, service steading.Service, pod corev1.Pod, now
 	return *s
 }
 
-// reportsVolumes is true of a container that ended only to have further VOLUMEs mounted.
-func reportsVolumes(c corev1.ContainerStatus) bool {
-	report, _ := volumes.ParseReport(cmp.Or(c.LastTerminationState.Terminated, &corev1.ContainerStateTerminated{}).Message)
-	return c.Name == volumes.Container && len(report.Missing) > 0
-}
-
-func crash(s steading.Service, pod corev1.Pod, c corev1.ContainerStatus) string {
+func failureOf(s steading.Service, pod corev1.Pod, v podstate.Verdict) string {
+	c := v.Container
 	last := cmp.Or(c.LastTerminationState.Terminated, &corev1.ContainerStateTerminated{ExitCode: -1})
-	own := c.Name == names.ServiceContainer && last.Message == ""
+	own := v.State == podstate.Crashing && c.Name == names.ServiceContainer && last.Message == ""
 	switch why := OutOfMemory(pod, c); {
 	case why != "":
 		return why
@@ -159,19 +145,8 @@ func crash(s steading.Service, pod corev1.Pod, c corev1.ContainerStatus) string 
 	case own && last.ExitCode > 0:
 		return fmt.Sprintf("it keeps crashing with exit code %d: read its logs", last.ExitCode)
 	default:
-		return withoutContainer(pods.Crash(c), c)
+		return v.Problem()
 	}
-}
-
-// withoutContainer drops the name of a container that people know as their service.
-func withoutContainer(message string, c corev1.ContainerStatus) string {
-	if rest, ok := strings.CutPrefix(message, "container "+c.Name); ok && (c.Name == names.ServiceContainer || c.Name == volumes.Container) {
-		if cause, isCause := strings.CutPrefix(rest, ": "); isCause {
-			return cause
-		}
-		return "it" + rest
-	}
-	return message
 }
 
 func (w Workloads) failedServices(_ string, now time.Time) (Progress, bool) {

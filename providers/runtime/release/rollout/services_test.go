@@ -12,8 +12,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
@@ -114,7 +114,7 @@ func TestAFollowerIsRenewedOnceAfterItsLeadersPodWasReplaced(t *testing.T) {
 		}}
 		w.deployments[0].Annotations = map[string]string{names.AnnotationLeaders: "app", names.AnnotationRenewal: tc.renewal}
 		if tc.quick {
-			w.pods[0].Annotations[imagefacts.AnnotationReport] = "{}"
+			w.pods[0].Annotations[podstate.AnnotationReport] = "{}"
 		}
 		if r, err := w.Judge(1, steading.PowerRunning, fixture.Now); err != nil || r.Renew != tc.renew {
 			t.Errorf("%s: %+v, %v", name, r, err)

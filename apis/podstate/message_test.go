@@ -1,4 +1,4 @@
-package pods
+package podstate
 
 import (
 	"testing"
@@ -42,7 +42,7 @@ func TestPullFailure(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			c := corev1.ContainerStatus{Name: "devops", Image: image, State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ErrImagePull", Message: tc.message}}}
-			if have := PullFailure(c); have != tc.want {
+			if have := Judge(podWith(c)).Message(); have != tc.want {
 				t.Errorf("%s\nhave %s\nwant %s", tc.reason, have, tc.want)
 			}
 		})

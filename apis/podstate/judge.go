@@ -1,0 +1,108 @@
+// Package podstate says what a pod's status means. The providers and the plugin share it, so they agree on whether a pod has failed.
+// It needs no pod's spec, which caches drop, and no clock: how long a state may last is up to the caller.
+package podstate
+
+import (
+	"cmp"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// A State is how far a pod is.
+type State string
+
+// States of a pod.
+const (
+	// Terminating is a pod that is being deleted.
+	Terminating State = "Terminating"
+	// Ended is a pod that has succeeded, failed for good or been evicted. Its controller replaces it, or reports the failure.
+	Ended State = "Ended"
+	// Unscheduled is a pod that no node has taken.
+	Unscheduled State = "Unscheduled"
+	// Starting is a pod that is not ready, and has no sign of trouble.
+	Starting State = "Starting"
+	// Held is a pod whose command waits for kubectl steading run.
+	Held State = "Held"
+	// FindsVolumes is a pod that has found VOLUMEs of its image that it does not mount. The provider replaces it.
+	FindsVolumes State = "FindsVolumes"
+	// Unprepared is a pod whose quick start has failed. The provider replaces it by one with init containers.
+	Unprepared State = "Unprepared"
+	// Retrying is a pod with a container that has just exited with an error, or waits for an unusual reason.
+	Retrying State = "Retrying"
+	// NotPulled is a pod with an image that cannot be pulled.
+	NotPulled State = "NotPulled"
+	// Crashing is a pod with a container that keeps exiting, or cannot be run.
+	Crashing State = "Crashing"
+	// Completed is a pod whose command restarts only on failure, and has exited with 0.
+	Completed State = "Completed"
+	// Ready is a pod that passes its checks.
+	Ready State = "Ready"
+)
+
+// A Verdict is a pod's state with its cause.
+type Verdict struct {
+	State State
+	// Container is the cause of the state. In a pod that is starting or ready, it is the one with the most restarts, if any.
+	Container corev1.ContainerStatus
+	// Reason and Detail are Kubernetes' words for the state. They may be empty.
+	Reason, Detail string
+}
+
+// Failing reports whether the pod is unlikely to get ready unless somebody changes something.
+func (v Verdict) Failing() bool { return v.State == NotPulled || v.State == Crashing }
+
+// Judge returns the state of a pod.
+func Judge(pod *corev1.Pod) Verdict {
+	scheduled := condition(pod, corev1.PodScheduled)
+	switch {
+	case pod.DeletionTimestamp != nil:
+		return Verdict{State: Terminating}
+	case pod.Status.Phase == corev1.PodSucceeded, pod.Status.Phase == corev1.PodFailed:
+		return Verdict{State: Ended, Reason: pod.Status.Reason, Detail: pod.Status.Message}
+	case scheduled.Status == corev1.ConditionFalse:
+		return Verdict{State: Unscheduled, Reason: scheduled.Reason, Detail: scheduled.Message}
+	default:
+		return JudgeContainers(pod)
+	}
+}
+
+// JudgeContainers is [Judge] by the containers alone. It tells why a pod has ended.
+func JudgeContainers(pod *corev1.Pod) Verdict {
+	containers := slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
+	for _, r := range rules {
+		if i := slices.IndexFunc(containers, func(c corev1.ContainerStatus) bool { return r.applies(pod, c) }); i >= 0 {
+			return causedBy(r.state, containers[i])
+		}
+	}
+	v := Verdict{State: Starting}
+	if IsReady(pod) {
+		v.State = Ready
+	}
+	for _, c := range containers {
+		if c.RestartCount > v.Container.RestartCount {
+			v.Container = c
+		}
+	}
+	return v
+}
+
+func causedBy(s State, c corev1.ContainerStatus) Verdict {
+	if w := c.State.Waiting; w != nil {
+		return Verdict{State: s, Container: c, Reason: w.Reason, Detail: w.Message}
+	}
+	ended := cmp.Or(c.State.Terminated, &corev1.ContainerStateTerminated{})
+	return Verdict{State: s, Container: c, Reason: ended.Reason, Detail: ended.Message}
+}
+
+// IsReady reports whether a pod has the condition Ready, whatever else its state is.
+func IsReady(pod *corev1.Pod) bool {
+	return condition(pod, corev1.PodReady).Status == corev1.ConditionTrue
+}
+
+func condition(pod *corev1.Pod, t corev1.PodConditionType) corev1.PodCondition {
+	if i := slices.IndexFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool { return c.Type == t }); i >= 0 {
+		return pod.Status.Conditions[i]
+	}
+	return corev1.PodCondition{}
+}

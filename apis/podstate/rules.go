@@ -1,0 +1,90 @@
+package podstate
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+)
+
+// AnnotationReport of a pod without init containers holds what those of an earlier pod have reported.
+const AnnotationReport = "steading.dev/report"
+
+// IsQuick reports whether a pod was started without its init containers.
+func IsQuick(pod *corev1.Pod) bool { return pod.Annotations[AnnotationReport] != "" }
+
+// The agent's words in a pod's status. Released agents stay in running pods, so the words never change.
+const (
+	prepareContainer  = "prepare"
+	finishedMessage   = "finished"
+	unpreparedMessage = "unprepared"
+)
+
+const crashLoop = "CrashLoopBackOff"
+
+// The kubelet's reasons for a container that does not run.
+var (
+	usualWaits  = []string{"", "ContainerCreating", "PodInitializing"}
+	pullReasons = []string{"ImagePullBackOff", "ErrImagePull", "InvalidImageName", "ErrImageNeverPull", "ImageInspectError", "RegistryUnavailable"}
+	cannotRun   = []string{"CreateContainerError", "CreateContainerConfigError", "RunContainerError", "StartError"}
+)
+
+// rules are in order: the first that applies to any container decides.
+var rules = []struct {
+	state   State
+	applies func(*corev1.Pod, corev1.ContainerStatus) bool
+}{
+	{Held, isHeld},
+	{Unprepared, isUnprepared},
+	{Completed, hasFinished},
+	{FindsVolumes, findsVolumes},
+	{NotPulled, func(_ *corev1.Pod, c corev1.ContainerStatus) bool { return slices.Contains(pullReasons, waitsFor(c)) }},
+	{Crashing, func(_ *corev1.Pod, c corev1.ContainerStatus) bool {
+		return waitsFor(c) == crashLoop || slices.Contains(cannotRun, waitsFor(c))
+	}},
+	{Retrying, func(_ *corev1.Pod, c corev1.ContainerStatus) bool {
+		return !slices.Contains(usualWaits, waitsFor(c)) || c.State.Terminated != nil && c.State.Terminated.ExitCode != 0
+	}},
+}
+
+func waitsFor(c corev1.ContainerStatus) string {
+	return cmp.Or(c.State.Waiting, &corev1.ContainerStateWaiting{}).Reason
+}
+
+// endedWith reports whether this run of a container, or the one before, has ended in a certain way.
+func endedWith(c corev1.ContainerStatus, is func(*corev1.ContainerStateTerminated) bool) bool {
+	now, before := c.State.Terminated, c.LastTerminationState.Terminated
+	return now != nil && is(now) || before != nil && is(before)
+}
+
+func isHeld(pod *corev1.Pod, c corev1.ContainerStatus) bool {
+	runsCommand := c.Name == names.ServiceContainer || c.Name == names.RuntimeContainer
+	return pod.Annotations[names.AnnotationHeld] != "" && runsCommand && c.State.Running != nil && c.RestartCount == 0 && !c.Ready
+}
+
+// isUnprepared is true if the agent is gone or cannot be run, the pinned digest cannot be pulled, or a folder has been emptied.
+func isUnprepared(pod *corev1.Pod, c corev1.ContainerStatus) bool {
+	if !IsQuick(pod) || c.State.Running != nil {
+		return false
+	}
+	return slices.Contains(pullReasons, waitsFor(c)) || slices.Contains(cannotRun, waitsFor(c)) ||
+		endedWith(c, func(t *corev1.ContainerStateTerminated) bool {
+			return t.Message == unpreparedMessage || slices.Contains(cannotRun, t.Reason)
+		})
+}
+
+// hasFinished stays true while the container starts once more, and rests.
+func hasFinished(_ *corev1.Pod, c corev1.ContainerStatus) bool {
+	return endedWith(c, func(t *corev1.ContainerStateTerminated) bool { return t.ExitCode == 0 && t.Message == finishedMessage })
+}
+
+func findsVolumes(_ *corev1.Pod, c corev1.ContainerStatus) bool {
+	var report struct {
+		Missing []string `json:"missingVolumes"`
+	}
+	ended := cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)
+	return c.Name == prepareContainer && ended != nil && json.Unmarshal([]byte(ended.Message), &report) == nil && len(report.Missing) > 0
+}

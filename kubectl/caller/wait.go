@@ -1,0 +1,52 @@
+package caller
+
+import (
+	"context"
+	"errors"
+	"time"
+)
+
+// ErrTimeout is the error of a wait that has reached its timeout.
+var ErrTimeout = errors.New("timed out")
+
+// recheckEvery is the longest pause of [Caller.Await], so that done can also go by the clock.
+const recheckEvery = 5 * time.Second
+
+// Poll calls done until that returns true or an error. The pauses grow to a second, since most answers take milliseconds. A timeout of
+// zero is no limit.
+func Poll(ctx context.Context, timeout time.Duration, done func() (bool, error)) error {
+	return until(ctx, timeout, nil, time.Second, done)
+}
+
+// Await is [Poll] for what can be watched. It calls done whenever the objects of ref may have changed, and every five seconds.
+func (c *Caller) Await(ctx context.Context, ref Ref, timeout time.Duration, done func() (bool, error)) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	changed := make(chan struct{}, 1)
+	go c.Notify(ctx, ref, changed)
+	return until(ctx, timeout, changed, recheckEvery, done)
+}
+
+func until(ctx context.Context, timeout time.Duration, changed <-chan struct{}, pause time.Duration, done func() (bool, error)) error {
+	var over <-chan time.Time
+	if timeout > 0 {
+		over = time.After(timeout)
+	}
+	for began := time.Now(); ; {
+		if ok, err := done(); ok || err != nil {
+			return err
+		}
+		next := pause
+		if changed == nil {
+			next = min(10*time.Millisecond+time.Since(began)/4, pause)
+		}
+		select {
+		case <-changed:
+		case <-time.After(next):
+		case <-over:
+			return ErrTimeout
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+}
