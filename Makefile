@@ -90,6 +90,7 @@ generate-check: generate ## Fail when a generated file is not what its source gi
 
 .PHONY: lint
 lint: ## Run the linters of .golangci.yaml, with all build tags, and without where a file is for that.
+	$(GO) run ./test/style c1b0d615
 	$(LINT) --build-tags=long,node ./...
 	{ grep -rlE --include='*.go' '^//go:build .*!(long|node)' . || true; } | xargs -r dirname | sort -u | xargs -r $(LINT)
 

@@ -74,7 +74,8 @@ func newFailedCopy(t *testing.T) *failedCopy {
 func (c *failedCopy) run() {
 	c.Helper()
 	var err error
-	if c.out, err = environment.Compose(c.in); err != nil {
+	c.out, err = environment.Compose(c.in)
+	if err != nil {
 		c.Fatal(err)
 	}
 	status := *c.out.Status.(*steading.EnvironmentStatus) //nolint:forcetypeassert // It is an environment's.

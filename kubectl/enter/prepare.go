@@ -42,7 +42,8 @@ func (p preparation) run(ctx context.Context, w change.Writer, s project.Subject
 	}
 	p.Service = s.Rest[0]
 	if s.InFolder && (e == nil || p.Build || !project.HasMember(e, p.Service)) {
-		if e, err = p.provide(ctx, w, p.Need); err != nil {
+		e, err = p.provide(ctx, w, p.Need)
+		if err != nil {
 			return nil, err
 		}
 	}

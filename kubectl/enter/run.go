@@ -88,7 +88,8 @@ So this also works before the first up, and for a service behind a profile.`,
 			o.Env = withOwnValues(o.Env)
 			ch.service = cmp.Or(s.Rest...)
 			w := change.Writer{Streams: o.Streams, Caller: c, Wait: true, Timeout: holdTimeout}
-			if s.Environment, err = prepare.run(cmd.Context(), w, s); err != nil {
+			s.Environment, err = prepare.run(cmd.Context(), w, s)
+			if err != nil {
 				return err
 			}
 			v, err := ch.visitOf(c, s.Environment, o.Err)

@@ -19,7 +19,8 @@ func readLocal(local string) (e filesync.Entry, content []byte, _ error) {
 	} else if err != nil {
 		return e, nil, err
 	}
-	switch e.Kind, e.Mode = filesync.KindOf(info.Mode()), info.Mode().Perm(); e.Kind {
+	e.Kind, e.Mode = filesync.KindOf(info.Mode()), info.Mode().Perm()
+	switch e.Kind {
 	case filesync.File:
 		content, err = os.ReadFile(local) //nolint:gosec // A file of the caller's project.
 	case filesync.Link:

@@ -54,7 +54,8 @@ func ExplainFlag(cmd *cobra.Command, err error) string {
 	var r Row
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
 		name := unknown.GetSpecifiedName()
-		if r = rowOf(cmd.Name(), name); r.Command == "" {
+		r = rowOf(cmd.Name(), name)
+		if r.Command == "" {
 			r = rowOf(Any, name)
 		}
 		if r.Command == "" && command.Verdict == Differs {

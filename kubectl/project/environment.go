@@ -83,7 +83,8 @@ func (t Target) read(ctx context.Context, c *caller.Caller) (empty, stored *stea
 	if t.Name == "" {
 		t.Name = t.recalled(ctx, c)
 	}
-	if empty, err = t.locate(ctx, c); err != nil {
+	empty, err = t.locate(ctx, c)
+	if err != nil {
 		return nil, nil, err
 	}
 	stored, err = t.find(ctx, c, empty)

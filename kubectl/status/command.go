@@ -30,7 +30,8 @@ func Command(c *caller.Caller) *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			o.Streams = cmdline.Streams(cmd)
 			if len(args) > 0 { // A bare status lists everything, also in a project's folder.
-				if o.Name, err = project.Around(cmd.Context(), c, args); err != nil {
+				o.Name, err = project.Around(cmd.Context(), c, args)
+				if err != nil {
 					return err
 				}
 			}
@@ -59,7 +60,8 @@ func WhyCommand(c *caller.Caller) *cobra.Command {
 		ValidArgsFunction: c.CompleteClaim,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			o.Streams = cmdline.Streams(cmd)
-			if o.Name, err = project.Around(cmd.Context(), c, args); err != nil {
+			o.Name, err = project.Around(cmd.Context(), c, args)
+			if err != nil {
 				return err
 			}
 			return o.Run(cmd.Context())

@@ -80,7 +80,8 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 	if err != nil || !o.Wait {
 		return err
 	}
-	if e, err = o.awaitServices(ctx, stored, e, switches, began); err != nil {
+	e, err = o.awaitServices(ctx, stored, e, switches, began)
+	if err != nil {
 		return err
 	}
 	if err := secrets.prune(ctx); err != nil {

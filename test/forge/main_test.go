@@ -44,7 +44,8 @@ func run(m *testing.M) error {
 	if err != nil {
 		return err
 	}
-	if server, err = gitea.Start(ctx, gitea.Options{Logs: logs, Host: "127.0.0.1", ZombieTimeout: 10 * time.Minute}); err != nil {
+	server, err = gitea.Start(ctx, gitea.Options{Logs: logs, Host: "127.0.0.1", ZombieTimeout: 10 * time.Minute})
+	if err != nil {
 		return err
 	}
 	defer server.Stop()

@@ -43,7 +43,8 @@ func Describe(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 	if at, err := time.Parse(time.RFC3339, m.Annotations[ExpiresAnnotation]); err == nil {
 		e.ExpiresAt = new(metav1.NewTime(at))
 	}
-	if e.SafetyOf = m.Annotations[bundle.SafetyAnnotation]; m.Private {
+	e.SafetyOf = m.Annotations[bundle.SafetyAnnotation]
+	if m.Private {
 		e.Encryption = &v1alpha1.Encryption{Recipients: m.Recipients, LockedIdentity: m.LockedIdentity}
 	}
 	for _, a := range m.Artifacts {

@@ -20,20 +20,24 @@ func (x importTenantCommand) run(ctx context.Context, c *session) (err error) {
 		Tenant: x.Tenant, As: cmp.Or(x.As, x.Tenant), Environments: x.Environments, DryRun: x.DryRun, Patience: x.Timeout,
 		Say: func(line string) { c.sayf("%s", line) },
 	}
-	if i.Client, err = c.cluster(); err != nil {
+	i.Client, err = c.cluster()
+	if err != nil {
 		return err
 	}
 	endpoint := cmp.Or(x.OwnEndpoint, c.Endpoint)
 	if c.KitFile != "" || c.Identity != "" {
 		endpoint = x.OwnEndpoint
-		if i.Kit, err = c.kit(); err != nil {
+		i.Kit, err = c.kit()
+		if err != nil {
 			return err
 		}
-		if i.Foreign, err = recovery.OpenDestination(ctx, i.Kit, c.Endpoint); err != nil {
+		i.Foreign, err = recovery.OpenDestination(ctx, i.Kit, c.Endpoint)
+		if err != nil {
 			return err
 		}
 	}
-	if i.Own, err = recovery.OpenDestination(ctx, i.Client, endpoint); err != nil {
+	i.Own, err = recovery.OpenDestination(ctx, i.Client, endpoint)
+	if err != nil {
 		return err
 	}
 	if err := i.Run(ctx); err != nil || x.DryRun {

@@ -33,7 +33,8 @@ func (i Import) readHeir(ctx context.Context, backups *Backups, newestFirst []st
 		return h, fmt.Errorf("tenant %s is being deleted: run this again once it is gone", i.As)
 	default:
 		h = heir{claim: claim, predecessor: claim.GetAnnotations()[names.AnnotationAdoptFrom]}
-		if h.uid, err = compositeUID(ctx, i.Client, claim); err != nil {
+		h.uid, err = compositeUID(ctx, i.Client, claim)
+		if err != nil {
 			return h, err
 		}
 	}
@@ -59,7 +60,8 @@ func (i Import) declare(ctx context.Context, h heir, chosen []*bundle.Bundle) (e
 	switch {
 	case h.claim == nil:
 		outcome = i.would("created", "be created")
-		if h.claim, err = i.savedTenant(ctx, chosen); err != nil {
+		h.claim, err = i.savedTenant(ctx, chosen)
+		if err != nil {
 			return err
 		}
 		err = i.adopt(ctx, h, true)

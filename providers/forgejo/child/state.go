@@ -192,7 +192,8 @@ func OfMachine(vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInst
 		s.Phase, s.Message = Ended, "the instance of its virtual machine was deleted, and started again"
 		return s
 	}
-	if s.StartTime = entered(vmi, kubevirtv1.Running); !s.StartTime.IsZero() {
+	s.StartTime = entered(vmi, kubevirtv1.Running)
+	if !s.StartTime.IsZero() {
 		s.InstanceUID = vmi.UID
 	}
 	s.EndTime = entered(vmi, kubevirtv1.Succeeded, kubevirtv1.Failed)

@@ -80,10 +80,12 @@ func (e *external) Observe(ctx context.Context, h *v1alpha1.Home) (kit.State, er
 
 func (e *external) observeParts(ctx context.Context, h *v1alpha1.Home) (kit.State, error) {
 	var err error
-	if e.unadmitted, err = e.countUnadmitted(ctx, h); err != nil {
+	e.unadmitted, err = e.countUnadmitted(ctx, h)
+	if err != nil {
 		return kit.Unknown, err
 	}
-	if e.todo, err = keep.Diff(ctx, e.reader, partsOf(h, e.unadmitted)...); err != nil {
+	e.todo, err = keep.Diff(ctx, e.reader, partsOf(h, e.unadmitted)...)
+	if err != nil {
 		return kit.Unknown, err
 	}
 	former, err := e.formerTeam(ctx, h)

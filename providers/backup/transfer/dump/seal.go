@@ -36,7 +36,8 @@ func (w Writer) seal(ctx context.Context) error {
 		return err
 	}
 	m.Claim = claim
-	if m.TenantSpec, err = json.Marshal(w.Catalog.TenantSpec); err != nil {
+	m.TenantSpec, err = json.Marshal(w.Catalog.TenantSpec)
+	if err != nil {
 		return err
 	}
 	if err := secrets.Save(ctx, w.Run, &m); err != nil {
