@@ -64,6 +64,7 @@ func TestEachLackIsNamedWithItsRemedy(t *testing.T) {
 	const exposed = "spec: {platformCluster: {exposure: {zone: example.com, ingress: {className: nginx}}}}"
 	const (
 		nodeList = "/api/v1/nodes"
+		packages = "/apis/pkg.crossplane.io/v1/"
 		twoZones = "items: [{metadata: {labels: {topology.kubernetes.io/zone: a}}}, {metadata: {labels: {topology.kubernetes.io/zone: b}}}]"
 		nginx    = "/apis/networking.k8s.io/v1/ingressclasses/nginx"
 		gateway  = "/apis/gateway.networking.k8s.io/v1/"
@@ -80,6 +81,8 @@ func TestEachLackIsNamedWithItsRemedy(t *testing.T) {
 		says  string
 	}{
 		{nil, "Packages", chain.Off, "not installed yet"},
+		{answers{packages + "configurations": "items: [{metadata: {name: c}, spec: {package: example.com/configuration-steading:v0.5.0}}]",
+			packages + "functions": "items: []", packages + "providers": "items: []"}, "Packages", chain.Broken, "lack Steading's chart"},
 		{nil, "Bucket", chain.Off, "no backups"},
 		{nil, "Relay", chain.Off, "shows once provider-runtime runs"},
 		{answers{"/version": "gitVersion: v1.31.9"}, "Kubernetes", chain.Broken, "upgrade it to 1.32"},

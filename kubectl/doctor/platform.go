@@ -31,6 +31,8 @@ func (c cluster) checkPackages(ctx context.Context) finding {
 	switch {
 	case len(packages) == 0 && kerrors.IsNotFound(err):
 		return notInstalled
+	case kerrors.IsNotFound(err):
+		return broken("the packages lack Steading's chart, which has their roles and policies: run kubectl steading install, or install charts/steading from their registry")
 	case unhealthy >= 0:
 		return broken("%s is not healthy: %s", packages[unhealthy].Name, packages[unhealthy].Message)
 	case check.State == chain.Off:

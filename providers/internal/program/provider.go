@@ -3,6 +3,7 @@ package program
 
 import (
 	"context"
+	"os"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
@@ -59,6 +60,9 @@ func (p Provider) Run(ctx context.Context, f Flags, l logging.Logger) error {
 	cfg, err := ctrl.GetConfig()
 	if err != nil {
 		return errors.Wrap(err, "cannot find the API server: set KUBECONFIG, or run in a cluster")
+	}
+	if err := p.checkChart(ctx, cfg, os.Getenv); err != nil {
+		return err
 	}
 	s, err := p.Scheme()
 	if err != nil {
