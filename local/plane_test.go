@@ -16,6 +16,8 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 var clusterRole = schema.GroupVersionKind{Group: "rbac.authorization.k8s.io", Version: "v1", Kind: "ClusterRole"}
@@ -181,7 +183,7 @@ func survivesCrash(t *testing.T, p *Plane) {
 	if err := p.Supervisor.Kill("kube-apiserver"); err != nil {
 		t.Fatal(err)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), timeout.Call)
 	defer cancel()
 	if err := p.Supervisor.WaitReady(ctx, "kube-apiserver"); err != nil {
 		t.Fatal(err)

@@ -13,6 +13,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // asSupervisor makes the test binary a supervisor that waits to be killed.
@@ -163,7 +165,7 @@ func TestCloseDuringStartReturns(t *testing.T) {
 		if err == nil {
 			t.Error("Start succeeded though the supervisor was closed")
 		}
-	case <-time.After(time.Minute):
+	case <-time.After(timeout.Call):
 		t.Error("Start did not return after Close")
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -59,7 +60,9 @@ func TestConfigurationAloneInstallsThePlatform(t *testing.T) {
 	t.Run("install", func(t *testing.T) {
 		publish(t, s.registry, s.registry)
 		s.installChart(t)
-		s.apply(t, configuration(s.registry, "v0.1.0"))
+		command := harness.Documented(t, "../../docs/operate/crossplane.md", "## Install the packages")[1]
+		command = regexp.MustCompile(public+`(\S+):\S+`).ReplaceAllString(command, s.registry+"$1:v0.1.0")
+		s.reader.Run(t, harness.CrossplaneFolder(t)+"/"+command)
 		s.waitHealthy(t, mirror, "v0.1.0")
 		s.checkFunctionIsCalled(t)
 		s.checkProcesses(t)

@@ -8,7 +8,7 @@ import (
 
 // unaligned are the folders, or single modules in a folder, that keep versions of their own. They cost make up no second compilation.
 var unaligned = []string{
-	"argocd", "external-secrets", // Written for older Kubernetes libraries.
+	"argocd", "external-secrets", "function-patch-and-transform", "provider-kubernetes", // Written for older Kubernetes libraries.
 	"gitea-runner", // Only make forge and its tests build it.
 	"buildkit",     // Needs a newer gRPC and containerd.
 	"crank github.com/crossplane/crossplane-runtime/v2", "crank github.com/mattn/go-runewidth", "openfga github.com/spf13/cast",

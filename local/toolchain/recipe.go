@@ -61,4 +61,10 @@ var recipes = map[Tool]recipe{
 	BuildKit:        {module: "buildkit", command: "github.com/moby/buildkit/cmd/buildkitd"},
 	Buildctl:        {module: "buildkit", command: "github.com/moby/buildkit/cmd/buildctl"},
 	S3:              {module: "s3", command: modulePath + "/local/tools/s3/server"},
+
+	PatchAndTransform: {module: "function-patch-and-transform", source: "github.com/crossplane-contrib/function-patch-and-transform",
+		command: "github.com/crossplane-contrib/function-patch-and-transform", assets: []string{"package"}},
+	ProviderKubernetes: {module: "provider-kubernetes", source: "github.com/crossplane-contrib/provider-kubernetes",
+		command: "github.com/crossplane-contrib/provider-kubernetes/cmd/provider", assets: []string{"package"},
+		ldflags: "-X sigs.k8s.io/controller-runtime/pkg/metrics/server.DefaultBindAddress=0"},
 }

@@ -40,6 +40,10 @@ const (
 	// BuildKit builds images, and Buildctl is its client. Both run in the pods of builders.
 	BuildKit Tool = "buildkitd"
 	Buildctl Tool = "buildctl"
+	// PatchAndTransform and ProviderKubernetes are a function and a provider of Crossplane's community, for the test of an operator's
+	// own Composition.
+	PatchAndTransform  Tool = "function-patch-and-transform"
+	ProviderKubernetes Tool = "provider-kubernetes"
 )
 
 // The tools of a real node. The last four run there as pods.

@@ -40,7 +40,7 @@ func TestEverythingNamesOneVersion(t *testing.T) {
 	version := regexp.MustCompile(`(?m)^## v(\S+)`).FindStringSubmatch(read("CHANGELOG.md"))[1]
 	named := regexp.MustCompile(`(?:VERSION ?\??= ?v|(?:appVersion|targetRevision): v|steading --version |(?:steading|-runtime|-engine|-backup|-forgejo)[-_:]v|download/v)(\d+\.\d+\.\d+)`)
 	found := 0
-	for _, pattern := range []string{"Makefile", "README.md", "package/README.md", "cluster/install/Chart.yaml", "cluster/argocd/example/*/*.yaml", "docs/*.md", "docs/*/*.md"} {
+	for _, pattern := range []string{"Makefile", "README.md", "package/README.md", "cluster/install/Chart.yaml", "cluster/argocd/example/*/*.yaml", "docs/*.md", "docs/*/*.md", "docs/examples/*/*.yaml"} {
 		files, _ := fs.Glob(source, pattern)
 		for _, file := range files {
 			for _, match := range named.FindAllStringSubmatch(read(file), -1) {

@@ -17,6 +17,7 @@ import (
 
 	"github.com/steading-dev/steading/functions/serve"
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/test/harness"
 )
 
 // top of the source tree.
@@ -152,6 +153,15 @@ func TestCompositionsRender(t *testing.T) {
 		rendered = append(rendered, out)
 	})
 	validate(t, strings.Join(rendered, "\n"))
+}
+
+func TestRenderAsDocumented(t *testing.T) {
+	commands := harness.Documented(t, filepath.Join(top, "docs/operate/crossplane.md"), "## Render without a cluster")
+	args := append(strings.Fields(commands[1])[1:], "--function-annotations=render.crossplane.io/runtime-development-target=dns:///"+serving(t))
+	t.Chdir(top)
+	if out := crank(t, args...); !strings.Contains(out, "kind: Placement") || strings.Contains(out, "kind: Release") {
+		t.Errorf("want only a Placement:\n%s", out)
+	}
 }
 
 // firstComposed is the line that names what a claim composes first, or empty if the object is no claim.

@@ -21,3 +21,8 @@ var LongExclusive = harness.Stories{
 	testOlderDefinitionHoldsDeletion,
 	testOlderDefinitionOfConfigs,
 }
+
+// Extending runs a function and a provider of Crossplane's community, which take minutes to compile.
+var Extending = harness.Stories{
+	testAnOperatorsOwnClaim,
+}

@@ -6,9 +6,9 @@
 //   - What follows is what the command prints, standard error included. Three dots alone in a line stand for any lines.
 //     Runs of spaces are one space, and so is how wide a table's column is.
 //   - What differs from run to run is masked on both sides before it is compared; mask.go lists what.
-//   - A command that only looks (kubectl get, describe, events, auth, steading status and why) is repeated until it prints what
+//   - A command that only looks (kubectl get, describe, events, auth, steading status and why, and trace) is repeated until it prints what
 //     is expected, or until the harness has no more patience. Any other is run once.
-//   - The environment has KUBECONFIG, EDGE (the edge's kubeconfig), STEADING_REGISTRY, kubectl and its plugin.
+//   - The environment has KUBECONFIG, EDGE (the edge's kubeconfig), STEADING_REGISTRY, kubectl, its plugin and crossplane.
 //
 // Blocks that are called sh are for the reader only. `make suites ONLY=test/docs TESTFLAGS=-update` writes what was printed into the pages.
 package docs

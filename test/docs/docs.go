@@ -44,7 +44,7 @@ func testConsole(t *testing.T) {
 		t.Fatal(err)
 	}
 	slices.SortStableFunc(pages, func(a, b string) int { return last(a) - last(b) })
-	t.Setenv("PATH", filepath.Dir(suite.PluginUser(t, "reader").Program)+":"+os.Getenv("PATH"))
+	t.Setenv("PATH", filepath.Dir(suite.PluginUser(t, "reader").Program)+":"+harness.CrossplaneFolder(t)+":"+os.Getenv("PATH"))
 	ran := 0
 	for _, path := range append([]string{filepath.Join(top, "README.md")}, pages...) {
 		t.Run(filepath.Base(path), func(t *testing.T) {
@@ -115,7 +115,7 @@ func runPage(t *testing.T, path string) (ran int) {
 }
 
 // looks are commands that change nothing, and may be repeated until what they show is there.
-var looks = regexp.MustCompile(`^kubectl (--kubeconfig=\S+ )?(get|describe|events|auth|logs|steading status|steading why)\b`)
+var looks = regexp.MustCompile(`^(kubectl (--kubeconfig=\S+ )?(get|describe|events|auth|logs|steading status|steading why)|crossplane beta trace)\b`)
 
 // runUntil a command prints what is expected. The error says what differs.
 func runUntil(ctx context.Context, command string, want []string) ([]string, error) {

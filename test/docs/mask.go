@@ -20,6 +20,7 @@ var masks = []struct {
 	{regexp.MustCompile(`<invalid>`), "AGE"},
 	// Names that are given by Kubernetes or hold a hash: pods, replica sets, composites, usage events.
 	{regexp.MustCompile(`-[0-9a-f]{7,10}-[0-9a-z]{5}\b`), "-HASH-NAME"},
+	{regexp.MustCompile(`\b(XEnvironment/[-0-9a-z]+)-[0-9a-z]{5}\b`), "${1}-NAME"},
 	{regexp.MustCompile(`-(provisioned|started|stopped|deleted)-[0-9a-f]{10}\b`), "-${1}-HASH"},
 	// Addresses that Kubernetes gives.
 	{regexp.MustCompile(`\b10\.(96|244)\.\d+\.\d+\b`), "ADDRESS"},

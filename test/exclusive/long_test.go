@@ -17,3 +17,5 @@ func TestRareInTurn(t *testing.T) {
 }
 
 func TestExternalSecrets(t *testing.T) { harness.InTurn(t, acceptance.ExternalSecrets) }
+
+func TestExtending(t *testing.T) { harness.InTurn(t, crossplane.Extending) }

@@ -7,6 +7,7 @@ var parts = []part{
 	{name: "stories-in-turn", tests: []selection{{dir: "test/exclusive", match: "RareInTurn"}}},
 	{name: "security", tests: []selection{{dir: "test/exclusive", match: "SecurityInTurn"}}},
 	{name: "external-secrets", tests: []selection{{dir: "test/exclusive", match: "ExternalSecrets"}}},
+	{name: "extending", tests: []selection{{dir: "test/exclusive", match: "Extending"}}},
 	{name: "backups", tests: []selection{{dir: "test/shared", match: "Backups"}}},
 	{name: "backups-kills", tests: []selection{{dir: "test/exclusive", match: "Backups"}}},
 	{name: "faults-home-early", tests: []selection{{dir: "test/exclusive", match: "EarlyAtHome"}}},
