@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // A desk is a folder from which OpenSSH's clients reach the host box. Each connection gets an agent, whose home is remote.dir.
@@ -55,7 +56,7 @@ func (d desk) write(name, content string) {
 }
 
 func (d desk) command(line string) *exec.Cmd {
-	ctx, cancel := context.WithTimeout(d.Context(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(d.Context(), timeout.Call)
 	d.Cleanup(cancel)
 	cmd := exec.CommandContext(ctx, "sh", "-ec", line)
 	ssh := "ssh -F " + filepath.Join(d.dir, "config")

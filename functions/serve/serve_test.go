@@ -34,6 +34,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/functions/compose"
 	"github.com/steading-dev/steading/test/authority"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 const xenvironment = `{
@@ -221,7 +222,7 @@ func serving(t *testing.T, f fnv1.FunctionRunnerServiceServer) (call func(req *f
 			t.Fatal(err)
 		}
 		defer conn.Close() //nolint:errcheck // A test.
-		ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
+		ctx, cancel := context.WithTimeout(context.Background(), timeout.Call)
 		defer cancel()
 		return fnv1.NewFunctionRunnerServiceClient(conn).RunFunction(ctx, req)
 	}

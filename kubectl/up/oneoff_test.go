@@ -6,12 +6,13 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/kubectl/internal/plugintest"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // wantHold runs a one-off command until it asks for its pod, and expects the services at that moment.
 func (s *claimStore) wantHold(flags, service, services string) {
 	s.t.Helper()
-	ctx, cancel := context.WithTimeout(s.t.Context(), patience)
+	ctx, cancel := context.WithTimeout(s.t.Context(), timeout.Call)
 	defer cancel()
 	held := false
 	s.stored = func(annotations map[string]string) {

@@ -12,7 +12,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	"k8s.io/apimachinery/pkg/types"
@@ -21,10 +20,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/internal/plugintest"
 	"github.com/steading-dev/steading/kubectl/power"
+	"github.com/steading-dev/steading/test/timeout"
 )
-
-// patience is only reached if a command waits for something that never comes.
-const patience = 2 * time.Minute
 
 // A claimStore is an API server that keeps the environments of the tenant acme, and at once shows each as it asks. It has no pods.
 // The caller is the owner ada.
@@ -124,7 +121,7 @@ func (s *claimStore) add(name, person string) {
 // want runs a command, and expects phrases in its output, and then the services that each environment has. Stopped ones are in brackets.
 func (s *claimStore) want(line, services string, phrases ...string) {
 	s.t.Helper()
-	ctx, cancel := context.WithTimeout(s.t.Context(), patience)
+	ctx, cancel := context.WithTimeout(s.t.Context(), timeout.Call)
 	defer cancel()
 	out, _ := plugintest.Execute(ctx, s.t, "-n tenant-acme --server "+s.server.URL+" "+line)
 	for _, phrase := range phrases {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"net/http"
 	"testing"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -16,6 +15,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // testContextByExternalSecret fetches a context's credential with the real External Secrets operator, from a store of the
@@ -73,7 +73,7 @@ func runExternalSecrets(t *testing.T) {
 		t.Fatal(err)
 	}
 	metrics := fmt.Sprintf("127.0.0.1:%d", port)
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), timeout.Start)
 	defer cancel()
 	err = suite.Plane.Supervisor.Start(ctx, local.Component{
 		Name: "external-secrets", Path: tools.Path(local.ExternalSecrets),

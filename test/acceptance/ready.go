@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"testing"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -15,6 +14,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // testReadyDoesNotGoBack is for crossplane#7062. It sees every version of a burst of composites, from which claims copy their status.
@@ -59,7 +59,7 @@ func testReadyDoesNotGoBack(t *testing.T) {
 // watchComposites watches the composites of a namespace's environments from now on.
 func watchComposites(t *testing.T, namespace string) <-chan watch.Event {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 15*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), timeout.Story)
 	t.Cleanup(cancel)
 	composites := dynamic.NewForConfigOrDie(suite.Plane.Config()).Resource(steading.GroupVersion.WithResource("xenvironments"))
 	now, err := composites.List(ctx, metav1.ListOptions{Limit: 1})

@@ -18,12 +18,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 var applicationKind = schema.GroupVersionKind{Group: "argoproj.io", Version: "v1alpha1", Kind: "Application"}
-
-// timeout is how long Argo CD may take with all of it.
-const timeout = 10 * time.Minute
 
 // An application as it is now.
 type application struct{ *unstructured.Unstructured }
@@ -187,7 +185,7 @@ const allApplications = 11
 // waitAll waits until all Applications are settled, with a revision of the platform's repository if one is given.
 func (w *world) waitAll(t *testing.T, revision string) {
 	t.Helper()
-	deadline := time.Now().Add(timeout)
+	deadline := time.Now().Add(timeout.Story)
 	for {
 		all, err := w.applications(t.Context())
 		if err != nil {
@@ -197,7 +195,7 @@ func (w *world) waitAll(t *testing.T, revision string) {
 			return
 		}
 		if time.Now().After(deadline) {
-			t.Fatalf("not all Applications are settled within %s", timeout)
+			t.Fatalf("not all Applications are settled within %s", timeout.Story)
 		}
 		time.Sleep(time.Second)
 	}

@@ -21,7 +21,7 @@ import (
 
 func configure(t *testing.T, edit func(*backupv1.ProviderConfigSpec)) {
 	t.Helper()
-	harness.Change(t, suite, config(), func(c *backupv1.ClusterProviderConfig) { edit(&c.Spec) })
+	harness.Set(t, suite, config(), func(c *backupv1.ClusterProviderConfig) { edit(&c.Spec) })
 }
 
 // stall starts an export, and returns once the pod of its first dump runs.

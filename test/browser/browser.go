@@ -15,13 +15,12 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 const (
 	chromium = "/usr/bin/chromium"
 	ip       = "/usr/sbin/ip"
-	// within is generous: a page may wait for a platform on a busy machine.
-	within = 8 * time.Minute
 	// ForeignHost is a name that the browser resolves to 127.0.0.1, as after DNS rebinding.
 	ForeignHost = "foreign.test"
 	// Zone has names that it resolves to 127.0.0.1 too. Unlike those in localhost, they are not trusted without https.
@@ -151,8 +150,8 @@ func (b *Browser) Wait(t *testing.T, expression string) {
 		if value == "true" {
 			return
 		}
-		if time.Since(began) > within {
-			t.Fatalf("not true within %s: %s (error: %v); the page says:\n%s", within, expression, err, b.Eval(t, "document.body.innerText"))
+		if time.Since(began) > timeout.Condition {
+			t.Fatalf("not true within %s: %s (error: %v); the page says:\n%s", timeout.Condition, expression, err, b.Eval(t, "document.body.innerText"))
 		}
 	}
 }

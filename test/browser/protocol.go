@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"os"
 	"time"
+
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // Params are the parameters of a DevTools method.
@@ -47,7 +49,7 @@ func (c *connection) call(method string, params Params, result any) error {
 	if _, err := c.to.Write(append(raw, 0)); err != nil {
 		return err
 	}
-	if err := c.from.SetReadDeadline(time.Now().Add(within)); err != nil {
+	if err := c.from.SetReadDeadline(time.Now().Add(timeout.Condition)); err != nil {
 		return err
 	}
 	for {

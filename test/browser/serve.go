@@ -7,6 +7,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // Serve starts a command that was made with the test's context, and returns the address on the first line of its output.
@@ -15,7 +17,7 @@ func Serve(t *testing.T, cmd *exec.Cmd) string {
 	out, err := cmd.StdoutPipe()
 	check(t, err)
 	cmd.Stderr, cmd.SysProcAttr = t.Output(), &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	cmd.Cancel, cmd.WaitDelay = func() error { return cmd.Process.Signal(os.Interrupt) }, within
+	cmd.Cancel, cmd.WaitDelay = func() error { return cmd.Process.Signal(os.Interrupt) }, timeout.Condition
 	check(t, cmd.Start())
 	t.Cleanup(func() { _ = cmd.Wait() })
 	line, err := bufio.NewReader(out).ReadString('\n')

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // nobody is the user that the servers run as.
@@ -90,7 +91,7 @@ func Serve(t testing.TB, ready func(context.Context) error, env []string, comman
 	supervisor, err := local.NewSupervisor(t.TempDir())
 	check(t, err)
 	t.Cleanup(supervisor.Close)
-	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), timeout.Start)
 	defer cancel()
 	check(t, supervisor.Start(ctx, local.Component{Name: "server", Path: command[0], Args: command[1:], Env: env, Dir: "/"}))
 	for err := ready(ctx); err != nil; err = ready(ctx) {

@@ -19,6 +19,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 	"github.com/steading-dev/steading/providers/forgejo/child"
 	"github.com/steading-dev/steading/test/hosts"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 func TestTheGuestBootsRunsOneJobAndPowersOff(t *testing.T) {
@@ -43,7 +44,7 @@ jobs:
 	mg, id, disc := register(t, c, "debian")
 	must(t, os.Chmod(filepath.Join(disc, "runner.json"), 0o644)) // A Secret's files have this mode, so the guest has to close them.
 	bootUntilOff := func(t *testing.T) {
-		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
+		ctx, cancel := context.WithTimeout(t.Context(), timeout.Start)
 		defer cancel()
 		must(t, machine.Run(ctx, t.Output(), discLabel(t, mg), disc))
 	}

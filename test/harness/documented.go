@@ -8,10 +8,11 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"helm.sh/helm/v3/pkg/action"
 	"helm.sh/helm/v3/pkg/cli"
+
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // Documented returns the commands in the sh blocks of a page's section, subsections included. Such blocks hold no output.
@@ -62,14 +63,11 @@ type Reader struct {
 	Kubeconfig string
 }
 
-// timeout limits one command. It is long enough for a delete that waits.
-const timeout = 5 * time.Minute
-
 // Run runs the commands in order. Helm commands go through Helm's library.
 func (r Reader) Run(t *testing.T, commands ...string) {
 	t.Helper()
 	for _, c := range commands {
-		ctx, cancel := context.WithTimeout(t.Context(), timeout)
+		ctx, cancel := context.WithTimeout(t.Context(), timeout.Condition)
 		out, err := r.run(ctx, c)
 		cancel()
 		if err != nil {

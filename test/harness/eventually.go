@@ -5,12 +5,12 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/steading-dev/steading/test/timeout"
 )
 
-// Within is how long a condition may take. It is generous, since it is only reached when something is wrong.
-// Deleting a tenant takes longest: Kubernetes empties two namespaces in a row, kind by kind, which has taken over three minutes
-// beside two other platforms.
-const Within = 8 * time.Minute
+// Within is how long [Eventually] waits.
+const Within = timeout.Condition
 
 // waiting counts the calls of [Eventually] that have not returned.
 var waiting atomic.Int64

@@ -8,7 +8,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -53,32 +52,6 @@ func (s *Suite) IssueCertificates(t *testing.T) {
 	t.Helper()
 	s.Configure(t, func(p *runtimev1.ProviderConfigSpec) {
 		p.Certificates = &runtimev1.Certificates{IssuerRef: runtimev1.IssuerReference{Name: "letsencrypt"}}
-	})
-}
-
-// Configure edits the platform's config, until the test is over.
-func (s *Suite) Configure(t *testing.T, edit func(*runtimev1.ProviderConfigSpec)) {
-	t.Helper()
-	var before runtimev1.ProviderConfigSpec
-	c := &runtimev1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}}
-	Change(t, s, c, func(c *runtimev1.ClusterProviderConfig) {
-		before = *c.Spec.DeepCopy()
-		edit(&c.Spec)
-	})
-	t.Cleanup(func() {
-		ctx := context.Background()
-		// Retry, because status writes cause conflicts.
-		for range 10 {
-			if err := s.Admin.Get(ctx, client.ObjectKeyFromObject(c), c); err != nil {
-				t.Error(err)
-				return
-			}
-			c.Spec = before
-			if s.Admin.Update(ctx, c) == nil {
-				return
-			}
-		}
-		t.Error("cannot put the config back")
 	})
 }
 

@@ -8,11 +8,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/kubernetes"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // tellRestarts prints the last words of the platform's pods that were restarted, since one restart fails tests that have nothing in common.
 func (s *Suite) tellRestarts() {
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), timeout.Call)
 	defer cancel()
 	pods := &corev1.PodList{}
 	if err := s.Admin.List(ctx, pods, client.InNamespace("crossplane-system")); err != nil {

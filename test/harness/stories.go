@@ -32,12 +32,15 @@ func Together(t *testing.T, lists ...Stories) {
 	}
 }
 
-// InTurn runs stories one after the other.
+// InTurn runs stories one after the other. Each finds the providers' settings as the first one did.
 func InTurn(t *testing.T, lists ...Stories) {
 	t.Helper()
 	for _, list := range lists {
 		for _, story := range list {
-			t.Run(storyName(story), story)
+			t.Run(storyName(story), func(t *testing.T) {
+				Current.restoreSettings(t, "runtime", "backup", "engine", "forgejo")
+				story(t)
+			})
 		}
 	}
 }

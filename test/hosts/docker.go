@@ -14,11 +14,11 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
-	"time"
 
 	"github.com/steading-dev/steading/cluster/machines"
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/test/authority"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // Dockerd names the daemon in the supervisor of a [Docker] host.
@@ -26,7 +26,6 @@ const Dockerd = "dockerd"
 
 const (
 	dockerdProgram = "/usr/sbin/dockerd"
-	startTimeout   = 3 * time.Minute
 )
 
 // dockerSettings keep containers running while the daemon is down. Without them, Docker 20.10 would also write its key to
@@ -77,7 +76,7 @@ func StartDocker(ctx context.Context, progress func(string)) (*Docker, error) {
 }
 
 func (h *Docker) start(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, startTimeout)
+	ctx, cancel := context.WithTimeout(ctx, timeout.Start)
 	defer cancel()
 	s := h.sandbox
 	registry, err := s.StartNode(ctx)

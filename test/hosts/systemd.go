@@ -17,9 +17,8 @@ import (
 	"golang.org/x/crypto/ssh"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/test/timeout"
 )
-
-const bootTimeout = 10 * time.Minute
 
 //go:embed systemd.sh
 var systemdHostScript string
@@ -124,11 +123,11 @@ func (h *Systemd) Login(ctx context.Context) (*ssh.Client, error) {
 	config := &ssh.ClientConfig{
 		User: "root", Auth: []ssh.AuthMethod{ssh.PublicKeys(signer)}, HostKeyCallback: ssh.FixedHostKey(key), HostKeyAlgorithms: []string{key.Type()},
 	}
-	ctx, cancel := context.WithTimeout(ctx, bootTimeout)
+	ctx, cancel := context.WithTimeout(ctx, timeout.Start)
 	defer cancel()
 	// qemu accepts connections before the machine does, and then leaves them hanging.
-	for timeout := 3 * time.Second; ; timeout += time.Second {
-		client, err := h.handshake(ctx, config, timeout)
+	for limit := 3 * time.Second; ; limit += time.Second {
+		client, err := h.handshake(ctx, config, limit)
 		if err == nil {
 			return client, nil
 		}
@@ -140,12 +139,12 @@ func (h *Systemd) Login(ctx context.Context) (*ssh.Client, error) {
 	}
 }
 
-func (h *Systemd) handshake(ctx context.Context, config *ssh.ClientConfig, timeout time.Duration) (*ssh.Client, error) {
+func (h *Systemd) handshake(ctx context.Context, config *ssh.ClientConfig, limit time.Duration) (*ssh.Client, error) {
 	conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", h.Address)
 	if err != nil {
 		return nil, err
 	}
-	timer := time.AfterFunc(timeout, func() { _ = conn.Close() })
+	timer := time.AfterFunc(limit, func() { _ = conn.Close() })
 	c, channels, requests, err := ssh.NewClientConn(conn, h.Address, config)
 	if !timer.Stop() {
 		return nil, os.ErrDeadlineExceeded

@@ -40,7 +40,7 @@ func prints(t *testing.T, u harness.PluginUser, line string, phrases ...string) 
 func changeConfig(t *testing.T, edit func(*runtimev1.ProviderConfigSpec)) {
 	t.Helper()
 	config := &runtimev1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}}
-	harness.Change(t, suite, config, func(c *runtimev1.ClusterProviderConfig) { edit(&c.Spec) })
+	harness.Set(t, suite, config, func(c *runtimev1.ClusterProviderConfig) { edit(&c.Spec) })
 }
 
 func testUsageIsSummedForOwnersAndOperators(t *testing.T) {

@@ -94,7 +94,7 @@ func (p *pool) serve(t *testing.T) {
 	runner := harness.Compile(t, "../fakes/forgejo/onejob/cmd/forgejo-runner")
 	image := push(t, build.Program{Name: "runner", File: runner, Programs: map[string]string{"/bin/forgejo-runner": runner}}, "runner", "12")
 	config := &forgejov1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}}
-	harness.Change(t, suite, config, func(c *forgejov1.ClusterProviderConfig) {
+	harness.Set(t, suite, config, func(c *forgejov1.ClusterProviderConfig) {
 		c.Spec.AllowedServers, c.Spec.RunnerImage = []string{ip + "/32"}, image
 	})
 }

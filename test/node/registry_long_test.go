@@ -3,7 +3,6 @@
 package node
 
 import (
-	"context"
 	"crypto/tls"
 	"net"
 	"net/http"
@@ -14,10 +13,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/authority"
@@ -49,16 +44,7 @@ func TestARegistryWithAPrivateCA(t *testing.T) {
 		harness.PushChart(t, suite.Registry.Host()+"/private/"+name+"/"+name, name, "1.0.0", template)
 		prefixes = append(prefixes, runtimev1.ComponentRepository{Prefix: serveRegistry(t, by) + "/private/" + name})
 	}
-	config := &runtimev1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}}
-	before := harness.Get(t, &suite, config).Spec.Components
-	harness.Change(t, &suite, config, func(c *runtimev1.ClusterProviderConfig) { c.Spec.Components = slices.Concat(prefixes, before) })
-	t.Cleanup(func() {
-		after := config.DeepCopy() // The test's context is over by now, which harness.Change waits by.
-		after.Spec.Components = before
-		if err := suite.Admin.Patch(context.Background(), after, client.MergeFrom(config)); err != nil {
-			t.Errorf("cannot take the registries out again: %v", err)
-		}
-	})
+	suite.Configure(t, func(c *runtimev1.ProviderConfigSpec) { c.Components = slices.Concat(prefixes, c.Components) })
 	suite.NewTenant(t, "private", steading.TenantSpec{})
 
 	known := harness.Environment("private", "known")

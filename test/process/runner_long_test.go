@@ -36,7 +36,7 @@ func runner(t *testing.T) {
 	runnerImage := registry.Host() + "/runner:12"
 	must(t, push(runnerImage, empty.Image, layer("bin/forgejo-runner", string(program))))
 	config := &forgejov1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}}
-	harness.Change(t, &suite, config, func(c *forgejov1.ClusterProviderConfig) {
+	harness.Set(t, &suite, config, func(c *forgejov1.ClusterProviderConfig) {
 		c.Spec.AllowedServers, c.Spec.RunnerImage = []string{address.IP.String() + "/32"}, runnerImage
 	})
 

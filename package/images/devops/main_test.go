@@ -14,6 +14,8 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 	"k8s.io/utils/ptr"
+
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 var (
@@ -48,7 +50,7 @@ func start(t *testing.T) (mcpURL, metricsURL string, end func() error) {
 		select {
 		case err := <-ended:
 			return err
-		case <-time.After(time.Minute):
+		case <-time.After(timeout.Call):
 			t.Fatal("the runtime does not end")
 			return nil
 		}

@@ -18,6 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/virt"
 	"github.com/steading-dev/steading/test/authority"
 	"github.com/steading-dev/steading/test/fakes/yavirtd"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 var (
@@ -152,7 +153,7 @@ func TestFilesAndLogsArriveWhole(t *testing.T) {
 
 func TestWatchWaitAndAForcedStop(t *testing.T) {
 	e, id := boot(t, yavirtd.Options{IgnoreShutdown: true})
-	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), timeout.Condition)
 	defer cancel()
 	var reported atomic.Bool
 	ended := make(chan error, 1)

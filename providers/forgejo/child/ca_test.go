@@ -11,7 +11,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 	batchv1 "k8s.io/api/batch/v1"
@@ -21,6 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 	"github.com/steading-dev/steading/test/fakes/forgejo/onejob"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // asRunner has the test's program be the runner.
@@ -154,7 +154,7 @@ func start(t *testing.T, j *batchv1.Job, s *corev1.Secret) (string, error) {
 	for _, a := range main.Args {
 		args = append(args, here(a))
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), timeout.Call)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, self, args...)
 	cmd.Env = append(os.Environ(), asRunner+"=1")

@@ -41,6 +41,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/child"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 const name = "acme-linux-4kx9vb2m"
@@ -134,7 +135,7 @@ func (w *world) serve() {
 	w.t.Cleanup(srv.Close)
 	w.t.Cleanup(func() { w.forgejo.UnsetFaults("", "") })
 	w.url = srv.URL
-	w.api, err = api.New(api.Config{URL: srv.URL, Token: w.token, Scope: api.Instance(), Timeout: time.Minute})
+	w.api, err = api.New(api.Config{URL: srv.URL, Token: w.token, Scope: api.Instance(), Timeout: timeout.Call})
 	must(w.t, err)
 	w.t.Cleanup(w.api.Close)
 }

@@ -30,6 +30,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // A world is a cluster with a guard.
@@ -484,7 +485,7 @@ func TestOneTenantDoesNotWaitForAnother(t *testing.T) {
 		},
 	})
 	g := New(w, slow, w)
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), timeout.Call)
 	defer cancel()
 	go func() { _ = g.Ensure(ctx, pool("linux", "acme-ci", 1)) }()
 	<-hangs

@@ -19,6 +19,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/definitions"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 const (
@@ -162,7 +163,7 @@ func TestDefinitionsGoByTheClockAndByChanges(t *testing.T) {
 		s.do()
 		select {
 		case <-w.looks:
-		case <-time.After(time.Minute):
+		case <-time.After(timeout.Call):
 			t.Fatalf("%s It was not looked.", s.reason)
 		}
 		for !w.clock.HasWaiters() {

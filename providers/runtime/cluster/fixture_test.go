@@ -20,7 +20,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -30,6 +29,7 @@ import (
 
 	"github.com/steading-dev/steading/providers/internal/address"
 	"github.com/steading-dev/steading/test/authority"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // loopback is allowed in tests, whose servers are there.
@@ -236,7 +236,7 @@ func probe(t *testing.T, e Endpoint) (answer, error) {
 		return answer{}, err
 	}
 	defer c.CloseIdleConnections()
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), timeout.Call)
 	defer cancel()
 	return e.probe(ctx, c)
 }

@@ -22,6 +22,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // lists are those of what is watched, by resource.
@@ -207,7 +208,7 @@ func TestATenantsServerExhaustsNothing(t *testing.T) {
 				if name != "acme-edge" {
 					t.Errorf("it is said of %s", name)
 				}
-			case <-time.After(3 * time.Minute):
+			case <-time.After(timeout.Condition):
 				t.Error("nothing is said")
 			}
 			if most := grown(); most > maxGrowth {

@@ -12,7 +12,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/steading-dev/steading/providers/internal/pullsecret"
 
@@ -27,6 +26,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chartutil"
+
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // user and password that the registry of the tests knows.
@@ -135,7 +136,7 @@ func (f *fakeRegistry) requests() []*http.Request {
 // client that may speak plain HTTP to the registry.
 func (f *fakeRegistry) client() Client {
 	login := pullsecret.Login{Username: user, Password: password}
-	return Client{Insecure: []string{f.host}, Timeout: time.Minute, Credentials: Credentials{f.host: login}}
+	return Client{Insecure: []string{f.host}, Timeout: timeout.Call, Credentials: Credentials{f.host: login}}
 }
 
 func (f *fakeRegistry) push(t *testing.T, repository, tag string, img v1.Image) string {

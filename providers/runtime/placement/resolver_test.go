@@ -13,6 +13,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/charts"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // registry is a fake backend for the resolver.
@@ -50,7 +51,7 @@ func (r *registry) wakes(t *testing.T) {
 		if have != "acme" {
 			t.Errorf("woke %s, not acme", have)
 		}
-	case <-time.After(time.Minute):
+	case <-time.After(timeout.Call):
 		t.Error("acme was not woken")
 	}
 }
@@ -202,7 +203,7 @@ func TestResolverKeepsNobodyWaitingForAnother(t *testing.T) {
 			if have != want {
 				t.Fatalf("woke %s, not %s", have, want)
 			}
-		case <-time.After(time.Minute):
+		case <-time.After(timeout.Call):
 			t.Fatalf("%s waits for another", want)
 		}
 	}

@@ -34,6 +34,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 	"github.com/steading-dev/steading/providers/runtime/usage"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 // A world is one fake API server for the control plane and the environment's cluster. Helm keeps its records in memory and applies
@@ -256,7 +257,7 @@ func (w *world) settle() {
 		}
 		select {
 		case <-w.enqueued:
-		case <-time.After(time.Minute):
+		case <-time.After(timeout.Call):
 			w.t.Fatal("an operation does not end")
 		}
 	}

@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
 	"github.com/steading-dev/steading/test/fakes/forgejo"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 var key = client.ObjectKey{Namespace: "acme-ci", Name: "acme-bsd-4kx9vb2m"}
@@ -158,7 +159,7 @@ func read[T any, P interface {
 // until has the controllers run until something holds.
 func (w *world) until(what string, holds func() bool) {
 	w.t.Helper()
-	deadline := time.After(time.Minute)
+	deadline := time.After(timeout.Call)
 	for !holds() {
 		for _, r := range []reconcile.Reconciler{&machines{w.KubeVirt}, &instances{w.KubeVirt}} {
 			// What it lost against another is tried again.

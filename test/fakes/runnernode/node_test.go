@@ -29,6 +29,7 @@ import (
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/providers/forgejo/child"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
+	"github.com/steading-dev/steading/test/timeout"
 )
 
 const namespace = "acme-ci"
@@ -405,7 +406,7 @@ func TestFaultsHappenAsOftenAsTheySay(t *testing.T) {
 // eventually waits until something is so.
 func eventually(t *testing.T, what string, is func() bool) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), timeout.Call)
 	defer cancel()
 	for !is() {
 		select {
