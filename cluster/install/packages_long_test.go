@@ -60,7 +60,7 @@ func TestConfigurationAloneInstallsThePlatform(t *testing.T) {
 	t.Run("install", func(t *testing.T) {
 		publish(t, s.registry, s.registry)
 		s.installChart(t)
-		command := harness.Documented(t, "../../docs/operate/crossplane.md", "## Install the packages")[1]
+		command := harness.Documented(t, "../../README.md", "## Four ways to use it")[1]
 		command = regexp.MustCompile(public+`(\S+):\S+`).ReplaceAllString(command, s.registry+"$1:v0.1.0")
 		s.reader.Run(t, harness.CrossplaneFolder(t)+"/"+command)
 		s.waitHealthy(t, mirror, "v0.1.0")

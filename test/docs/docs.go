@@ -46,7 +46,7 @@ func testConsole(t *testing.T) {
 	slices.SortStableFunc(pages, func(a, b string) int { return last(a) - last(b) })
 	t.Setenv("PATH", filepath.Dir(suite.PluginUser(t, "reader").Program)+":"+harness.CrossplaneFolder(t)+":"+os.Getenv("PATH"))
 	ran := 0
-	for _, path := range append([]string{filepath.Join(top, "README.md")}, pages...) {
+	for _, path := range append([]string{filepath.Join(top, "README.md"), filepath.Join(top, "docs", "tutorial.md")}, pages...) {
 		t.Run(filepath.Base(path), func(t *testing.T) {
 			if last(path) > 0 {
 				suite.StartOperators(t)
