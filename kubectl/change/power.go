@@ -44,7 +44,7 @@ func (w *Writer) Stop(ctx context.Context, e *steading.Environment, services []s
 		return false, err
 	}
 	slow := time.AfterFunc(slowStop, func() {
-		terminal.Say(w.Err, "Still waiting. A single service needs a platform of v0.5.0 to stop, and a runtime chart of 0.4.0: see kubectl steading version")
+		terminal.Say(w.Err, "Still waiting: kubectl steading why says for what. Only a platform older than v0.5.0 never stops a single service.")
 	})
 	defer slow.Stop()
 	reached := func(c *chain.Chain) bool { return holds(c, switches.Reached) }

@@ -53,6 +53,9 @@ func (f *Files) Find(ctx context.Context, c *caller.Caller, args []string, notes
 			return Subject{Environment: e, Rest: args, InFolder: true}, nil
 		}
 	}
+	if services := p.Services(); errors.As(err, new(*caller.NotFoundError)) && len(services) > 0 {
+		return s, fmt.Errorf("%w\nNor is it a service of this project, which has %s", err, strings.Join(slices.Sorted(slices.Values(services)), ", "))
+	}
 	return s, err
 }
 

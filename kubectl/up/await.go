@@ -64,7 +64,7 @@ func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environ
 	s.Block(terminal.Cut, o.lastLines(ctx, e, last.Cause))
 	next := comingRollback(stored, e, last.Cause) + "The environment stays. Correct the cause, and run up again."
 	if o.Watch && !refusesChange(e) {
-		next = "The environment stays. An edit of its files may mend this; a change of the compose file needs another up."
+		next = "The environment stays. An edit of its files may mend this; a change of its definition needs another up."
 	}
 	s.Paragraph(inWordsOfFiles(e, last.Cause) + next)
 	return nil, errors.Join(s.Flush(), terminal.Exit(1))

@@ -13,6 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/compose"
+	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // changedContainers names those that the stored claim has otherwise, or lacks.
@@ -20,6 +21,34 @@ func changedContainers(stored, e *steading.Environment) (all []string) {
 	for _, c := range e.Spec.Containers() {
 		if !equality.Semantic.DeepEqual(c, containerOf(stored, c.Name)) {
 			all = append(all, c.Name)
+		}
+	}
+	return all
+}
+
+// sayWhatChanges names the services that an existing environment gains and loses. A dry run also names those that would restart.
+func (o *Options) sayWhatChanges(stored, e *steading.Environment) {
+	if stored.UID == "" {
+		return
+	}
+	added, removed := servicesBeyond(e, stored), servicesBeyond(stored, e)
+	if len(removed) > 0 {
+		terminal.Say(o.Err, "This removes "+some(removed)+", which the project no longer has, or has behind a profile")
+	}
+	if len(added) > 0 && stored.Status.Power == steading.PowerRunning {
+		terminal.Say(o.Err, "This adds "+some(added)+". If the size has no room left, the other services restart once with smaller parts of it")
+	}
+	changed := slices.DeleteFunc(changedContainers(stored, e), func(name string) bool { return slices.Contains(added, name) })
+	if len(changed) > 0 && o.IsDryRun() {
+		terminal.Say(o.Err, "This changes and restarts "+some(changed))
+	}
+}
+
+// servicesBeyond names the user's services that e has and other lacks.
+func servicesBeyond(e, other *steading.Environment) (all []string) {
+	for _, s := range e.Spec.Services {
+		if s.Name != names.SyncService && !slices.ContainsFunc(other.Spec.Services, func(o steading.Service) bool { return o.Name == s.Name }) {
+			all = append(all, s.Name)
 		}
 	}
 	return all

@@ -47,6 +47,7 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 	}
 	switches := o.switches(stored, e)
 	switches.Edit(e)
+	o.sayWhatChanges(stored, e)
 	sayLeavingVolumes(o.Streams, stored, e)
 	if o.DryRun == change.DryRunClient {
 		if len(stack.Secret)+len(stack.RuntimeSecret) > 0 {

@@ -28,6 +28,9 @@ func (o *Options) sayHowUpDiffers(p *project.Project, e *steading.Environment) e
 			"Nobody sends files to a manifest in git: without -o and --build, a dry run describes the real up")
 	}
 	table.Add(label, "asks the registries for each image's command, HEALTHCHECK and labels, and for a digest if it pulls")
+	if o.DryRun == change.DryRunServer {
+		table.Add(label, "also writes the Secrets and sends this folder's edits, and may name the version otherwise")
+	}
 	if o.DryRun == change.DryRunClient {
 		table.Add(label, "asks the platform, which may refuse an image or the size, and changes an environment that exists: "+
 			"--dry-run=server shows both")

@@ -10,6 +10,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/plan"
+	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -38,5 +39,15 @@ func (o *Options) askAboutImages(ctx context.Context, e *steading.Environment, s
 	answer, _ := plan.Ask(ctx, o.Caller, probe, min(cmp.Or(o.Timeout, imageTimeout), imageTimeout))
 	if answer.Verdict.Reason == string(steading.ReasonImageDenied) {
 		stack.Report.Add(compose.Refused, "", "image", answer.Verdict.Message)
+	}
+}
+
+// warnOfUnsentFiles names the folders that only a build would have filled, for the services whose image was given with --image.
+func (o *Options) warnOfUnsentFiles(p *project.Project, given map[string]string) {
+	for _, b := range p.Builds() {
+		if len(b.Copies) > 0 && given[b.Service] != "" {
+			terminal.Sayf(o.Err, "Warning: %s gets none of this folder's files, since a build would copy them and --image replaces that build. "+
+				"Its folders have what the image has there; one that the image lacks is empty and belongs to root.", b.Service)
+		}
 	}
 }

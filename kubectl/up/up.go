@@ -103,6 +103,7 @@ func (o *Options) run(ctx context.Context, p *project.Project) error {
 	}
 	o.allowInspection(ctx, p, e)
 	o.bind(ctx, p, e)
+	o.warnOfUnsentFiles(p, images)
 	if err := o.keepBuiltImages(p, e, images); err != nil {
 		return err
 	}

@@ -1,0 +1,24 @@
+package up
+
+import (
+	"strings"
+	"testing"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/change"
+)
+
+func TestUpNamesTheServicesThatComeGoAndRestart(t *testing.T) {
+	stored, e := &steading.Environment{}, &steading.Environment{}
+	stored.UID, stored.Status.Power = "1", steading.PowerRunning
+	stored.Spec.Services = []steading.Service{{Name: "db"}, {Name: "web", Image: "web:1"}, {Name: "old"}}
+	e.Spec.Services = []steading.Service{{Name: "db"}, {Name: "web", Image: "web:2"}, {Name: "tools"}}
+	o, said := &Options{}, &strings.Builder{}
+	o.Err, o.DryRun = said, change.DryRunServer
+	o.sayWhatChanges(stored, e)
+	for _, want := range []string{"removes old,", "adds tools.", "restarts web\n"} {
+		if !strings.Contains(said.String(), want) {
+			t.Errorf("want %q in:\n%s", want, said)
+		}
+	}
+}
