@@ -44,6 +44,8 @@ type Run struct {
 	Sync *Sync `json:"sync,omitempty"`
 	// Stack is what was measured of a compose file.
 	Stack *Stack `json:"stack,omitempty"`
+	// Changes is what was measured of changing, stopping and cloning a stack.
+	Changes *Changes `json:"changes,omitempty"`
 	// SSH is what was measured of ssh and scp.
 	SSH *SSH `json:"ssh,omitempty"`
 	// Gate is what was measured of the proxy in front of addresses.

@@ -1,0 +1,232 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/functions/compose"
+	"github.com/steading-dev/steading/test/bench/figures"
+	"github.com/steading-dev/steading/test/harness"
+)
+
+// serversFile has three servers with a volume each. A change gives web another EDITION, on which nothing depends.
+const serversFile = `
+name: servers
+x-server: &server
+  image: IMAGE
+  init: true
+  command: [httpd, -f, -p, "8080", -h, /etc]
+  healthcheck: {test: [CMD, wget, -qO, /dev/null, "http://127.0.0.1:8080/passwd"], interval: 1s, retries: 60}
+services:
+  db: {<<: *server, volumes: ["db:/data"]}
+  files: {<<: *server, volumes: ["files:/data"]}
+  web: {<<: *server, volumes: ["web:/data"], environment: {EDITION: "NUMBER"}}
+volumes: {db: {}, files: {}, web: {}}
+`
+
+const (
+	changesInARow = 10
+	clonedMiB     = 100
+)
+
+type changesOptions struct {
+	Rounds int `name:"changes-rounds" default:"2" help:"How often a stack is created, cloned, changed and stopped."`
+}
+
+// A changeRun compares the everyday commands on a stack. The platform has Crossplane's default circuit breaker.
+type changeRun struct {
+	stackTools
+	bench *bench
+
+	// The times of docker are those with the prefix their.
+	firstUp, clone, down, theirDown []time.Duration
+	sent                            []request
+}
+
+// A servers is one project of [serversFile].
+type servers struct {
+	tool          *stackTool
+	folder, image string
+	edition       int
+}
+
+func (o *options) measureChanges(ctx context.Context, r *figures.Run) error {
+	rounds := o.Changes.Rounds
+	if rounds < 1 {
+		return fmt.Errorf("cannot measure changes in %d rounds: give at least one", rounds)
+	}
+	return o.withStackTools(ctx, onlyChanges, func(t stackTools) error {
+		admin, err := harness.Client(t.platform.Plane.Config())
+		if err := errors.Join(err, t.platform.StartBackups(ctx)); err != nil {
+			return err
+		}
+		t.ours.up = "up stack/NAME --cpu 2 --memory 1Gi --storage 10Gi"
+		c := &changeRun{stackTools: t, bench: &bench{Platform: t.platform, admin: admin}}
+		r.Changes, err = c.measure(ctx, rounds)
+		return err
+	})
+}
+
+func (c *changeRun) measure(ctx context.Context, rounds int) (*figures.Changes, error) {
+	// These two bring the image. They then rest during the rounds, so that the breaker has all its tokens for the changes in a row.
+	ours, theirs := c.project(c.ours, "row"), c.project(c.theirs, "their-row")
+	for _, p := range []*servers{theirs, ours} {
+		if _, err := p.change(ctx); err != nil {
+			return nil, err
+		}
+	}
+	for round := range rounds {
+		say("round %d of %d", round+1, rounds)
+		if err := errors.Join(c.theirRound(ctx, round), c.ourRound(ctx, round)); err != nil {
+			return nil, err
+		}
+	}
+	sayRequests(c.sent, rounds)
+	f := &figures.Changes{
+		Circumstances: c.circumstances, Rounds: rounds, Requests: float64(len(c.sent)) / float64(rounds),
+		Down: figures.LatencyOf(0, c.down, c.theirDown), Clone: figures.LatencyOf(0, c.clone, c.firstUp),
+	}
+	say("a change cost %.0f requests", f.Requests)
+	err := c.inARow(ctx, ours, theirs, f)
+	f.Machine.LoadAtEnd = loadAverage()
+	return f, err
+}
+
+func (c *changeRun) project(tool *stackTool, name string) *servers {
+	return &servers{tool: tool, folder: filepath.Join(c.platform.Plane.Dir(), "stacks", name), image: c.image}
+}
+
+func (c *changeRun) theirRound(ctx context.Context, round int) error {
+	p := c.project(c.theirs, fmt.Sprint("their", round))
+	if _, err := p.change(ctx); err != nil {
+		return err
+	}
+	took, err := p.timed(ctx, p.tool.down)
+	c.theirDown = append(c.theirDown, took)
+	return err
+}
+
+// ourRound takes a new environment through its first up, a clone, a change and down.
+func (c *changeRun) ourRound(ctx context.Context, round int) error {
+	p := c.project(c.ours, fmt.Sprint("round", round))
+	firstUp, err := p.change(ctx)
+	if err != nil {
+		return err
+	}
+	clone, err := p.clone(ctx)
+	if err != nil {
+		return err
+	}
+	_, sent, err := c.bench.cost(ctx, func() error {
+		_, err := p.change(ctx)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	down, err := p.timed(ctx, p.tool.down)
+	c.firstUp = append(c.firstUp, firstUp)
+	c.clone = append(c.clone, clone)
+	c.down = append(c.down, down)
+	c.sent = append(c.sent, sent...)
+	return err
+}
+
+// inARow changes each project again as soon as the change before has ended. Turns would give the breaker time to recover.
+func (c *changeRun) inARow(ctx context.Context, ours, theirs *servers, f *figures.Changes) error {
+	var inside, outside []time.Duration
+	for range changesInARow {
+		took, err := theirs.change(ctx)
+		if err != nil {
+			return err
+		}
+		outside = append(outside, took)
+	}
+	for i := range changesInARow {
+		took, err := ours.change(ctx)
+		if err != nil {
+			return err
+		}
+		inside = append(inside, took)
+		open, err := c.breakerOpen(ctx, filepath.Base(ours.folder))
+		if err != nil {
+			return err
+		}
+		if open && f.BreakerOpenedAt == 0 {
+			say("the circuit breaker has opened")
+			f.BreakerOpenedAt = i + 1
+		}
+	}
+	f.Change = figures.LatencyOf(0, inside, outside)
+	f.First = inside[0].Seconds()
+	f.Tenth = inside[changesInARow-1].Seconds()
+	return ours.expect(ctx, "exec stack/NAME web -- sh -c set", fmt.Sprintf("EDITION='%d'", ours.edition))
+}
+
+func (c *changeRun) breakerOpen(ctx context.Context, environment string) (bool, error) {
+	composites := &unstructured.UnstructuredList{}
+	composites.SetGroupVersionKind(steading.GroupVersion.WithKind("XEnvironmentList"))
+	if err := c.bench.admin.List(ctx, composites, client.MatchingLabels{"crossplane.io/claim-name": environment}); err != nil {
+		return false, err
+	}
+	if len(composites.Items) != 1 {
+		return false, fmt.Errorf("environment %s has %d composites", environment, len(composites.Items))
+	}
+	return compose.Unresponsive(&composites.Items[0]), nil
+}
+
+// change writes the next edition of the file, and returns how long its up takes. The first one creates the project.
+func (p *servers) change(ctx context.Context) (time.Duration, error) {
+	p.edition++
+	text := strings.NewReplacer("IMAGE", p.image, "NUMBER", strconv.Itoa(p.edition)).Replace(serversFile)
+	if err := errors.Join(os.MkdirAll(p.folder, 0o700), os.WriteFile(filepath.Join(p.folder, "compose.yaml"), []byte(text), 0o600)); err != nil {
+		return 0, err
+	}
+	return p.timed(ctx, p.tool.up)
+}
+
+// clone fills a volume and backs it up. It returns how long a copy of that backup takes until it runs, and deletes the copy.
+func (p *servers) clone(ctx context.Context) (time.Duration, error) {
+	for _, line := range []string{
+		fmt.Sprintf("exec stack/NAME files -- dd if=/dev/urandom of=/data/random bs=1M count=%d", clonedMiB), "backup stack/NAME --name NAME",
+	} {
+		if _, err := p.timed(ctx, line); err != nil {
+			return 0, err
+		}
+	}
+	took, err := p.timed(ctx, "clone stack/NAME NAME-copy --from NAME")
+	if err != nil {
+		return 0, err
+	}
+	if err := p.expect(ctx, "exec stack/NAME-copy files -- wc -c /data/random", strconv.Itoa(clonedMiB*mebi)); err != nil {
+		return 0, err
+	}
+	_, err = p.timed(ctx, "delete stack/NAME-copy --yes")
+	return took, err
+}
+
+func (p *servers) timed(ctx context.Context, line string) (time.Duration, error) {
+	began := time.Now()
+	_, err := p.tool.run(ctx, p.folder, line)
+	took := time.Since(began)
+	say("%5.1f s  %s %s", took.Seconds(), filepath.Base(p.tool.program), strings.ReplaceAll(line, "NAME", filepath.Base(p.folder)))
+	return took, err
+}
+
+func (p *servers) expect(ctx context.Context, line, want string) error {
+	out, err := p.tool.run(ctx, p.folder, line)
+	if err == nil && !strings.Contains(out, want) {
+		return fmt.Errorf("%s prints %q, and not %q", line, out, want)
+	}
+	return err
+}

@@ -1,0 +1,59 @@
+package figures
+
+import (
+	"fmt"
+	"strings"
+)
+
+const (
+	goalChangeFactor   = 1.5
+	goalTenthFactor    = 1.2
+	goalCloneFactor    = 2.0
+	goalChangeRequests = 120
+)
+
+// Changes are the everyday commands on a stack of three servers, on a real node and with Crossplane's default circuit breaker.
+type Changes struct {
+	Circumstances
+	Rounds int `json:"rounds"`
+	// Change gives one service another variable, ten times in a row. Outside is docker compose up --wait.
+	Change Latency `json:"change"`
+	// First and Tenth are the seconds of two of those changes.
+	First float64 `json:"first"`
+	Tenth float64 `json:"tenth"`
+	// BreakerOpenedAt is the number of the change during which the breaker opened. Zero: it stayed closed.
+	BreakerOpenedAt int `json:"breakerOpenedAt"`
+	// Requests are those of the platform's accounts for one change, watches and leases aside.
+	Requests float64 `json:"requests"`
+	// Down stops the stack. Outside is docker compose down.
+	Down Latency `json:"down"`
+	// Clone copies an existing backup with 100 MiB, until the copy runs. Outside is the first up of its source.
+	Clone Latency `json:"clone"`
+}
+
+func (c *Changes) goals(t *strings.Builder) {
+	if c == nil {
+		return
+	}
+	compare := func(what string, ours, other, factor float64) {
+		row(t, "real node"+what, fmt.Sprintf("<= %g times", factor), seconds(ours)+" against "+seconds(other), ours <= factor*other)
+	}
+	compare(", p50: changing one service, against docker compose up --wait", c.Change.Platform.P50, c.Change.Outside.P50, goalChangeFactor)
+	compare(": the tenth change in a row, against the first", c.Tenth, c.First, goalTenthFactor)
+	row(t, "real node: requests for one change", fmt.Sprintf("<= %d", goalChangeRequests), fmt.Sprintf("%.0f", c.Requests), c.Requests <= goalChangeRequests)
+	compare(", p50: down, against docker compose down", c.Down.Platform.P50, c.Down.Outside.P50, goalChangeFactor)
+	compare(", p50: a clone of an existing backup, against a first up", c.Clone.Platform.P50, c.Clone.Outside.P50, goalCloneFactor)
+}
+
+func (c *Changes) details(t *strings.Builder) {
+	if c == nil {
+		return
+	}
+	t.WriteString("\n## Changes of a stack\n")
+	c.circumstances(t, fmt.Sprintf("%d, and ten changes in a row", c.Rounds))
+	if c.BreakerOpenedAt > 0 {
+		fmt.Fprintf(t, "Crossplane's circuit breaker opened during change %d.\n", c.BreakerOpenedAt)
+	} else {
+		t.WriteString("Crossplane's circuit breaker stayed closed.\n")
+	}
+}
