@@ -142,7 +142,7 @@ func TestACloneRunsEachHookOnceWhateverWriteIsLost(t *testing.T) {
 		p := &origin.Status.AtProvider
 		w.finish(origin, &p.Phase)
 		w.want(*p, v1alpha1.Complete, "restored from")
-		w.wantOnce("Reach", "Fit postgres db/rows", "Restore volume devops/home", "Restore postgres db/rows", "Check postgres db/rows",
+		w.wantOnce("Fit postgres db/rows", "Restore volume devops/home", "Restore postgres db/rows", "Check postgres db/rows",
 			"hook afterRestore of db", "hook afterBackup of devops", "hook afterRestore of devops")
 		blank, last := w.runtime.called[0], w.runtime.called[2]
 		const want = "STEADING_RESTORE=clone STEADING_OLD_TENANT=acme STEADING_OLD_ENVIRONMENT=dev STEADING_OLD_URL=https://old.example.org " +

@@ -57,7 +57,7 @@ func TestANewEnvironmentOutlivesEachLostWrite(t *testing.T) {
 		p := &origin.Status.AtProvider
 		w.finish(origin, &p.Phase)
 		w.want(*p, v1alpha1.Complete, "restored from")
-		w.wantOnce("Reach", "Fit postgres db/rows", "Restore volume devops/home", "Restore postgres db/rows", "Check postgres db/rows")
+		w.wantOnce("Fit postgres db/rows", "Restore volume devops/home", "Restore postgres db/rows", "Check postgres db/rows")
 		w.wantLeft(1, "Origin acme-dev", "ProviderConfigUsage "+string(origin.UID), "Secret "+carrier, "Secret values")
 		w.wantData("one")
 		w.must(w.api.Get(t.Context(), client.ObjectKeyFromObject(w.values), w.values))

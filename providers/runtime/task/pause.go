@@ -117,12 +117,22 @@ func (e *external) up(w workload) bool {
 // copiesFurtherVolume reports whether the step reads or replaces a volume other than the home. It needs no server then, and a
 // service that a server depends on must not run on that volume.
 func (e *external) copiesFurtherVolume() bool {
-	if e.want.Step == nil || e.want.Step.Store == nil {
-		return false
+	further := func(step *v1alpha1.Step) bool {
+		if step == nil || step.Store == nil {
+			return false
+		}
+		s := find(e.seen.Inventory.Stores, *step.Store)
+		return s != nil && s.VolumeClaim != "" && s.VolumeClaim != names.HomeClaim(e.want.Identity.Tenant)
 	}
-	s := find(e.seen.Inventory.Stores, *e.want.Step.Store)
-	return s != nil && s.VolumeClaim != "" && s.VolumeClaim != names.HomeClaim(e.want.Identity.Tenant)
+	unfinished := func(step v1alpha1.Step) bool {
+		seen := e.seen.StepOf(step.ID)
+		return further(&step) && (seen == nil || !seen.Exited)
+	}
+	return further(e.want.Step) || e.restoresTogether() && slices.ContainsFunc(e.want.Beside, unfinished)
 }
+
+// restoresTogether reports whether the Task has steps that fill volumes side by side. They stay after they have ended.
+func (e *external) restoresTogether() bool { return len(e.want.Expected) > 0 && len(e.want.Beside) > 0 }
 
 // neededBy returns the workloads for which these wait when they start.
 func (all workloads) neededBy(refs []string) (needed []string) {

@@ -1,6 +1,7 @@
 package task
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
@@ -28,6 +30,13 @@ func (e stepJob) place(pod *corev1.PodSpec, like workload, all workloads) {
 	}
 	if len(e.want.Expected) > 0 && like.Object != nil {
 		placeLike(pod, like, claims, e.seen.Inventory.Stores)
+	}
+	if e.restoresTogether() { // These pods mount each other's volumes. The first of them may take any node.
+		steps := metav1.LabelSelectorRequirement{Key: names.LabelStep, Operator: metav1.LabelSelectorOpExists}
+		pod.Affinity = cmp.Or(pod.Affinity, &corev1.Affinity{})
+		pod.Affinity.PodAffinity = &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{{
+			LabelSelector: &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{steps}}, TopologyKey: corev1.LabelHostname,
+		}}}
 	}
 }
 

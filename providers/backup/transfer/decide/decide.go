@@ -45,7 +45,7 @@ const (
 	MarkHome Step = "MarkHome"
 	// Overwrite has all later steps, and those of the safety copy before them.
 	Overwrite Step = "Overwrite"
-	// Load replaces the data of one store after the other.
+	// Load replaces the data of the stores: that of a stack's volumes side by side, and the others in turn.
 	Load Step = "Load"
 	// Check runs the checks of the restored stores, and goes on to Hooks.
 	Check Step = "Check"

@@ -28,6 +28,23 @@ func LoadOrder(in Inventory, wanted []v1alpha1.StoreProgress) (sorted []v1alpha1
 	return slices.Concat(files, servers, last), omitted
 }
 
+// maxTogether is how many volumes are restored side by side. Further ones follow in turn.
+const maxTogether = 8
+
+// LoadedTogether returns the volumes of the runtime and the services, if there are several. They lie on one node, and need no server.
+// A component's volumes may lie anywhere.
+func LoadedTogether(wanted []v1alpha1.StoreProgress) (all []*v1alpha1.StoreProgress) {
+	for i, s := range wanted {
+		if s.Component == names.RuntimeContainer && s.Kind == stores.Volume && len(all) < maxTogether {
+			all = append(all, &wanted[i])
+		}
+	}
+	if len(all) < 2 {
+		return nil
+	}
+	return all
+}
+
 // VolumesToEmpty returns the volumes whose data a server's dump replaces. It returns none unless the safety copy has them all.
 func VolumesToEmpty(in Inventory, server runtimev1.FoundStore, saved []v1alpha1.StoreProgress) (volumes []runtimev1.FoundStore) {
 	for _, s := range in.Stores {

@@ -4,6 +4,7 @@ package load
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
@@ -96,7 +97,10 @@ func (l Loader) Prepare(ctx context.Context, writes bool) error {
 		return err
 	}
 	noteAddress(l.Status.Progress, b.URL, in.URL)
-	jobs := []run.Job{l.TryBucket(ctx, writes)}
+	var jobs []run.Job
+	if l.InPlace || writes { // A clone has nothing to pause in vain, so its first store shows whether the bucket is reached.
+		jobs = append(jobs, l.TryBucket(ctx, writes))
+	}
 	for _, s := range l.Status.Stores {
 		// For a broken server this also shows that its image and its variables can be had.
 		if found := in.Find(s.StoreReference); found.Host != "" && (stores.TraitsOf(s.Kind).Inspected || found.Broken != "") {
@@ -119,8 +123,12 @@ func (l Loader) Prepare(ctx context.Context, writes bool) error {
 	return secrets.HandToTask(ctx, l.Run, b)
 }
 
-// Load takes the next step for one store. It never waits for a damaged server: that one starts afresh on empty volumes.
+// Load takes the next step for the volumes of a stack, or else for one store. It never waits for a damaged server: that one starts
+// afresh on empty volumes.
 func (l Loader) Load(ctx context.Context) error {
+	if together := decide.LoadedTogether(l.Status.Stores); slices.ContainsFunc(together, isUnfinished) {
+		return l.loadTogether(ctx, together)
+	}
 	s := decide.NextStore(l.Status.Stores)
 	if s == nil { // Sort has omitted the last one.
 		return nil
@@ -136,17 +144,24 @@ func (l Loader) Load(ctx context.Context) error {
 	case s.Damage != "" && !s.Emptied:
 		return l.emptyVolumes(ctx, *found)
 	default:
-		return l.restore(ctx, s, found)
+		return l.restore(ctx, s, found, false)
 	}
 }
 
-func (l Loader) restore(ctx context.Context, s *v1alpha1.StoreProgress, found *runtimev1.FoundStore) error {
-	doing := "restoring " + s.Describe()
+// restoring is what the job of a store is doing.
+func restoring(s *v1alpha1.StoreProgress) string {
 	if s.Emptied {
-		doing += " afresh"
+		return "restoring " + s.Describe() + " afresh"
 	}
+	return "restoring " + s.Describe()
+}
+
+func (l Loader) restore(ctx context.Context, s *v1alpha1.StoreProgress, found *runtimev1.FoundStore, beside bool) error {
+	doing := restoring(s)
+	job := l.fetching(ctx, mover.Restore, found, doing)
+	job.Beside = beside
 	l.pauseFor(*found)
-	report, err := l.Task.Take(ctx, l.fetching(ctx, mover.Restore, found, doing))
+	report, err := l.Task.Take(ctx, job)
 	s.DataSize = report.DataSize
 	refused := report.Reason != "" || failure.Reason(err) == steading.ReasonServerBroken
 	switch {

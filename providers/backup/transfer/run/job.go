@@ -50,6 +50,12 @@ func (t *Task) asked(j Job) *runtimev1.Step {
 // Ordered reports whether the Task has this job now.
 func (t *Task) Ordered(j Job) bool { return t.asked(j) != nil }
 
+// IsStep reports whether the Task's own step is the job that is doing this.
+func (t *Task) IsStep(doing string) bool {
+	step := t.Want().Step
+	return step != nil && step.ID == t.id(Job{Doing: doing})
+}
+
 // Remaining returns the jobs from the Task's current one on. They run in turn, so the earlier ones are done.
 func (t *Task) Remaining(jobs []Job) []Job { return jobs[max(0, slices.IndexFunc(jobs, t.Ordered)):] }
 
@@ -89,7 +95,7 @@ func (t *Task) Take(ctx context.Context, j Job) (mover.Report, error) {
 	return report, nil
 }
 
-// Prepare takes the jobs that need no pause, in turn, and reports whether all are done. The first job is [Run.TryBucket]. If excuse
+// Prepare takes the jobs that need no pause, in turn, and reports whether all are done. [Run.TryBucket] comes first. If excuse
 // is given, it is told of each server that fails, and reports whether that is news. News has to reach the status before the next job
 // is ordered.
 func (t *Task) Prepare(ctx context.Context, jobs []Job, excuse func(runtimev1.FoundStore, error) bool) (bool, error) {
@@ -104,11 +110,14 @@ func (t *Task) Prepare(ctx context.Context, jobs []Job, excuse func(runtimev1.Fo
 		}
 	}
 	t.Want().Prepared = true
-	t.platform.abortUploads(ctx, t.Object, t.id(jobs[0]))
+	if len(jobs) > 0 && jobs[0].Action == mover.Reach {
+		t.platform.abortUploads(ctx, t.Object, t.id(jobs[0]))
+	}
 	return true, nil
 }
 
-// TryBucket is the job that shows whether pods of the environment reach the bucket. A new environment only has to read from it.
+// TryBucket is the job that shows whether pods of the environment reach the bucket. A restore without a safety copy only has to
+// read from it.
 func (r *Run) TryBucket(ctx context.Context, writes bool) Job {
 	return Job{
 		Action: mover.Reach, Doing: "trying the bucket from context " + r.Task.Want().Context,
