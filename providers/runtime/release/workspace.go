@@ -15,6 +15,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
+	"github.com/steading-dev/steading/providers/runtime/release/stoporder"
 )
 
 const (
@@ -97,6 +98,20 @@ func (e *external) forWorkspace(h *helm.Client, p v1alpha1.ReleaseParameters, la
 		h.KeepSizes(e.volumes)
 		labels[helm.LabelSettings] = cmp.Or(string(v), helm.Unset)
 	}
+}
+
+// orderStop makes a stop end the containers that depend on others first.
+func (e *external) orderStop(ctx context.Context, h *helm.Client, p v1alpha1.ReleaseParameters) {
+	if !stoporder.Matters(p) {
+		return
+	}
+	h.BeforeUpdate(func() error {
+		deployer, err := e.cluster.deployer(ctx, p)
+		if err != nil {
+			return err
+		}
+		return stoporder.Stack{Release: p, Cache: e.cache, Deployer: deployer}.StopDependents(ctx)
+	})
 }
 
 // servicesSeen returns the services' status. While Helm is at work it stays as it was, for those that the claim still has.

@@ -27,6 +27,10 @@ type Client struct {
 	live live
 	// failures records transient request failures. May be nil.
 	failures *failureRecorder
+	// rereads has the answers of an upgrade.
+	rereads *rereads
+	// beforeUpdate is set by [Client.BeforeUpdate].
+	beforeUpdate func() error
 	// cluster is used to check the deployer's permissions. May be nil.
 	cluster kubernetes.Interface
 	// wait configures the wait for hooks. The error of a failed hook goes into failedHook.
@@ -42,8 +46,12 @@ type Client struct {
 // New returns a Client that reaches only what cfg reaches, and so finds no object of another release. Use [Connect] for a cluster.
 func New(p v1alpha1.ReleaseParameters, r *render.Renderer, m meta.RESTMapper, cfg *action.Configuration) *Client {
 	none := func(*unstructured.Unstructured) (metav1.Object, error) { return nil, nil } //nolint:nilnil // Nil means not found.
-	return &Client{cfg: cfg, renderer: r, name: p.ReleaseName, live: none, stamp: stampOf(p, m)}
+	return &Client{cfg: cfg, renderer: r, name: p.ReleaseName, live: none, rereads: &rereads{}, stamp: stampOf(p, m)}
 }
+
+// BeforeUpdate has an upgrade call first before it changes any object. Helm has written its record by then, so an operation that is
+// interrupted after the call is repeated.
+func (c *Client) BeforeUpdate(first func() error) { c.beforeUpdate = first }
 
 // OperationTimeout limits one Helm operation, without its hooks.
 const OperationTimeout = 5 * time.Minute

@@ -8,8 +8,8 @@ import (
 	"helm.sh/helm/v3/pkg/kube"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/client-go/discovery"
+	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/kubernetes"
-	"k8s.io/client-go/metadata"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
@@ -29,13 +29,13 @@ func Connect(ctx context.Context, t *clusterclient.Cluster, r *render.Renderer, 
 	if err != nil {
 		return nil, err
 	}
-	w := &failureRecorder{}
-	cfg = w.of(cfg)
+	w, memory := &failureRecorder{}, &rereads{}
+	cfg = memory.of(w.of(cfg))
 	cs, err := kubernetes.NewForConfig(cfg)
 	if err != nil {
 		return nil, errors.Wrap(err, "cannot make the deployer's client")
 	}
-	m, err := metadata.NewForConfig(cfg)
+	objects, err := dynamic.NewForConfig(cfg)
 	if err != nil {
 		return nil, errors.Wrap(err, "cannot make the deployer's client")
 	}
@@ -51,7 +51,8 @@ func Connect(ctx context.Context, t *clusterclient.Cluster, r *render.Renderer, 
 		Log:              func(string, ...any) {},
 	})
 	c.rest, c.cluster = cfg, cs
-	c.live, c.failures = liveIn(ctx, m, t.Mapper), w
+	c.live, c.failures = liveIn(ctx, objects, t.Mapper), w
+	c.rereads = memory
 	c.cfg.KubeClient = kubeClient{Client: kc, helm: c, await: func(job string) error {
 		return (&hookJob{HookWait: c.wait, cluster: cs, namespace: p.Namespace, name: job}).await(ctx)
 	}}

@@ -120,6 +120,12 @@ func (c kubeClient) WatchUntilReady(l kube.ResourceList, _ time.Duration) error 
 
 // Update replaces the Jobs whose pods change, which Kubernetes cannot update.
 func (c kubeClient) Update(original, target kube.ResourceList, force bool) (*kube.Result, error) {
+	if first := c.helm.beforeUpdate; first != nil {
+		if err := first(); err != nil {
+			return &kube.Result{}, err
+		}
+		c.helm.rereads.outdated()
+	}
 	for _, now := range target {
 		before := original.Get(now)
 		if before == nil || now.Mapping.GroupVersionKind.Kind != kindJob || equality.Semantic.DeepEqual(templateOf(before.Object), templateOf(now.Object)) {

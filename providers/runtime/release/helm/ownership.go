@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/client-go/metadata"
+	"k8s.io/client-go/dynamic"
 
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 	"github.com/steading-dev/steading/providers/runtime/render"
@@ -18,8 +18,8 @@ import (
 // A live func returns the cluster's copy of a rendered object, or nil.
 type live func(obj *unstructured.Unstructured) (metav1.Object, error)
 
-// liveIn reads the metadata of objects, of the kinds that the mapper knows, until ctx is done.
-func liveIn(ctx context.Context, m metadata.Interface, mapper meta.RESTMapper) live {
+// liveIn reads objects of the kinds that the mapper knows, until ctx is done. It asks as Helm does, so that [rereads] serves both.
+func liveIn(ctx context.Context, objects dynamic.Interface, mapper meta.RESTMapper) live {
 	return func(obj *unstructured.Unstructured) (metav1.Object, error) {
 		gvk := obj.GroupVersionKind()
 		mapping, err := mapper.RESTMapping(gvk.GroupKind(), gvk.Version)
@@ -29,7 +29,7 @@ func liveIn(ctx context.Context, m metadata.Interface, mapper meta.RESTMapper) l
 		if err != nil {
 			return nil, errors.Wrapf(err, "cannot look up the kind of %s", describe(obj))
 		}
-		found, err := m.Resource(mapping.Resource).Namespace(obj.GetNamespace()).Get(ctx, obj.GetName(), metav1.GetOptions{})
+		found, err := objects.Resource(mapping.Resource).Namespace(obj.GetNamespace()).Get(ctx, obj.GetName(), metav1.GetOptions{})
 		if kerrors.IsNotFound(err) {
 			return nil, nil
 		}

@@ -12,10 +12,11 @@ import (
 	"helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/kube"
 	helmrelease "helm.sh/helm/v3/pkg/release"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/client-go/metadata/fake"
+	"k8s.io/client-go/dynamic/fake"
 
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
@@ -23,8 +24,8 @@ import (
 )
 
 // configMapOf by a Helm release of that name.
-func configMapOf(name, by string) *metav1.PartialObjectMetadata {
-	return &metav1.PartialObjectMetadata{
+func configMapOf(name, by string) *corev1.ConfigMap {
+	return &corev1.ConfigMap{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
 		ObjectMeta: metav1.ObjectMeta{Namespace: "acme-dev", Name: name, Annotations: map[string]string{rollout.ReleaseNameAnnotation: by}},
 	}
@@ -79,8 +80,8 @@ func TestOthersObjectsAreLeft(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			e, _ := newClient()
 			s := runtime.NewScheme()
-			must(t, metav1.AddMetaToScheme(s))
-			e.live = liveIn(t.Context(), fake.NewSimpleMetadataClient(s, configMapOf("ours", e.name), configMapOf("theirs", "acme-other"), configMapOf("theirs-too", "")), fixture.Mapper())
+			must(t, corev1.AddToScheme(s))
+			e.live = liveIn(t.Context(), fake.NewSimpleDynamicClient(s, configMapOf("ours", e.name), configMapOf("theirs", "acme-other"), configMapOf("theirs-too", "")), fixture.Mapper())
 			built := &builds{Interface: e.cfg.KubeClient}
 			e.cfg.KubeClient = built
 			must(t, e.cfg.Releases.Create(&helmrelease.Release{

@@ -8,6 +8,9 @@ import (
 )
 
 func (c *Client) upgrade(p prepared) error {
+	if len(p.chart.Templates) == 0 { // A hook is waited for by reading it again.
+		defer c.rereads.remember()()
+	}
 	tried, err := c.attempts()
 	if err != nil {
 		return err

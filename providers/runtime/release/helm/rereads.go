@@ -1,0 +1,125 @@
+package helm
+
+import (
+	"bytes"
+	"io"
+	"maps"
+	"net/http"
+	"strings"
+	"sync"
+
+	"k8s.io/client-go/rest"
+)
+
+// maxRemembered bounds the answers that one upgrade keeps, in bytes. Further objects are read each time.
+const maxRemembered = 4 << 20
+
+// rereads answers an upgrade's repeated reads from memory. Helm reads each object three times in a row, and lists its records five
+// times before it writes one.
+type rereads struct {
+	mu sync.Mutex
+	// answers is nil outside of an upgrade.
+	answers map[read]answer
+	// written has the paths that the upgrade has changed. They are always read anew, since it may be waiting for one to go.
+	written map[string]bool
+	size    int
+}
+
+// A read identifies a GET request.
+type read struct {
+	path, query, format string
+	list                bool
+}
+
+type answer struct {
+	header http.Header
+	body   []byte
+}
+
+// of returns a config whose requests pass through r.
+func (r *rereads) of(cfg *rest.Config) *rest.Config {
+	cfg = rest.CopyConfig(cfg)
+	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper { return rereadingTransport{next: next, rereads: r} })
+	return cfg
+}
+
+// remember keeps answers until forget is called.
+func (r *rereads) remember() (forget func()) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.answers = map[read]answer{}
+	r.written = map[string]bool{}
+	r.size = 0
+	return func() {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.answers = nil
+	}
+}
+
+// outdated drops the answers so far.
+func (r *rereads) outdated() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	clear(r.answers)
+}
+
+// recall returns the earlier answer, or nil. It also reports whether a new one is worth keeping.
+func (r *rereads) recall(key read) (_ *answer, keeps bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if earlier, ok := r.answers[key]; ok {
+		return &earlier, false
+	}
+	return nil, r.answers != nil && r.size < maxRemembered && !r.written[key.path] && (!key.list || len(r.written) == 0)
+}
+
+func (r *rereads) keep(key read, a answer) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.answers != nil {
+		r.answers[key] = a
+		r.size += len(a.body)
+	}
+}
+
+// wrote drops what a write may have changed: the object, and all lists.
+func (r *rereads) wrote(path string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.answers != nil {
+		r.written[path] = true
+		maps.DeleteFunc(r.answers, func(key read, _ answer) bool { return key.list || key.path == path })
+	}
+}
+
+type rereadingTransport struct {
+	next    http.RoundTripper
+	rereads *rereads
+}
+
+// RoundTrip sends a request, unless its answer is remembered.
+func (t rereadingTransport) RoundTrip(req *http.Request) (*http.Response, error) {
+	if req.Method != http.MethodGet {
+		t.rereads.wrote(req.URL.Path)
+		return t.next.RoundTrip(req)
+	}
+	format, _, _ := strings.Cut(req.Header.Get("Accept"), ",")
+	key := read{path: req.URL.Path, query: req.URL.RawQuery, format: format, list: req.URL.Query().Has("labelSelector")}
+	earlier, keeps := t.rereads.recall(key)
+	if earlier != nil {
+		return &http.Response{StatusCode: http.StatusOK, Header: earlier.header.Clone(), Body: io.NopCloser(bytes.NewReader(earlier.body)), Request: req}, nil
+	}
+	res, err := t.next.RoundTrip(req)
+	if err != nil || !keeps || res.StatusCode != http.StatusOK {
+		return res, err
+	}
+	body, err := io.ReadAll(res.Body)
+	_ = res.Body.Close() // It has been read.
+	if err != nil {
+		return nil, err
+	}
+	t.rereads.keep(key, answer{header: res.Header.Clone(), body: body})
+	res.Body = io.NopCloser(bytes.NewReader(body))
+	return res, nil
+}

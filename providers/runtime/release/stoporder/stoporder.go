@@ -1,0 +1,122 @@
+// Package stoporder stops the containers of a stack in the reverse of their start order, as docker compose does. An application can
+// then still write to its database while it shuts down. Containers that do not depend on each other stop side by side.
+package stoporder
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+const (
+	// Timeout bounds the whole order. What still runs then is stopped at once.
+	Timeout = 2 * time.Minute
+	// margin is how long a pod may outlast its grace period before its node is taken for lost.
+	margin = 5 * time.Second
+	// tick is the pause between two reads of the cache.
+	tick = 50 * time.Millisecond
+)
+
+// A Stack is the runtime and the services of a Release.
+type Stack struct {
+	Release v1alpha1.ReleaseParameters
+	// Cache has the pods.
+	Cache client.Reader
+	// Deployer scales the Deployments.
+	Deployer client.Writer
+}
+
+// Matters reports whether any of a Release's containers has to stop before another.
+func Matters(p v1alpha1.ReleaseParameters) bool {
+	all := p.Workspace.Containers()
+	return p.Power == steading.PowerStopped && slices.ContainsFunc(all, func(c steading.Container) bool { return isNeeded(c, all, all) })
+}
+
+// StopDependents returns once no container runs that depends on another one. The caller then stops the rest.
+func (s Stack) StopDependents(ctx context.Context) error {
+	all, scaled := s.Release.Workspace.Containers(), map[string]bool{}
+	for deadline := time.Now().Add(Timeout); time.Now().Before(deadline); {
+		running, err := s.running(ctx, all)
+		if err != nil {
+			return err
+		}
+		free := slices.DeleteFunc(slices.Clone(running), func(c steading.Container) bool { return isNeeded(c, running, all) })
+		if len(free) == len(running) {
+			return nil
+		}
+		for _, c := range free {
+			if scaled[c.Name] {
+				continue
+			}
+			if err := s.scaleDown(ctx, c); err != nil {
+				return err
+			}
+			scaled[c.Name] = true
+		}
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(tick):
+		}
+	}
+	return nil
+}
+
+// isNeeded reports whether one of the running containers depends on c, directly or through others. A one-off service has done its work,
+// so it neither needs another nor is needed.
+func isNeeded(c steading.Container, running, all []steading.Container) bool {
+	return !c.Once && slices.ContainsFunc(running, func(other steading.Container) bool {
+		return !other.Once && other.Name != c.Name && dependenciesOf(other, all)[c.Name]
+	})
+}
+
+func dependenciesOf(c steading.Container, all []steading.Container) map[string]bool {
+	found := map[string]bool{}
+	for next := slices.Clone(c.DependsOn); len(next) > 0; next = next[1:] {
+		name := next[0].Service
+		if i := slices.IndexFunc(all, func(o steading.Container) bool { return o.Name == name }); i >= 0 && !found[name] {
+			found[name] = true
+			next = append(next, all[i].DependsOn...)
+		}
+	}
+	return found
+}
+
+// running returns the containers whose processes have yet to end. The kubelet takes another second or two to remove their pods.
+func (s Stack) running(ctx context.Context, all []steading.Container) ([]steading.Container, error) {
+	pods := &corev1.PodList{}
+	err := s.Cache.List(ctx, pods, client.InNamespace(s.Release.Namespace), client.MatchingLabels{"app.kubernetes.io/instance": s.Release.ReleaseName})
+	if err != nil {
+		return nil, errors.Wrapf(err, "cannot list the pods in namespace %s", s.Release.Namespace)
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(c steading.Container) bool {
+		return !slices.ContainsFunc(pods.Items, func(pod corev1.Pod) bool { return runs(c, pod) })
+	}), nil
+}
+
+func runs(c steading.Container, pod corev1.Pod) bool {
+	service := pod.Labels[names.LabelService]
+	own := service == c.Name || service == "" && c.IsRuntime()
+	overdue := pod.DeletionTimestamp != nil && time.Since(pod.DeletionTimestamp.Time) > margin
+	return own && !overdue && slices.ContainsFunc(pod.Status.ContainerStatuses, func(st corev1.ContainerStatus) bool { return st.State.Running != nil })
+}
+
+func (s Stack) scaleDown(ctx context.Context, c steading.Container) error {
+	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: s.Release.Namespace, Name: names.ServiceWorkload(s.Release.Identity.Tenant, c.Name)}}
+	if c.IsRuntime() {
+		d.Name = s.Release.ReleaseName
+	}
+	err := s.Deployer.Patch(ctx, d, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"replicas":0}}`)))
+	return errors.Wrapf(client.IgnoreNotFound(err), "cannot stop Deployment %s", d.Name)
+}
