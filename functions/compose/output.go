@@ -14,6 +14,8 @@ const (
 	// TTLUnresponsive applies during the five minutes that the circuit breaker is open. Reconciles caused by a TTL bypass the breaker,
 	// so this bounds the delay of a change.
 	TTLUnresponsive = 5 * time.Second
+	// TTLChanging takes its place for a composite that has just changed. It grows to TTLUnresponsive within a minute.
+	TTLChanging = 250 * time.Millisecond
 )
 
 // Output is the desired state.

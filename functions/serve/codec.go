@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/fieldpath"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
 	"github.com/crossplane/function-sdk-go/response"
 	"google.golang.org/protobuf/types/known/durationpb"
@@ -56,7 +58,7 @@ func fromValue(v *structpb.Value) any {
 
 // encode writes a composer's output into a response.
 func encode(in compose.Input, out compose.Output, rsp *fnv1.RunFunctionResponse) error {
-	rsp.GetMeta().Ttl = durationpb.New(ttl(in.Composite, out))
+	rsp.GetMeta().Ttl = durationpb.New(ttl(in.Composite, out, time.Now()))
 	if err := encodeComposite(in, out, rsp); err != nil {
 		return err
 	}
@@ -87,15 +89,34 @@ func result(rsp *fnv1.RunFunctionResponse, e compose.Event) *response.ResultOpti
 }
 
 // ttl is how long until Crossplane calls again when nothing changes.
-func ttl(xr *unstructured.Unstructured, out compose.Output) time.Duration {
+func ttl(xr *unstructured.Unstructured, out compose.Output, now time.Time) time.Duration {
 	switch {
 	case compose.Unresponsive(xr):
-		return compose.TTLUnresponsive
+		// Whoever has opened the breaker with many changes in a row is probably waiting for the next.
+		return min(max(unchangedFor(xr, out, now)/10, compose.TTLChanging), compose.TTLUnresponsive)
 	case out.Ready:
 		return compose.TTLReady
 	default:
 		return compose.TTLNotReady
 	}
+}
+
+// unchangedFor returns the time since a composite's spec or one of its conditions last changed.
+func unchangedFor(xr *unstructured.Unstructured, out compose.Output, now time.Time) time.Duration {
+	var status xpv2.ConditionedStatus
+	if err := fieldpath.Pave(xr.Object).GetValueInto("status", &status); err != nil {
+		return 0
+	}
+	if ready := status.GetCondition(xpv2.TypeReady); ready.ObservedGeneration < xr.GetGeneration() || (ready.Status == "True") != out.Ready {
+		return 0
+	}
+	var last time.Time
+	for _, c := range status.Conditions {
+		if c.LastTransitionTime.After(last) {
+			last = c.LastTransitionTime.Time
+		}
+	}
+	return now.Sub(last)
 }
 
 // encodeComposite writes the status and readiness of the composite.

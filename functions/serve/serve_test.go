@@ -9,6 +9,7 @@ import (
 	"crypto/x509"
 	"crypto/x509/pkix"
 	"encoding/pem"
+	"fmt"
 	"io"
 	"log/slog"
 	"net"
@@ -84,16 +85,26 @@ func TestRunFunctionComposesAPlacement(t *testing.T) {
 
 // TestOpenBreakerIsCalledAgainSoon is for crossplane#7703: events that the circuit breaker dropped are lost.
 func TestOpenBreakerIsCalledAgainSoon(t *testing.T) {
-	for status, want := range map[string]time.Duration{"True": compose.TTLNotReady, "False": compose.TTLUnresponsive} {
+	for name, tc := range map[string]struct {
+		responsive, ready string
+		unchanged, want   time.Duration
+	}{
+		"Closed":           {"True", "False", time.Hour, compose.TTLNotReady},
+		"Open":             {"False", "False", time.Hour, compose.TTLUnresponsive},
+		"ReadinessChanges": {"False", "True", time.Hour, compose.TTLChanging},
+		"JustChanged":      {"False", "False", -time.Hour, compose.TTLChanging},
+	} {
 		req := request(xenvironment)
 		xr := req.GetObserved().GetComposite().GetResource()
-		xr.Fields["status"] = structpb.NewStructValue(resource.MustStructJSON(`{"conditions": [{"type": "Synced", "status": "True"}, {"type": "Responsive", "status": "` + status + `"}]}`))
+		xr.Fields["status"] = structpb.NewStructValue(resource.MustStructJSON(fmt.Sprintf(
+			`{"conditions": [{"type": "Ready", "status": %q, "observedGeneration": 9, "lastTransitionTime": %q}, {"type": "Responsive", "status": %q}]}`,
+			tc.ready, time.Now().Add(-tc.unchanged).Format(time.RFC3339), tc.responsive)))
 		rsp, err := function().RunFunction(context.Background(), req)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := rsp.GetMeta().GetTtl().AsDuration(); got != want {
-			t.Errorf("Responsive %s: TTL %s, want %s", status, got, want)
+		if got := rsp.GetMeta().GetTtl().AsDuration(); got != tc.want {
+			t.Errorf("%s: TTL %s, want %s", name, got, tc.want)
 		}
 	}
 }
