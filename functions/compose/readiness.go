@@ -22,8 +22,13 @@ type Conditioned interface {
 
 // IsReady reports whether a managed resource is Ready at its current generation.
 func IsReady(mr Conditioned) bool {
-	c := mr.GetCondition(xpv2.TypeReady)
-	return c.Status == "True" && (c.ObservedGeneration == 0 || c.ObservedGeneration >= mr.GetGeneration())
+	return mr.GetCondition(xpv2.TypeReady).Status == "True" && !Behind(mr)
+}
+
+// Behind reports whether the condition Ready of a managed resource is about an earlier spec.
+func Behind(mr Conditioned) bool {
+	reported := mr.GetCondition(xpv2.TypeReady).ObservedGeneration
+	return reported != 0 && reported < mr.GetGeneration()
 }
 
 // Satisfied reports whether the observed child is ready and already has the desired spec.

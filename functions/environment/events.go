@@ -5,7 +5,6 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/functions/compose"
-	"github.com/steading-dev/steading/functions/environment/observed"
 	"github.com/steading-dev/steading/functions/environment/placement"
 	"github.com/steading-dev/steading/functions/environment/release"
 	"github.com/steading-dev/steading/functions/environment/schedule"
@@ -21,7 +20,7 @@ func (c *composition) events() []compose.Event {
 		events = append(events, *warning)
 	}
 	if before.Phase != now.Phase || before.Power != now.Power && before.Power != "" {
-		if event, ok := phaseEvent(e, now); ok {
+		if event, ok := c.phaseEvent(now); ok {
 			events = append(events, event)
 		}
 	}
@@ -29,12 +28,13 @@ func (c *composition) events() []compose.Event {
 }
 
 // phaseEvent returns the event for entering a phase.
-func phaseEvent(e *observed.Environment, now steading.EnvironmentStatus) (compose.Event, bool) {
+func (c *composition) phaseEvent(now steading.EnvironmentStatus) (compose.Event, bool) {
+	e := c.env
 	switch now.Phase {
 	case steading.EnvironmentRegistered:
 		return compose.Event{Reason: "Registered", Message: "recorded; nothing is deployed"}, true
 	case steading.EnvironmentProvisioning:
-		return compose.Event{Reason: "Provisioning", Message: "deploying version " + e.Grant().Version}, true
+		return compose.Event{Reason: "Provisioning", Message: "deploying version " + c.releases().Version()}, true
 	case steading.EnvironmentRunning:
 		if now.Power == steading.PowerStopped && e.Tenant().WhileStopped == steading.StoppedGiveBack {
 			return compose.Event{Reason: "Stopped", Message: "scaled to zero; its CPU and memory are free for others"}, true

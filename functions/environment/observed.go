@@ -10,6 +10,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/functions/compose"
 	"github.com/steading-dev/steading/functions/environment/observed"
+	"github.com/steading-dev/steading/functions/environment/release"
 )
 
 // observedCondition says that the status is about the present spec. While a failure, now or soon, may be that of an earlier spec, it
@@ -34,7 +35,8 @@ func mayHaveFailed(e *observed.Environment) bool {
 
 // mayStillFail reports whether the rollout of a spec that was observed is unfinished. One that crashes looks so at each restart.
 func mayStillFail(e *observed.Environment) bool {
-	return e.Release != nil && e.Release.Status.AtProvider.Reason == string(steading.ReasonRollingOut) && e.Had(steading.ConditionObserved)
+	r := e.Release
+	return r != nil && (r.Status.AtProvider.Reason == string(steading.ReasonRollingOut) || release.RollsOutSilently(r)) && e.Had(steading.ConditionObserved)
 }
 
 // deciders are the names of the children that can refuse or fail a change.

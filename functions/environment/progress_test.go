@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"k8s.io/apimachinery/pkg/api/equality"
 
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -100,4 +101,36 @@ func TestWhatIsNotProgressIsWrittenAtOnce(t *testing.T) {
 			t.Errorf("after %s the conditions are %+v", name, l.out.Conditions)
 		}
 	}
+}
+
+func TestAChangeOfAServiceIsOneState(t *testing.T) {
+	l := begin(t, steading.EnvironmentSpec{Type: steading.TypeRuntime, State: steading.StateRunning, Services: []steading.Service{{Name: "web", Image: "nginx"}}})
+	admit := func(p *runtimev1.Placement) {
+		grant(p)
+		p.Status.AtProvider.Grant.Workspace = &runtimev1.GrantedWorkspace{Digest: p.Spec.ForProvider.Request.Workspace.Digest}
+	}
+	edit(t, l.in, placement, admit)
+	l.keepingConditions()
+	edit(t, l.in, boundary, func(b *runtimev1.Boundary) { ready(b) })
+	edit(t, l.in, release, deployed)
+	l.keepingConditions()
+	l.want(steading.EnvironmentRunning, true, placement, boundary, release)
+
+	changed, _ := compose.DecodeComposite[steading.Environment](l.in)
+	changed.Spec.Services[0].Args = []string{"-q"}
+	l.in.Composite = composite(t, changed.Spec, changed.Status)
+	l.keepingConditions()
+	first := l.want(steading.EnvironmentProvisioning, false, placement, boundary, release).status()
+	for i, step := range []func(){
+		func() { l.in.Children[placement].SetGeneration(2) },
+		func() { edit(t, l.in, placement, admit) },
+		func() { l.in.Children[release].SetGeneration(2) },
+	} {
+		step()
+		if l.keepingConditions() || l.out.Ready || !equality.Semantic.DeepEqual(l.status(), first) {
+			t.Errorf("step %d changes the status from %+v to %+v, with %+v", i+1, first, l.status(), l.out.Conditions)
+		}
+	}
+	edit(t, l.in, release, deployed)
+	l.run().want(steading.EnvironmentRunning, true, placement, boundary, release)
 }

@@ -51,7 +51,7 @@ func (c *composition) phase() steading.EnvironmentPhase {
 	case c.releases().Blocked():
 		return volumes.Phase(e)
 	default:
-		return release.Phase(e, c.out)
+		return c.releases().Phase(c.out)
 	}
 }
 

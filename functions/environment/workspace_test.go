@@ -75,7 +75,7 @@ func TestWhatIsNotGrantedChangesOnlyThePower(t *testing.T) {
 	other := ofImage("other:1")
 	other.State = steading.StateStopped
 	l.in.Composite = composite(t, other, l.status())
-	p := l.run().want(steading.EnvironmentRunning, false, placement, boundary, release, edge).parameters()
+	p := l.run().want(steading.EnvironmentProvisioning, false, placement, boundary, release, edge).parameters()
 	if p.Workspace.Image() != "node:22" || p.Power != steading.PowerStopped || !slices.Equal(p.Workspace.Exposed, []string{"web"}) {
 		t.Errorf("power %s, workspace %+v", p.Power, p.Workspace)
 	}

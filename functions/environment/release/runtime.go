@@ -62,7 +62,7 @@ func (r Releases) Deployed(out compose.Output) xpv2.Condition {
 		return compose.False(t, steading.ReasonWaitingForBoundary, "")
 	case r.Blocked():
 		return volumes.Deployed(r.Env)
-	case !child.Ready:
+	case !child.Ready, r.awaitsGrant():
 		return r.deploying()
 	case r.Power == steading.PowerStopped:
 		return compose.True(t, steading.ReasonStopped, "scaled to zero")
@@ -81,22 +81,44 @@ func (r Releases) deploying() xpv2.Condition {
 		}
 		has = existing.Status.AtProvider.Deployed
 	}
-	version := r.Workspace.Version()
-	if g := r.Env.Grant(); g != nil && g.Version != "" {
-		version = g.Version
-	}
-	return compose.False(steading.ConditionDeployed, steading.ReasonRollingOut, has.StepTo(version, r.Power))
+	return compose.False(steading.ConditionDeployed, steading.ReasonRollingOut, has.StepTo(r.Version(), r.Power))
 }
 
-// Phase is that of an environment that is placed on a cluster and has its data.
-func Phase(e *observed.Environment, out compose.Output) steading.EnvironmentPhase {
-	if out.Children[observed.ChildRelease].Ready {
-		return steading.EnvironmentRunning
+// Version returns the version that is being deployed.
+func (r Releases) Version() string {
+	if g := r.Env.Grant(); g != nil && g.Version != "" && !r.awaitsGrant() {
+		return g.Version
 	}
-	switch cmp.Or(e.Release, &runtimev1.Release{}).Status.AtProvider.State {
-	case runtimev1.ReleaseFailed:
+	return r.Workspace.Version()
+}
+
+// awaitsGrant reports whether admission has yet to decide on a change of a workspace that is deployed. The claim then already says what
+// it will say once the Release has the change. Admission answers within moments, and a state of its own would cost three writes.
+func (r Releases) awaitsGrant() bool {
+	e := r.Env
+	return r.Workspace.Undecided() && e.Refusal() == nil && !e.Planned() && e.Release != nil && atRest(e.Release)
+}
+
+// atRest reports whether the last word of a Release is that it is deployed. The provider may be at work on a later spec.
+func atRest(r *runtimev1.Release) bool {
+	_, failed := compose.Failure(r)
+	return r.Status.AtProvider.State == runtimev1.ReleaseDeployed && r.Status.AtProvider.Paused == "" && !failed
+}
+
+// RollsOutSilently reports whether the provider is deploying a change, of which it reports nothing unless it lasts or fails.
+func RollsOutSilently(r *runtimev1.Release) bool { return atRest(r) && compose.Behind(r) }
+
+// Phase is that of an environment that is placed on a cluster and has its data.
+func (r Releases) Phase(out compose.Output) steading.EnvironmentPhase {
+	existing := cmp.Or(r.Env.Release, &runtimev1.Release{})
+	switch state := existing.Status.AtProvider.State; {
+	case out.Children[observed.ChildRelease].Ready && !r.awaitsGrant():
+		return steading.EnvironmentRunning
+	case atRest(existing):
+		return steading.EnvironmentProvisioning
+	case state == runtimev1.ReleaseFailed:
 		return steading.EnvironmentFailed
-	case runtimev1.ReleaseRolledBack, runtimev1.ReleaseDeployed:
+	case state == runtimev1.ReleaseRolledBack, state == runtimev1.ReleaseDeployed:
 		return steading.EnvironmentRunning
 	default:
 		return steading.EnvironmentProvisioning

@@ -86,6 +86,16 @@ func (w Workspace) Granted() (_ *runtimev1.Workspace, known bool) {
 	}
 }
 
+// Undecided reports whether the claim has another workspace than the granted one, and admission has yet to answer.
+func (w Workspace) Undecided() bool {
+	g := w.env.Grant()
+	if g == nil || g.Workspace == nil || g.Workspace.Digest == w.digest || w.digest == "" || w.unpinned {
+		return false
+	}
+	asked := w.env.Placement.Spec.ForProvider.Request.Workspace
+	return asked == nil || asked.Digest != w.digest || w.env.Admission().DecidedGeneration < w.env.Placement.Generation
+}
+
 // claimed returns the claim's workspace, with the parts of the size that a grant gives it.
 func (w Workspace) claimed(g *runtimev1.GrantedWorkspace) *runtimev1.Workspace {
 	spec := w.env.Spec

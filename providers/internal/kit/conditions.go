@@ -15,6 +15,12 @@ func IsReady(c resource.Conditioned) bool {
 	return c.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue
 }
 
+// Behind reports whether a status without an error is still about an earlier spec.
+func Behind(mg resource.Managed) bool {
+	synced := mg.GetCondition(xpv2.TypeSynced)
+	return synced.Status == corev1.ConditionTrue && synced.ObservedGeneration != 0 && synced.ObservedGeneration < mg.GetGeneration()
+}
+
 // MarkReady sets Ready to true for the current generation.
 func MarkReady(mg resource.Managed) { mark(mg, xpv2.Available()) }
 

@@ -47,10 +47,15 @@ type External[T resource.ModernManaged] interface {
 	Delete(ctx context.Context, mg T) error
 	// Delay is the time until the next reconcile, or zero for the default.
 	Delay() time.Duration
+	// Silent reports whether the status stays as it was before this reconcile.
+	Silent() bool
 }
 
 // Requeue lets an [External] choose the time of the next reconcile.
-type Requeue struct{ delay time.Duration }
+type Requeue struct {
+	delay  time.Duration
+	silent bool
+}
 
 // RequeueAfter asks for the next reconcile in d. The last call counts. A failed reconcile is retried with the usual backoff.
 func (r *Requeue) RequeueAfter(d time.Duration) { r.delay = d }
@@ -60,6 +65,13 @@ func (r *Requeue) RequeueNow() { r.delay = time.Millisecond }
 
 // Delay returns what was asked for last.
 func (r *Requeue) Delay() time.Duration { return r.delay }
+
+// StaySilent drops what this reconcile does to the status, unless it fails or ends a failure. Each write of a status reconciles the
+// composite, and takes tokens from its circuit breaker. Readers tell by [Behind] that the spec is still being worked on.
+func (r *Requeue) StaySilent() { r.silent = true }
+
+// Silent reports whether StaySilent was called.
+func (r *Requeue) Silent() bool { return r.silent }
 
 // Managed is the controller of a kind of managed resource.
 type Managed[T resource.ModernManaged] struct {

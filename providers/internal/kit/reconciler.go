@@ -171,7 +171,8 @@ func (r *reconciler[T]) converge(ctx context.Context, mg T, e External[T], polic
 		}
 	}
 	r.timings.synced(mg)
-	return r.synced(mg, e, reconcile.Result{RequeueAfter: r.o.Poll.After(IsReady(mg))}), true
+	write = !e.Silent() || mg.GetCondition(xpv2.TypeSynced).Reason != xpv2.ReasonReconcileSuccess
+	return r.synced(mg, e, reconcile.Result{RequeueAfter: r.o.Poll.After(IsReady(mg))}), write
 }
 
 // connect adds the finalizer and the usage of the provider config first. A deleted object gets no new usage: the garbage

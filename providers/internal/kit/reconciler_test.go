@@ -77,7 +77,7 @@ func TestReconcile(t *testing.T) {
 	onlyObserved := func(b *v1alpha1.Boundary) {
 		b.SetManagementPolicies(xpv2.ManagementPolicies{xpv2.ManagementActionObserve})
 	}
-	poll, never, minute := reconcile.Result{RequeueAfter: time.Hour}, reconcile.Result{}, Requeue{time.Minute}
+	poll, never, minute := reconcile.Result{RequeueAfter: time.Hour}, reconcile.Result{}, Requeue{delay: time.Minute}
 	for name, tc := range map[string]struct {
 		object  edits
 		outside scripted
@@ -118,6 +118,21 @@ func TestReconcile(t *testing.T) {
 				t.Errorf("two equal reconciles write status %d times", writes)
 			}
 		})
+	}
+}
+
+func TestSilenceHidesNoFailureAndNoRecovery(t *testing.T) {
+	b, writes := managedBoundary("acme-dev", func(b *v1alpha1.Boundary) {
+		b.Generation = 2
+		b.SetConditions(xpv2.ReconcileSuccess().WithObservedGeneration(1))
+	}), 0
+	c, s := kube(t, interceptor.Funcs{SubResourceUpdate: counted(&writes)}, b), &scripted{state: Current, Requeue: Requeue{silent: true}}
+	for want, fails := range []string{"", "observe", ""} {
+		s.fails = fails
+		must(s.reconciler(c).Reconcile(t.Context(), Requests(b.Name)[0]))(t)
+		if behind := Behind(boundaryNow(t, c, b)); writes != want || behind != (want == 0) {
+			t.Fatalf("reconcile %d: %d writes, and behind is %t", want+1, writes, behind)
+		}
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/keep"
+	"github.com/steading-dev/steading/providers/internal/kit"
 	"github.com/steading-dev/steading/providers/runtime/gating"
 )
 
@@ -150,7 +151,7 @@ func noService(s v1alpha1.ExposedService, all []corev1.Service) error {
 func (e *external) installing(ctx context.Context, id v1alpha1.Identity) bool {
 	releases, _ := e.releases(ctx, id) // The cache fails only when the manager stops.
 	return slices.ContainsFunc(releases, func(r v1alpha1.Release) bool {
-		return r.Status.AtProvider.State == "" || r.Status.AtProvider.State == v1alpha1.ReleaseDeploying
+		return r.Status.AtProvider.State == "" || r.Status.AtProvider.State == v1alpha1.ReleaseDeploying || kit.Behind(&r)
 	})
 }
 

@@ -94,7 +94,11 @@ func servicesMayChange() predicate.Predicate {
 		UpdateFunc: func(e event.UpdateEvent) bool {
 			before, ok1 := e.ObjectOld.(*v1alpha1.Release)
 			after, ok2 := e.ObjectNew.(*v1alpha1.Release)
-			return ok1 && ok2 && (before.Status.AtProvider.State != after.Status.AtProvider.State || before.Status.AtProvider.Revision != after.Status.AtProvider.Revision)
+			if !ok1 || !ok2 {
+				return false
+			}
+			was, is := before.Status.AtProvider, after.Status.AtProvider
+			return was.State != is.State || was.Revision != is.Revision || kit.Behind(before) && !kit.Behind(after)
 		},
 	}
 }

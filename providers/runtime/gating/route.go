@@ -8,6 +8,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/route"
+	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
 // Bounds of the time between two reports of use. Each report costs the composite a reconcile.
@@ -78,10 +79,14 @@ func (e *Environment) state(gate *v1alpha1.EdgeGate) (route.State, string) {
 			return route.Blocked, cause
 		}
 	}
-	if slices.ContainsFunc(e.Releases, func(r v1alpha1.Release) bool { return r.Status.AtProvider.State == v1alpha1.ReleaseRollingOut }) {
+	if slices.ContainsFunc(e.Releases, starts) {
 		return route.Starting, "Its containers are starting."
 	}
 	return route.Starting, "Preparing its start."
+}
+
+func starts(r v1alpha1.Release) bool {
+	return r.Status.AtProvider.State == v1alpha1.ReleaseRollingOut || r.Spec.ForProvider.Power == steading.PowerRunning && kit.Behind(&r)
 }
 
 func serves(r v1alpha1.Release) bool {

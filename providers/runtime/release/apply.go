@@ -35,6 +35,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Release) error {
 			}
 			return e.deploy(ctx, p, image)
 		})
+		e.operations.noteAsked(keyOf(mg), e.asked)
 	case rollback:
 		to, why := *e.history.Get(e.verdict.to), e.verdict.message
 		e.operations.begin(keyOf(mg), rollingBack, want, func(ctx context.Context) (*steading.ChosenImage, error) { //nolint:contextcheck // It outlives the reconcile.

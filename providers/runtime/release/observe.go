@@ -31,27 +31,23 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State
 		ns, err := e.namespace(ctx, mg.Spec.ForProvider.Namespace)
 		return e.observeDeletion(ctx, mg, ns, err)
 	}
+	silence := silenceOf(mg) // Before the end of a pause is noted.
 	if paused, err := e.paused(ctx, mg); paused || err != nil {
 		return kit.Current, err
 	}
-	s, err := e.inspect(ctx, mg)
+	s, err := e.inspect(ctx, mg, silence)
 	if err != nil {
 		return kit.Unknown, err
 	}
 	if s.starting > 0 {
+		e.StaySilent()
 		e.RequeueAfter(s.starting)
 		return kit.Current, nil
 	}
-	if err := e.observeVolumes(ctx, &s); err != nil {
-		return kit.Unknown, err
-	}
-	sample, err := e.observeWorkspace(ctx, mg, &s)
+	e.asked = s.want()
+	v, err := e.decide(ctx, mg, &s)
 	if err != nil {
 		return kit.Unknown, err
-	}
-	v := s.judge()
-	if v.act == nothing && e.gathering.Changes() && s.volumes.GetLoss() == "" {
-		v.act = move
 	}
 	e.verdict, e.history, e.want, e.parameters = v, s.history, s.want(), s.parameters
 	if v.act == deploy {
@@ -61,26 +57,59 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State
 		// A corrected claim does not wait for the hook of a first install. A migration of real data is left to finish.
 		e.operations.interrupt(keyOf(mg))
 	}
+	if err := e.publish(ctx, mg, s, v); err != nil {
+		return kit.Unknown, err
+	}
+	return kit.CurrentIf(v.act == nothing && len(e.unlabelled) == 0), nil
+}
+
+// decide completes the observation, and returns its verdict.
+func (e *external) decide(ctx context.Context, mg *v1alpha1.Release, s *observation) (verdict, error) {
+	cached := e.volumesLookIntact(ctx, s)
+	if !cached {
+		if err := e.observeVolumes(ctx, s); err != nil {
+			return verdict{}, err
+		}
+	}
+	sample, err := e.observeWorkspace(ctx, mg, s)
+	if err != nil {
+		return verdict{}, err
+	}
+	v := s.judge()
+	if cached && (v.act != nothing || e.gathering.Changes()) { // No pod is replaced on the word of a cache.
+		if err := e.observeVolumes(ctx, s); err != nil {
+			return verdict{}, err
+		}
+		v = s.judge()
+	}
+	if v.act == nothing && e.gathering.Changes() && s.volumes.GetLoss() == "" {
+		v.act = move
+	}
 	for _, due := range []time.Duration{sample, s.inspectAfter, e.gathering.Again} {
 		if due > 0 {
 			v.again = min(cmp.Or(v.again, due), due)
 		}
 	}
-	if s.status.Volumes != nil || v.reason != steading.ReasonRollingOut { // The first record shares its write with the rollout's end.
-		mg.Status.AtProvider.Volumes = s.volumes
-	}
-	if err := e.reportRepositories(ctx, mg, s); err != nil {
-		return kit.Unknown, err
-	}
-	if !v.quiet {
-		if err := e.report(ctx, mg, s, v); err != nil {
-			return kit.Unknown, err
-		}
+	return v, nil
+}
+
+// publish puts the verdict into the status, as far as it is news, and sets the time of the next reconcile.
+func (e *external) publish(ctx context.Context, mg *v1alpha1.Release, s observation, v verdict) error {
+	if left := s.silentFor(v); left > 0 {
+		e.StaySilent()
+		e.RequeueAfter(min(cmp.Or(v.again, left), left))
+		return nil
 	}
 	if v.again > 0 {
 		e.RequeueAfter(v.again)
 	}
-	return kit.CurrentIf(v.act == nothing && len(e.unlabelled) == 0), nil
+	if s.status.Volumes != nil || v.reason != steading.ReasonRollingOut { // The first record shares its write with the rollout's end.
+		mg.Status.AtProvider.Volumes = s.volumes
+	}
+	if err := e.reportRepositories(ctx, mg, s); err != nil || v.quiet {
+		return err
+	}
+	return e.report(ctx, mg, s, v)
 }
 
 func (e *external) circumstancesOf(release types.NamespacedName, s observation) helm.Circumstances {
@@ -101,7 +130,7 @@ func (e *external) namespace(ctx context.Context, name string) (*corev1.Namespac
 }
 
 // inspect gathers the inputs of a verdict.
-func (e *external) inspect(ctx context.Context, mg *v1alpha1.Release) (observation, error) {
+func (e *external) inspect(ctx context.Context, mg *v1alpha1.Release, silence time.Duration) (observation, error) {
 	p, err := exact(ctx, e.system, mg.Spec.ForProvider)
 	if err != nil {
 		return observation{}, err
@@ -112,6 +141,7 @@ func (e *external) inspect(ctx context.Context, mg *v1alpha1.Release) (observati
 		operation:     e.operations.of(keyOf(mg)),
 		rollbackAfter: e.rollbackAfter,
 		now:           e.o.Clock.Now(),
+		silence:       silence,
 		made:          e.begun(ctx, mg),
 	}
 	if s.from, err = e.values.versions(ctx, mg); err != nil {

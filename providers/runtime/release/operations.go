@@ -48,7 +48,10 @@ type operation struct {
 	running  bool
 	err      error
 	attempts int // consecutive, for this request
+	began    time.Time
 	ended    time.Time
+	// asked is a deployment's request without the versions of a workspace's settings, which cost requests to read.
+	asked string
 	// image is the chosen image, or nil.
 	image *steading.ChosenImage
 	// hook is the state of the awaited hook. Setting interrupted aborts that wait.
@@ -97,19 +100,25 @@ func (o *operations) begin(release types.NamespacedName, kind, request string, r
 	if before != nil && before.running {
 		return
 	}
-	op := &operation{kind: kind, request: request, running: true, attempts: before.attemptsAt(kind, request) + 1}
+	op := &operation{kind: kind, request: request, running: true, began: o.clock.Now(), attempts: before.attemptsAt(kind, request) + 1}
 	o.last[release] = op
 	o.wg.Add(1)
 	go func() {
 		defer o.wg.Done()
 		ctx, cancel := context.WithTimeout(o.ctx, helm.OperationTimeout)
 		defer cancel()
-		began := o.clock.Now()
 		image, err := run(ctx)
 		o.finish(release, op, image, err)
-		observe(kind, err, o.clock.Since(began))
+		observe(kind, err, o.clock.Since(op.began))
 		o.enqueue(release)
 	}()
+}
+
+// noteAsked completes the deployment that has just begun.
+func (o *operations) noteAsked(release types.NamespacedName, asked string) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.last[release].asked = asked
 }
 
 // progress records the awaited hook's state. It returns false if the operation was interrupted.

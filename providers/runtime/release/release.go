@@ -52,6 +52,8 @@ type external struct {
 	parameters    v1alpha1.ReleaseParameters
 	circumstances helm.Circumstances
 	gathering     gather.Plan
+	// asked is want without the versions of a workspace's settings.
+	asked string
 	// settings of a workspace, and the sizes that its volume claims have.
 	settings settings
 	volumes  map[string]*resource.Quantity

@@ -15,28 +15,73 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
-// starting returns how long a first install may skip full reconciles, or 0. Each step of a starting pod enqueues the Release. The
-// cache is trusted only while it shows normal progress, and for at most quietNew.
-func (e *external) starting(ctx context.Context, s observation) time.Duration {
-	installed := s.operation != nil && s.operation.kind == deploying && !s.operation.running && s.operation.err == nil && s.operation.request == s.want()
-	installing := s.status.State == "" || s.status.State == v1alpha1.ReleaseDeploying && s.status.Reason == string(steading.ReasonRollingOut)
-	// People watch each service start.
-	if !installed || !installing || s.status.Deployed != nil || len(s.parameters.Workspace.GetStack().Services) > 0 {
+// quietChange is how long a change or a new stack may take before its progress is written. Until then the function tells from the
+// Release's generation that a deployment is under way, and people watch the pods.
+const quietChange = 15 * time.Second
+
+// silenceOf returns how long the ordinary progress of a deployment stays out of this Release's status. It is zero if the status has to
+// change at once: to take Ready back, to end a failure, or because admission acts on it.
+func silenceOf(mg *v1alpha1.Release) time.Duration {
+	p, st := mg.Spec.ForProvider, mg.Status.AtProvider
+	seen, stack := cmp.Or(st.Workspace, &v1alpha1.WorkspaceObservation{}), p.Workspace.GetStack()
+	installing := st.Deployed == nil && (st.State == "" || st.State == v1alpha1.ReleaseDeploying && st.Reason == string(steading.ReasonRollingOut))
+	switch {
+	case st.Paused != "", st.Volumes.GetLoss() != "", seen.Idle, seen.VariablesWait:
+		return 0
+	case p.Component != nil && st.Repositories == nil: // Only a full reconcile reads them.
+		return 0
+	case steading.SyncedVolume(stack.Volumes) != nil && seen.Services == nil: // The plugin sends no files before it sees a service.
+		return 0
+	case installing && len(stack.Services) == 0:
+		return quietNew
+	case installing, p.Component == nil && st.State == v1alpha1.ReleaseDeployed && kit.Behind(mg):
+		return quietChange
+	default:
 		return 0
 	}
-	if s.parameters.Component != nil && s.status.Repositories == nil { // Only a full reconcile reads them.
+}
+
+// starting returns how long the Release needs no reconcile that asks the API server, or 0. Each step of each pod enqueues the Release.
+//
+// The cache is believed only while it shows ordinary progress. It may still show the previous revision, so a rollout's end and each
+// failure are confirmed by a full reconcile.
+func (e *external) starting(ctx context.Context, s observation) time.Duration {
+	op := s.operation
+	if op == nil || op.kind != deploying || op.err != nil || op.asked != s.want() {
 		return 0
+	}
+	left := op.began.Add(s.silence).Sub(s.now)
+	switch {
+	case left <= 0, op.running && s.parameters.Component != nil: // A component's hooks have their own progress.
+		return 0
+	case op.running:
+		return left
 	}
 	w, err := rollout.Read(ctx, e.cache, s.parameters, s.parameters.Power)
 	if err != nil || w.LacksPods() {
 		return 0
 	}
 	r, err := w.Judge(0, s.parameters.Power, s.now)
-	if err != nil || r.Reason != steading.ReasonRollingOut || r.Missing {
+	if err != nil || r.Reason != steading.ReasonRollingOut || r.Missing || r.Renew {
 		return 0
 	}
-	left := max(0, s.operation.ended.Add(quietNew).Sub(s.now))
 	return min(left, cmp.Or(r.Recheck, left))
+}
+
+// silentFor returns how long the status stays as it is after a full reconcile with this verdict, or 0.
+func (s observation) silentFor(v verdict) time.Duration {
+	switch {
+	case v.reason != steading.ReasonRollingOut, s.parameters.Component != nil, s.volumes.GetLoss() != "":
+		return 0
+	case s.status.Deployed == nil && !v.quiet: // A first install that had to wait has been silent for long enough.
+		return 0
+	case v.act == deploy:
+		return s.silence
+	case s.operation != nil:
+		return max(0, s.operation.began.Add(s.silence).Sub(s.now))
+	default:
+		return 0
+	}
 }
 
 // begun returns the later of the Release's creation and its Boundary's readiness.

@@ -5,7 +5,11 @@ import (
 	"testing"
 	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
 func TestStartingPodsCostNoRequests(t *testing.T) {
@@ -25,6 +29,70 @@ func TestStartingPodsCostNoRequests(t *testing.T) {
 				t.Errorf("got %v, want the API server asked", err)
 			}
 		})
+	}
+}
+
+// changed returns a world that has deployed a change of a workspace. The pod of that change has yet to start.
+func changed(t *testing.T) *world {
+	t.Helper()
+	w := servingWorkspace(t)
+	w.mg.SetConditions(xpv2.ReconcileSuccess().WithObservedGeneration(w.mg.Generation))
+	p := *w.mg.Spec.ForProvider.DeepCopy()
+	p.Workspace.Runtime.Args = []string{"--inspect"}
+	w.want(p)
+	w.runs(&corev1.PodStatus{Phase: corev1.PodPending})
+	w.settle()
+	w.wantSilence(true)
+	return w
+}
+
+// wantSilence runs a reconcile, and expects whether it drops its status.
+func (w *world) wantSilence(silent bool) {
+	w.t.Helper()
+	w.e.Requeue = kit.Requeue{}
+	w.pass()
+	reported := w.mg.GetCondition(xpv2.TypeReady).ObservedGeneration == w.mg.Generation
+	if w.e.Silent() != silent || reported == silent {
+		w.t.Fatalf("silent is %t with the status %+v", w.e.Silent(), w.mg.Status)
+	}
+}
+
+func TestAChangeIsReportedOnceItEndsLastsOrFails(t *testing.T) {
+	crashing := corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}}
+	for want, happen := range map[v1alpha1.ReleaseState]func(*world){
+		v1alpha1.ReleaseDeployed:   func(w *world) { w.runs(nil) },
+		v1alpha1.ReleaseRollingOut: func(w *world) { w.clock.Step(quietChange) },
+		v1alpha1.ReleaseFailed: func(w *world) {
+			w.runs(&corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{{State: crashing}}})
+		},
+	} {
+		t.Run(string(want), func(t *testing.T) {
+			w := changed(t)
+			w.unread = errors.New("the API server was asked")
+			w.wantSilence(true)
+			w.unread = nil
+			happen(w)
+			w.wantSilence(false)
+			if st := w.mg.Status.AtProvider; st.State != want || st.Revision != 2 {
+				t.Errorf("the status is %+v", st)
+			}
+		})
+	}
+}
+
+func TestACacheWithThePreviousPodsEndsNoRollout(t *testing.T) {
+	w := changed(t)
+	w.e.cache = servingWorkspace(t)
+	w.wantSilence(true)
+}
+
+func TestTheLossOfAPodIsNotKeptSilent(t *testing.T) {
+	w := servingWorkspace(t)
+	w.mg.SetConditions(xpv2.ReconcileSuccess().WithObservedGeneration(w.mg.Generation))
+	w.runs(&corev1.PodStatus{Phase: corev1.PodPending})
+	w.wantSilence(false)
+	if kit.IsReady(w.mg) {
+		t.Error("the Release stays ready")
 	}
 }
 

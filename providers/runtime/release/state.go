@@ -21,6 +21,8 @@ type observation struct {
 	made time.Time
 	// usable is whether there is a namespace to deploy into.
 	usable bool
+	// silence is how long the progress of a deployment stays out of the status.
+	silence time.Duration
 	// starting is how long no verdict is needed, since new pods are starting.
 	starting time.Duration
 	// inspectAfter is when the agent is next asked about silent ports, or zero.

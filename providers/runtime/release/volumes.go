@@ -8,6 +8,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -15,8 +16,29 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
+	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 	"github.com/steading-dev/steading/providers/runtime/volumes"
 )
+
+// volumesLookIntact reports whether the cache shows the runtime's volume claims just as they are recorded, and then notes that. Only the
+// API server is believed when it comes to any difference, since a cache may lack a claim that exists.
+func (e *external) volumesLookIntact(ctx context.Context, s *observation) bool {
+	p, record := s.parameters, s.status.Volumes
+	cached := &corev1.PersistentVolumeClaimList{}
+	if p.Component != nil || record == nil || record.GetLoss() != "" || rollout.List(ctx, e.cache, p, cached) != nil {
+		return false
+	}
+	claims := slices.DeleteFunc(cached.Items, func(c corev1.PersistentVolumeClaim) bool { return !isOf(p, c) })
+	if !equality.Semantic.DeepEqual(volumes.Judge(record, volumes.Observed{Claims: claims}), record) {
+		return false
+	}
+	s.volumes = record
+	e.unlabelled = nil
+	if p.Workspace != nil {
+		e.noteSizes(claims)
+	}
+	return true
+}
 
 // observeVolumes compares the Release's volume claims with its record. That comes before each deployment, which would make a missing
 // claim again and start a pod on it.

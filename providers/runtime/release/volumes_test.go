@@ -189,3 +189,19 @@ func TestTheClaimsOfAStatefulSetAreRecordedAndWatched(t *testing.T) {
 	w.settle()
 	w.wantVolume("first", v1alpha1.VolumeReplaced, 1)
 }
+
+func TestACacheThatLacksAVolumeLosesNone(t *testing.T) {
+	w := servingOnAHome(t)
+	w.e.cache = newWorld(t)
+	w.settle()
+	w.wantVolume("first", "", 1)
+}
+
+func TestACacheThatStillHasALostVolumeStartsNoPod(t *testing.T) {
+	w := servingOnAHome(t)
+	w.e.cache = servingOnAHome(t)
+	w.lose(boundHome("first"))
+	w.want(fixture.Parameters("2"))
+	w.settle()
+	w.wantVolume("first", v1alpha1.VolumeGone, 1)
+}

@@ -50,7 +50,7 @@ func (e *external) takeInventory(ctx context.Context, _ workloads) (string, erro
 	}
 	in := contents{tenant: e.want.Identity.Tenant, environment: e.want.Identity.Environment, restores: len(e.want.Expected) > 0}
 	for _, r := range releases {
-		if o := r.Status.AtProvider; o.State == "" || o.State == v1alpha1.ReleaseDeploying && o.Reason == string(steading.ReasonRollingOut) {
+		if o := r.Status.AtProvider; o.State == "" || o.State == v1alpha1.ReleaseDeploying && o.Reason == string(steading.ReasonRollingOut) || kit.Behind(&r) {
 			return "waiting for Helm release " + r.Spec.ForProvider.ReleaseName, nil
 		}
 		if r.Spec.ForProvider.Component != nil {

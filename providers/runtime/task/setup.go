@@ -30,7 +30,7 @@ func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, pu
 		kit.Watch(mgr, &v1alpha1.Boundary{}, kit.ToEnvironment, kit.Gone()),
 		kit.Watch(mgr, &v1alpha1.Edge{}, kit.ToEnvironment, closed()),
 		kit.Watch(mgr, &v1alpha1.Release{}, kit.ToEnvironment, kit.Changed(func(before, now *v1alpha1.Release) bool {
-			return before.Status.AtProvider.Paused != now.Status.AtProvider.Paused
+			return before.Status.AtProvider.Paused != now.Status.AtProvider.Paused || kit.Behind(before) && !kit.Behind(now)
 		})),
 	}
 	for _, kind := range []client.Object{&corev1.Pod{}, &appsv1.Deployment{}, &appsv1.StatefulSet{}} {
