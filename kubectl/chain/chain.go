@@ -5,6 +5,7 @@ package chain
 import (
 	"time"
 
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
 )
 
@@ -22,6 +23,8 @@ type Chain struct {
 	// Notes say what is not shown, and why.
 	Notes []string     `json:"notes,omitempty"`
 	Claim caller.Claim `json:"-"`
+	// Services are those of an environment. They may be ahead of its claim, which lacks the progress of a quick deployment.
+	Services []steading.ServiceStatus `json:"-"`
 	// Behind is whether all this is still about the claim before its last change. Only [Follow] sets it.
 	Behind bool `json:"-"`
 }

@@ -21,6 +21,7 @@ func StateOfService(s steading.ServiceState) State { return cmp.Or(serviceStates
 
 // services puts each service below the part that deploys it, and gives it a line with its image, ports and part of the size.
 func (r *reading) services(e *steading.Environment) {
+	r.Services = e.Status.Services
 	parent := r.runtimePart()
 	for _, s := range e.Status.Services {
 		state := StateOfService(s.State)

@@ -35,9 +35,9 @@ func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environ
 		}
 		// Until a service starts, their states are still those of the version before.
 		begun := len(shown) > 0 || runs(c) ||
-			slices.ContainsFunc(e.Status.Services, func(s steading.ServiceStatus) bool { return s.State == steading.ServiceStarting })
+			slices.ContainsFunc(c.Services, func(s steading.ServiceStatus) bool { return s.State == steading.ServiceStarting })
 		s, table := terminal.NewScreen(o.Err), terminal.Rows{}
-		for _, service := range e.Status.Services {
+		for _, service := range c.Services {
 			state, underWay := serviceMarks[service.State]
 			line := strings.TrimSuffix(fmt.Sprintf("  %s %s %s: %s", state.Mark(), service.Name, service.State, service.Message), ": ")
 			if underWay && begun && shown[service.Name] != line {
