@@ -2701,7 +2701,9 @@ spec:
             - message: builder and its person are immutable; delete the environment
                 and create it anew
               rule: has(self.builder) == has(oldSelf.builder) && (!has(self.builder)
-                || self.builder == oldSelf.builder && self.?person == oldSelf.?person)
+                || has(self.person) && has(oldSelf.person) && self.person == oldSelf.person
+                && has(self.builder.scope) == has(oldSelf.builder.scope) && (!has(self.builder.scope)
+                || self.builder.scope == oldSelf.builder.scope))
           status:
             description: EnvironmentStatus is what is true of an environment.
             properties:

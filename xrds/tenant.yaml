@@ -210,51 +210,51 @@ spec:
                           - enum:
                             - 'a whole number, or a fraction in quotes: ''0.5'''
                           - multipleOf: 1
+                        - anyOf:
+                          - enum:
+                            - 'write a number and its unit without a space or a final
+                              B, and with capitals as here: 2, 500m, 512Mi, 4Gi'
+                          - pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         anyOf:
                         - type: integer
                         - type: string
                         description: CPU is the sum of the containers' CPU limits,
                           in cores ("16") or millicores ("500m").
                         x-kubernetes-int-or-string: true
-                        x-kubernetes-validations:
-                        - message: 'write a number and its unit without a space or
-                            a final B, and with capitals as here: 2, 500m, 512Mi,
-                            4Gi'
-                          rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                       memory:
                         allOf:
                         - anyOf:
                           - enum:
                             - 'a whole number, or a fraction in quotes: ''0.5'''
                           - multipleOf: 1
+                        - anyOf:
+                          - enum:
+                            - 'write a number and its unit without a space or a final
+                              B, and with capitals as here: 2, 500m, 512Mi, 4Gi'
+                          - pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         anyOf:
                         - type: integer
                         - type: string
                         description: Memory is the sum of the containers' memory limits,
                           in bytes with a unit ("36864Mi").
                         x-kubernetes-int-or-string: true
-                        x-kubernetes-validations:
-                        - message: 'write a number and its unit without a space or
-                            a final B, and with capitals as here: 2, 500m, 512Mi,
-                            4Gi'
-                          rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                       storage:
                         allOf:
                         - anyOf:
                           - enum:
                             - 'a whole number, or a fraction in quotes: ''0.5'''
                           - multipleOf: 1
+                        - anyOf:
+                          - enum:
+                            - 'write a number and its unit without a space or a final
+                              B, and with capitals as here: 2, 500m, 512Mi, 4Gi'
+                          - pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         anyOf:
                         - type: integer
                         - type: string
                         description: Storage is the sum of the volume claims' requests,
                           in bytes with a unit ("72Gi").
                         x-kubernetes-int-or-string: true
-                        x-kubernetes-validations:
-                        - message: 'write a number and its unit without a space or
-                            a final B, and with capitals as here: 2, 500m, 512Mi,
-                            4Gi'
-                          rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                     required:
                     - cpu
                     - memory
@@ -924,8 +924,9 @@ spec:
             - message: builds can read the pull Secret; give builds.pushSecretRef
                 a Secret of its own, and registry.pullSecretRef one that can only
                 pull
-              rule: '!has(self.builds) || !has(self.builds.pushSecretRef) || self.?registry.?pullSecretRef.?name
-                != self.builds.pushSecretRef.?name'
+              rule: '!has(self.builds) || !has(self.builds.pushSecretRef) || !has(self.registry)
+                || !has(self.registry.pullSecretRef) || self.registry.pullSecretRef.name
+                != self.builds.pushSecretRef.name'
           status:
             description: TenantStatus is what is true of a tenant.
             properties:

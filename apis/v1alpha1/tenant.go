@@ -31,7 +31,7 @@ type Tenant struct {
 // TenantSpec says who the tenant is and what it may use.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.builds) || has(self.registry)",message="builds need a registry for their images; set spec.registry"
-// +kubebuilder:validation:XValidation:rule="!has(self.builds) || !has(self.builds.pushSecretRef) || self.?registry.?pullSecretRef.?name != self.builds.pushSecretRef.?name",message="builds can read the pull Secret; give builds.pushSecretRef a Secret of its own, and registry.pullSecretRef one that can only pull"
+// +kubebuilder:validation:XValidation:rule="!has(self.builds) || !has(self.builds.pushSecretRef) || !has(self.registry) || !has(self.registry.pullSecretRef) || self.registry.pullSecretRef.name != self.builds.pushSecretRef.name",message="builds can read the pull Secret; give builds.pushSecretRef a Secret of its own, and registry.pullSecretRef one that can only pull"
 type TenantSpec struct {
 	// DisplayName is the name people read. It has no effect on anything else.
 	// +optional

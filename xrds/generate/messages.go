@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"strconv"
+	"strings"
 
 	extv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 )
@@ -57,7 +58,8 @@ func explain(path string, s *extv1.JSONSchemaProps) error {
 			advise(s, extv1.JSONSchemaProps{MultipleOf: new(1.0)}, "a whole number, or a fraction in quotes: '0.5'")
 		}
 		switch {
-		case s.Pattern == quantityPattern:
+		// Each such rule takes a tenth of what a schema's rules may cost, and the Tenant's quota has used that up.
+		case s.Pattern == quantityPattern && !strings.HasPrefix(path, "spec.builds."):
 			s.XValidations = append(s.XValidations, extv1.ValidationRule{Rule: "string(self)" + matches, Message: message})
 		case s.XIntOrString:
 			// Kubernetes 1.34 puts no bound on the cost of a rule for such a value, and so refuses one inside a list.

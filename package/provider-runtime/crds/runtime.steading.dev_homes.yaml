@@ -877,7 +877,8 @@ spec:
                         a Secret of its own, and registry.pullSecretRef one that can
                         only pull
                       rule: '!has(self.builds) || !has(self.builds.pushSecretRef)
-                        || self.?registry.?pullSecretRef.?name != self.builds.pushSecretRef.?name'
+                        || !has(self.registry) || !has(self.registry.pullSecretRef)
+                        || self.registry.pullSecretRef.name != self.builds.pushSecretRef.name'
                 required:
                 - claim
                 - identity
