@@ -9,7 +9,7 @@ import (
 // allAttempts by the policy they are about.
 func allAttempts() map[string]map[string]attempt {
 	all := map[string]map[string]attempt{}
-	for _, some := range []map[string]map[string]attempt{attemptsOnNames(), attemptsOnClaims(), attemptsOnMachinery(), attemptsOnNamespaces(), attemptsOnServices(), attemptsOnTokens(), attemptsOnPods(), attemptsByProvider(), attemptsOnEngines(), attemptsByMembers(), attemptsToDelete()} {
+	for _, some := range []map[string]map[string]attempt{attemptsOnNames(), attemptsOnClaims(), attemptsOnMachinery(), attemptsOnNamespaces(), attemptsOnServices(), attemptsOnTokens(), attemptsOnAccounts(), attemptsOnPods(), attemptsByProvider(), attemptsOnEngines(), attemptsByMembers(), attemptsToDelete()} {
 		maps.Copy(all, some)
 	}
 	// Runners and backups have policies of their own, and add to others'.

@@ -9,8 +9,9 @@ import (
 
 func TestTheLoginIsInstalledOnRequest(t *testing.T) {
 	const (
-		file  = "steading/templates/login.yaml"
-		least = "url: 'https://login.example.com:8443', issuer: 'https://id.example.com', clientID: steading, clientSecretName: oidc"
+		file   = "steading/templates/login.yaml"
+		least  = "url: 'https://login.example.com:8443', issuer: 'https://id.example.com', clientID: steading, clientSecretName: oidc"
+		server = ", apiServer: {url: 'https://k8s.example.com', trustsIssuer: "
 	)
 	runtimeChart, err := chartutil.LoadChartfile("../../package/charts/runtime/Chart.yaml")
 	if err != nil {
@@ -26,7 +27,12 @@ func TestTheLoginIsInstalledOnRequest(t *testing.T) {
 			"image: ghcr.io/steading-dev/gate:" + runtimeChart.Version, "host: login.example.com ", "secretName: tls", "secretName: oidc",
 			"--ca-file=", "--groups-prefix=oidc:", "--scope=groups", "--required-claim=hd=x", "containerPort: 8081 name: metrics",
 		}},
-		"Gateway": {least + ", gatewayRef: {namespace: gateways, name: public}", 8, []string{"kind: HTTPRoute", "name: public namespace: gateways"}},
+		"Invitations": {"url: 'https://login.example.com', apiServer: {url: 'https://k8s.example.com', ca: system}", 21, []string{
+			"--api-server=https://k8s.example.com - --api-server-ca=system image", "name: steading-registrar",
+		}},
+		"Accounts": {least + server + "false}", 21, []string{"--issuer=", "--username-claim=email"}},
+		"Trusted":  {least + server + "true}, groupsPrefix: 'oidc:'", 21, []string{"--api-server-trusts-issuer"}},
+		"Gateway":  {least + ", gatewayRef: {namespace: gateways, name: public}", 8, []string{"kind: HTTPRoute", "name: public namespace: gateways"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			files, err := renderFiles(loadChart(t), "login: {"+tc.values+"}")
@@ -44,7 +50,14 @@ func TestTheLoginIsInstalledOnRequest(t *testing.T) {
 			}
 		})
 	}
-	if _, err := renderFiles(loadChart(t), "login: {url: 'https://login.example.com'}"); err == nil || !strings.Contains(err.Error(), "needs login.issuer") {
-		t.Errorf("without an issuer: got %v", err)
+	for values, want := range map[string]string{
+		"login: {url: 'https://login.example.com'}":                                    "needs login.issuer",
+		"login: {" + least + ", apiServer: {url: 'https://k8s.example.com'}}":          "set login.apiServer.trustsIssuer",
+		"login: {" + least + server + "false}, groupsPrefix: 'oidc:'}":                 "always begin with login:",
+		"login: {" + least + server + "false}}\noperators: {groups: ['login:admins']}": "login:admins cannot be an operator",
+	} {
+		if _, err := renderFiles(loadChart(t), values); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %q", values, err, want)
+		}
 	}
 }

@@ -124,7 +124,7 @@ func startCluster(t *testing.T) *cluster {
 	}
 	c.writeStatus(t)
 	c.deleteHeld(t)
-	if err := p.ApplyFiles(t.Context(), all[namespaces:]...); err != nil {
+	if err := p.ApplyFiles(t.Context(), append(all[namespaces:], "login")...); err != nil {
 		t.Fatal(err)
 	}
 	return c

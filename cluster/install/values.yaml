@@ -66,11 +66,16 @@ relay:
 # user's computer, and every user can read the address.
 releaseFeed: ""
 
-# The login, at which people sign in to environments by OIDC. It is installed if url is set. Give the same URL to the
+# The login, at which people sign in by OIDC or by an invitation. It is installed if url is set. Give the same URL to the
 # ClusterProviderConfig as spec.gate.loginURL. Claims and prefixes have the meaning of kube-apiserver's --oidc-* flags.
 login: {}
   # url: https://login.services.example.com
-  # issuer: https://id.example.com
+  # apiServer:                         # turns on kubectl steading login, invitations and the hosted page
+  #   url: https://k8s.example.com:6443  # as people's computers reach it
+  #   ca: ""                           # default: the cluster's own; system for a public certificate; or PEM
+  #   serverName: ""                   # the name in its certificate, if that lacks the host
+  #   trustsIssuer: false              # required with an issuer; false gives people names that begin with login:
+  # issuer: https://id.example.com     # optional with apiServer
   # clientID: steading
   # clientSecretName: steading-login   # a Secret in steading-system, with the key clientSecret
   # caBundle: private-ca               # a ConfigMap in steading-system, with the key ca.crt

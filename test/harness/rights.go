@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/power"
 )
@@ -17,7 +18,7 @@ func (s *Suite) WantRightsKept(t *testing.T) power.Used {
 	table, used := power.ReadTable(t, power.TableFile), power.Used{}
 	everywhere := func(string) bool { return true }
 	requests := power.Requests(t, s.Plane.AuditLog())
-	used.Judge(t, table, platform.Processes(), everywhere, requests)
+	used.Judge(t, table, append(platform.Processes(), names.Registrar, platform.LoginAccount), everywhere, requests)
 	// A provider asks for something as soon as it starts, whichever stories run.
 	for _, name := range s.Plane.Supervisor.Components() {
 		asked := func(q power.Request) bool { return strings.HasSuffix(q.User.Username, ":"+name) }

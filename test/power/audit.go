@@ -3,6 +3,7 @@ package power
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
 	"os"
 	"regexp"
@@ -18,6 +19,10 @@ type Request struct {
 	User       struct {
 		Username string `json:"username"`
 	} `json:"user"`
+	// ImpersonatedUser is whose rights the request used, if they were not the user's own.
+	ImpersonatedUser struct {
+		Username string `json:"username"`
+	} `json:"impersonatedUser"`
 	ObjectRef struct {
 		Resource    string `json:"resource"`
 		Subresource string `json:"subresource"`
@@ -55,11 +60,12 @@ func Requests(t *testing.T, path string) []Request {
 	return all
 }
 
-// Account is namespace and name of who asked.
+// Account is namespace and name of whose rights a request used.
 func (r Request) Account() (namespace, name string) {
-	parts := strings.Split(r.User.Username, ":")
+	user := cmp.Or(r.ImpersonatedUser.Username, r.User.Username)
+	parts := strings.Split(user, ":")
 	if len(parts) != 4 {
-		return "", r.User.Username
+		return "", user
 	}
 	return parts[2], parts[3]
 }

@@ -29,7 +29,7 @@ import (
 const tableFile = "testdata/power.yaml"
 
 // tableHead explains the table to whoever reads it.
-const tableHead = `# What every ServiceAccount of Steading may do, derived from cluster/install/base. After a change there, write it anew with
+const tableHead = `# What every ServiceAccount of Steading may do, derived from cluster/install/base and login. After a change there, write it anew with
 # go test ./test/security -update. The long story security.LeastPower lives a tenant's whole life, and fails for every verb that
 # it did not use, unless the verb stands under "rare". That part is written by hand: why that life does not use the verb, and the
 # folder whose tests use or need it. test/shared and test/machines fail for every verb that names them and that they did not use.
@@ -74,8 +74,12 @@ func readInstalled(t *testing.T) installed {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no manifests: %v", err)
 	}
+	ofLogin, err := filepath.Glob("../../cluster/install/login/*.yaml")
+	if err != nil || len(ofLogin) == 0 {
+		t.Fatalf("no manifests of the login: %v", err)
+	}
 	in := installed{roles: map[string][]rbacv1.PolicyRule{}}
-	for _, f := range files {
+	for _, f := range append(files, ofLogin...) {
 		b, err := os.ReadFile(f)
 		if err != nil {
 			t.Fatal(err)

@@ -164,6 +164,13 @@ rules:
 - apiGroups: [""]
   resources: [persistentvolumes]
   verbs: [get]
+# People who sign in at the login. login/20-accounts.yaml has the rights to answer them.
+- apiGroups: [runtime.steading.dev]
+  resources: [accounts, signins]
+  verbs: [list, watch]
+- apiGroups: [runtime.steading.dev]
+  resources: [accounts]
+  verbs: [get]
 # Owners ask for tokens of their environments.
 - apiGroups: [runtime.steading.dev]
   resources: [accessrequests]

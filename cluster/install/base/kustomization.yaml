@@ -56,6 +56,7 @@ resources:
 - 50-refuse-losing-composites.yaml
 - 50-refuse-machinery-fields.yaml
 - 50-refuse-moving-environments.yaml
+- 50-refuse-other-accounts.yaml
 - 50-refuse-others-environments.yaml
 - 50-refuse-others-requests.yaml
 - 50-refuse-others-secrets.yaml

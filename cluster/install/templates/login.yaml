@@ -1,26 +1,27 @@
-{{- /* The login, at which people sign in to environments by OIDC. It exists only with login.url. */ -}}
+{{- /* The login, at which people sign in by OIDC or by an invitation. It exists only with login.url. */ -}}
 {{- $login := .Values.login | default dict }}
 {{- if $login.url }}
 {{- $host := (urlParse $login.url).hostname }}
 {{- $outbound := .Values.outbound | default dict }}
 {{- $metadata := "{name: steading-login, namespace: steading-system, labels: {app.kubernetes.io/part-of: steading}}" }}
-apiVersion: v1
-kind: ServiceAccount
-metadata: {{ $metadata }}
+{{- $server := $login.apiServer | default dict }}
+{{- if not (or $login.issuer $server) }}{{ fail "login.url needs login.issuer, or login.apiServer for invitations alone" }}{{ end }}
+{{- if and $login.issuer $server (not (hasKey $server "trustsIssuer")) }}
+{{- fail "set login.apiServer.trustsIssuer: true if the API server accepts the ID tokens of login.issuer. With false, people's names and groups begin with login:" }}
+{{- end }}
+{{- $accounts := and $server (not $server.trustsIssuer) }}
+{{- if and $accounts (or $login.usernamePrefix $login.groupsPrefix) }}
+{{- fail "names that the platform issues always begin with login:, so leave login.usernamePrefix and login.groupsPrefix out" }}
+{{- end }}
+{{- $operators := .Values.operators | default dict }}
+{{- range concat ($operators.users | default list) ($operators.groups | default list) }}
+{{- if and $server (hasPrefix "login:" .) }}{{ fail (printf "%s cannot be an operator: the login faces the internet, and issues such names" .) }}{{ end }}
+{{- end }}
+{{ .Files.Get "login/10-login.yaml" }}
+{{- if $server }}
 ---
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata: {{ $metadata }}
-rules:
-- {apiGroups: [runtime.steading.dev], resources: [edges], verbs: [list, watch]}
-- {apiGroups: [steading.dev], resources: [tenants], verbs: [list, watch]}
-- {apiGroups: [""], resources: [secrets], resourceNames: [steading-ticket-key], verbs: [get]}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata: {{ $metadata }}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: steading-login}
-subjects: [{kind: ServiceAccount, name: steading-login, namespace: steading-system}]
+{{ .Files.Get "login/20-accounts.yaml" }}
+{{- end }}
 ---
 # It takes requests from any ingress controller and any Prometheus, and reaches the API server and the OIDC provider wherever they are.
 apiVersion: networking.k8s.io/v1
@@ -75,9 +76,26 @@ spec:
         args:
         - login
         - {{ printf "--url=%s" $login.url | quote }}
-        - {{ printf "--issuer=%s" (required "login.url needs login.issuer" $login.issuer) | quote }}
-        - {{ printf "--client-id=%s" (required "login.url needs login.clientID" $login.clientID) | quote }}
+        {{- with $server }}
+        - {{ printf "--api-server=%s" .url | quote }}
+        {{- with .ca }}
+        - {{ printf "--api-server-ca=%s" . | quote }}
+        {{- end }}
+        {{- with .serverName }}
+        - {{ printf "--api-server-name=%s" . | quote }}
+        {{- end }}
+        {{- if .trustsIssuer }}
+        - --api-server-trusts-issuer
+        {{- end }}
+        {{- end }}
+        {{- if $login.issuer }}
+        - {{ printf "--issuer=%s" $login.issuer | quote }}
+        - {{ printf "--client-id=%s" (required "login.issuer needs login.clientID" $login.clientID) | quote }}
         - --client-secret-file=/etc/steading/client/clientSecret
+        {{- if and $accounts (not $login.usernameClaim) }}
+        - --username-claim=email
+        {{- end }}
+        {{- end }}
         {{- if $login.caBundle }}
         - --ca-file=/etc/steading/ca/ca.crt
         {{- end }}
@@ -107,7 +125,9 @@ spec:
           limits: {memory: 256Mi}
         securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
         volumeMounts:
+        {{- if $login.issuer }}
         - {name: client, mountPath: /etc/steading/client, readOnly: true}
+        {{- end }}
         {{- if $login.caBundle }}
         - {name: ca, mountPath: /etc/steading/ca, readOnly: true}
         {{- end }}
@@ -118,7 +138,9 @@ spec:
       {{- if $outbound.caBundle }}
       - {name: outbound, configMap: {name: steading-outbound}}
       {{- end }}
-      - {name: client, secret: {secretName: {{ required "login.url needs login.clientSecretName" $login.clientSecretName | quote }}}}
+      {{- if $login.issuer }}
+      - {name: client, secret: {secretName: {{ required "login.issuer needs login.clientSecretName" $login.clientSecretName | quote }}}}
+      {{- end }}
       {{- with $login.caBundle }}
       - {name: ca, configMap: {name: {{ quote . }}}}
       {{- end }}

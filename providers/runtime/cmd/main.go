@@ -23,6 +23,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/program"
 	"github.com/steading-dev/steading/providers/internal/relay"
 	"github.com/steading-dev/steading/providers/runtime/access"
+	"github.com/steading-dev/steading/providers/runtime/account"
 	"github.com/steading-dev/steading/providers/runtime/boundary"
 	"github.com/steading-dev/steading/providers/runtime/charts"
 	"github.com/steading-dev/steading/providers/runtime/cluster"
@@ -73,6 +74,7 @@ func provider(r flags) program.Provider {
 		Written: map[string][]string{
 			v1alpha1.PlacementKind: {v1alpha1.LedgerKind, v1alpha1.UsageEventKind, v1alpha1.HomeKind, v1alpha1.ClusterKind},
 			v1alpha1.ReleaseKind:   {v1alpha1.UsageEventKind},
+			v1alpha1.SignInKind:    {v1alpha1.AccountKind},
 			v1alpha1.EdgeKind:      {v1alpha1.EdgeRemainderKind},
 
 			v1alpha1.UsageSampleKind: {v1alpha1.UsageDayKind},
@@ -107,6 +109,9 @@ func setup(mgr manager.Manager, o kit.Options, r flags) error {
 		return err
 	}
 	if err := access.Setup(mgr, o, clusterSet, r.Relay); err != nil {
+		return err
+	}
+	if err := account.Setup(mgr, o); err != nil {
 		return err
 	}
 	if err := revocation.Setup(mgr, o, clusterSet); err != nil {

@@ -1,4 +1,4 @@
-# What every ServiceAccount of Steading may do, derived from cluster/install/base. After a change there, write it anew with
+# What every ServiceAccount of Steading may do, derived from cluster/install/base and login. After a change there, write it anew with
 # go test ./test/security -update. The long story security.LeastPower lives a tenant's whole life, and fails for every verb that
 # it did not use, unless the verb stands under "rare". That part is written by hand: why that life does not use the verb, and the
 # folder whose tests use or need it. test/shared and test/machines fail for every verb that names them and that they did not use.
@@ -934,16 +934,6 @@
   role: ClusterRole steading:provider-engine
 - account: provider-engine
   group: ""
-  in: namespace steading-system
-  rare:
-  - reason: only engine nodes need it
-    tests: test/machines
-    verbs:
-    - get
-  resource: configmaps
-  role: Role steading-system/provider-engine
-- account: provider-engine
-  group: ""
   in: namespaces for runners, while pools with spec.engine name them
   rare:
   - reason: runners on machines need a docker host
@@ -952,6 +942,16 @@
     - get
   resource: secrets
   role: ClusterRole steading:runner-credential-reader
+- account: provider-engine
+  group: ""
+  in: namespace steading-system
+  rare:
+  - reason: only engine nodes need it
+    tests: test/machines
+    verbs:
+    - get
+  resource: configmaps
+  role: Role steading-system/provider-engine
 - account: provider-engine
   group: ""
   in: namespace steading-system
@@ -1831,132 +1831,6 @@
   verbs:
   - list
 - account: provider-runtime
-  group: ""
-  in: all namespaces
-  names:
-  - extension-apiserver-authentication
-  rare:
-  - reason: only the relay needs it
-    tests: providers/internal/relay
-    verbs:
-    - get
-  resource: configmaps
-  role: ClusterRole steading:provider-runtime
-- account: provider-runtime
-  group: ""
-  in: all namespaces
-  names:
-  - steading-visitor
-  rare:
-  - reason: only the removal of a person needs it
-    tests: test/node
-    verbs:
-    - delete
-  resource: serviceaccounts
-  role: ClusterRole steading:provider-runtime
-- account: provider-runtime
-  group: ""
-  in: all namespaces
-  names:
-  - steading-visitor
-  rare:
-  - reason: only a request for a token needs it
-    tests: test/shared
-    verbs:
-    - create
-  resource: serviceaccounts/token
-  role: ClusterRole steading:provider-runtime
-- account: provider-runtime
-  group: apiregistration.k8s.io
-  in: all namespaces
-  names:
-  - v1alpha1.relay.runtime.steading.dev
-  rare:
-  - reason: only the relay needs it
-    tests: providers/internal/relay
-    verbs:
-    - create
-    - delete
-    - patch
-  resource: apiservices
-  role: ClusterRole steading:provider-runtime
-- account: provider-runtime
-  group: authorization.k8s.io
-  in: all namespaces
-  rare:
-  - reason: only the relay needs it
-    tests: providers/internal/relay
-    verbs:
-    - create
-  resource: subjectaccessreviews
-  role: ClusterRole steading:provider-runtime
-- account: provider-runtime
-  group: backup.steading.dev
-  in: all namespaces
-  names:
-  - default
-  rare:
-  - reason: only environments with an update policy need it
-    tests: test/acceptance
-    verbs:
-    - get
-  resource: clusterproviderconfigs
-  role: ClusterRole steading:provider-runtime
-- account: provider-runtime
-  group: backup.steading.dev
-  in: all namespaces
-  rare:
-  - reason: an update exports first, and restores if it fails
-    tests: test/node
-    verbs:
-    - create
-    - get
-  resource: tenantexports
-  role: ClusterRole steading:provider-runtime
-- account: provider-runtime
-  group: backup.steading.dev
-  in: all namespaces
-  rare:
-  - reason: an update exports first, and restores if it fails
-    tests: test/node
-    verbs:
-    - create
-    - get
-  resource: tenantrestores
-  role: ClusterRole steading:provider-runtime
-- account: provider-runtime
-  group: engine.steading.dev
-  in: all namespaces
-  rare:
-  - reason: only machines need it
-    tests: test/machines
-    verbs:
-    - list
-    - watch
-  resource: enginenodes
-  role: ClusterRole steading:provider-runtime
-- account: provider-runtime
-  group: engine.steading.dev
-  in: all namespaces
-  rare:
-  - reason: only machines need it
-    tests: test/machines
-    verbs:
-    - list
-    - watch
-  resource: workloads
-  role: ClusterRole steading:provider-runtime
-- account: provider-runtime
-  group: management.cattle.io
-  in: all namespaces
-  rare:
-  - reason: only Rancher's webhook asks for it
-    tests: cluster/install
-    verbs:
-    - updatepsa
-  resource: projects
-  role: ClusterRole steading:provider-runtime
-- account: provider-runtime
   group: networking.k8s.io
   in: all namespaces
   resource: '*'
@@ -2050,6 +1924,18 @@
 - account: provider-runtime
   group: ""
   in: all namespaces
+  names:
+  - extension-apiserver-authentication
+  rare:
+  - reason: only the relay needs it
+    tests: providers/internal/relay
+    verbs:
+    - get
+  resource: configmaps
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: ""
+  in: all namespaces
   rare:
   - reason: only an event that repeats is patched
     tests: cluster/install
@@ -2099,6 +1985,14 @@
 - account: provider-runtime
   group: ""
   in: all namespaces
+  resource: persistentvolumeclaims
+  role: ClusterRole steading:provider-runtime
+  verbs:
+  - list
+  - watch
+- account: provider-runtime
+  group: ""
+  in: all namespaces
   rare:
   - reason: only a stack that does not fit on its node needs it
     tests: test/acceptance
@@ -2106,34 +2000,6 @@
     - get
   resource: persistentvolumes
   role: ClusterRole steading:provider-runtime
-- account: provider-runtime
-  group: node.k8s.io
-  in: all namespaces
-  rare:
-  - reason: only an environment with a class needs it
-    tests: test/acceptance
-    verbs:
-    - get
-  resource: runtimeclasses
-  role: ClusterRole steading:provider-runtime
-- account: provider-runtime
-  group: storage.k8s.io
-  in: all namespaces
-  rare:
-  - reason: only an environment with a class needs it
-    tests: test/acceptance
-    verbs:
-    - get
-  resource: storageclasses
-  role: ClusterRole steading:provider-runtime
-- account: provider-runtime
-  group: ""
-  in: all namespaces
-  resource: persistentvolumeclaims
-  role: ClusterRole steading:provider-runtime
-  verbs:
-  - list
-  - watch
 - account: provider-runtime
   group: ""
   in: all namespaces
@@ -2198,16 +2064,41 @@
   group: ""
   in: all namespaces
   names:
+  - steading-visitor
+  rare:
+  - reason: only the removal of a person needs it
+    tests: test/node
+    verbs:
+    - delete
+  resource: serviceaccounts
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: ""
+  in: all namespaces
+  names:
   - steading-deployer
   resource: serviceaccounts/token
   role: ClusterRole steading:provider-runtime
   verbs:
   - create
 - account: provider-runtime
+  group: ""
+  in: all namespaces
+  names:
+  - steading-visitor
+  rare:
+  - reason: only a request for a token needs it
+    tests: test/shared
+    verbs:
+    - create
+  resource: serviceaccounts/token
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
   group: apiextensions.k8s.io
   in: all namespaces
   names:
   - accessrequests.runtime.steading.dev
+  - accounts.runtime.steading.dev
   - boundaries.runtime.steading.dev
   - clusterproviderconfigs.runtime.steading.dev
   - clusters.runtime.steading.dev
@@ -2219,6 +2110,7 @@
   - providerconfigs.runtime.steading.dev
   - providerconfigusages.runtime.steading.dev
   - releases.runtime.steading.dev
+  - signins.runtime.steading.dev
   - tasks.runtime.steading.dev
   - updaters.runtime.steading.dev
   - usagedays.runtime.steading.dev
@@ -2228,6 +2120,20 @@
   role: ClusterRole steading:provider-runtime
   verbs:
   - get
+- account: provider-runtime
+  group: apiregistration.k8s.io
+  in: all namespaces
+  names:
+  - v1alpha1.relay.runtime.steading.dev
+  rare:
+  - reason: only the relay needs it
+    tests: providers/internal/relay
+    verbs:
+    - create
+    - delete
+    - patch
+  resource: apiservices
+  role: ClusterRole steading:provider-runtime
 - account: provider-runtime
   group: apps
   in: all namespaces
@@ -2253,6 +2159,82 @@
   - list
   - watch
 - account: provider-runtime
+  group: authorization.k8s.io
+  in: all namespaces
+  rare:
+  - reason: only the relay needs it
+    tests: providers/internal/relay
+    verbs:
+    - create
+  resource: subjectaccessreviews
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: backup.steading.dev
+  in: all namespaces
+  names:
+  - default
+  rare:
+  - reason: only environments with an update policy need it
+    tests: test/acceptance
+    verbs:
+    - get
+  resource: clusterproviderconfigs
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: backup.steading.dev
+  in: all namespaces
+  rare:
+  - reason: an update exports first, and restores if it fails
+    tests: test/node
+    verbs:
+    - create
+    - get
+  resource: tenantexports
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: backup.steading.dev
+  in: all namespaces
+  rare:
+  - reason: an update exports first, and restores if it fails
+    tests: test/node
+    verbs:
+    - create
+    - get
+  resource: tenantrestores
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: engine.steading.dev
+  in: all namespaces
+  rare:
+  - reason: only machines need it
+    tests: test/machines
+    verbs:
+    - list
+    - watch
+  resource: enginenodes
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: engine.steading.dev
+  in: all namespaces
+  rare:
+  - reason: only machines need it
+    tests: test/machines
+    verbs:
+    - list
+    - watch
+  resource: workloads
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: management.cattle.io
+  in: all namespaces
+  rare:
+  - reason: only Rancher's webhook asks for it
+    tests: cluster/install
+    verbs:
+    - updatepsa
+  resource: projects
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
   group: networking.k8s.io
   in: all namespaces
   rare:
@@ -2268,6 +2250,16 @@
   - list
   - patch
   - watch
+- account: provider-runtime
+  group: node.k8s.io
+  in: all namespaces
+  rare:
+  - reason: only an environment with a class needs it
+    tests: test/acceptance
+    verbs:
+    - get
+  resource: runtimeclasses
+  role: ClusterRole steading:provider-runtime
 - account: provider-runtime
   group: rbac.authorization.k8s.io
   in: all namespaces
@@ -2344,6 +2336,19 @@
     - update
   resource: accessrequests/status
   role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: all namespaces
+  rare:
+  - reason: only people who sign in at the login need it
+    tests: test/security
+    verbs:
+    - get
+  resource: accounts
+  role: ClusterRole steading:provider-runtime
+  verbs:
+  - list
+  - watch
 - account: provider-runtime
   group: runtime.steading.dev
   in: all namespaces
@@ -2436,6 +2441,14 @@
   group: runtime.steading.dev
   in: all namespaces
   resource: releases
+  role: ClusterRole steading:provider-runtime
+  verbs:
+  - list
+  - watch
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: all namespaces
+  resource: signins
   role: ClusterRole steading:provider-runtime
   verbs:
   - list
@@ -2558,6 +2571,36 @@
   role: ClusterRole steading:provider-runtime
   verbs:
   - update
+- account: provider-runtime
+  group: storage.k8s.io
+  in: all namespaces
+  rare:
+  - reason: only an environment with a class needs it
+    tests: test/acceptance
+    verbs:
+    - get
+  resource: storageclasses
+  role: ClusterRole steading:provider-runtime
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: all namespaces
+  rare:
+  - reason: only people who sign in at the login need it
+    tests: test/security
+    verbs:
+    - create
+  resource: accounts
+  role: ClusterRole steading:provider-runtime-accounts
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: all namespaces
+  rare:
+  - reason: only people who sign in at the login need it
+    tests: test/security
+    verbs:
+    - update
+  resource: accounts/status
+  role: ClusterRole steading:provider-runtime-accounts
 - account: provider-runtime
   group: apiextensions.k8s.io
   in: all namespaces
@@ -2807,6 +2850,13 @@
   - get
   - update
 - account: provider-runtime
+  group: backup.steading.dev
+  in: namespace steading-system
+  resource: finalexports
+  role: Role steading-system/provider-runtime
+  verbs:
+  - get
+- account: provider-runtime
   group: coordination.k8s.io
   in: namespace steading-system
   rare:
@@ -2818,13 +2868,6 @@
     - update
   resource: leases
   role: Role steading-system/provider-runtime
-- account: provider-runtime
-  group: backup.steading.dev
-  in: namespace steading-system
-  resource: finalexports
-  role: Role steading-system/provider-runtime
-  verbs:
-  - get
 - account: provider-runtime
   group: engine.steading.dev
   in: namespace steading-system
@@ -3019,22 +3062,29 @@
   group: runtime.steading.dev
   in: namespace steading-system
   rare:
-  - reason: only backups need it
-    tests: test/backups
-    verbs:
-    - update
-  resource: tasks
-  role: Role steading-system/provider-runtime
-- account: provider-runtime
-  group: runtime.steading.dev
-  in: namespace steading-system
-  rare:
   - reason: The admission plugin OwnerReferencesPermissionEnforcement asks for it
       where it is on, within requests for what is owned.
     tests: cluster/install
     verbs:
     - update
   resource: releases/finalizers
+  role: Role steading-system/provider-runtime
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: namespace steading-system
+  resource: releases/status
+  role: Role steading-system/provider-runtime
+  verbs:
+  - update
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: only backups need it
+    tests: test/backups
+    verbs:
+    - update
+  resource: tasks
   role: Role steading-system/provider-runtime
 - account: provider-runtime
   group: runtime.steading.dev
@@ -3046,13 +3096,6 @@
     - update
   resource: tasks/finalizers
   role: Role steading-system/provider-runtime
-- account: provider-runtime
-  group: runtime.steading.dev
-  in: namespace steading-system
-  resource: releases/status
-  role: Role steading-system/provider-runtime
-  verbs:
-  - update
 - account: provider-runtime
   group: runtime.steading.dev
   in: namespace steading-system
@@ -3116,6 +3159,38 @@
     - delete
   resource: usagesamples
   role: Role steading-system/provider-runtime
+- account: provider-runtime
+  group: ""
+  in: namespace steading-system
+  names:
+  - steading-registrar
+  rare:
+  - reason: only people who sign in at the login need it
+    tests: test/security
+    verbs:
+    - impersonate
+  resource: serviceaccounts
+  role: Role steading-system/provider-runtime-accounts
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: only people who sign in at the login need it
+    tests: test/security
+    verbs:
+    - delete
+  resource: signins
+  role: Role steading-system/provider-runtime-accounts
+- account: provider-runtime
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: only people who sign in at the login need it
+    tests: test/security
+    verbs:
+    - update
+  resource: signins/status
+  role: Role steading-system/provider-runtime-accounts
 - account: provider-runtime
   group: runtime.steading.dev
   in: namespace steading-system
@@ -3693,3 +3768,124 @@
   - delete
   - get
   - patch
+- account: steading-login
+  group: runtime.steading.dev
+  in: all namespaces
+  rare:
+  - reason: only people who sign in at the login need it
+    tests: test/security
+    verbs:
+    - get
+    - list
+    - watch
+  resource: accounts
+  role: ClusterRole steading:login
+- account: steading-login
+  group: runtime.steading.dev
+  in: all namespaces
+  rare:
+  - reason: only people who sign in at the login need it
+    tests: test/security
+    verbs:
+    - update
+  resource: accounts/status
+  role: ClusterRole steading:login
+- account: steading-login
+  group: ""
+  in: namespace steading-system
+  names:
+  - steading-ticket-key
+  rare:
+  - reason: only people who sign in at the login need it
+    tests: test/security
+    verbs:
+    - get
+  resource: secrets
+  role: Role steading-system/steading-login
+- account: steading-login
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: only people who sign in at the login need it
+    tests: test/security
+    verbs:
+    - list
+    - watch
+  resource: edges
+  role: Role steading-system/steading-login
+- account: steading-login
+  group: steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: only people who sign in at the login need it
+    tests: test/security
+    verbs:
+    - list
+    - watch
+  resource: tenants
+  role: Role steading-system/steading-login
+- account: steading-login
+  group: runtime.steading.dev
+  in: namespace steading-system
+  rare:
+  - reason: only people who sign in at the login need it
+    tests: test/security
+    verbs:
+    - create
+    - watch
+  resource: signins
+  role: Role steading-system/steading-login-sign-ins
+- account: steading-registrar
+  group: rbac.authorization.k8s.io
+  in: all namespaces
+  rare:
+  - reason: only people who sign in at the login need it
+    tests: test/security
+    verbs:
+    - create
+  - reason: only a ServiceAccount that was not used for a day is deleted
+    tests: providers/runtime/account
+    verbs:
+    - delete
+  resource: clusterrolebindings
+  role: ClusterRole steading:registrar
+- account: steading-registrar
+  group: rbac.authorization.k8s.io
+  in: all namespaces
+  rare:
+  - reason: only people who sign in at the login need it
+    tests: test/security
+    verbs:
+    - bind
+    - create
+    - escalate
+  - reason: only a ServiceAccount that was not used for a day is deleted
+    tests: providers/runtime/account
+    verbs:
+    - delete
+  resource: clusterroles
+  role: ClusterRole steading:registrar
+- account: steading-registrar
+  group: ""
+  in: namespace steading-accounts
+  rare:
+  - reason: only people who sign in at the login need it
+    tests: test/security
+    verbs:
+    - create
+  - reason: only a ServiceAccount that was not used for a day is deleted
+    tests: providers/runtime/account
+    verbs:
+    - delete
+  resource: serviceaccounts
+  role: Role steading-accounts/steading-registrar
+- account: steading-registrar
+  group: ""
+  in: namespace steading-accounts
+  rare:
+  - reason: only people who sign in at the login need it
+    tests: test/security
+    verbs:
+    - create
+  resource: serviceaccounts/token
+  role: Role steading-accounts/steading-registrar

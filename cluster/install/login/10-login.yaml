@@ -1,0 +1,28 @@
+# What every login may do. The chart installs this with login.url.
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: steading-login
+  namespace: steading-system
+  labels: {app.kubernetes.io/part-of: steading}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: steading-login
+  namespace: steading-system
+  labels: {app.kubernetes.io/part-of: steading}
+rules:
+- {apiGroups: [runtime.steading.dev], resources: [edges], verbs: [list, watch]}
+- {apiGroups: [steading.dev], resources: [tenants], verbs: [list, watch]}
+- {apiGroups: [""], resources: [secrets], resourceNames: [steading-ticket-key], verbs: [get]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: steading-login
+  namespace: steading-system
+  labels: {app.kubernetes.io/part-of: steading}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: "steading-login"}
+subjects:
+- {kind: ServiceAccount, name: steading-login, namespace: steading-system}

@@ -1,0 +1,77 @@
+// Package account gives people tokens for an API server that knows nothing of them.
+//
+// The login says who somebody is, in a SignIn. If a Tenant names that person, they get a token of a ServiceAccount that may impersonate
+// exactly their name and their groups. RBAC and the admission policies then decide as they do for anybody else.
+//
+// The provider writes those ServiceAccounts and roles as the ServiceAccount steading-registrar, which the admission policy
+// refuse-other-accounts holds to names that begin with login:. The Account owns them, so they go with it even while the provider is down.
+package account
+
+import (
+	"context"
+	"errors"
+	"sync"
+
+	"k8s.io/client-go/rest"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/signingkey"
+)
+
+// Setup adds the controllers of SignIns and Accounts to the manager.
+func Setup(mgr manager.Manager, o kit.Options) error {
+	config := rest.CopyConfig(mgr.GetConfig())
+	config.Impersonate = rest.ImpersonationConfig{UserName: "system:serviceaccount:" + names.SystemNamespace + ":" + names.Registrar}
+	registrar, err := client.New(config, client.Options{Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper()})
+	if err != nil {
+		return err
+	}
+	r := &registry{client: mgr.GetClient(), uncached: mgr.GetAPIReader(), registrar: registrar, clock: o.Clock}
+	itself := func(_ context.Context, a client.Object) []reconcile.Request {
+		return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(a)}}
+	}
+	used := kit.Changed(func(before, now *v1alpha1.Account) bool {
+		return len(now.Status.ServiceAccounts) > len(before.Status.ServiceAccounts)
+	})
+	return errors.Join(
+		kit.Controller[*v1alpha1.SignIn]{Name: "signin", Reconciler: reconcile.Func(r.reconcileSignIn)}.Setup(mgr, o),
+		kit.Controller[*v1alpha1.Account]{
+			Name: "account", Reconciler: reconcile.Func(r.sweep), Watches: []source.Source{kit.Watch(mgr, &v1alpha1.Account{}, itself, used)},
+		}.Setup(mgr, o),
+		builder.ControllerManagedBy(mgr).Named("loginkey").
+			For(&v1alpha1.ClusterProviderConfig{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+			Complete(reconcile.AsReconciler(r.client, r)),
+	)
+}
+
+type registry struct {
+	client   client.Client
+	uncached client.Reader
+	// registrar has no cache.
+	registrar client.Client
+	clock     clock.PassiveClock
+	// mu keeps a sweep from deleting a ServiceAccount that is just getting a token.
+	mu sync.Mutex
+}
+
+// Reconcile makes the key with which a login seals its sessions. Where the API server trusts the provider, no SignIn would.
+func (r *registry) Reconcile(ctx context.Context, c *v1alpha1.ClusterProviderConfig) (reconcile.Result, error) {
+	if c.Spec.Gate == nil || c.Spec.Gate.LoginURL == "" {
+		return reconcile.Result{}, nil
+	}
+	return reconcile.Result{}, r.makeKey(ctx)
+}
+
+func (r *registry) makeKey(ctx context.Context) error {
+	_, err := signingkey.Private(ctx, r.uncached, r.client, names.TicketKey)
+	return err
+}
