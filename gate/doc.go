@@ -1,10 +1,11 @@
 // Package gate runs the two servers that stand in front of exposed services, and connects them to Kubernetes.
 //
 // A [Proxy] runs on each cluster, behind its Ingress or Gateway. It reads routes from ConfigMaps of its own namespace, and holds no
-// credential of the platform. A [Login] runs on the platform's cluster, if there is an OIDC provider.
+// credential of the platform. A [Login] runs on the platform's cluster, and signs people in at an OIDC provider or by an invitation.
+// It also gives people their tokens for the API server.
 //
 //	browser ─▶ proxy ─▶ login ─▶ OIDC provider ─▶ login ─ticket─▶ proxy ─cookie─▶ app
 //
-// Packages proxy and login have the handlers, and know no Kubernetes. Packages route, ticket and site are what they share with
+// Packages proxy and login have the handlers, and call no API server. Packages route, ticket, site and signin are what they share with
 // provider-runtime and the plugin.
 package gate

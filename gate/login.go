@@ -33,7 +33,7 @@ type Login struct {
 	Config   *rest.Config
 	Listener net.Listener
 	Options  login.Options
-	// Page makes the handler of all paths that are not the login's own.
+	// Page makes the handler of all paths that are not the login's own. It is used only with Options.APIServer.
 	Page func(Sessions) http.Handler
 	// Drain is how long open requests may take after the end.
 	Drain time.Duration
@@ -61,7 +61,7 @@ func (l Login) Run(ctx context.Context) error {
 	if p.tenants, err = p.watch(ctx, tenants, []string{"spec", "owners"}, []string{"spec", "members"}, []string{"spec", "viewers"}); err != nil {
 		return err
 	}
-	handler, err := login.New(l.Options, p, log)
+	handler, err := l.handler(ctx, p, log)
 	if err != nil {
 		return err
 	}
@@ -71,13 +71,30 @@ func (l Login) Run(ctx context.Context) error {
 	return serve(ctx, l.Listener, handler, l.Drain, log)
 }
 
-// A platform answers from watches, so that strangers cause no requests to the API server.
-type platform struct {
-	client         dynamic.Interface
-	edges, tenants cache.Store
+func (l Login) handler(ctx context.Context, p *platform, log *slog.Logger) (http.Handler, error) {
+	signer, err := login.New(l.Options, p, log)
+	if err != nil {
+		return nil, err
+	}
+	if l.Options.APIServer == nil {
+		return signer.Handler(nil), nil
+	}
+	if err := p.watchAccounts(ctx); err != nil {
+		return nil, err
+	}
+	if l.Page == nil {
+		return signer.Handler(nil), nil
+	}
+	return signer.Handler(l.Page(sessions{signer, rest.AnonymousClientConfig(l.Config)})), nil
 }
 
-// An edge and a tenant repeat the parts of those kinds that the login reads. Their packages would bring Crossplane's into the program.
+// A platform answers from watches, so that strangers cause no requests to the API server.
+type platform struct {
+	client                   dynamic.Interface
+	edges, tenants, accounts cache.Store
+}
+
+// An edge and a tenant repeat the parts of those kinds that the login keeps in memory.
 type edge struct {
 	Spec struct {
 		ForProvider struct {

@@ -2,21 +2,18 @@ package gate
 
 import (
 	"context"
-	"errors"
 	"net/http"
 
 	"k8s.io/client-go/rest"
+
+	"github.com/steading-dev/steading/gate/login"
 )
 
 // ErrNoTenant means that no Tenant names a person or one of their groups.
-var ErrNoTenant = errors.New("no Tenant names you")
+const ErrNoTenant = login.ErrNoTenant
 
 // A Person has signed in at the login's own host.
-type Person struct {
-	// Name and Groups are those at the API server.
-	Name   string
-	Groups []string
-}
+type Person = login.Person
 
 // Sessions tell the hosted page who asks, and let it act as them.
 type Sessions interface {
@@ -24,4 +21,20 @@ type Sessions interface {
 	Of(r *http.Request) (Person, bool)
 	// Config reaches the API server as a person that Of has returned. It renews its own token.
 	Config(ctx context.Context, p Person) (*rest.Config, error)
+}
+
+type sessions struct {
+	*login.Login
+	// server has no credential.
+	server *rest.Config
+}
+
+func (s sessions) Config(ctx context.Context, p Person) (*rest.Config, error) {
+	source := s.Source(p)
+	if _, err := source(ctx, ""); err != nil {
+		return nil, err
+	}
+	config := rest.CopyConfig(s.server)
+	config.Wrap(source.Wrap)
+	return config, nil
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/steading-dev/steading/gate/signin"
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
@@ -30,7 +31,7 @@ type Claims struct {
 func (c Claims) visitor(issuer string, claims map[string]any) (ticket.Visitor, error) {
 	for _, name := range slices.Sorted(maps.Keys(c.Required)) {
 		if have, _ := claims[name].(string); have != c.Required[name] {
-			return ticket.Visitor{}, refusedError(fmt.Sprintf("your account's claim %s does not have the value that this platform requires", name))
+			return ticket.Visitor{}, signin.RefusedError(fmt.Sprintf("your account's claim %s does not have the value that this platform requires", name))
 		}
 	}
 	claim := cmp.Or(c.Username, "sub")
@@ -40,12 +41,12 @@ func (c Claims) visitor(issuer string, claims map[string]any) (ticket.Visitor, e
 	who := ticket.Visitor{User: c.prefix(issuer) + name}
 	switch {
 	case name == "":
-		return who, refusedError(fmt.Sprintf("the identity provider sent no claim %s, so ask the platform's operator to check the login's scopes", claim))
+		return who, signin.RefusedError(fmt.Sprintf("the identity provider sent no claim %s, so ask the platform's operator to check the login's scopes", claim))
 	case claim == "email" && !trusted:
-		return who, refusedError("your email address is not verified")
+		return who, signin.RefusedError("your email address is not verified")
 	// An owner may be a ServiceAccount, whose name no provider may give out.
 	case !printable(who.User), strings.HasPrefix(who.User, "system:"):
-		return who, refusedError("your account's name cannot be used here")
+		return who, signin.RefusedError("your account's name cannot be used here")
 	}
 	if email, _ := claims["email"].(string); trusted && printable(email) {
 		who.Email = email

@@ -1,12 +1,13 @@
-// Package login signs people in at the platform's OIDC provider, and sends them back to a gate with a ticket for one host. It keeps no
-// state. It only says who somebody is: the gate decides who may pass.
+// Package login signs people in, at the platform's OIDC provider or by an invitation. It sends a browser back to a gate with a ticket
+// for one host, and gives terminals and its own page tokens for the API server. People keep their own sessions, sealed.
+//
+// It only says who somebody is. The gate decides who may pass, and provider-runtime who gets a token.
 package login
 
 import (
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
-	"errors"
 	"fmt"
 	"log/slog"
 	"net/http"
@@ -14,11 +15,12 @@ import (
 	"time"
 
 	"github.com/coreos/go-oidc/v3/oidc"
-	"github.com/prometheus/client_golang/prometheus"
 	"golang.org/x/oauth2"
 
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/gate/page"
 	"github.com/steading-dev/steading/gate/route"
+	"github.com/steading-dev/steading/gate/signin"
 	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/gate/ticket"
 )
@@ -26,8 +28,10 @@ import (
 // CallbackPath follows the login's URL in the redirect URI that the OIDC provider has to know.
 const CallbackPath = "/callback"
 
-// A Platform knows the exposed hosts, and has the key for tickets.
+// A Platform knows the exposed hosts and the people, and has the key for tickets.
 type Platform interface {
+	// Accounts are used only with [Options.APIServer].
+	Accounts
 	// Environment returns the environment that exposes a host.
 	Environment(host string) (Environment, bool)
 	// Key signs tickets.
@@ -41,119 +45,159 @@ type Environment struct {
 	Team   route.Team
 }
 
-// Options of a login.
-type Options struct {
-	// URL at which browsers reach the login, without a path.
-	URL      string
-	Provider Provider
-	Claims   Claims
-	// Session is how long a browser stays signed in at a host.
-	Session time.Duration
-	// Metrics registers the metrics. Optional.
-	Metrics prometheus.Registerer
-}
-
-// Check says what is wrong with the options.
-func (o Options) Check() error {
-	_, err := o.address()
-	switch {
-	case err != nil:
-		return err
-	case o.Provider.Issuer == "" || o.Provider.ClientID == "":
-		return errors.New("the OIDC provider needs an issuer and a client ID")
-	case o.Session < time.Minute || o.Session > 24*time.Hour:
-		return fmt.Errorf("a session of %s is not possible: choose between 1m and 24h", o.Session)
-	}
-	return nil
-}
-
-func (o Options) address() (*url.URL, error) {
-	u, err := url.Parse(o.URL)
-	if err != nil || !secure(u) || u.Scheme+"://"+u.Host != o.URL {
-		return nil, fmt.Errorf("the login cannot have the URL %q: write https://HOST or https://HOST:PORT, without a path", o.URL)
-	}
-	return u, nil
-}
-
-func secure(u *url.URL) bool {
-	return u.Scheme == "https" && u.Host != "" || u.Scheme == "http" && site.Local(u.Hostname())
-}
-
-type login struct {
+// A Login signs people in.
+type Login struct {
 	o        Options
 	address  *url.URL
 	cookies  site.Cookies
 	provider *discovery
 	platform Platform
+	sealer   *sealer
 	signIns  signIns
 	log      *slog.Logger
 }
 
-// New returns the login's handler. It first asks the OIDC provider when somebody signs in, so it starts during the provider's outage.
-func New(o Options, p Platform, log *slog.Logger) (http.Handler, error) {
+// New returns a login. It first asks the OIDC provider when somebody signs in, so it starts during the provider's outage.
+func New(o Options, p Platform, log *slog.Logger) (*Login, error) {
 	address, err := o.address()
 	if err != nil {
 		return nil, err
 	}
-	l := &login{
-		o: o, address: address, cookies: site.Cookies{Plain: address.Scheme == "http"}, platform: p, log: log,
-		provider: &discovery{Provider: o.Provider, redirect: o.URL + CallbackPath}, signIns: newSignIns(o.Metrics),
+	if o.issuesAccounts() {
+		o.Claims.UsernamePrefix, o.Claims.GroupsPrefix = names.AccountPrefix, names.AccountPrefix
 	}
-	mux := http.NewServeMux()
-	mux.HandleFunc("GET "+site.StartPath, l.start)
-	mux.HandleFunc("GET "+CallbackPath, l.callback)
-	mux.HandleFunc("/", nothingHere.Write)
-	return mux, nil
+	return &Login{
+		o: o, address: address, cookies: site.Cookies{Plain: address.Scheme == "http"}, platform: p, log: log, sealer: &sealer{platform: p},
+		provider: &discovery{Provider: o.Provider, redirect: o.URL + CallbackPath}, signIns: newSignIns(o.Metrics),
+	}, nil
 }
 
-// start sends the browser to the OIDC provider.
-func (l *login) start(w http.ResponseWriter, r *http.Request) {
+// Handler serves the login's paths. The hosted page gets all others, and may be nil.
+func (l *Login) Handler(hosted http.Handler) http.Handler {
+	mux := http.NewServeMux()
+	// Environments share the login's site. No page of theirs may send its forms, or show its buttons in a frame.
+	handle := func(pattern string, h http.HandlerFunc) {
+		mux.Handle(pattern, http.NewCrossOriginProtection().Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			w.Header().Set("X-Frame-Options", "DENY")
+			h(w, r)
+		})))
+	}
+	mux.HandleFunc("GET "+site.StartPath, l.start)
+	handle("GET "+CallbackPath, l.callback)
+	if hosted == nil {
+		hosted = http.HandlerFunc(l.home)
+	}
+	mux.Handle("/", hosted)
+	if l.o.APIServer == nil {
+		return mux
+	}
+	handle("GET "+site.LoginSignInPath, l.signIn)
+	handle("POST "+site.LoginSignOutPath, l.signOut)
+	handle("GET "+signin.InvitationPath, l.showInvitation)
+	handle("POST "+signin.InvitationPath, l.acceptInvitation)
+	handle("GET "+signin.TerminalPath, l.terminal)
+	handle("GET "+signin.PlatformPath, l.describe)
+	handle("POST "+signin.BeginPath, l.serve(l.begin))
+	handle("POST "+signin.TokenPath, l.serve(l.token))
+	handle("POST "+signin.LinkPath, l.serve(l.browserLink))
+	handle("POST "+signin.EndPath, l.serve(l.endTerminal))
+	return mux
+}
+
+// start signs a browser in for an environment's address.
+func (l *Login) start(w http.ResponseWriter, r *http.Request) {
 	query := r.URL.Query()
-	a := attempt{back: query.Get(site.ParamReturn), browser: query.Get(site.ParamBrowser), verifier: oauth2.GenerateVerifier()}
+	a := attempt{purpose: forAddress, back: query.Get(site.ParamReturn), client: query.Get(site.ParamBrowser), verifier: oauth2.GenerateVerifier()}
 	if _, _, ok := l.wayBack(a); !ok {
 		foreignWayBack.Write(w, r)
 		return
 	}
+	another := query.Has(site.ParamAgain) && l.o.Provider.Issuer != ""
+	if s, ok := l.sessionOf(r); ok && s.invited() && !another {
+		l.toAddress(w, r, a, s.Visitor)
+		return
+	}
+	l.toProvider(w, r, a)
+}
+
+// toProvider sends the browser to the OIDC provider.
+func (l *Login) toProvider(w http.ResponseWriter, r *http.Request, a attempt) {
+	if l.o.Provider.Issuer == "" {
+		notInvited.Write(w, r)
+		return
+	}
 	client, err := l.provider.client(r.Context())
 	if err != nil {
-		l.fail(w, r, a, err)
+		l.fail(w, r, a.retry(), err)
 		return
 	}
 	state := rand.Text()
 	l.cookies.Set(w, state, a.String(), attemptLife)
-	options := []oauth2.AuthCodeOption{oauth2.S256ChallengeOption(a.verifier), oidc.Nonce(a.nonce())}
-	if query.Has(site.ParamAgain) {
+	options := []oauth2.AuthCodeOption{
+		oauth2.SetAuthURLParam("code_challenge_method", "S256"), oauth2.SetAuthURLParam("code_challenge", a.challenge()), oidc.Nonce(a.nonce()),
+	}
+	if r.URL.Query().Has(site.ParamAgain) {
 		options = append(options, oauth2.SetAuthURLParam("prompt", "login"))
+	}
+	if a.purpose == forTerminal {
+		options = append(options, client.offline()...)
 	}
 	page.Redirect(w, client.config.AuthCodeURL(state, options...))
 }
 
-// callback sends the browser back to the host that asked, with a ticket.
-func (l *login) callback(w http.ResponseWriter, r *http.Request) {
+// callback finishes an attempt when the browser is back from the provider.
+func (l *Login) callback(w http.ResponseWriter, r *http.Request) {
 	query := r.URL.Query()
 	cookie, err := r.Cookie(l.cookies.Name(query.Get("state")))
-	if err != nil {
+	if err != nil || query.Get("state") == sessionCookie {
 		noAttempt.Write(w, r)
 		return
 	}
 	l.cookies.Set(w, query.Get("state"), "", 0)
 	a := parseAttempt(cookie.Value)
+	switch _, _, exposed := l.wayBack(a); {
+	case !a.wellFormed(), a.purpose == forAddress && !exposed, a.purpose != forAddress && l.o.APIServer == nil:
+		foreignWayBack.Write(w, r)
+	case query.Get("error") != "":
+		l.fail(w, r, a.retry(), signin.RefusedError(fmt.Sprintf("the identity provider answered %.60s: %.300s", query.Get("error"), query.Get("error_description"))))
+	case a.purpose == forTerminal:
+		codePage(a, providerCode+query.Get("code"), "").Write(w, r)
+	default:
+		l.finish(w, r, a, query.Get("code"))
+	}
+}
+
+func (l *Login) finish(w http.ResponseWriter, r *http.Request, a attempt, code string) {
+	s, err := l.identify(r.Context(), a, code)
+	if err == nil {
+		err = l.bind(r.Context(), &s)
+	}
+	if err == nil && a.purpose == forPage && s.Account == "" && l.o.issuesAccounts() {
+		err = noTenant(s)
+	}
+	switch {
+	case err != nil:
+		l.fail(w, r, a.retry(), err)
+	case a.purpose == forPage:
+		l.enter(w, r, s, a.back)
+	default:
+		l.toAddress(w, r, a, s.Visitor)
+	}
+}
+
+// toAddress sends the browser back to the host that asked, with a ticket.
+func (l *Login) toAddress(w http.ResponseWriter, r *http.Request, a attempt, who ticket.Visitor) {
 	back, env, ok := l.wayBack(a)
 	if !ok {
 		foreignWayBack.Write(w, r)
 		return
 	}
-	who, err := l.identify(r.Context(), a, query)
-	if err != nil {
-		l.fail(w, r, a, err)
-		return
-	}
 	who.Groups = append(env.Owners.Among(who.Groups), env.Team.Among(who.User, who.Groups)...)
 	signed, err := l.issue(r.Context(), ticket.Pass{
-		Visitor: who, Environment: env.UID, Host: back.Hostname(), Browser: a.browser, Path: back.RequestURI(),
+		Visitor: who, Environment: env.UID, Host: back.Hostname(), Browser: a.client, Path: back.RequestURI(),
 	})
 	if err != nil {
-		l.fail(w, r, a, err)
+		l.fail(w, r, a.back, err)
 		return
 	}
 	l.signIns.ok.Inc()
@@ -162,7 +206,7 @@ func (l *login) callback(w http.ResponseWriter, r *http.Request) {
 }
 
 // wayBack accepts only a host that an environment exposes. It accepts no port but the login's own, since somebody else may listen there.
-func (l *login) wayBack(a attempt) (*url.URL, Environment, bool) {
+func (l *Login) wayBack(a attempt) (*url.URL, Environment, bool) {
 	u, err := url.Parse(a.back)
 	if err != nil || !a.wellFormed() || !secure(u) || u.User != nil || u.Port() != "" && u.Port() != l.address.Port() && !site.Local(u.Hostname()) {
 		return nil, Environment{}, false
@@ -171,25 +215,23 @@ func (l *login) wayBack(a attempt) (*url.URL, Environment, bool) {
 	return u, env, ok
 }
 
-func (l *login) identify(ctx context.Context, a attempt, answer url.Values) (ticket.Visitor, error) {
-	if code := answer.Get("error"); code != "" {
-		return ticket.Visitor{}, refusedError(fmt.Sprintf("the identity provider answered %.60s: %.300s", code, answer.Get("error_description")))
-	}
+// identify returns the session that the provider's code is worth.
+func (l *Login) identify(ctx context.Context, a attempt, code string) (session, error) {
 	client, err := l.provider.client(ctx)
 	if err != nil {
-		return ticket.Visitor{}, err
+		return session{}, err
 	}
-	claims, err := client.exchange(ctx, answer.Get("code"), a, l.o.Claims.Groups)
+	v, err := client.exchange(ctx, code, a, l.o.Claims.Groups)
 	if err != nil {
-		return ticket.Visitor{}, err
+		return session{}, err
 	}
-	if name := l.o.Claims.Groups; name != "" && claims[name] == nil {
-		l.log.Warn("Neither the ID token nor UserInfo has the claim with the groups, so this user is in none", "claim", name, "subject", claims["sub"])
+	if name := l.o.Claims.Groups; name != "" && v.claims[name] == nil {
+		l.log.Warn("Neither the ID token nor UserInfo has the claim with the groups, so this user is in none", "claim", name, "subject", v.claims["sub"])
 	}
-	return l.o.Claims.visitor(l.o.Provider.Issuer, claims)
+	return l.providerSession(v)
 }
 
-func (l *login) issue(ctx context.Context, p ticket.Pass) (string, error) {
+func (l *Login) issue(ctx context.Context, p ticket.Pass) (string, error) {
 	key, err := l.platform.Key(ctx)
 	if err != nil {
 		return "", err

@@ -26,7 +26,7 @@ const host = "web.acme-dev.example.com"
 
 var key = ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
 
-type oneHost struct{}
+type oneHost struct{ Accounts }
 
 func (oneHost) Environment(name string) (Environment, bool) {
 	return Environment{UID: "uid", Owners: route.Subjects{Groups: []string{"oidc:team"}}}, name == host
@@ -50,10 +50,11 @@ func start(t *testing.T, change func(*Options)) *user {
 	issuer := oidc.Start(t, o.URL+CallbackPath, oidc.Users{"jane": {"team", "private"}})
 	o.Provider = Provider{Issuer: issuer, ClientID: oidc.ClientID, ClientSecret: oidc.ClientSecret, Scopes: []string{"email"}}
 	change(&o)
-	var err error
-	if s.Config.Handler, err = New(o, oneHost{}, slog.New(slog.NewTextHandler(t.Output(), nil))); err != nil {
+	l, err := New(o, oneHost{}, slog.New(slog.NewTextHandler(t.Output(), nil)))
+	if err != nil {
 		t.Fatal(err)
 	}
+	s.Config.Handler = l.Handler(nil)
 	s.Start()
 	t.Cleanup(s.Close)
 	return newUser(t, o.URL)
@@ -217,7 +218,7 @@ func TestNamesAreThoseOfTheAPIServer(t *testing.T) {
 }
 
 func FuzzAnAttemptSurvivesItsCookie(f *testing.F) {
-	for _, seed := range []string{"", "a.b", "a.b.!", attempt{"https://" + host + "/a.b", browser, "verifier"}.String()} {
+	for _, seed := range []string{"", "a.b", "a.b.c.!", attempt{forAddress, "https://" + host + "/a.b", browser, "verifier"}.String()} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, cookie string) {

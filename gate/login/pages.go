@@ -1,7 +1,6 @@
 package login
 
 import (
-	"errors"
 	"net/http"
 
 	"github.com/steading-dev/steading/gate/page"
@@ -22,20 +21,28 @@ var noAttempt = page.Page{
 	Text: "It took too long, was finished before, or began in another browser. Open the environment's address again.",
 }
 
-// A refusedError is a cause that the user may read.
-type refusedError string
+var brokenLink = page.Page{
+	Status: http.StatusBadRequest, Tone: page.Broken, Title: "This link is incomplete",
+	Text: "Copy the whole address that kubectl steading login has printed.",
+}
 
-func (e refusedError) Error() string { return string(e) }
+var notInvited = page.Page{
+	Status: http.StatusForbidden, Tone: page.Locked, Title: "This browser is not signed in",
+	Text: "Open the link of your invitation, and then this address again. The platform's operator can invite you. " +
+		"With a kubeconfig of the cluster's own, kubectl steading open signs you in at an environment.",
+	Advice: "If your terminal is signed in, this prints a link for the browser:", Command: "kubectl steading login --link",
+}
 
-// fail shows why an attempt, whose way back was checked, has failed. Causes that concern the operator go only to the log.
-func (l *login) fail(w http.ResponseWriter, r *http.Request, a attempt, err error) {
+// fail shows why a sign-in has failed, with a button for the URL retry unless that is empty. Causes that concern the operator go only
+// to the log.
+func (l *Login) fail(w http.ResponseWriter, r *http.Request, retry string, err error) {
 	l.log.Error("Cannot sign somebody in", "error", err)
 	p := page.Page{
 		Status: http.StatusBadGateway, Tone: page.Broken, Title: "The login does not work now",
-		Text: "If this goes on, tell the platform's operator. The login's log has the cause.", Link: page.Link{Label: "Try again", URL: a.back},
+		Text: "If this goes on, tell the platform's operator. The login's log has the cause.", Link: page.Link{Label: "Try again", URL: retry},
 	}
-	if refused, ok := errors.AsType[refusedError](err); ok {
-		p.Status, p.Tone, p.Title, p.Text = http.StatusForbidden, page.Locked, "You are not signed in", "The login failed: "+refused.Error()+"."
+	if refused(err) {
+		p.Status, p.Tone, p.Title, p.Text = http.StatusForbidden, page.Locked, "You are not signed in", "The login failed: "+err.Error()+"."
 		l.signIns.refused.Inc()
 	} else {
 		l.signIns.failed.Inc()

@@ -7,7 +7,9 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/url"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -40,6 +42,23 @@ type client struct {
 	config   oauth2.Config
 	provider *oidc.Provider
 	verifier *oidc.IDTokenVerifier
+	offers   offers
+}
+
+// offers are the parts of the provider's configuration that go-oidc does not read.
+type offers struct {
+	Scopes     []string `json:"scopes_supported"`
+	Revocation string   `json:"revocation_endpoint"`
+}
+
+// vouched is the provider's word on a person.
+type vouched struct {
+	claims           map[string]any
+	idToken, refresh string
+	// expires is when the ID token does.
+	expires time.Time
+	// userInfo is whether UserInfo has answered.
+	userInfo bool
 }
 
 func (d *discovery) client(ctx context.Context) (*client, error) {
@@ -54,6 +73,7 @@ func (d *discovery) client(ctx context.Context) (*client, error) {
 		return nil, fmt.Errorf("cannot read the configuration of the OIDC provider %s: %w", d.Issuer, err)
 	}
 	c.provider = p
+	_ = p.Claims(&c.offers) // A provider that garbles them offers none.
 	c.verifier = p.Verifier(&oidc.Config{ClientID: d.ClientID})
 	c.config = oauth2.Config{ClientID: d.ClientID, ClientSecret: d.ClientSecret, Endpoint: p.Endpoint(), RedirectURL: d.redirect, Scopes: d.Scopes}
 	if !slices.Contains(d.Scopes, oidc.ScopeOpenID) {
@@ -63,29 +83,119 @@ func (d *discovery) client(ctx context.Context) (*client, error) {
 	return c, nil
 }
 
-// exchange returns the claims of the ID token that a code is worth. If they lack the claim with the groups, UserInfo is asked for it.
-func (c *client) exchange(ctx context.Context, code string, a attempt, groups string) (map[string]any, error) {
+// offline asks for a refresh token: by the standard scope where the provider has it, and in Google's way.
+func (c *client) offline() []oauth2.AuthCodeOption {
+	if !slices.Contains(c.offers.Scopes, oidc.ScopeOfflineAccess) || slices.Contains(c.config.Scopes, oidc.ScopeOfflineAccess) {
+		return []oauth2.AuthCodeOption{oauth2.AccessTypeOffline}
+	}
+	return []oauth2.AuthCodeOption{oauth2.SetAuthURLParam("scope", strings.Join(c.config.Scopes, " ")+" "+oidc.ScopeOfflineAccess)}
+}
+
+// exchange returns what a code is worth. If the ID token lacks the claim with the groups, UserInfo is asked for it.
+func (c *client) exchange(ctx context.Context, code string, a attempt, groups string) (vouched, error) {
 	ctx = oidc.ClientContext(ctx, c.http)
 	token, err := c.config.Exchange(ctx, code, oauth2.VerifierOption(a.verifier))
 	if err != nil {
-		return nil, fmt.Errorf("cannot exchange the code: %w", err)
+		return vouched{}, fmt.Errorf("cannot exchange the code: %w", err)
 	}
-	raw, _ := token.Extra("id_token").(string)
-	id, err := c.verifier.Verify(ctx, raw)
+	v, id, err := c.verify(ctx, token)
 	if err != nil {
-		return nil, fmt.Errorf("cannot verify the ID token: %w", err)
+		return vouched{}, err
 	}
 	if id.Nonce != a.nonce() {
-		return nil, errors.New("the ID token belongs to another login")
+		return vouched{}, errors.New("the ID token belongs to another login")
 	}
-	var claims map[string]any
-	if err := id.Claims(&claims); err != nil {
-		return nil, fmt.Errorf("cannot read the ID token: %w", err)
+	if v.lacks(groups) || a.purpose == forTerminal {
+		v.add(c.userInfo(ctx, token, id.Subject), groups)
 	}
-	if _, found := claims[groups]; groups != "" && !found {
-		claims[groups] = c.userInfo(ctx, token, id.Subject)[groups]
+	return v, nil
+}
+
+// refresh asks whether the provider still vouches for a person. The new refresh token is returned beside an error too.
+func (c *client) refresh(ctx context.Context, s session, groups string) (vouched, error) {
+	ctx = oidc.ClientContext(ctx, c.http)
+	token, err := c.config.TokenSource(ctx, &oauth2.Token{RefreshToken: s.Refresh}).Token()
+	if invalidGrant(err) {
+		return vouched{}, errEnded
 	}
-	return claims, nil
+	if err != nil {
+		return vouched{}, fmt.Errorf("cannot refresh a session: %w", err)
+	}
+	v, info := vouched{refresh: token.RefreshToken}, c.userInfo(ctx, token, s.Subject)
+	switch raw, _ := token.Extra("id_token").(string); {
+	// Gitea refreshes the tokens of somebody who may no longer sign in, and only refuses their use.
+	case info == nil && (s.UserInfo || raw == ""):
+		return v, errEnded
+	case raw == "":
+		v.claims = info
+	default:
+		if v, _, err = c.verify(ctx, token); err != nil {
+			return v, err
+		}
+	}
+	v.add(info, groups)
+	return v, nil
+}
+
+func (c *client) verify(ctx context.Context, token *oauth2.Token) (vouched, *oidc.IDToken, error) {
+	v := vouched{refresh: token.RefreshToken}
+	v.idToken, _ = token.Extra("id_token").(string)
+	id, err := c.verifier.Verify(ctx, v.idToken)
+	if err != nil {
+		return v, nil, fmt.Errorf("cannot verify the ID token: %w", err)
+	}
+	if err := id.Claims(&v.claims); err != nil {
+		return v, nil, fmt.Errorf("cannot read the ID token: %w", err)
+	}
+	v.expires = id.Expiry
+	return v, id, nil
+}
+
+func (v *vouched) lacks(claim string) bool {
+	_, found := v.claims[claim]
+	return claim != "" && !found
+}
+
+// add takes the groups from UserInfo's claims, if the ID token lacks them.
+func (v *vouched) add(info map[string]any, groups string) {
+	v.userInfo = info != nil
+	if v.lacks(groups) {
+		v.claims[groups] = info[groups]
+	}
+}
+
+// invalidGrant reports whether the provider has refused a code or a refresh token. Providers differ in the error's name.
+func invalidGrant(err error) bool {
+	answer, ok := errors.AsType[*oauth2.RetrieveError](err)
+	return ok && answer.Response.StatusCode == http.StatusBadRequest && answer.ErrorCode != "invalid_client"
+}
+
+// revoke ends a refresh token, if the provider has a way to.
+func (c *client) revoke(ctx context.Context, token string) error {
+	if c.offers.Revocation == "" {
+		return nil
+	}
+	form := url.Values{"token": {token}, "token_type_hint": {"refresh_token"}}
+	if c.config.ClientSecret == "" {
+		form.Set("client_id", c.config.ClientID)
+	}
+	r, err := http.NewRequestWithContext(ctx, http.MethodPost, c.offers.Revocation, strings.NewReader(form.Encode()))
+	if err != nil {
+		return err
+	}
+	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	if c.config.ClientSecret != "" {
+		r.SetBasicAuth(url.QueryEscape(c.config.ClientID), url.QueryEscape(c.config.ClientSecret))
+	}
+	response, err := c.http.Do(r)
+	if err != nil {
+		return fmt.Errorf("cannot revoke a refresh token: %w", err)
+	}
+	defer func() { _ = response.Body.Close() }()
+	if response.StatusCode != http.StatusOK {
+		return fmt.Errorf("cannot revoke a refresh token: the provider answers %s", response.Status)
+	}
+	return nil
 }
 
 // userInfo returns nothing if the provider does not tell, since an owner may be one by name.

@@ -43,6 +43,7 @@ const (
 	Paused Tone = "paused"
 	Locked Tone = "locked"
 	Broken Tone = "broken"
+	Done   Tone = "done"
 )
 
 // A Page is an answer. Only Status, Tone and Title are required.
@@ -58,6 +59,8 @@ type Page struct {
 	Advice, Command string
 	// Link is a button.
 	Link Link
+	// Submit is the label of a button that sends a POST to the page's own address.
+	Submit string
 	// Watch is a URL that answers when the page is out of date. The browser then loads its address again.
 	Watch string
 	// Calls are made at once. With Reload, the browser then loads its address again.

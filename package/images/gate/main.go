@@ -31,9 +31,6 @@ import (
 	"github.com/steading-dev/steading/gate/route"
 )
 
-// drain ends before a pod's default grace period.
-const drain = 25 * time.Second
-
 // maxScrapes bounds the memory that readers of the metrics take from visitors.
 const maxScrapes = 4
 
@@ -41,9 +38,11 @@ type command struct {
 	Listen     string `default:":${port}" help:"Address for visitors. It speaks HTTP/1.1 and HTTP/2, without TLS."`
 	Health     string `default:":${healthPort}" help:"Address of /healthz, /readyz and /metrics."`
 	Kubeconfig string `type:"existingfile" help:"Kubeconfig to use. Default: the pod's ServiceAccount."`
+	// Drain ends before a pod's default grace period.
+	Drain time.Duration `default:"25s" help:"How long open requests may take after the signal to end."`
 
 	Proxy proxyCommand `cmd:"" help:"Serve the routes of this cluster."`
-	Login loginCommand `cmd:"" help:"Sign people in at an OIDC provider. Give claims and prefixes as the API server has them."`
+	Login loginCommand `cmd:"" help:"Sign people in, at an OIDC provider or by invitation."`
 }
 
 type proxyCommand struct {
@@ -52,8 +51,8 @@ type proxyCommand struct {
 
 type loginCommand struct {
 	URL              string            `required:"" help:"Where browsers reach this login. The redirect URI is URL/callback."`
-	Issuer           string            `required:"" help:"URL of the OIDC provider."`
-	ClientID         string            `required:"" help:"ID of the login at the provider."`
+	Issuer           string            `help:"URL of the OIDC provider. Default: none, and people come by invitation."`
+	ClientID         string            `help:"ID of the login at the provider."`
 	ClientSecretFile string            `type:"existingfile" help:"File with the client's secret. A public client has none."`
 	CAFile           string            `name:"ca-file" type:"existingfile" help:"Certificates that verify the provider. Default: the public ones."`
 	Scope            []string          `default:"email,profile" help:"Scopes to ask for beside openid."`
@@ -63,6 +62,11 @@ type loginCommand struct {
 	GroupsPrefix     string            `help:"Prefix of groups' names."`
 	RequiredClaim    map[string]string `mapsep:"none" placeholder:"CLAIM=VALUE" help:"Claim that has to have a value. Can be repeated."`
 	Session          time.Duration     `default:"1h" help:"How long a browser stays signed in at one host."`
+
+	APIServer             string `name:"api-server" placeholder:"URL" help:"The API server as people's computers reach it. Turns on invitations and kubectl steading login."`
+	APIServerCA           string `name:"api-server-ca" placeholder:"PEM" help:"Certificates that verify it, or system for the public ones. Default: the cluster's own."`
+	APIServerName         string `name:"api-server-name" help:"Name in its certificate. Default: the URL's host."`
+	APIServerTrustsIssuer bool   `name:"api-server-trusts-issuer" help:"It accepts the provider's ID tokens, so the platform issues none for those people."`
 }
 
 func main() {
@@ -96,13 +100,19 @@ func (c *command) run(ctx context.Context, name string) error {
 		return err
 	}
 	if name == "proxy" {
-		return gate.Proxy{Config: config, Listener: l, Hold: c.Proxy.Hold, Drain: drain, Metrics: prometheus.DefaultRegisterer, Ready: ready}.Run(ctx)
+		return gate.Proxy{Config: config, Listener: l, Hold: c.Proxy.Hold, Drain: c.Drain, Metrics: prometheus.DefaultRegisterer, Ready: ready}.Run(ctx)
 	}
 	o, err := c.Login.options()
 	if err != nil {
 		return err
 	}
-	return gate.Login{Config: config, Listener: l, Options: o, Drain: drain, Ready: ready}.Run(ctx)
+	if c.Login.APIServer != "" {
+		o.APIServer, err = c.Login.apiServer(config)
+		if err != nil {
+			return err
+		}
+	}
+	return gate.Login{Config: config, Listener: l, Options: o, Drain: c.Drain, Ready: ready}.Run(ctx)
 }
 
 func (c *command) config() (*rest.Config, error) {
@@ -156,4 +166,21 @@ func (c *loginCommand) options() (login.Options, error) {
 		}
 	}
 	return o, nil
+}
+
+func (c *loginCommand) apiServer(own *rest.Config) (*login.APIServer, error) {
+	s := &login.APIServer{URL: c.APIServer, CA: c.APIServerCA, ServerName: c.APIServerName, TrustsProvider: c.APIServerTrustsIssuer}
+	switch {
+	case s.CA == "system":
+		s.CA = ""
+	case s.CA == "":
+		own = rest.CopyConfig(own)
+		if err := rest.LoadTLSFiles(own); err != nil {
+			return nil, err
+		}
+		s.CA = string(own.CAData)
+	case !x509.NewCertPool().AppendCertsFromPEM([]byte(s.CA)):
+		return nil, errors.New("--api-server-ca has no certificate in PEM")
+	}
+	return s, nil
 }

@@ -1,0 +1,165 @@
+package gate
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"filippo.io/age"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/tools/cache"
+	"k8s.io/client-go/util/retry"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/gate/signin"
+)
+
+// signInTimeout is how long provider-runtime may take to answer.
+const signInTimeout = 30 * time.Second
+
+var (
+	accounts = v1alpha1.GroupVersion.WithResource("accounts")
+	signIns  = v1alpha1.GroupVersion.WithResource("signins")
+)
+
+func (p *platform) watchAccounts(ctx context.Context) (err error) {
+	p.accounts, err = watch(ctx, p.client.Resource(accounts), "", cache.InformerOptions{
+		Handler:   cache.ResourceEventHandlerFuncs{},
+		Transform: only([]string{"metadata", "uid"}, []string{"metadata", "deletionTimestamp"}, []string{"spec"}, []string{"status"}),
+	})
+	return err
+}
+
+// Tenants returns those that name a user or one of the groups, and the groups that they name. Both are sorted.
+func (p *platform) Tenants(user string, groups []string) (naming, named []string) {
+	for _, name := range p.tenants.ListKeys() {
+		var t tenant
+		if !read(p.tenants, name, &t) {
+			continue
+		}
+		if people := subjectsOf(t.Spec.Owners, t.Spec.Members, t.Spec.Viewers); people.Include(user, groups) {
+			naming, named = append(naming, name), append(named, people.Among(groups)...)
+		}
+	}
+	slices.Sort(naming)
+	slices.Sort(named)
+	return naming, slices.Compact(named)
+}
+
+// Account returns a user's, or nil.
+func (p *platform) Account(user string) *v1alpha1.Account {
+	a := &v1alpha1.Account{}
+	if !read(p.accounts, names.Account(user), a) || a.Spec.User != user || a.DeletionTimestamp != nil {
+		return nil
+	}
+	return a
+}
+
+// Invited returns the account whose invitation has a digest, or nil.
+func (p *platform) Invited(digest string) *v1alpha1.Account {
+	for _, obj := range p.accounts.List() {
+		u, ok := obj.(*unstructured.Unstructured)
+		if !ok {
+			continue
+		}
+		if have, _, _ := unstructured.NestedString(u.Object, "spec", "invitation", "digest"); have != digest {
+			continue
+		}
+		if user, _, _ := unstructured.NestedString(u.Object, "spec", "user"); names.Account(user) == u.GetName() {
+			return p.Account(user)
+		}
+	}
+	return nil
+}
+
+// SignIn creates a SignIn, and waits for its answer.
+func (p *platform) SignIn(ctx context.Context, who v1alpha1.SignInSpec) (signin.Grant, error) {
+	ctx, cancel := context.WithTimeout(ctx, signInTimeout)
+	defer cancel()
+	key, err := age.GenerateX25519Identity()
+	if err != nil {
+		return signin.Grant{}, err
+	}
+	who.Recipient = key.Recipient().String()
+	answer, err := p.ask(ctx, who)
+	switch {
+	case err != nil:
+		return signin.Grant{}, fmt.Errorf("provider-runtime has not answered the SignIn of %s: %w", who.User, err)
+	case answer.Refusal != "":
+		return signin.Grant{}, signin.RefusedError(answer.Refusal)
+	case answer.Failure != "" || answer.ExpiresAt == nil:
+		return signin.Grant{}, fmt.Errorf("provider-runtime has no token for %s: %s", who.User, answer.Failure)
+	}
+	plain, err := age.Decrypt(bytes.NewReader(answer.Token), key)
+	if err != nil {
+		return signin.Grant{}, err
+	}
+	token, err := io.ReadAll(plain)
+	if err != nil {
+		return signin.Grant{}, err
+	}
+	g := signin.Grant{User: who.User, Groups: answer.Groups, Token: string(token), Impersonates: true, Seconds: int(time.Until(answer.ExpiresAt.Time).Seconds())}
+	return g, wait.PollUntilContextCancel(ctx, 10*time.Millisecond, true, func(context.Context) (bool, error) { return p.Account(who.User) != nil, nil })
+}
+
+func (p *platform) ask(ctx context.Context, who v1alpha1.SignInSpec) (v1alpha1.SignInStatus, error) {
+	q := &v1alpha1.SignIn{
+		TypeMeta:   metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.SignInKind},
+		ObjectMeta: metav1.ObjectMeta{GenerateName: "sign-in-"}, Spec: who,
+	}
+	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(q)
+	if err != nil {
+		return q.Status, err
+	}
+	client := p.client.Resource(signIns).Namespace(names.SystemNamespace)
+	created, err := client.Create(ctx, &unstructured.Unstructured{Object: fields}, metav1.CreateOptions{})
+	if err != nil {
+		return q.Status, err
+	}
+	changes, err := client.Watch(ctx, metav1.SingleObject(metav1.ObjectMeta{Name: created.GetName(), ResourceVersion: created.GetResourceVersion()}))
+	if err != nil {
+		return q.Status, err
+	}
+	defer changes.Stop()
+	for change := range changes.ResultChan() {
+		u, ok := change.Object.(*unstructured.Unstructured)
+		if ok && runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, q) == nil && q.Status.Answered() {
+			return q.Status, nil
+		}
+	}
+	return q.Status, errors.Join(errors.New("the watch has ended"), ctx.Err())
+}
+
+// Record names the version that it read, so that only one replica spends an invitation.
+func (p *platform) Record(ctx context.Context, of *v1alpha1.Account, change func(*v1alpha1.AccountStatus) error) error {
+	client := p.client.Resource(accounts)
+	return retry.RetryOnConflict(retry.DefaultRetry, func() error {
+		u, err := client.Get(ctx, of.Name, metav1.GetOptions{})
+		if err != nil {
+			return err
+		}
+		a := &v1alpha1.Account{}
+		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, a); err != nil {
+			return err
+		}
+		if a.UID != of.UID {
+			return fmt.Errorf("the Account %s was replaced", of.Name)
+		}
+		if err := change(&a.Status); err != nil {
+			return err
+		}
+		if u.Object["status"], err = runtime.DefaultUnstructuredConverter.ToUnstructured(&a.Status); err != nil {
+			return err
+		}
+		_, err = client.UpdateStatus(ctx, u, metav1.UpdateOptions{})
+		return err
+	})
+}

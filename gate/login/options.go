@@ -1,0 +1,75 @@
+package login
+
+import (
+	"errors"
+	"fmt"
+	"net/url"
+	"strings"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/gate/site"
+)
+
+// Options of a login.
+type Options struct {
+	// URL at which browsers reach the login, without a path.
+	URL string
+	// Provider is optional with an APIServer.
+	Provider Provider
+	Claims   Claims
+	// APIServer turns on invitations, terminals and the login's own page. Optional.
+	APIServer *APIServer
+	// Session is how long a browser stays signed in at a host, and how long the provider's word counts for a terminal.
+	Session time.Duration
+	// Metrics registers the metrics. Optional.
+	Metrics prometheus.Registerer
+}
+
+// An APIServer is the platform's, as people's computers reach it.
+type APIServer struct {
+	URL string
+	// CA verifies it, in PEM. Empty: the public authorities do.
+	CA string
+	// ServerName is the name in its certificate. Default: the URL's host.
+	ServerName string
+	// TrustsProvider is true if it accepts the provider's ID tokens. Otherwise the platform issues names and tokens of its own.
+	TrustsProvider bool
+}
+
+// issuesAccounts reports whether the provider's people get names and tokens from the platform.
+func (o Options) issuesAccounts() bool { return o.APIServer != nil && !o.APIServer.TrustsProvider }
+
+// Check says what is wrong with the options.
+func (o Options) Check() error {
+	_, err := o.address()
+	switch {
+	case err != nil:
+		return err
+	case (o.Provider.Issuer == "") != (o.Provider.ClientID == ""):
+		return errors.New("the OIDC provider needs an issuer and a client ID")
+	case o.Provider.Issuer == "" && o.APIServer == nil:
+		return errors.New("nobody could sign in: give an OIDC provider, or the API server's address for invitations")
+	case o.APIServer != nil && !strings.HasPrefix(o.APIServer.URL, "https://"):
+		return fmt.Errorf("the API server cannot have the URL %q: write https://HOST:PORT", o.APIServer.URL)
+	case o.issuesAccounts() && o.Claims.UsernamePrefix+o.Claims.GroupsPrefix != "":
+		return fmt.Errorf("names that the platform issues always begin with %s, so leave the prefixes out", names.AccountPrefix)
+	case o.Session < time.Minute || o.Session > 24*time.Hour:
+		return fmt.Errorf("a session of %s is not possible: choose between 1m and 24h", o.Session)
+	}
+	return nil
+}
+
+func (o Options) address() (*url.URL, error) {
+	u, err := url.Parse(o.URL)
+	if err != nil || !secure(u) || u.Scheme+"://"+u.Host != o.URL {
+		return nil, fmt.Errorf("the login cannot have the URL %q: write https://HOST or https://HOST:PORT, without a path", o.URL)
+	}
+	return u, nil
+}
+
+func secure(u *url.URL) bool {
+	return u.Scheme == "https" && u.Host != "" || u.Scheme == "http" && site.Local(u.Hostname())
+}

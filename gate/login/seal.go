@@ -1,0 +1,93 @@
+package login
+
+import (
+	"context"
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/hkdf"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"sync"
+	"time"
+)
+
+// keyLife is how long the key is kept, so that strangers cause few requests to the API server.
+const keyLife = 10 * time.Second
+
+// A use says what a sealed session is for. One that was sealed for one use opens for no other, and no ticket opens at all.
+type use string
+
+const (
+	inTerminal use = "terminal"
+	inCookie   use = "cookie"
+	inLink     use = "link"
+)
+
+// inCode ties an invited person's code to the terminal that has the challenge's verifier.
+func inCode(challenge string) use { return use("code " + challenge) }
+
+// A sealer encrypts sessions with a key that it derives from the platform's.
+type sealer struct {
+	platform Platform
+
+	mu     sync.Mutex
+	cipher cipher.AEAD
+	err    error
+	read   time.Time
+}
+
+func (s *sealer) seal(ctx context.Context, u use, what session) (string, error) {
+	c, err := s.current(ctx, true)
+	if err != nil {
+		return "", err
+	}
+	plain, err := json.Marshal(what)
+	return base64.RawURLEncoding.EncodeToString(c.Seal(nil, nil, plain, []byte(u))), err
+}
+
+// open fails with errEnded for any text that this platform has not sealed for the use.
+func (s *sealer) open(ctx context.Context, u use, text string) (what session, _ error) {
+	c, err := s.current(ctx, false)
+	if err != nil {
+		return what, err
+	}
+	sealed, err := base64.RawURLEncoding.DecodeString(text)
+	if err != nil {
+		return what, errEnded
+	}
+	plain, err := c.Open(nil, nil, sealed, []byte(u))
+	if err != nil || json.Unmarshal(plain, &what) != nil {
+		return session{}, errEnded
+	}
+	return what, nil
+}
+
+// current keeps a failure for a second. Only somebody who has signed in makes it read the key at once.
+func (s *sealer) current(ctx context.Context, fresh bool) (cipher.AEAD, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if age := time.Since(s.read); fresh || age > keyLife || s.err != nil && age > time.Second {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), keyLife) // Others wait for this answer too.
+		defer cancel()
+		s.cipher, s.err = s.derive(ctx)
+		s.read = time.Now()
+	}
+	return s.cipher, s.err
+}
+
+func (s *sealer) derive(ctx context.Context) (cipher.AEAD, error) {
+	private, err := s.platform.Key(ctx)
+	if err != nil {
+		return nil, err
+	}
+	key, err := hkdf.Key(sha256.New, private.Seed(), nil, "steading login sessions", 32)
+	if err != nil {
+		return nil, err
+	}
+	block, err := aes.NewCipher(key)
+	if err != nil {
+		return nil, err
+	}
+	return cipher.NewGCMWithRandomNonce(block)
+}

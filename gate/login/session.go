@@ -1,0 +1,233 @@
+package login
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/ticket"
+)
+
+// tokenLife is how long a token of an account lasts.
+const tokenLife = 10 * time.Minute
+
+// Accounts are the platform's people. The methods without a context ask no server, so strangers cause no requests.
+type Accounts interface {
+	// Tenants returns those that name a user or one of the groups, and the groups that they name.
+	Tenants(user string, groups []string) (tenants, named []string)
+	// Account returns a user's, or nil.
+	Account(user string) *v1alpha1.Account
+	// Invited returns the account whose invitation has a digest, or nil.
+	Invited(digest string) *v1alpha1.Account
+	// SignIn asks provider-runtime for a token. Account knows the user afterwards.
+	SignIn(ctx context.Context, who v1alpha1.SignInSpec) (signin.Grant, error)
+	// Record changes an account's status. Of two replicas, the second sees what the first wrote.
+	Record(ctx context.Context, a *v1alpha1.Account, change func(*v1alpha1.AccountStatus) error) error
+}
+
+// Causes for which a session gets no token.
+const (
+	// ErrNoTenant is for somebody whom no Tenant names, by name or by a group.
+	ErrNoTenant signin.RefusedError = "no Tenant names you"
+
+	errEnded signin.RefusedError = "your session has ended"
+	errTaken signin.RefusedError = "your name belongs to an invitation, or to another account at the identity provider: ask the platform's operator to free it"
+)
+
+// A session says who has signed in. The person keeps it, sealed.
+type session struct {
+	ticket.Visitor
+	ID string `json:"id"`
+	// Account is the [bindingOf] the user's Account. It is empty where the API server trusts the provider.
+	Account string `json:"account,omitempty"`
+
+	// Subject is the person at the provider. It is empty after an invitation.
+	Subject string `json:"subject,omitempty"`
+	// Until is when the provider has to be asked again, in seconds since 1970.
+	Until int64 `json:"until,omitempty"`
+	// Refresh is the provider's refresh token. Only terminals have it.
+	Refresh string `json:"refresh,omitempty"`
+	// UserInfo is whether the provider's UserInfo has answered for this person.
+	UserInfo bool `json:"userInfo,omitempty"`
+	// IDToken is kept where the API server accepts it.
+	IDToken string `json:"idToken,omitempty"`
+}
+
+func (s session) invited() bool { return s.Subject == "" }
+
+func (s session) left() time.Duration { return time.Until(time.Unix(s.Until, 0)) }
+
+// bindingOf changes when a name passes to somebody else. That of an invitation is what a SignIn names.
+func bindingOf(a *v1alpha1.Account) string {
+	if a.Spec.Invitation != nil {
+		return a.Spec.Invitation.Digest
+	}
+	return string(a.UID)
+}
+
+func invitedSession(a *v1alpha1.Account) session {
+	return session{Visitor: ticket.Visitor{User: a.Spec.User}, ID: rand.Text(), Account: bindingOf(a)}
+}
+
+// providerSession returns the session of somebody for whom the provider has just vouched.
+func (l *Login) providerSession(v vouched) (session, error) {
+	who, err := l.o.Claims.visitor(l.o.Provider.Issuer, v.claims)
+	subject, _ := v.claims["sub"].(string)
+	if err == nil && subject == "" {
+		err = errors.New("the identity provider sent no claim sub")
+	}
+	until := time.Now().Add(l.o.Session)
+	s := session{Visitor: who, ID: rand.Text(), Subject: subject, Refresh: v.refresh, UserInfo: v.userInfo}
+	if !l.o.issuesAccounts() {
+		s.IDToken = v.idToken
+		until = slices.MinFunc([]time.Time{until, v.expires}, time.Time.Compare)
+	}
+	s.Until = until.Unix()
+	return s, err
+}
+
+// check says why the account behind a session no longer stands for it.
+func (l *Login) check(s session) error {
+	if s.Account == "" {
+		return nil
+	}
+	switch a := l.platform.Account(s.User); {
+	case (a == nil || bindingOf(a) != s.Account) && s.invited():
+		return signin.RefusedError("your invitation was revoked: ask the platform's operator for a new one")
+	case a == nil || bindingOf(a) != s.Account, slices.Contains(a.Status.Ended, s.ID):
+		return errEnded
+	case forCI(a) && time.Now().After(a.Spec.Invitation.ExpiresAt.Time):
+		return errExpired
+	}
+	return nil
+}
+
+// grant returns a token, and binds a new session to its account.
+func (l *Login) grant(ctx context.Context, s *session) (signin.Grant, error) {
+	if err := l.check(*s); err != nil {
+		return signin.Grant{}, err
+	}
+	if s.IDToken != "" {
+		return signin.Grant{User: s.User, Token: s.IDToken, Seconds: int(s.left().Seconds())}, nil
+	}
+	tenants, groups := l.platform.Tenants(s.User, s.Groups)
+	if len(tenants) == 0 {
+		return signin.Grant{}, noTenant(*s)
+	}
+	who := v1alpha1.SignInSpec{User: s.User, Invitation: s.Account}
+	if !s.invited() {
+		who = v1alpha1.SignInSpec{User: s.User, Groups: groups, Provider: l.subject(*s)}
+	}
+	g, err := l.platform.SignIn(ctx, who)
+	if err != nil || s.Account != "" {
+		return g, err
+	}
+	a := l.platform.Account(s.User)
+	if a == nil {
+		return g, fmt.Errorf("the Account %s is gone", names.Account(s.User))
+	}
+	s.Account = bindingOf(a)
+	return g, nil
+}
+
+func noTenant(s session) error {
+	return fmt.Errorf("%w: ask the platform's operator to add the user %s, or one of your groups", ErrNoTenant, s.User)
+}
+
+func (l *Login) subject(s session) *v1alpha1.ProviderSubject {
+	return &v1alpha1.ProviderSubject{Issuer: l.o.Provider.Issuer, Subject: s.Subject}
+}
+
+// bind holds a name from the provider to the person who first used it. Somebody whom no Tenant names binds none.
+func (l *Login) bind(ctx context.Context, s *session) error {
+	if !l.o.issuesAccounts() {
+		return nil
+	}
+	a := l.platform.Account(s.User)
+	if a == nil {
+		_, err := l.grant(ctx, s)
+		if errors.Is(err, ErrNoTenant) {
+			return nil
+		}
+		return err
+	}
+	if a.Spec.Provider == nil || *a.Spec.Provider != *l.subject(*s) {
+		return errTaken
+	}
+	s.Account = bindingOf(a)
+	return nil
+}
+
+// renew asks the provider again if a new token would outlast its word.
+func (l *Login) renew(ctx context.Context, s session) (session, error) {
+	switch {
+	case s.invited(), s.left() > tokenLife, s.Refresh == "" && s.left() > 0:
+		return s, nil
+	case s.Refresh == "", l.o.Provider.Issuer == "":
+		return s, errEnded
+	}
+	client, err := l.provider.client(ctx)
+	if err != nil {
+		return s, err
+	}
+	v, err := client.refresh(ctx, s, l.o.Claims.Groups)
+	if v.refresh != "" {
+		s.Refresh = v.refresh
+	}
+	if err != nil {
+		return s, err
+	}
+	next, err := l.providerSession(v)
+	switch {
+	case err != nil:
+		return s, err
+	case next.User != s.User, next.Subject != s.Subject, s.IDToken != "" && next.IDToken == "":
+		return s, errEnded
+	}
+	next.ID, next.Account, next.Refresh = s.ID, s.Account, s.Refresh
+	return next, nil
+}
+
+// maxEnded is the length of an Account's status.ended.
+const maxEnded = 256
+
+// spend records the ID of a session or a link as ended. It fails with errEnded the second time.
+func (l *Login) spend(ctx context.Context, s session) error {
+	if err := l.check(s); err != nil {
+		return err
+	}
+	a := l.platform.Account(s.User)
+	if a == nil || s.Account == "" {
+		return nil
+	}
+	return l.platform.Record(ctx, a, func(status *v1alpha1.AccountStatus) error {
+		if slices.Contains(status.Ended, s.ID) {
+			return errEnded
+		}
+		status.Ended = append(status.Ended[max(0, len(status.Ended)+1-maxEnded):], s.ID)
+		return nil
+	})
+}
+
+// end makes all copies of a session worthless. One that has ended before is no error.
+func (l *Login) end(ctx context.Context, s session) error {
+	if err := l.spend(ctx, s); err != nil && !refused(err) {
+		return err
+	}
+	if s.Refresh == "" || s.Account != "" { // Some providers revoke all of a person's refresh tokens with one.
+		return nil
+	}
+	client, err := l.provider.client(ctx)
+	if err != nil {
+		return err
+	}
+	return client.revoke(ctx, s.Refresh)
+}
+
+func refused(err error) bool { return errors.As(err, new(signin.RefusedError)) }

@@ -1,0 +1,78 @@
+package signin
+
+import (
+	"context"
+	"net/http"
+	"time"
+)
+
+// A Grant lets a person call the API server for some minutes.
+type Grant struct {
+	User   string   `json:"user"`
+	Groups []string `json:"groups,omitempty"`
+	Token  string   `json:"token"`
+	// Impersonates is true for the token of a ServiceAccount that may act as the user and the groups. Any other is the provider's own.
+	Impersonates bool `json:"impersonates,omitempty"`
+	// Seconds for which the token lasts. It is no time of day, since a laptop's clock may be wrong.
+	Seconds int `json:"seconds"`
+}
+
+// RenewAt returns when to replace a grant that has just arrived.
+func (g Grant) RenewAt() time.Time {
+	life := time.Duration(g.Seconds) * time.Second
+	return time.Now().Add(life - min(life/2, time.Minute)).Round(0) // The wall clock also counts a laptop's sleep.
+}
+
+// A Source returns a valid grant. Its token is never the refused one, unless there is no other.
+type Source func(ctx context.Context, refused string) (Grant, error)
+
+// Wrap returns a transport that sends each request as the person.
+func (s Source) Wrap(next http.RoundTripper) http.RoundTripper { return transport{s, next} }
+
+type transport struct {
+	source Source
+	next   http.RoundTripper
+}
+
+// RoundTrip tries once more with a new token if the API server refuses one. Otherwise the login says why there is none.
+func (t transport) RoundTrip(r *http.Request) (*http.Response, error) {
+	response, token, err := t.send(r, "")
+	repeatable := r.Header.Get("Upgrade") == "" && (r.Body == nil || r.GetBody != nil)
+	if err != nil || response.StatusCode != http.StatusUnauthorized || !repeatable {
+		return response, err
+	}
+	_ = response.Body.Close()
+	r = r.Clone(r.Context())
+	if r.GetBody != nil {
+		if r.Body, err = r.GetBody(); err != nil {
+			return nil, err
+		}
+	}
+	response, _, err = t.send(r, token)
+	return response, err
+}
+
+func (t transport) send(r *http.Request, refused string) (_ *http.Response, token string, _ error) {
+	g, err := t.source(r.Context(), refused)
+	if err != nil {
+		if r.Body != nil {
+			_ = r.Body.Close()
+		}
+		return nil, "", err
+	}
+	r = r.Clone(r.Context())
+	r.Header.Set("Authorization", "Bearer "+g.Token)
+	// Another name, as from the flag --as, is for the API server to refuse.
+	if as := r.Header.Get("Impersonate-User"); g.Impersonates && (as == "" || as == g.User) {
+		r.Header.Set("Impersonate-User", g.User)
+		r.Header.Del("Impersonate-Group")
+		for _, group := range g.Groups {
+			r.Header.Add("Impersonate-Group", group)
+		}
+	}
+	response, err := t.next.RoundTrip(r)
+	return response, g.Token, err
+}
+
+// WrappedRoundTripper lets client-go find the transport below.
+func (t transport) WrappedRoundTripper() http.RoundTripper { return t.next }
