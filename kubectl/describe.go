@@ -1,6 +1,7 @@
 package kubectl
 
 import (
+	"errors"
 	"fmt"
 	"net/url"
 	"regexp"
@@ -8,6 +9,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/gate/signin"
 )
 
 var (
@@ -22,6 +24,9 @@ func describe(err error) string {
 	if reason := kerrors.ReasonForError(err); reason != "" {
 		message := policyPreamble.ReplaceAllString(err.Error(), "")
 		return fmt.Sprintf("Error from server (%s): %s%s", reason, message, roleAdvice(message))
+	}
+	if refusal, ok := errors.AsType[signin.RefusedError](err); ok {
+		return "error: " + refusal.Error()
 	}
 	if failed, ok := err.(*url.Error); ok { //nolint:errorlint // A wrapped one has its own explanation.
 		return "Unable to connect to the server: " + failed.Err.Error()

@@ -15,7 +15,9 @@ import (
 	"github.com/steading-dev/steading/kubectl/doctor"
 	"github.com/steading-dev/steading/kubectl/enter"
 	"github.com/steading-dev/steading/kubectl/habits"
+	"github.com/steading-dev/steading/kubectl/invite"
 	"github.com/steading-dev/steading/kubectl/lifecycle"
+	"github.com/steading-dev/steading/kubectl/login"
 	"github.com/steading-dev/steading/kubectl/mcp"
 	"github.com/steading-dev/steading/kubectl/plan"
 	"github.com/steading-dev/steading/kubectl/sealing"
@@ -31,11 +33,12 @@ import (
 
 // Headings of the commands in the help.
 const (
-	groupLook  = "Inspect:"
-	groupUse   = "Work in an environment:"
-	groupAct   = "Create and manage environments:"
-	groupData  = "Back up and restore:"
-	groupSetUp = "Set up the platform:"
+	groupSignIn = "Sign in:"
+	groupLook   = "Inspect:"
+	groupUse    = "Work in an environment:"
+	groupAct    = "Create and manage environments:"
+	groupData   = "Back up and restore:"
+	groupSetUp  = "Set up the platform:"
 )
 
 // Command returns the root command.
@@ -52,6 +55,7 @@ func Command(pluginVersion string) *cobra.Command {
 		SilenceUsage:  true,
 	}
 	c := caller.New(root.PersistentFlags())
+	add(root, groupSignIn, login.Commands(c)...)
 	add(root, groupLook, status.Command(c), status.WhyCommand(c), status.PSCommand(c), ui.Command(c))
 	add(root, groupLook, statement.Command(c), dailyreport.Command(c), version.Command(c))
 	add(root, groupUse, append(enter.Commands(c, up.Provide, up.BringBack), mcp.Command(c))...)
@@ -59,7 +63,7 @@ func Command(pluginVersion string) *cobra.Command {
 	add(root, groupAct, lifecycle.StopCommand(c), lifecycle.StartCommand(c), lifecycle.RestartCommand(c))
 	add(root, groupAct, lifecycle.UpdateCommand(c), share.Command(c), share.HandOverCommand(c), lifecycle.DeleteCommand(c))
 	add(root, groupData, append(backups.Commands(c), lifecycle.CloneCommand(c))...)
-	add(root, groupSetUp, doctor.Command(c), sealing.Command(), bundles.Command(c.Config))
+	add(root, groupSetUp, doctor.Command(c), invite.Command(c), sealing.Command(), bundles.Command(c.Config))
 	root.AddCommand(completionCommand(), optionsCommand())
 	habits.Add(root)
 	completeKubectlFlags(root, c)

@@ -4,8 +4,6 @@ import (
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
 // Argo CD marks what it applies with this annotation, or as this field manager.
@@ -14,8 +12,8 @@ const (
 	ArgoManager    = "argocd-controller"
 )
 
-// TrackedByArgo reports whether Argo CD applies the environment's manifest.
-func TrackedByArgo(e *steading.Environment) bool {
-	_, tracked := e.Annotations[ArgoTrackingID]
-	return tracked || slices.ContainsFunc(e.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == ArgoManager })
+// TrackedByArgo reports whether Argo CD applies a claim's manifest.
+func TrackedByArgo(claim metav1.Object) bool {
+	_, tracked := claim.GetAnnotations()[ArgoTrackingID]
+	return tracked || slices.ContainsFunc(claim.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == ArgoManager })
 }

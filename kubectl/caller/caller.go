@@ -3,6 +3,7 @@
 package caller
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"sync"
@@ -16,6 +17,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
+	"k8s.io/client-go/tools/clientcmd/api"
+
+	"github.com/steading-dev/steading/kubectl/credential"
 )
 
 // A Caller is the person who runs a command. It reads the kubeconfig on first use, and is safe for concurrent use.
@@ -32,7 +36,7 @@ type Caller struct {
 // New adds kubectl's flags to a set, and returns the caller that they describe.
 func New(flags *pflag.FlagSet) *Caller {
 	c := &Caller{rules: *clientcmd.NewDefaultClientConfigLoadingRules()}
-	c.config = sync.OnceValues(func() (*rest.Config, error) { return c.Kubeconfig().ClientConfig() })
+	c.config = sync.OnceValues(c.load)
 	c.client = sync.OnceValues(c.connect)
 
 	flags.StringVar(&c.rules.ExplicitPath, "kubeconfig", "", "Path to the kubeconfig file")
@@ -41,6 +45,14 @@ func New(flags *pflag.FlagSet) *Caller {
 	kubectl.ClusterOverrideFlags.APIServer.ShortName = "s"
 	clientcmd.BindOverrideFlags(&c.overrides, flags, kubectl)
 	return c
+}
+
+func (c *Caller) load() (*rest.Config, error) {
+	cfg, err := c.Kubeconfig().ClientConfig()
+	if err == nil {
+		credential.InProcess(cfg)
+	}
+	return cfg, err
 }
 
 // For returns a caller without a kubeconfig. The namespace may be empty.
@@ -56,11 +68,16 @@ func (c *Caller) Kubeconfig() clientcmd.ClientConfig {
 	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(&c.rules, &c.overrides)
 }
 
+// ContextName returns the name of the caller's context in a kubeconfig.
+func (c *Caller) ContextName(config api.Config) string {
+	return cmp.Or(c.overrides.CurrentContext, config.CurrentContext)
+}
+
 // Config returns a copy of the caller's connection settings, without a rate limit.
 func (c *Caller) Config() (*rest.Config, error) {
 	cfg, err := c.config()
 	if clientcmd.IsEmptyConfig(err) {
-		return nil, errors.New("no cluster is configured: set KUBECONFIG, or pass --kubeconfig")
+		return nil, errors.New("no cluster is configured: run kubectl steading login ADDRESS, set KUBECONFIG, or pass --kubeconfig")
 	}
 	if err != nil {
 		return nil, fmt.Errorf("cannot use the kubeconfig: %w", err)

@@ -80,24 +80,31 @@ func (c *Caller) seesAll(ctx context.Context) (bool, error) {
 	return c.May(ctx, "list", Ref{Resource: Environments})
 }
 
-// owned finds the caller's tenants in the caller's rules, since owners may list neither Tenants nor namespaces.
 func (c *Caller) owned(ctx context.Context) (Scope, error) {
+	tenants, err := c.OwnTenants(ctx)
+	if err == nil && len(tenants) == 0 {
+		err = errors.New("you own no tenant on this cluster: ask an operator to add you to a Tenant's spec.owners, or name one with -n tenant-NAME")
+	}
+	var scope Scope
+	for _, tenant := range tenants {
+		scope.Namespaces = append(scope.Namespaces, names.TenantNamespace(tenant))
+	}
+	return scope, err
+}
+
+// OwnTenants finds the tenants that name the caller in the caller's rules, since their people may list neither Tenants nor namespaces.
+func (c *Caller) OwnTenants(ctx context.Context) ([]string, error) {
 	review := &authorizationv1.SelfSubjectRulesReview{}
 	review.Spec.Namespace = names.SystemNamespace
 	if err := c.Create(ctx, Ref{Resource: authorizationv1.SchemeGroupVersion.WithResource("selfsubjectrulesreviews")}, review); err != nil {
-		return Scope{}, err
+		return nil, err
 	}
-	var namespaces []string
+	var tenants []string
 	for _, rule := range review.Status.ResourceRules {
 		if slices.Contains(rule.APIGroups, steading.Group) && slices.Contains(rule.Resources, Tenants.Resource) {
-			for _, tenant := range rule.ResourceNames {
-				namespaces = append(namespaces, names.TenantNamespace(tenant))
-			}
+			tenants = append(tenants, rule.ResourceNames...)
 		}
 	}
-	if len(namespaces) == 0 {
-		return Scope{}, errors.New("you own no tenant on this cluster: ask an operator to add you to a Tenant's spec.owners, or name one with -n tenant-NAME")
-	}
-	slices.Sort(namespaces)
-	return Scope{Namespaces: slices.Compact(namespaces)}, nil
+	slices.Sort(tenants)
+	return slices.Compact(tenants), nil
 }

@@ -4,8 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"time"
@@ -18,6 +16,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd/api"
 
 	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/credential"
 )
 
 // credentialCommand is what the kubeconfig of connect runs for each token.
@@ -52,7 +51,7 @@ type pinnedLogin struct {
 }
 
 func pinLogin(cmd *cobra.Command, c *caller.Caller) (pinnedLogin, error) {
-	self, err := program()
+	self, err := credential.Program()
 	if err != nil {
 		return pinnedLogin{}, err
 	}
@@ -79,14 +78,6 @@ func (v *visit) execConfig(cmd *cobra.Command) (*api.ExecConfig, error) {
 		Args: append([]string{"credential", v.name(), string(v.env.UID)}, login.flags...),
 		Env:  []api.ExecEnvVar{{Name: clientcmd.RecommendedConfigPathEnvVar, Value: strings.Join(login.files, string(filepath.ListSeparator))}},
 	}, err
-}
-
-// program prefers the path that it was started by: krew's link outlives an upgrade, and its target does not.
-func program() (string, error) {
-	if found, err := exec.LookPath(os.Args[0]); err == nil {
-		return absolute(found), nil
-	}
-	return os.Executable()
 }
 
 func absolute(file string) string {

@@ -13,7 +13,7 @@ import (
 // Command returns the command share.
 func Command(c *caller.Caller) *cobra.Command {
 	o := &Share{Writer: change.Writer{Caller: c}, May: steading.MayOpen}
-	var work, end bool
+	var work, copies, end bool
 	cmd := &cobra.Command{
 		Use:   "share [[TENANT/]NAME]",
 		Short: "Let colleagues open an environment's addresses, or work in it",
@@ -33,6 +33,8 @@ func Command(c *caller.Caller) *cobra.Command {
 			switch {
 			case work:
 				o.May = steading.MayWork
+			case copies:
+				o.May = steading.MayCopy
 			case end:
 				o.May = ""
 			}
@@ -43,8 +45,9 @@ func Command(c *caller.Caller) *cobra.Command {
 	f.StringArrayVar(&o.Users, "with", nil, "A `USER`, as kubectl auth whoami prints the name (repeatable)")
 	f.StringArrayVar(&o.Groups, "with-group", nil, "A `GROUP` (repeatable)")
 	f.BoolVar(&work, "work", false, "Also let them enter and change it, and so read its Secrets")
+	f.BoolVar(&copies, "copy", false, "Also let them copy the data of its later backups")
 	f.BoolVar(&end, "end", false, "Stop sharing it with them")
-	cmd.MarkFlagsMutuallyExclusive("work", "end")
+	cmd.MarkFlagsMutuallyExclusive("work", "copy", "end")
 	o.AddDryRunFlags(cmd)
 	return project.InFolder(c, cmd)
 }

@@ -41,6 +41,8 @@ func (o *Share) Run(ctx context.Context) error {
 		return o.Report(e, "configured")
 	case o.May == steading.MayWork:
 		terminal.Sayf(o.Err, "If they are members of %s, they can work in it, and so read its files and all Secrets that it names.", caller.TenantOf(e))
+	case o.May == steading.MayCopy:
+		terminal.Sayf(o.Err, "If they are members of %s, they can read the backups that are made of it from now on.", caller.TenantOf(e))
 	default:
 		terminal.Sayf(o.Err, "If they are members or viewers of %s, they pass the login of its addresses.", caller.TenantOf(e))
 	}

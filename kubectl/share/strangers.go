@@ -29,7 +29,7 @@ func warnOfStrangers(ctx context.Context, w *change.Writer, e *steading.Environm
 // isStranger is false for a tenant with subjects other than users, since only the identity provider knows who is in a group.
 func isStranger(tenant *steading.TenantSpec, may steading.Permission, user string) bool {
 	able := slices.Concat(tenant.Owners, tenant.Members)
-	if may != steading.MayWork {
+	if may == steading.MayOpen {
 		able = append(able, tenant.Viewers...)
 	}
 	return !slices.ContainsFunc(able, func(s steading.Subject) bool { return s.Kind != rbacv1.UserKind || s.Name == user })

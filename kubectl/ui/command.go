@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 type options struct {
@@ -69,7 +70,7 @@ func (o options) run(cmd *cobra.Command, c *caller.Caller) error {
 		// A sandboxed browser cannot read the file, and the opener does not notice.
 		_, _ = fmt.Fprintln(cmd.ErrOrStderr(), "If no page opens, paste the address into your browser.")
 		go func() {
-			if err := openBrowser(ctx, path); err != nil {
+			if err := terminal.OpenBrowser(ctx, path); err != nil {
 				_, _ = fmt.Fprintf(cmd.ErrOrStderr(), "Cannot start a browser: %v\n", err)
 			}
 		}()

@@ -43,11 +43,11 @@ func (c *Catalog) bundleFor(ctx context.Context, who *steading.Requester, id str
 	return b, nil
 }
 
-// checkMember admits the bundle's person. It admits a colleague who could work in the environment then, for as long as they still can.
+// checkMember admits the bundle's person. It admits a colleague who could work in or copy the environment then, for as long as they still can.
 func (c *Catalog) checkMember(ctx context.Context, m bundle.Manifest, who steading.Requester) error {
 	then := PeopleOf(m)
-	if !then.LetsWork(who.User, who.Groups) {
-		return fmt.Errorf("%w: when backup %s was made, %s belonged to %s and was not shared with you for work; use a later backup, or ask an owner",
+	if !then.LetsCopy(who.User, who.Groups) {
+		return fmt.Errorf("%w: when backup %s was made, %s belonged to %s and was not shared with you for work or copies; use a later backup, or ask an owner",
 			ErrAnotherPerson, m.Export, m.Environment, then.Whose())
 	}
 	if then.Person == who.User {
@@ -58,8 +58,8 @@ func (c *Catalog) checkMember(ctx context.Context, m bundle.Manifest, who steadi
 	if client.IgnoreNotFound(err) != nil {
 		return errors.Wrapf(err, "cannot read with whom %s is shared", m.Environment)
 	}
-	if string(now.UID) != m.EnvironmentUID || !now.Spec.LetsWork(who.User, who.Groups) {
-		return fmt.Errorf("%w: %s belongs to %s, and its environment is no longer shared with you for work; ask them for a copy",
+	if string(now.UID) != m.EnvironmentUID || !now.Spec.LetsCopy(who.User, who.Groups) {
+		return fmt.Errorf("%w: %s belongs to %s, and its environment is no longer shared with you for work or copies; ask them for a copy",
 			ErrAnotherPerson, m.Export, then.Whose())
 	}
 	return nil

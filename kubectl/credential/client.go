@@ -1,0 +1,99 @@
+package credential
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/url"
+	"time"
+
+	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/site"
+)
+
+const maxAnswer = 1 << 20
+
+// ErrNoLogin means that an address answers, but not as a login that signs terminals in.
+var ErrNoLogin = errors.New("it is no login of Steading, or its operator has not set login.apiServer in the chart")
+
+// client follows no redirect, which would take a session to another host. Its timeout is above the login's own.
+var client = &http.Client{
+	Timeout:       time.Minute + 15*time.Second,
+	CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	Transport: &http.Transport{
+		Proxy: func(r *http.Request) (*url.URL, error) {
+			if site.Local(r.URL.Hostname()) {
+				return nil, nil //nolint:nilnil // That means no proxy.
+			}
+			return http.ProxyFromEnvironment(r)
+		},
+		// As in a browser, a name below localhost is this computer, whatever the resolver says.
+		DialContext: func(ctx context.Context, network, address string) (net.Conn, error) {
+			if host, port, _ := net.SplitHostPort(address); site.Local(host) {
+				address = net.JoinHostPort("127.0.0.1", port)
+			}
+			return (&net.Dialer{Timeout: 10 * time.Second}).DialContext(ctx, network, address)
+		},
+		TLSHandshakeTimeout: 10 * time.Second, DisableKeepAlives: true,
+	},
+}
+
+// Describe asks a login how to reach its platform.
+func Describe(ctx context.Context, login string) (p signin.Platform, _ error) {
+	r, err := http.NewRequestWithContext(ctx, http.MethodGet, login+signin.PlatformPath, nil)
+	if err != nil {
+		return p, err
+	}
+	status, err := send(r, &p)
+	if err == nil && (status != http.StatusOK || p.Server == "") {
+		err = ErrNoLogin
+	}
+	if err != nil {
+		return p, fmt.Errorf("cannot sign in at %s: %w", login, err)
+	}
+	return p, nil
+}
+
+// Ask sends a request to one of a login's paths. The answer can have a session beside an error.
+func Ask(ctx context.Context, login, path string, q signin.Request) (a signin.Answer, _ error) {
+	body, err := json.Marshal(q)
+	if err != nil {
+		return a, err
+	}
+	r, err := http.NewRequestWithContext(ctx, http.MethodPost, login+path, bytes.NewReader(body))
+	if err != nil {
+		return a, err
+	}
+	r.Header.Set("Content-Type", "application/json")
+	switch status, err := send(r, &a); {
+	case err != nil:
+		return a, fmt.Errorf("cannot reach the login %s: %w", login, err)
+	case status == http.StatusForbidden && a.Problem != "":
+		return a, signin.RefusedError(a.Problem)
+	case a.Problem != "":
+		return a, errors.New(a.Problem)
+	case status != http.StatusOK, path == signin.TokenPath && a.Grant.Token == "":
+		return signin.Answer{}, fmt.Errorf("the login %s answers with status %d, and not as Steading does: try again, or tell the platform's operator", login, status)
+	}
+	return a, nil
+}
+
+// send leaves the answer empty if it is no JSON, such as an ingress controller's page.
+func send(r *http.Request, answer any) (status int, _ error) {
+	response, err := client.Do(r)
+	if failed, ok := errors.AsType[*url.Error](err); ok {
+		return 0, failed.Err
+	}
+	if err != nil {
+		return 0, err
+	}
+	defer response.Body.Close() //nolint:errcheck // It was only read.
+	body, err := io.ReadAll(io.LimitReader(response.Body, maxAnswer))
+	_ = json.Unmarshal(body, answer)
+	return response.StatusCode, err
+}

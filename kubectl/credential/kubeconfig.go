@@ -1,0 +1,51 @@
+package credential
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd/api"
+)
+
+// Command is the plugin's hidden command that prints a token for kubectl.
+const Command = "login-token"
+
+// User returns a session's entry in a kubeconfig.
+func (f File) User(s Session) (*api.AuthInfo, error) {
+	program, err := Program()
+	user := api.NewAuthInfo()
+	user.Exec = &api.ExecConfig{
+		APIVersion: "client.authentication.k8s.io/v1", InteractiveMode: api.NeverExecInteractiveMode, Command: program, Args: []string{Command, string(f)},
+		InstallHint: "The plugin kubectl steading has moved. Put its path into this user's exec.command, or sign in again at " + s.Login + ".",
+	}
+	if s.Grant.Impersonates {
+		user.Impersonate, user.ImpersonateGroups = s.Grant.User, s.Grant.Groups
+	}
+	return user, err
+}
+
+// FileOf returns the session behind a kubeconfig's user, if there is one.
+func FileOf(e *api.ExecConfig) (File, bool) {
+	if e == nil || len(e.Args) != 2 || e.Args[0] != Command {
+		return "", false
+	}
+	return File(e.Args[1]), true
+}
+
+// InProcess has a configuration get its tokens from the session itself. It then also follows a change of the person's groups.
+func InProcess(config *rest.Config) {
+	if f, ok := FileOf(config.ExecProvider); ok && config.BearerToken == "" {
+		config.ExecProvider = nil
+		config.Wrap(f.Source().Wrap)
+	}
+}
+
+// Program returns this program's path. It prefers the one that it was started by: krew's link outlives an upgrade, and its target does not.
+func Program() (string, error) {
+	if found, err := exec.LookPath(os.Args[0]); err == nil {
+		return filepath.Abs(found)
+	}
+	return os.Executable()
+}

@@ -1,0 +1,151 @@
+// Package credential keeps the sessions of kubectl steading login on this computer, and trades them for tokens at the platform's login.
+//
+// A kubeconfig holds no secret. It names the session's file, and runs the plugin for a token. The plugin's own commands read that file
+// themselves, which saves the start of a second process.
+package credential
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"github.com/steading-dev/steading/gate/signin"
+)
+
+// A Session is what this computer keeps of a sign-in.
+type Session struct {
+	// Login is the URL of the platform's login.
+	Login string `json:"login"`
+	// Sealed is the session itself, which only the login can read.
+	Sealed  string `json:"sealed"`
+	Invited bool   `json:"invited,omitempty"`
+	// Context names the context, the cluster and the user in the file Kubeconfig.
+	Context    string `json:"context"`
+	Kubeconfig string `json:"kubeconfig"`
+	// Previous is the context that was current before.
+	Previous string `json:"previous,omitempty"`
+
+	Grant   signin.Grant `json:"grant"`
+	RenewAt time.Time    `json:"renewAt"`
+}
+
+func (s Session) serves(refused string) bool {
+	return s.Grant.Token != refused && time.Now().Before(s.RenewAt)
+}
+
+// A File holds one session, and is readable by its user alone.
+type File string
+
+// FileFor returns where the session of a context in a kubeconfig is kept.
+func FileFor(kubeconfig, context string) (File, error) {
+	settings, err := os.UserConfigDir()
+	if err != nil {
+		return "", fmt.Errorf("there is no folder to keep your session in: %w", err)
+	}
+	sum := sha256.Sum256([]byte(kubeconfig + "\n" + context))
+	name := hex.EncodeToString(sum[:8]) + ".json"
+	file, err := filepath.Abs(filepath.Join(settings, "steading", "sessions", name))
+	return File(file), err
+}
+
+// ErrSignedOut means that a session's file is gone or damaged.
+const ErrSignedOut signin.RefusedError = "you are signed out: run kubectl steading login ADDRESS"
+
+// Read returns the session.
+func (f File) Read() (s Session, _ error) {
+	text, err := os.ReadFile(string(f))
+	if errors.Is(err, fs.ErrNotExist) || err == nil && json.Unmarshal(text, &s) != nil {
+		err = ErrSignedOut
+	}
+	return s, err
+}
+
+// Write replaces the file at once, so that no reader sees half of it.
+func (f File) Write(s Session) error {
+	text, err := json.Marshal(s)
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(filepath.Dir(string(f)), 0o700); err != nil {
+		return err
+	}
+	next, err := os.CreateTemp(filepath.Dir(string(f)), "new-")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(next.Name()) //nolint:errcheck // It is gone after a success.
+	_, err = next.Write(text)
+	if err := errors.Join(err, next.Close()); err != nil {
+		return err
+	}
+	return os.Rename(next.Name(), string(f))
+}
+
+// Remove forgets the session.
+func (f File) Remove() error {
+	for _, name := range []string{string(f), f.lockFile()} {
+		if err := os.Remove(name); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	return nil
+}
+
+func (f File) lockFile() string { return string(f) + ".lock" }
+
+// Current returns the session with a valid token that is not the refused one.
+func (f File) Current(ctx context.Context, refused string) (Session, error) {
+	if s, err := f.Read(); err != nil || s.serves(refused) {
+		return s, err
+	}
+	// Only one process renews, since a provider may end a session whose refresh token comes twice.
+	held, err := os.OpenFile(f.lockFile(), os.O_CREATE|os.O_RDWR, 0o600)
+	if err != nil {
+		return Session{}, err
+	}
+	defer held.Close() //nolint:errcheck // It was only locked.
+	if err := lock(held); err != nil {
+		return Session{}, fmt.Errorf("cannot lock %s: %w", held.Name(), err)
+	}
+	s, err := f.Read()
+	if err != nil || s.serves(refused) {
+		return s, err
+	}
+	// A request that gives up must not lose the answer, which may have the only valid refresh token.
+	answer, failed := Ask(context.WithoutCancel(ctx), s.Login, signin.TokenPath, signin.Request{Session: s.Sealed})
+	if answer.Session == "" {
+		return s, failed
+	}
+	s.Sealed = answer.Session
+	s.Grant = answer.Grant
+	s.RenewAt = answer.Grant.RenewAt()
+	return s, errors.Join(failed, f.Write(s))
+}
+
+// Source returns the session's tokens, and reads the file once for each.
+func (f File) Source() signin.Source {
+	var (
+		mu   sync.Mutex
+		last Session
+	)
+	return func(ctx context.Context, refused string) (signin.Grant, error) {
+		mu.Lock()
+		defer mu.Unlock()
+		if last.serves(refused) {
+			return last.Grant, nil
+		}
+		s, err := f.Current(ctx, refused)
+		if err == nil {
+			last = s
+		}
+		return s.Grant, err
+	}
+}

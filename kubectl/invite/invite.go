@@ -1,0 +1,202 @@
+// Package invite lets an operator bring in people without an identity provider, and CI: the command invite.
+package invite
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+	"unicode"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/ticket"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/credential"
+	"github.com/steading-dev/steading/kubectl/login"
+	"github.com/steading-dev/steading/kubectl/share"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+const (
+	personLife steading.Period = "7d"
+	ciLife     steading.Period = "365d"
+	// maxUser is the longest name of a Tenant's subject.
+	maxUser = 253
+)
+
+var accounts = v1alpha1.GroupVersion.WithResource("accounts")
+
+// Invite has the options of the command invite.
+type Invite struct {
+	terminal.Streams
+	Caller *caller.Caller
+	// Name of the person, with or without the platform's prefix.
+	Name string
+	// Tenant may be empty if only one can be meant.
+	Tenant string
+	// Role in the tenant. Default: the one that the name has there, or else member.
+	Role string
+	// ExpireAfter is how long the invitation works.
+	ExpireAfter steading.Period
+	// CI makes an invitation that works any number of times.
+	CI bool
+	// Seed is an environment whose backups the invited may copy.
+	Seed string
+	// Replace ends an accepted invitation of the same name.
+	Replace bool
+}
+
+// Run adds the name to the Tenant, and prints the invitation's link.
+func (o *Invite) Run(ctx context.Context) error {
+	user := names.AccountUser(o.Name)
+	life, err := o.check(user)
+	if err != nil {
+		return err
+	}
+	tenants, err := listTenants(ctx, o.Caller)
+	if err != nil {
+		return err
+	}
+	address, err := o.loginURL(ctx)
+	if err != nil {
+		return err
+	}
+	tenant, err := o.choose(tenants, user)
+	if err != nil {
+		return err
+	}
+	earlier, err := o.earlier(ctx, user)
+	if err != nil {
+		return err
+	}
+	if err := o.admit(ctx, tenant, user); err != nil {
+		return err
+	}
+	code, expires := rand.Text(), time.Now().Add(life)
+	if err := o.write(ctx, earlier, v1alpha1.AccountSpec{
+		User: user, Invitation: &v1alpha1.Invitation{Digest: ticket.Digest(code), ExpiresAt: metav1.NewTime(expires), CI: o.CI},
+	}); err != nil {
+		return err
+	}
+	o.report(user, rolesOf(tenants, user), signin.InvitationLink(address, code), expires)
+	return nil
+}
+
+// check returns the invitation's life.
+func (o *Invite) check(user string) (time.Duration, error) {
+	period := cmp.Or(o.ExpireAfter, personLife)
+	if o.CI {
+		period = cmp.Or(o.ExpireAfter, ciLife)
+	}
+	odd := func(r rune) bool { return r > unicode.MaxASCII || !unicode.IsGraphic(r) || r == ' ' }
+	switch {
+	case user == names.AccountPrefix, len(user) > maxUser, strings.ContainsFunc(user, odd):
+		return 0, terminal.UsageError(fmt.Sprintf("%.60q cannot be a name: use up to %d ASCII characters without spaces, such as an email address",
+			o.Name, maxUser-len(names.AccountPrefix)))
+	case period.Duration() <= 0:
+		return 0, terminal.UsageError("write --expire-after as a number and a unit, such as 12h or 30d")
+	case o.CI && o.Role == login.Owner:
+		return 0, terminal.UsageError("an owner enters every environment, which CI must not: leave --role out")
+	}
+	return period.Duration(), nil
+}
+
+// loginURL warns if the login does not answer, which may be this computer's fault alone.
+func (o *Invite) loginURL(ctx context.Context) (string, error) {
+	config, err := caller.Get[v1alpha1.ClusterProviderConfig](ctx, o.Caller, caller.Ref{
+		Resource: v1alpha1.GroupVersion.WithResource("clusterproviderconfigs"), Name: names.DefaultProviderConfig,
+	})
+	if err != nil {
+		return "", err
+	}
+	if config.Spec.Gate == nil || config.Spec.Gate.LoginURL == "" {
+		return "", errors.New("this platform has no login: set the chart's values login.url and login.apiServer, as docs/operate/people.md says")
+	}
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+	defer cancel()
+	if _, err := credential.Describe(ctx, config.Spec.Gate.LoginURL); err != nil {
+		terminal.Sayf(o.Err, "Warning: %v", err)
+	}
+	return config.Spec.Gate.LoginURL, nil
+}
+
+// earlier returns the name's Account, if it has one that this invitation may replace.
+func (o *Invite) earlier(ctx context.Context, user string) (*v1alpha1.Account, error) {
+	a, err := caller.Get[v1alpha1.Account](ctx, o.Caller, caller.Ref{Resource: accounts, Name: names.Account(user)})
+	switch {
+	case kerrors.IsNotFound(err):
+		return &v1alpha1.Account{}, nil
+	case err != nil:
+		return nil, err
+	case a.Spec.Invitation == nil:
+		return nil, fmt.Errorf("%s signs in at the identity provider: invite another name, or add this one to the Tenant", user)
+	case a.Status.AcceptedAt != nil && !o.Replace:
+		return nil, fmt.Errorf("%s has accepted an invitation: --replace ends its sessions, and gives the name to whoever gets the new link", user)
+	}
+	return a, nil
+}
+
+// admit gives the name its role, and the seed. The seed comes first, since its name may be misspelled.
+func (o *Invite) admit(ctx context.Context, tenant *steading.Tenant, user string) error {
+	has := login.RoleIn(&tenant.Spec, user, nil)
+	switch {
+	case has != "" && o.Role != "" && has != o.Role:
+		return fmt.Errorf("%s is %s of %s already, and the link would give that role: change the Tenant first", user, has, tenant.Name)
+	case has == login.Owner && o.CI:
+		return fmt.Errorf("%s is owner of %s, which CI must not be: choose another name", user, tenant.Name)
+	case o.Seed != "" && cmp.Or(has, o.Role) == login.Viewer:
+		return terminal.UsageError("a viewer cannot copy a seed: leave --seed out, or invite a member")
+	}
+	if o.Seed != "" {
+		seed := &share.Share{
+			Writer: change.Writer{Caller: o.Caller, Streams: terminal.Streams{Out: io.Discard, Err: io.Discard}},
+			Name:   "environment/" + tenant.Name + "/" + o.Seed, Users: []string{user}, May: steading.MayCopy,
+		}
+		if err := seed.Run(ctx); err != nil {
+			return err
+		}
+		terminal.Sayf(o.Err, "%s can copy the backups of %s that are made from now on. Make one: kubectl steading backup %s/%[2]s", user, o.Seed, tenant.Name)
+	}
+	if has != "" {
+		return nil
+	}
+	return changePeople(ctx, o.Caller, o.Err, tenant, func(spec *steading.TenantSpec) { add(spec, cmp.Or(o.Role, login.Member), user) })
+}
+
+func (o *Invite) write(ctx context.Context, earlier *v1alpha1.Account, spec v1alpha1.AccountSpec) error {
+	if earlier.Name != "" {
+		if err := o.Caller.Delete(ctx, caller.Ref{Resource: accounts, Name: earlier.Name, UID: earlier.UID}); err != nil {
+			return err
+		}
+		terminal.Say(o.Err, "The earlier invitation of this name has ended.")
+	}
+	return o.Caller.Create(ctx, caller.Ref{Resource: accounts}, &v1alpha1.Account{
+		TypeMeta:   metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.AccountKind},
+		ObjectMeta: metav1.ObjectMeta{Name: names.Account(spec.User)}, Spec: spec,
+	})
+}
+
+// report prints only the link to Out, for scripts.
+func (o *Invite) report(user, roles, link string, expires time.Time) {
+	until := expires.Format("2 January 2006, 15:04 MST")
+	if o.CI {
+		terminal.Sayf(o.Err, "Invited %s: %s. Keep this as the CI secret %s. It works until %s:", user, roles, login.Variable, until)
+	} else {
+		terminal.Sayf(o.Err, "Invited %s: %s. Send this link to that person alone. It works once, until %s:", user, roles, until)
+	}
+	terminal.Say(o.Out, link)
+	if !o.CI {
+		terminal.Say(o.Err, "They open it in a browser, or give it to kubectl steading login.")
+	}
+}

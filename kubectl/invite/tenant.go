@@ -1,0 +1,98 @@
+package invite
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/client-go/util/retry"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/login"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// listTenants is the first request of each operation, so it tells whoever is no operator.
+func listTenants(ctx context.Context, c *caller.Caller) ([]steading.Tenant, error) {
+	may, err := c.May(ctx, "create", caller.Ref{Resource: accounts})
+	if err != nil {
+		return nil, err
+	}
+	if !may {
+		return nil, errors.New("only the platform's operators invite: ask one, or choose an operator's context with --context")
+	}
+	return caller.List[steading.Tenant](ctx, c, caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace})
+}
+
+// choose returns the named Tenant. Without a name it is the first that has the user, or else the only one.
+func (o *Invite) choose(tenants []steading.Tenant, user string) (*steading.Tenant, error) {
+	i := slices.IndexFunc(tenants, func(t steading.Tenant) bool {
+		return t.Name == o.Tenant || o.Tenant == "" && (len(tenants) == 1 || login.RoleIn(&t.Spec, user, nil) != "")
+	})
+	if i >= 0 {
+		return &tenants[i], nil
+	}
+	if len(tenants) == 0 {
+		return nil, errors.New("there is no Tenant to invite somebody to: create one first")
+	}
+	var some []string
+	for i := range tenants[:min(len(tenants), 10)] {
+		some = append(some, tenants[i].Name)
+	}
+	return nil, terminal.UsageError("name a Tenant with --tenant, such as " + strings.Join(some, ", "))
+}
+
+func add(spec *steading.TenantSpec, role, user string) {
+	list := map[string]*[]steading.Subject{login.Owner: &spec.Owners, login.Member: &spec.Members, login.Viewer: &spec.Viewers}[role]
+	if subject := (steading.Subject{Kind: rbacv1.UserKind, Name: user}); !slices.Contains(*list, subject) {
+		*list = append(*list, subject)
+	}
+}
+
+func remove(spec *steading.TenantSpec, user string) {
+	for _, list := range []*[]steading.Subject{&spec.Owners, &spec.Members, &spec.Viewers} {
+		*list = slices.DeleteFunc(*list, func(s steading.Subject) bool { return s.Kind == rbacv1.UserKind && s.Name == user })
+	}
+}
+
+// changePeople edits who a Tenant names, and leaves the result in it. It starts anew after a conflict, so that it brings back nobody who
+// was removed meanwhile.
+func changePeople(ctx context.Context, c *caller.Caller, notes io.Writer, tenant *steading.Tenant, edit func(*steading.TenantSpec)) error {
+	ref := caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace, Name: tenant.Name}
+	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
+		now, err := caller.Get[steading.Tenant](ctx, c, ref)
+		if err != nil {
+			return err
+		}
+		edit(&now.Spec)
+		*tenant = *now
+		return c.Patch(ctx, ref, map[string]any{
+			"metadata": map[string]any{"resourceVersion": now.ResourceVersion},
+			"spec":     map[string]any{"owners": now.Spec.Owners, "members": now.Spec.Members, "viewers": now.Spec.Viewers},
+		})
+	})
+	if err != nil {
+		return fmt.Errorf("cannot change the people of the Tenant %s: %w", tenant.Name, err)
+	}
+	if caller.TrackedByArgo(tenant) {
+		terminal.Sayf(notes, "Warning: Argo CD applies the Tenant %s. Make this change in git too, or its next sync undoes it.", tenant.Name)
+	}
+	return nil
+}
+
+// rolesOf says all that a name may do, as in "member of acme, viewer of globex".
+func rolesOf(tenants []steading.Tenant, user string) string {
+	var roles []string
+	for i := range tenants {
+		if role := login.RoleIn(&tenants[i].Spec, user, nil); role != "" {
+			roles = append(roles, role+" of "+tenants[i].Name)
+		}
+	}
+	return strings.Join(roles, ", ")
+}

@@ -1,0 +1,106 @@
+package login
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"net/netip"
+	"strings"
+	"time"
+
+	"golang.org/x/oauth2"
+
+	"github.com/steading-dev/steading/gate/page"
+	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/kubectl/credential"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// patience is how long the login remembers an attempt.
+const patience = 15 * time.Minute
+
+// An outcome is the login's answer to a code.
+type outcome struct {
+	answer signin.Answer
+	err    error
+}
+
+// inBrowser waits for a code: from a browser on this computer, or pasted from one elsewhere.
+func (o *Login) inBrowser(ctx context.Context, login string, platform signin.Platform) (signin.Answer, error) {
+	ctx, cancel := context.WithTimeoutCause(ctx, patience, errors.New("nobody has signed in within 15 minutes: run the command again"))
+	defer cancel()
+	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0")
+	if err != nil {
+		return signin.Answer{}, fmt.Errorf("cannot listen for the browser's answer: %w", err)
+	}
+	verifier := oauth2.GenerateVerifier()
+	challenge, outcomes := oauth2.S256ChallengeFromVerifier(verifier), make(chan outcome, 2)
+	redeem := func(code string) outcome {
+		answer, err := credential.Ask(ctx, login, signin.BeginPath, signin.Request{Code: code, Verifier: verifier})
+		return outcome{answer, err}
+	}
+	server := &http.Server{Handler: receiver(challenge, redeem, outcomes), ReadHeaderTimeout: time.Minute}
+	go func() { _ = server.Serve(l) }() // A pasted code works without it.
+	defer server.Close()                //nolint:errcheck // Its last answer is sent.
+
+	link := signin.TerminalLink(login, challenge, int(netip.MustParseAddrPort(l.Addr().String()).Port()))
+	o.prompt(link, platform)
+	if o.Browser != nil {
+		go func() { _ = o.Browser(ctx, link) }() // The link is printed too.
+	}
+	go o.readCode(redeem, outcomes)
+	select {
+	case <-ctx.Done():
+		return signin.Answer{}, context.Cause(ctx)
+	case result := <-outcomes:
+		return result.answer, result.err
+	}
+}
+
+func (o *Login) prompt(link string, platform signin.Platform) {
+	if platform.Provider {
+		terminal.Say(o.Err, "Sign in with a browser, on any computer:")
+	} else {
+		terminal.Say(o.Err, "People come here by invitation. If yours is unused, give its link to this command.")
+		terminal.Say(o.Err, "Otherwise open this in the browser that is signed in:")
+	}
+	terminal.Say(o.Err, "  "+link)
+	terminal.Say(o.Err, "Waiting. If that browser is on another computer, paste its code here.")
+}
+
+// readCode redeems the first line that is not empty.
+func (o *Login) readCode(redeem func(string) outcome, outcomes chan<- outcome) {
+	if o.In == nil {
+		return
+	}
+	for lines := bufio.NewScanner(o.In); lines.Scan(); {
+		if code := strings.TrimSpace(lines.Text()); code != "" {
+			outcomes <- redeem(code)
+			return
+		}
+	}
+}
+
+// receiver takes a code from the browser. Other pages and programs do not know its path.
+func receiver(challenge string, redeem func(string) outcome, outcomes chan<- outcome) http.Handler {
+	mux := http.NewServeMux()
+	mux.HandleFunc("GET /"+challenge, func(w http.ResponseWriter, r *http.Request) {
+		result := redeem(r.URL.Query().Get(signin.ParamCode))
+		p := page.Page{Status: http.StatusOK, Tone: page.Done, Title: "Your terminal is signed in", Text: "You can close this tab.", User: result.answer.Grant.User}
+		if result.err != nil {
+			p = page.Page{Status: http.StatusForbidden, Tone: page.Locked, Title: "You are not signed in", Text: "The login failed: " + result.err.Error() + "."}
+		}
+		p.Write(w, r)
+		// The request's context ends once the whole page is sent.
+		context.AfterFunc(r.Context(), func() {
+			select {
+			case outcomes <- result:
+			default:
+			}
+		})
+	})
+	return mux
+}

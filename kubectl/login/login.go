@@ -1,0 +1,150 @@
+// Package login signs a person in to a platform and out again: the commands login, logout and whoami.
+package login
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"strings"
+
+	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/credential"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// Variable has the address where no argument gives it. CI keeps its invitation there, out of the list of processes.
+const Variable = "STEADING_LOGIN"
+
+// Login has the options of the command login.
+type Login struct {
+	terminal.Streams
+	// Caller says which kubeconfig to write. It has to be unused so far, if it is to act as the new person.
+	Caller *caller.Caller
+	// Address is the platform's zone, the login's URL, or the link of an invitation.
+	Address string
+	// Browser opens a URL. Nil: the URL is only printed.
+	Browser func(ctx context.Context, url string) error
+}
+
+// Run signs in, writes a context, and makes it the current one.
+func (o *Login) Run(ctx context.Context) error {
+	to, err := parseAddress(o.Address)
+	if err != nil {
+		return err
+	}
+	// An invitation works once, so nothing that could fail here may come after it.
+	config, err := openKubeconfig(o.Caller)
+	if err != nil {
+		return err
+	}
+	login, platform, err := find(ctx, to.logins)
+	if err != nil {
+		return err
+	}
+	var answer signin.Answer
+	if to.invitation != "" {
+		answer, err = credential.Ask(ctx, login, signin.BeginPath, signin.Request{Invitation: to.invitation})
+	} else {
+		answer, err = o.inBrowser(ctx, login, platform)
+	}
+	if err != nil {
+		return err
+	}
+	s, err := config.add(login, platform, answer)
+	if err != nil {
+		return fmt.Errorf("cannot keep your session: %w", err)
+	}
+	terminal.Sayf(o.Out, "Signed in as %s. The current context is now %s.", s.Grant.User, s.Context)
+	if s.Previous != "" {
+		terminal.Sayf(o.Err, "To switch back: kubectl config use-context %s", s.Previous)
+	}
+	if to.invitation != "" && terminal.Is(o.Err) {
+		terminal.Say(o.Err, "To sign in your browser too: kubectl steading login --link")
+	}
+	return nil
+}
+
+// A destination is where an address may lead.
+type destination struct {
+	// logins are tried in order.
+	logins     []string
+	invitation string
+}
+
+// parseAddress never quotes the text, which may be a secret.
+func parseAddress(text string) (destination, error) {
+	text = strings.TrimSpace(text)
+	bare := !strings.Contains(text, "://")
+	if bare {
+		text = "https://" + text
+	}
+	u, err := url.Parse(text)
+	if err != nil || u.Hostname() == "" || u.User != nil || u.Scheme != "https" && u.Scheme != "http" {
+		return destination{}, terminal.UsageError("give the platform's address, such as dev.example.com, or the whole link of your invitation")
+	}
+	host := strings.ToLower(u.Host)
+	switch local := site.Local(strings.ToLower(u.Hostname())); {
+	case local && bare:
+		u.Scheme = "http"
+	case !local && u.Scheme == "http":
+		return destination{}, errors.New("signing in needs https, except on localhost: ask the platform's operator for the login's https address")
+	}
+	to := destination{logins: []string{u.Scheme + "://" + host}}
+	if u.Path == signin.InvitationPath {
+		to.invitation = u.Query().Get(signin.ParamCode)
+		if to.invitation == "" {
+			return destination{}, errors.New("this link has no invitation for a terminal: copy all of it, and put it in quotes")
+		}
+	}
+	if bare && to.invitation == "" && !strings.HasPrefix(host, "login.") {
+		to.logins = append([]string{u.Scheme + "://login." + host}, to.logins...)
+	}
+	return to, nil
+}
+
+// find returns the first login that answers.
+func find(ctx context.Context, logins []string) (string, signin.Platform, error) {
+	var failures []error
+	for _, login := range logins {
+		platform, err := credential.Describe(ctx, login)
+		if err == nil && !strings.HasPrefix(platform.Server, "https://") {
+			err = fmt.Errorf("%s names an API server without https", login)
+		}
+		if err == nil {
+			return login, platform, nil
+		}
+		failures = append(failures, err)
+	}
+	return "", signin.Platform{}, cmp.Or(ctx.Err(), errors.Join(failures...))
+}
+
+// Link has the options of login --link.
+type Link struct {
+	terminal.Streams
+	Caller *caller.Caller
+}
+
+// Run prints a link that signs a browser in as the current context's person.
+func (o *Link) Run(ctx context.Context) error {
+	_, file, err := current(o.Caller)
+	if err != nil {
+		return err
+	}
+	s, err := file.Read()
+	if err != nil {
+		return err
+	}
+	answer, err := credential.Ask(ctx, s.Login, signin.LinkPath, signin.Request{Session: s.Sealed})
+	if err != nil {
+		return err
+	}
+	if s.Invited {
+		terminal.Sayf(o.Err, "This link signs one browser in as %s, within 15 minutes:", s.Grant.User)
+	}
+	terminal.Say(o.Out, answer.Link)
+	return nil
+}

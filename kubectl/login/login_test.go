@@ -1,0 +1,257 @@
+package login
+
+import (
+	"encoding/json"
+	"encoding/pem"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/spf13/pflag"
+	"k8s.io/client-go/tools/clientcmd"
+	"k8s.io/client-go/tools/clientcmd/api"
+
+	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/credential"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// A laptop has a kubeconfig with the context work. Its login accepts each session once, as a provider may each refresh token.
+type laptop struct {
+	*testing.T
+	kubeconfig string
+	login      *httptest.Server
+
+	mu       sync.Mutex
+	answered int
+	groups   []string
+	// seen is the token and the groups of each request to the API server, which refuses the token revoked.
+	seen    []string
+	revoked string
+}
+
+var quiet = terminal.Streams{Out: io.Discard, Err: io.Discard}
+
+func newLaptop(t *testing.T) *laptop {
+	t.Helper()
+	home := t.TempDir()
+	for _, variable := range []string{"HOME", "XDG_CONFIG_HOME", "AppData"} {
+		t.Setenv(variable, home)
+	}
+	l := &laptop{T: t, kubeconfig: filepath.Join(home, "config"), groups: []string{"login:dev"}}
+	l.check(clientcmd.WriteToFile(api.Config{
+		Clusters: map[string]*api.Cluster{"work": {Server: "https://work.localhost"}}, AuthInfos: map[string]*api.AuthInfo{"work": {Token: "mine"}},
+		Contexts: map[string]*api.Context{"work": {Cluster: "work", AuthInfo: "work"}}, CurrentContext: "work",
+	}, l.kubeconfig))
+	server := httptest.NewTLSServer(http.HandlerFunc(l.serveAPI))
+	t.Cleanup(server.Close)
+	mux := http.NewServeMux()
+	mux.HandleFunc(signin.PlatformPath, func(w http.ResponseWriter, _ *http.Request) {
+		_ = json.NewEncoder(w).Encode(signin.Platform{Server: server.URL, CA: pemOf(server), Provider: true})
+	})
+	mux.HandleFunc("/session/", l.serveSession)
+	l.login = httptest.NewServer(mux)
+	t.Cleanup(l.login.Close)
+	return l
+}
+
+func pemOf(s *httptest.Server) string {
+	return string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: s.Certificate().Raw}))
+}
+
+func (l *laptop) serveAPI(w http.ResponseWriter, r *http.Request) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	token := strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer ")
+	l.seen = append(l.seen, fmt.Sprint(token, " ", r.Header.Get("Impersonate-User"), " ", r.Header.Values("Impersonate-Group")))
+	if token == l.revoked {
+		w.WriteHeader(http.StatusUnauthorized)
+	}
+	_, _ = io.WriteString(w, "{}")
+}
+
+func (l *laptop) serveSession(w http.ResponseWriter, r *http.Request) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	var q signin.Request
+	if json.NewDecoder(r.Body).Decode(&q) != nil || q.Invitation != "right" && q.Code != "right" && q.Session != fmt.Sprint("session-", l.answered) {
+		w.WriteHeader(http.StatusForbidden)
+		_ = json.NewEncoder(w).Encode(signin.Answer{Problem: "refused"})
+		return
+	}
+	l.answered++
+	_ = json.NewEncoder(w).Encode(signin.Answer{Session: fmt.Sprint("session-", l.answered), Tenants: []string{"acme"}, Grant: signin.Grant{
+		User: "login:ada", Groups: l.groups, Token: fmt.Sprint("token-", l.answered), Impersonates: true, Seconds: 600,
+	}})
+}
+
+func (l *laptop) check(err error) {
+	l.Helper()
+	if err != nil {
+		l.Fatal(err)
+	}
+}
+
+func (l *laptop) caller() *caller.Caller {
+	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
+	c := caller.New(flags)
+	l.check(flags.Set("kubeconfig", l.kubeconfig))
+	return c
+}
+
+func (l *laptop) address() string {
+	return strings.Replace(l.login.URL, "127.0.0.1", "login.localhost", 1)
+}
+
+func (l *laptop) signIn() credential.File {
+	l.Helper()
+	l.check((&Login{Streams: quiet, Caller: l.caller(), Address: signin.InvitationLink(l.address(), "right")}).Run(l.Context()))
+	_, file, err := current(l.caller())
+	l.check(err)
+	return file
+}
+
+func (l *laptop) expire(file credential.File) {
+	s, err := file.Read()
+	l.check(err)
+	s.RenewAt = time.Now()
+	l.check(file.Write(s))
+}
+
+func (l *laptop) text() string {
+	text, err := os.ReadFile(l.kubeconfig)
+	l.check(err)
+	return string(text)
+}
+
+func TestLoginAndLogoutLeaveTheOtherContexts(t *testing.T) {
+	l := newLaptop(t)
+	before := l.text()
+	l.signIn()
+	file := l.signIn()
+	for _, want := range []string{"as: login:ada", "- login:dev", "namespace: tenant-acme", "current-context: localhost:", "token: mine"} {
+		if !strings.Contains(l.text(), want) || strings.Contains(l.text(), "session-") {
+			t.Errorf("want %q and no secret in:\n%s", want, l.text())
+		}
+	}
+	if info, err := os.Stat(string(file)); err != nil || runtime.GOOS != "windows" && info.Mode().Perm() != 0o600 {
+		t.Errorf("the session's file is %v: %v", info, err)
+	}
+	l.check((&Logout{Streams: quiet, Caller: l.caller()}).Run(t.Context()))
+	if _, err := os.Stat(string(file)); err == nil || l.text() != before || l.answered != 3 {
+		t.Errorf("the session's file gives %v, the login has answered %d times, and the kubeconfig is:\n%s", err, l.answered, l.text())
+	}
+	if err := (&Logout{Streams: quiet, Caller: l.caller()}).Run(t.Context()); err == nil || l.text() != before {
+		t.Errorf("the logout of another context gives %v, and leaves:\n%s", err, l.text())
+	}
+}
+
+func TestLogoutKeepsASessionThatItCannotEnd(t *testing.T) {
+	l := newLaptop(t)
+	file := l.signIn()
+	l.login.Close()
+	if err := (&Logout{Streams: quiet, Caller: l.caller()}).Run(t.Context()); err == nil || !strings.Contains(err.Error(), "--force") {
+		t.Errorf("have %v", err)
+	}
+	_, err := file.Read()
+	l.check(err)
+	l.check((&Logout{Streams: quiet, Caller: l.caller(), Force: true}).Run(t.Context()))
+}
+
+func TestACodeCanBePasted(t *testing.T) {
+	l := newLaptop(t)
+	streams := quiet
+	streams.In = strings.NewReader("\n right \n")
+	l.check((&Login{Streams: streams, Caller: l.caller(), Address: l.address()}).Run(t.Context()))
+}
+
+func TestAnInvitationIsNotSpentOnABrokenKubeconfig(t *testing.T) {
+	l := newLaptop(t)
+	l.check(os.WriteFile(l.kubeconfig, []byte("{"), 0o600))
+	if err := (&Login{Streams: quiet, Caller: l.caller(), Address: signin.InvitationLink(l.address(), "right")}).Run(t.Context()); err == nil || l.answered > 0 {
+		t.Errorf("have %v after %d answers", err, l.answered)
+	}
+}
+
+func TestCommandsSideBySideRenewOnce(t *testing.T) {
+	l := newLaptop(t)
+	file := l.signIn()
+	l.expire(file)
+	var commands sync.WaitGroup
+	for range 8 {
+		commands.Go(func() {
+			if s, err := file.Current(t.Context(), ""); err != nil || s.Grant.Token != "token-2" {
+				t.Errorf("have %+v: %v", s.Grant, err)
+			}
+		})
+	}
+	commands.Wait()
+}
+
+func TestChangedGroupsAndARevokedTokenAreFollowed(t *testing.T) {
+	l := newLaptop(t)
+	file := l.signIn()
+	l.groups, l.revoked = []string{"login:ops"}, "token-1"
+	_, err := l.caller().User(t.Context())
+	l.check(err)
+	if want := []string{"token-1 login:ada [login:dev]", "token-2 login:ada [login:ops]"}; !slices.Equal(l.seen, want) {
+		t.Errorf("the plugin has sent %q, want %q", l.seen, want)
+	}
+
+	// Plain kubectl has read the old groups before it asks for a token.
+	if err := printToken(t.Context(), quiet, file); err == nil || !strings.Contains(err.Error(), "run the command again") {
+		t.Errorf("after the loss of a group: %v", err)
+	}
+	l.groups = []string{"login:dev", "login:ops"}
+	l.expire(file)
+	l.check(printToken(t.Context(), quiet, file))
+	if !strings.Contains(l.text(), "- login:dev\n    - login:ops") {
+		t.Errorf("the kubeconfig is:\n%s", l.text())
+	}
+}
+
+func TestAddresses(t *testing.T) {
+	for text, want := range map[string][]string{
+		"Dev.example.com":                           {"https://login.dev.example.com", "https://dev.example.com"},
+		"login.example.com/":                        {"https://login.example.com"},
+		"https://id.example.com:8443/environments":  {"https://id.example.com:8443"},
+		"localhost:8080":                            {"http://login.localhost:8080", "http://localhost:8080"},
+		"https://id.example.com/invitation?code=a ": {"https://id.example.com"},
+		"http://example.com/invitation?code=SECRET": nil,
+		"https://example.com/invitation":            nil,
+		"https://me:SECRET@example.com":             nil,
+		"":                                          nil,
+	} {
+		to, err := parseAddress(text)
+		if diff := cmp.Diff(want, to.logins); diff != "" || (err == nil) != (want != nil) || strings.Contains(fmt.Sprint(err), "SECRET") {
+			t.Errorf("%q gives %v\n%s", text, err, diff)
+		}
+	}
+}
+
+func FuzzOnlyLocalhostLacksTLS(f *testing.F) {
+	for _, seed := range []string{"example.com", "http://localhost.example.com", "http://a.localhost:1/invitation?code=a", "localhost@example.com", "[::1]"} {
+		f.Add(seed)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		to, _ := parseAddress(text)
+		for _, login := range to.logins {
+			if u, err := url.Parse(login); err == nil && u.Scheme != "https" && !site.Local(u.Hostname()) {
+				t.Errorf("%q leads to %s", text, login)
+			}
+		}
+	})
+}

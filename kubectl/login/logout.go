@@ -1,0 +1,59 @@
+package login
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/steading-dev/steading/gate/signin"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/credential"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// Logout has the options of the command logout.
+type Logout struct {
+	terminal.Streams
+	Caller *caller.Caller
+	// Force forgets the session even if the login cannot end it.
+	Force bool
+	// Yes skips the question to an invited person.
+	Yes bool
+}
+
+// Run ends the session of the caller's context, and removes that context.
+func (o *Logout) Run(ctx context.Context) error {
+	name, file, err := current(o.Caller)
+	if err != nil {
+		return err
+	}
+	s, err := file.Read()
+	if err == nil {
+		err = o.end(ctx, s)
+	}
+	if err != nil && !errors.As(err, new(signin.RefusedError)) {
+		return err
+	}
+	if err := errors.Join(file.Remove(), kubeconfig{o.Caller.Kubeconfig().ConfigAccess()}.remove(name, s.Previous)); err != nil {
+		return fmt.Errorf("cannot remove the context %s: %w", name, err)
+	}
+	terminal.Sayf(o.Out, "Signed out, and removed the context %s.", name)
+	return nil
+}
+
+func (o *Logout) end(ctx context.Context, s credential.Session) error {
+	if s.Invited && !o.Yes && terminal.Is(o.In) {
+		yes, err := o.Confirm(ctx, "To sign in again you need a browser that is signed in, or a new invitation. Sign out?")
+		if err != nil {
+			return err
+		}
+		if !yes {
+			return terminal.Exit(1)
+		}
+	}
+	_, err := credential.Ask(ctx, s.Login, signin.EndPath, signin.Request{Session: s.Sealed})
+	if err == nil || o.Force {
+		return nil
+	}
+	return fmt.Errorf("%w\nYou are still signed in. With --force, only this computer forgets the session", err)
+}

@@ -1,0 +1,32 @@
+package login
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clientauthv1 "k8s.io/client-go/pkg/apis/clientauthentication/v1"
+
+	"github.com/steading-dev/steading/kubectl/credential"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// printToken answers kubectl, or any other client of the kubeconfig, with an ExecCredential.
+func printToken(ctx context.Context, streams terminal.Streams, file credential.File) error {
+	s, err := file.Current(ctx, "")
+	if err != nil {
+		return err
+	}
+	// The client has read the kubeconfig already, and the API server would refuse it the group that is gone.
+	switch lost, err := followGroups(file, s); {
+	case err != nil:
+		terminal.Sayf(streams.Err, "Warning: cannot keep your groups up to date in %s: %v", s.Kubeconfig, err)
+	case lost:
+		return errors.New("your groups have changed, and the kubeconfig now has the new ones: run the command again")
+	}
+	return json.NewEncoder(streams.Out).Encode(clientauthv1.ExecCredential{
+		TypeMeta: metav1.TypeMeta{APIVersion: clientauthv1.SchemeGroupVersion.String(), Kind: "ExecCredential"},
+		Status:   &clientauthv1.ExecCredentialStatus{Token: s.Grant.Token, ExpirationTimestamp: &metav1.Time{Time: s.RenewAt}},
+	})
+}

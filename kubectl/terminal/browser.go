@@ -1,0 +1,19 @@
+package terminal
+
+import (
+	"context"
+	"os/exec"
+	"runtime"
+)
+
+// OpenBrowser shows a URL or a file in the user's browser. It may return only when the browser ends.
+func OpenBrowser(ctx context.Context, target string) error {
+	args := []string{"xdg-open", target}
+	switch runtime.GOOS {
+	case "darwin":
+		args = []string{"open", target}
+	case "windows":
+		args = []string{"rundll32", "url.dll,FileProtocolHandler", target}
+	}
+	return exec.CommandContext(context.WithoutCancel(ctx), args[0], args[1:]...).Run() //nolint:gosec // The system's opener, and our address.
+}
