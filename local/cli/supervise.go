@@ -40,6 +40,7 @@ type report struct {
 	Bin        string           `json:"bin"`
 	Registry   string           `json:"registry"`
 	Page       string           `json:"page"`
+	Login      string           `json:"login,omitempty"`
 	Pods       string           `json:"pods"`
 	Components []component      `json:"components"`
 	Claims     []platform.Claim `json:"claims"`
@@ -246,7 +247,7 @@ func (s *supervisor) status(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *supervisor) reportOn(p *platform.Platform) *report {
-	r := &report{Kubeconfig: p.Plane.Kubeconfig(), Kubectl: p.Kubectl(), Bin: p.Bin(), Registry: p.Registry.Host(), Page: p.Page(), Pods: s.pods}
+	r := &report{Kubeconfig: p.Plane.Kubeconfig(), Kubectl: p.Kubectl(), Bin: p.Bin(), Registry: p.Registry.Host(), Page: p.Page(), Login: p.Login(), Pods: s.pods}
 	add := func(prefix string, plane *local.Plane) {
 		for _, name := range plane.Supervisor.Components() {
 			r.Components = append(r.Components, component{Name: prefix + name, Pid: plane.Supervisor.Pid(name), Log: plane.Supervisor.Log(name)})

@@ -61,6 +61,9 @@ func printAccess(w io.Writer, r *report) {
 	line(w, "\nPaste these lines to use kubectl and `kubectl steading`:")
 	line(w, "export KUBECONFIG="+quoted(r.Kubeconfig))
 	line(w, "export PATH="+quoted(r.Bin)+`:"$PATH" STEADING_REGISTRY=`+r.Registry)
+	if r.Login != "" {
+		line(w, "\nto be a second person: kubectl steading invite ada --tenant globex, then kubectl steading login 'LINK'")
+	}
 	if r.Page != "" {
 		line(w, "\npage: "+r.Page)
 	}

@@ -51,7 +51,8 @@ INSTALL_LOCK = true
 [service]
 DISABLE_REGISTRATION = true
 [oauth2]
-ENABLED = false
+ENABLED = %[5]t
+JWT_SIGNING_ALGORITHM = ES256
 [actions]
 DEFAULT_ACTIONS_URL = self
 ZOMBIE_TASK_TIMEOUT = %[4]s
@@ -71,6 +72,8 @@ type Options struct {
 	Progress func(string)
 	// ZombieTimeout is how long a job may go without a report before the server fails it. Zero: a minute, in place of Gitea's ten.
 	ZombieTimeout time.Duration
+	// OIDC makes it an identity provider.
+	OIDC bool
 }
 
 // A Server ends with this process at the latest.
@@ -135,7 +138,7 @@ func (s *Server) install(ctx context.Context, o Options) error {
 		return err
 	}
 	s.URL = "https://" + net.JoinHostPort(o.Host, strconv.Itoa(port))
-	if err := os.WriteFile(filepath.Join(s.dir, "app.ini"), fmt.Appendf(nil, settings, s.dir, o.Host, port, cmp.Or(o.ZombieTimeout, time.Minute)), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(s.dir, "app.ini"), fmt.Appendf(nil, settings, s.dir, o.Host, port, cmp.Or(o.ZombieTimeout, time.Minute), o.OIDC), 0o600); err != nil {
 		return err
 	}
 	for _, line := range [][]string{

@@ -39,7 +39,7 @@ func (p *Platform) StartPage(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, providerReady)
 	defer cancel()
 	return p.run(ctx, local.Component{
-		Name: page, Path: plugin, Args: []string{"ui", "--no-browser", "--port=" + strconv.Itoa(p.pagePort)},
+		Name: page, Path: plugin, Args: []string{"ui", "--no-browser", "--context=" + p.name, "--port=" + strconv.Itoa(p.pagePort)},
 		Env:   []string{"KUBECONFIG=" + p.Plane.Kubeconfig()},
 		Ready: func(ctx context.Context) error { return ready(p.Page())(ctx) },
 	})

@@ -120,10 +120,11 @@ type Platform struct {
 	pagePort int
 	ingress  *ingress // nil without Options.Addresses
 
-	tools    *local.Toolchain
-	mu       sync.Mutex // protects the fields below
-	launched map[string]launch
-	listens  map[string][2]string
+	tools     *local.Toolchain
+	mu        sync.Mutex // protects the fields below
+	launched  map[string]launch
+	listens   map[string][2]string
+	loginPort int
 
 	// With a real node only: the artifacts published last, and their patch version.
 	published *build.Artifacts

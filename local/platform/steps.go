@@ -19,6 +19,7 @@ type step struct {
 // later lists what the first link does not need. These steps run side by side, and each gets its own tools.
 var later = []step{
 	{name: "the plugin and the web UI", wanted: func(*Platform) bool { return true }, run: (*Platform).StartPage},
+	{name: "the login", wanted: func(*Platform) bool { return true }, run: (*Platform).StartLogin},
 	{name: "network policies", wanted: (*Platform).real, run: func(p *Platform, ctx context.Context) error { return p.Plane.EnforcePolicies(ctx) }},
 	{name: "backups", wanted: func(p *Platform) bool { return p.real() && p.options.Backups }, run: (*Platform).ensureBackups},
 	{name: "the edge cluster", wanted: func(p *Platform) bool { return p.options.Edge }, run: (*Platform).ensureEdge},

@@ -26,7 +26,7 @@ import (
 
 // testFirstSteps does what a new user does after make up, with only the commands that the README names.
 func testFirstSteps(t *testing.T) {
-	must(t, local.InstallPrograms(t.Context(), func(line string) { t.Log(line) }, t.Name(), map[string]string{"/usr/bin/curl": "curl"}))
+	must(t, local.InstallPrograms(t.Context(), func(line string) { t.Log(line) }, t.Name(), map[string]string{"/usr/bin/curl": "curl", "/usr/bin/ssh": "openssh-client"}))
 	up := makeUp.printed
 	for _, text := range []string{"pods: real containers", "the first link is ready: http://web.globex-hello.localhost:", "1 step left", "environment/hello", "\npage: "} {
 		if !strings.Contains(up, text) {
@@ -55,6 +55,20 @@ func testFirstSteps(t *testing.T) {
 	t.Run("logs and a shell", func(t *testing.T) {
 		typed(t, "kubectl steading logs hello", "on port 8080")
 		typed(t, "echo 'wget -qO- 127.0.0.1:8080' | kubectl steading exec -i hello -- sh", "Hello from Steading")
+	})
+	t.Run("a second person", func(t *testing.T) {
+		// Other stories use the kubeconfig meanwhile, so Ada's context goes into a copy.
+		typed(t, `export XDG_CONFIG_HOME=`+t.TempDir()+`
+cp "$KUBECONFIG" $XDG_CONFIG_HOME/config
+export KUBECONFIG=$XDG_CONFIG_HOME/config
+kubectl steading share hello --work --with login:ada
+kubectl steading login "$(kubectl steading invite ada --tenant globex)"
+timeout 120 sh -c 'until kubectl get environment hello; do sleep 0.2; done'
+kubectl steading whoami
+kubectl steading config-ssh --ssh-config $XDG_CONFIG_HOME/ssh
+ssh -F $XDG_CONFIG_HOME/ssh globex.hello.steading 'echo $((6*7)) by ssh'
+kubectl steading logout
+kubectl steading whoami`, "Signed in as login:ada", "member", "42 by ssh", "operator")
 	})
 	t.Run("an image of one's own", func(t *testing.T) {
 		file := filepath.Join(t.TempDir(), "app.tar")

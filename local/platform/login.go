@@ -1,0 +1,85 @@
+package platform
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+	"strconv"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/local"
+)
+
+// LoginAccount names the login's ServiceAccount, and its process.
+const LoginAccount = "steading-login"
+
+// AllowLogin installs the rights that the chart adds with login.apiServer.
+func (p *Platform) AllowLogin(ctx context.Context) error {
+	files, err := manifests(filepath.Join(p.source, "cluster", "install", "login"))
+	if err != nil {
+		return err
+	}
+	return p.Plane.ApplyFiles(ctx, files...)
+}
+
+// Login is the login's URL. It is empty before [Platform.StartLogin].
+func (p *Platform) Login() string {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.loginPort == 0 {
+		return ""
+	}
+	return "http://login.localhost:" + strconv.Itoa(p.loginPort)
+}
+
+// StartLogin runs the login for invitations. It is a process, so that it also works with simulated pods.
+func (p *Platform) StartLogin(ctx context.Context) error {
+	program, err := p.buildProgram(ctx, "steading-gate", "./package/images/gate")
+	if err != nil {
+		return err
+	}
+	if err := p.AllowLogin(ctx); err != nil {
+		return err
+	}
+	kubeconfig, err := p.Plane.ServiceAccountKubeconfig(ctx, names.SystemNamespace, LoginAccount)
+	if err != nil {
+		return err
+	}
+	health, _, err := p.addresses(LoginAccount)
+	if err != nil {
+		return err
+	}
+	port, err := p.reserveLoginPort()
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, providerReady)
+	defer cancel()
+	err = p.run(ctx, local.Component{Name: LoginAccount, Path: program, Ready: ready("http://" + health + "/readyz"), Args: []string{
+		"login", "--listen=127.0.0.1:" + strconv.Itoa(port), "--health=" + health, "--kubeconfig=" + kubeconfig, "--drain=0s",
+		"--url=" + p.Login(), "--api-server=" + p.Plane.Config().Host,
+	}})
+	if err != nil {
+		return err
+	}
+	settings := &unstructured.Unstructured{}
+	settings.SetGroupVersionKind(runtimev1.GroupVersion.WithKind(runtimev1.ClusterProviderConfigKind))
+	settings.SetName(names.DefaultProviderConfig)
+	return p.Plane.Client().Patch(ctx, settings, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec": {"gate": {"loginURL": %q}}}`, p.Login())))
+}
+
+func (p *Platform) reserveLoginPort() (port int, err error) {
+	if p.Login() != "" {
+		return p.loginPort, nil
+	}
+	port, err = p.userPort()
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.loginPort = port
+	return port, err
+}
