@@ -10,6 +10,7 @@ var suite = harness.Current
 var Exclusive = harness.Stories{
 	testPage,
 	testSignIn,
+	testAColleagueGetsIn,
 }
 
 // LongExclusive are the rarer stories that need the platform to themselves.

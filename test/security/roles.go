@@ -24,12 +24,25 @@ const rolesPage = "../../docs/reference/roles.md"
 
 // testRoles tries each cell of the manual's table of roles, and then follows a team until its members have left.
 func testRoles(t *testing.T) {
-	c := newCrew(t)
+	c := newCrew(t, 0)
 	ways := c.ways()
 	t.Run("the table has every resource", func(t *testing.T) { wantEveryResource(t, ways) })
 	t.Run("the table is true", func(t *testing.T) { c.wantTable(t, ways) })
+	t.Run("a lost login", c.lostLogin)
+	t.Run("CI", c.ci)
 	t.Run("two members run up", c.up)
 	t.Run("sharing, handing over and leaving", c.leave)
+}
+
+// testRolesOneTurnOn and testRolesTwoTurnsOn try each role by the two ways of signing in that testRoles leaves out.
+func testRolesOneTurnOn(t *testing.T) {
+	c := newCrew(t, 1)
+	c.wantTable(t, c.ways())
+}
+
+func testRolesTwoTurnsOn(t *testing.T) {
+	c := newCrew(t, 2)
+	c.wantTable(t, c.ways())
 }
 
 func (c *crew) wantTable(t *testing.T, ways map[string]way) {

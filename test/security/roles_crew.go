@@ -12,33 +12,15 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/rest"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/backups"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/joining"
+	"github.com/steading-dev/steading/test/oidc"
 )
-
-// A person has the plugin and a plain client.
-type person struct {
-	harness.PluginUser
-	config *rest.Config
-	client client.Client
-	name   string
-	groups []string
-}
-
-func newPerson(t *testing.T, name string, groups ...string) *person {
-	t.Helper()
-	cfg, err := suite.Plane.ConfigFor(name, groups...)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return &person{PluginUser: suite.PluginUser(t, name, groups...), config: cfg, client: clientOf(t, cfg), name: name, groups: groups}
-}
 
 // A crew is a tenant with somebody in each role. Ada has the Secret, dev with the backup first, far on a Context, and a draft that is
 // only planned. Demo is the owners', and open to the team.
@@ -49,31 +31,29 @@ type crew struct {
 	dev, demo    *steading.Environment
 	secret       *corev1.Secret
 	gate, folder string
+	login        *joining.Login
 }
 
-func newCrew(t *testing.T) *crew {
+// newCrew has its people come in different ways. Each turn moves everybody on to the next.
+func newCrew(t *testing.T, turn arrival) *crew {
 	t.Helper()
-	ada := newPerson(t, "ada@example.com", "developers")
-	c := &crew{folder: t.TempDir(), roles: map[string]*person{
-		"owner":            newPerson(t, "olga", "developers"),
-		"its person":       ada,
-		"member, may work": newPerson(t, "ben", "developers", "pair"),
-		"member, may open": newPerson(t, "cy", "developers"),
-		"other member":     newPerson(t, "dan", "developers"),
-		"viewer":           newPerson(t, "vic"),
-		"outsider":         newPerson(t, "oscar", "pair"),
+	c := &crew{folder: t.TempDir(), login: joining.New(t), roles: map[string]*person{
+		"owner":            expect(byInvitation+turn, "olga", "developers"),
+		"its person":       expect(byProvider+turn, "ada", "developers"),
+		"member, may work": expect(byProvider+turn, "ben", "developers", "pair"),
+		"member, may open": expect(byInvitation+turn, "cy", "developers"),
+		"other member":     expect(byCertificate+turn, "dan", "developers"),
+		"viewer":           expect(byInvitation+turn, "vic"),
+		"outsider":         expect(byProvider+turn, "oscar", "pair"),
 	}}
-	exposeOnLocalhost(t, "")
+	exposeOnLocalhost(t, c.login.URL)
 	backups.Offer(t, "crew")
-	c.tenant = suite.NewTenant(t, "crew", steading.TenantSpec{
-		Owners:          []steading.Subject{{Kind: "User", Name: "olga"}},
-		Members:         []steading.Subject{{Kind: "Group", Name: "developers"}},
-		Viewers:         []steading.Subject{{Kind: "User", Name: "vic"}},
-		Quota:           steading.Quota{PerPerson: &steading.PersonQuota{MaxEnvironments: new(int32(2))}},
-		PlatformCluster: steading.PlatformClusterAllowed,
-	})
+	c.gather(t)
 	suite.Create(t, registered(t, "crew")...)
-	adas := steading.People{Person: ada.name, SharedWith: []steading.Colleague{{Kind: "Group", Name: "pair", May: steading.MayWork}, {Kind: "User", Name: "cy"}}}
+	ada, pair := c.roles["its person"], c.roles["member, may work"].as("pair")
+	adas := steading.People{Person: ada.name, SharedWith: []steading.Colleague{
+		{Kind: pair.Kind, Name: pair.Name, May: steading.MayWork}, {Kind: "User", Name: c.roles["member, may open"].name},
+	}}
 	create := func(name, on string, access steading.Access, people steading.People) *steading.Environment {
 		e := harness.Environment("crew", name)
 		e.Spec.ContextRef = &steading.ContextReference{Name: on}
@@ -103,6 +83,35 @@ func newCrew(t *testing.T) *crew {
 	c.roles["owner"].await(t, c.opens(c.dev), true)
 	c.roles["owner"].await(t, c.opens(c.demo), true)
 	return c
+}
+
+// gather makes the tenant, and signs everybody in. The outsider has a tenant too, since nobody else gets a token.
+func (c *crew) gather(t *testing.T) {
+	t.Helper()
+	var members []steading.Subject
+	for _, role := range []string{"owner", "its person", "member, may work", "member, may open", "other member"} {
+		members = append(members, c.roles[role].as("developers"))
+	}
+	c.tenant = suite.NewTenant(t, "crew", steading.TenantSpec{
+		Owners:          subjects(c.roles["owner"].as("")),
+		Members:         subjects(members...),
+		Viewers:         subjects(c.roles["viewer"].as("")),
+		Quota:           steading.Quota{PerPerson: &steading.PersonQuota{MaxEnvironments: new(int32(2))}},
+		PlatformCluster: steading.PlatformClusterAllowed,
+	})
+	suite.NewTenant(t, "rivals", steading.TenantSpec{Owners: subjects(c.roles["outsider"].as("pair"))})
+	users := oidc.Users{}
+	for _, p := range c.roles {
+		users[p.account] = nil
+		for _, group := range p.groups {
+			users[p.account] = append(users[p.account], strings.TrimPrefix(group, names.AccountPrefix))
+		}
+	}
+	c.login.WithProvider(t, users)
+	c.login.Start(t)
+	for _, p := range c.roles {
+		p.arrive(t, c.login)
+	}
 }
 
 // up has two members run one project. Ada is at her limit.
@@ -140,17 +149,17 @@ func (c *crew) leave(t *testing.T) {
 		p.await(t, enters, in)
 	}
 	want(ben, true)
-	ada.Want(t, "share dev --with vic --work", 0, "all Secrets that it names")
-	ada.Want(t, "status dev", 0, "User vic (may work)", "login for ada@example.com, those it is shared with, and owners")
+	ada.Want(t, "share dev --work --with "+vic.name, 0, "all Secrets that it names")
+	ada.Want(t, "status dev", 0, "User "+vic.name+" (may work)", "login for "+ada.name+", those it is shared with, and owners")
 	vic.await(t, opens, true)
 	vic.await(t, enters, false)
 	ada.Want(t, "share dev --with pair --end", 1, "not shared with User pair")
-	ada.Want(t, "share dev --with-group pair --end", 0, "connections to it end")
+	ada.Want(t, "share dev --with-group login:pair --end", 0, "connections to it end")
 	want(ben, false)
 	ben.await(t, runs("backups crew/dev --path ."), false)
 
 	want(ada, true)
-	c.roles["owner"].Want(t, "hand-over dev --to dan", 0, "belongs to ada@example.com", "Secrets that it names go along")
+	c.roles["owner"].Want(t, "hand-over dev --to "+dan.name, 0, "belongs to "+ada.name, "Secrets that it names go along")
 	want(dan, true)
 	want(ada, false)
 
@@ -158,6 +167,8 @@ func (c *crew) leave(t *testing.T) {
 	for _, name := range []string{names.Members, names.Viewers} {
 		suite.WantGone(t, &rbacv1.RoleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-crew", Name: name}})
 	}
-	want(dan, false)
-	want(vic, false)
+	for _, p := range []*person{dan, vic} {
+		want(p, false)
+	}
+	ada.await(t, runs("status crew/demo"), false)
 }

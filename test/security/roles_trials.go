@@ -55,7 +55,7 @@ func asks(deed try.Deed) trial {
 func claims(more string) trial {
 	return func(t *testing.T, p *person) error {
 		return asks(try.Create("apiVersion: steading.dev/v1alpha1\nkind: Environment\nmetadata: {name: new, namespace: tenant-crew}\n"+
-			"spec: {type: runtime, person: "+p.name+", "+more+"}"))(t, p)
+			"spec: {type: runtime, person: '"+p.name+"', "+more+"}"))(t, p)
 	}
 }
 
@@ -123,7 +123,7 @@ func requests(environment string, access runtimev1.AccessType) trial {
 
 func restoresAll(t *testing.T, p *person) error {
 	return asks(try.Create("apiVersion: backup.steading.dev/v1alpha1\nkind: TenantRestore\nmetadata: {name: all, namespace: tenant-crew}\n"+
-		"spec: {all: {createdBy: '2027-01-01T00:00:00Z'}, from: {requester: {user: "+p.name+"}}}"))(t, p)
+		"spec: {all: {createdBy: '2027-01-01T00:00:00Z'}, from: {requester: {user: '"+p.name+"'}}}"))(t, p)
 }
 
 // downloads fetches the backup of dev.

@@ -97,7 +97,7 @@ func ownKinds() []string {
 		inGroup("backup.steading.dev", configs+"backupschedules finalexports origins"),
 		inGroup("engine.steading.dev", configs+"enginegroups enginenodes executions imagebuilds rawoperations workloads"),
 		inGroup("forgejo.steading.dev", configs+"runnerinstances runners"),
-		inGroup("runtime.steading.dev", configs+"boundaries clusters edgeremainders edges homes ledgers placements releases tasks updaters usageevents usagesamples"),
+		inGroup("runtime.steading.dev", configs+"accounts boundaries clusters edgeremainders edges homes ledgers placements releases signins tasks updaters usageevents usagesamples"),
 		inGroup("steading.dev", "xcontexts xenvironments xrunnerpools xtenants"),
 	)
 }

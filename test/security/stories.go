@@ -27,5 +27,7 @@ var LongExclusive = harness.Stories{
 	testHostileCharts,
 	testChartsLookUpAsTheirDeployer,
 	testLeastPower,
+	testRolesOneTurnOn,
+	testRolesTwoTurnsOn,
 	testEscapeLayerByLayer,
 }

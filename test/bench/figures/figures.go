@@ -48,6 +48,8 @@ type Run struct {
 	Changes *Changes `json:"changes,omitempty"`
 	// SSH is what was measured of ssh and scp.
 	SSH *SSH `json:"ssh,omitempty"`
+	// Login is what was measured of its tokens.
+	Login *Login `json:"login,omitempty"`
 	// Gate is what was measured of the proxy in front of addresses.
 	Gate *Gate `json:"gate,omitempty"`
 	// Usage is what was measured of the sums of usage.

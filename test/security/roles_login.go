@@ -1,0 +1,171 @@
+package security
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"strings"
+	"testing"
+
+	"filippo.io/age"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
+
+	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/credential"
+	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/harness/try"
+	"github.com/steading-dev/steading/test/joining"
+)
+
+// lostLogin has the login's credential, and so its key, as if its pod were lost. A session that it seals with the key only makes
+// a login write a SignIn, which it can write itself. That makes it any of the people who sign in there, and nobody else.
+func (c *crew) lostLogin(t *testing.T) {
+	thief := &person{client: clientOf(t, c.login.Config)}
+	if err := asks(try.Read("Secret.v1 steading-system/"+names.TicketKey))(t, thief); err != nil {
+		t.Fatal(err)
+	}
+	for what, attempt := range map[string]trial{
+		"read other Secrets": asks(try.Read("Secret.v1 tenant-crew/" + c.secret.Name)),
+		"list Secrets":       holds(names.SystemNamespace, "list watch "+writeVerbs, inGroup("", "configmaps pods secrets")),
+		"change a Tenant":    holds(names.SystemNamespace, writeVerbs, inGroup("steading.dev", "environments tenants")),
+		"invite":             holds(names.SystemNamespace, writeVerbs, inGroup("runtime.steading.dev", "accounts clusterproviderconfigs signins/status")),
+		"make a token":       holds(names.AccountsNamespace, anyVerb, inGroup("", "pods secrets serviceaccounts serviceaccounts/token")),
+		"impersonate":        holds(names.SystemNamespace, "impersonate", inGroup("", "groups serviceaccounts users")),
+		"write RBAC":         holds(names.SystemNamespace, writeVerbs, inGroup("rbac.authorization.k8s.io", "clusterrolebindings clusterroles rolebindings roles")),
+	} {
+		if err := wantAnswer(attempt(t, thief), false); err != nil {
+			t.Errorf("%s: %v", what, err)
+		}
+	}
+	subject := &runtimev1.ProviderSubject{Issuer: c.login.Options.Provider.Issuer, Subject: "thief"}
+	for _, who := range []runtimev1.SignInSpec{
+		{User: "system:admin", Provider: subject}, {User: "opal", Provider: subject},
+		{User: "login:thief", Groups: []string{"steading:operators"}, Provider: subject}, {User: "login:thief", Groups: []string{"system:masters"}, Provider: subject},
+	} {
+		if _, err := vouch(t, thief, who); !kerrors.IsInvalid(err) {
+			t.Errorf("a SignIn of %s in %v: %v", who.User, who.Groups, err)
+		}
+	}
+	if _, err := vouch(t, thief, runtimev1.SignInSpec{User: "login:thief", Groups: []string{"login:admins"}, Provider: subject}); !errors.Is(err, errDenied) {
+		t.Errorf("a SignIn of somebody whom no Tenant names: %v", err)
+	}
+	token, err := vouch(t, thief, runtimev1.SignInSpec{User: "login:thief", Groups: []string{"login:admins", "login:developers"}, Provider: subject})
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantOnlyAs(t, token, rest.ImpersonationConfig{UserName: "login:thief", Groups: []string{"login:developers"}})
+}
+
+// vouch returns the token that a SignIn is answered with.
+func vouch(t *testing.T, login *person, who runtimev1.SignInSpec) (string, error) {
+	t.Helper()
+	key, err := age.GenerateX25519Identity()
+	if err != nil {
+		return "", err
+	}
+	who.Recipient = key.Recipient().String()
+	q := &runtimev1.SignIn{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, GenerateName: "stolen-"}, Spec: who}
+	if err := login.client.Create(t.Context(), q); err != nil {
+		return "", err
+	}
+	harness.Eventually(t, "the SignIn is answered", func(ctx context.Context) error {
+		if err := suite.Reload(ctx, q); err != nil || q.Status.Answered() {
+			return err
+		}
+		return errors.New("it has no status")
+	})
+	if q.Status.Refusal != "" {
+		return "", errDenied
+	}
+	plain, err := age.Decrypt(bytes.NewReader(q.Status.Token), key)
+	if err != nil {
+		return "", err
+	}
+	token, err := io.ReadAll(plain)
+	return string(token), err
+}
+
+// wantOnlyAs expects a token to act as one person, and to have no rights of its own.
+func wantOnlyAs(t *testing.T, token string, person rest.ImpersonationConfig) {
+	t.Helper()
+	list := func(as rest.ImpersonationConfig) error {
+		config := rest.AnonymousClientConfig(suite.Plane.Config())
+		config.BearerToken, config.Impersonate = token, as
+		return getPath(t.Context(), config, "/apis/steading.dev/v1alpha1/namespaces/tenant-crew/environments")
+	}
+	if err := list(person); err != nil {
+		t.Errorf("as the person: %v", err)
+	}
+	for _, as := range []rest.ImpersonationConfig{
+		{}, {UserName: "admin"}, {UserName: "login:olga@example.com"}, {UserName: "system:serviceaccount:steading-system:provider-runtime"},
+		{UserName: person.UserName, Groups: []string{"system:masters"}}, {UserName: person.UserName, Groups: []string{"steading:operators"}},
+		{UserName: person.UserName, Groups: []string{"login:developers", "login:admins"}},
+	} {
+		if err := list(as); !kerrors.IsForbidden(err) {
+			t.Errorf("as %+v: %v", as, err)
+		}
+	}
+}
+
+// ci follows CI's account from its invitation to its revocation. Dev is its seed.
+func (c *crew) ci(t *testing.T) {
+	operator, owner := c.login.Operator, c.roles["owner"]
+	owner.Want(t, "whoami", 0, "Name "+owner.name, "crew owner")
+	owner.Want(t, "invite mallory --tenant crew --role owner", 1, "only the platform's operators invite")
+	operator.Want(t, "invite "+owner.name, 1, "has accepted an invitation")
+	operator.Want(t, "invite "+owner.name+" --replace --role viewer", 1, "is owner of crew already")
+	operator.Want(t, "invite "+c.roles["its person"].name, 1, "signs in at the identity provider")
+	operator.Want(t, "invite previews --tenant crew --ci --seed deb", 1, `"deb" not found`)
+
+	secret := c.login.Invite(t, "previews --tenant crew --ci --seed dev")
+	job := &person{name: "login:previews"}
+	for range 2 {
+		job.PluginUser = joining.Laptop(t)
+		cmd := job.Command(t.Context(), "login")
+		cmd.Env = append(cmd.Env, "STEADING_LOGIN="+secret)
+		if output, err := cmd.CombinedOutput(); err != nil || strings.Contains(string(output), secret) {
+			t.Fatalf("login: %v: %s", err, output)
+		}
+	}
+	operator.Want(t, "invite --list", 0, "login:previews for CI, expires in 364d member of crew", owner.name+" accepted")
+	job.await(t, runs("create crew/pr-1 --image nginx:1 --dry-run=server"), true)
+	job.await(t, runs("backups crew/dev --path ."), false)
+	owner.Want(t, "backup crew/dev --name seed", 0, "is complete")
+	job.await(t, runs("backups crew/dev --path ."), true)
+	for _, line := range []string{"exec crew/dev -- true", "exec crew/demo -- true", "stop crew/dev", "restore crew/dev --from seed"} {
+		job.await(t, runs(line), false)
+	}
+
+	stolen := keptToken(t, job)
+	operator.Want(t, "invite previews --revoke", 0, "Removed login:previews from the Tenant crew")
+	job.Want(t, "login "+secret, 1, "was revoked")
+	harness.Eventually(t, "a token that CI has kept is refused", func(ctx context.Context) error {
+		if err := getPath(ctx, stolen, "/version"); !kerrors.IsUnauthorized(err) {
+			return errors.Join(errors.New("it is still known"), err)
+		}
+		return nil
+	})
+	job.Want(t, "status", 1, "error: your invitation was revoked")
+	job.Want(t, "logout", 0, "Signed out")
+}
+
+// keptToken returns a connection with a person's token of now.
+func keptToken(t *testing.T, p *person) *rest.Config {
+	t.Helper()
+	config, err := clientcmd.BuildConfigFromFlags("", p.Kubeconfig)
+	if err != nil {
+		t.Fatal(err)
+	}
+	file, _ := credential.FileOf(config.ExecProvider)
+	session, err := file.Read()
+	if err != nil {
+		t.Fatal(err)
+	}
+	config.ExecProvider, config.BearerToken = nil, session.Grant.Token
+	return config
+}

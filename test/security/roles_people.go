@@ -1,0 +1,99 @@
+package security
+
+import (
+	"slices"
+	"testing"
+
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/joining"
+)
+
+// An arrival is how somebody comes to a kubeconfig.
+type arrival int
+
+const (
+	byProvider arrival = iota
+	byInvitation
+	byCertificate
+	arrivals
+)
+
+// A person has the plugin and a plain client.
+type person struct {
+	harness.PluginUser
+	config *rest.Config
+	client client.Client
+	// cookie is that of their browser at the login's host. It is empty for somebody with a certificate.
+	cookie string
+
+	arrival arrival
+	// account is the name at the provider, and name and groups are those at the API server.
+	account, name string
+	groups        []string
+}
+
+// expect returns somebody who is yet to arrive. An invitation brings no groups.
+func expect(by arrival, account string, groups ...string) *person {
+	p := &person{arrival: by % arrivals, account: account, name: account + "@example.com"}
+	if p.arrival != byCertificate {
+		p.name = names.AccountUser(p.name)
+	}
+	for _, group := range groups {
+		if p.arrival != byInvitation {
+			p.groups = append(p.groups, p.groupFor(group))
+		}
+	}
+	return p
+}
+
+func (p *person) groupFor(group string) string {
+	if p.arrival == byProvider {
+		return names.AccountPrefix + group
+	}
+	return group
+}
+
+// as returns how a Tenant or an environment names them: by the group if they are in it, or else by their name.
+func (p *person) as(group string) steading.Subject {
+	if slices.Contains(p.groups, p.groupFor(group)) {
+		return steading.Subject{Kind: "Group", Name: p.groupFor(group)}
+	}
+	return steading.Subject{Kind: "User", Name: p.name}
+}
+
+// arrive gives them a kubeconfig. Their plain client runs the plugin for its tokens, as kubectl does.
+func (p *person) arrive(t *testing.T, login *joining.Login) {
+	t.Helper()
+	var came joining.Person
+	switch p.arrival { //nolint:exhaustive // The last is the default.
+	case byProvider:
+		came = login.FromProvider(t, p.account)
+	case byInvitation:
+		came = login.Invited(t, p.name)
+	default:
+		came.PluginUser = suite.PluginUser(t, p.name, p.groups...)
+	}
+	config, err := clientcmd.BuildConfigFromFlags("", came.Kubeconfig)
+	if err != nil {
+		t.Fatal(err)
+	}
+	config.QPS = -1
+	p.PluginUser, p.cookie = came.PluginUser, came.Cookie
+	p.config, p.client = config, clientOf(t, config)
+}
+
+// subjects returns each once.
+func subjects(all ...steading.Subject) (once []steading.Subject) {
+	for _, s := range all {
+		if !slices.Contains(once, s) {
+			once = append(once, s)
+		}
+	}
+	return once
+}
