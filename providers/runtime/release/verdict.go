@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"strings"
 	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -193,43 +192,38 @@ func (s observation) askedAgain(last helm.Record) bool {
 }
 
 func (s observation) rollbackNow(to helm.Record, reason xpv2.ConditionReason, why string) verdict {
+	cause := steading.Rollback{Reason: string(reason), Message: why}
+	if s.operation.failed(rollingBack, s.want()) { // The original failure says more than what the failed rollback has left.
+		cause = cmp.Or(s.reportedCause(), cause)
+	}
 	return s.rollbackAgain(verdict{
 		act: rollback, to: to.Revision, failed: s.want(),
 		state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRolledBack,
-		message: s.rollbackMessage(fmt.Sprintf("%s: %s", reason, why)),
-		cause:   steading.Rollback{Reason: string(reason), Message: why},
+		message: s.rollbackMessage(s.rollbackDeployment(), cause.Reason+": "+cause.Message), cause: cause,
 	})
 }
 
-// rollbackFailed separates the original failure from the rollback's in a message.
-const rollbackFailed = "; the rollback failed, and is tried again: "
-
-// rollbackAgain adds the backoff and error of a failed rollback to v, keeping the original failure's message.
+// rollbackAgain adds the backoff and error of a failed rollback to v.
 func (s observation) rollbackAgain(v verdict) verdict {
 	if !s.operation.failed(rollingBack, v.failed) {
 		return v
 	}
-	if said := s.reportedFailure(); said != "" {
-		v.message = said
-		v.cause = s.status.Rollback
-	}
-	v.message += rollbackFailed + s.whyFailed()
+	v.message += "; the rollback failed, and is tried again: " + s.whyFailed()
 	return v.after(s.operation.retry(s.now))
 }
 
-// reportedFailure returns the request's original failure message from the status, or "".
-func (s observation) reportedFailure() string {
+// reportedCause returns the failure of this request that the status has. It is empty if there is none.
+func (s observation) reportedCause() steading.Rollback {
 	if s.status.FailedRequest != s.want() {
-		return ""
+		return steading.Rollback{}
 	}
-	said, _, _ := strings.Cut(s.status.Message, rollbackFailed)
-	return said
+	return s.status.Rollback
 }
 
-func (s observation) rollbackMessage(why string) string {
+func (s observation) rollbackMessage(restored *v1alpha1.Deployed, why string) string {
 	to := "the version before"
-	if d := s.rollbackDeployment(); d != nil {
-		to = "version " + d.Version
+	if restored != nil {
+		to = "version " + restored.Version
 	}
 	change := "version, size or state"
 	switch {
@@ -246,9 +240,14 @@ func (s observation) rollbackMessage(why string) string {
 // rolledBack returns the verdict for a request that failed and was rolled back.
 func (s observation) rolledBack(last helm.Record) verdict {
 	want := s.want()
-	v := verdict{state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: want, message: s.reportedFailure()}
-	if v.message == "" {
-		v.message = s.rollbackMessage("see the events")
+	v := verdict{state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: want}
+	switch cause, restored := s.reportedCause(), rolledBackTo(s.status, last); {
+	case cause.Reason != "":
+		v.message = s.rollbackMessage(restored, cause.Reason+": "+cause.Message)
+	case s.status.FailedRequest == want && s.status.Message != "" && s.operation == nil: // Releases up to v0.3.0 have left only the message.
+		v.message = s.status.Message
+	default:
+		v.message = s.rollbackMessage(restored, "see the events")
 	}
 	undone := last.Status == helmrelease.StatusFailed || last.Pending()
 	if undone || (s.rollout != nil && s.rollout.Missing) {

@@ -136,8 +136,8 @@ func TestJudge(t *testing.T) {
 		"RollbackFailed":    {reason: "a rollback that failed is tried again, later, and the request is not", observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one), rec(2, helmrelease.StatusFailed, two), {Revision: 3, Status: helmrelease.StatusFailed, Request: one, Failed: two}}, operation: &operation{kind: rollingBack, request: two, err: boom, attempts: 1, ended: now}, status: v1alpha1.ReleaseObservation{Deployed: serves, FailedRequest: two, Message: "as was said"}}, want: verdict{to: 1, state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: two, again: firstRetry}},
 		"RollbackUnbegun": {
 			reason:      "so is one that failed before Helm recorded it, and both failures are said",
-			observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one), rec(2, helmrelease.StatusFailed, two)}, operation: unrolled(boom, 0), status: v1alpha1.ReleaseObservation{Deployed: serves, FailedRequest: two, Message: "as was said" + rollbackFailed + "something else"}},
-			want:        verdict{to: 1, failed: two, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRolledBack, again: firstRetry}, says: "as was said; the rollback failed, and is tried again: boom",
+			observation: observation{history: helm.History{rec(1, helmrelease.StatusDeployed, one), rec(2, helmrelease.StatusFailed, two)}, operation: unrolled(boom, 0), status: v1alpha1.ReleaseObservation{Deployed: serves, FailedRequest: two, Rollback: steading.Rollback{Reason: "DeployFailed", Message: "as was said"}}},
+			want:        verdict{to: 1, failed: two, state: v1alpha1.ReleaseDeploying, reason: steading.ReasonRolledBack, again: firstRetry}, says: "as was said. Change version, size or state to try again; the rollback failed, and is tried again: boom",
 		},
 		"RollbackUnbegunDue": {
 			reason:      "when it is due",
@@ -201,9 +201,9 @@ func TestRollbackThatWorkedAtLast(t *testing.T) {
 	v := observation{
 		parameters: fixture.Parameters("2"), usable: true, now: now, rollout: &rollout.Progress{Done: true},
 		history: helm.History{rec(1, helmrelease.StatusSuperseded, one), {Revision: 3, Status: helmrelease.StatusDeployed, Request: one, Failed: two}},
-		status:  v1alpha1.ReleaseObservation{FailedRequest: two, Message: "as was said" + rollbackFailed + "boom", Rollback: cause},
+		status:  v1alpha1.ReleaseObservation{FailedRequest: two, Message: "the rollback failed: boom", Rollback: cause},
 	}.judge()
-	if v.message != "as was said" || v.cause != cause || !v.served {
+	if !strings.HasSuffix(v.message, "ImagePull: no such image. Change version, size or state to try again") || v.cause != cause || !v.served {
 		t.Errorf("got %+v", v)
 	}
 }
