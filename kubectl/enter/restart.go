@@ -22,7 +22,7 @@ import (
 type RestartOptions struct {
 	// Services by their names or aliases.
 	Services []string
-	// Wait until they and those that restart with them run again, or for a task until it has completed.
+	// Wait until they and those that restart with them run again, or for a one-off service until it has completed.
 	Wait bool
 	// Timeout ends the wait. Zero is no limit.
 	Timeout time.Duration
@@ -31,16 +31,16 @@ type RestartOptions struct {
 	Progress io.Writer
 }
 
-// Restart gives services new pods, and runs the tasks among them again.
+// Restart gives services new pods, and runs the one-off services among them again.
 func Restart(ctx context.Context, c *caller.Caller, env *steading.Environment, o RestartOptions) error {
-	members, err := Members(env, o.Services)
+	containers, err := Members(env, o.Services)
 	if err != nil {
 		return err
 	}
 	// A new pod would wait for a service that is stopped.
-	annotations := power.Starting(env, members).Edit(env.DeepCopy()).Metadata.Annotations
+	annotations := power.Starting(env, containers).Edit(env.DeepCopy()).Metadata.Annotations
 	asked := time.Now().UTC().Format(time.RFC3339Nano)
-	for _, name := range members {
+	for _, name := range containers {
 		annotations[names.AnnotationRestartOf(name)] = &asked
 	}
 	v, err := new(choice).visitOf(c, env, o.Progress)
@@ -56,7 +56,7 @@ func Restart(ctx context.Context, c *caller.Caller, env *steading.Environment, o
 	if err := v.annotate(ctx, annotations, o.DryRun); err != nil {
 		return err
 	}
-	power.SayFollowers(o.Progress, env, members)
+	power.SayFollowers(o.Progress, env, containers)
 	if !o.Wait || o.DryRun {
 		return nil
 	}
@@ -64,13 +64,13 @@ func Restart(ctx context.Context, c *caller.Caller, env *steading.Environment, o
 	if err != nil {
 		return err
 	}
-	for _, name := range members {
+	for _, name := range containers {
 		n.say("Waiting for the new pod of %s", name)
 		if _, err := n.awaitPod(ctx, name, o.Timeout, func(p pod) bool { return p.restartedAt(asked) }, pod.isReady); err != nil {
 			return err
 		}
 	}
-	for _, f := range power.Followers(env, members) {
+	for _, f := range power.Followers(env, containers) {
 		if _, err := n.awaitPod(ctx, f.Name, o.Timeout, func(pod) bool { return true }, pod.isReady); err != nil {
 			return err
 		}
@@ -95,14 +95,14 @@ func (v *visit) inNamespace(ctx context.Context) (*namespace, error) {
 	return nil, fmt.Errorf("environment %s is on a machine, where it has one container: use kubectl steading exec", v.env.Name)
 }
 
-// awaitPod waits until a member has a pod that is the expected one, and is done. It fails if that pod does.
-func (n *namespace) awaitPod(ctx context.Context, member string, timeout time.Duration, expected, done func(pod) bool) (p pod, _ error) {
+// awaitPod waits until a container has a pod that is the expected one, and is done. It fails if that pod does.
+func (n *namespace) awaitPod(ctx context.Context, container string, timeout time.Duration, expected, done func(pod) bool) (p pod, _ error) {
 	slow := time.AfterFunc(patience, func() {
-		n.say("Still waiting for a new pod of %s: see kubectl steading why %s. A platform before v0.4.0 makes none.", member, n.name())
+		n.say("Still waiting for a new pod of %s: see kubectl steading why %s. A platform before v0.4.0 makes none.", container, n.name())
 	})
 	defer slow.Stop()
 	err := caller.Poll(ctx, timeout, func() (_ bool, err error) {
-		p, err = n.memberPod(ctx, member)
+		p, err = n.memberPod(ctx, container)
 		switch {
 		case errors.As(err, new(lackError)):
 			return false, nil
@@ -116,13 +116,13 @@ func (n *namespace) awaitPod(ctx context.Context, member string, timeout time.Du
 		case done(p):
 			return true, nil
 		case v.Failing():
-			return false, fmt.Errorf("%s does not start (%s): run kubectl steading logs %s %[1]s", member, v.Reason, n.name())
+			return false, fmt.Errorf("%s does not start (%s): run kubectl steading logs %s %[1]s", container, v.Reason, n.name())
 		default:
 			return false, nil
 		}
 	})
 	if errors.Is(err, caller.ErrTimeout) {
-		return p, fmt.Errorf("%s has not started within %s: run kubectl steading why %s", member, timeout, n.name())
+		return p, fmt.Errorf("%s has not started within %s: run kubectl steading why %s", container, timeout, n.name())
 	}
 	return p, err
 }

@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/package/charts"
+	pods "github.com/steading-dev/steading/providers/runtime/stack"
 )
 
 var amd64, arm64 = v1.Platform{OS: "linux", Architecture: "amd64"}, v1.Platform{OS: "linux", Architecture: "arm64"}
@@ -391,7 +392,11 @@ func TestOurOwnTreeBuilds(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	values := map[string]any{"tenant": "acme", "environment": "dev", "version": "1.4.2", "image": a["function-steading"].Tagged()}
+	in := pods.Input{Tenant: "acme", Environment: "dev", Image: a["function-steading"].Tagged()}
+	values, err := charts.WithPods(want, in, map[string]any{"tenant": "acme", "environment": "dev", "version": "1.4.2"})
+	if err != nil {
+		t.Fatal(err)
+	}
 	render := func(c *chart.Chart) []*unstructured.Unstructured {
 		objects, err := charts.Render(c, "acme-devops", "acme-dev", values)
 		if err != nil {

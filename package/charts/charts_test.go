@@ -19,7 +19,7 @@ func TestValuesStayValues(t *testing.T) {
 		given map[string]any
 	}{
 		{postgres(t), map[string]any{"password": "correct-horse"}},
-		{runtime, values(set("docker", map[string]any{"enabled": true}))},
+		{runtime, withDefaultPod(t, values(set("docker", map[string]any{"enabled": true})))},
 	} {
 		wanted, err := Render(tc.chart, names.Release("acme"), "acme-dev", tc.given)
 		if err != nil {

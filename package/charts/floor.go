@@ -1,6 +1,8 @@
 package charts
 
 import (
+	"encoding/json"
+
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/floor"
 )
@@ -11,5 +13,21 @@ func RuntimeFloor(docker bool) (steading.Resources, error) {
 	if err != nil {
 		return steading.Resources{}, err
 	}
-	return floor.Of(c, docker)
+	pods, err := forPods(c)
+	if err != nil {
+		return steading.Resources{}, err
+	}
+	raw, err := floor.Values(pods, docker)
+	if err != nil {
+		return steading.Resources{}, err
+	}
+	var values map[string]any
+	if err := json.Unmarshal(raw, &values); err != nil {
+		return steading.Resources{}, err
+	}
+	objects, err := Render(c, floor.Release, floor.Namespace, values)
+	if err != nil {
+		return steading.Resources{}, err
+	}
+	return floor.Sum(objects)
 }

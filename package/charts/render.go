@@ -1,13 +1,41 @@
 package charts
 
 import (
+	"encoding/json"
+	"maps"
+
 	"helm.sh/helm/v3/pkg/chart"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/steading-dev/steading/providers/runtime/floor"
+	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
 // Render a chart the way helm template does, without a cluster. The objects are in the order of their files.
 func Render(c *chart.Chart, release, namespace string, values map[string]any) ([]*unstructured.Unstructured, error) {
 	return floor.Render(c, release, namespace, values)
+}
+
+// WithPods adds the pods that provider-runtime would build from an input to the values of a runtime chart.
+func WithPods(c *chart.Chart, in stack.Input, values map[string]any) (map[string]any, error) {
+	pods, err := forPods(c)
+	if err != nil {
+		return nil, err
+	}
+	in.Chart = pods
+	built, err := stack.Build(in)
+	if err != nil {
+		return nil, err
+	}
+	all, err := stack.Map(built)
+	maps.Copy(all, values)
+	return all, err
+}
+
+func forPods(c *chart.Chart) (stack.Chart, error) {
+	values, err := json.Marshal(c.Values)
+	if err != nil {
+		return stack.Chart{}, err
+	}
+	return stack.ChartOf(c.Name(), c.Metadata.Version, values, "")
 }

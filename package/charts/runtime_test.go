@@ -20,6 +20,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
 var update = flag.Bool("update", false, "write the golden files anew")
@@ -48,31 +49,45 @@ func render(t *testing.T, v map[string]any) ([]*unstructured.Unstructured, error
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Render(c, names.Release("acme"), names.EnvironmentNamespace("acme", "dev"), v)
+	return Render(c, names.Release("acme"), names.EnvironmentNamespace("acme", "dev"), withDefaultPod(t, v))
+}
+
+// withDefaultPod gives values that have no workloads the pod of the default image.
+func withDefaultPod(t *testing.T, v map[string]any) map[string]any {
+	t.Helper()
+	docker, _, _ := unstructured.NestedBool(v, "docker", "enabled")
+	in := stack.Input{Tenant: "acme", Environment: "dev", Namespace: "acme-dev", Version: "1.4.2", Image: "ghcr.io/acme/acme-devops:1.4.2", Docker: docker}
+	return withPods(t, in, v)
+}
+
+func withPods(t *testing.T, in stack.Input, v map[string]any) map[string]any {
+	t.Helper()
+	c, err := Runtime()
+	if err == nil {
+		v, err = WithPods(c, in, v)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return v
 }
 
 func TestRuntimeRendersAsBefore(t *testing.T) {
+	// These are all that the provider writes, also that of v0.4.0 after a rollback.
+	workspace := map[string]any{
+		"enabled": true, "ordinary": true, "agent": "registry.example.com/agent",
+		"ports":      []any{map[string]any{"name": "web", "port": 80, "exposed": true}, map[string]any{"name": "debug", "port": 9229}},
+		"repository": map[string]any{"url": "https://git.example.com/acme/shop.git", "ref": ""},
+		"variables":  map[string]any{"KEY": "YQ=="}, "credential": map[string]any{"password": "Yg=="},
+	}
 	cases := map[string]struct {
 		reason string
 		values map[string]any
 	}{
-		"plain":            {reason: "an environment with nothing special", values: values()},
-		"docker":           {reason: "a sidecar, its claim, and no fsGroup", values: values(set("docker", map[string]any{"enabled": true}))},
-		"stopped":          {reason: "no replicas, but all the rest", values: values(set("stopped", true))},
-		"ordinary":         {reason: "an image as its makers meant it, with all that a claim can give it", values: values(set("workspace", workspace()))},
-		"ordinary-docker":  {reason: "its home and the socket without fsGroup", values: values(set("workspace", map[string]any{"enabled": true, "ordinary": true}), set("docker", map[string]any{"enabled": true}))},
-		"services":         {reason: "the documented example, without a runtime", values: withServices(t, shop(t), "secret")},
-		"services-runtime": {reason: "a runtime that is tied to a service, which uses its clone", values: withServices(t, besideRuntime(t), "secret")},
-		"workloads":        {reason: "the same, as the provider builds its pods", values: withWorkloads(t, inputOf(t, besideRuntime(t), "secret"))},
-		"pullsecret": {
-			reason: "a Secret to pull with, and all that the provider gives",
-			values: values(
-				set("imagePullSecrets", []any{map[string]any{"name": names.PullSecret}}),
-				set("namespace", "acme-dev"),
-				set("stopped", false),
-				set("docker", map[string]any{"enabled": false}),
-				set("caps", map[string]any{"cpu": "16", "memory": "36Gi", "storage": "72Gi"})),
-		},
+		"plain":     {reason: "an environment with nothing special", values: values()},
+		"docker":    {reason: "a sidecar, its claim, and no fsGroup", values: values(set("docker", map[string]any{"enabled": true}))},
+		"ordinary":  {reason: "the Services, Secrets and policy of an image as its makers meant it", values: values(set("workspace", workspace))},
+		"workloads": {reason: "a runtime that is tied to a service, which uses its clone", values: withWorkloads(t, inputOf(t, besideRuntime(t), "secret"))},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -118,9 +133,7 @@ func TestRuntimeRefuses(t *testing.T) {
 		"NoTenant":     {"it is called after the tenant", values(set("tenant", "")), "tenant"},
 		"TenantHyphen": {"names must split one way", values(set("tenant", "a-b")), "tenant"},
 		"NoVersion":    {"the runtime is told its version", values(set("version", "")), "version"},
-		"NoImage":      {"nothing to run", values(set("image", "")), "image"},
-		"Untagged":     {"latest is never meant", values(set("image", "ghcr.io/acme/acme-devops")), "image"},
-		"Port":         {"a registry's port is no tag", values(set("image", "127.0.0.1:5000/devops")), "image"},
+		"NoPods":       {"an earlier provider expects templates that build them", values(set("workloads", []any{})), "upgrade provider-runtime"},
 		"Unknown":      {"a typo", values(set("replicas", 3)), "replicas"},
 		"UnknownDeep":  {"a typo deeper down", values(set("docker", map[string]any{"enable": true})), "enable"},
 		"StoppedWord":  {"a word is true in templates", values(set("stopped", "false")), "stopped"},
@@ -172,19 +185,6 @@ func TestRuntimeFitsItsCapsExactly(t *testing.T) {
 	} {
 		if _, err := render(t, values(set("docker", map[string]any{"enabled": true}), set("caps", caps))); err != nil {
 			t.Errorf("%v: %v", caps, err)
-		}
-	}
-}
-
-// Helm reads numbers as floats, which templates write as 1.00065e+09.
-func TestRuntimeWritesLargeNumbersOut(t *testing.T) {
-	objects, err := render(t, values(set("runtime", map[string]any{"user": 1000650000.0})))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, d := range objectsOf[appsv1.Deployment](t, objects, "Deployment") {
-		if got := *d.Spec.Template.Spec.SecurityContext.FSGroup; got != 1000650000 {
-			t.Errorf("fsGroup is %d", got)
 		}
 	}
 }

@@ -73,22 +73,10 @@ func inputOf(t *testing.T, spec steading.EnvironmentSpec, password string) stack
 	return in
 }
 
-// withServices returns the values that the provider writes for the chart 0.3.0.
-func withServices(t *testing.T, spec steading.EnvironmentSpec, password string) map[string]any {
+// withWorkloads returns the values with the pods that the provider builds.
+func withWorkloads(t *testing.T, in stack.Input) map[string]any {
 	t.Helper()
-	built, err := stack.BuildEarlier(inputOf(t, spec, password))
-	if err != nil {
-		t.Fatal(err)
-	}
-	v, err := stack.Map(built)
-	if err != nil {
-		t.Fatal(err)
-	}
-	w := map[string]any{"enabled": true, "ordinary": true, "volumes": []any{map[string]any{"path": "/data", "folder": "data"}}}
-	if spec.Repository != nil {
-		w["repository"] = map[string]any{"url": spec.Repository.URL, "ref": ""}
-	}
-	return values(set("stack", v["stack"]), set("workspace", w))
+	return withPods(t, in, values())
 }
 
 func deployments(t *testing.T, v map[string]any) map[string]appsv1.Deployment {
@@ -138,7 +126,8 @@ func TestAChangeRestartsOnlyTheServicesThatItTouches(t *testing.T) {
 	}
 }
 
-// FuzzAServicesTextStaysText is as [FuzzTextStaysText], and only a secret variable is left for the kubelet to expand.
+// FuzzAServicesTextStaysText checks that neither Helm, YAML nor the kubelet, which reads $$ as $, changes an argument or a variable. Only a
+// secret variable is left for the kubelet to expand.
 func FuzzAServicesTextStaysText(f *testing.F) {
 	for _, text := range []string{"", "no", "a\n---\nkind: Pod", `{{ fail "x" }}`, "$(HOME) $$", "<no value>", `\<"/`, "\x7f\u0085\u2028\ufeffé😀"} {
 		f.Add(text)

@@ -28,6 +28,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/package/charts"
+	"github.com/steading-dev/steading/providers/runtime/stack"
 	"github.com/steading-dev/steading/test/harness"
 )
 
@@ -107,11 +108,15 @@ func (o *outside) install(ctx context.Context, name string) error {
 	in := action.NewInstall(cfg)
 	in.ReleaseName, in.Namespace = names.Release(outsideTenant), namespace
 	in.DisableHooks, in.SkipCRDs, in.DisableOpenAPIValidation = true, true, true
-	_, err = in.RunWithContext(ctx, chart, map[string]any{
+	pods := stack.Input{Tenant: outsideTenant, Environment: name, Namespace: namespace, Version: "1.4.2", Image: o.image}
+	values, err := charts.WithPods(chart, pods, map[string]any{
 		"tenant": outsideTenant, "environment": name, "namespace": namespace, "version": "1.4.2", "image": o.image, "stopped": false,
 		"docker": map[string]any{"enabled": false},
 		"caps":   map[string]any{"cpu": "8", "memory": "20Gi", "storage": "40Gi"},
 	})
+	if err == nil {
+		_, err = in.RunWithContext(ctx, chart, values)
+	}
 	return err
 }
 

@@ -9,3 +9,4 @@ sources:
 - https://github.com/steading-dev/steading/tree/main/package/charts/runtime
 annotations:
   steading.dev/supports: workspace,docker-like,services,workloads,compose-like
+  steading.dev/min-version: v0.5.0

@@ -1,5 +1,7 @@
 # Values of the runtime chart. provider-runtime sets the first part. The defaults of the second part add up to the minimum size
 # of an environment that does not override them. values.schema.json refuses unknown values.
+#
+# The chart builds no pod. provider-runtime builds them from the Release and from these values, and hands them over as workloads.
 
 # ---- Set for every environment ------------------------------------------------------------------------------------
 
@@ -15,7 +17,7 @@ namespace: ""
 # Version of the runtime, passed as STEADING_VERSION. Required.
 version: ""
 
-# Image of the devops container, with its tag or digest: ghcr.io/acme/acme-devops:1.4.2. Required. Unless workspace.ordinary is
+# Image of the devops container, with its tag or digest: ghcr.io/acme/acme-devops:1.4.2. Unless workspace.ordinary is
 # set, it runs as user 65532 and must serve MCP at :17000/mcp, and /healthz, /readyz and /metrics at :9100.
 image: ""
 
@@ -33,7 +35,7 @@ caps: {}
   # storage: 72Gi
 
 # The Deployments of the runtime and the services, as providers/runtime/stack builds them, each with a Secret if it has settings:
-# [{name, service, annotations, spec, secret, settings}]. The chart then builds no pod itself, and needs no image.
+# [{name, service, annotations, spec, secret, settings}]. Required.
 workloads: []
 
 # The variables with the environment's addresses, which those pods read when they start: {STEADING_URL: "https://..."}.
@@ -47,53 +49,21 @@ workspace:
   agent: ghcr.io/steading-dev/agent
   # Set for an image that was not built for Steading. It runs as its own user, with a terminal, and without a token.
   ordinary: false
-  # As in a container spec, but without $(NAME) expansion.
-  command: []
-  args: []
-  env: []
-  workingDir: ""
-  # Where the home is mounted. Empty: /home/steading.
-  homePath: ""
-  # The VOLUMEs of an ordinary image, each with its folder on the home's volume: [{path: /data, folder: .steading/volumes/data}].
-  # The runtime does not start while one is missing.
-  volumes: []
-  # What the provider knows of the image. The Deployment keeps this text for it, in an annotation.
-  imageFacts: ""
-  # The first process in front of the command: agent, which needs a command, or the pod's pause container. Empty: none.
-  init: ""
-  # The set-up of an ordinary image: {plan: TEXT, command: [...]}. The agent runs the plan, and then becomes this command, which stands
-  # in place of command and args.
-  setup: {}
-  # The check of an ordinary image: {port: 80}, {port: 80, path: /healthz} or {command: [pg_isready]}.
-  ready: {}
-  # How long processes may take to end.
-  stopTimeoutSeconds: 30
-  # Size of /dev/shm. Empty: the container runtime's 64Mi.
-  shmSize: ""
   # Each gets a Service: [{name: web, port: 3000, exposed: true}]. Only exposed ones are open to other namespaces.
   ports: []
   # Cloned into the home.
   repository: {url: "", ref: ""}
-  # Secret variables in base64, and a text whose change restarts the pod.
+  # Secret variables in base64.
   variables: {}
-  variablesVersion: ""
   # The repository's username, password and ca.crt, in base64.
   credential: {}
 
-# A claim's spec.services and spec.volumes, as providers/runtime/stack writes them. A container without an image gets the agent's.
+# A claim's spec.services and spec.volumes, as providers/runtime/stack writes them.
 stack:
-  # Whether the runtime's pod shares its node with the services.
-  enabled: false
-  # Set if there is no runtime. With a repository, a pod of the agent's image keeps the clone in its place.
-  alone: false
   # Volume claims, which outlive their removal: [{name: data, claim: acme-devops-volume-data, size: 2Gi}].
   volumes: []
   # Services that lead to a service's pod, to one revision of it, or without service to the runtime: [{name, service, revision, spec}].
   hosts: []
-  # A Deployment each, and a Secret if it has settings: [{name, deployment, annotations, minReadySeconds, revision, memory, pod, secret, settings}].
-  services: []
-  # What the runtime's pod gets in addition: {initContainers, mounts, volumes}.
-  runtime: {}
 
 # ---- Sizes and details --------------------------------------------------------------------------------------------
 

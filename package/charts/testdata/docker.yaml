@@ -1,190 +1,4 @@
 ---
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  labels:
-    app.kubernetes.io/component: devops
-    app.kubernetes.io/instance: acme-devops
-    app.kubernetes.io/name: runtime
-    app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.5.0
-  name: acme-devops
-  namespace: acme-dev
-spec:
-  progressDeadlineSeconds: 1800
-  replicas: 1
-  revisionHistoryLimit: 3
-  selector:
-    matchLabels:
-      app.kubernetes.io/instance: acme-devops
-      app.kubernetes.io/name: runtime
-  strategy:
-    type: Recreate
-  template:
-    metadata:
-      annotations:
-        kubectl.kubernetes.io/default-container: devops
-      labels:
-        app.kubernetes.io/instance: acme-devops
-        app.kubernetes.io/name: runtime
-    spec:
-      automountServiceAccountToken: true
-      containers:
-      - env:
-        - name: STEADING_TENANT
-          value: acme
-        - name: STEADING_ENVIRONMENT
-          value: dev
-        - name: STEADING_NAMESPACE
-          value: acme-dev
-        - name: STEADING_VERSION
-          value: 1.4.2
-        - name: STEADING_MCP_PORT
-          value: "17000"
-        - name: STEADING_METRICS_PORT
-          value: "9100"
-        - name: HOME
-          value: /home/steading
-        - name: DOCKER_HOST
-          value: unix:///run/docker/docker.sock
-        image: ghcr.io/acme/acme-devops:1.4.2
-        livenessProbe:
-          failureThreshold: 3
-          httpGet:
-            path: /healthz
-            port: metrics
-          periodSeconds: 20
-        name: devops
-        ports:
-        - containerPort: 17000
-          name: mcp
-        - containerPort: 9100
-          name: metrics
-        readinessProbe:
-          httpGet:
-            path: /readyz
-            port: metrics
-          periodSeconds: 5
-        resources:
-          limits:
-            cpu: "4"
-            memory: 16384Mi
-          requests:
-            cpu: 250m
-            memory: 1Gi
-        securityContext:
-          allowPrivilegeEscalation: false
-          capabilities:
-            drop:
-            - ALL
-          runAsGroup: 65532
-          runAsNonRoot: true
-          runAsUser: 65532
-          seccompProfile:
-            type: RuntimeDefault
-        startupProbe:
-          failureThreshold: 60
-          httpGet:
-            path: /healthz
-            port: metrics
-          periodSeconds: 2
-        volumeMounts:
-        - mountPath: /home/steading
-          name: home
-        - mountPath: /run/docker
-          name: docker-socket
-      - args:
-        - dockerd
-        - --host=unix:///run/docker/docker.sock
-        - --group=65532
-        command:
-        - sh
-        - -c
-        - |
-          mtu=$(cat /sys/class/net/eth0/mtu) || mtu=1500
-          [ "$mtu" -ge 1500 ] || set -- "$@" --mtu="$mtu" --default-network-opt=bridge=com.docker.network.driver.mtu="$mtu"
-          exec $(command -v dockerd-entrypoint.sh) "$@"
-        - sh
-        env:
-        - name: DOCKER_HOST
-          value: unix:///run/docker/docker.sock
-        image: docker:28.1.1-dind
-        name: docker
-        readinessProbe:
-          exec:
-            command:
-            - docker
-            - info
-          periodSeconds: 10
-          timeoutSeconds: 5
-        resources:
-          limits:
-            cpu: "8"
-            memory: 16384Mi
-          requests:
-            cpu: 250m
-            memory: 1Gi
-        securityContext:
-          privileged: true
-          runAsUser: 0
-        startupProbe:
-          exec:
-            command:
-            - docker
-            - info
-          failureThreshold: 30
-          periodSeconds: 2
-          timeoutSeconds: 5
-        volumeMounts:
-        - mountPath: /var/lib/docker
-          name: docker
-        - mountPath: /run/docker
-          name: docker-socket
-        - mountPath: /home/steading
-          name: home
-      enableServiceLinks: false
-      initContainers:
-      - command:
-        - chown
-        - 65532:65532
-        - /home/steading
-        image: docker:28.1.1-dind
-        name: prepare-home
-        resources:
-          limits:
-            cpu: 100m
-            memory: 64Mi
-          requests:
-            cpu: 10m
-            memory: 16Mi
-        securityContext:
-          allowPrivilegeEscalation: false
-          capabilities:
-            add:
-            - CHOWN
-            drop:
-            - ALL
-          readOnlyRootFilesystem: true
-          runAsUser: 0
-          seccompProfile:
-            type: RuntimeDefault
-        volumeMounts:
-        - mountPath: /home/steading
-          name: home
-      serviceAccountName: acme-devops
-      terminationGracePeriodSeconds: 30
-      volumes:
-      - name: home
-        persistentVolumeClaim:
-          claimName: acme-devops-home
-      - name: docker
-        persistentVolumeClaim:
-          claimName: acme-devops-docker
-      - emptyDir:
-          sizeLimit: 16Mi
-        name: docker-socket
----
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -441,3 +255,211 @@ metadata:
     helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  annotations:
+    steading.dev/full-start: 'the default runtime mounts the home''s whole volume:
+      name an image in spec.runtime.image'
+    steading.dev/template: 11a229bc670e606d06151587
+  labels:
+    app.kubernetes.io/component: devops
+    app.kubernetes.io/instance: acme-devops
+    app.kubernetes.io/name: runtime
+    app.kubernetes.io/part-of: steading
+    app.kubernetes.io/version: 1.4.2
+    helm.sh/chart: runtime-0.5.0
+  name: acme-devops
+  namespace: acme-dev
+spec:
+  progressDeadlineSeconds: 1800
+  replicas: 1
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: acme-devops
+      app.kubernetes.io/name: runtime
+  strategy:
+    type: Recreate
+  template:
+    metadata:
+      annotations:
+        kubectl.kubernetes.io/default-container: devops
+        steading.dev/preparation: 271e940f010a2efaf95b5cf0
+      labels:
+        app.kubernetes.io/instance: acme-devops
+        app.kubernetes.io/name: runtime
+    spec:
+      automountServiceAccountToken: true
+      containers:
+      - env:
+        - name: STEADING_TENANT
+          value: acme
+        - name: STEADING_ENVIRONMENT
+          value: dev
+        - name: STEADING_NAMESPACE
+          value: acme-dev
+        - name: STEADING_VERSION
+          value: 1.4.2
+        - name: STEADING_MCP_PORT
+          value: "17000"
+        - name: STEADING_METRICS_PORT
+          value: "9100"
+        - name: HOME
+          value: /home/steading
+        - name: DOCKER_HOST
+          value: unix:///run/docker/docker.sock
+        envFrom:
+        - configMapRef:
+            name: acme-devops-addresses
+            optional: true
+        image: ghcr.io/acme/acme-devops:1.4.2
+        livenessProbe:
+          failureThreshold: 3
+          httpGet:
+            path: /healthz
+            port: metrics
+          periodSeconds: 20
+        name: devops
+        ports:
+        - containerPort: 17000
+          name: mcp
+        - containerPort: 9100
+          name: metrics
+        readinessProbe:
+          httpGet:
+            path: /readyz
+            port: metrics
+          periodSeconds: 5
+        resources:
+          limits:
+            cpu: "4"
+            memory: 16Gi
+          requests:
+            cpu: 250m
+            memory: 1Gi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          runAsGroup: 65532
+          runAsNonRoot: true
+          runAsUser: 65532
+          seccompProfile:
+            type: RuntimeDefault
+        startupProbe:
+          failureThreshold: 60
+          httpGet:
+            path: /healthz
+            port: metrics
+          periodSeconds: 2
+        volumeMounts:
+        - mountPath: /home/steading
+          name: home
+        - mountPath: /run/docker
+          name: docker-socket
+      - args:
+        - dockerd
+        - --host=unix:///run/docker/docker.sock
+        - --group=65532
+        command:
+        - sh
+        - -c
+        - |
+          shift
+          own=$(sed -n 's/^0:://p' /proc/self/cgroup) dir=/sys/fs/cgroup$own
+          if [ "$own" != / ] && [ -f "$dir/cgroup.controllers" ] && mkdir -p "$dir/daemon"; then
+            echo 0 >"$dir/memory.oom.group"
+            for try in 1 2 3 4 5 6 7 8 9 10; do
+              for pid in $(cat "$dir/cgroup.procs"); do echo "$pid" 2>/dev/null >"$dir/daemon/cgroup.procs"; done
+              sed 's/[^ ][^ ]*/+&/g' "$dir/cgroup.controllers" >"$dir/cgroup.subtree_control" && break
+              sleep 1
+            done
+            set -- --cgroup-parent="$own/docker" "$@"
+          fi
+          set -- dockerd --exec-root=/run/dockerd "$@"
+          mtu=$(cat /sys/class/net/eth0/mtu) || mtu=1500
+          [ "$mtu" -ge 1500 ] || set -- "$@" --mtu="$mtu" --default-network-opt=bridge=com.docker.network.driver.mtu="$mtu"
+          exec $(command -v dockerd-entrypoint.sh) "$@"
+        - sh
+        env:
+        - name: DOCKER_HOST
+          value: unix:///run/docker/docker.sock
+        image: docker:28.1.1-dind
+        name: docker
+        readinessProbe:
+          exec:
+            command:
+            - docker
+            - info
+          periodSeconds: 10
+          timeoutSeconds: 5
+        resources:
+          limits:
+            cpu: "8"
+            memory: 16Gi
+          requests:
+            cpu: 250m
+            memory: 1Gi
+        securityContext:
+          privileged: true
+          runAsUser: 0
+        startupProbe:
+          exec:
+            command:
+            - docker
+            - info
+          failureThreshold: 30
+          periodSeconds: 2
+          timeoutSeconds: 5
+        volumeMounts:
+        - mountPath: /var/lib/docker
+          name: docker
+        - mountPath: /run/docker
+          name: docker-socket
+        - mountPath: /home/steading
+          name: home
+      enableServiceLinks: false
+      initContainers:
+      - command:
+        - chown
+        - 65532:65532
+        - /home/steading
+        image: docker:28.1.1-dind
+        name: prepare-home
+        resources:
+          limits:
+            cpu: 100m
+            memory: 64Mi
+          requests:
+            cpu: 10m
+            memory: 16Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            add:
+            - CHOWN
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+          runAsUser: 0
+          seccompProfile:
+            type: RuntimeDefault
+        volumeMounts:
+        - mountPath: /home/steading
+          name: home
+      securityContext: {}
+      serviceAccountName: acme-devops
+      terminationGracePeriodSeconds: 30
+      volumes:
+      - name: home
+        persistentVolumeClaim:
+          claimName: acme-devops-home
+      - name: docker
+        persistentVolumeClaim:
+          claimName: acme-devops-docker
+      - emptyDir:
+          sizeLimit: 16Mi
+        name: docker-socket

@@ -1,106 +1,4 @@
 ---
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  labels:
-    app.kubernetes.io/component: devops
-    app.kubernetes.io/instance: acme-devops
-    app.kubernetes.io/name: runtime
-    app.kubernetes.io/part-of: steading
-    app.kubernetes.io/version: 1.4.2
-    helm.sh/chart: runtime-0.5.0
-  name: acme-devops
-  namespace: acme-dev
-spec:
-  progressDeadlineSeconds: 1800
-  replicas: 1
-  revisionHistoryLimit: 3
-  selector:
-    matchLabels:
-      app.kubernetes.io/instance: acme-devops
-      app.kubernetes.io/name: runtime
-  strategy:
-    type: Recreate
-  template:
-    metadata:
-      annotations:
-        kubectl.kubernetes.io/default-container: devops
-      labels:
-        app.kubernetes.io/instance: acme-devops
-        app.kubernetes.io/name: runtime
-    spec:
-      automountServiceAccountToken: true
-      containers:
-      - env:
-        - name: STEADING_TENANT
-          value: acme
-        - name: STEADING_ENVIRONMENT
-          value: dev
-        - name: STEADING_NAMESPACE
-          value: acme-dev
-        - name: STEADING_VERSION
-          value: 1.4.2
-        - name: STEADING_MCP_PORT
-          value: "17000"
-        - name: STEADING_METRICS_PORT
-          value: "9100"
-        - name: HOME
-          value: /home/steading
-        image: ghcr.io/acme/acme-devops:1.4.2
-        livenessProbe:
-          failureThreshold: 3
-          httpGet:
-            path: /healthz
-            port: metrics
-          periodSeconds: 20
-        name: devops
-        ports:
-        - containerPort: 17000
-          name: mcp
-        - containerPort: 9100
-          name: metrics
-        readinessProbe:
-          httpGet:
-            path: /readyz
-            port: metrics
-          periodSeconds: 5
-        resources:
-          limits:
-            cpu: "4"
-            memory: 16384Mi
-          requests:
-            cpu: 250m
-            memory: 1Gi
-        securityContext:
-          allowPrivilegeEscalation: false
-          capabilities:
-            drop:
-            - ALL
-          runAsGroup: 65532
-          runAsNonRoot: true
-          runAsUser: 65532
-          seccompProfile:
-            type: RuntimeDefault
-        startupProbe:
-          failureThreshold: 60
-          httpGet:
-            path: /healthz
-            port: metrics
-          periodSeconds: 2
-        volumeMounts:
-        - mountPath: /home/steading
-          name: home
-      enableServiceLinks: false
-      securityContext:
-        fsGroup: 65532
-        fsGroupChangePolicy: OnRootMismatch
-      serviceAccountName: acme-devops
-      terminationGracePeriodSeconds: 30
-      volumes:
-      - name: home
-        persistentVolumeClaim:
-          claimName: acme-devops-home
----
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -338,3 +236,114 @@ metadata:
     helm.sh/chart: runtime-0.5.0
   name: acme-devops
   namespace: acme-dev
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  annotations:
+    steading.dev/full-start: 'the default runtime mounts the home''s whole volume:
+      name an image in spec.runtime.image'
+    steading.dev/template: ad60c86620fc6e93c26e1bda
+  labels:
+    app.kubernetes.io/component: devops
+    app.kubernetes.io/instance: acme-devops
+    app.kubernetes.io/name: runtime
+    app.kubernetes.io/part-of: steading
+    app.kubernetes.io/version: 1.4.2
+    helm.sh/chart: runtime-0.5.0
+  name: acme-devops
+  namespace: acme-dev
+spec:
+  progressDeadlineSeconds: 1800
+  replicas: 1
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: acme-devops
+      app.kubernetes.io/name: runtime
+  strategy:
+    type: Recreate
+  template:
+    metadata:
+      annotations:
+        kubectl.kubernetes.io/default-container: devops
+        steading.dev/preparation: bc42c3c24f69fa83e7247e2b
+      labels:
+        app.kubernetes.io/instance: acme-devops
+        app.kubernetes.io/name: runtime
+    spec:
+      automountServiceAccountToken: true
+      containers:
+      - env:
+        - name: STEADING_TENANT
+          value: acme
+        - name: STEADING_ENVIRONMENT
+          value: dev
+        - name: STEADING_NAMESPACE
+          value: acme-dev
+        - name: STEADING_VERSION
+          value: 1.4.2
+        - name: STEADING_MCP_PORT
+          value: "17000"
+        - name: STEADING_METRICS_PORT
+          value: "9100"
+        - name: HOME
+          value: /home/steading
+        envFrom:
+        - configMapRef:
+            name: acme-devops-addresses
+            optional: true
+        image: ghcr.io/acme/acme-devops:1.4.2
+        livenessProbe:
+          failureThreshold: 3
+          httpGet:
+            path: /healthz
+            port: metrics
+          periodSeconds: 20
+        name: devops
+        ports:
+        - containerPort: 17000
+          name: mcp
+        - containerPort: 9100
+          name: metrics
+        readinessProbe:
+          httpGet:
+            path: /readyz
+            port: metrics
+          periodSeconds: 5
+        resources:
+          limits:
+            cpu: "4"
+            memory: 16Gi
+          requests:
+            cpu: 250m
+            memory: 1Gi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          runAsGroup: 65532
+          runAsNonRoot: true
+          runAsUser: 65532
+          seccompProfile:
+            type: RuntimeDefault
+        startupProbe:
+          failureThreshold: 60
+          httpGet:
+            path: /healthz
+            port: metrics
+          periodSeconds: 2
+        volumeMounts:
+        - mountPath: /home/steading
+          name: home
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 65532
+        fsGroupChangePolicy: OnRootMismatch
+      serviceAccountName: acme-devops
+      terminationGracePeriodSeconds: 30
+      volumes:
+      - name: home
+        persistentVolumeClaim:
+          claimName: acme-devops-home

@@ -400,7 +400,7 @@ spec:
   selector:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: service
-    steading.dev/revision: 6ee0d29e55a08a5dae9af1c7
+    steading.dev/revision: 80cfd82e61f2098c27ca2358
     steading.dev/service: db
 ---
 apiVersion: v1
@@ -479,7 +479,7 @@ metadata:
       from its registry: ask the operator for a pull Secret'
     steading.dev/image-facts: '{"image":"postgres:17","volumes":["/var/lib/postgresql/data"],"cmd":["postgres"]}'
     steading.dev/needs: ""
-    steading.dev/template: 2447c7015674fdb6ca098609
+    steading.dev/template: 5c1f000de2fafccd191d7503
   labels:
     app.kubernetes.io/instance: acme-devops
     app.kubernetes.io/name: service
@@ -507,7 +507,7 @@ spec:
       labels:
         app.kubernetes.io/instance: acme-devops
         app.kubernetes.io/name: service
-        steading.dev/revision: 6ee0d29e55a08a5dae9af1c7
+        steading.dev/revision: 80cfd82e61f2098c27ca2358
         steading.dev/service: db
     spec:
       affinity:
@@ -558,6 +558,7 @@ spec:
             command:
             - /.steading/bin/agent
             - probe
+            - --database
             - --
             - /.steading/bin/agent
             - as
@@ -658,7 +659,7 @@ metadata:
   annotations:
     steading.dev/full-start: localhost, and an alias with _ or a dot, need a sidecar
     steading.dev/needs: acme-devops-service-db
-    steading.dev/template: 61bdc03b3e736c0ca018ad30
+    steading.dev/template: a1bb0aa14c6cf6676605c0b7
   labels:
     app.kubernetes.io/component: devops
     app.kubernetes.io/instance: acme-devops
@@ -746,6 +747,7 @@ spec:
           name: volume-uploads
           subPath: data
       enableServiceLinks: false
+      hostname: devops
       initContainers:
       - args:
         - install

@@ -6,12 +6,14 @@ import (
 	"compress/gzip"
 	"encoding/json"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
 // maxFile bounds what is read of one file in a chart.
@@ -106,12 +108,20 @@ func decode(archive []byte, file string, into any) error {
 	}
 }
 
-// Defaults reads a runtime chart's own values, and returns its name and the tag of its agent's image.
-func Defaults(archive []byte, into any) (name, agentTag string, _ error) {
+// ForPods reads what the provider's pods take from a runtime chart. The result is empty for a chart that places no such pods. An empty
+// agentImage leaves the agent's repository to the chart.
+func ForPods(archive []byte, agentImage string) (stack.Chart, error) {
+	features, err := Features(archive)
+	if err != nil || !slices.Contains(features, v1alpha1.FeatureWorkloads) {
+		return stack.Chart{}, err
+	}
 	var chart struct {
 		Name    string `json:"name"`
 		Version string `json:"version"`
 	}
-	err := errors.Join(decode(archive, "Chart.yaml", &chart), decode(archive, "values.yaml", into))
-	return chart.Name, strings.ReplaceAll(chart.Version, "+", "_"), err
+	var values json.RawMessage
+	if err := errors.Join(decode(archive, "Chart.yaml", &chart), decode(archive, "values.yaml", &values)); err != nil {
+		return stack.Chart{}, err
+	}
+	return stack.ChartOf(chart.Name, chart.Version, values, agentImage)
 }

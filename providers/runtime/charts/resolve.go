@@ -2,7 +2,6 @@ package charts
 
 import (
 	"context"
-	"encoding/json"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	corev1 "k8s.io/api/core/v1"
@@ -56,10 +55,14 @@ func (f *Finder) Resolve(ctx context.Context, tenant string, s Source) (Resolved
 
 // runtimeOf computes the runtime chart's minimum size, with and without docker, and reads its features.
 func (f *Finder) runtimeOf(ctx context.Context, tenant string, archive []byte, s Source, r Resolved) (Resolved, error) {
+	pods, err := ForPods(archive, "")
+	if err != nil {
+		return Resolved{}, errors.Wrapf(err, "cannot tell what chart %s version %s needs", s.Repository, s.Version)
+	}
 	for docker, to := range map[bool]*steading.Resources{false: &r.Floor, true: &r.DockerFloor} {
-		values, err := json.Marshal(floor.Values(docker))
+		values, err := floor.Values(pods, docker)
 		if err != nil {
-			return Resolved{}, errors.Wrap(err, "cannot write the values")
+			return Resolved{}, err
 		}
 		objects, err := f.objects(ctx, tenant, render.Job{Chart: archive, Values: values})
 		if err == nil {
@@ -69,7 +72,6 @@ func (f *Finder) runtimeOf(ctx context.Context, tenant string, archive []byte, s
 			return Resolved{}, errors.Wrapf(err, "cannot tell what chart %s version %s needs", s.Repository, s.Version)
 		}
 	}
-	var err error
 	if r.Images, err = images(archive); err == nil {
 		r.Features, err = Features(archive)
 	}

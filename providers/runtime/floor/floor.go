@@ -2,10 +2,10 @@
 package floor
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 
-	"helm.sh/helm/v3/pkg/chart"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -13,16 +13,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/stack"
 )
-
-// Of returns the smallest quota in which a runtime chart can run.
-func Of(c *chart.Chart, docker bool) (steading.Resources, error) {
-	objects, err := Render(c, Release, Namespace, Values(docker))
-	if err != nil {
-		return steading.Resources{}, err
-	}
-	return Sum(objects)
-}
 
 // Release and Namespace are placeholders for rendering a chart to compute its floor.
 const (
@@ -30,15 +22,19 @@ const (
 	Namespace = "floor-floor"
 )
 
-// Values returns placeholder values for computing a runtime chart's floor.
-func Values(docker bool) map[string]any {
-	return map[string]any{
-		"tenant":      "floor",
-		"environment": "floor",
-		"version":     "floor",
-		"image":       "floor:floor",
-		"docker":      map[string]any{"enabled": docker},
+// Values returns placeholder values for computing a runtime chart's floor, as JSON. They have the default runtime's pod, unless the chart
+// is empty, and so builds that pod itself.
+func Values(chart stack.Chart, docker bool) ([]byte, error) {
+	const name, image = "floor", "floor:floor"
+	values := map[string]any{"tenant": name, "environment": name, "version": name, "image": image, "docker": map[string]any{"enabled": docker}}
+	if chart.Name != "" {
+		built, err := stack.Build(stack.Input{Tenant: name, Environment: name, Image: image, Docker: docker, Chart: chart})
+		if err != nil {
+			return nil, err
+		}
+		values["workloads"] = built.Workloads
 	}
+	return json.Marshal(values)
 }
 
 // Sum adds up pod limits and volume requests as a ResourceQuota does. The only workload it supports is a Deployment with strategy

@@ -33,6 +33,8 @@ type Facts struct {
 	// Entrypoint and Cmd of the image. Both are left out if they are long.
 	Entrypoint []string `json:"entrypoint,omitempty"`
 	Cmd        []string `json:"cmd,omitempty"`
+	// NoCommand is true of an image that has neither, such as one built from scratch.
+	NoCommand bool `json:"noCommand,omitempty"`
 }
 
 // Of returns the facts in a Deployment's annotations, or the zero value.
@@ -79,16 +81,13 @@ const (
 
 // InitFor chooses the init of a container with this image.
 func (f Facts) InitFor(r steading.Service) Init {
-	args := r.Args
-	if len(args) == 0 {
-		args = f.Cmd
-	}
+	line := f.CommandOf(r)
 	switch asked := r.Init != nil; {
 	case asked && !*r.Init:
 		return NoInit
-	case len(r.Command) > 0 && (asked || !process.IsInit(slices.Concat(r.Command, r.Args))):
+	case len(r.Command) > 0 && (asked || !process.IsInit(line)):
 		return Agent
-	case asked, len(r.Command) == 0 && len(f.Entrypoint)+len(f.Cmd) > 0 && process.WantsInit(slices.Concat(f.Entrypoint, args)):
+	case asked, len(r.Command) == 0 && len(line) > 0 && process.WantsInit(line):
 		return Pause
 	default:
 		return NoInit
@@ -100,7 +99,7 @@ func (f Facts) CommandOf(r steading.Service) []string {
 	switch {
 	case len(r.Command) > 0:
 		return slices.Concat(r.Command, r.Args)
-	case len(f.Entrypoint)+len(f.Cmd) == 0:
+	case !f.knowsCommand():
 		return nil
 	case len(r.Args) > 0:
 		return slices.Concat(f.Entrypoint, r.Args)
@@ -108,6 +107,8 @@ func (f Facts) CommandOf(r steading.Service) []string {
 		return slices.Concat(f.Entrypoint, f.Cmd)
 	}
 }
+
+func (f Facts) knowsCommand() bool { return f.NoCommand || len(f.Entrypoint)+len(f.Cmd) > 0 }
 
 // ReportOf returns what a pod's init container has reported. It returns false if there is no report, as with simulated pods.
 func ReportOf(pod *corev1.Pod) (volumes.Report, bool) {

@@ -1,6 +1,7 @@
 package imagefacts
 
 import (
+	"context"
 	"io"
 	"log"
 	"net/http"
@@ -79,6 +80,29 @@ func TestInitFor(t *testing.T) {
 	} {
 		if have := tc.facts.InitFor(tc.runtime.Container().Service); have != tc.want {
 			t.Errorf("%s: have %q, want %q", name, have, tc.want)
+		}
+	}
+}
+
+// configured is a registry whose only image has this configuration.
+type configured v1.Config
+
+func (configured) Digest(context.Context, string) (string, error) { return "sha256:aa", nil }
+
+func (c configured) Config(context.Context, string, string) (v1.Config, error) {
+	return v1.Config(c), nil
+}
+
+func TestArgumentsAloneAreTheCommandOfAnImageWithoutOne(t *testing.T) {
+	for want, image := range map[string]configured{
+		"/app serve":       {},
+		"/init /app serve": {Entrypoint: []string{"/init"}},
+		"":                 {Entrypoint: []string{strings.Repeat("x", longestCommand+1)}},
+	} {
+		stored := Facts{Image: "shop:1", Digest: "sha256:aa"}
+		facts := Of(map[string]string{Annotation: NewReader().Update(t.Context(), image, stored).String()})
+		if got := strings.Join(facts.CommandOf(steading.Service{Args: []string{"/app", "serve"}}), " "); got != want {
+			t.Errorf("the command is %q, want %q", got, want)
 		}
 	}
 }

@@ -74,7 +74,7 @@ func (r *Reader) miss(host string, asked time.Time) {
 
 func (r *Reader) read(ctx context.Context, registry Registry, image reference.Named, known Facts) (Facts, error) {
 	digest, err := digestOf(ctx, registry, image)
-	if err != nil || digest == known.Digest {
+	if err != nil || digest == known.Digest && known.knowsCommand() { // Releases before v0.5.0 did not note NoCommand.
 		return known, err
 	}
 	key := image.Name() + "@" + digest
@@ -88,7 +88,7 @@ func (r *Reader) read(ctx context.Context, registry Registry, image reference.Na
 	if err != nil {
 		return Facts{}, err
 	}
-	f := Facts{Digest: digest}.With(slices.Collect(maps.Keys(config.Volumes)))
+	f := Facts{Digest: digest, NoCommand: len(config.Entrypoint)+len(config.Cmd) == 0}.With(slices.Collect(maps.Keys(config.Volumes)))
 	if len(strings.Join(slices.Concat(config.Entrypoint, config.Cmd), " ")) <= longestCommand {
 		f.Entrypoint, f.Cmd = config.Entrypoint, config.Cmd
 	}

@@ -12,47 +12,37 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/charts"
+	"github.com/steading-dev/steading/providers/runtime/earlier"
 	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 	"github.com/steading-dev/steading/providers/runtime/quickstart"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
-	"github.com/steading-dev/steading/providers/runtime/render"
 	"github.com/steading-dev/steading/providers/runtime/stack"
 	"github.com/steading-dev/steading/providers/runtime/trust"
 )
 
-// podValues returns the values from which the chart makes the pods. Each version of the chart refuses values that it does not know.
+// podValues returns the values from which the chart makes the pods.
 func (e *external) podValues(ctx context.Context, p v1alpha1.ReleaseParameters, image string, archive []byte) (map[string]any, error) {
 	features, err := charts.Features(archive)
 	if err != nil {
 		return nil, err
 	}
-	if !slices.Contains(features, v1alpha1.FeatureDockerLike) {
-		return templateValues(p.Workspace, e.settings), nil
-	}
 	in, err := e.podInput(ctx, p, image)
 	if err != nil {
 		return nil, err
 	}
-	// A Release with values of its own means them for the chart's templates.
-	if !slices.Contains(features, v1alpha1.FeatureWorkloads) || p.Values != nil {
-		earlier, err := stack.BuildEarlier(in)
-		if err != nil {
-			return nil, err
-		}
-		v, err := stack.Map(earlier)
-		return render.Merge(templateValues(p.Workspace, e.settings), v), err
-	}
-	if in.Chart, err = stack.ChartOf(archive, e.agentImage); err != nil {
-		return nil, err
-	}
-	if in.Site, err = e.prepareSite(ctx, p); err != nil {
-		return nil, err
-	}
-	built, err := stack.Build(in)
+	in.Chart, err = charts.ForPods(archive, e.agentImage)
 	if err != nil {
 		return nil, err
 	}
-	return stack.Map(built)
+	in.Site, err = e.prepareSite(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	var own []byte
+	if p.Values != nil {
+		own = p.Values.Raw
+	}
+	return earlier.Values(in, features, own)
 }
 
 // prepareSite provides what the site's pods mount.
@@ -100,13 +90,13 @@ func (e *external) podInput(ctx context.Context, p v1alpha1.ReleaseParameters, i
 		in.Starts[c.Name] = w.StartOf(c, e.claims)
 		in.Renewals[c.Name] = w.RenewalOf(rollout.ServiceOf(c))
 	}
-	in.Facts, err = e.facts(ctx, p, w)
-	return in, err
+	in.Facts = e.facts(ctx, p, w)
+	return in, nil
 }
 
 // facts gathers what is known of the containers' images, side by side. A stop asks the registry only about images that a restore may
 // start and that are new.
-func (e *external) facts(ctx context.Context, p v1alpha1.ReleaseParameters, w rollout.Workloads) (map[string]imagefacts.Facts, error) {
+func (e *external) facts(ctx context.Context, p v1alpha1.ReleaseParameters, w rollout.Workloads) map[string]imagefacts.Facts {
 	containers := slices.DeleteFunc(p.Workspace.Containers(), func(c steading.Container) bool { return c.Image == "" })
 	found := make([]imagefacts.Facts, len(containers))
 	var asking sync.WaitGroup
@@ -128,12 +118,9 @@ func (e *external) facts(ctx context.Context, p v1alpha1.ReleaseParameters, w ro
 	asking.Wait()
 	all := map[string]imagefacts.Facts{}
 	for i, c := range containers {
-		if err := found[i].Check(); err != nil {
-			return nil, err
-		}
 		all[c.Name] = found[i]
 	}
-	return all, nil
+	return all
 }
 
 // restoreMayStart reports whether a backup or a restore may start the container of a stopped environment, for a store or a hook.

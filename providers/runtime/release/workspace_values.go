@@ -9,8 +9,6 @@ import (
 	"github.com/distribution/reference"
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/steading-dev/steading/agent"
-	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/stack"
@@ -40,27 +38,6 @@ func workspaceValues(w *v1alpha1.Workspace, s settings) map[string]any {
 			"credential": encoded(s.credential),
 		},
 	}
-}
-
-// templateValues are for a chart that builds the runtime's pod itself. They get no new field.
-func templateValues(w *v1alpha1.Workspace, s settings) map[string]any {
-	if w == nil {
-		return nil
-	}
-	v, r := map[string]any{}, cmp.Or(w.Runtime, &steading.Runtime{})
-	if w.GetStack().Alone { // What stands in for the runtime only keeps the clone. The chart demands an image, and does not use it.
-		r = &steading.Runtime{Command: []string{agent.Program, service.RestCommand}}
-		v["image"] = "none:none"
-	}
-	v["workspace"] = map[string]any{
-		"command":          list(r.Command, func(s string) any { return s }),
-		"args":             list(r.Args, func(s string) any { return s }),
-		"workingDir":       r.WorkingDir,
-		"homePath":         cmp.Or(r.Home, &steading.HomeVolume{}).Path,
-		"env":              list(r.Env, func(v steading.Variable) any { return map[string]any{"name": v.Name, "value": v.Value} }),
-		"variablesVersion": s.version.variables(),
-	}
-	return v
 }
 
 // claimedImage is the image that the claim names, with a tag or digest. Nil: it names none.

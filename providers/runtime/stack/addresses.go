@@ -11,9 +11,6 @@ import (
 
 // addressSource gives a container the environment's addresses when it starts. Every pod has it, so a new address restarts none.
 func (p *pod) addressSource() []corev1.EnvFromSource {
-	if p.env.earlier {
-		return nil
-	}
 	source := &corev1.ConfigMapEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: names.Addresses(p.env.Tenant)}, Optional: new(true)}
 	return []corev1.EnvFromSource{{ConfigMapRef: source}}
 }
@@ -56,6 +53,6 @@ func (p *pod) resolveAddresses() {
 		}
 	}
 	if len(used) > 0 {
-		p.settings.Version = digest(p.settings.Version, used)
+		p.settings.Version = Digest(p.settings.Version, used)
 	}
 }

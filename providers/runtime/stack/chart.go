@@ -2,22 +2,19 @@ package stack
 
 import (
 	"cmp"
-	"slices"
+	"encoding/json"
+	"fmt"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-
-	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/charts"
 )
 
 // Chart is what the pods take from the chart's own values.
 type Chart struct {
 	// Name is the chart's, and Agent is the agent's image.
-	Name  string `json:"-"`
-	Agent string `json:"-"`
-	// Features say what the chart's agent knows, and what its pods may have.
-	Features []v1alpha1.ChartFeature `json:"-"`
-	Runtime  struct {
+	Name    string `json:"-"`
+	Agent   string `json:"-"`
+	Runtime struct {
 		User  int64 `json:"user"`
 		Ports struct {
 			MCP     int32 `json:"mcp"`
@@ -34,14 +31,8 @@ type Chart struct {
 	} `json:"docker"`
 }
 
-// FeatureComposeLike is the pods and the agent of the runtime chart 0.5.0.
-const FeatureComposeLike v1alpha1.ChartFeature = "compose-like"
-
-// Has reports whether the chart supports a feature.
-func (c Chart) Has(feature v1alpha1.ChartFeature) bool { return slices.Contains(c.Features, feature) }
-
-// ChartOf reads what the pods take from the chart. An empty agentImage leaves the agent's repository to the chart too.
-func ChartOf(archive []byte, agentImage string) (Chart, error) {
+// ChartOf reads a chart's own values, which are JSON. An empty agentImage leaves the agent's repository to them.
+func ChartOf(name, version string, values []byte, agentImage string) (Chart, error) {
 	var defaults struct {
 		Chart
 
@@ -49,13 +40,10 @@ func ChartOf(archive []byte, agentImage string) (Chart, error) {
 			Agent string `json:"agent"`
 		} `json:"workspace"`
 	}
-	features, err := charts.Features(archive)
-	if err != nil {
-		return Chart{}, err
+	if err := json.Unmarshal(values, &defaults); err != nil {
+		return Chart{}, fmt.Errorf("cannot read the values of chart %s: %w", name, err)
 	}
-	name, tag, err := charts.Defaults(archive, &defaults)
-	defaults.Features = features
 	defaults.Name = name
-	defaults.Agent = cmp.Or(agentImage, defaults.Workspace.Agent) + ":" + tag
-	return defaults.Chart, err
+	defaults.Agent = cmp.Or(agentImage, defaults.Workspace.Agent) + ":" + strings.ReplaceAll(version, "+", "_")
+	return defaults.Chart, nil
 }

@@ -55,7 +55,7 @@ func (p *pod) front() []string {
 	switch {
 	case p.Once:
 		return append(front, agent.Program, service.OnceCommand, p.stopSeconds())
-	case p.isTask():
+	case p.isOneOff():
 		return append(front, agent.Program, service.FinishCommand, p.stopSeconds())
 	case p.init() == imagefacts.Agent:
 		return append(front, agent.Program, "init", p.stopSeconds())
@@ -65,12 +65,7 @@ func (p *pod) front() []string {
 }
 
 // heldSince is when somebody has asked that the command wait for a one-off command, or "".
-func (p *pod) heldSince() string {
-	if p.env.earlier {
-		return ""
-	}
-	return p.env.Restarts.Held[p.Name]
-}
+func (p *pod) heldSince() string { return p.env.Restarts.Held[p.Name] }
 
 func (p *pod) hold() []string {
 	if p.heldSince() == "" {
@@ -79,9 +74,10 @@ func (p *pod) hold() []string {
 	return literal(agent.Program, service.HoldCommand, p.heldSince())
 }
 
-func (p *pod) init() imagefacts.Init { return initOf(p.Container, p.facts) }
+func (p *pod) init() imagefacts.Init { return InitOf(p.Container, p.facts) }
 
-func initOf(c steading.Container, facts imagefacts.Facts) imagefacts.Init {
+// InitOf returns the first process of a container.
+func InitOf(c steading.Container, facts imagefacts.Facts) imagefacts.Init {
 	switch init := facts.InitFor(c.Service); {
 	case c.Once, finishes(c, facts):
 		return imagefacts.NoInit

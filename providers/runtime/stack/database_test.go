@@ -8,23 +8,18 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/agent/probe"
-	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 )
 
-// podsBeforeAndAfter returns a container's pod with the chart 0.4.0, and with a chart that has FeatureComposeLike.
-func podsBeforeAndAfter(t *testing.T, in Input, service string) (before, after corev1.PodSpec) {
+// podOf returns the pod of a service, or for "" the runtime's.
+func podOf(t *testing.T, in Input, service string) corev1.PodSpec {
 	t.Helper()
-	build := func(features ...v1alpha1.ChartFeature) corev1.PodSpec {
-		in.Chart.Features = features
-		v, err := Build(in)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return v.Workloads[slices.IndexFunc(v.Workloads, func(w Workload) bool { return w.Service == service })].Spec.Template.Spec
+	v, err := Build(in)
+	if err != nil {
+		t.Fatal(err)
 	}
-	return build(v1alpha1.FeatureWorkloads), build(v1alpha1.FeatureWorkloads, FeatureComposeLike)
+	return v.Workloads[slices.IndexFunc(v.Workloads, func(w Workload) bool { return w.Service == service })].Spec.Template.Spec
 }
 
 func TestOnlyADatabasesCheckWaitsForItsEntrypoint(t *testing.T) {
@@ -46,17 +41,15 @@ func TestOnlyADatabasesCheckWaitsForItsEntrypoint(t *testing.T) {
 		db.Image, db.Command, db.Args = tc.image, strings.Fields(tc.command), strings.Fields(tc.args)
 		db.Ready = &steading.ReadyCheck{Command: []string{"check"}}
 		in.Facts["db"] = imagefacts.Facts{Image: tc.image, Cmd: strings.Fields(tc.cmd)}
-		waits := func(pod corev1.PodSpec) bool {
-			return slices.Contains(pod.Containers[0].ReadinessProbe.Exec.Command, probe.DatabaseFlag)
-		}
-		if before, after := podsBeforeAndAfter(t, in, "db"); waits(before) || waits(after) != tc.want {
-			t.Errorf("%+v: the check waits with the earlier chart: %t, and with this one: %t", tc, waits(before), waits(after))
+		check := podOf(t, in, "db").Containers[0].ReadinessProbe.Exec.Command
+		if slices.Contains(check, probe.DatabaseFlag) != tc.want {
+			t.Errorf("%+v: the check is %q", tc, check)
 		}
 	}
 }
 
 func TestTheRuntimeKeepsItsHostNameThroughAStop(t *testing.T) {
-	if before, after := podsBeforeAndAfter(t, shop(), ""); before.Hostname != "" || after.Hostname != "devops" {
-		t.Errorf("the host name is %q with the earlier chart, and %q with this one", before.Hostname, after.Hostname)
+	if got := podOf(t, shop(), "").Hostname; got != "devops" {
+		t.Errorf("the host name is %q", got)
 	}
 }

@@ -19,10 +19,7 @@ var dockerSocket = corev1.VolumeMount{Name: "docker-socket", MountPath: "/run/do
 // addDocker gives the runtime a daemon as a sidecar. The pod has no fsGroup then, which would give all of docker's layers to the group.
 func (p *pod) addDocker() {
 	chart := p.env.Chart
-	daemon := dockerd.Daemon{
-		Name: dockerContainer, Image: chart.Docker.Image, Socket: dockerSocket, Group: chart.Runtime.User,
-		Unconfined: !chart.Has(FeatureComposeLike),
-	}.Container()
+	daemon := dockerd.Daemon{Name: dockerContainer, Image: chart.Docker.Image, Socket: dockerSocket, Group: chart.Runtime.User}.Container()
 	daemon.Resources = chart.Docker.Resources
 	daemon.StartupProbe = &corev1.Probe{ProbeHandler: dockerd.Answers(), PeriodSeconds: 2, TimeoutSeconds: 5, FailureThreshold: 30}
 	daemon.ReadinessProbe = &corev1.Probe{ProbeHandler: dockerd.Answers(), PeriodSeconds: 10, TimeoutSeconds: 5}

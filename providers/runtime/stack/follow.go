@@ -14,21 +14,21 @@ func follow(all []*pod) {
 	}
 	for _, p := range all {
 		var revisions []string
-		for _, name := range p.leaders() {
+		for _, name := range p.leaders {
 			revisions = append(revisions, own[name])
 		}
 		if len(revisions) > 0 {
-			p.followed = digest(revisions, p.env.Renewals[p.Name])
-			p.revision = digest(p.revision, p.followed)
+			p.followed = Digest(revisions, p.env.Renewals[p.Name])
+			p.revision = Digest(p.revision, p.followed)
 		}
 	}
 }
 
-// leaders are the containers whose new pod calls for a new pod of this one: it has looked their address up, or has put data into them.
-func (p *pod) leaders() []string {
+// findLeaders returns the containers whose new pod calls for a new pod of this one: it has looked their address up, or has put data into them.
+func (p *pod) findLeaders() []string {
 	restarts := func(d steading.Dependency) bool { return d.Restart }
 	all := p.env.reached(p.Container, restarts)
-	if p.isTask() && !p.env.earlier {
+	if p.isOneOff() {
 		_, forgetful := p.env.dataOf(p.Container)
 		for _, name := range forgetful {
 			all = slices.Concat(all, []string{name}, p.env.reached(p.env.container(name), restarts))

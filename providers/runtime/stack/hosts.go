@@ -88,7 +88,7 @@ func (b builder) waits(m steading.Container) (all []service.Wait) {
 			other, w := b.container(d.Service), service.Wait{Host: names.ServiceHost(d.Service), Current: d.Restart}
 			if d.Until == steading.UntilStarted && other.Once || cmp.Or(d.Until, steading.UntilStarted) == steading.UntilStarted && other.Ready != nil {
 				add(other)
-				if !b.earlier && !other.Once { // The service's own name also leads to a pod that is being replaced.
+				if !other.Once { // The service's own name also leads to a pod that is being replaced.
 					w.Healthy = names.StartedHost(d.Service)
 				}
 			} else {

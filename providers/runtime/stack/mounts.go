@@ -44,7 +44,7 @@ func ownMounts() []corev1.VolumeMount {
 }
 
 func (b builder) parts(m steading.Container) *parts {
-	p := &parts{plan: service.Plan{Wait: b.waits(m), KeepAgent: !b.earlier && !b.mountsWholeHome()}, whole: ownMounts()}
+	p := &parts{plan: service.Plan{Wait: b.waits(m), KeepAgent: !b.mountsWholeHome()}, whole: ownMounts()}
 	for i, mount := range m.Mounts {
 		own := corev1.VolumeMount{MountPath: mount.Path, ReadOnly: mount.ReadOnly}
 		switch {
@@ -79,7 +79,7 @@ func usesSource(s steading.Service) bool {
 func (p *pod) mountFiles() {
 	files := corev1.SecretVolumeSource{SecretName: p.secret}
 	for _, f := range p.Files {
-		key, mode := "file."+digest(f.Path), int32(0o644)
+		key, mode := "file."+Digest(f.Path), int32(0o644)
 		if f.Executable {
 			mode = 0o755
 		}
@@ -151,10 +151,15 @@ func (p *parts) addLink(l service.Link, c corev1.Container) {
 // prepare runs as root in the container's image, where it can copy the image's files with their owners.
 func (p *parts) prepare(name, image string, resources corev1.ResourceRequirements) corev1.Container {
 	return corev1.Container{
-		Name: name, Image: image, Command: literal(agent.Program, service.PrepareCommand, service.Argument(p.plan)),
+		Name: name, Image: image, Command: PrepareCommand(p.plan),
 		Resources: resources, VolumeMounts: p.whole,
 		SecurityContext: &corev1.SecurityContext{RunAsUser: new(int64(0)), RunAsGroup: new(int64(0)), SeccompProfile: seccomp()},
 	}
+}
+
+// PrepareCommand is the command of the init container that carries a plan out.
+func PrepareCommand(plan service.Plan) []string {
+	return literal(agent.Program, service.PrepareCommand, service.Argument(plan))
 }
 
 func claimed(name, claim string) corev1.Volume {

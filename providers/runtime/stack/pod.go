@@ -34,7 +34,8 @@ type pod struct {
 	// spec is that of a full start. Revision changes with it and with the settings.
 	spec     corev1.PodSpec
 	revision string
-	// followed identifies the pods whose replacement replaces this one. It is empty if there are none.
+	// leaders are the containers whose replacement replaces this pod, and followed identifies their pods.
+	leaders  []string
 	followed string
 }
 
@@ -58,7 +59,13 @@ func (b builder) pod(c steading.Container) (*pod, error) {
 		p.completeService()
 	}
 	p.fitSite()
-	p.revision = digest(p.spec, p.settings.Version, p.Files)
+	p.leaders = p.findLeaders()
+	if b.Convert != nil {
+		d := Draft{Container: p.Container, Spec: p.spec, Plan: p.plan, Settings: p.data, Leaders: p.leaders}
+		b.Convert(&d)
+		p.spec, p.leaders = d.Spec, d.Leaders
+	}
+	p.revision = Digest(p.spec, p.settings.Version, p.Files)
 	return p, nil
 }
 
@@ -125,7 +132,7 @@ func (p *pod) completeService() {
 		kept = append(kept, m.MountPath)
 	}
 	p.plan.Kept = &kept
-	if p.isTask() || len(p.Setup) > 0 {
+	if p.isOneOff() || len(p.Setup) > 0 {
 		p.keep(p.Name, service.OnceFolder, "")
 	}
 	p.spec.Hostname = cmp.Or(p.Hostname, p.Name)

@@ -51,7 +51,7 @@ func (p *pod) completeRuntime() {
 	main.VolumeMounts = slices.Concat(main.VolumeMounts, p.mounts)
 	p.spec.Containers = []corev1.Container{main}
 	p.spec.ServiceAccountName = names.Release(env.Tenant)
-	if p.ordinary() && env.Chart.Has(FeatureComposeLike) { // RabbitMQ names its data folder after the host.
+	if p.ordinary() { // RabbitMQ names its data folder after the host.
 		p.spec.Hostname = cmp.Or(p.Hostname, p.Name)
 	}
 	if env.Docker {
@@ -180,7 +180,7 @@ func (b builder) mountsWholeHome() bool { return !b.keepsCloneOnly() && b.Worksp
 // cloned identifies what is to be checked out. It is empty without a repository.
 func (b builder) cloned() string {
 	if r := b.repository(); r != nil {
-		return digest(b.cloneFolder(), r.URL, r.Ref)
+		return Digest(b.cloneFolder(), r.URL, r.Ref)
 	}
 	return ""
 }

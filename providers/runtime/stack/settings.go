@@ -89,7 +89,7 @@ func SettingsOf(s steading.Container, objects map[steading.VariablesFrom]Object)
 		}
 		delete(found.Variables, name)
 	}
-	found.Version = digest(salt, found.Variables, found.Files)
+	found.Version = Digest(salt, found.Variables, found.Files)
 	return found, problem
 }
 

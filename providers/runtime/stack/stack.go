@@ -18,6 +18,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -51,6 +52,20 @@ type Input struct {
 	Restarts v1alpha1.Restarts
 	// Renewals are the values of [names.AnnotationRenewal], by container.
 	Renewals map[string]string
+	// Convert changes each pod for a chart of an earlier release. It is nil for today's chart.
+	Convert func(*Draft)
+}
+
+// A Draft is the pod of a full start, before anything is derived from it: its revision, its Deployment and its quick start.
+type Draft struct {
+	Container steading.Container
+	Spec      corev1.PodSpec
+	// Plan is what [PrepareCommand] has been given.
+	Plan service.Plan
+	// Settings are the content of the container's Secret.
+	Settings map[string][]byte
+	// Leaders are the containers whose new pod calls for a new pod of this one.
+	Leaders []string
 }
 
 // Values are the chart's values "stack" and "workloads". Its values.yaml describes them.
@@ -89,17 +104,16 @@ type builder struct {
 	Input
 	stack      v1alpha1.Stack
 	containers []steading.Container
-	// earlier builds for the agent of chart 0.3.0.
-	earlier bool
-}
-
-func newBuilder(in Input) builder {
-	return builder{Input: in, stack: in.Workspace.GetStack(), containers: in.Workspace.Containers()}
 }
 
 // Build returns the values. Its error is one of the claim, and says what to change.
 func Build(in Input) (Values, error) {
-	b := newBuilder(in)
+	b := builder{Input: in, stack: in.Workspace.GetStack(), containers: in.Workspace.Containers()}
+	for _, c := range b.containers {
+		if err := in.Facts[c.Name].Check(); err != nil {
+			return Values{}, err
+		}
+	}
 	all, err := b.pods(b.withCloneKeeper())
 	if err != nil {
 		return Values{}, err
@@ -158,8 +172,8 @@ func (b builder) container(name string) steading.Container {
 	return steading.Container{Service: steading.Service{Name: name}}
 }
 
-// Map returns [Values] or [EarlierValues] as Helm takes them.
-func Map[T Values | EarlierValues](v T) (map[string]any, error) {
+// Map returns typed values as Helm takes them.
+func Map(v any) (map[string]any, error) {
 	raw, err := json.Marshal(v)
 	all := map[string]any{}
 	if err == nil {
@@ -170,7 +184,8 @@ func Map[T Values | EarlierValues](v T) (map[string]any, error) {
 
 func distinct(all []string) []string { return slices.Compact(slices.Sorted(slices.Values(all))) }
 
-func digest(of ...any) string {
+// Digest identifies values by their JSON.
+func Digest(of ...any) string {
 	raw, _ := json.Marshal(of) //nolint:errchkjson // All of it was read from JSON, or is of the Kubernetes API.
 	sum := sha256.Sum256(raw)
 	return hex.EncodeToString(sum[:12])

@@ -37,7 +37,7 @@ func (p *pod) revisionVariables() []corev1.EnvVar {
 	if len(revisions) == 0 {
 		return nil
 	}
-	return []corev1.EnvVar{{Name: "STEADING_FILES", Value: digest(revisions)}}
+	return []corev1.EnvVar{{Name: "STEADING_FILES", Value: Digest(revisions)}}
 }
 
 // receiver is the pod in which the plugin runs the agent to send files. It has only that volume, and rests, so backups leave it alone.
@@ -63,7 +63,7 @@ func (b builder) receiver(v steading.Volume) Workload {
 		SecurityContext: &corev1.PodSecurityContext{},
 	}
 	p.fitSite()
-	p.revision = digest(p.spec)
+	p.revision = Digest(p.spec)
 	d := p.deployment()
 	d.Spec.Template.Annotations[defaultContainer] = names.SyncContainer
 	return Workload{Service: p.Name, Name: d.Name, Annotations: d.Annotations, Spec: d.Spec, Secret: names.ServiceSettings(b.Tenant, p.Name)}

@@ -21,14 +21,14 @@ func (p *pod) variables() []corev1.EnvVar {
 		all = append(all, corev1.EnvVar{Name: "STEADING_SERVICE", Value: p.Name})
 	}
 	all = slices.Concat(all, p.checkVariables(), p.revisionVariables())
-	if p.namedUser() && !p.env.earlier {
+	if p.namedUser() {
 		all = append(all, corev1.EnvVar{Name: service.UserVariable, Value: p.User})
 	}
 	if asked := p.env.Restarts.Asked[p.Name]; asked != "" {
 		all = append(all, corev1.EnvVar{Name: service.RestartVariable, Value: literal(asked)[0]})
 	}
-	if p.isTask() {
-		all = append(all, p.taskVariables()...)
+	if p.isOneOff() {
+		all = append(all, p.oneOffVariables()...)
 	}
 	// A key that is missing while the environment is stopped keeps the container from starting without it.
 	for _, name := range distinct(slices.Concat(slices.Collect(maps.Keys(p.settings.Variables)), p.secretVariables())) {
@@ -53,12 +53,8 @@ func (p *pod) checkVariables() []corev1.EnvVar {
 	case check.Port == 0:
 		return []corev1.EnvVar{{Name: service.ExpandVariable, Value: strings.Join(p.secretVariables(), ",")}}
 	}
-	all := []corev1.EnvVar{{Name: "STEADING_READY_PORT", Value: strconv.Itoa(int(check.Port))}}
-	if p.env.earlier {
-		return all
-	}
 	address := &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{APIVersion: "v1", FieldPath: "status.podIP"}}
-	return append(all, corev1.EnvVar{Name: probe.AddressVariable, ValueFrom: address})
+	return []corev1.EnvVar{{Name: "STEADING_READY_PORT", Value: strconv.Itoa(int(check.Port))}, {Name: probe.AddressVariable, ValueFrom: address}}
 }
 
 // change leaves out the fields that are no reason to run a command again. Without a salt it holds in a clone too.
@@ -67,7 +63,7 @@ func (p *pod) change() string {
 	s.Share, s.CPU, s.Memory, s.ExtendedResources = "", nil, "", nil
 	s.Aliases, s.DependsOn = nil, nil
 	s.Update = nil
-	return digest(s, p.settings.Variables, p.settings.Files, p.plan.Clone)
+	return Digest(s, p.settings.Variables, p.settings.Files, p.plan.Clone)
 }
 
 func (p *pod) fromSecret(name, key string) corev1.EnvVar {

@@ -30,7 +30,7 @@ func (p *pod) workload() Workload {
 	if since := p.heldSince(); since != "" {
 		d.Spec.Template.Annotations[names.AnnotationHeld] = since
 	}
-	template := digest(d.Spec.Template)
+	template := Digest(d.Spec.Template)
 	d.Annotations[quickstart.AnnotationTemplate] = template
 	if why := cmp.Or(p.obstacle(), p.unknownImage()); why != "" {
 		d.Annotations[quickstart.AnnotationObstacle] = why
@@ -83,7 +83,7 @@ func (p *pod) deployment() appsv1.Deployment {
 			t.Annotations["steading.dev/follows"] = p.followed
 		}
 		if len(p.data) > 0 {
-			t.Annotations["steading.dev/settings"] = digest(p.settings.Version, p.Files)
+			t.Annotations["steading.dev/settings"] = Digest(p.settings.Version, p.Files)
 		}
 		return d
 	}
@@ -91,7 +91,7 @@ func (p *pod) deployment() appsv1.Deployment {
 	d.Spec.RevisionHistoryLimit = new(int32(1))
 	d.Spec.Selector = &metav1.LabelSelector{MatchLabels: map[string]string{labelName: "service", labelInstance: release, names.LabelService: p.Name}}
 	t.Labels = maps.Clone(d.Spec.Selector.MatchLabels)
-	t.Labels["steading.dev/revision"] = p.revision
+	t.Labels[names.LabelRevision] = p.revision
 	t.Annotations = map[string]string{defaultContainer: names.ServiceContainer, names.AnnotationMemory: p.resources.Limits.Memory().String()}
 	return d
 }
@@ -104,8 +104,8 @@ func (p *pod) annotations() map[string]string {
 	if needs := p.env.needs(p.Container); len(needs) > 0 || !p.IsRuntime() {
 		all[names.AnnotationNeeds] = strings.Join(needs, " ")
 	}
-	if leaders := p.leaders(); len(leaders) > 0 && !p.env.earlier {
-		all[names.AnnotationLeaders] = strings.Join(leaders, " ")
+	if len(p.leaders) > 0 {
+		all[names.AnnotationLeaders] = strings.Join(p.leaders, " ")
 	}
 	if renewal := p.env.Renewals[p.Name]; renewal != "" {
 		all[names.AnnotationRenewal] = renewal
@@ -122,7 +122,7 @@ func (p *pod) preparation() string {
 			work = append(work, c.Command)
 		}
 	}
-	return digest(work...)
+	return Digest(work...)
 }
 
 // obstacle says why the pod always needs its init containers, or returns "".

@@ -17,3 +17,16 @@ app.kubernetes.io/part-of: steading
 app.kubernetes.io/version: {{ .Values.version | trunc 63 | trimAll "-_." | quote }}
 helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- end }}
+
+{{/* What a service's pod is found by: list of root and the service's name. Never changes. */}}
+{{- define "runtime.serviceSelector" -}}
+app.kubernetes.io/name: service
+app.kubernetes.io/instance: {{ include "runtime.name" (index . 0) }}
+steading.dev/service: {{ index . 1 | quote }}
+{{- end }}
+
+{{/* Labels of a service's objects, by the same list. */}}
+{{- define "runtime.serviceLabels" -}}
+{{ include "runtime.serviceSelector" . }}
+app.kubernetes.io/part-of: steading
+{{- end }}

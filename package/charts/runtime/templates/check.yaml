@@ -1,4 +1,7 @@
 {{- /* Refuses what the schema cannot. Makes nothing. */ -}}
+{{- if not .Values.workloads }}
+{{- fail "cannot deploy the runtime: this chart only places the pods that provider-runtime builds, and got none: upgrade provider-runtime, or use the runtime chart of its version" }}
+{{- end }}
 {{- if and .Values.namespace (ne .Values.namespace .Release.Namespace) }}
 {{- fail (printf "cannot deploy the runtime: its namespace is %s, the release is being installed into %s: install it into %s" .Values.namespace .Release.Namespace .Values.namespace) }}
 {{- end }}

@@ -27,7 +27,7 @@ func (c *Client) Rollback(to int64, labels map[string]string, description string
 	if err := c.startInFull(objs); err != nil {
 		return err
 	}
-	if err := c.skipTasks(objs); err != nil {
+	if err := c.skipOneOffs(objs); err != nil {
 		return err
 	}
 	c.memory = nil // Its containers keep the limits that they had.

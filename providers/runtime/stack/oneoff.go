@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 )
 
-// isTask reports whether the agent records that the command has completed.
-func (p *pod) isTask() bool { return p.Once || finishes(p.Container, p.facts) }
+// isOneOff reports whether the agent records that the command has completed.
+func (p *pod) isOneOff() bool { return p.Once || finishes(p.Container, p.facts) }
 
 // finishes reports whether the agent waits for the command's end in the pod's lasting container. It cannot stand in front of a command
 // that is unknown, or that has to be the first process.
@@ -23,16 +23,11 @@ func finishes(c steading.Container, facts imagefacts.Facts) bool {
 	return c.Restart == steading.RestartOnFailure && !c.Once && len(line) > 0 && !process.IsInit(line)
 }
 
-// taskVariables tell the agent when the command is due.
-func (p *pod) taskVariables() []corev1.EnvVar {
-	change := p.change()
-	if asked := p.env.Restarts.Asked[p.Name]; asked != "" && p.env.earlier { // That agent knows only changes.
-		change = digest(change, asked)
-	}
-	p.data[service.ChangeKey] = []byte(change)
+// oneOffVariables tell the agent when the command is due.
+func (p *pod) oneOffVariables() []corev1.EnvVar {
+	p.data[service.ChangeKey] = []byte(p.change())
 	all := []corev1.EnvVar{p.fromSecret(service.ChangeVariable, service.ChangeKey)}
 	switch kept, forgetful := p.env.dataOf(p.Container); {
-	case p.env.earlier:
 	case len(forgetful) > 0:
 		all = append(all, corev1.EnvVar{Name: service.DataVariable, Value: service.Unkept})
 	case len(kept) > 0:
@@ -44,16 +39,16 @@ func (p *pod) taskVariables() []corev1.EnvVar {
 func digests(of []string) string {
 	var all []string
 	for _, one := range distinct(of) {
-		all = append(all, digest(one)[:8])
+		all = append(all, Digest(one)[:8])
 	}
 	return strings.Join(all, " ")
 }
 
-// dataOf returns the places in which the services that a task depends on keep data, and those of them that lose their data with their pod.
-// A service without any volume counts only if no other has one: it is then the only place for the task's results.
-func (b builder) dataOf(task steading.Container) (kept, forgetful []string) {
+// dataOf returns the places in which the services that a one-off service depends on keep data, and those of them that lose their data with their pod.
+// A service without any volume counts only if no other has one: it is then the only place for the results.
+func (b builder) dataOf(oneOff steading.Container) (kept, forgetful []string) {
 	var lasting []string
-	for _, name := range b.reached(task, func(steading.Dependency) bool { return true }) {
+	for _, name := range b.reached(oneOff, func(steading.Dependency) bool { return true }) {
 		other := b.container(name)
 		if other.Once {
 			continue

@@ -1,0 +1,62 @@
+// Package earlier has all that the runtime charts of earlier releases, and Releases with values of their own, need of the provider.
+//
+// An environment keeps its chart until its next stop or change. Until then every deployment has to give that chart the values that its
+// release gave it, or pods would restart. Package stack builds only today's pods, and this package converts them one chart at a time:
+// from today's to 0.4.0, and from there to 0.3.0. So whatever a change of package stack adds to every pod has to be taken out in chart04.go.
+// The golden files hold the released values, and never change.
+package earlier
+
+import (
+	"encoding/json"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/stack"
+)
+
+// Values returns the values from which a chart with these features makes the pods. Each chart refuses values that it does not know.
+// The parameter own has the values of a hand-written Release, and is nil for that of a claim.
+func Values(in stack.Input, features []v1alpha1.ChartFeature, own []byte) (map[string]any, error) {
+	switch {
+	case slices.Contains(features, v1alpha1.FeatureComposeLike): // The chart 0.5.0, or a later one.
+		if err := override(&in, own); err != nil {
+			return nil, err
+		}
+	case !slices.Contains(features, v1alpha1.FeatureDockerLike):
+		return stack.Map(valuesOf02(in))
+	case !slices.Contains(features, v1alpha1.FeatureWorkloads), own != nil: // The chart 0.4.0 still has the templates that own values are meant for.
+		v, err := valuesOf03(inputOf04(in))
+		if err != nil {
+			return nil, err
+		}
+		return stack.Map(v)
+	default:
+		in = inputOf04(in)
+	}
+	v, err := stack.Build(in)
+	if err != nil {
+		return nil, err
+	}
+	return stack.Map(v)
+}
+
+// override gives the builder those of a Release's own values that the templates used to read.
+func override(in *stack.Input, own []byte) error {
+	if len(own) == 0 {
+		return nil
+	}
+	given := struct {
+		Image       *string                        `json:"image"`
+		Version     *string                        `json:"version"`
+		Stopped     *bool                          `json:"stopped"`
+		PullSecrets *[]corev1.LocalObjectReference `json:"imagePullSecrets"`
+		Docker      struct {
+			Enabled *bool `json:"enabled"`
+		} `json:"docker"`
+	}{Image: &in.Image, Version: &in.Version, Stopped: &in.Stopped, PullSecrets: &in.PullSecrets}
+	given.Docker.Enabled = &in.Docker
+	return errors.Wrap(errors.Join(json.Unmarshal(own, &given), json.Unmarshal(own, &in.Chart)), "cannot read values")
+}

@@ -1,0 +1,44 @@
+package helm
+
+import (
+	"encoding/base64"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/runtime/earlier"
+)
+
+// skipOneOffs keeps the one-off services of an earlier revision from running: an old migration would meet the new schema. The agent
+// learns of the rollback from the service's Secret, so a pod that the failed change has left alone stays.
+func (c *Client) skipOneOffs(objs []*unstructured.Unstructured) error {
+	for _, obj := range objs {
+		var err error
+		switch {
+		case c.component != "" || obj.GetLabels()[names.LabelService] == "":
+		case obj.GetKind() == kindSecret:
+			err = markRolledBack(obj)
+		case obj.GetKind() == "Deployment":
+			err = earlier.SkipOneOff(obj)
+		}
+		if err != nil {
+			return errors.Wrapf(err, "cannot read %s %s of an earlier revision", obj.GetKind(), obj.GetName())
+		}
+	}
+	return nil
+}
+
+func markRolledBack(secret *unstructured.Unstructured) error {
+	encoded, found, err := unstructured.NestedString(secret.Object, "data", service.ChangeKey)
+	if !found {
+		return err
+	}
+	change, err := base64.StdEncoding.DecodeString(encoded)
+	if err != nil {
+		return err
+	}
+	encoded = base64.StdEncoding.EncodeToString([]byte(service.RolledBack(string(change))))
+	return unstructured.SetNestedField(secret.Object, encoded, "data", service.ChangeKey)
+}
