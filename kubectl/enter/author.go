@@ -16,9 +16,10 @@ import (
 // arguments, since both came with the runtime chart 0.4.0.
 func (p pod) author(ctx context.Context) []string {
 	addresses := names.Addresses(p.tenant())
-	if !slices.ContainsFunc(p.Spec.Containers[0].EnvFrom, func(from corev1.EnvFromSource) bool {
+	getsAddresses := func(from corev1.EnvFromSource) bool {
 		return from.ConfigMapRef != nil && from.ConfigMapRef.Name == addresses
-	}) {
+	}
+	if !slices.ContainsFunc(p.Spec.Containers, func(c corev1.Container) bool { return slices.ContainsFunc(c.EnvFrom, getsAddresses) }) {
 		return nil
 	}
 	return agent.Author{Name: gitSetting(ctx, "user.name"), Email: gitSetting(ctx, "user.email")}.Args()

@@ -43,6 +43,11 @@ type external struct {
 	beside int
 	// unitImage is the Task's own, or empty.
 	unitImage string
+	// taskMessage says what the Task waits for.
+	taskMessage string
+	// sidecars is the room that each of so many pods gets for injected containers.
+	sidecars steading.Resources
+	pods     int64
 
 	// Clients of the environment's cluster.
 	client   client.Client
@@ -64,6 +69,7 @@ type external struct {
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.Boundary) (kit.State, error) {
 	mg.Status.Roster = cmp.Or(mg.Status.Roster, revocation.FirstRoster(mg.Spec.ForProvider))
 	e.observeKept(ctx, mg)
+	e.observeSidecars(ctx, mg)
 	if e.justMade(ctx, mg) {
 		return kit.Current, nil
 	}
@@ -96,7 +102,7 @@ const fresh = 2 * time.Minute
 func (e *external) justMade(ctx context.Context, mg *v1alpha1.Boundary) bool {
 	p, q := mg.Spec.ForProvider, mg.Status.AtProvider.Quota
 	young := mg.Generation == 1 && !crossplane.WasDeleted(mg) && e.o.Clock.Since(mg.CreationTimestamp.Time) < fresh
-	if !young || e.hasTask || p.PullSecretRef != nil || !kit.IsReady(mg) || q == nil || q.InUse != nil {
+	if !young || e.hasTask || mg.Status.Sidecars != nil || p.PullSecretRef != nil || !kit.IsReady(mg) || q == nil || q.InUse != nil {
 		return false
 	}
 	ns, found, _ := keep.Find(ctx, e.cache, namespace(p))
@@ -184,7 +190,9 @@ func (e *external) markReady(ctx context.Context, mg *v1alpha1.Boundary, r clien
 		return errors.Wrap(err, "cannot read the quota")
 	}
 	counted := equality.Semantic.DeepEqual(q.Spec.Hard, q.Status.Hard)
-	if counted && equality.Semantic.DeepEqual(q.Spec.Hard, quota(mg.Spec.ForProvider).Spec.Hard) {
+	lasting := quota(mg.Spec.ForProvider)
+	e.makeRoomForSidecars(lasting)
+	if counted && equality.Semantic.DeepEqual(q.Spec.Hard, lasting.Spec.Hard) {
 		mg.Status.AtProvider.Quota = &v1alpha1.CountedQuota{Generation: mg.GetGeneration(), InUse: beyond(q)}
 	}
 	if !counted && !kit.IsReady(mg) {

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -25,32 +26,45 @@ func (e *external) readTask(ctx context.Context, cache client.Reader, mg *v1alph
 	err := cache.Get(ctx, client.ObjectKeyFromObject(mg), t)
 	if e.hasTask = err == nil && t.Status.AtProvider.Ended == nil; e.hasTask {
 		e.unitImage, e.beside = t.Spec.ForProvider.UnitImage, len(t.Spec.ForProvider.Beside)
+		e.taskMessage = t.GetCondition(xpv2.TypeReady).Message
 	}
 	return errors.Wrap(client.IgnoreNotFound(err), "cannot read the environment's Task")
 }
 
-// tasks enqueues a Boundary when its Task comes, ends, or needs more pods.
+// tasks enqueues a Boundary when its Task comes, ends, needs more pods, or has a pod that the quota refuses.
 func tasks(mgr manager.Manager) source.Source {
 	ends := kit.Changed(func(before, now *v1alpha1.Task) bool {
 		return before.Status.AtProvider.Ended == nil && now.Status.AtProvider.Ended != nil ||
-			len(before.Spec.ForProvider.Beside) != len(now.Spec.ForProvider.Beside)
+			len(before.Spec.ForProvider.Beside) != len(now.Spec.ForProvider.Beside) ||
+			overQuota.MatchString(now.GetCondition(xpv2.TypeReady).Message)
 	})
 	return kit.Watch(mgr, &v1alpha1.Task{}, kit.ToEnvironment, predicate.Funcs{UpdateFunc: ends.UpdateFunc})
 }
 
-// makeRoom raises the quota by one pod for each step while a Task runs. Charts would use up permanent headroom.
+// makeRoom raises the quota by the injected sidecars, and by one pod for each step while a Task runs. Charts would use up permanent headroom.
 func (e *external) makeRoom(obj client.Object, c *v1alpha1.GrantedClass) {
 	q, ok := obj.(*corev1.ResourceQuota)
-	if !ok || !e.hasTask || q.Name != names.Quota {
+	if !ok || q.Name != names.Quota {
 		return
 	}
-	limits := task.Limits()
-	step := class.Overhead(c).Add(steading.Resources{CPU: *limits.Cpu(), Memory: *limits.Memory()})
-	for name, more := range (corev1.ResourceList{
-		corev1.ResourcePods: resource.MustParse("1"), corev1.ResourceLimitsCPU: step.CPU, corev1.ResourceLimitsMemory: step.Memory,
-	}) {
+	e.makeRoomForSidecars(q)
+	if e.hasTask {
+		limits := task.Limits()
+		step := class.Overhead(c).Add(e.sidecars).Add(steading.Resources{CPU: *limits.Cpu(), Memory: *limits.Memory()})
+		raise(q, int64(1+e.beside), corev1.ResourceList{
+			corev1.ResourcePods: resource.MustParse("1"), corev1.ResourceLimitsCPU: step.CPU, corev1.ResourceLimitsMemory: step.Memory,
+		})
+	}
+}
+
+func (e *external) makeRoomForSidecars(q *corev1.ResourceQuota) {
+	raise(q, e.pods, corev1.ResourceList{corev1.ResourceLimitsCPU: e.sidecars.CPU, corev1.ResourceLimitsMemory: e.sidecars.Memory})
+}
+
+func raise(q *corev1.ResourceQuota, times int64, by corev1.ResourceList) {
+	for name, more := range by {
 		hard := q.Spec.Hard[name].DeepCopy()
-		for range 1 + e.beside {
+		for range times {
 			hard.Add(more)
 		}
 		q.Spec.Hard[name] = hard

@@ -6,6 +6,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	crossplane "github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -37,6 +38,7 @@ func Setup(mgr ctrl.Manager, o kit.Options, clusterSet *clusterclient.Set) error
 		watches = append(watches, clusterSet.Subscribe(made, boundaryOf))
 	}
 	watches = append(watches, clusterSet.Subscribe(&corev1.PersistentVolumeClaim{}, keptBy))
+	watches = append(watches, clusterSet.Subscribe(&corev1.Pod{}, showsSidecars), clusterSet.Subscribe(&appsv1.ReplicaSet{}, showsSidecars))
 	return kit.Managed[*v1alpha1.Boundary]{
 		Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf), Spared: c.spared,
 	}.Setup(mgr, o)

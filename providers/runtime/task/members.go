@@ -13,6 +13,7 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/pods"
 )
 
 // This file decides which members of an environment are frozen, stopped, or left alone. It goes by their pods, which may be older
@@ -116,7 +117,7 @@ func (e *external) planFreeze(w workload, own []corev1.Pod) v1alpha1.FreezeObser
 	f := v1alpha1.FreezeObservation{Service: w.service(), Refused: e.refusal(w, own)}
 	if f.Refused == "" {
 		f.Pod = own[0].Name
-		if len(own[0].Spec.Containers) > 1 {
+		if len(w.template.Spec.Containers) > 1 {
 			f.Running = "docker"
 		}
 	}
@@ -128,7 +129,13 @@ func (e *external) refusal(w workload, own []corev1.Pod) string {
 	if len(own) != 1 || own[0].Status.Phase != corev1.PodRunning || own[0].DeletionTimestamp != nil {
 		return "it is starting or stopping"
 	}
-	pod, main := own[0].Spec, own[0].Spec.Containers[0]
+	// A container that the cluster has added writes to no volume of ours, and may come first.
+	pod, injected := own[0].Spec, pods.Injected(own[0].Spec, w.template.Spec)
+	pod.Containers = slices.DeleteFunc(slices.Clone(pod.Containers), func(c corev1.Container) bool { return slices.Contains(injected, c.Name) })
+	if len(pod.Containers) == 0 {
+		return "it is starting or stopping"
+	}
+	main := pod.Containers[0]
 	down := slices.IndexFunc(e.seen.Inventory.Stores, func(s v1alpha1.FoundStore) bool { return s.Workload == w.ref() && s.Declaration.Down })
 	switch {
 	case down >= 0:

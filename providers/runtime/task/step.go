@@ -124,7 +124,7 @@ func (e stepJob) run(ctx context.Context, all workloads) (string, error) {
 	}
 	switch {
 	case len(l.Items) > 0 && l.Items[0].Status.Phase != corev1.PodPending:
-		return e.follow(ctx, l.Items[0]), nil
+		return e.follow(ctx, l.Items[0], job.Spec.Template.Spec), nil
 	case job.Status.Failed+job.Status.Succeeded > 0 || slices.ContainsFunc(job.Status.Conditions, func(c batchv1.JobCondition) bool { return c.Type == batchv1.JobFailed }):
 		e.end(v1alpha1.ReasonInterrupted, "the step's pod was deleted")
 		return "", nil
@@ -257,13 +257,15 @@ func (e stepJob) openEgress(ctx context.Context, order *corev1.Secret) error {
 	}))
 }
 
-// follow notes the last report of a pod that has started.
-func (e stepJob) follow(ctx context.Context, pod corev1.Pod) (waiting string) {
+// follow notes the last report of a pod that has started. The step ends with its own container, whatever the cluster has added.
+func (e stepJob) follow(ctx context.Context, pod corev1.Pod, template corev1.PodSpec) (waiting string) {
 	note := func(report string) {
 		e.state.Report = strings.ToValidUTF8(report[:min(len(report), maxReport)], "")
 	}
-	if !ended(pod) {
-		options := &corev1.PodLogOptions{TailLines: new(int64(1)), LimitBytes: new(int64(maxReport))}
+	over := ended(pod) || pods.Outlived(pod, template)
+	pod = pods.WithoutInjected(pod, template)
+	if !over {
+		options := &corev1.PodLogOptions{Container: template.Containers[0].Name, TailLines: new(int64(1)), LimitBytes: new(int64(maxReport))}
 		// Without logs there is no progress to show, but the result still arrives.
 		line, err := e.logs.CoreV1().Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx)
 		if err == nil && len(line) > 0 {
@@ -293,6 +295,9 @@ func (e stepJob) follow(ctx context.Context, pod corev1.Pod) (waiting string) {
 // whyPending says what keeps a Job's pod from starting, if that is known.
 func (e *external) whyPending(ctx context.Context, job *batchv1.Job, made []corev1.Pod) string {
 	for _, pod := range made {
+		if name := pods.HeldUpBy(pod, job.Spec.Template.Spec); name != "" {
+			return "waiting for container " + name + ", which the cluster adds to the pod"
+		}
 		switch v := podstate.Judge(&pod); {
 		case v.State == podstate.Unscheduled:
 			return "no node takes the pod: " + v.Detail
@@ -331,9 +336,6 @@ func (e *external) removeStep(ctx context.Context, state *v1alpha1.StepObservati
 		if err := e.deployer.Delete(ctx, obj, client.PropagationPolicy(metav1.DeletePropagationBackground)); client.IgnoreNotFound(err) != nil {
 			return false, errors.Wrapf(err, "cannot delete %s", keep.Describe(obj))
 		}
-	}
-	if state.Exited {
-		return true, nil
 	}
 	running, err := e.runningPods(ctx)
 	return !slices.ContainsFunc(running, func(p corev1.Pod) bool { return p.Labels[names.LabelStep] == state.ID }), err

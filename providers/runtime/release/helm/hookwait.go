@@ -16,8 +16,10 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
+	"k8s.io/utils/ptr"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/pods"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
@@ -72,6 +74,9 @@ func (j *hookJob) await(ctx context.Context) error {
 			if ended, err := j.outcome(ctx, job); ended {
 				return err
 			}
+			if ended, err := j.outlived(ctx, job); ended {
+				return err
+			}
 			r = j.inspect(ctx, job)
 		}
 		if r.Reason == steading.ReasonUnschedulable {
@@ -115,6 +120,23 @@ func (j *hookJob) outcome(ctx context.Context, job *batchv1.Job) (ended bool, er
 		}
 	}
 	return false, nil
+}
+
+// outlived ends a Job whose work is done, but whose pod runs on with a container that the cluster has added. Kubernetes would neither
+// complete nor retry that Job.
+func (j *hookJob) outlived(ctx context.Context, job *batchv1.Job) (ended bool, _ error) {
+	template := job.Spec.Template.Spec
+	if len(j.pods) == 0 || ptr.Deref(job.Spec.Completions, 1) > 1 || !pods.Outlived(j.pods[0], template) {
+		return false, nil
+	}
+	injected := strings.Join(pods.Injected(j.pods[0].Spec, template), ", ")
+	j.pods = []corev1.Pod{pods.WithoutInjected(j.pods[0], template)}
+	var failure error
+	if slices.ContainsFunc(j.pods[0].Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Terminated.ExitCode != 0 }) {
+		failure = errors.Errorf("it failed, and is not tried again beside the injected container %s%s", injected, j.lastOutput(ctx))
+	}
+	err := j.cluster.BatchV1().Jobs(j.namespace).Delete(ctx, j.name, metav1.DeleteOptions{PropagationPolicy: new(metav1.DeletePropagationBackground)})
+	return true, cmp.Or(failure, errors.Wrapf(err, "cannot stop the injected container %s", injected))
 }
 
 // inspect finds what keeps a Job's pod from running. Events only add detail, so a failure to list them is ignored.

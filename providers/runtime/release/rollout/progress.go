@@ -128,6 +128,9 @@ func (w Workloads) waiting() (string, error) {
 // and its ReplicaSet tries again after about 20, 41 and 82 seconds.
 const makingRoom = 90 * time.Second
 
+// roomForSidecars is how long a runtime's pod may be over the quota. The Boundary learns of injected sidecars from that refusal.
+const roomForSidecars = 10 * time.Second
+
 // rejectedPods detects pods that admission rejected, for example by quota or Pod Security.
 func (w Workloads) rejectedPods(_ string, now time.Time) (Progress, bool) {
 	for _, rs := range w.current() {
@@ -136,8 +139,12 @@ func (w Workloads) rejectedPods(_ string, now time.Time) (Progress, bool) {
 				continue
 			}
 			r := rejectedPod(c.Message)
-			if left := c.LastTransitionTime.Add(makingRoom).Sub(now); left > 0 && len(w.services) > 0 && r.Reason == steading.ReasonQuotaExceeded {
-				r = Progress{Reason: steading.ReasonRollingOut, Message: "waiting for other pods to make room", Recheck: left}
+			patience, waiting := roomForSidecars, "waiting for room in the quota"
+			if len(w.services) > 0 {
+				patience, waiting = makingRoom, "waiting for other pods to make room"
+			}
+			if left := c.LastTransitionTime.Add(patience).Sub(now); left > 0 && r.Reason == steading.ReasonQuotaExceeded {
+				r = Progress{Reason: steading.ReasonRollingOut, Message: waiting, Recheck: left}
 			}
 			return r, true
 		}

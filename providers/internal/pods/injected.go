@@ -1,0 +1,60 @@
+package pods
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// Injected returns the names of the containers that a pod has and its template lacks. The cluster has added them, as a service mesh does.
+func Injected(pod, template corev1.PodSpec) []string {
+	own := slices.Concat(template.InitContainers, template.Containers)
+	var added []string
+	for _, c := range slices.Concat(pod.InitContainers, pod.Containers) {
+		if !slices.ContainsFunc(own, func(o corev1.Container) bool { return o.Name == c.Name }) {
+			added = append(added, c.Name)
+		}
+	}
+	return added
+}
+
+// Outlived reports whether a pod's own containers have ended for good, and only an injected one keeps the pod from ending. The kubelet
+// itself stops a native sidecar, which is an init container.
+func Outlived(pod corev1.Pod, template corev1.PodSpec) bool {
+	injected := Injected(pod.Spec, template)
+	own, lingers := 0, false
+	for _, c := range pod.Status.ContainerStatuses {
+		switch t := c.State.Terminated; {
+		case slices.Contains(injected, c.Name):
+			lingers = lingers || t == nil
+		case t != nil && (t.ExitCode == 0 || pod.Spec.RestartPolicy == corev1.RestartPolicyNever):
+			own++
+		}
+	}
+	return lingers && own == len(template.Containers)
+}
+
+// WithoutInjected returns a copy of a pod whose status has only the containers of its template.
+func WithoutInjected(pod corev1.Pod, template corev1.PodSpec) corev1.Pod {
+	injected := Injected(pod.Spec, template)
+	isInjected := func(c corev1.ContainerStatus) bool { return slices.Contains(injected, c.Name) }
+	pod.Status.InitContainerStatuses = slices.DeleteFunc(slices.Clone(pod.Status.InitContainerStatuses), isInjected)
+	pod.Status.ContainerStatuses = slices.DeleteFunc(slices.Clone(pod.Status.ContainerStatuses), isInjected)
+	return pod
+}
+
+// HeldUpBy names the injected container that keeps a pending pod from starting, or returns "".
+func HeldUpBy(pod corev1.Pod, template corev1.PodSpec) string {
+	injected := Injected(pod.Spec, template)
+	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+		if c.Ready || c.State.Terminated != nil && c.State.Terminated.ExitCode == 0 {
+			continue
+		}
+		// Containers start in order, and one that is only waiting for its turn or its volumes has no message.
+		if begun := c.State.Waiting == nil || c.State.Waiting.Message != ""; begun && slices.Contains(injected, c.Name) {
+			return c.Name
+		}
+		return ""
+	}
+	return ""
+}

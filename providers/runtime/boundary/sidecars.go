@@ -1,0 +1,223 @@
+package boundary
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	amounts "k8s.io/component-helpers/resource"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/class"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/pods"
+	"github.com/steading-dev/steading/providers/runtime/task"
+)
+
+// The provider may create no pod, not even in a dry run. So it learns what a cluster injects from the pods of the runtime and the services,
+// and from the quota's refusals of those pods and of a step's.
+
+const (
+	reasonSidecars event.Reason = "SidecarsInjected"
+	labelInstance               = "app.kubernetes.io/instance"
+)
+
+// mostForSidecars bounds the room for one pod's sidecars, which no Tenant's quota counts. Istio's proxy has 2 CPUs and 1Gi.
+func mostForSidecars() steading.Resources { return *steading.MustResources("4", "4Gi", "0") }
+
+// ownContainers may run in a pod of the runtime or of a service once it has started.
+var ownContainers = []string{names.RuntimeContainer, names.ServiceContainer, names.LinkContainer, names.SyncContainer, "docker"}
+
+// overQuota matches the quota's refusal of a pod. It lists the pod's limits, but only those that do not fit.
+var overQuota = regexp.MustCompile(`exceeded quota: ` + names.Quota + `, requested: ([^ ]+), used: `)
+
+// showsSidecars maps a pod or a ReplicaSet to its Boundary if it hints at an injected container.
+func showsSidecars(_ string, obj client.Object) []reconcile.Request {
+	pod, isPod := obj.(*corev1.Pod)
+	rs, isReplicaSet := obj.(*appsv1.ReplicaSet)
+	if isOwn(obj) && (isPod && len(strangers(*pod)) > 0 || isReplicaSet && refusalOf(*rs) != "") {
+		return kit.Requests(obj.GetNamespace())
+	}
+	return nil
+}
+
+// isOwn reports whether a pod or a ReplicaSet belongs to the runtime or a service.
+func isOwn(obj client.Object) bool {
+	tenant, _, _ := strings.Cut(obj.GetNamespace(), "-") // A tenant's name has no hyphen.
+	return obj.GetLabels()[labelInstance] == names.Release(tenant)
+}
+
+// strangers names the containers that run beside ours. It reads the status, because cached pods have no spec.
+func strangers(pod corev1.Pod) []string {
+	var all []string
+	for _, c := range pod.Status.InitContainerStatuses {
+		if c.State.Running != nil && pod.Status.Phase == corev1.PodRunning {
+			all = append(all, c.Name)
+		}
+	}
+	for _, c := range pod.Status.ContainerStatuses {
+		all = append(all, c.Name)
+	}
+	return slices.DeleteFunc(all, func(name string) bool { return slices.Contains(ownContainers, name) })
+}
+
+func refusalOf(rs appsv1.ReplicaSet) string {
+	for _, c := range rs.Status.Conditions {
+		if c.Type == appsv1.ReplicaSetReplicaFailure && c.Status == corev1.ConditionTrue && overQuota.MatchString(c.Message) {
+			return c.Message
+		}
+	}
+	return ""
+}
+
+// observeSidecars notes what the cluster adds to each pod, and the room that this takes. A failure leaves the last finding, and must not
+// hold the namespace up.
+func (e *external) observeSidecars(ctx context.Context, mg *v1alpha1.Boundary) {
+	p, known := mg.Spec.ForProvider, mg.Status.Sidecars
+	found, err := e.findSidecars(ctx, p, ptr.Deref(known, v1alpha1.Sidecars{}))
+	if err != nil {
+		e.o.Log.Debug("The injected sidecars are not known", "boundary", mg.Name, "error", err)
+		found = ptr.Deref(known, v1alpha1.Sidecars{})
+	}
+	mg.Status.Sidecars, e.sidecars = nil, limitsOf(found).Min(mostForSidecars())
+	if found.CPU.IsZero() && found.Memory.IsZero() && len(found.Containers) == 0 {
+		return
+	}
+	mg.Status.Sidecars, e.pods = &found, e.countPods(ctx, p)
+	if known == nil || !slices.Equal(known.Containers, found.Containers) || !limitsOf(*known).Equal(limitsOf(found)) {
+		e.o.Claims.Event(ctx, kit.EnvironmentClaim(p.Claim), announce(found))
+	}
+}
+
+// findSidecars adds to what is known, or forgets it once pods start without sidecars. Without a hint in the cache it makes no request.
+func (e *external) findSidecars(ctx context.Context, p v1alpha1.BoundaryParameters, known v1alpha1.Sidecars) (v1alpha1.Sidecars, error) {
+	running, sets, err := ownPods(ctx, e.cache, p)
+	if err != nil {
+		return known, err
+	}
+	step := task.Limits()
+	grow(&known, unexplained(e.taskMessage, corev1.PodSpec{Containers: []corev1.Container{{Resources: corev1.ResourceRequirements{Limits: step}}}}, p.Class))
+	refused := slices.ContainsFunc(sets, func(rs appsv1.ReplicaSet) bool { return refusalOf(rs) != "" })
+	var seen []string
+	started := len(running) > 0
+	for _, pod := range running {
+		seen, started = append(seen, strangers(pod)...), started && pod.Status.Phase == corev1.PodRunning
+	}
+	switch {
+	case refused, slices.ContainsFunc(seen, func(name string) bool { return !slices.Contains(known.Containers, name) }):
+		return known, e.measureSidecars(ctx, p, &known)
+	case started && len(seen) == 0 && !e.hasTask:
+		return v1alpha1.Sidecars{}, nil
+	default:
+		return known, nil
+	}
+}
+
+// measureSidecars compares pods and refusals with their ReplicaSet's template. No chart can write a ReplicaSet, or create a pod.
+func (e *external) measureSidecars(ctx context.Context, p v1alpha1.BoundaryParameters, into *v1alpha1.Sidecars) error {
+	running, sets, err := ownPods(ctx, e.client, p)
+	for _, rs := range sets {
+		template := rs.Spec.Template.Spec
+		grow(into, unexplained(refusalOf(rs), template, p.Class))
+		for _, pod := range running {
+			if added := pods.Injected(pod.Spec, template); len(added) > 0 && metav1.IsControlledBy(&pod, &rs) {
+				grow(into, excess(podLimits(pod.Spec), podLimits(template)))
+				into.Containers = slices.Compact(slices.Sorted(slices.Values(slices.Concat(into.Containers, added))))
+			}
+		}
+	}
+	return err
+}
+
+func ownPods(ctx context.Context, from client.Reader, p v1alpha1.BoundaryParameters) ([]corev1.Pod, []appsv1.ReplicaSet, error) {
+	running, sets := &corev1.PodList{}, &appsv1.ReplicaSetList{}
+	for _, l := range []client.ObjectList{running, sets} {
+		if err := from.List(ctx, l, client.InNamespace(p.Namespace), client.MatchingLabels{labelInstance: names.Release(p.Identity.Tenant)}); err != nil {
+			return nil, nil, errors.Wrap(err, "cannot list the environment's pods")
+		}
+	}
+	return running.Items, sets.Items, nil
+}
+
+// unexplained returns what a refused pod has asked for beyond its template. It is zero for any other message.
+func unexplained(refusal string, template corev1.PodSpec, c *v1alpha1.GrantedClass) steading.Resources {
+	m := overQuota.FindStringSubmatch(refusal)
+	if m == nil {
+		return steading.Resources{}
+	}
+	var asked steading.Resources
+	for pair := range strings.SplitSeq(m[1], ",") {
+		name, amount, _ := strings.Cut(pair, "=")
+		q, _ := resource.ParseQuantity(amount) // Zero explains nothing.
+		switch name {
+		case string(corev1.ResourceLimitsCPU):
+			asked.CPU = q
+		case string(corev1.ResourceLimitsMemory):
+			asked.Memory = q
+		}
+	}
+	return excess(asked, podLimits(template).Add(class.Overhead(c)))
+}
+
+func podLimits(spec corev1.PodSpec) steading.Resources {
+	limits := amounts.PodLimits(&corev1.Pod{Spec: spec}, amounts.PodResourcesOptions{ExcludeOverhead: true})
+	return steading.Resources{CPU: *limits.Cpu(), Memory: *limits.Memory()}
+}
+
+// excess is negative where there is none.
+func excess(have, own steading.Resources) steading.Resources {
+	more := *have.DeepCopy()
+	more.CPU.Sub(own.CPU)
+	more.Memory.Sub(own.Memory)
+	return more
+}
+
+func limitsOf(s v1alpha1.Sidecars) steading.Resources {
+	return steading.Resources{CPU: s.CPU, Memory: s.Memory}
+}
+
+func grow(s *v1alpha1.Sidecars, to steading.Resources) {
+	most := limitsOf(*s).Max(to)
+	s.CPU, s.Memory = most.CPU, most.Memory
+}
+
+// countPods returns how many pods get room for their sidecars. Stopped workloads count, so that a start does not wait for the quota.
+func (e *external) countPods(ctx context.Context, p v1alpha1.BoundaryParameters) int64 {
+	deployments, statefulSets := &appsv1.DeploymentList{}, &appsv1.StatefulSetList{}
+	for _, l := range []client.ObjectList{deployments, statefulSets} {
+		_ = e.cache.List(ctx, l, client.InNamespace(p.Namespace)) // A pod that lacks room is refused, which brings the Boundary back.
+	}
+	count := int64(1) // A hook's pod, or the extra pod of a rolling update.
+	for _, d := range deployments.Items {
+		count += int64(max(1, ptr.Deref(d.Spec.Replicas, 1)))
+	}
+	for _, s := range statefulSets.Items {
+		count += int64(max(1, ptr.Deref(s.Spec.Replicas, 1)))
+	}
+	return min(count, v1alpha1.MostPods(p.Caps))
+}
+
+func announce(s v1alpha1.Sidecars) event.Event {
+	what := "a container"
+	if len(s.Containers) > 0 {
+		what = "container " + strings.Join(s.Containers, " and ")
+	}
+	text := fmt.Sprintf("the cluster adds %s to each pod, with %s CPU and %s memory", what, &s.CPU, &s.Memory)
+	if most := mostForSidecars(); !limitsOf(s).Max(most).Equal(most) {
+		return event.Warning(reasonSidecars, errors.Errorf("%s; the quota has room for %s CPU and %s memory, so ask the operator to lower its limits", text, &most.CPU, &most.Memory))
+	}
+	return event.Normal(reasonSidecars, text+"; the quota has room for that beyond the environment's size")
+}
