@@ -1,6 +1,7 @@
 package install
 
 import (
+	"bytes"
 	"fmt"
 	"os"
 	"regexp"
@@ -37,6 +38,14 @@ func TestMembersTryEveryReference(t *testing.T) {
 	for _, f := range fields {
 		if references[f[1]] == "" {
 			t.Errorf("%s names a Secret: add it to refuse-others-environments, and to references", f[1])
+		}
+	}
+}
+
+func TestThePoliciesKnowWhichNamesAreNotOnePerson(t *testing.T) {
+	for _, policy := range []string{"tenant-names", "others-environments"} {
+		if text, err := os.ReadFile("base/50-refuse-" + policy + ".yaml"); !bytes.Contains(text, []byte(names.NotOnePerson)) {
+			t.Errorf("refuse-%s lacks the expression names.NotOnePerson: %v", policy, err)
 		}
 	}
 }
@@ -101,6 +110,9 @@ func attemptsOnColleagues() map[string]attempt {
 		return environment("test", "tenant-acme", "{type: runtime, person: ada, "+more+"}")
 	}
 	all := map[string]attempt{
+		"a session's": {reason: "All who assume the role would share it.", as: member(sharedSession), want: "not one person",
+			do: create(environment("test", "tenant-acme", "{type: runtime, person: '"+sharedSession+"'}"))},
+		"a session's stored one":    {reason: "Its work is not lost.", as: member(sharedSession), do: change("Environment.steading.dev/v1alpha1 tenant-acme/earlier", stop)},
 		"her own":                   {reason: "What it named before may stay.", as: ada, do: change(adas, stop)},
 		"deleting her own":          {reason: "It is hers.", as: ada, do: remove(adas)},
 		"shared for work":           {reason: "Ben is in the group.", as: ben, do: change(adas, stop)},

@@ -28,6 +28,16 @@ func tenant(name, namespace string) string {
 	return "apiVersion: steading.dev/v1alpha1\nkind: Tenant\nmetadata: {name: " + name + ", namespace: " + namespace + "}\nspec: {}\n"
 }
 
+const (
+	assumedRole   = "arn:aws:sts::111122223333:assumed-role/developers/"
+	sharedSession = assumedRole + "EKSGetTokenAuth"
+)
+
+func withMember(metadata, user string) string {
+	return "apiVersion: steading.dev/v1alpha1\nkind: Tenant\nmetadata: {namespace: steading-system, " + metadata + "}\n" +
+		"spec: {members: [{kind: User, name: '" + user + "'}]}\n"
+}
+
 func environment(name, namespace, spec string) string {
 	return "apiVersion: steading.dev/v1alpha1\nkind: Environment\nmetadata: {name: " + name + ", namespace: " + namespace + "}\nspec: " + spec + "\n"
 }
@@ -70,6 +80,15 @@ func attemptsOnNames() map[string]map[string]attempt {
 				do: create(tenant("3com", "steading-system")), want: `tenant name "3com" does not fit: use at most 20 lower-case letters and digits, a letter first`},
 			"a hyphen": {reason: "tenant a with environment b-c and tenant a-b with environment c would share a-b-c.", as: operator,
 				do: create(tenant("a-b", "steading-system")), want: `tenant name "a-b" does not fit: use at most 20 lower-case letters and digits`},
+			"a session as a member": {reason: "All who assume the role would be one person.", as: operator,
+				do: create(withMember("name: roles", sharedSession)), want: "is the session of a role, and not one person"},
+			"a session as a new member": {reason: "The next session has another name.", as: operator, want: "not one person",
+				do: change("Tenant.steading.dev/v1alpha1 steading-system/acme", "spec: {members: [{kind: User, name: '"+assumedRole+"botocore-session-1767000000'}]}")},
+			"a person in a role": {reason: "Identity Center fixes that name.", as: operator, do: create(withMember("name: roles", assumedRole+"ada@example.com"))},
+			"a recovered session": {reason: "What a kit holds comes back whole.", as: operator,
+				do: create(withMember("name: roles, annotations: {steading.dev/adopt-from: 0b5c6f0e-52f5-4b52-9d3e-3f6a4d1c2e77}", sharedSession))},
+			"a stored session": {reason: "What was stored can still be changed.", as: operator,
+				do: change("Tenant.steading.dev/v1alpha1 steading-system/earlier", "spec: {displayName: Earlier}")},
 			"a dot": {reason: "A namespace has no dots.", as: operator,
 				do: create(tenant("a.b", "steading-system")), want: `tenant name "a.b" does not fit`},
 			"twenty-one letters": {reason: "Twenty, a hyphen and forty-two make sixty-three.", as: admin,

@@ -81,7 +81,7 @@ func Examine(ctx context.Context, c *caller.Caller) ([]version.Check, error) {
 		{"Relay", at.checkRelay}, {"Ingress", at.checkIngress}, {"Bucket", at.checkBucket}, {"Recovery kit", at.checkKit},
 		{"Nodes", at.withSettings(at.checkNodes)}, {"Certificates", at.withSettings(at.checkCertificates)}, {"Routes", at.withSettings(at.checkRoutes)},
 		{"Gate", at.withSettings(at.checkGate)}, {"Login", at.withSettings(at.checkLogin)}, {"Registries", at.withSettings(at.checkRegistries)},
-		{"Proxy and CA", at.withSettings(at.checkOutbound)},
+		{"Proxy and CA", at.withSettings(at.checkOutbound)}, {"People", at.checkPeople},
 	}
 	checks := make([]version.Check, len(all))
 	var running sync.WaitGroup

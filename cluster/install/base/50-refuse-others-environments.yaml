@@ -84,6 +84,14 @@ spec:
       m.operation == 'Apply' && m.?manager == dyn(request.options).?fieldManager
       && m.?fieldsV1[?'f:spec'].hasValue() && !('f:person' in m.fieldsV1['f:spec']))
   validations:
+  # As names.NotOnePerson. The environments that such a name has already stay its own.
+  - expression: >-
+      variables.exempt || request.operation != 'CREATE'
+      || !request.userInfo.username.matches('(^|[/:])(EKSGetTokenAuth|(botocore-session|aws-go-sdk|aws-sdk-js)-[0-9]+|[{][{]SessionName(Raw)?[}][}])$|:assumed-role/.+/[0-9]{13,}$')
+    reason: Forbidden
+    messageExpression: >-
+      'your name "' + request.userInfo.username + '" is the session of a role, and not one person: ask the operator for a name of your own,'
+      + ' and sign in with kubectl steading login'
   - expression: variables.exempt || request.operation != 'CREATE' || variables.own
     reason: Forbidden
     messageExpression: >-

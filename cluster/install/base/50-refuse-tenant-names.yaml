@@ -1,5 +1,6 @@
 # Refuses invalid tenant names. Hyphens would make <tenant>-<environment> ambiguous, and the Service <tenant>-mcp must begin with
 # a letter. The XRD cannot check this: its rules also apply to composites, whose names have a suffix.
+# It also refuses a new member whose name is not one person.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -12,9 +13,27 @@ spec:
     - apiGroups: [steading.dev]
       apiVersions: ["*"]
       resources: [tenants]
-      operations: [CREATE]
+      operations: [CREATE, UPDATE]
+  variables:
+  # The users among the members, and then those before an update.
+  - name: members
+    expression: >-
+      [dyn(object), dyn(oldObject)].map(o, o == null ? [] : o.?spec.?members.orValue([]).filter(m, m.kind == 'User').map(m, string(m.name)))
+  # As names.NotOnePerson.
+  - name: sessions
+    expression: >-
+      variables.members[0].filter(name, !(name in variables.members[1])
+      && name.matches('(^|[/:])(EKSGetTokenAuth|(botocore-session|aws-go-sdk|aws-sdk-js)-[0-9]+|[{][{]SessionName(Raw)?[}][}])$|:assumed-role/.+/[0-9]{13,}$'))
+  # A Tenant from a recovery kit comes back as it was.
+  - name: recovered
+    expression: request.operation == 'CREATE' && dyn(object.metadata).?annotations[?'steading.dev/adopt-from'].hasValue()
   validations:
-  - expression: object.metadata.name.matches('^[a-z][a-z0-9]{0,19}$')
+  - expression: variables.recovered || size(variables.sessions) == 0
+    reason: Invalid
+    messageExpression: >-
+      'member "' + variables.sessions[0] + '" is the session of a role, and not one person: give each person a name of their own,'
+      + ' as kubectl steading invite does'
+  - expression: request.operation != 'CREATE' || object.metadata.name.matches('^[a-z][a-z0-9]{0,19}$')
     reason: Invalid
     messageExpression: >-
       'tenant name "' + object.metadata.name + '" does not fit: use at most 20 lower-case letters and digits, a letter first, no hyphens'

@@ -545,3 +545,15 @@ spec:
   sharedWith: [{kind: Group, name: pair, may: Work}, {kind: User, name: cy}]
   from: {environment: dev}
   runtime: {envFrom: [{kind: ConfigMap, name: handed}]}
+---
+# What a release has stored before such names were refused.
+apiVersion: steading.dev/v1alpha1
+kind: Tenant
+metadata: {name: earlier, namespace: steading-system}
+spec:
+  members: [{kind: User, name: "arn:aws:sts::111122223333:assumed-role/developers/EKSGetTokenAuth"}]
+---
+apiVersion: steading.dev/v1alpha1
+kind: Environment
+metadata: {name: earlier, namespace: tenant-acme}
+spec: {type: runtime, person: "arn:aws:sts::111122223333:assumed-role/developers/EKSGetTokenAuth"}

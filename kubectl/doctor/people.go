@@ -1,0 +1,55 @@
+package doctor
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"strings"
+
+	rbacv1 "k8s.io/api/rbac/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// maxSessions is how many names the finding lists.
+const maxSessions = 3
+
+// checkPeople looks for members whose name is not one person. Those who are members by a group show only by their environments.
+func (c cluster) checkPeople(ctx context.Context) finding {
+	tenants, err := caller.List[steading.Tenant](ctx, c.Caller, caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace})
+	if err != nil && !kerrors.IsNotFound(err) {
+		return unread("Tenants", err)
+	}
+	environments, err := caller.List[steading.Environment](ctx, c.Caller, caller.Ref{Resource: caller.Environments})
+	if err != nil && !kerrors.IsNotFound(err) {
+		return unread("Environments", err)
+	}
+	var doubts []string
+	session := regexp.MustCompile(names.NotOnePerson)
+	note := func(user, where string) {
+		if session.MatchString(user) {
+			doubts = append(doubts, fmt.Sprintf("%s, %s, is not one person", where, user))
+		}
+	}
+	for _, t := range tenants {
+		for _, m := range t.Spec.Members {
+			if m.Kind == rbacv1.UserKind {
+				note(m.Name, "a member of tenant "+t.Name)
+			}
+		}
+	}
+	for _, e := range environments {
+		note(e.Spec.Person, "the person of "+caller.NameOf(&e))
+	}
+	note(c.UserName(ctx), "your own name")
+	if len(doubts) == 0 {
+		return good("no name is the session of a role")
+	}
+	if more := len(doubts) - maxSessions; more > 0 {
+		doubts = append(doubts[:maxSessions], fmt.Sprintf("there are %d more", more))
+	}
+	return doubtful("%s. Members need names of their own: invite them, and hand their environments over", strings.Join(doubts, "; "))
+}

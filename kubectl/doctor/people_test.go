@@ -1,0 +1,34 @@
+package doctor
+
+import (
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"k8s.io/client-go/rest"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/chain"
+)
+
+func TestANameThatIsNotOnePersonIsFound(t *testing.T) {
+	const role = "arn:aws:sts::111122223333:assumed-role/developers/"
+	for user, want := range map[string]chain.State{
+		role + "EKSGetTokenAuth": chain.Waiting, role + "botocore-session-1767000000": chain.Waiting, role + "1767000000123456789": chain.Waiting,
+		"arn:aws-cn:sts::111122223333:assumed-role/a/{{SessionName}}": chain.Waiting, "developer:EKSGetTokenAuth": chain.Waiting,
+		role + "ada@example.com": chain.Good, role + "10042": chain.Good, "arn:aws:iam::111122223333:user/ada": chain.Good,
+		"https://accounts.example.com#108234567890123456789": chain.Good,
+	} {
+		for place, api := range map[string]answers{
+			"tenant acme": {"/apis/steading.dev/v1alpha1/namespaces/steading-system/tenants": "items: [{metadata: {name: acme}, spec: {members: [{kind: User, name: '" + user + "'}]}}]"},
+			"acme/shop":   {"/apis/steading.dev/v1alpha1/environments": "items: [{metadata: {namespace: tenant-acme, name: shop}, spec: {person: '" + user + "'}}]"},
+		} {
+			server := httptest.NewServer(api)
+			got := cluster{Caller: caller.For(&rest.Config{Host: server.URL}, "")}.checkPeople(t.Context())
+			server.Close()
+			if got.state != want || want != chain.Good && !strings.Contains(got.text, place) {
+				t.Errorf("%s in %s: got %+v, want %s", user, place, got, want)
+			}
+		}
+	}
+}
