@@ -12,6 +12,7 @@ import (
 
 	"github.com/pkg/sftp"
 	"github.com/spf13/cobra"
+	"golang.org/x/crypto/ssh"
 
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/files"
@@ -36,11 +37,17 @@ func cpCommand(c *caller.Caller) *cobra.Command {
   kubectl steading cp globex/dev:/var/log/app.log .
 
   # In the project's folder, fetch a file of the service db
-  kubectl steading cp db:/tmp/dump.sql .`,
+  kubectl steading cp db:/tmp/dump.sql .
+
+  # As an operator, fetch a file of a Workload
+  kubectl steading cp workload/cache:/data/dump.rdb .`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o, err := parseCopy(args)
 			if err != nil {
 				return err
+			}
+			if name, ok := workloadNamed(cmd.Context(), c, []string{o.environment}); ok {
+				return inWorkload(cmd, c, name, func(w workload) error { return copyFiles(cmd, o, quiet, w.ssh) })
 			}
 			s, err := subjectOf(cmd, c, &project.Files{}, []string{o.environment})
 			if err != nil {
@@ -51,7 +58,7 @@ func cpCommand(c *caller.Caller) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return v.copyFiles(cmd, o, quiet)
+			return copyFiles(cmd, o, quiet, func(ctx context.Context) (*ssh.Client, error) { return v.ssh(ctx, true) })
 		},
 	}
 	ch.addRelayFlag(cmd)
@@ -105,12 +112,12 @@ func splitPlace(arg string) (environment, path string) {
 	return environment, path
 }
 
-func (v *visit) copyFiles(cmd *cobra.Command, o copyOrder, quiet bool) error {
+func copyFiles(cmd *cobra.Command, o copyOrder, quiet bool, connect func(context.Context) (*ssh.Client, error)) error {
 	// Once the copy runs, Ctrl-C leaves it the connection to remove its partial files.
 	connected, cancel := context.WithCancel(context.WithoutCancel(cmd.Context()))
 	defer cancel()
 	ignoreInterrupt := context.AfterFunc(cmd.Context(), cancel)
-	client, err := v.ssh(connected, true)
+	client, err := connect(connected)
 	ignoreInterrupt()
 	if err != nil {
 		return err
@@ -118,13 +125,13 @@ func (v *visit) copyFiles(cmd *cobra.Command, o copyOrder, quiet bool) error {
 	defer client.Close() //nolint:errcheck // Every file was closed.
 	remote, err := sftp.NewClient(client)
 	if err != nil {
-		return fmt.Errorf("cannot reach the files of environment %s: %w", v.env.Name, err)
+		return fmt.Errorf("cannot reach the files of %s: %w", o.environment, err)
 	}
 	job := files.Job{From: files.Remote{Client: remote}, To: files.Local{System: runtime.GOOS}, Sources: o.sources, Destination: o.destination}
 	if o.upload {
 		job.From, job.To = job.To, job.From
 	}
-	job.Progress = v.stderr
+	job.Progress = cmd.ErrOrStderr()
 	if quiet {
 		job.Progress = io.Discard
 	}

@@ -127,13 +127,15 @@ func (b *beginning) Write(p []byte) (int, error) {
 }
 
 // connect returns a client that lasts until it is closed or ctx ends.
-func (d door) connect(ctx context.Context) (*ssh.Client, error) {
+func (d door) connect(ctx context.Context) (*ssh.Client, error) { return connectBy(ctx, d.carry) }
+
+func connectBy(ctx context.Context, carry func(ctx context.Context, in io.Reader, out io.Writer) error) (*ssh.Client, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	input, toAgent := io.Pipe()
 	fromAgent, output := io.Pipe()
 	ended := make(chan error, 1)
 	go func() {
-		err := d.carry(ctx, input, output)
+		err := carry(ctx, input, output)
 		ended <- err
 		_ = input.CloseWithError(err) // It cannot fail.
 		output.CloseWithError(err)

@@ -50,11 +50,22 @@ func execCommand(c *caller.Caller, around Around) *cobra.Command {
   kubectl steading exec -u root -w /etc web -- ls
 
   # Feed a file to a command in the component db
-  kubectl steading exec dev --component db -i -- psql < schema.sql`,
+  kubectl steading exec dev --component db -i -- psql < schema.sql
+
+  # As an operator, in a Workload
+  kubectl steading exec workload/cache -- redis-cli ping`,
 		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, streams := cmd.Context(), cmdline.Streams(cmd)
 			args, command := cmdline.SplitAtDash(cmd, args)
+			if name, ok := workloadNamed(ctx, c, args); ok {
+				return inWorkload(cmd, c, name, func(w workload) error {
+					if len(command) == 0 {
+						return execute(ctx, streams, w, shell, true, !noTTY)
+					}
+					return execute(ctx, streams, w, command, stdin, tty && !noTTY)
+				})
+			}
 			s, err := subjectOf(cmd, c, &files, args)
 			if err := cmp.Or(err, oneService(cmd, s)); err != nil {
 				return err
@@ -100,7 +111,12 @@ func addSettingsFlags(cmd *cobra.Command, o *service.OneOff) {
 	cmd.Flags().StringVarP(&o.WorkingDir, "workdir", "w", "", "`FOLDER` in which the command starts (default: the service's)")
 }
 
-func execute(ctx context.Context, streams terminal.Streams, p place, command []string, stdin, tty bool) error {
+// An executor runs commands: a place, or a Workload.
+type executor interface {
+	exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error
+}
+
+func execute(ctx context.Context, streams terminal.Streams, p executor, command []string, stdin, tty bool) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	s := remotecommand.StreamOptions{Stdout: streams.Out, Stderr: streams.Err}
@@ -108,8 +124,8 @@ func execute(ctx context.Context, streams terminal.Streams, p place, command []s
 		s.Stdin = streams.In
 	}
 	if tty && term.IsTerminal(terminal.Descriptor(s.Stdin)) {
-		if m, ok := p.(machine); ok { // Ctrl-C could not end this wait in a raw terminal.
-			if err := m.await(ctx); err != nil {
+		if r, relayed := p.(interface{ await(context.Context) error }); relayed { // Ctrl-C could not end this wait in a raw terminal.
+			if err := r.await(ctx); err != nil {
 				return err
 			}
 		}

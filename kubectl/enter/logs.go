@@ -36,7 +36,10 @@ func logsCommand(c *caller.Caller) *cobra.Command {
   kubectl steading logs -f web worker
 
   # See why the component db crashed
-  kubectl steading logs dev --component db --previous`,
+  kubectl steading logs dev --component db --previous
+
+  # As an operator, follow a Workload's log
+  kubectl steading logs workload/cache -f`,
 		ValidArgsFunction: completeService(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if since < 0 {
@@ -54,6 +57,9 @@ func logsCommand(c *caller.Caller) *cobra.Command {
 			}
 			if since > 0 {
 				query.Set("sinceSeconds", strconv.Itoa(int(math.Ceil(since.Seconds()))))
+			}
+			if name, ok := workloadNamed(cmd.Context(), c, args); ok {
+				return unlessDone(cmd.Context(), inWorkload(cmd, c, name, func(w workload) error { return w.logs(cmd.Context(), query, cmd.OutOrStdout()) }))
 			}
 			s, err := subjectOf(cmd, c, &files, args)
 			if err != nil {

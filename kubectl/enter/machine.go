@@ -15,7 +15,10 @@ import (
 )
 
 // A machine runs an environment as one container.
-type machine struct{ *relay }
+type machine struct {
+	*relay
+	visit *visit
+}
 
 func newMachine(v *visit) (place, error) {
 	if v.component != "" || v.container != "" && v.container != names.RuntimeContainer {
@@ -24,7 +27,7 @@ func newMachine(v *visit) (place, error) {
 	if v.needsAgent {
 		return nil, errNoSettings
 	}
-	return machine{&relay{visit: v, group: names.MachineRelay, object: "environments/" + v.env.Name}}, nil
+	return machine{v.relayTo(names.MachineRelay, "environments/"+v.env.Name), v}, nil
 }
 
 func (m machine) logs(ctx context.Context, query url.Values, out io.Writer) error {

@@ -19,17 +19,23 @@ import (
 	"github.com/steading-dev/steading/kubectl/caller"
 )
 
-// A relay is a provider's aggregated API, for one claim.
+// A relay is a provider's aggregated API, for one claim or Workload.
 type relay struct {
-	visit *visit
+	platform *caller.Caller
 	// object is resource/name.
-	group, object string
-	awaiting      sync.Mutex
+	group, namespace, object string
+	// request creates an AccessRequest in the namespace.
+	request  func(context.Context, requestSpec) (*requestStatus, error)
+	awaiting sync.Mutex
+}
+
+func (v *visit) relayTo(group, object string) *relay {
+	return &relay{platform: v.platform, group: group, namespace: v.env.Namespace, object: object, request: v.request}
 }
 
 // stream connects to a subresource. A relay is registered only on request, so the first try may fail.
 func (r *relay) stream(ctx context.Context, subresource string, query url.Values, s remotecommand.StreamOptions) error {
-	cfg, at, err := locate(r.visit.platform, path.Join(names.RelayPath(r.group), "namespaces", r.visit.env.Namespace, r.object, subresource), query)
+	cfg, at, err := locate(r.platform, path.Join(names.RelayPath(r.group), "namespaces", r.namespace, r.object, subresource), query)
 	if err != nil {
 		return err
 	}
@@ -60,7 +66,7 @@ func unregistered(err error) bool {
 func (r *relay) await(ctx context.Context) error {
 	r.awaiting.Lock()
 	defer r.awaiting.Unlock()
-	client, err := r.visit.platform.REST()
+	client, err := r.platform.REST()
 	if err != nil {
 		return err
 	}
@@ -73,7 +79,7 @@ func (r *relay) await(ctx context.Context) error {
 	if ok, err := served(); ok {
 		return err
 	}
-	if _, err := r.visit.request(ctx, requestSpec{Type: "Relay"}); err != nil {
+	if _, err := r.request(ctx, requestSpec{Type: "Relay"}); err != nil {
 		return err
 	}
 	if err := caller.Poll(ctx, patience, served); !errors.Is(err, caller.ErrTimeout) {

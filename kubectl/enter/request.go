@@ -2,6 +2,7 @@ package enter
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,7 +32,8 @@ type accessRequest struct {
 }
 
 type requestSpec struct {
-	Environment string              `json:"environment"`
+	Environment string              `json:"environment,omitempty"`
+	Workload    string              `json:"workload,omitempty"`
 	Type        string              `json:"type"`
 	Recipient   string              `json:"recipient,omitempty"`
 	Ticket      *ticketRequest      `json:"ticket,omitempty"`
@@ -81,33 +83,37 @@ func (v *visit) secret(ctx context.Context, spec requestSpec) (token, error) {
 	return *answer.Token, err
 }
 
-// request creates an AccessRequest and waits for its answer. It leaves only one that keeps a relay registered.
 func (v *visit) request(ctx context.Context, spec requestSpec) (*requestStatus, error) {
 	spec.Environment = v.env.Name
+	return requestAccess(ctx, v.platform, v.env.Namespace, "environment "+v.env.Name, spec)
+}
+
+// requestAccess creates an AccessRequest and waits for its answer. It leaves only one that keeps a relay registered.
+func requestAccess(ctx context.Context, c *caller.Caller, namespace, subject string, spec requestSpec) (*requestStatus, error) {
 	q := &accessRequest{
 		TypeMeta:   metav1.TypeMeta{APIVersion: accessRequests.GroupVersion().String(), Kind: "AccessRequest"},
-		ObjectMeta: metav1.ObjectMeta{GenerateName: v.env.Name + "-"},
+		ObjectMeta: metav1.ObjectMeta{GenerateName: cmp.Or(spec.Environment, "workload") + "-"},
 		Spec:       spec,
 	}
-	ref := caller.Ref{Resource: accessRequests, Namespace: v.env.Namespace}
+	ref := caller.Ref{Resource: accessRequests, Namespace: namespace}
 	var err error
 	_ = caller.Poll(ctx, patience, func() (bool, error) { // The last answer says more than a timeout.
-		err = v.platform.AsMember(ctx, ref.Namespace, func(who *steading.Requester) error {
+		err = c.AsMember(ctx, ref.Namespace, func(who *steading.Requester) error {
 			q.Spec.Requester = who
-			return v.platform.Create(ctx, ref, q)
+			return c.Create(ctx, ref, q)
 		})
 		return !caller.QuotaIsBusy(err), nil
 	})
 	if err != nil {
-		return nil, fmt.Errorf("cannot ask for access to environment %s: %w", v.env.Name, err)
+		return nil, fmt.Errorf("cannot ask for access to %s: %w", subject, err)
 	}
 	ref.Name = q.Name
 	err = caller.Poll(ctx, patience, func() (_ bool, err error) {
-		q, err = caller.Get[accessRequest](ctx, v.platform, ref)
+		q, err = caller.Get[accessRequest](ctx, c, ref)
 		return err == nil && q.Status != requestStatus{}, err
 	})
 	if err != nil || q.Status.Relay == "" {
-		_ = v.platform.Delete(ctx, ref) // The provider deletes it otherwise.
+		_ = c.Delete(ctx, ref) // The provider deletes it otherwise.
 	}
 	switch {
 	case errors.Is(err, caller.ErrTimeout):
@@ -115,7 +121,7 @@ func (v *visit) request(ctx context.Context, spec requestSpec) (*requestStatus, 
 	case err != nil:
 		return nil, err
 	case q.Status.Refusal != "":
-		return nil, fmt.Errorf("no access to environment %s: %s", v.env.Name, q.Status.Refusal)
+		return nil, fmt.Errorf("no access to %s: %s", subject, q.Status.Refusal)
 	}
 	return &q.Status, nil
 }

@@ -159,7 +159,7 @@ func (s *session) useRelay(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	r := &relay{visit: v, group: names.ClusterRelay, object: "contexts/" + v.env.Status.Context.Name}
+	r := v.relayTo(names.ClusterRelay, "contexts/"+v.env.Status.Context.Name)
 	if err := r.await(ctx); err != nil {
 		return err
 	}

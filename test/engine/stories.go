@@ -33,6 +33,7 @@ var Shared = harness.Stories{
 	testMistakesAreRefused,
 	testUsageIsServedAsMetrics,
 	testExecutions,
+	testAnOperatorEntersAWorkload,
 	testOperatorsOpenTheHost,
 	testANodeFollowsItsCredentials,
 	testEachKindOfConfigAllowsEndpoints,

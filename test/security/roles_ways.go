@@ -95,6 +95,7 @@ func ownKinds() []string {
 	const configs = "clusterproviderconfigs providerconfigs providerconfigusages "
 	return slices.Concat(
 		inGroup("backup.steading.dev", configs+"backupschedules finalexports origins"),
+		inGroup(names.MachineRelay, "workloads/exec workloads/log"),
 		inGroup("engine.steading.dev", configs+"enginegroups enginenodes executions imagebuilds rawoperations workloads"),
 		inGroup("forgejo.steading.dev", configs+"runnerinstances runners"),
 		inGroup("runtime.steading.dev", configs+"accounts boundaries clusters edgeremainders edges homes ledgers placements releases signins tasks updaters usageevents usagesamples"),

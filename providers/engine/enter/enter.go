@@ -1,4 +1,5 @@
-// Package enter serves the log, commands and ports of environments on machines, as subresources of provider-engine's relay.
+// Package enter serves the log, commands and ports of environments on machines, and the log and commands of operators' Workloads, as
+// subresources of provider-engine's relay.
 package enter
 
 import (
@@ -24,10 +25,12 @@ const inspectTimeout = 30 * time.Second
 // API returns the subresources.
 func API(c client.Reader, engines *node.Engines) relay.API {
 	s := &server{client: c, engines: engines}
-	return relay.API{Group: names.MachineRelay, Resource: "environments", Subresources: map[string]relay.Subresource{
-		"log":         s.subresource("get", serveLog),
-		"exec":        s.subresource("create", s.serveExec),
-		"portforward": s.subresource("create", s.servePort),
+	return relay.API{Group: names.MachineRelay, Subresources: map[string]relay.Subresource{
+		"environments/log":         {Verb: "get", Serve: s.inContainer(s.ofEnvironment, serveLog)},
+		"environments/exec":        {Verb: "create", Serve: s.inContainer(s.ofEnvironment, s.serveExec)},
+		"environments/portforward": {Verb: "create", Serve: s.inContainer(s.ofEnvironment, s.servePort)},
+		"workloads/log":            {Verb: "get", OfOperators: true, Serve: s.inContainer(s.ofOperators, serveLog)},
+		"workloads/exec":           {Verb: "create", OfOperators: true, Serve: s.inContainer(s.ofOperators, s.serveExec)},
 	}}
 }
 
@@ -37,20 +40,31 @@ type server struct {
 	installs singleflight.Group
 }
 
-// A container is an environment's workload on its machine.
+// A container is a workload on its machine.
 type container struct {
 	engine.Workload
 	ref    engine.Ref
 	engine engine.Engine
+	// raw is true if it runs on the host's own files.
+	raw bool
 }
 
-// subresource opens an engine for each request. Only the leader keeps its engines current, and streams must not delay its calls.
-func (s *server) subresource(verb string, serve func(http.ResponseWriter, *http.Request, container) error) relay.Subresource {
-	return relay.Subresource{Verb: verb, Serve: func(w http.ResponseWriter, r *http.Request, tenant, name string) error {
+type (
+	finder  func(ctx context.Context, tenant, name string) (*v1alpha1.Workload, error)
+	handler func(http.ResponseWriter, *http.Request, container) error
+)
+
+// inContainer opens an engine for each request. Only the leader keeps its engines current, and streams must not delay its calls.
+func (s *server) inContainer(find finder, serve handler) func(w http.ResponseWriter, r *http.Request, tenant, name string) error {
+	return func(w http.ResponseWriter, r *http.Request, tenant, name string) error {
 		ctx, cancel := context.WithTimeout(r.Context(), inspectTimeout)
 		defer cancel()
-		ref, n, err := s.find(ctx, tenant, name)
+		workload, err := find(ctx, tenant, name)
 		if err != nil {
+			return err
+		}
+		n := &v1alpha1.EngineNode{}
+		if err := s.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: node.NameOf(workload)}, n); err != nil {
 			return err
 		}
 		e, err := s.engines.Open(ctx, n)
@@ -58,25 +72,38 @@ func (s *server) subresource(verb string, serve func(http.ResponseWriter, *http.
 			return err
 		}
 		defer e.Close() //nolint:errcheck // The response is complete.
+		ref := engine.Ref{Namespace: workload.Namespace, Name: workload.Name, UID: cmp.Or(workload.Status.AtProvider.AdoptedUID, string(workload.UID))}
 		found, err := e.Inspect(ctx, ref)
 		if err != nil {
-			return fmt.Errorf("cannot find the container of environment %s: %w", name, err)
+			return fmt.Errorf("cannot find the container of %s: %w", name, err)
 		}
-		return serve(w, r, container{Workload: found, ref: ref, engine: e})
-	}}
+		host := workload.Spec.ForProvider.Host
+		return serve(w, r, container{Workload: found, ref: ref, engine: e, raw: host != nil && host.Raw})
+	}
 }
 
-// find returns an environment's Workload and node. An operator's Workload of the same name does not count.
-func (s *server) find(ctx context.Context, tenant, name string) (engine.Ref, *v1alpha1.EngineNode, error) {
-	w, n := &v1alpha1.Workload{}, &v1alpha1.EngineNode{}
+// ofEnvironment returns an environment's Workload. An operator's Workload of the same name does not count.
+func (s *server) ofEnvironment(ctx context.Context, tenant, name string) (*v1alpha1.Workload, error) {
+	w := &v1alpha1.Workload{}
 	if err := s.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Environment(tenant, name)}, w); client.IgnoreNotFound(err) != nil {
-		return engine.Ref{}, nil, err
+		return nil, err
 	}
 	if of := w.Spec.ForProvider.Environment; of == nil || of.Identity.Tenant != tenant || of.Identity.Environment != name {
-		return engine.Ref{}, nil, kerrors.NewBadRequest(fmt.Sprintf("tenant %s has no environment %s on a machine", tenant, name))
+		return nil, kerrors.NewBadRequest(fmt.Sprintf("tenant %s has no environment %s on a machine", tenant, name))
 	}
-	err := s.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: node.NameOf(w)}, n)
-	return engine.Ref{Namespace: w.Namespace, Name: w.Name, UID: cmp.Or(w.Status.AtProvider.AdoptedUID, string(w.UID))}, n, err
+	return w, nil
+}
+
+// ofOperators returns a Workload that has a node. Its refusals are never NotFound, which callers take for a relay that is not registered.
+func (s *server) ofOperators(ctx context.Context, _, name string) (*v1alpha1.Workload, error) {
+	w := &v1alpha1.Workload{}
+	if err := s.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: name}, w); client.IgnoreNotFound(err) != nil {
+		return nil, err
+	}
+	if node.NameOf(w) == "" {
+		return nil, kerrors.NewBadRequest(fmt.Sprintf("Workload %s is on no node: see its conditions", name))
+	}
+	return w, nil
 }
 
 func (c container) running() error {

@@ -24,6 +24,9 @@ func (s *server) serveExec(w http.ResponseWriter, r *http.Request, c container) 
 		return err
 	}
 	if slices.Equal(command.Args, session.SSHCommand()) {
+		if c.raw {
+			return kerrors.NewBadRequest("a raw workload has the files of its host, where Steading puts no agent: copy with scp")
+		}
 		if err := s.install(r.Context(), c); err != nil {
 			return fmt.Errorf("cannot put Steading's agent into the container: %w", err)
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/engine"
 )
 
@@ -17,13 +18,21 @@ func wordsFor(w *v1alpha1.Workload) words {
 	if of == nil {
 		return words{
 			fields: "spec.forProvider.", memory: "spec.forProvider.resources.memory", address: "the EngineNode's address",
-			login: "spec.forProvider.pullSecrets", log: "see its log on the node",
+			login: "spec.forProvider.pullSecrets", log: logOf(w),
 		}
 	}
 	return words{
 		fields: "spec.runtime.", memory: "spec.size.memory", address: "the Context's spec.machine.address",
 		login: "the Tenant's spec.registry.pullSecretRef", log: "see kubectl steading logs " + of.Identity.Tenant + "/" + of.Identity.Environment,
 	}
+}
+
+// logOf says where the log of a Workload without an environment is. The relay serves none of a runner's.
+func logOf(w *v1alpha1.Workload) string {
+	if w.Namespace != names.SystemNamespace {
+		return "see its log on the node"
+	}
+	return "see kubectl steading logs workload/" + w.Name
 }
 
 func (s words) field(name string) string { return s.fields + name }

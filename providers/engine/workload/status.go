@@ -42,7 +42,7 @@ func report(w *v1alpha1.Workload, want wanted, have engine.Workload, now time.Ti
 		}
 		return steadyAfter - ran
 	case have.State == engine.Running && have.Unhealthy:
-		kit.MarkNotReady(w, v1alpha1.ReasonUnhealthy, "the health check does not pass: wait, or see the container's log on the node")
+		kit.MarkNotReady(w, v1alpha1.ReasonUnhealthy, "the health check does not pass: wait, or "+wordsFor(w).log)
 	default:
 		kit.MarkReady(w)
 	}

@@ -67,7 +67,7 @@ func (s *reviewer) stream(t *testing.T, verb string, during func(context.Context
 		during(r.Context())
 		return nil
 	}
-	api := API{Group: group, Resource: environments, Subresources: map[string]Subresource{"in": {Verb: verb, Serve: serve}}}
+	api := API{Group: group, Subresources: map[string]Subresource{"environments/in": {Verb: verb, Serve: serve}}}
 	answer := httptest.NewRecorder()
 	r := httptest.NewRequestWithContext(t.Context(), http.MethodGet, names.RelayPath(group)+"/namespaces/tenant-acme/environments/dev/in", nil)
 	api.handler(&guard{client: s, reader: s, cached: ada, readAt: time.Now()}).ServeHTTP(answer, r)
@@ -117,5 +117,21 @@ func TestAStreamEndsWithItsUsersAccess(t *testing.T) {
 				t.Errorf("%s: it lasted %s, want %s", name, lasted, tc.lasts)
 			}
 		})
+	}
+}
+
+func TestAnOperatorsSubresourceIsServedInTheirNamespaceAlone(t *testing.T) {
+	s := reviewerOf(standing{verbs: ofOwner})
+	ada := authenticator.RequestFunc(func(*http.Request) (*authenticator.Response, bool, error) {
+		return &authenticator.Response{User: &user.DefaultInfo{Name: "ada"}}, true, nil
+	})
+	in := Subresource{Verb: "create", OfOperators: true, Serve: func(http.ResponseWriter, *http.Request, string, string) error { return nil }}
+	h := API{Group: group, Subresources: map[string]Subresource{"workloads/in": in}}.handler(&guard{client: s, reader: s, cached: ada, readAt: time.Now()})
+	for namespace, want := range map[string]int{names.SystemNamespace: http.StatusOK, "tenant-acme": http.StatusNotFound} {
+		answer := httptest.NewRecorder()
+		h.ServeHTTP(answer, httptest.NewRequestWithContext(t.Context(), http.MethodGet, names.RelayPath(group)+"/namespaces/"+namespace+"/workloads/cache/in", nil))
+		if answer.Code != want {
+			t.Errorf("in %s: status %d, want %d", namespace, answer.Code, want)
+		}
 	}
 }

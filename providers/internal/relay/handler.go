@@ -8,6 +8,7 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -37,9 +38,10 @@ func (a API) handler(g *guard) http.Handler {
 	h, mux := &handler{API: a, guard: g, streams: map[string]int{}}, http.NewServeMux()
 	root := "GET " + names.RelayPath(a.Group)
 	mux.HandleFunc(root, h.discover)
-	for name := range a.Subresources {
-		mux.HandleFunc(root+"/namespaces/{namespace}/"+a.Resource+"/{name}/"+name, func(w http.ResponseWriter, r *http.Request) {
-			if err := h.serve(w, r, name); err != nil {
+	for key := range a.Subresources {
+		resource, subresource, _ := strings.Cut(key, "/")
+		mux.HandleFunc(root+"/namespaces/{namespace}/"+resource+"/{name}/"+subresource, func(w http.ResponseWriter, r *http.Request) {
+			if err := h.serve(w, r, resource, subresource); err != nil {
 				status := statusOf(err)
 				writeJSON(w, int(status.Code), status)
 			}
@@ -53,30 +55,34 @@ func (a API) handler(g *guard) http.Handler {
 func (h *handler) discover(w http.ResponseWriter, _ *http.Request) {
 	list := metav1.APIResourceList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "APIResourceList"}, GroupVersion: h.Group + "/" + names.RelayVersion}
 	for _, name := range slices.Sorted(maps.Keys(h.Subresources)) {
-		list.APIResources = append(list.APIResources, metav1.APIResource{Name: h.Resource + "/" + name, Namespaced: true, Kind: "Stream", Verbs: []string{"get"}})
+		list.APIResources = append(list.APIResources, metav1.APIResource{Name: name, Namespaced: true, Kind: "Stream", Verbs: []string{"get"}})
 	}
 	writeJSON(w, http.StatusOK, list)
 }
 
-func (h *handler) serve(w http.ResponseWriter, r *http.Request, subresource string) error {
-	namespace, name, s := r.PathValue("namespace"), r.PathValue("name"), h.Subresources[subresource]
+func (h *handler) serve(w http.ResponseWriter, r *http.Request, resource, subresource string) error {
+	namespace, name, s := r.PathValue("namespace"), r.PathValue("name"), h.Subresources[resource+"/"+subresource]
 	who, err := h.guard.authenticate(r)
 	if err != nil {
 		return err
 	}
 	asked := attributes{
-		Verb: s.Verb, Group: h.Group, Version: names.RelayVersion, Resource: h.Resource, Subresource: subresource, Namespace: namespace, Name: name,
+		Verb: s.Verb, Group: h.Group, Version: names.RelayVersion, Resource: resource, Subresource: subresource, Namespace: namespace, Name: name,
 	}
 	if err := h.guard.authorize(r.Context(), who, asked); err != nil {
 		return err
 	}
-	tenant, ok := names.TenantOf(namespace)
-	if !ok {
-		return kerrors.NewNotFound(schema.GroupResource{Resource: h.Resource}, name)
+	tenant, served := names.TenantOf(namespace)
+	whose := "tenant " + tenant
+	if s.OfOperators {
+		tenant, whose, served = "", "the platform", namespace == names.SystemNamespace
+	}
+	if !served {
+		return kerrors.NewNotFound(schema.GroupResource{Resource: resource}, name)
 	}
 	defer h.count(tenant, -1)
 	if h.count(tenant, 1) > maxStreams {
-		return kerrors.NewTooManyRequests(fmt.Sprintf("tenant %s has %d relayed connections already: close some", tenant, maxStreams), 0)
+		return kerrors.NewTooManyRequests(fmt.Sprintf("%s has %d relayed connections already: close some", whose, maxStreams), 0)
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), maxDuration)
 	defer cancel()

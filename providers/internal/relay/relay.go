@@ -33,17 +33,20 @@ type Flags struct {
 // Enabled reports whether the provider serves its relay.
 func (f Flags) Enabled() bool { return f.RelayAddress != "0" && f.TLSServerCertsDir != "" }
 
-// An API has the subresources of one kind of claim.
+// An API is a group of subresources.
 type API struct {
-	Group, Resource string
-	Subresources    map[string]Subresource
+	Group string
+	// Subresources by RESOURCE/SUBRESOURCE, as RBAC names them.
+	Subresources map[string]Subresource
 }
 
 // A Subresource answers GET requests.
 type Subresource struct {
 	// Verb that the caller needs. The API server checks only get, which roles that read everything have too.
 	Verb string
-	// Serve answers for a tenant's claim. It returns an error only if it has written nothing.
+	// OfOperators serves it in steading-system, and not in the namespaces of tenants.
+	OfOperators bool
+	// Serve answers for a tenant's claim, or without a tenant for an operator's object. It returns an error only if it has written nothing.
 	Serve func(w http.ResponseWriter, r *http.Request, tenant, name string) error
 }
 

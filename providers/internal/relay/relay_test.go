@@ -92,7 +92,7 @@ func newWorld(t *testing.T) *world {
 		<-r.Context().Done()
 		return nil
 	}
-	must(t, API{Group: group, Resource: "things", Subresources: map[string]Subresource{"log": {Verb: "get", Serve: hold}}}.Setup(w.standby, w.flags, logging.NewNopLogger()))
+	must(t, API{Group: group, Subresources: map[string]Subresource{"things/log": {Verb: "get", Serve: hold}}}.Setup(w.standby, w.flags, logging.NewNopLogger()))
 	go func() { _ = w.standby.Start(ctx) }()
 	return w
 }

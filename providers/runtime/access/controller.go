@@ -26,6 +26,8 @@ import (
 
 const retry = 200 * time.Millisecond
 
+var errNoRelay = errors.New("this platform relays no connections: ask its operator to set the chart's value relay.enabled")
+
 // Setup adds the controller of AccessRequests and the relay to the manager.
 func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, f relay.Flags) error {
 	r := &reconciler{
@@ -78,6 +80,9 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 }
 
 func (r *reconciler) answer(ctx context.Context, q *v1alpha1.AccessRequest) error {
+	if q.Spec.Workload != "" {
+		return r.answerForWorkload(q)
+	}
 	p, err := r.placement(ctx, q)
 	if err != nil {
 		return err
@@ -97,13 +102,25 @@ func (r *reconciler) answer(ctx context.Context, q *v1alpha1.AccessRequest) erro
 	case grant.Context == steading.PlatformContext:
 		return errors.New("the environment is on the platform's cluster, which needs no relay")
 	case !r.relays:
-		return errors.New("this platform relays no connections: ask its operator to set the chart's value relay.enabled")
+		return errNoRelay
 	case grant.OnMachine():
 		q.Status.Relay = names.MachineRelay
 	default:
 		q.Status.Relay = names.ClusterRelay
 	}
 	return err
+}
+
+// answerForWorkload only has the relay registered. The relay itself checks who calls, and finds the Workload.
+func (r *reconciler) answerForWorkload(q *v1alpha1.AccessRequest) error {
+	switch {
+	case q.Namespace != names.SystemNamespace:
+		return errors.New("only operators enter Workloads, in namespace " + names.SystemNamespace)
+	case !r.relays:
+		return errNoRelay
+	}
+	q.Status.Relay = names.MachineRelay
+	return nil
 }
 
 // placement returns the granted Placement of the environment in the request's own namespace.

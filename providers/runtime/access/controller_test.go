@@ -24,27 +24,30 @@ func TestRequestsAreAnsweredOnceAndExpire(t *testing.T) {
 	edge, machine := &v1alpha1.Grant{Context: "edge"}, &v1alpha1.Grant{Context: "forge", Image: &steading.ChosenImage{}}
 	for name, tc := range map[string]struct {
 		namespace, environment string
+		workload               string
 		kind                   v1alpha1.AccessType
 		grant                  *v1alpha1.Grant
 		off                    bool
 		want                   string
 	}{
-		"cluster":            {grant: edge, want: names.ClusterRelay},
-		"machine":            {grant: machine, want: names.MachineRelay},
-		"platform":           {grant: &v1alpha1.Grant{Context: steading.PlatformContext}, want: "needs no relay"},
-		"relays off":         {grant: edge, off: true, want: "relay.enabled"},
-		"not placed":         {want: "not placed"},
-		"token of a machine": {grant: machine, kind: v1alpha1.AccessToken, want: "no Kubernetes API"},
-		"no key":             {grant: edge, kind: v1alpha1.AccessToken, want: "not an age public key"},
-		"another tenant":     {grant: edge, namespace: "tenant-globex", want: "has no environment"},
-		"a similar name":     {grant: edge, namespace: "tenant-acme-my", environment: "dev", want: "has no environment"},
-		"no tenant":          {grant: edge, namespace: "acme", want: "has no environment"},
+		"cluster":               {grant: edge, want: names.ClusterRelay},
+		"machine":               {grant: machine, want: names.MachineRelay},
+		"a Workload":            {namespace: names.SystemNamespace, workload: "cache", want: names.MachineRelay},
+		"a tenant asks for one": {workload: "cache", want: "only operators"},
+		"platform":              {grant: &v1alpha1.Grant{Context: steading.PlatformContext}, want: "needs no relay"},
+		"relays off":            {grant: edge, off: true, want: "relay.enabled"},
+		"not placed":            {want: "not placed"},
+		"token of a machine":    {grant: machine, kind: v1alpha1.AccessToken, want: "no Kubernetes API"},
+		"no key":                {grant: edge, kind: v1alpha1.AccessToken, want: "not an age public key"},
+		"another tenant":        {grant: edge, namespace: "tenant-globex", want: "has no environment"},
+		"a similar name":        {grant: edge, namespace: "tenant-acme-my", environment: "dev", want: "has no environment"},
+		"no tenant":             {grant: edge, namespace: "acme", want: "has no environment"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			clock := clocktesting.NewFakeClock(time.Now().Truncate(time.Second))
 			q := &v1alpha1.AccessRequest{
 				ObjectMeta: metav1.ObjectMeta{Namespace: cmp.Or(tc.namespace, "tenant-acme"), Name: "a", CreationTimestamp: metav1.NewTime(clock.Now())},
-				Spec:       v1alpha1.AccessRequestSpec{Environment: cmp.Or(tc.environment, "my-dev"), Type: cmp.Or(tc.kind, v1alpha1.AccessRelay)},
+				Spec:       v1alpha1.AccessRequestSpec{Workload: tc.workload, Environment: cmp.Or(tc.environment, "my-dev"), Type: cmp.Or(tc.kind, v1alpha1.AccessRelay)},
 			}
 			p := &v1alpha1.Placement{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-my-dev"}}
 			p.Spec.ForProvider.Claim.Namespace, p.Status.AtProvider.Grant = "tenant-acme", tc.grant

@@ -22,7 +22,7 @@ func tunnel(endpoints cluster.Endpoints) relay.API {
 		relay.Stream(w, r, func(ctx context.Context, s relay.Streams) error { return carry(ctx, at, s) })
 		return nil
 	}
-	return relay.API{Group: names.ClusterRelay, Resource: "contexts", Subresources: map[string]relay.Subresource{"portforward": {Verb: "create", Serve: serve}}}
+	return relay.API{Group: names.ClusterRelay, Subresources: map[string]relay.Subresource{"contexts/portforward": {Verb: "create", Serve: serve}}}
 }
 
 // carry copies in both directions until either side ends. The caller's TLS detects a truncated stream.
