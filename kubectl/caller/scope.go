@@ -13,6 +13,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
+// ErrNoTenant means that the caller has a role in no tenant.
+var ErrNoTenant = errors.New("you own no tenant on this cluster: ask an operator to add you to a Tenant's spec.owners, or name one with -n tenant-NAME")
+
 // A Scope is the tenants that a command looks at.
 type Scope struct {
 	// All is true if the caller may list the claims of every tenant, and has named none.
@@ -83,7 +86,7 @@ func (c *Caller) seesAll(ctx context.Context) (bool, error) {
 func (c *Caller) owned(ctx context.Context) (Scope, error) {
 	tenants, err := c.OwnTenants(ctx)
 	if err == nil && len(tenants) == 0 {
-		err = errors.New("you own no tenant on this cluster: ask an operator to add you to a Tenant's spec.owners, or name one with -n tenant-NAME")
+		err = ErrNoTenant
 	}
 	var scope Scope
 	for _, tenant := range tenants {

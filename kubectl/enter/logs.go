@@ -107,11 +107,13 @@ type LogOptions struct {
 	Lines              int
 	// Previous is the container's run before the present one.
 	Previous bool
+	// Relay reaches a Context's cluster through the platform alone.
+	Relay bool
 }
 
 // Logs writes the end of the log of an environment, by NAME or TENANT/NAME. A relay that it needs lasts until ctx ends.
 func Logs(ctx context.Context, c *caller.Caller, name string, o LogOptions, out io.Writer) error {
-	v, err := (&choice{service: o.Service, component: o.Component}).find(ctx, c, name, out)
+	v, err := (&choice{service: o.Service, component: o.Component, relay: o.Relay}).find(ctx, c, name, out)
 	if err != nil {
 		return err
 	}

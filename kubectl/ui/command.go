@@ -17,8 +17,9 @@ import (
 )
 
 type options struct {
-	port      uint16
-	noBrowser bool
+	port         uint16
+	noBrowser    bool
+	allowChanges bool
 }
 
 // Command returns the command that serves the page.
@@ -27,11 +28,14 @@ func Command(c *caller.Caller) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "ui",
 		Short: "Open the web UI, a dashboard of tenants, environments, runner pools and contexts",
-		Long: `Serve a live, read-only web UI on 127.0.0.1 and print its URL.
+		Long: `Serve a live web UI on 127.0.0.1 and print its URL.
 
-The web UI uses your own permissions. Its URL holds a secret that changes at each start.`,
+The web UI uses your own permissions, and only reads unless you pass --allow-changes. Its URL holds a secret that changes at each start.`,
 		Example: `  # Open the page
   kubectl steading ui
+
+  # With buttons that start, stop and back up
+  kubectl steading ui --allow-changes
 
   # Only print the address, with a fixed port for ssh -L
   kubectl steading ui --no-browser --port 8484`,
@@ -41,6 +45,7 @@ The web UI uses your own permissions. Its URL holds a secret that changes at eac
 	}
 	cmd.Flags().Uint16Var(&o.port, "port", 0, "Port on 127.0.0.1 (default: a free one)")
 	cmd.Flags().BoolVar(&o.noBrowser, "no-browser", false, "Do not open a browser")
+	cmd.Flags().BoolVar(&o.allowChanges, "allow-changes", false, "Offer buttons that start, stop, restart, keep awake and back up environments")
 	return cmd
 }
 
@@ -54,13 +59,16 @@ func (o options) run(cmd *cobra.Command, c *caller.Caller) error {
 	if err != nil {
 		return fmt.Errorf("cannot serve the page: %w: choose another --port", err)
 	}
-	claims := newStore()
-	go claims.run(ctx, c)
-
 	secret := rand.Text()
+	page := newSite("/"+secret, frame{Cluster: config.Host, Changes: o.allowChanges}).open(ctx, c)
+
 	address := "http://" + listener.Addr().String() + "/" + secret + "/"
 	_, _ = fmt.Fprintln(cmd.OutOrStdout(), address)
-	_, _ = fmt.Fprintln(cmd.ErrOrStderr(), "Keep this address to yourself: it shows what you may read. Ctrl-C ends the page.")
+	gives := "it shows what you may read"
+	if o.allowChanges {
+		gives = "it reads and acts as you"
+	}
+	_, _ = fmt.Fprintf(cmd.ErrOrStderr(), "Keep this address to yourself: %s. Ctrl-C ends the page.\n", gives)
 	if !o.noBrowser {
 		path, err := writeRedirect(address)
 		if err != nil {
@@ -76,7 +84,7 @@ func (o options) run(cmd *cobra.Command, c *caller.Caller) error {
 		}()
 	}
 
-	web := &http.Server{Handler: newServer(c, claims, config.Host, secret), ReadHeaderTimeout: 10 * time.Second, IdleTimeout: time.Minute}
+	web := &http.Server{Handler: guard(secret, page.routes()), ReadHeaderTimeout: 10 * time.Second, IdleTimeout: time.Minute}
 	context.AfterFunc(ctx, func() { _ = web.Close() })
 	if err := web.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
 		return fmt.Errorf("cannot serve the page: %w", err)

@@ -35,11 +35,11 @@ func TestGuard(t *testing.T) {
 		"ForeignOrigin":    {"GET", own + "/SECRET/", http.Header{"Origin": {"http://foreign.test"}}, 403},
 		"ForeignFrame":     {"GET", own + "/SECRET/", from("cross-site", "iframe"), 403},
 		"OtherPort":        {"GET", own + "/SECRET/", from("same-site", "script"), 403},
-		"Write":            {"POST", own + "/SECRET/", nil, 405},
+		"Write":            {"POST", own + "/SECRET/environments/acme/dev", http.Header{"Origin": {own}}, 405},
 		"PathAsName":       {"GET", own + "/SECRET/environments/acme/..%2Fsecrets", nil, 404},
 		"PathAsTenant":     {"GET", own + "/SECRET/environments/a%2F..%2Fb/dev", nil, 404},
 	}
-	handler := newServer(nil, storeOf(), "", "SECRET")
+	handler := guard("SECRET", (&server{site: newSite("/SECRET", frame{}), store: storeOf()}).routes())
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			r, w := httptest.NewRequest(tc.method, tc.address, nil), httptest.NewRecorder()
@@ -48,8 +48,8 @@ func TestGuard(t *testing.T) {
 			if w.Code != tc.want {
 				t.Errorf("status %d, want %d: %s", w.Code, tc.want, w.Body)
 			}
-			if h := w.Header(); h.Get("Content-Security-Policy") != contentPolicy || h.Get("Referrer-Policy") != "no-referrer" || h.Get("Set-Cookie") != "" {
-				t.Errorf("want the content policy, no referrer and no cookie: %v", h)
+			if h := w.Header(); h.Get("Content-Security-Policy") != contentPolicy || h.Get("Referrer-Policy") != "same-origin" || h.Get("Set-Cookie") != "" {
+				t.Errorf("want the content policy, no referrer for others and no cookie: %v", h)
 			}
 			if w.Code == http.StatusForbidden && strings.Contains(w.Body.String(), "SECRET") {
 				t.Errorf("the refusal has the secret: %s", w.Body)

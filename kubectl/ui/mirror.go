@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"time"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -14,8 +15,12 @@ import (
 	"github.com/steading-dev/steading/kubectl/caller"
 )
 
-// listLimit bounds how many whole claims are in memory at once.
-const listLimit = "100"
+const (
+	// listLimit bounds how many whole claims are in memory at once.
+	listLimit = "100"
+	// listTimeout keeps one person's request from holding up the lists of others.
+	listTimeout = 30 * time.Second
+)
 
 // mirror keeps a source current until ctx ends. It is not client-go's reflector, which retries a refused connection silently and
 // backs off for up to a minute: the page has to say that it is stale, and recover at once.
@@ -40,7 +45,7 @@ func (s *store) listAndWatch(ctx context.Context, c *caller.Caller, src *source)
 	if err != nil {
 		return err
 	}
-	claims, version, err := src.list(ctx, client)
+	claims, version, err := s.list(ctx, client, src)
 	if err != nil {
 		return err
 	}
@@ -56,7 +61,7 @@ func (s *store) listAndWatch(ctx context.Context, c *caller.Caller, src *source)
 		Object json.RawMessage `json:"object"`
 	}
 	for events := json.NewDecoder(stream); events.Decode(&event) == nil && event.Type != watch.Error; {
-		changed := src.kind.decode(event.Object)
+		changed := s.site.decoded.claim(src.kind, event.Object)
 		s.change(func() {
 			if event.Type == watch.Deleted {
 				delete(src.claims, changed.Path)
@@ -68,29 +73,40 @@ func (s *store) listAndWatch(ctx context.Context, c *caller.Caller, src *source)
 	return nil
 }
 
-func (src *source) list(ctx context.Context, client *rest.RESTClient) (claims map[string]*claim, version string, _ error) {
-	claims = map[string]*claim{}
-	for next := ""; ; {
-		result := src.request(client).Param("limit", listLimit).Param("continue", next).Do(ctx)
-		raw, err := result.Raw()
-		if err != nil {
-			return nil, "", result.Error() // Unlike err, it has the API server's message.
-		}
-		var page struct {
-			Metadata metav1.ListMeta   `json:"metadata"`
-			Items    []json.RawMessage `json:"items"`
-		}
-		if err := json.Unmarshal(raw, &page); err != nil {
-			return nil, "", fmt.Errorf("cannot read the list of %s: %w", src.ref.Resource.Resource, err)
-		}
-		for _, item := range page.Items {
-			c := src.kind.decode(item)
-			claims[c.Path] = c
-		}
-		if next = page.Metadata.Continue; next == "" {
-			return claims, page.Metadata.ResourceVersion, nil
+func (s *store) list(ctx context.Context, client *rest.RESTClient, src *source) (map[string]*claim, string, error) {
+	claims := map[string]*claim{}
+	var read metav1.ListMeta
+	for {
+		err := s.site.lists.take(ctx, func() (err error) {
+			read, err = s.listPage(ctx, src.request(client).Param("limit", listLimit).Param("continue", read.Continue), src, claims)
+			return err
+		})
+		if err != nil || read.Continue == "" {
+			return claims, read.ResourceVersion, err
 		}
 	}
+}
+
+func (s *store) listPage(ctx context.Context, r *rest.Request, src *source, into map[string]*claim) (metav1.ListMeta, error) {
+	ctx, cancel := context.WithTimeout(ctx, listTimeout)
+	defer cancel()
+	result := r.Do(ctx)
+	raw, err := result.Raw()
+	if err != nil {
+		return metav1.ListMeta{}, result.Error() // Unlike err, it has the API server's message.
+	}
+	var page struct {
+		Metadata metav1.ListMeta   `json:"metadata"`
+		Items    []json.RawMessage `json:"items"`
+	}
+	if err := json.Unmarshal(raw, &page); err != nil {
+		return metav1.ListMeta{}, fmt.Errorf("cannot read the list of %s: %w", src.ref.Resource.Resource, err)
+	}
+	for _, item := range page.Items {
+		c := s.site.decoded.claim(src.kind, item)
+		into[c.Path] = c
+	}
+	return page.Metadata, nil
 }
 
 func (src *source) request(client *rest.RESTClient) *rest.Request {

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"embed"
-	"html/template"
 	"net/http"
 	"time"
 
@@ -22,30 +21,34 @@ var static embed.FS
 // timeout is how long a request waits for the API server. After that the page says that it is loading, and its stream fills it.
 const timeout = 3 * time.Second
 
+// A server has the pages of one person.
 type server struct {
-	caller    *caller.Caller
-	store     *store
-	cluster   string
-	templates *template.Template
+	*site
+	caller *caller.Caller
+	store  *store
 }
 
-// newServer returns the handler of all pages, below /secret/.
-func newServer(c *caller.Caller, claims *store, cluster, secret string) http.Handler {
-	s := &server{caller: c, store: claims, cluster: cluster, templates: parseTemplates("/" + secret)}
+// routes returns the handler of all pages, whose paths lack the site's root.
+func (s *server) routes() http.Handler {
 	mux := http.NewServeMux()
-	mux.Handle("/static/{file}", http.FileServerFS(static))
-	mux.HandleFunc("/{$}", func(w http.ResponseWriter, r *http.Request) { s.serve(w, r, request{}) })
+	mux.Handle("GET /static/{file}", http.FileServerFS(static))
+	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) { s.serve(w, r, request{}) })
 	for _, k := range kinds {
-		mux.HandleFunc(k.Path(), func(w http.ResponseWriter, r *http.Request) {
+		mux.HandleFunc("GET "+k.Path(), func(w http.ResponseWriter, r *http.Request) {
 			s.serve(w, r, request{kind: k, filter: parseFilter(r.URL.Query())})
 		})
 		pattern := k.Path() + "/{tenant}/{name}"
 		if k == tenants {
 			pattern = k.Path() + "/{name}"
 		}
-		mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) { s.serveClaim(w, r, k) })
+		mux.HandleFunc("GET "+pattern, withClaim(k, func(w http.ResponseWriter, r *http.Request, ref caller.Ref) {
+			s.serve(w, r, request{kind: k, claim: &ref, log: r.URL.Query().Get(paramLog)})
+		}))
+		if k == environments && s.frame.Changes {
+			mux.HandleFunc("POST "+pattern, withClaim(k, s.act))
+		}
 	}
-	return guard(secret, mux)
+	return mux
 }
 
 // A request is for the overview, for the list of a kind, or for one claim of it.
@@ -57,17 +60,20 @@ type request struct {
 	log string
 }
 
-func (s *server) serveClaim(w http.ResponseWriter, r *http.Request, k *kind) {
-	ref := caller.Ref{Resource: k.resource, Namespace: names.TenantNamespace(r.PathValue("tenant")), Name: r.PathValue("name")}
-	if k == tenants {
-		ref.Namespace = names.SystemNamespace
+// withClaim reads the claim's name from the path.
+func withClaim(k *kind, serve func(http.ResponseWriter, *http.Request, caller.Ref)) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		ref := caller.Ref{Resource: k.resource, Namespace: names.TenantNamespace(r.PathValue("tenant")), Name: r.PathValue("name")}
+		if k == tenants {
+			ref.Namespace = names.SystemNamespace
+		}
+		// Both become part of a path on the API server.
+		if len(validation.IsDNS1123Label(ref.Namespace))+len(validation.IsDNS1123Subdomain(ref.Name)) > 0 {
+			http.NotFound(w, r)
+			return
+		}
+		serve(w, r, ref)
 	}
-	// Both become part of a path on the API server.
-	if len(validation.IsDNS1123Label(ref.Namespace))+len(validation.IsDNS1123Subdomain(ref.Name)) > 0 {
-		http.NotFound(w, r)
-		return
-	}
-	s.serve(w, r, request{kind: k, claim: &ref, log: r.URL.Query().Get(paramLog)})
 }
 
 func (s *server) serve(w http.ResponseWriter, r *http.Request, req request) {
@@ -83,6 +89,7 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request, req request) {
 		if ctx.Err() == nil {
 			read.Err = err
 		}
+		read.Refusal = s.mayChange(ctx, read.Chain)
 		read.Usage = s.readUsage(ctx, req)
 		read.Log = s.readLog(r.Context(), req)
 	}
@@ -92,14 +99,35 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request, req request) {
 		return
 	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	if kerrors.IsNotFound(read.Err) {
+	switch {
+	case kerrors.IsNotFound(read.Err):
 		w.WriteHeader(http.StatusNotFound)
+	case kerrors.IsForbidden(read.Err):
+		w.WriteHeader(http.StatusForbidden)
 	}
 	_, _ = w.Write(html)
 }
 
 func (s *server) render(req request, now snapshot, read reading) ([]byte, error) {
 	var b bytes.Buffer
-	err := s.templates.ExecuteTemplate(&b, "layout.html", newView(s.cluster, req, now, read))
+	err := s.templates.ExecuteTemplate(&b, "layout.html", newView(s.frame, req, now, read))
 	return b.Bytes(), err
+}
+
+// A notice is a page that stays as it is: a refusal, or the welcome.
+type notice struct {
+	frame
+	Title, Text string
+	// Link leads on, with the label Next.
+	Link, Next string
+	// User is empty before the sign-in.
+	User string
+	Join *join
+}
+
+func (s *site) notify(w http.ResponseWriter, status int, n notice) {
+	n.frame = s.frame
+	w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	w.WriteHeader(status)
+	_ = s.templates.ExecuteTemplate(w, "notice.html", n) // It fails only when the browser has left.
 }

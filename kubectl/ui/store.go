@@ -3,10 +3,13 @@ package ui
 import (
 	"cmp"
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"sync"
 	"time"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/kubectl/caller"
 )
@@ -20,6 +23,8 @@ const (
 
 // A store holds the claims that the caller may list.
 type store struct {
+	site *site
+
 	mu       sync.Mutex
 	sources  []*source
 	scopeErr error
@@ -48,7 +53,7 @@ type snapshot struct {
 	outdated <-chan struct{}
 }
 
-func newStore() *store { return &store{outdated: make(chan struct{})} }
+func newStore(s *site) *store { return &store{site: s, outdated: make(chan struct{})} }
 
 // run keeps the store current until ctx ends.
 func (s *store) run(ctx context.Context, c *caller.Caller) {
@@ -61,19 +66,30 @@ func (s *store) run(ctx context.Context, c *caller.Caller) {
 		}
 		scope, err := c.Scope(ctx)
 		pause := scopeInterval
-		if err != nil {
-			pause = retryInterval
+		if err != nil { // The API server checks a watch only when it begins, so none may outlast the caller's rights.
+			stop()
+			watched, pause = caller.Scope{}, retryInterval
 		} else if scope.All != watched.All || !slices.Equal(scope.Namespaces, watched.Namespaces) {
 			stop()
 			watched, stop = scope, s.watchScope(ctx, c, scope)
 		}
-		s.change(func() { s.scopeErr = err })
+		s.change(func() {
+			s.scopeErr = err
+			if isRefusal(err) {
+				s.sources = nil
+			}
+		})
 		select {
 		case <-ctx.Done():
 			return
 		case <-time.After(pause):
 		}
 	}
+}
+
+// isRefusal tells a caller without rights from an API server that does not answer.
+func isRefusal(err error) bool {
+	return errors.Is(err, caller.ErrNoTenant) || kerrors.IsUnauthorized(err) || kerrors.IsForbidden(err)
 }
 
 func (s *store) watchScope(ctx context.Context, c *caller.Caller, scope caller.Scope) context.CancelFunc {

@@ -3,7 +3,9 @@ package ui
 import (
 	"bytes"
 	"context"
+	"crypto/sha256"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -19,7 +21,9 @@ const (
 	eventStream = "text/event-stream"
 	// minInterval between two renderings gathers the changes of a burst.
 	minInterval = 250 * time.Millisecond
-	// maxInterval between two renderings keeps ages current.
+	// hostedInterval takes its place where many people's pages are rendered.
+	hostedInterval = time.Second
+	// maxInterval between two renderings keeps ages current, and proxies from closing the stream.
 	maxInterval = 10 * time.Second
 )
 
@@ -27,6 +31,8 @@ const (
 type reading struct {
 	Chain *chain.Chain
 	Err   error
+	// Refusal says why the caller may not change an environment.
+	Refusal error
 	// Usage is nil for a kind that has none.
 	Usage *usageView
 	// Log is nil unless it is asked for.
@@ -36,6 +42,7 @@ type reading struct {
 // stream sends the page now, and again whenever it differs, until the browser leaves.
 func (s *server) stream(ctx context.Context, w http.ResponseWriter, req request) {
 	w.Header().Set("Content-Type", eventStream)
+	w.Header().Set("X-Accel-Buffering", "no") // For nginx.
 	var read reading
 	var readings <-chan reading
 	if req.claim != nil {
@@ -46,13 +53,16 @@ func (s *server) stream(ctx context.Context, w http.ResponseWriter, req request)
 		}
 	}
 	var (
-		sent    []byte
+		events  = events{to: w}
 		used    *usageView
 		usageAt time.Time
 		log     *logView
 		logAt   time.Time
 	)
-	interval := maxInterval
+	pause, interval := minInterval, maxInterval
+	if s.frame.Hosted {
+		pause = hostedInterval
+	}
 	if req.log != "" {
 		interval = logInterval
 	}
@@ -66,16 +76,10 @@ func (s *server) stream(ctx context.Context, w http.ResponseWriter, req request)
 		read.Usage, read.Log = used, log
 		now := s.store.snapshot()
 		html, err := s.render(req, now, read)
-		if err != nil {
+		if err != nil || events.send(html) != nil {
 			return
 		}
-		if !bytes.Equal(html, sent) {
-			if writeEvent(w, html) != nil || http.NewResponseController(w).Flush() != nil {
-				return
-			}
-			sent = html
-		}
-		time.Sleep(minInterval)
+		time.Sleep(pause)
 		select {
 		case <-now.outdated:
 		case read = <-readings:
@@ -83,6 +87,25 @@ func (s *server) stream(ctx context.Context, w http.ResponseWriter, req request)
 		case <-ctx.Done():
 		}
 	}
+}
+
+// events sends a browser each page that differs from the last.
+type events struct {
+	to   http.ResponseWriter
+	sent [sha256.Size]byte
+}
+
+func (e *events) send(html []byte) error {
+	control, digest := http.NewResponseController(e.to), sha256.Sum256(html)
+	_ = control.SetWriteDeadline(time.Now().Add(time.Minute)) // Not every connection has one.
+	var err error
+	if digest == e.sent {
+		_, err = io.WriteString(e.to, ":\n\n")
+	} else {
+		err = writeEvent(e.to, html)
+	}
+	e.sent = digest
+	return errors.Join(err, control.Flush())
 }
 
 // follow delivers a claim's latest chain. It goes on after an error, since both the claim and the API server may come back.
@@ -96,7 +119,15 @@ func (s *server) follow(ctx context.Context, ref caller.Ref) <-chan reading {
 		latest <- r
 	}
 	go wait.UntilWithContext(ctx, func(ctx context.Context) {
-		err := chain.Follow(ctx, s.caller, ref, func(c *chain.Chain) bool { replace(reading{Chain: c}); return false })
+		var refusal error
+		asked := int64(-1) // The generation: sharing and handing over change the spec.
+		err := chain.Follow(ctx, s.caller, ref, func(c *chain.Chain) bool {
+			if generation := c.Claim.GetGeneration(); generation != asked {
+				refusal, asked = s.mayChange(ctx, c), generation
+			}
+			replace(reading{Chain: c, Refusal: refusal})
+			return false
+		})
 		replace(reading{Err: err})
 	}, retryInterval)
 	return latest

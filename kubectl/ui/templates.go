@@ -5,6 +5,8 @@ import (
 	"html/template"
 	"strings"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
@@ -25,9 +27,16 @@ func parseTemplates(root string) *template.Template {
 		"lower":   strings.ToLower,
 		"age":     func(t time.Time) string { return duration.ShortHumanDuration(max(0, time.Since(t))) },
 		"seconds": func(n int64) string { return duration.HumanDuration(time.Duration(n) * time.Second) },
+		"capital": capital,
 		"hint":    newHint,
 		"share":   share,
 	}).ParseFS(templates, "templates/*.html"))
+}
+
+// capital makes an error's text the beginning of a sentence.
+func capital(text string) string {
+	first, size := utf8.DecodeRuneInString(text)
+	return string(unicode.ToUpper(first)) + text[size:]
 }
 
 // A hint is a sentence that may end in a command to copy.

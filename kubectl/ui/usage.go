@@ -3,6 +3,7 @@ package ui
 import (
 	"cmp"
 	"context"
+	"path"
 	"slices"
 	"time"
 
@@ -20,7 +21,7 @@ const (
 	usageInterval = time.Minute
 )
 
-// A usageView is the last days of a tenant or an environment, in the time zone of this computer.
+// A usageView is the last days of a tenant or an environment, in the time zone of the computer that serves the page.
 type usageView struct {
 	// Name is the argument of kubectl steading usage.
 	Name   string
@@ -65,16 +66,18 @@ func (s *server) readUsage(ctx context.Context, req request) *usageView {
 		tenant, _ = names.TenantOf(req.claim.Namespace)
 		environment = req.claim.Name
 	}
-	ctx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-	now := time.Now()
-	days, err := statement.Copies(ctx, s.caller, names.TenantNamespace(tenant), statement.Period{From: dayOf(now, 0), To: now})
-	if environment != "" {
-		statement.Only(days, environment)
-		tenant += "/" + environment
-	}
-	v := newUsageView(days, now)
-	v.Name, v.Err = tenant, err
+	now, v := time.Now(), &usageView{}
+	err := s.usages.take(ctx, func() error {
+		ctx, cancel := context.WithTimeout(ctx, timeout)
+		defer cancel()
+		days, err := statement.Copies(ctx, s.caller, names.TenantNamespace(tenant), statement.Period{From: dayOf(now, 0), To: now})
+		if environment != "" {
+			statement.Only(days, environment)
+		}
+		v = newUsageView(days, now)
+		return err
+	})
+	v.Name, v.Err = path.Join(tenant, environment), err
 	return v
 }
 

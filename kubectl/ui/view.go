@@ -19,11 +19,14 @@ const (
 
 // A view is what the templates get. One of Overview, List and Detail is set.
 type view struct {
-	Title, Cluster string
-	Tabs           []tab
-	Kind           *kind
-	Loading        bool
-	Problem        error
+	frame
+	Title, User string
+	Tabs        []tab
+	Kind        *kind
+	Loading     bool
+	Problem     error
+	// Outsider is true on a hosted page for somebody who has no role.
+	Outsider bool
 
 	Overview *overview
 	List     *list
@@ -35,8 +38,11 @@ type tab struct {
 	Count int
 }
 
-func newView(cluster string, req request, now snapshot, read reading) view {
-	v := view{Cluster: cluster, Kind: req.kind, Loading: now.loading, Problem: now.problem}
+func newView(f frame, req request, now snapshot, read reading) view {
+	v := view{frame: f, User: now.user, Kind: req.kind, Loading: now.loading, Problem: now.problem}
+	if f.Hosted && isRefusal(now.problem) {
+		v.Outsider, v.Problem = true, nil
+	}
 	for _, k := range kinds {
 		v.Tabs = append(v.Tabs, tab{k, len(now.claims[k])})
 	}
@@ -46,7 +52,7 @@ func newView(cluster string, req request, now snapshot, read reading) view {
 	case req.kind != nil:
 		v.Title, v.List = req.kind.Title, req.filter.apply(now.claims[req.kind])
 	default:
-		v.Title, v.Overview = "Overview", newOverview(now)
+		v.Title, v.Overview = "Overview", newOverview(f, now)
 		// A platform that cannot be read is not known to be empty.
 		v.Loading = v.Loading || v.Overview.Empty && v.Problem != nil
 	}
@@ -54,15 +60,18 @@ func newView(cluster string, req request, now snapshot, read reading) view {
 }
 
 type overview struct {
+	frame
 	Empty        bool
 	Environments []count
 	// Own are the environments of User.
 	User                               string
 	Own, Troubled, Tenants             []*claim
 	MoreOwn, MoreTroubled, MoreTenants int
+	// Newest are environments with an address, for somebody who has none of their own, such as a reviewer.
+	Newest []*claim
 }
 
-func newOverview(now snapshot) *overview {
+func newOverview(f frame, now snapshot) *overview {
 	claims := now.claims
 	// Tenants and contexts come first: their trouble is often the cause of the others'.
 	all := slices.Concat(claims[tenants], claims[contexts], claims[pools], claims[environments])
@@ -74,9 +83,14 @@ func newOverview(now snapshot) *overview {
 			}
 		}
 	}
-	o := &overview{Empty: len(all) == 0, Environments: countStates(claims[environments])}
+	o := &overview{frame: f, Empty: len(all) == 0, Environments: countStates(claims[environments])}
 	o.User = now.user
 	o.Own, o.MoreOwn = head(slices.DeleteFunc(slices.Clone(claims[environments]), func(c *claim) bool { return now.rank(c) > 0 }), maxOwn)
+	if len(o.Own) == 0 {
+		exposed := slices.DeleteFunc(slices.Clone(claims[environments]), func(c *claim) bool { return c.Workspace == nil || len(c.Workspace.Addresses) == 0 })
+		slices.SortStableFunc(exposed, func(a, b *claim) int { return b.Created.Compare(a.Created) })
+		o.Newest, _ = head(exposed, maxOwn)
+	}
 	o.Troubled, o.MoreTroubled = head(troubled, maxTroubled)
 	o.Tenants, o.MoreTenants = head(claims[tenants], maxTenants)
 	return o
@@ -105,6 +119,7 @@ func newDetail(read reading) *detail {
 		d.Root = newNode(c.Root, path)
 		if e, ok := c.Claim.(*steading.Environment); ok {
 			d.Workspace = newWorkspace(e, c.Summary)
+			d.Workspace.More = moreCommands(e)
 		}
 	}
 	return d

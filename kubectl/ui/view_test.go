@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"net/url"
 	"strings"
 	"testing"
@@ -15,7 +17,7 @@ import (
 
 // storeOf returns a loaded store that has the same claims for every kind.
 func storeOf(claims ...*claim) *store {
-	s, byPath := newStore(), map[string]*claim{}
+	s, byPath := newStore(nil), map[string]*claim{}
 	for _, c := range claims {
 		byPath[c.Path] = c
 	}
@@ -72,7 +74,7 @@ func TestTheOverviewBeginsWithTheUsersOwnEnvironments(t *testing.T) {
 	claims := storeOf(environments.decode(fmt.Appendf(nil, format, "ada", "Failed")), environments.decode(fmt.Appendf(nil, format, "bob", "Running")))
 	claims.user = "bob"
 	now := claims.snapshot()
-	html, err := (&server{templates: parseTemplates("/SECRET")}).render(request{}, now, reading{})
+	html, err := (&server{site: newSite("/SECRET", frame{})}).render(request{}, now, reading{})
 	if err != nil || now.claims[environments][0].Name != "bob" {
 		t.Fatalf("the list begins with %s: %v", now.claims[environments][0].Name, err)
 	}
@@ -90,7 +92,7 @@ func everyPage(t *testing.T, s *server, text string) []byte {
 	summary := chain.Summary{Kind: text, Tenant: text, Name: text, Person: text, Phase: text, State: chain.Broken, Message: text}
 	part, quota := chain.Part{Kind: text, Name: text, Reason: text, Message: text}, room(text, 1, 2)
 	queue := &steading.RunnerPoolObservation{Recent: []steading.EndedRunner{{Name: text, Reason: text, Message: text}}}
-	work := &workspace{Addresses: []address{{text, text}}, Services: []service{{Name: text, Phase: text, Log: text}}, Commands: []string{text}}
+	work := &workspace{Addresses: []address{{text, text}}, Services: []service{{Name: text, Phase: text, Log: text}}, Commands: []string{text}, Actions: actions}
 	now := storeOf(&claim{Summary: summary, Path: text, About: text, Version: text, Quota: quota, Queue: queue, Workspace: work}).snapshot()
 	now.user = text
 	now.problem = errors.New(text)
@@ -115,14 +117,16 @@ func everyPage(t *testing.T, s *server, text string) []byte {
 			all = append(all, html...)
 		}
 	}
-	return all
+	page := httptest.NewRecorder()
+	s.notify(page, http.StatusOK, notice{Title: text, Text: text, Link: text, Next: text, User: text, Join: &join{Login: text, Downloads: []download{{text, text}}}})
+	return append(all, page.Body.Bytes()...)
 }
 
 func FuzzTextStaysText(f *testing.F) {
 	for _, seed := range []string{`<script>alert(1)</script>`, `" autofocus onfocus="alert(1)`, "</title><b>", "\r\n\ndata: x", "{{.}}\x00\xff"} {
 		f.Add(seed)
 	}
-	s := &server{templates: parseTemplates("/SECRET")}
+	s := &server{site: newSite("", frame{Changes: true, Hosted: true})}
 	f.Fuzz(func(t *testing.T, text string) {
 		have, want := everyPage(t, s, "x"+text+": kubectl "+text), everyPage(t, s, "x: kubectl x")
 		for _, markup := range []byte(`<>"`) {

@@ -3,6 +3,7 @@ package ui
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"net/url"
 	"slices"
 	"strings"
@@ -30,6 +31,9 @@ type workspace struct {
 	Services  []service
 	// Commands are empty for an environment that is only a record.
 	Commands []string
+	// More are the commands for what the page has no button for.
+	More    []string
+	Actions []*action
 }
 
 type address struct{ URL, Audience string }
@@ -46,7 +50,7 @@ type service struct {
 }
 
 func newWorkspace(e *steading.Environment, s chain.Summary) *workspace {
-	w := &workspace{}
+	w := &workspace{Actions: actionsFor(e)}
 	for _, a := range chain.Addresses(e) {
 		w.Addresses = append(w.Addresses, address{a.URL, chain.Audience(e.Spec.People, a)})
 	}
@@ -71,6 +75,15 @@ func newWorkspace(e *steading.Environment, s chain.Summary) *workspace {
 	return w
 }
 
+// moreCommands are for an environment's own page.
+func moreCommands(e *steading.Environment) []string {
+	var all []string
+	for _, verb := range []string{"share %s --with NAME", "backups %s", "restore %s", "clone %s COPY", "delete %s"} {
+		all = append(all, "kubectl steading "+fmt.Sprintf(verb, caller.NameOf(e)))
+	}
+	return all
+}
+
 // A logView is the end of a service's log.
 type logView struct {
 	Service, Text string
@@ -85,7 +98,8 @@ func (s *server) readLog(ctx context.Context, req request) *logView {
 	ctx, cancel := context.WithTimeout(ctx, 2*logInterval)
 	defer cancel()
 	tenant, _ := names.TenantOf(req.claim.Namespace)
-	v, o := &logView{Service: "runtime"}, enter.LogOptions{Lines: logLines}
+	// A tenant chooses the address of its Context. Only provider-runtime checks where that leads, so a hosted page never connects itself.
+	v, o := &logView{Service: "runtime"}, enter.LogOptions{Lines: logLines, Relay: s.frame.Hosted}
 	if req.log != names.RuntimeContainer {
 		v.Service, o.Service = req.log, req.log
 	}

@@ -31,7 +31,7 @@ func (o Options) binary(ctx context.Context, pkg string, p v1.Platform) ([]byte,
 	out := filepath.Join(dir, "binary")
 	// Unlike go build, go run caches the linked program. With -exec=cp it copies the program and does not run it.
 	args := []string{"run", "-exec=cp", "-trimpath", "-buildvcs=false", "-ldflags=-s -w"}
-	if path.Base(pkg) == pluginName {
+	if name := path.Base(pkg); name == pluginName || name == GateImage { // The gate serves the plugin's page.
 		args = append(args, "-tags="+pluginTag)
 	}
 	cmd := exec.CommandContext(ctx, "go", slices.Concat(args, o.BuildFlags, []string{pkg, out})...) //nolint:gosec // G204: a package of ours.

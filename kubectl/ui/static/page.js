@@ -32,7 +32,8 @@ function merge(node, next) {
     return;
   }
   for (const name of node.getAttributeNames()) {
-    if (!next.hasAttribute(name)) node.removeAttribute(name);
+    // What the user has unfolded stays so.
+    if (!next.hasAttribute(name) && name !== "open") node.removeAttribute(name);
   }
   for (const { name, value } of next.attributes) {
     if (node.getAttribute(name) !== value) node.setAttribute(name, value);
@@ -82,5 +83,9 @@ document.addEventListener("keydown", (event) => {
   action();
 });
 document.addEventListener("input", (event) => filter(event.target.form));
+document.addEventListener("submit", (event) => {
+  const question = event.submitter?.dataset.confirm;
+  if (question && !confirm(question)) event.preventDefault();
+});
 document.addEventListener("visibilitychange", connect);
 connect();

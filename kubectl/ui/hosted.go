@@ -1,0 +1,152 @@
+package ui
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"path"
+	"regexp"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/rest"
+
+	gate "github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// sessionInterval is how long an open page outlives its session.
+const sessionInterval = 5 * time.Second
+
+// Hosted serves the page to all who have signed in at the platform's login.
+type Hosted struct {
+	// URL of the login, without a path.
+	URL string
+	// PluginURL is where the plugin is downloaded. A folder that is named after a version has a release's archives. Optional.
+	PluginURL string
+	// SessionOf returns who has sent a request, and is false once the session has ended.
+	SessionOf func(*http.Request) (Session, bool)
+}
+
+// A Session is one person's sign-in.
+type Session struct {
+	ID, User string
+	// Connect returns the credential with which the page reads and acts. It may fail with [caller.ErrNoTenant].
+	Connect func(context.Context) (*rest.Config, error)
+}
+
+// Handler serves the page. It stops following claims when ctx ends.
+func (h Hosted) Handler(ctx context.Context) http.Handler {
+	s := newSite("", frame{Changes: true, Hosted: true})
+	page := &hosted{Hosted: h, site: s, visitors: newVisitors(ctx, s), join: newJoin(h.URL, h.PluginURL)}
+	mux := http.NewServeMux()
+	mux.Handle("GET /static/{file}", http.FileServerFS(static))
+	mux.HandleFunc("GET /join", page.serveJoin)
+	mux.HandleFunc("/", page.serve)
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		protect(w.Header())
+		if foreign(r, strings.TrimSuffix(h.URL, ":443")) {
+			http.Error(w, refusedForeign, http.StatusForbidden)
+			return
+		}
+		mux.ServeHTTP(w, r)
+	})
+}
+
+type hosted struct {
+	Hosted
+	*site
+	visitors *visitors
+	join     *join
+}
+
+// serve passes a request on to the server of its session.
+func (h *hosted) serve(w http.ResponseWriter, r *http.Request) {
+	session, ok := h.SessionOf(r)
+	if !ok {
+		h.welcome(w, r)
+		return
+	}
+	pages, leave, err := h.visitors.enter(r.Context(), session)
+	if err != nil {
+		h.refuse(w, r, session.User, err)
+		return
+	}
+	defer leave()
+	ctx, end := context.WithCancel(r.Context())
+	defer end()
+	go wait.UntilWithContext(ctx, func(context.Context) {
+		if _, lasts := h.SessionOf(r); !lasts {
+			end()
+		}
+	}, sessionInterval)
+	pages.ServeHTTP(w, r.WithContext(ctx))
+}
+
+// welcome answers somebody who is not signed in, and brings them back to the same page afterwards.
+func (h *hosted) welcome(w http.ResponseWriter, r *http.Request) {
+	status := http.StatusUnauthorized
+	if r.URL.Path == "/" && r.Header.Get("Accept") != eventStream {
+		status = http.StatusOK
+	}
+	h.notify(w, status, notice{
+		Title: "Welcome to Steading", Text: "Sign in to see your team's environments and their addresses",
+		Link: gate.LoginSignInPath + "?" + url.Values{gate.ParamReturn: {r.URL.RequestURI()}}.Encode(), Next: "Sign in", Join: h.join,
+	})
+}
+
+func (h *hosted) serveJoin(w http.ResponseWriter, r *http.Request) {
+	session, _ := h.SessionOf(r)
+	h.notify(w, http.StatusOK, notice{Title: "Get started", User: session.User, Join: h.join})
+}
+
+func (h *hosted) refuse(w http.ResponseWriter, r *http.Request, user string, err error) {
+	n := notice{Title: "Cannot reach the platform", Text: err.Error(), Link: r.URL.RequestURI(), Next: "Try again", User: user}
+	status := http.StatusBadGateway
+	switch {
+	case errors.Is(err, caller.ErrNoTenant):
+		status, n.Title = http.StatusForbidden, "You have no role yet"
+		n.Text = "ask the platform's operator to add " + user + " to a tenant"
+	case errors.Is(err, errFull):
+		status, n.Title = http.StatusServiceUnavailable, "The page is full"
+		w.Header().Set("Retry-After", "60")
+	case errors.Is(err, errTabs):
+		status, n.Title = http.StatusTooManyRequests, "You have too many pages open"
+	}
+	h.notify(w, status, n)
+}
+
+// A join tells a newcomer how to get the plugin and sign in with it.
+type join struct {
+	// Downloads may be empty.
+	Downloads []download
+	// Archives is true if the downloads are those of a release.
+	Archives bool
+	Login    string
+}
+
+type download struct{ Label, URL string }
+
+var releaseFolder = regexp.MustCompile(`^v[0-9]+\.[0-9]+\.[0-9]+`)
+
+func newJoin(login, pluginURL string) *join {
+	j := &join{Login: "kubectl steading login " + strings.TrimPrefix(login, "https://")}
+	folder := strings.TrimSuffix(pluginURL, "/")
+	version := path.Base(folder)
+	j.Archives = releaseFolder.MatchString(version)
+	switch {
+	case j.Archives:
+		for _, system := range [][2]string{
+			{"macOS, Apple silicon", "darwin_arm64.tar.gz"}, {"macOS, Intel", "darwin_amd64.tar.gz"}, {"Linux, x86-64", "linux_amd64.tar.gz"},
+			{"Linux, ARM", "linux_arm64.tar.gz"}, {"Windows", "windows_amd64.zip"},
+		} {
+			j.Downloads = append(j.Downloads, download{system[0], fmt.Sprintf("%s/kubectl-steading_%s_%s", folder, version, system[1])})
+		}
+	case pluginURL != "":
+		j.Downloads = []download{{"Download", pluginURL}}
+	}
+	return j
+}

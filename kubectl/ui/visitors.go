@@ -1,0 +1,127 @@
+package ui
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"sync"
+	"time"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// The limits of one replica keep it within its memory. A page that is open counts as one request, and a hidden tab as none.
+const (
+	// MaxSessions is how many sessions a hosted page serves at once.
+	MaxSessions = 200
+	// maxRequests are those of all people, and maxOwnRequests those of one.
+	maxRequests, maxOwnRequests = 300, 12
+	// linger is how long a session's claims are followed after its last request.
+	linger = 2 * time.Minute
+)
+
+var (
+	errFull = fmt.Errorf("it serves %d people and %d open pages at once. Try again in a minute, or run this on your computer: kubectl steading ui",
+		MaxSessions, maxRequests)
+	errTabs = fmt.Errorf("one person can have %d open at once. Close some of them", maxOwnRequests)
+)
+
+// visitors has a server for each session that has lately asked for a page.
+type visitors struct {
+	// follow starts a person's server, which lasts until stop is called.
+	follow func(*caller.Caller) (pages http.Handler, stop func())
+
+	mu       sync.Mutex
+	sessions map[string]*visitor
+}
+
+type visitor struct {
+	user  string
+	pages http.Handler
+	stop  func()
+	// requests are under way, and left is when the last one ended.
+	requests int
+	left     time.Time
+}
+
+func newVisitors(ctx context.Context, s *site) *visitors {
+	return &visitors{sessions: map[string]*visitor{}, follow: func(c *caller.Caller) (http.Handler, func()) {
+		ctx, stop := context.WithCancel(ctx)
+		return s.open(ctx, c).routes(), stop
+	}}
+}
+
+// enter returns the pages of a session, and counts a request until leave is called.
+func (vs *visitors) enter(ctx context.Context, s Session) (pages http.Handler, leave func(), _ error) {
+	v, err := vs.admit(s, nil)
+	if v == nil && err == nil {
+		config, failure := s.Connect(ctx)
+		if failure != nil {
+			return nil, nil, failure
+		}
+		v, err = vs.admit(s, caller.For(config, ""))
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	return v.pages, func() { vs.leave(s.ID, v) }, nil
+}
+
+// admit counts a request of a session. A new session needs its caller, and without one the result is nil.
+func (vs *visitors) admit(s Session, c *caller.Caller) (*visitor, error) {
+	vs.mu.Lock()
+	defer vs.mu.Unlock()
+	all, own, idlest := vs.count(s.User)
+	v := vs.sessions[s.ID]
+	full := v == nil && len(vs.sessions) >= MaxSessions
+	switch {
+	case own >= maxOwnRequests:
+		return nil, errTabs
+	case all >= maxRequests, full && idlest == "":
+		return nil, errFull
+	case v == nil && c == nil:
+		return nil, nil //nolint:nilnil // The caller has to connect first.
+	case full:
+		vs.drop(idlest)
+	}
+	if v == nil {
+		v = &visitor{user: s.User}
+		v.pages, v.stop = vs.follow(c)
+		vs.sessions[s.ID] = v
+	}
+	v.requests++
+	return v, nil
+}
+
+// count returns the requests of all people and of one, and the session that has been without any for longest.
+func (vs *visitors) count(user string) (all, own int, idlest string) {
+	for id, v := range vs.sessions {
+		all += v.requests
+		if v.user == user {
+			own += v.requests
+		}
+		if v.requests == 0 && (idlest == "" || v.left.Before(vs.sessions[idlest].left)) {
+			idlest = id
+		}
+	}
+	return all, own, idlest
+}
+
+func (vs *visitors) leave(id string, v *visitor) {
+	vs.mu.Lock()
+	defer vs.mu.Unlock()
+	v.requests--
+	v.left = time.Now()
+	time.AfterFunc(linger, func() {
+		vs.mu.Lock()
+		defer vs.mu.Unlock()
+		if v := vs.sessions[id]; v != nil && v.requests == 0 && time.Since(v.left) >= linger {
+			vs.drop(id)
+		}
+	})
+}
+
+func (vs *visitors) drop(id string) {
+	vs.sessions[id].stop()
+	delete(vs.sessions, id)
+}
