@@ -28,7 +28,8 @@ func TestTheLoginIsInstalledOnRequest(t *testing.T) {
 			"--ca-file=", "--groups-prefix=oidc:", "--scope=groups", "--required-claim=hd=x", "containerPort: 8081 name: metrics",
 		}},
 		"Invitations": {"url: 'https://login.example.com', apiServer: {url: 'https://k8s.example.com', ca: system}", 21, []string{
-			"--api-server=https://k8s.example.com - --api-server-ca=system image", "name: steading-registrar",
+			"--api-server=https://k8s.example.com - --api-server-ca=system - --plugin-url=https://github.com/steading-dev/steading/releases/download/v",
+			"name: steading-registrar",
 		}},
 		"Accounts": {least + server + "false}", 21, []string{"--issuer=", "--username-claim=email"}},
 		"Trusted":  {least + server + "true}, groupsPrefix: 'oidc:'", 21, []string{"--api-server-trusts-issuer"}},

@@ -128,29 +128,24 @@ func finish(ctx context.Context, c *caller.Caller, ref caller.Ref, out io.Writer
 	return b, nil
 }
 
-// answerTimeout is how long [Begin] waits for a refusal.
-const answerTimeout = 5 * time.Second
-
-// Begin asks for a backup with the default settings, and returns once the platform works on it, has refused it, or lets it wait.
+// Begin asks for a backup with the default settings, and returns once the platform has taken or refused it.
 func Begin(ctx context.Context, c *caller.Caller, e *steading.Environment) error {
 	ref, err := begin(ctx, c, e, "", exportSpec{})
 	if err != nil {
 		return err
 	}
-	waiting, cancel := context.WithTimeout(ctx, answerTimeout)
-	defer cancel()
 	var last progress
-	_, err = follow(waiting, c, ref, startSteps(io.Discard), func(x *Export) progress {
+	_, err = follow(ctx, c, ref, startSteps(io.Discard), func(x *Export) progress {
 		if len(x.Status.Environments) > 0 {
 			last = x.Status.Environments[0].progress
 		}
-		if last.Phase == "" || last.Phase == phasePending {
+		if last.Phase == "" || last.Reason == steading.ReasonNoDestination {
 			return last
 		}
-		return progress{Phase: phaseComplete} // It has begun or ended.
+		return progress{Phase: phaseComplete} // That ends the wait.
 	})
 	switch {
-	case errors.Is(err, errNotBegun):
+	case err != nil: // It would otherwise pause the environment when nobody expects it.
 		return errors.Join(err, discard(ctx, c, ref))
 	case last.Phase == phaseFailed, last.Phase == phaseSkipped:
 		return errors.New(last.Message)

@@ -24,8 +24,8 @@ import (
 const (
 	// keepAwake is how long its button overrides hours and idleness.
 	keepAwake = 8 * time.Hour
-	// actionTimeout ends a change that the API server does not answer.
-	actionTimeout = 30 * time.Second
+	// actionTimeout ends a change that the platform does not answer, before a proxy gives the request up.
+	actionTimeout = 50 * time.Second
 	maxForm       = 1 << 10
 )
 

@@ -34,7 +34,12 @@ type workspace struct {
 	// More are the commands for what the page has no button for.
 	More    []string
 	Actions []*action
+	// AwakeUntil is when hours and idleness apply again. It may be past.
+	AwakeUntil time.Time
 }
+
+// KeptAwake reports whether hours and idleness are overridden now.
+func (w *workspace) KeptAwake() bool { return time.Now().Before(w.AwakeUntil) }
 
 type address struct{ URL, Audience string }
 
@@ -51,6 +56,7 @@ type service struct {
 
 func newWorkspace(e *steading.Environment, s chain.Summary) *workspace {
 	w := &workspace{Actions: actionsFor(e)}
+	w.AwakeUntil, _ = time.Parse(time.RFC3339, e.Annotations[names.AnnotationAwakeUntil]) // The condition Scheduled reports a bad one.
 	for _, a := range chain.Addresses(e) {
 		w.Addresses = append(w.Addresses, address{a.URL, chain.Audience(e.Spec.People, a)})
 	}

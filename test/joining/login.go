@@ -15,6 +15,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate"
 	"github.com/steading-dev/steading/gate/login"
+	"github.com/steading-dev/steading/kubectl/ui/hosting"
 	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/harness"
 )
@@ -44,6 +45,7 @@ func New(t *testing.T) *Login {
 		URL: l.URL, Session: time.Hour, Claims: login.Claims{Username: "email", Groups: "groups"},
 		APIServer: &login.APIServer{URL: config.Host, CA: string(suite.Plane.CA())},
 	}}
+	l.Page = hosting.Page(t.Context(), l.URL, "https://downloads.example.com/steading/v0.5.0")
 	return l
 }
 

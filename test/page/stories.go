@@ -10,6 +10,7 @@ var suite = harness.Current
 var Exclusive = harness.Stories{
 	testPage,
 	testSignIn,
+	testHosted,
 	testAColleagueGetsIn,
 }
 

@@ -31,6 +31,8 @@ type person struct {
 	client client.Client
 	// cookie is that of their browser at the login's host. It is empty for somebody with a certificate.
 	cookie string
+	// page is the address of their kubectl steading ui, while that runs.
+	page string
 
 	arrival arrival
 	// account is the name at the provider, and name and groups are those at the API server.

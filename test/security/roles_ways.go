@@ -41,7 +41,7 @@ func (c *crew) ways() map[string]way {
 		"read the Tenant, claims, events and usage": {append(inGroup("steading.dev", "tenants memberships"), readable...), []trial{
 			asks(try.Read(it)), asks(try.Read("Tenant.steading.dev/v1alpha1 steading-system/crew")), holds("tenant-crew", "list", readable),
 			holds("tenant-crew", "list", inGroup("steading.dev", "contexts environments runnerpools tenants")), // For kubectl get claim.
-			runs("status crew/dev"), runs("usage -n tenant-crew"),
+			runs("status crew/dev"), runs("usage -n tenant-crew"), c.sees(devPage, "Parts and conditions"),
 		}},
 		"open an address with `access: Team`":    {nil, []trial{c.opens(c.demo)}},
 		"open its address with `access: Owners`": {nil, []trial{c.opens(c.dev)}},
@@ -53,6 +53,7 @@ func (c *crew) ways() map[string]way {
 		}},
 		"`logs`, `exec`, `ssh`, `cp`, ports": {nil, []trial{
 			runs("logs crew/dev"), runs("exec crew/dev -- true"), runs("ssh --stdio crew/dev"), runs("cp crew/dev:a " + c.folder), runs("open crew/far"),
+			c.readsLog,
 		}},
 		"use its namespace without a token": {nil, []trial{
 			asks(try.List("Pod.v1 crew-dev/")), holds("crew-dev", "get create", inGroup("", "pods/attach pods/exec pods/log pods/portforward")),
@@ -60,6 +61,7 @@ func (c *crew) ways() map[string]way {
 		"enter it on a machine": {machines, machineRelay("exec", "log", "portforward")},
 		"change, stop and start it": {inGroup("steading.dev", "environments"), []trial{
 			asks(try.Change(it, "spec: {version: 1.5.0}")), runs("stop crew/dev --dry-run=server"),
+			c.sees(devPage, `value="restart"`), c.presses(devPage, "awake"),
 		}},
 		"share it, or change its addresses or expiry": {nil, []trial{
 			asks(try.Change(it, "spec: {sharedWith: null}")), asks(try.Change(it, "spec: {expose: {access: Public}}")),
@@ -68,7 +70,7 @@ func (c *crew) ways() map[string]way {
 		"delete it":                                 {nil, []trial{asks(try.Remove(it)), runs("delete crew/dev --dry-run=server")}},
 		"hand it over":                              {nil, []trial{asks(try.Change(it, "spec: {person: dan}")), runs("hand-over crew/dev --to dan --dry-run=server")}},
 		"see which backups exist":                   {nil, []trial{holds("tenant-crew", "list", backups), runs("backups crew/dev")}},
-		"back it up or restore it":                  {backups, []trial{runs("backup crew/draft"), runs("restore crew/draft --from first")}},
+		"back it up or restore it":                  {backups, []trial{runs("backup crew/draft"), runs("restore crew/draft --from first"), c.presses("environments/crew/draft", "backup")}},
 		"read its backups":                          {nil, []trial{runs("backups crew/dev --path ."), downloads}},
 		"cancel a backup that its person began":     {nil, []trial{asks(try.Remove("TenantExport.backup.steading.dev/v1alpha1 tenant-crew/first"))}},
 		"restore all environments":                  {nil, []trial{restoresAll}},

@@ -84,6 +84,7 @@ spec:
         {{- with .serverName }}
         - {{ printf "--api-server-name=%s" . | quote }}
         {{- end }}
+        - {{ printf "--plugin-url=%s" ($login.pluginURL | default (printf "https://github.com/steading-dev/steading/releases/download/%s" $.Chart.AppVersion)) | quote }}
         {{- if .trustsIssuer }}
         - --api-server-trusts-issuer
         {{- end }}

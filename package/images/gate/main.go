@@ -29,6 +29,7 @@ import (
 	"github.com/steading-dev/steading/gate/login"
 	"github.com/steading-dev/steading/gate/proxy"
 	"github.com/steading-dev/steading/gate/route"
+	"github.com/steading-dev/steading/kubectl/ui/hosting"
 )
 
 // maxScrapes bounds the memory that readers of the metrics take from visitors.
@@ -67,6 +68,7 @@ type loginCommand struct {
 	APIServerCA           string `name:"api-server-ca" placeholder:"PEM" help:"Certificates that verify it, or system for the public ones. Default: the cluster's own."`
 	APIServerName         string `name:"api-server-name" help:"Name in its certificate. Default: the URL's host."`
 	APIServerTrustsIssuer bool   `name:"api-server-trusts-issuer" help:"It accepts the provider's ID tokens, so the platform issues none for those people."`
+	PluginURL             string `name:"plugin-url" help:"Where the hosted page sends people for the plugin: a release's folder, such as .../download/v0.5.0, or any page."`
 }
 
 func main() {
@@ -112,7 +114,7 @@ func (c *command) run(ctx context.Context, name string) error {
 			return err
 		}
 	}
-	return gate.Login{Config: config, Listener: l, Options: o, Drain: c.Drain, Ready: ready}.Run(ctx)
+	return gate.Login{Config: config, Listener: l, Options: o, Page: hosting.Page(ctx, o.URL, c.Login.PluginURL), Drain: c.Drain, Ready: ready}.Run(ctx)
 }
 
 func (c *command) config() (*rest.Config, error) {

@@ -50,6 +50,8 @@ type Run struct {
 	SSH *SSH `json:"ssh,omitempty"`
 	// Login is what was measured of its tokens.
 	Login *Login `json:"login,omitempty"`
+	// Page is what was measured of the hosted page.
+	Page *Page `json:"page,omitempty"`
 	// Gate is what was measured of the proxy in front of addresses.
 	Gate *Gate `json:"gate,omitempty"`
 	// Usage is what was measured of the sums of usage.

@@ -1,0 +1,33 @@
+// Package hosting joins the page to the platform's login. It is apart from the page, so that the plugin does not contain the login.
+package hosting
+
+import (
+	"context"
+	"errors"
+	"net/http"
+
+	"k8s.io/client-go/rest"
+
+	"github.com/steading-dev/steading/gate"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/ui"
+)
+
+// Page returns the [gate.Login.Page] of a login at a URL. It follows claims until ctx ends.
+func Page(ctx context.Context, url, pluginURL string) func(gate.Sessions) http.Handler {
+	return func(sessions gate.Sessions) http.Handler {
+		return ui.Hosted{URL: url, PluginURL: pluginURL, SessionOf: func(r *http.Request) (ui.Session, bool) {
+			person, ok := sessions.Of(r)
+			if !ok {
+				return ui.Session{}, false
+			}
+			return ui.Session{ID: person.Session, User: person.Name, Connect: func(ctx context.Context) (*rest.Config, error) {
+				config, err := sessions.Config(ctx, person)
+				if errors.Is(err, gate.ErrNoTenant) {
+					return nil, caller.ErrNoTenant
+				}
+				return config, err
+			}}, true
+		}}.Handler(ctx)
+	}
+}

@@ -1,0 +1,38 @@
+package figures
+
+import (
+	"fmt"
+	"strings"
+)
+
+const goalPageMiB = 256
+
+// Page is one replica of the login, whose hosted page shows every person all environments.
+type Page struct {
+	Circumstances
+	People       int `json:"people"`
+	Environments int `json:"environments"`
+	// MiB is the most memory that the process had while each person had the list open, and Changes environments changed.
+	MiB     float64 `json:"mib"`
+	Changes int     `json:"changes"`
+	// Pages were open when it refused another, and FullMiB is the most memory until then.
+	Pages   int     `json:"pages"`
+	FullMiB float64 `json:"fullMiB"`
+}
+
+func (p *Page) goals(t *strings.Builder) {
+	if p == nil {
+		return
+	}
+	row(t, fmt.Sprintf("hosted page: memory with %d people and %d environments", p.People, p.Environments), "<= 256 MiB",
+		fmt.Sprintf("%.0f MiB", p.MiB), p.MiB <= goalPageMiB)
+	row(t, fmt.Sprintf("hosted page: memory at its limit of %d open pages", p.Pages), "<= 256 MiB", fmt.Sprintf("%.0f MiB", p.FullMiB), p.FullMiB <= goalPageMiB)
+}
+
+func (p *Page) details(t *strings.Builder) {
+	if p != nil {
+		fmt.Fprintf(t, "\n## The hosted page\n\nEach person has come by an invitation, and sees every environment. %d environments change meanwhile. "+
+			"They are copies of a claim that ran, without backups and usage.\n", p.Changes)
+		p.circumstances(t, "1")
+	}
+}
