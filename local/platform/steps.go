@@ -18,15 +18,14 @@ type step struct {
 
 // later lists what the first link does not need. These steps run side by side, and each gets its own tools.
 var later = []step{
-	{name: "the plugin and the web UI", wanted: func(*Platform) bool { return true }, run: (*Platform).StartPage},
+	{name: "the plugin and the web UI", wanted: func(*Platform) bool { return true }, run: (*Platform).offerPage},
 	{name: "the login", wanted: func(*Platform) bool { return true }, run: (*Platform).StartLogin},
 	{name: "network policies", wanted: (*Platform).real, run: func(p *Platform, ctx context.Context) error { return p.Plane.EnforcePolicies(ctx) }},
 	{name: "backups", wanted: func(p *Platform) bool { return p.real() && p.options.Backups }, run: (*Platform).ensureBackups},
-	{name: "the edge cluster", wanted: func(p *Platform) bool { return p.options.Edge }, run: (*Platform).ensureEdge},
 }
 
-// Complete follows [Start] with Options.Gradual, or [Platform.Install]. It applies the first examples and says their addresses, adds
-// what Start has left out, and then does what [Platform.ApplyClaims] does.
+// Complete follows [Start] with Options.Gradual, or [Platform.Install]. It applies the first examples and says their addresses. Then it
+// adds what Start has left out, and meanwhile does what [Platform.ApplyClaims] does.
 func (p *Platform) Complete(ctx context.Context, examples string, within time.Duration) ([]Claim, error) {
 	if p.real() {
 		if claims, err := p.applyFirst(ctx, examples, within); err != nil {
@@ -34,7 +33,8 @@ func (p *Platform) Complete(ctx context.Context, examples string, within time.Du
 		}
 		p.done("the first example")
 	}
-	var steps []func() error
+	var claims []Claim
+	steps := []func() error{func() (err error) { claims, err = p.applyRest(ctx, examples, within); return err }}
 	for _, s := range p.laterSteps() {
 		steps = append(steps, func() error {
 			if err := s.run(p, ctx); err != nil {
@@ -44,8 +44,17 @@ func (p *Platform) Complete(ctx context.Context, examples string, within time.Du
 			return nil
 		})
 	}
-	if err := local.Together(steps...); err != nil {
-		return nil, err
+	err := local.Together(steps...)
+	return claims, err
+}
+
+// applyRest starts the edge, which some examples register, and applies all of them.
+func (p *Platform) applyRest(ctx context.Context, examples string, within time.Duration) ([]Claim, error) {
+	if p.options.Edge {
+		if err := p.ensureEdge(ctx); err != nil {
+			return nil, fmt.Errorf("cannot start the edge cluster: %w", err)
+		}
+		p.done("the edge cluster")
 	}
 	claims, err := p.ApplyClaims(ctx, examples, within)
 	if err == nil {
@@ -62,6 +71,9 @@ func (p *Platform) laterSteps() []step {
 func (p *Platform) plan(before int) {
 	left := before + len(p.laterSteps()) + 1
 	if p.real() {
+		left++
+	}
+	if p.options.Edge {
 		left++
 	}
 	p.left.Store(int32(left)) //nolint:gosec // A handful.
@@ -83,4 +95,13 @@ func (p *Platform) done(name string) {
 	default:
 		p.say("== ready: " + name)
 	}
+}
+
+// offerPage tells the user that work can begin, although slower steps go on.
+func (p *Platform) offerPage(ctx context.Context) error {
+	if err := p.StartPage(ctx); err != nil {
+		return err
+	}
+	p.say("to begin now, run `make status` in another terminal")
+	return nil
 }

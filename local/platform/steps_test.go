@@ -37,6 +37,7 @@ func TestStepsCountDownToTheLastOne(t *testing.T) {
 		}
 		p.done(s.name)
 	}
+	p.done("the edge cluster")
 	p.done("all examples")
 	if last := (*said)[len(*said)-2:]; !strings.HasSuffix(last[0], "; 1 step left") || !strings.HasSuffix(last[1], "ready: all examples") {
 		t.Errorf("it said %q", *said)
