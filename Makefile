@@ -18,7 +18,7 @@ LINT := $(GO) tool -modfile=.ci/lint.mod golangci-lint run
 BUILD := .local
 # Providers, each with its kinds in apis and its package.
 PROVIDERS := runtime forgejo engine backup
-# What runs the pods of make up: containerd runs them, kwok simulates them. auto takes containerd for root on Debian 12.
+# What runs the pods of make up: containerd on this machine, docker in one container; kwok simulates them. auto takes the first that works.
 NODE ?= auto
 # Registry and path that packages are for, and their version.
 REGISTRY ?= ghcr.io/steading-dev
@@ -34,16 +34,17 @@ PLATFORMS ?= linux/amd64,linux/arm64
 help: ## List the commands.
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
+CHECKING = @echo 'Checking the programs. The first time, Go begins by compiling its standard library.'
 # Gets the programs of a control plane and shows progress. GOGC makes the compiler faster.
-PREPARE = @echo 'Checking the programs. The first time, Go begins by compiling its standard library.'; GOGC=400 $(GO) run ./local/cmd/prepare
+PREPARE = $(CHECKING); GOGC=400 $(GO) run ./local/cmd/prepare
 
-# Without STEADING_GCFLAGS, make up and the tests share what Go compiles: docs/reference/programs.md.
-LOCAL = @$(GO) run -gcflags="all=$${STEADING_GCFLAGS:-}" -gcflags=std= ./local/cmd/steading-local
+# Finds or chooses where the local platform runs, and runs local/cmd/steading-local there.
+LOCAL = @GOGC=400 $(GO) run -exec 'env -u GOGC' ./local/cmd/launch
 
 .PHONY: up
 up: ## Start the platform on this machine, apply the examples and wait until they are ready.
-	$(PREPARE) up '$(NODE)'
-	$(LOCAL) up --node='$(NODE)'
+	$(CHECKING)
+	$(LOCAL) up '$(NODE)'
 
 .PHONY: down
 down: ## Stop the platform and remove what it wrote.
@@ -55,7 +56,7 @@ status: ## Show the running platform and its claims.
 
 .PHONY: load
 load: ## Copy IMAGE, a file of docker save or a name in a registry, into the platform's registry.
-	$(LOCAL) load -- "$${IMAGE:-}"
+	$(LOCAL) load "$${IMAGE:-}"
 
 .PHONY: forge
 forge: ## Give the running platform a Gitea with a runner pool, and run a first workflow. Needs real containers, and micromamba.

@@ -1,7 +1,9 @@
 package local
 
 import (
+	"context"
 	"crypto/sha256"
+	_ "embed"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -17,6 +19,9 @@ const (
 	// cgroupsTimeout is how long killed processes may take to leave their cgroup.
 	cgroupsTimeout = 10 * time.Second
 )
+
+//go:embed cgroups.sh
+var cgroupsScript string
 
 // cgroupOf names the parent cgroup of a plane's pods after the plane's folder.
 func cgroupOf(dir string) string {
@@ -40,10 +45,16 @@ func hierarchies() ([]string, error) {
 }
 
 // makeCgroups creates the parent cgroup of the pods, which the kubelet expects to exist.
-func makeCgroups(dir string) error {
+func makeCgroups(ctx context.Context, dir string) error {
 	all, err := hierarchies()
 	if err != nil {
 		return err
+	}
+	if all[0] == cgroupRoot {
+		if out, err := asRoot(ctx, "/bin/sh", "-c", cgroupsScript, "sh", cgroupOf(dir)).CombinedOutput(); err != nil {
+			return fmt.Errorf("cannot make the node's cgroup: %w: %s", err, out)
+		}
+		return nil
 	}
 	for _, h := range all {
 		if err := os.MkdirAll(filepath.Join(h, cgroupOf(dir)), 0o755); err != nil { //nolint:gosec // This is the usual mode of a cgroup.

@@ -22,7 +22,7 @@ type Node string
 const (
 	// NodeKWOK simulates pods. It runs no containers and has no requirements.
 	NodeKWOK Node = "kwok"
-	// NodeContainerd runs real containers in separate Linux namespaces. It needs root, and Debian 12 or the same programs.
+	// NodeContainerd runs real containers in separate Linux namespaces. It needs root's rights, and Debian, Ubuntu or the same programs.
 	NodeContainerd Node = "containerd"
 )
 
@@ -99,7 +99,7 @@ func (p *Plane) startNamespaces(ctx context.Context) error {
 		return err
 	}
 	p.host = p.subnet.machine()
-	if err := makeCgroups(p.dir); err != nil {
+	if err := makeCgroups(ctx, p.dir); err != nil {
 		return err
 	}
 	for _, dir := range []string{"kubelet", "volumes", "containerd"} {
@@ -111,7 +111,7 @@ func (p *Plane) startNamespaces(ctx context.Context) error {
 		return fmt.Errorf("cannot write the node's script: %w", err)
 	}
 	err = p.Supervisor.Start(ctx, Component{
-		Name: "namespaces", Path: "/bin/sh",
+		Name: "namespaces", Path: "/bin/sh", Root: true,
 		Args: []string{p.nodeFile("namespaces.sh"), p.nodeFile(""), p.subnet.link(), p.subnet.machine(), p.subnet.node(), p.subnet.all(), p.subnet.pods()},
 		Ready: func(ctx context.Context) error {
 			if !exists(p.nodeFile("up")) {
@@ -142,7 +142,7 @@ func (p *Plane) startNode(ctx context.Context) error {
 // onNode returns a component that runs in the node's namespaces. Paths are resolved on the node.
 func (p *Plane) onNode(name, program string, args ...string) Component {
 	enter := `pid=$(cat "$1"); shift; exec nsenter --target "$pid" --mount --net --pid="/proc/$pid/ns/pid_for_children" -- "$@"`
-	return Component{Name: name, Path: "/bin/sh", Args: append([]string{"-c", enter, "sh", p.nodeFile("pid"), program}, args...)}
+	return Component{Name: name, Path: "/bin/sh", Root: true, Args: append([]string{"-c", enter, "sh", p.nodeFile("pid"), program}, args...)}
 }
 
 // settings writes a program's configuration to the node's folder.

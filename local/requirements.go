@@ -12,6 +12,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"syscall"
 
 	"github.com/steading-dev/steading/local/host"
 	"github.com/steading-dev/steading/local/internal/flock"
@@ -22,6 +23,14 @@ const cniPlugins = "/usr/lib/cni"
 
 // A need is a program and the Debian package that provides it.
 type need struct{ program, debian string }
+
+// met reports whether the machine has the program. Some are in /usr/bin elsewhere, such as the runc of Docker's own packages.
+func (n need) met() bool {
+	return exists(n.program) || movable[n.program] && exists("/usr/bin/"+filepath.Base(n.program))
+}
+
+// movable are the programs that are called by name alone.
+var movable = map[string]bool{"/usr/sbin/runc": true, "/usr/sbin/ip": true}
 
 // nodeNeeds lists the programs that a real node gets from Debian packages.
 var nodeNeeds = []need{
@@ -41,8 +50,8 @@ func CanRunNode(ctx context.Context, progress func(string)) error {
 	if runtime.GOOS != "linux" {
 		return errors.New("cannot run a real node: it needs Linux")
 	}
-	if os.Geteuid() != 0 {
-		return errors.New("cannot run a real node: containers and networks need root: run this as root, or with NODE=kwok, which simulates pods")
+	if !host.Privileged() {
+		return errors.New("cannot run a real node: containers and networks need root: run this as root, or through make up, which uses sudo or docker")
 	}
 	return provide(ctx, progress, "a real node", nodeNeeds)
 }
@@ -80,8 +89,8 @@ func provide(ctx context.Context, progress func(string), what string, needs []ne
 		return nil
 	}
 	install := "apt-get install --no-install-recommends " + strings.Join(missing, " ")
-	if !host.IsDebian12() {
-		return fmt.Errorf("cannot run %s: this machine lacks %s, as Debian 12 calls them: install what has the same programs in the same places", what, strings.Join(missing, ", "))
+	if !host.HasPackages() {
+		return fmt.Errorf("cannot run %s: this machine lacks %s, as Debian calls them: install what has the same programs in the same places", what, strings.Join(missing, ", "))
 	}
 	progress(what + " needs " + strings.Join(missing, ", ") + ": " + install)
 	if err := aptInstall(ctx, missing); err != nil {
@@ -93,28 +102,37 @@ func provide(ctx context.Context, progress func(string), what string, needs []ne
 func missingPackages(needs []need) []string {
 	var missing []string
 	for _, n := range needs {
-		if !exists(n.program) && !slices.Contains(missing, n.debian) {
+		if !n.met() && !slices.Contains(missing, n.debian) {
 			missing = append(missing, n.debian)
 		}
 	}
 	return missing
 }
 
-// aptInstall installs packages without starting their daemons: the node runs its own containerd.
+// aptInstall installs packages without starting their daemons: the node runs its own containerd. It removes none, such as Docker's.
 func aptInstall(ctx context.Context, packages []string) error {
 	policy, err := keepStopped()
 	if err != nil {
 		return err
 	}
 	defer policy()
-	for _, args := range [][]string{{"update"}, append([]string{"install", "--yes", "--no-install-recommends"}, packages...)} {
-		cmd := exec.CommandContext(ctx, "apt-get", args...) //nolint:gosec // The package names are fixed in the source.
+	for _, args := range [][]string{{"update"}, append([]string{"install", "--yes", "--no-install-recommends", "--no-remove"}, packages...)} {
+		cmd := asRoot(ctx, "apt-get", args...)
 		cmd.Env = append(os.Environ(), "DEBIAN_FRONTEND=noninteractive")
 		if out, err := cmd.CombinedOutput(); err != nil {
 			return fmt.Errorf("apt-get %s: %w: %s", args[0], err, tail(string(bytes.TrimSpace(out)), 5))
 		}
 	}
 	return nil
+}
+
+// asRoot returns a command that runs as root, also where this process only has root's capabilities.
+func asRoot(ctx context.Context, program string, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, program, args...) //nolint:gosec // Our own scripts, and packages that the source names.
+	if host.Privileged() {
+		cmd.SysProcAttr = &syscall.SysProcAttr{Credential: host.Root()}
+	}
+	return cmd
 }
 
 // keepStopped keeps Debian from starting newly installed daemons until the returned function is called. It leaves an existing

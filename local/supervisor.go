@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/steading-dev/steading/local/host"
 )
 
 const (
@@ -39,6 +41,8 @@ type Component struct {
 	Ready func(ctx context.Context) error
 	// Urgent components get the processor before others do, where the user may ask for that.
 	Urgent bool
+	// Root components run as root, also where this process only has root's capabilities.
+	Root bool
 }
 
 // A Supervisor runs components and restarts those that crash. They end when it is closed or its process dies, even by SIGKILL.
@@ -321,6 +325,9 @@ func (c *child) launch() (*process, error) {
 	cmd.Env = append(inherited(), c.Env...)
 	cmd.Stdout, cmd.Stderr = log, log
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
+	if c.Root {
+		cmd.SysProcAttr.Credential = host.Root()
+	}
 	result := make(chan error, 1)
 	select {
 	case c.supervisor.spawn <- func() { result <- cmd.Start() }:

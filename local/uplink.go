@@ -3,7 +3,6 @@ package local
 import (
 	"context"
 	"fmt"
-	"os/exec"
 )
 
 var uplinkNeed = need{"/usr/bin/slirp4netns", "slirp4netns"}
@@ -33,7 +32,7 @@ func (p *Plane) startUplink(ctx context.Context) error {
 	const slirp = `exec unshare --mount slirp4netns --configure --disable-host-loopback --enable-sandbox --enable-seccomp \
 		--cidr="$2" --netns-type=path "/proc/$(cat "$1")/ns/net" uplink`
 	return p.Supervisor.Start(ctx, Component{
-		Name: "uplink", Path: "/bin/sh", Args: []string{"-c", slirp, "sh", p.nodeFile("pid"), p.subnet.uplink()},
+		Name: "uplink", Path: "/bin/sh", Root: true, Args: []string{"-c", slirp, "sh", p.nodeFile("pid"), p.subnet.uplink()},
 		Ready: func(ctx context.Context) error { return p.runOnNode(ctx, "ip route show default | grep uplink") },
 	})
 }
@@ -41,7 +40,7 @@ func (p *Plane) startUplink(ctx context.Context) error {
 // runOnNode runs a shell script in the node's namespaces.
 func (p *Plane) runOnNode(ctx context.Context, script string, args ...string) error {
 	c := p.onNode("", "/bin/sh", append([]string{"-c", script, "sh"}, args...)...)
-	if out, err := exec.CommandContext(ctx, c.Path, c.Args...).CombinedOutput(); err != nil { //nolint:gosec // Our own scripts.
+	if out, err := asRoot(ctx, c.Path, c.Args...).CombinedOutput(); err != nil {
 		return fmt.Errorf("%w: %s", err, out)
 	}
 	return nil

@@ -57,7 +57,7 @@ func (c *cli) state() (*state, error) {
 type upCommand struct {
 	Examples string        `default:"cluster/examples" help:"File or folder of the claims to apply, below the source tree unless absolute." placeholder:"PATH"`
 	Edge     bool          `default:"true" negatable:"" help:"Start a second control plane, a cluster for tenants to register, which the examples do."`
-	Node     string        `default:"kwok" enum:"auto,kwok,containerd" help:"What runs the pods: containerd runs them on this machine, kwok simulates them. auto, which make up passes, takes containerd for root on Debian 12."`
+	Node     string        `default:"kwok" enum:"auto,kwok,containerd" help:"What runs the pods: containerd runs them on this machine, kwok simulates them. auto, which make up passes, takes containerd with root's rights on Debian or Ubuntu."`
 	Timeout  time.Duration `default:"5m" help:"How long the example claims may take to be ready."`
 }
 

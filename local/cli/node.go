@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/container"
 	"github.com/steading-dev/steading/local/host"
 )
 
@@ -31,8 +32,12 @@ func chooseNode(ctx context.Context, wanted local.Node, progress func(string)) (
 
 // describeNode is the line that tells the user what runs the pods.
 func describeNode(node local.Node, why string) string {
+	if outside, inside := container.ReadOutside(); inside {
+		return "pods: real containers, in the docker container " + outside.Container + "; those on the edge cluster are simulated"
+	}
 	if node == local.NodeContainerd {
 		return "pods: real containers on this machine; those on the edge cluster are simulated"
 	}
-	return fmt.Sprintf("pods: simulated, so there are no logs, shells or backups (%s)", why)
+	return fmt.Sprintf("pods: simulated, so there are no logs, shells or backups (%s)\n"+
+		"For real ones, run `make down` and then `make up`: with sudo on Debian or Ubuntu, or with docker on any system.", why)
 }

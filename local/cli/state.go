@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/host"
 )
 
 const (
@@ -37,7 +38,7 @@ func newState(name, dir string) (*state, error) {
 	return &state{name: name, dir: abs}, err
 }
 
-func (s *state) lock() string { return filepath.Join(s.dir, "steading-local.lock") }
+func (s *state) lock() string { return filepath.Join(s.dir, host.LockFile) }
 func (s *state) pid() string  { return filepath.Join(s.dir, "supervisor.pid") }
 func (s *state) log() string  { return filepath.Join(s.dir, "supervisor.log") }
 
@@ -125,7 +126,7 @@ func (s *state) clear(ctx context.Context) error {
 		err = s.remove()
 		unlock()
 		if err != nil {
-			return fmt.Errorf("cannot remove what a former platform left: %w", err)
+			return fmt.Errorf("cannot remove what a former platform left: %w: run `make down`", err)
 		}
 	}
 	return os.MkdirAll(s.dir, 0o700)
@@ -203,7 +204,10 @@ func (s *state) down(ctx context.Context) (ran bool, err error) {
 }
 
 func (s *state) remove() error {
-	return errors.Join(local.RemoveCgroups(s.plane()), os.RemoveAll(s.dir))
+	if err := errors.Join(local.RemoveCgroups(s.plane()), os.RemoveAll(s.platform())); err != nil {
+		return err // The lock stays, and marks the folder as ours.
+	}
+	return os.RemoveAll(s.dir)
 }
 
 // platform is the folder of the platform, and plane that of its control plane.

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/container"
 	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/local/toolchain"
 )
@@ -38,6 +39,7 @@ type report struct {
 	Edge       string           `json:"edge,omitempty"`
 	Kubectl    string           `json:"kubectl"`
 	Bin        string           `json:"bin"`
+	InDocker   bool             `json:"inDocker,omitempty"` // Only Kubeconfig and Bin are paths of the user's machine then.
 	Registry   string           `json:"registry"`
 	Page       string           `json:"page"`
 	Login      string           `json:"login,omitempty"`
@@ -140,10 +142,15 @@ func (s *supervisor) serve(ctx context.Context) error {
 }
 
 func (s *supervisor) stop() error {
-	if p := s.running(); p != nil {
-		return p.Stop()
+	p := s.running()
+	if p == nil {
+		return nil
 	}
-	return nil
+	err := p.Stop()
+	if s.node == local.NodeContainerd && os.Geteuid() != 0 { // The down command lacks the rights that sudo has given to this process.
+		err = errors.Join(err, os.RemoveAll(s.state.platform()))
+	}
+	return err
 }
 
 func (s *supervisor) running() *platform.Platform {
@@ -217,16 +224,17 @@ func (s *supervisor) startOrUpdate(ctx context.Context, wanted local.Node) error
 	}
 	s.node, s.pods = node, describeNode(node, why)
 	s.tell(s.pods)
+	outside, _ := container.ReadOutside()
 	p, err := s.start(ctx, platform.Options{
 		Name: s.state.name, Dir: s.state.platform(), Node: node, Gradual: true, Edge: s.edge, Backups: true, Uplink: true, Addresses: true, Progress: s.tell,
 		Providers:  []string{platform.Provider, platform.RunnersProvider, platform.EngineProvider},
-		FixedPorts: s.state.isDefault() && toolchain.FixedPortsFree(ctx),
+		FixedPorts: s.state.isDefault() && toolchain.FixedPortsFree(ctx), Outside: outside,
 	})
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.platform = p
-	if err != nil && wanted == autoNode && node == local.NodeContainerd {
-		return fmt.Errorf("%w; if this machine cannot run containers, `make up NODE=kwok` simulates them", err)
+	if err != nil && node == local.NodeContainerd {
+		return fmt.Errorf("%w\nIf this machine cannot run containers, `make up NODE=kwok` simulates them", err)
 	}
 	return err
 }
@@ -247,7 +255,9 @@ func (s *supervisor) status(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *supervisor) reportOn(p *platform.Platform) *report {
-	r := &report{Kubeconfig: p.Plane.Kubeconfig(), Kubectl: p.Kubectl(), Bin: p.Bin(), Registry: p.Registry.Host(), Page: p.Page(), Login: p.Login(), Pods: s.pods}
+	access := p.Access()
+	_, inside := container.ReadOutside()
+	r := &report{Kubeconfig: access.Kubeconfig, Kubectl: p.Kubectl(), Bin: access.Bin, InDocker: inside, Registry: p.Registry.Host(), Page: p.Page(), Login: p.Login(), Pods: s.pods}
 	add := func(prefix string, plane *local.Plane) {
 		for _, name := range plane.Supervisor.Components() {
 			r.Components = append(r.Components, component{Name: prefix + name, Pid: plane.Supervisor.Pid(name), Log: plane.Supervisor.Log(name)})

@@ -51,13 +51,7 @@ func printAccess(w io.Writer, r *report) {
 		}
 	}
 	line(w, r.Pods)
-	if r.Edge != "" {
-		line(w, "edge cluster: "+r.Edge)
-	}
-	line(w, "kubectl of the same version: "+r.Kubectl)
-	if _, err := os.Stat(filepath.Join(r.Bin, "crossplane")); err != nil {
-		line(w, "the crossplane command: `make tools` compiles it, and the next `make up` puts it on the PATH below")
-	}
+	printPrograms(w, r)
 	line(w, "\nPaste these lines to use kubectl and `kubectl steading`:")
 	line(w, "export KUBECONFIG="+quoted(r.Kubeconfig))
 	line(w, "export PATH="+quoted(r.Bin)+`:"$PATH" STEADING_REGISTRY=`+r.Registry)
@@ -66,6 +60,30 @@ func printAccess(w io.Writer, r *report) {
 	}
 	if r.Page != "" {
 		line(w, "\npage: "+r.Page)
+	}
+}
+
+// printPrograms says where the edge's kubeconfig and kubectl are, and how to get the programs that Bin lacks.
+func printPrograms(w io.Writer, r *report) {
+	lacks := func(program string) bool {
+		_, err := os.Stat(filepath.Join(r.Bin, program))
+		return err != nil
+	}
+	if r.InDocker {
+		if lacks("kubectl") {
+			line(w, "kubectl: use your own, such as Docker Desktop's, or see https://kubernetes.io/docs/tasks/tools/")
+		}
+		if lacks("crossplane") {
+			line(w, "the crossplane command: see https://docs.crossplane.io/latest/cli/")
+		}
+		return
+	}
+	if r.Edge != "" {
+		line(w, "edge cluster: "+r.Edge)
+	}
+	line(w, "kubectl of the same version: "+r.Kubectl)
+	if lacks("crossplane") {
+		line(w, "the crossplane command: `make tools` compiles it, and the next `make up` puts it on the PATH below")
 	}
 }
 

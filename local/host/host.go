@@ -9,40 +9,88 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"slices"
+	"regexp"
+	"strconv"
 	"strings"
+	"syscall"
+
+	"github.com/steading-dev/steading/local/toolchain"
 )
 
-// probe tries the first steps of a node's start. It fails for root in an unprivileged container.
+// LockFile is the file in a platform's state folder that its supervisor keeps locked.
+const LockFile = "steading-local.lock"
+
+// probe tries the first steps of a node's start in the folder $1. It fails for root in an unprivileged container.
 const probe = `set -e
 test -c /dev/net/tun || { echo "there is no /dev/net/tun"; exit 1; }
 test -w /sys/fs/cgroup/cgroup.procs || test -w /sys/fs/cgroup/memory/cgroup.procs || { echo "cgroups are read-only"; exit 1; }
-cache=${XDG_CACHE_HOME:-$HOME/.cache}/steading
-mkdir -p "$cache"
-test "$(stat -f -c %T "$cache")" != overlayfs || { echo "$cache is on overlayfs, where containerd cannot keep images"; exit 1; }
+test "$(stat -f -c %T "$1")" != overlayfs || { echo "$1 is on overlayfs, where containerd cannot keep images"; exit 1; }
 unshare --mount --net --pid --fork --mount-proc true`
 
-// CanRunContainers returns nil if make up defaults to real containers on this machine. Otherwise the error says why it does not.
+// CanRunContainers returns nil if this process can run a node on this machine. Otherwise the error says why it cannot.
 func CanRunContainers(ctx context.Context) error {
-	if os.Geteuid() != 0 {
-		return errors.New("real containers need root on Debian 12")
+	if !HasPackages() {
+		return errors.New("this system is neither Debian 12 or newer, nor Ubuntu 22.04 or newer")
 	}
-	if !IsDebian12() {
-		return errors.New("this is not Debian 12; NODE=containerd tries real containers all the same")
+	if !Privileged() {
+		return errors.New("real containers need root or sudo")
 	}
-	if out, err := exec.CommandContext(ctx, "/bin/sh", "-c", probe).CombinedOutput(); err != nil {
+	planes, err := toolchain.CacheDir("planes")
+	if err != nil {
+		return err
+	}
+	cmd := exec.CommandContext(ctx, "/bin/sh", "-c", probe, "sh", planes) //nolint:gosec // Our own script.
+	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: Root()}
+	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("root cannot run containers here: %s", bytes.TrimSpace(out))
 	}
 	return nil
 }
 
-// IsDebian12 reports whether this machine runs Debian 12.
-func IsDebian12() bool {
+// HasPackages reports whether apt has what a node needs on this machine, at the paths where the node looks.
+func HasPackages() bool {
 	release, err := os.ReadFile("/etc/os-release")
-	return err == nil && isDebian12(string(release))
+	return err == nil && hasPackages(string(release))
 }
 
-func isDebian12(release string) bool {
-	lines := strings.Split(release, "\n")
-	return slices.Contains(lines, "ID=debian") && slices.Contains(lines, `VERSION_ID="12"`)
+// oldest has the first major version with containerd 1.6, which the kubelet needs.
+var oldest = map[string]int{"debian": 12, "ubuntu": 22}
+
+func hasPackages(release string) bool {
+	fields := map[string]string{}
+	for line := range strings.Lines(release) {
+		name, value, _ := strings.Cut(strings.TrimSpace(line), "=")
+		fields[name] = strings.Trim(value, `"'`)
+	}
+	major, _, _ := strings.Cut(fields["VERSION_ID"], ".")
+	version, err := strconv.Atoi(major)
+	first, known := oldest[fields["ID"]]
+	return known && (err != nil || version >= first) // Debian's testing has no number.
+}
+
+// capSysAdmin is CAP_SYS_ADMIN in a set of capabilities.
+const capSysAdmin = 1 << 21
+
+// Privileged reports whether this process has root's rights: as root, or as a user to whom make up has handed them through sudo.
+func Privileged() bool { return os.Geteuid() == 0 || Capabilities()&capSysAdmin != 0 }
+
+var effective = regexp.MustCompile(`(?m)^CapEff:\s*(\w+)`)
+
+// Capabilities returns the effective capabilities of this process, a bit for each.
+func Capabilities() uint64 {
+	status, _ := os.ReadFile("/proc/self/status")
+	found := effective.FindSubmatch(status)
+	if found == nil {
+		return 0
+	}
+	bits, _ := strconv.ParseUint(string(found[1]), 16, 64)
+	return bits
+}
+
+// Root returns the credential for a child that has to be root itself, or nil if this process is root.
+func Root() *syscall.Credential {
+	if os.Geteuid() == 0 {
+		return nil
+	}
+	return &syscall.Credential{}
 }

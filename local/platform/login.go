@@ -58,11 +58,15 @@ func (p *Platform) StartLogin(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	server, err := p.userServer()
+	if err != nil {
+		return err
+	}
 	ctx, cancel := context.WithTimeout(ctx, providerReady)
 	defer cancel()
 	err = p.run(ctx, local.Component{Name: LoginAccount, Path: program, Ready: ready("http://" + health + "/readyz"), Args: []string{
 		"login", "--listen=127.0.0.1:" + strconv.Itoa(port), "--health=" + health, "--kubeconfig=" + kubeconfig, "--drain=0s",
-		"--url=" + p.Login(), "--api-server=" + p.Plane.Config().Host,
+		"--url=" + p.Login(), "--api-server=" + server,
 	}})
 	if err != nil {
 		return err

@@ -13,7 +13,10 @@ import (
 	"github.com/steading-dev/steading/local/toolchain"
 )
 
-const page = "page"
+const (
+	page          = "page"
+	pluginPackage = "./kubectl/cmd/kubectl-steading"
+)
 
 // pageAddress matches the line that the plugin prints at each start.
 var pageAddress = regexp.MustCompile(`(?m)^http://127\.0\.0\.1:\S+$`)
@@ -24,15 +27,21 @@ func (p *Platform) Bin() string { return filepath.Join(p.dir, "bin") }
 // StartPage builds the kubectl plugin and serves its page as the administrator. A later call restarts it if the plugin has changed.
 func (p *Platform) StartPage(ctx context.Context) error {
 	p.say("building kubectl-steading")
-	plugin, err := p.buildProgram(ctx, "kubectl-steading", "./kubectl/cmd/kubectl-steading")
+	plugin, err := p.buildProgram(ctx, "kubectl-steading", pluginPackage)
 	if err != nil {
 		return err
 	}
 	if err := errors.Join(p.link(p.Kubectl(), "kubectl"), p.linkCrossplane(ctx)); err != nil {
 		return err
 	}
+	if p.options.Outside != nil {
+		if err := p.handOver(ctx); err != nil {
+			return err
+		}
+	}
 	if p.pagePort == 0 {
-		if p.pagePort, err = p.userPort(); err != nil {
+		p.pagePort, err = p.userPort()
+		if err != nil {
 			return err
 		}
 	}
@@ -63,9 +72,6 @@ func (p *Platform) link(program, name string) error {
 	}
 	return nil
 }
-
-// userPort reserves a port of 127.0.0.1 for a server that the user's browser or plugin has to reach.
-func (p *Platform) userPort() (int, error) { return p.Plane.ReservePort() }
 
 // Page is the address of the page, with its secret. It is empty before [Platform.StartPage].
 func (p *Platform) Page() string {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"net"
 	"os"
 	"path/filepath"
 	"slices"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/container"
 	"github.com/steading-dev/steading/local/s3"
 	"github.com/steading-dev/steading/local/toolchain"
 	"github.com/steading-dev/steading/package/build"
@@ -71,6 +73,8 @@ type Options struct {
 	Edge bool
 	// Gradual leaves out of Start what the first link does not need, such as the edge and backups. [Platform.Complete] adds it.
 	Gradual bool
+	// Outside is the user's machine, if the platform runs in a docker container. Optional.
+	Outside *container.Outside
 	// FunctionArgs and ProviderArgs are appended to the arguments of the function and of every provider, and override them.
 	FunctionArgs, ProviderArgs []string
 	// CrossplaneArgs follow the arguments of Crossplane's core.
@@ -125,6 +129,10 @@ type Platform struct {
 	launched  map[string]launch
 	listens   map[string][2]string
 	loginPort int
+	forwards  []net.Listener // one for each port of Options.Outside that is in use
+
+	publishing sync.Mutex // protects serverPort
+	serverPort int        // of the API server, on the machine outside
 
 	// With a real node only: the artifacts published last, and their patch version.
 	published *build.Artifacts
@@ -357,6 +365,9 @@ func (p *Platform) Kubectl() string { return p.tools.Path(local.Kubectl) }
 func (p *Platform) Stop() error {
 	if p.ingress != nil {
 		p.ingress.stop()
+	}
+	for _, l := range p.forwards {
+		_ = l.Close()
 	}
 	var stops []func() error
 	for _, plane := range []*local.Plane{p.Plane, p.Edge} {

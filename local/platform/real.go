@@ -21,7 +21,8 @@ func (p *Platform) startReal(ctx context.Context) error {
 		tools = toolchain.FirstTools
 	}
 	var err error
-	if p.tools, err = toolchain.Get(ctx, toolchain.Options{FixedPorts: p.options.FixedPorts, Progress: p.say}, tools...); err != nil {
+	p.tools, err = toolchain.Get(ctx, toolchain.Options{FixedPorts: p.options.FixedPorts, Progress: p.say}, tools...)
+	if err != nil {
 		return err
 	}
 	p.Plane, err = local.Start(ctx, local.Options{

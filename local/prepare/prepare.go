@@ -37,19 +37,18 @@ func Main() {
 func run() error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	began := time.Now()
-	progress := func(line string) { fmt.Printf("%6.1fs  %s\n", time.Since(began).Seconds(), line) }
+	progress := timed()
 	switch strings.Join(os.Args[1:], " ") {
 	case "up", "up auto":
 		if err := host.CanRunContainers(ctx); err != nil {
 			progress("a new platform will simulate its pods: " + err.Error())
-			return prepareUp(ctx, progress, toolchain.AllTools)
+			return Up(ctx, toolchain.AllTools)
 		}
-		return prepareUp(ctx, progress, toolchain.FirstTools)
+		return Up(ctx, toolchain.FirstTools)
 	case "up containerd":
-		return prepareUp(ctx, progress, toolchain.FirstTools)
+		return Up(ctx, toolchain.FirstTools)
 	case "up kwok":
-		return prepareUp(ctx, progress, toolchain.AllTools)
+		return Up(ctx, toolchain.AllTools)
 	case "tests":
 		_, err := toolchain.Get(ctx, toolchain.Options{Progress: progress}, forTests...)
 		return err
@@ -61,9 +60,15 @@ func run() error {
 	}
 }
 
-// prepareUp gets the tools and compiles our programs meanwhile. The first failure ends both.
-func prepareUp(ctx context.Context, progress func(string), tools []toolchain.Tool) error {
-	cache, err := toolchain.Open(ctx, toolchain.Options{Releases: true, FixedPorts: true, Progress: progress})
+// timed returns a function that prints lines with the time since now.
+func timed() func(string) {
+	began := time.Now()
+	return func(line string) { fmt.Printf("%6.1fs  %s\n", time.Since(began).Seconds(), line) }
+}
+
+// Up gets the tools and compiles our programs meanwhile. The first failure ends both.
+func Up(ctx context.Context, tools []toolchain.Tool) error {
+	cache, err := toolchain.Open(ctx, toolchain.Options{Releases: true, FixedPorts: true, Progress: timed()})
 	if err != nil {
 		return err
 	}

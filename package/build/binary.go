@@ -20,6 +20,11 @@ func (o Options) Binary(ctx context.Context, pkg string) ([]byte, error) {
 	return o.binary(ctx, pkg, v1.Platform{OS: runtime.GOOS, Architecture: runtime.GOARCH})
 }
 
+// BinaryFor is [Options.Binary] for another system.
+func (o Options) BinaryFor(ctx context.Context, pkg string, p v1.Platform) ([]byte, error) {
+	return o.binary(ctx, pkg, p)
+}
+
 // binary builds a command reproducibly. The result depends only on the sources, the Go version and BuildFlags, not on paths, git or
 // the caller's environment.
 func (o Options) binary(ctx context.Context, pkg string, p v1.Platform) ([]byte, error) {

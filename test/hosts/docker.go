@@ -14,6 +14,8 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
+	"path/filepath"
+	"strings"
 
 	"github.com/steading-dev/steading/cluster/machines"
 	"github.com/steading-dev/steading/local"
@@ -58,6 +60,11 @@ type Docker struct {
 
 // StartDocker starts a host. It needs root, and installs docker on Debian 12. Stop it when done; it also ends with this process.
 func StartDocker(ctx context.Context, progress func(string)) (*Docker, error) {
+	return StartDockerOf(ctx, progress, dockerdProgram)
+}
+
+// StartDockerOf is [StartDocker] with another dockerd, of version 23 or newer.
+func StartDockerOf(ctx context.Context, progress func(string), dockerd string) (*Docker, error) {
 	if os.Geteuid() != 0 {
 		return nil, errors.New("cannot run a docker host: run this as root")
 	}
@@ -69,13 +76,13 @@ func StartDocker(ctx context.Context, progress func(string)) (*Docker, error) {
 		return nil, err
 	}
 	h := &Docker{Supervisor: s.Supervisor, Socket: "unix://" + s.NodeFile("docker.sock"), sandbox: s}
-	if err := h.start(ctx); err != nil {
+	if err := h.start(ctx, dockerd); err != nil {
 		return nil, errors.Join(fmt.Errorf("cannot start a docker host: %w", err), s.Abandon())
 	}
 	return h, nil
 }
 
-func (h *Docker) start(ctx context.Context) error {
+func (h *Docker) start(ctx context.Context, dockerd string) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout.Start)
 	defer cancel()
 	s := h.sandbox
@@ -84,14 +91,19 @@ func (h *Docker) start(ctx context.Context) error {
 		return err
 	}
 	h.Address, h.Endpoint, h.Registry = s.Expand("${NODE_ADDRESS}"), s.Expand("tcp://${NODE_ADDRESS}:2376"), registry
-	if err := errors.Join(h.makeCertificates(), s.WriteOnNode("daemon.json", dockerSettings)); err != nil {
+	settings := dockerSettings
+	if dockerd != dockerdProgram {
+		settings = strings.Replace(settings, `"deprecated-key-path": "${INSIDE}/key.json",`, "", 1)
+	}
+	if err := errors.Join(h.makeCertificates(), s.WriteOnNode("daemon.json", settings)); err != nil {
 		return err
 	}
 	if _, err := h.Shell(ctx, machines.Firewall); err != nil {
 		return err
 	}
 	// A killed daemon leaves its pid file behind, and its process may not be reaped yet.
-	daemon := s.OnNode(Dockerd, "/bin/sh", "-c", `rm -f /run/docker.pid; exec "$0" --config-file="$1"`, dockerdProgram, s.Expand("${INSIDE}/daemon.json"))
+	daemon := s.OnNode(Dockerd, "/bin/sh", "-c", `rm -f /run/docker.pid; exec "$0" --config-file="$1"`, dockerd, s.Expand("${INSIDE}/daemon.json"))
+	daemon.Env = []string{"PATH=" + filepath.Dir(dockerd) + ":" + os.Getenv("PATH")} // It finds docker-proxy there.
 	daemon.Ready = h.ping
 	return s.Supervisor.Start(ctx, daemon)
 }

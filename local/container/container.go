@@ -1,0 +1,213 @@
+// Package container runs the platform of make up in one privileged docker container, for a machine that cannot run a node itself. It
+// imports no other module, and compiles on macOS.
+package container
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// ImageVariable names another image for the container: Debian or Ubuntu, with Go.
+const ImageVariable = "STEADING_BASE_IMAGE"
+
+const defaultImage = "docker.io/library/golang:1.26-trixie"
+
+// The docker volumes that outlive the container, so that the next start compiles nothing.
+const (
+	CacheVolume   = "steading-cache"
+	ModulesVolume = "steading-modules"
+)
+
+// idle is the container's first process. It collects the processes that have lost their parent.
+const idle = `trap 'exit 0' TERM; while :; do sleep 86400 & wait $!; done`
+
+// handedOn are the user's variables that apply in the container too.
+var handedOn = []string{
+	"HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY", "http_proxy", "https_proxy", "no_proxy", "CI",
+	"STEADING_SOURCES", "STEADING_MIRROR", "STEADING_GCFLAGS", "STEADING_BUILDS",
+}
+
+// A Container holds the user's platform.
+type Container struct {
+	name string
+	// dir gets the kubeconfig and the plugin. It exists from Start until Remove.
+	dir string
+}
+
+// OfUser returns the user's container, which need not exist.
+func OfUser() (*Container, error) {
+	cache, err := os.UserCacheDir()
+	if err != nil {
+		return nil, fmt.Errorf("cannot find a cache folder: set HOME or XDG_CACHE_HOME: %w", err)
+	}
+	return &Container{name: "steading-" + strconv.Itoa(os.Getuid()), dir: filepath.Join(cache, "steading", "container")}, nil
+}
+
+// Check returns nil if docker can run the container. Otherwise the error says why not.
+func Check(ctx context.Context) error {
+	if _, err := exec.LookPath("docker"); err != nil {
+		return errors.New("docker is not installed")
+	}
+	endpoint, err := docker(ctx, "context", "inspect", "--format={{.Endpoints.docker.Host}}")
+	if host := os.Getenv("DOCKER_HOST"); host != "" || err != nil {
+		endpoint = host
+	}
+	if endpoint != "" && !strings.HasPrefix(endpoint, "unix://") {
+		return errors.New("docker's daemon is not at a local socket, so it may see neither this folder nor localhost")
+	}
+	// Some versions of docker info end with 0 although no daemon answers.
+	if _, err := docker(ctx, "version"); err != nil {
+		return fmt.Errorf("docker's daemon does not answer: %w", err)
+	}
+	if options, _ := docker(ctx, "info", "--format={{.SecurityOptions}}"); strings.Contains(options, "rootless") {
+		return errors.New("docker is rootless, and a node needs a daemon that runs as root")
+	}
+	return nil
+}
+
+// Started reports whether the container was started and not removed. It asks docker nothing.
+func (c *Container) Started() bool {
+	_, err := os.Stat(c.dir)
+	return err == nil
+}
+
+// Runs reports whether the container is running.
+func (c *Container) Runs(ctx context.Context) bool {
+	running, _ := docker(ctx, "inspect", "--type=container", "--format={{.State.Running}}", c.name)
+	return running == "true"
+}
+
+// Start replaces the container with a new one, which sees the source tree read-only.
+func (c *Container) Start(ctx context.Context, source string) error {
+	if err := c.Remove(ctx); err != nil {
+		return err
+	}
+	ports, err := freePorts(ctx)
+	if err != nil {
+		return err
+	}
+	outside, err := json.Marshal(Outside{Container: c.name, Dir: c.dir, OS: runtime.GOOS, Arch: runtime.GOARCH, Ports: ports})
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(filepath.Join(c.dir, "bin"), 0o700); err != nil {
+		return err
+	}
+	args := []string{
+		"run", "--detach", "--name=" + c.name, "--privileged", "--cgroupns=private", "--user=0", "--entrypoint=/bin/sh",
+		"--volume=" + source + ":/src:ro", "--workdir=/src", "--volume=" + c.dir + ":" + c.dir, "--env=" + outsideVariable + "=" + string(outside),
+		"--volume=" + CacheVolume + ":/cache", "--env=XDG_CACHE_HOME=/cache", "--volume=" + ModulesVolume + ":/modules", "--env=GOMODCACHE=/modules",
+		"--env=GOFLAGS=-trimpath", "--env=CGO_ENABLED=0", // As in the Makefile.
+		"--volume=/cache/steading/planes", // The platform's data goes with the container.
+	}
+	for _, port := range ports {
+		args = append(args, fmt.Sprintf("--publish=127.0.0.1:%d:%d", port, port-insideOffset))
+	}
+	image := os.Getenv(ImageVariable)
+	if image == "" {
+		image = defaultImage
+	}
+	run := command(ctx, append(args, "--", image, "-c", idle)...)
+	run.Stderr = os.Stderr // The progress of the pull.
+	if err := run.Run(); err != nil {
+		return errors.Join(fmt.Errorf("cannot start a container from %s: %w: %s names another image", image, err, ImageVariable), c.Remove(ctx))
+	}
+	return nil
+}
+
+// Launch runs a command of local/cmd/launch in the container.
+func (c *Container) Launch(ctx context.Context, args ...string) error {
+	if !c.Runs(ctx) {
+		return fmt.Errorf("the docker container %s does not run; `make up` starts it", c.name)
+	}
+	// These two may be set in Go's own file. Values stay out of the arguments, since a proxy's may hold a password.
+	env := os.Environ()
+	flags := []string{"exec"}
+	for _, name := range []string{"GOPROXY", "GOSUMDB"} {
+		if value, err := exec.CommandContext(ctx, "go", "env", name).Output(); err == nil { //nolint:gosec // One of two names.
+			env = append(env, name+"="+string(bytes.TrimSpace(value)))
+			flags = append(flags, "--env="+name)
+		}
+	}
+	for _, name := range handedOn {
+		if os.Getenv(name) != "" {
+			flags = append(flags, "--env="+name)
+		}
+	}
+	cmd := command(ctx, slices.Concat(flags, []string{c.name, "go", "run", "./local/cmd/launch"}, args)...)
+	cmd.Env, cmd.Stdout, cmd.Stderr = env, os.Stdout, os.Stderr
+	return cmd.Run()
+}
+
+// Load copies a file of docker save, or an image that docker has or can pull, into the platform's registry.
+func (c *Container) Load(ctx context.Context, image string) error {
+	if image == "" || !c.Runs(ctx) {
+		return c.Launch(ctx, "load", image) // It says what is wrong.
+	}
+	file := image
+	if info, err := os.Stat(image); (err != nil || info.IsDir()) && !strings.HasSuffix(image, ".tar") {
+		file = filepath.Join(c.dir, "saved.tar")
+		defer os.Remove(file) //nolint:errcheck // It goes with the folder at the latest.
+		if err := save(ctx, image, file); err != nil {
+			return fmt.Errorf("cannot read image %s: %w", image, err)
+		}
+	}
+	inside := "/tmp/image-" + strconv.Itoa(os.Getpid()) + ".tar"
+	file, err := filepath.Abs(file) // To docker cp, a relative path with a colon names a container.
+	if err != nil {
+		return err
+	}
+	if _, err := docker(ctx, "cp", "--follow-link", file, c.name+":"+inside); err != nil {
+		return fmt.Errorf("cannot read image %s: %w", image, err)
+	}
+	err = c.Launch(ctx, "load", inside)
+	_, _ = docker(ctx, "exec", c.name, "rm", inside) // It goes with the container at the latest.
+	return err
+}
+
+func save(ctx context.Context, image, file string) error {
+	if _, err := docker(ctx, "image", "inspect", "--", image); err != nil {
+		if _, err := docker(ctx, "pull", "--", image); err != nil {
+			return err
+		}
+	}
+	_, err := docker(ctx, "save", "--output="+file, "--", image)
+	return err
+}
+
+// Remove ends the container, and removes it with the platform's data.
+func (c *Container) Remove(ctx context.Context) error {
+	if _, err := docker(ctx, "rm", "--force", "--volumes", c.name); err != nil && !strings.Contains(strings.ToLower(err.Error()), "no such container") {
+		return fmt.Errorf("cannot remove the docker container %s: %w", c.name, err)
+	}
+	return os.RemoveAll(c.dir)
+}
+
+// Forget removes the folder of a container that does not run, when the next platform does without docker.
+func (c *Container) Forget(ctx context.Context) error {
+	_, _ = docker(ctx, "rm", "--force", "--volumes", c.name) // Docker may be gone.
+	return os.RemoveAll(c.dir)
+}
+
+func command(ctx context.Context, args ...string) *exec.Cmd {
+	return exec.CommandContext(ctx, "docker", args...) //nolint:gosec // The user's docker, with our arguments.
+}
+
+// docker returns what the command prints. Its complaint is the error.
+func docker(ctx context.Context, args ...string) (string, error) {
+	out, err := command(ctx, args...).Output()
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok && len(exit.Stderr) > 0 {
+		err = errors.New(string(bytes.TrimSpace(exit.Stderr)))
+	}
+	return string(bytes.TrimSpace(out)), err
+}

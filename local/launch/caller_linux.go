@@ -1,0 +1,51 @@
+package launch
+
+import (
+	"errors"
+	"os"
+	"os/exec"
+	"os/user"
+	"strconv"
+	"syscall"
+
+	"github.com/steading-dev/steading/local/host"
+)
+
+// runAsCaller runs a command of launch as the user who has called sudo, and hands on root's capabilities. Go's caches, the kubeconfig
+// and the plugin then belong to the user, and only the node's programs become root again.
+func runAsCaller(args []string) error {
+	uid, noUser := strconv.ParseUint(os.Getenv("SUDO_UID"), 10, 32)
+	gid, noGroup := strconv.ParseUint(os.Getenv("SUDO_GID"), 10, 32)
+	if noUser != nil || noGroup != nil || os.Geteuid() != 0 {
+		return errors.New(asCaller + " is for sudo: run make up")
+	}
+	self, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	cmd := exec.Command(self, args...) //nolint:gosec,noctx // This same program, which gets the terminal's signals too.
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
+	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid), Groups: groupsOf(os.Getenv("SUDO_UID"))}}
+	for bit, all := uintptr(0), host.Capabilities(); bit < 64; bit++ {
+		if all&(1<<bit) != 0 {
+			cmd.SysProcAttr.AmbientCaps = append(cmd.SysProcAttr.AmbientCaps, bit)
+		}
+	}
+	return cmd.Run()
+}
+
+// groupsOf returns the groups of a user, as far as the machine's files know them.
+func groupsOf(uid string) []uint32 {
+	u, err := user.LookupId(uid)
+	if err != nil {
+		return nil
+	}
+	ids, _ := u.GroupIds()
+	var groups []uint32
+	for _, id := range ids {
+		if n, err := strconv.ParseUint(id, 10, 32); err == nil {
+			groups = append(groups, uint32(n))
+		}
+	}
+	return groups
+}

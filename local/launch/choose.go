@@ -1,0 +1,103 @@
+package launch
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os/exec"
+	"runtime"
+	"slices"
+
+	"github.com/steading-dev/steading/local/container"
+	"github.com/steading-dev/steading/local/host"
+)
+
+// The values of NODE.
+const (
+	nodeAuto       = "auto"
+	nodeContainerd = "containerd"
+	nodeDocker     = "docker"
+	nodeKWOK       = "kwok"
+)
+
+// A way to run the platform.
+type way int
+
+const (
+	asItRuns       way = iota // update the one that runs on this machine
+	withContainers            // with the rights that this process has
+	withSudo
+	inDocker
+	simulated
+)
+
+// A machine has what the choice of a way depends on. The functions cost time, or the user's attention.
+type machine struct {
+	linux, hasPackages, privileged, hasSudo bool
+	// runsHere and runsInDocker tell where a platform runs already.
+	runsHere, runsInDocker bool
+	// containers and docker return why they cannot be used.
+	containers, docker func() error
+	agreesToSudo       func() bool
+	say                func(string)
+}
+
+func thisMachine(ctx context.Context, box *container.Container) machine {
+	_, noSudo := exec.LookPath("sudo")
+	return machine{
+		linux: runtime.GOOS == "linux", hasPackages: host.HasPackages(), privileged: host.Privileged(), hasSudo: noSudo == nil,
+		runsHere: platformRuns(), runsInDocker: box.Started() && box.Runs(ctx),
+		containers:   func() error { return host.CanRunContainers(ctx) },
+		docker:       func() error { return container.Check(ctx) },
+		agreesToSudo: func() bool { return agreesToSudo(ctx) },
+		say:          func(line string) { fmt.Println(line) },
+	}
+}
+
+// choose returns the way for a value of NODE.
+func (m machine) choose(node string) (way, error) {
+	switch {
+	case !slices.Contains([]string{nodeAuto, nodeContainerd, nodeDocker, nodeKWOK}, node):
+		return 0, fmt.Errorf("cannot use NODE=%s: choose auto, containerd, docker or kwok", node)
+	case m.runsInDocker && node != nodeKWOK:
+		return inDocker, nil
+	case m.runsInDocker, m.runsHere && node == nodeDocker:
+		return 0, fmt.Errorf("cannot switch to NODE=%s while the platform runs: run `make down` first", node)
+	case m.runsHere:
+		return asItRuns, nil
+	case node == nodeDocker, !m.linux && node != nodeKWOK:
+		if err := m.docker(); err != nil {
+			return 0, fmt.Errorf("cannot run the platform in docker: %w", err)
+		}
+		return inDocker, nil
+	case !m.linux:
+		return 0, errors.New("cannot simulate pods: that needs Linux; `make up` runs real ones in docker")
+	case node == nodeKWOK:
+		return simulated, nil
+	case node == nodeAuto:
+		return m.best(), nil
+	case m.privileged:
+		return withContainers, nil
+	case m.hasSudo:
+		m.say("Real containers need root's rights, so this runs sudo.")
+		return withSudo, nil
+	}
+	return 0, errors.New("cannot run containers on this machine without root or sudo: try NODE=docker, or NODE=kwok, which simulates pods")
+}
+
+// best prefers real containers on this machine to those in docker, and both to simulated pods.
+func (m machine) best() way {
+	here := m.containers()
+	if here == nil {
+		return withContainers
+	}
+	if m.hasPackages && !m.privileged && m.hasSudo && m.agreesToSudo() {
+		return withSudo
+	}
+	there := m.docker()
+	if there == nil {
+		return inDocker
+	}
+	m.say(fmt.Sprintf("Pods will be simulated: %v, and %v.", here, there))
+	return simulated
+}

@@ -1,0 +1,77 @@
+package launch
+
+import (
+	"errors"
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestWhereThePlatformRuns(t *testing.T) {
+	works := func() error { return nil }
+	cases := map[string]struct {
+		node string
+		// has changes an ordinary user's Ubuntu, without docker, whose user declines sudo.
+		has  func(*machine)
+		want way
+		said string
+	}{
+		"root":                         {"auto", func(m *machine) { m.privileged, m.containers = true, works }, withContainers, ""},
+		"sudo before docker":           {"auto", func(m *machine) { m.docker, m.agreesToSudo = works, func() bool { return true } }, withSudo, ""},
+		"sudo declined":                {"auto", func(m *machine) { m.docker = works }, inDocker, ""},
+		"another Linux is not asked":   {"auto", func(m *machine) { m.hasPackages, m.docker, m.agreesToSudo = false, works, nil }, inDocker, ""},
+		"the last resort":              {"auto", func(*machine) {}, simulated, "simulated: no root, and no docker"},
+		"containerd is consent":        {"containerd", func(m *machine) { m.agreesToSudo = nil }, withSudo, "runs sudo"},
+		"containerd without sudo":      {"containerd", func(m *machine) { m.hasSudo = false }, 0, "try NODE=docker"},
+		"kwok asks nothing":            {"kwok", func(m *machine) { m.agreesToSudo, m.docker = nil, nil }, simulated, ""},
+		"a Mac":                        {"auto", func(m *machine) { m.linux, m.docker = false, works }, inDocker, ""},
+		"a Mac without docker":         {"auto", func(m *machine) { m.linux = false }, 0, "in docker: no docker"},
+		"a Mac cannot simulate":        {"kwok", func(m *machine) { m.linux = false }, 0, "needs Linux"},
+		"a second up asks nothing":     {"auto", func(m *machine) { m.runsHere, m.agreesToSudo = true, nil }, asItRuns, ""},
+		"a second up stays in docker":  {"containerd", func(m *machine) { m.runsInDocker = true }, inDocker, ""},
+		"no silent switch from docker": {"kwok", func(m *machine) { m.runsInDocker = true }, 0, "`make down` first"},
+		"no silent switch to docker":   {"docker", func(m *machine) { m.runsHere = true }, 0, "`make down` first"},
+		"a misspelt node":              {"dokcer", func(*machine) {}, 0, "choose auto, containerd, docker or kwok"},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			said := ""
+			m := machine{
+				linux: true, hasPackages: true, hasSudo: true, agreesToSudo: func() bool { return false }, say: func(line string) { said += line },
+				containers: func() error { return errors.New("no root") }, docker: func() error { return errors.New("no docker") },
+			}
+			tc.has(&m)
+			got, err := m.choose(tc.node)
+			if err != nil {
+				said = err.Error()
+			}
+			if got != tc.want || !strings.Contains(said, tc.said) || (said == "") != (tc.said == "") {
+				t.Errorf("got way %d and %q, want %d and %q", got, said, tc.want, tc.said)
+			}
+		})
+	}
+}
+
+func TestOnlyYesOrEnterAgrees(t *testing.T) {
+	for answer, want := range map[string]bool{"\n": true, "y\n": true, " YES\n": true, "n\n": false, "yes, but\n": false} {
+		if isYes(answer) != want {
+			t.Errorf("%q: want %t", answer, want)
+		}
+	}
+}
+
+func TestSudoKeepsSettingsAndShowsNoProxy(t *testing.T) {
+	got := sudoArguments([]string{"PATH=/go/bin", "HOME=/home/a b", "https_proxy=http://a:secret@proxy", "GOFLAGS=-trimpath", "AWS_KEY=k"}, "/launch", []string{"down"})
+	want := []string{"--preserve-env=https_proxy,GOFLAGS", "env", "PATH=/go/bin:/usr/sbin:/sbin", "HOME=/home/a b", "/launch", asCaller, "down"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestItNeedsNoOtherModule(t *testing.T) {
+	out, err := exec.Command("go", "list", "-deps", "-f", "{{with .Module}}{{if not .Main}}{{.Path}}{{end}}{{end}}", "../cmd/launch").CombinedOutput()
+	if err != nil || strings.TrimSpace(string(out)) != "" {
+		t.Errorf("got error %v and the modules:\n%s", err, out)
+	}
+}

@@ -1,0 +1,154 @@
+// Package launch decides where the platform of make up runs: on this machine, with root's rights if need be, or in a docker
+// container. It imports no other module, so it asks before Go has compiled for minutes, and it compiles on macOS.
+package launch
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"os/signal"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"syscall"
+
+	"github.com/steading-dev/steading/local/container"
+	"github.com/steading-dev/steading/local/host"
+	"github.com/steading-dev/steading/local/internal/flock"
+	"github.com/steading-dev/steading/local/prepare"
+	"github.com/steading-dev/steading/local/toolchain"
+)
+
+// Main runs the command, and exits if it fails.
+func Main() {
+	err := run(os.Args[1:])
+	if err == nil {
+		return
+	}
+	if _, said := err.(*exec.ExitError); !said { //nolint:errorlint // Only a bare one: the program has said why.
+		fmt.Fprintln(os.Stderr, "error:", err)
+	}
+	os.Exit(1)
+}
+
+func run(args []string) error {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	box, err := container.OfUser()
+	if err != nil {
+		return err
+	}
+	switch {
+	case len(args) > 1 && args[0] == asCaller:
+		return runAsCaller(args[1:])
+	case len(args) == 2 && args[0] == "up":
+		return up(ctx, box, args[1])
+	case len(args) == 2 && args[0] == "load" && box.Started():
+		return box.Load(ctx, args[1])
+	case len(args) == 2 && args[0] == "load":
+		return steadingLocal("load", "--", args[1])
+	case len(args) != 1 || !slices.Contains([]string{"down", "status", "forge"}, args[0]):
+		return errors.New("say what to do: up NODE, down, status, load IMAGE or forge")
+	case args[0] == "down":
+		return down(ctx, box)
+	case box.Started():
+		return box.Launch(ctx, args[0])
+	}
+	return steadingLocal(args[0])
+}
+
+func up(ctx context.Context, box *container.Container, node string) error {
+	m := thisMachine(ctx, box)
+	chosen, err := m.choose(node)
+	if err != nil {
+		return err
+	}
+	if chosen != inDocker && box.Started() {
+		if err := box.Forget(ctx); err != nil {
+			return err
+		}
+	}
+	switch chosen {
+	case inDocker:
+		return upInDocker(ctx, box)
+	case withSudo:
+		return sudo("up", nodeContainerd)
+	case withContainers:
+		err = prepare.Up(ctx, toolchain.FirstTools)
+	case simulated:
+		err = prepare.Up(ctx, toolchain.AllTools)
+	case asItRuns:
+		err = prepare.Up(ctx, nil)
+	}
+	if err != nil {
+		return err
+	}
+	return steadingLocal("up", "--node="+node)
+}
+
+func upInDocker(ctx context.Context, box *container.Container) error {
+	if !box.Started() || !box.Runs(ctx) {
+		source, err := toolchain.ModuleDir(ctx)
+		if err != nil {
+			return err
+		}
+		fmt.Println("The platform runs in one privileged docker container, which `make down` removes.")
+		if err := box.Start(ctx, source); err != nil {
+			return errors.Join(err, errors.New("`make up NODE=kwok` does without docker, and simulates pods"))
+		}
+	}
+	return box.Launch(ctx, "up", nodeContainerd)
+}
+
+func down(ctx context.Context, box *container.Container) error {
+	if box.Started() {
+		if err := box.Remove(ctx); err != nil {
+			return err
+		}
+		fmt.Println("platform steading ended")
+		return nil
+	}
+	if _, err := os.Stat(filepath.Join(stateDir(), "platform", "plane", "node")); err == nil && !platformRuns() && !host.Privileged() {
+		fmt.Println("The last platform has left files of its containers, which only root can remove.")
+		return sudo("down")
+	}
+	return steadingLocal("down")
+}
+
+// stateDir is the folder of the platform that steading-local runs by default.
+func stateDir() string {
+	planes, _ := toolchain.CacheDir("planes") // container.OfUser has found the cache.
+	return filepath.Join(planes, "steading")
+}
+
+// platformRuns reports whether a supervisor holds the lock of stateDir.
+func platformRuns() bool {
+	path := filepath.Join(stateDir(), host.LockFile)
+	if _, err := os.Stat(path); err != nil {
+		return false
+	}
+	f, err := flock.Try(path)
+	if err == nil {
+		_ = f.Close()
+	}
+	return errors.Is(err, flock.ErrLocked)
+}
+
+// steadingLocal replaces this process with that program.
+func steadingLocal(args ...string) error {
+	if runtime.GOOS != "linux" {
+		return errors.New("no platform runs; `make up` starts one in docker")
+	}
+	return become("go", slices.Concat([]string{"run", "-trimpath"}, toolchain.BuildFlags(), []string{"./local/cmd/steading-local"}, args)...)
+}
+
+// become replaces this process with a program.
+func become(program string, args ...string) error {
+	path, err := exec.LookPath(program)
+	if err != nil {
+		return err
+	}
+	return syscall.Exec(path, append([]string{program}, args...), os.Environ()) //nolint:gosec // go or sudo, with our arguments.
+}

@@ -1,0 +1,104 @@
+//go:build long && node
+
+package launch
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// ordinary is the number of a user and a group that own nothing on this machine.
+const ordinary = "4242"
+
+// prepareHome fills the home $1 of the user $2 with a clone, and with a copy-on-write view of Go's cache $3. Without that, Go would
+// compile for a quarter of an hour.
+const prepareHome = `cd ../..
+mkdir -p "$1/clone" "$1/go/pkg/mod" "$1/.cache/go-build" "$1/compiled"
+git ls-files -z -co --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$1/clone"
+cd "$1"
+for folder in "$3"/??; do mkdir "compiled/${folder##*/}"; done
+date +%s >compiled/trim.txt
+chown -R "$2:$2" .
+mkdir work
+mount -t overlay -o "lowerdir=$3,upperdir=$1/compiled,workdir=$1/work" overlay .cache/go-build`
+
+// A person has a home with a clone, and nothing else.
+type person struct {
+	*testing.T
+	home string
+	// shell runs a script as root on the user's machine.
+	shell func(script string, args ...string) (string, error)
+}
+
+func newPerson(t *testing.T) person {
+	t.Helper()
+	if os.Geteuid() != 0 && os.Getenv("CI") != "true" {
+		t.Skip("only root can play another user")
+	}
+	home, err := os.MkdirTemp("", "steading-user-") //nolint:usetesting // Only root may enter the folders of t.TempDir.
+	must(t, err)
+	t.Cleanup(func() {
+		_ = exec.Command("umount", "--lazy", home+"/.cache/go-build").Run()
+		_ = os.RemoveAll(home)
+	})
+	output(t, "sh", "-ec", prepareHome, "sh", home, ordinary, output(t, "go", "env", "GOCACHE"))
+	return person{T: t, home: home}
+}
+
+// types runs command lines in the clone, and expects texts in their output.
+func (u person) types(lines string, texts ...string) string {
+	u.Helper()
+	// The user has a name, which ssh and sudo need, in a file that only these lines see.
+	const become = `{ cat /etc/passwd; echo "ada:*:$1:$1::$2:/bin/bash"; } >"$2/passwd"
+exec unshare --mount sh -ec 'mount --bind "$2/passwd" /etc/passwd; mount --bind -o ro "$5" "$2/go/pkg/mod"; cd "$2/clone"
+exec setpriv --reuid="$1" --regid="$1" --clear-groups env -i HOME="$2" PATH="$3" bash -ec "$4"' sh "$@"`
+	path := filepath.Join(output(u.T, "go", "env", "GOROOT"), "bin") + ":/usr/local/bin:/usr/bin:/bin"
+	out, err := u.shell(become, ordinary, u.home, path, lines, output(u.T, "go", "env", "GOMODCACHE"))
+	if err != nil {
+		u.Fatalf("%s: %v", lines, err)
+	}
+	for _, text := range texts {
+		if !strings.Contains(out, text) {
+			u.Fatalf("%s: want %q in:\n%s", lines, text, out)
+		}
+	}
+	return out
+}
+
+// wantOwnHome expects that the user owns all files in the home.
+func (u person) wantOwnHome() {
+	u.Helper()
+	if foreign := output(u.T, "find", u.home, "-xdev", "-path", u.home+"/work", "-prune", "-o", "!", "-user", ordinary, "!", "-name", "passwd", "-print"); foreign != "" {
+		u.Errorf("these files are not the user's:\n%s", foreign)
+	}
+}
+
+// exports are the lines that make up asks the user to paste.
+func exports(printed string) string {
+	return strings.Join(regexp.MustCompile(`(?m)^export .*\n`).FindAllString(strings.ReplaceAll(printed, "\r", ""), -1), "")
+}
+
+// visitHello opens the address of the first example.
+func visitHello(printed string) string {
+	return "curl -fsS --retry 60 --retry-delay 1 --retry-all-errors " + regexp.MustCompile(`http://web\.globex-hello\.localhost:\d+`).FindString(printed)
+}
+
+func output(t *testing.T, program string, args ...string) string {
+	t.Helper()
+	out, err := exec.Command(program, args...).CombinedOutput()
+	if err != nil {
+		t.Fatalf("%s %q: %v\n%s", program, args, err, out)
+	}
+	return strings.TrimSpace(string(out))
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

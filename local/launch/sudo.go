@@ -1,0 +1,74 @@
+package launch
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"os"
+	"regexp"
+	"strings"
+)
+
+// asCaller is the command that sudo runs.
+const asCaller = "as-caller"
+
+const question = `Real containers need root's rights. With sudo, make up installs containerd and a few other packages, and the
+platform keeps those rights until make down. Its files stay yours. Without sudo it uses docker, or simulates pods.
+Use sudo? [Y/n] `
+
+// agreesToSudo asks the user. Without a terminal the answer is no.
+func agreesToSudo(ctx context.Context) bool {
+	in, err := os.Stdin.Stat()
+	null, _ := os.Stat(os.DevNull)
+	if err != nil || in.Mode()&os.ModeCharDevice == 0 || os.SameFile(in, null) {
+		return false
+	}
+	fmt.Print(question)
+	answers := make(chan bool, 1)
+	go func() {
+		line, err := bufio.NewReader(os.Stdin).ReadString('\n')
+		answers <- err == nil && isYes(line)
+	}()
+	select {
+	case yes := <-answers:
+		return yes
+	case <-ctx.Done():
+		return false
+	}
+}
+
+func isYes(answer string) bool {
+	return strings.HasPrefix("yes", strings.ToLower(strings.TrimSpace(answer)))
+}
+
+// kept matches the variables that Go, the toolchain and the installers read. Sudo drops all that it is not told to keep.
+var kept = regexp.MustCompile(`^((GO|CGO_|STEADING_|XDG_|SSL_CERT_|MAMBA_|CONDA)\w*|(?i:(https?|no)_proxy)|CI|TMPDIR)$`)
+
+// sudo replaces this process with one that runs a command of launch as the same user, with root's rights.
+func sudo(args ...string) error {
+	self, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	return become("sudo", sudoArguments(os.Environ(), self, args)...)
+}
+
+func sudoArguments(environ []string, self string, args []string) []string {
+	var flags, names []string
+	// Sudo always replaces these two. A user's PATH lacks the folders of iptables and of dpkg's helpers.
+	set := []string{"env"}
+	for _, variable := range environ {
+		switch name, _, _ := strings.Cut(variable, "="); {
+		case name == "PATH":
+			set = append(set, variable+":/usr/sbin:/sbin")
+		case name == "HOME":
+			set = append(set, variable)
+		case kept.MatchString(name):
+			names = append(names, name)
+		}
+	}
+	if len(names) > 0 {
+		flags = []string{"--preserve-env=" + strings.Join(names, ",")}
+	}
+	return append(append(append(flags, set...), self, asCaller), args...)
+}

@@ -1,0 +1,48 @@
+//go:build long && node
+
+package launch
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"testing"
+
+	"github.com/steading-dev/steading/local"
+)
+
+// withSudoers lets the test's user use sudo in one mount namespace. The machine's own rules stay as they are.
+const withSudoers = `mount -t tmpfs -o mode=755 tmpfs /etc/sudoers.d
+echo 'ada ALL=(root) NOPASSWD: ALL' >/etc/sudoers.d/ada
+`
+
+func TestAUserAgreesToSudo(t *testing.T) {
+	ada := newPerson(t)
+	programs := map[string]string{"/usr/bin/sudo": "sudo", "/usr/bin/script": "bsdutils", "/usr/bin/curl": "curl"}
+	must(t, local.InstallPrograms(t.Context(), func(line string) { t.Log(line) }, t.Name(), programs))
+	ada.shell = func(script string, args ...string) (string, error) { return runHere(withSudoers+script, args...) }
+	tools, err := local.CacheDir("tools")
+	must(t, err)
+	// Only root's rights open this machine's programs. So the user's kubectl does not work here, and the test calls the plugin itself.
+	ada.types("mkdir -p ~/.cache/steading && ln -s " + tools + " ~/.cache/steading/tools")
+	t.Cleanup(func() { ada.types("make down") })
+
+	up := ada.types("echo y | STEADING_BUILDS=false STEADING_SOURCES=conda,build script -qec 'make up' "+os.DevNull,
+		"Use sudo? [Y/n]", "pods: real containers on this machine", "the first link is ready")
+	t.Log(up)
+	ada.types(visitHello(up), "Hello from Steading")
+	ada.types(exports(up)+"kubectl-steading exec globex/hello -- sh -c 'echo $((6*7))'", "42")
+	ada.types("make status", "environment/hello")
+	ada.shell = runHere // The user may no longer use sudo.
+	ada.types("make down && test ! -e ~/.cache/steading/planes/steading", "platform steading ended")
+	ada.wantOwnHome()
+}
+
+// runHere runs a script in a mount namespace of its own.
+func runHere(script string, args ...string) (string, error) {
+	out, err := exec.Command("unshare", append([]string{"--mount", "sh", "-ec", script, "sh"}, args...)...).CombinedOutput()
+	if err != nil {
+		err = fmt.Errorf("%w: %s", err, out)
+	}
+	return string(out), err
+}

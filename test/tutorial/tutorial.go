@@ -1,0 +1,86 @@
+// Package tutorial turns docs/tutorial.md into a script, with images that are made on this machine.
+package tutorial
+
+import (
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/google/go-containerregistry/pkg/name"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
+	"github.com/google/go-containerregistry/pkg/v1/mutate"
+	"github.com/google/go-containerregistry/pkg/v1/remote"
+
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/test/databases"
+)
+
+// standIn is read beside the tutorial's file. It makes up for what the official image of PostgreSQL does as root.
+const standIn = `services: {db: {tmpfs: [/var/run/postgresql], environment: {PGDATA: /var/lib/postgresql/data/pg}}, worker: {user: "0"}}`
+
+// Script returns the page's blocks that are called sh, with other images. The caller's folder is two levels below the top.
+func Script(t *testing.T, postgres, busybox string) string {
+	t.Helper()
+	programs := map[string]string{"/usr/bin/curl": "curl", "/usr/bin/ssh": "openssh-client"}
+	must(t, local.InstallPrograms(t.Context(), func(line string) { t.Log(line) }, t.Name(), programs))
+	page, err := os.ReadFile("../../docs/tutorial.md")
+	must(t, err)
+	var script strings.Builder
+	for _, block := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllSubmatch(page, -1) {
+		script.Write(block[1])
+	}
+	return strings.NewReplacer(
+		"postgres:17", postgres, "busybox:1", busybox,
+		"pg_isready, -h, 127.0.0.1,", "pg_isready,", // As most files have it. It also passes against the entrypoint's temporary server.
+		"kubectl steading up ", "echo '"+standIn+"' >compose.override.yaml\nkubectl steading up ",
+	).Replace(script.String())
+}
+
+// Judge expects that the script's output shows the application's answer, an edit, and a backup and a restore of its database.
+func Judge(t *testing.T, out string) {
+	t.Helper()
+	t.Log(out)
+	for _, text := range []string{
+		"CREATE TABLE", "Buy milk", "Opening soon\nSent public/news.txt", "s\nNow open\n", "Backup good is complete", "does not exist", "BUY MILK\nAbout us\n",
+	} {
+		if !strings.Contains(out, text) {
+			t.Errorf("want %q in the tutorial's output", text)
+		}
+	}
+	if line := regexp.MustCompile("Not included.*").FindString(out); line != "" { // The volume's copy would hide that the dump is missing.
+		t.Errorf("the backup left something out: %s", line)
+	}
+}
+
+// PushPostgres returns an image that has the worker's sleep and mv too. The registry has to have local/busybox:1.
+func PushPostgres(t *testing.T, registry string) string {
+	t.Helper()
+	get := func(text string) v1.Image {
+		tag, err := name.NewTag(text)
+		must(t, err)
+		image, err := remote.Image(tag)
+		must(t, err)
+		return image
+	}
+	postgres := get(databases.PushPostgres(t, registry))
+	layers, err := postgres.Layers()
+	must(t, err)
+	config, err := postgres.ConfigFile()
+	must(t, err)
+	image, err := mutate.AppendLayers(get(registry+"/local/busybox:1"), layers...)
+	must(t, err)
+	image, err = mutate.Config(image, config.Config)
+	must(t, err)
+	tag, err := name.NewTag(registry + "/local/postgres:15")
+	must(t, err)
+	must(t, local.PushIndex(t.Context(), tag, image))
+	return tag.String()
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
