@@ -77,6 +77,11 @@ func (s *subnet) dns() string { return s.address(128, 10) }
 func (s *subnet) uplink() string    { return s.address(254, 0) + "/24" }
 func (s *subnet) uplinkDNS() string { return s.address(254, 3) }
 
+// second returns the two ends of the link to a second node, and the network of that node's pods.
+func (s *subnet) second() (gateway, node, pods string) {
+	return s.address(253, 1), s.address(253, 2), s.address(16, 0) + "/20"
+}
+
 // link names the machine's end of the veth pair.
 func (s *subnet) link() string { return "steading" + strconv.Itoa(s.n) }
 

@@ -28,6 +28,7 @@ spec:
     metadata: {labels: {app: kube-network-policies}}
     spec:
       hostNetwork: true
+      nodeSelector: {kubernetes.io/hostname: "${NODE}"} # Only this node has the rules of namespaces.sh.
       serviceAccountName: kube-network-policies
       priorityClassName: system-node-critical
       tolerations: [{operator: Exists}]

@@ -38,6 +38,11 @@ type Systemd struct {
 // StartSystemd boots a fresh machine, with further Debian packages unpacked. It needs root on Debian 12, where it installs qemu and
 // builds the disk once. Stop it when done; it also ends with this process.
 func StartSystemd(ctx context.Context, progress func(string), packages ...string) (*Systemd, error) {
+	return startSystemd(ctx, progress, nil, packages...)
+}
+
+// startSystemd takes further arguments of qemu too.
+func startSystemd(ctx context.Context, progress func(string), qemu []string, packages ...string) (*Systemd, error) {
 	packages = append([]string{"busybox dbus openssh-server slirp4netns sudo"}, packages...)
 	image, err := debianImage(ctx, progress, strings.Join(packages, " "), systemdHostScript)
 	if err != nil {
@@ -48,14 +53,14 @@ func StartSystemd(ctx context.Context, progress func(string), packages ...string
 		return nil, err
 	}
 	h := &Systemd{sandbox: s}
-	if err := h.boot(ctx, image); err != nil {
+	if err := h.boot(ctx, image, qemu); err != nil {
 		console, _ := os.ReadFile(s.Supervisor.Log("qemu"))
 		return nil, errors.Join(fmt.Errorf("cannot boot a systemd host: %w\n%s", err, tail(console)), s.Abandon())
 	}
 	return h, nil
 }
 
-func (h *Systemd) boot(ctx context.Context, image string) error {
+func (h *Systemd) boot(ctx context.Context, image string, more []string) error {
 	s := h.sandbox
 	port, err := s.ReservePort()
 	if err != nil {
@@ -66,10 +71,10 @@ func (h *Systemd) boot(ctx context.Context, image string) error {
 		return err
 	}
 	// An emulated machine with only its share of a busy processor misses the deadlines that the provider gives a real one.
-	err = s.Supervisor.Start(ctx, local.Component{Name: "qemu", Path: qemuProgram, Dir: image, Urgent: true, Args: qemuArguments(
+	err = s.Supervisor.Start(ctx, local.Component{Name: "qemu", Path: qemuProgram, Dir: image, Urgent: true, Args: append(qemuArguments(
 		"-nic", "user,model=virtio-net-pci,restrict=on,hostfwd=tcp:"+h.Address+"-:22",
 		"-fw_cfg", "name=opt/host,file="+s.File("host"), "-fw_cfg", "name=opt/users,file="+s.File("users"),
-	)})
+	), more...)})
 	if err != nil {
 		return err
 	}

@@ -1,0 +1,57 @@
+package local
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"strconv"
+	"strings"
+)
+
+// A Joining has what another machine needs to become the second node of a plane with a real node. The first node is its router, and
+// serves the addresses of Services for it. Nothing provisions its volumes.
+type Joining struct {
+	// Address is the machine's, in a /30 with Gateway.
+	Address, Gateway string
+	// Files belong into the machine's /mnt. Among them are containerd.toml, kubelet.yaml, kubelet.kubeconfig and cgroups.sh, whose
+	// argument is Cgroup.
+	Files  map[string]string
+	Cgroup string
+	// Kubelet is the program's path on this machine.
+	Kubelet string
+}
+
+// Join moves a network interface of this machine, which leads to another machine, to the real node.
+func (p *Plane) Join(ctx context.Context, name, link string) (*Joining, error) {
+	gateway, address, pods := p.subnet.second()
+	move := asRoot(ctx, "ip", "link", "set", link, "netns", strconv.Itoa(p.Supervisor.Pid("namespaces")))
+	if out, err := move.CombinedOutput(); err != nil {
+		return nil, fmt.Errorf("cannot move %s to the node: %w: %s", link, err, out)
+	}
+	const route = `ip address add "$2/30" dev "$1" && ip link set "$1" up && ip route add "$4" via "$3"`
+	if err := p.runOnNode(ctx, route, link, gateway, address, pods); err != nil {
+		return nil, fmt.Errorf("cannot route to node %s: %w", name, err)
+	}
+	serving, err := p.ca.server("kubelet", name, address)
+	if err != nil {
+		return nil, err
+	}
+	if err := p.nodeKubeconfig(name, "system:node:"+name, "system:nodes"); err != nil {
+		return nil, err
+	}
+	kubeconfig, err := os.ReadFile(p.nodeFile(name + ".kubeconfig"))
+	if err != nil {
+		return nil, err
+	}
+	return &Joining{Address: address, Gateway: gateway, Cgroup: cgroupOf(p.dir), Kubelet: p.tools.Path(Kubelet), Files: map[string]string{
+		"containerd.toml": p.filled(containerdConfig),
+		"registries/" + p.registryHost() + "/hosts.toml": p.filled(registryConfig),
+		"cni/10-steading.conflist":                       strings.ReplaceAll(networkConfig, "${PODS}", pods),
+		"kubelet.yaml":                                   p.filled(kubeletConfig),
+		"kubelet.kubeconfig":                             string(kubeconfig),
+		"cgroups.sh":                                     cgroupsScript,
+		"pki/tls.crt":                                    string(serving.cert),
+		"pki/tls.key":                                    string(serving.key),
+		"pki/ca.crt":                                     string(p.ca.pem),
+	}}, nil
+}

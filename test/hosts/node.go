@@ -1,0 +1,82 @@
+package hosts
+
+import (
+	"context"
+	_ "embed"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"os"
+	"strconv"
+	"strings"
+	"time"
+
+	"golang.org/x/crypto/ssh"
+
+	"github.com/steading-dev/steading/local"
+)
+
+//go:embed node.sh
+var nodeScript string
+
+// A Node is a [Systemd] host with a kubelet, and so a node with cgroup v2.
+type Node struct {
+	*Systemd
+
+	root *ssh.Client
+}
+
+// StartNode boots a machine and lets it join a plane with a real node. It does not wait until the node is ready.
+func StartNode(ctx context.Context, progress func(string), plane *local.Plane, name string) (*Node, error) {
+	link := "guest" + strconv.Itoa(os.Getpid())
+	qemu := []string{"-m", "2048", "-nic", "tap,model=virtio-net-pci,script=no,downscript=no,ifname=" + link}
+	host, err := startSystemd(ctx, progress, qemu, "containerd containernetworking-plugins iproute2 mount runc")
+	if err != nil {
+		return nil, err
+	}
+	n := &Node{Systemd: host}
+	if err := n.join(ctx, plane, name, link); err != nil {
+		return nil, errors.Join(fmt.Errorf("cannot join node %s: %w", name, err), host.Stop())
+	}
+	return n, nil
+}
+
+func (n *Node) join(ctx context.Context, plane *local.Plane, name, link string) error {
+	j, err := plane.Join(ctx, name, link)
+	if err != nil {
+		return err
+	}
+	n.root, err = n.Login(ctx)
+	if err != nil {
+		return err
+	}
+	var script strings.Builder // One session, since each takes seconds.
+	for path, content := range j.Files {
+		fmt.Fprintf(&script, "install -D /dev/stdin '/mnt/%s' <<'END_OF_FILE'\n%s\nEND_OF_FILE\n", path, content)
+	}
+	// An emulated processor takes far longer to decrypt the kubelet than to download it.
+	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", net.JoinHostPort(plane.Address(), "0"))
+	if err != nil {
+		return err
+	}
+	server := &http.Server{ReadHeaderTimeout: time.Minute, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, j.Kubelet) })}
+	defer server.Close() //nolint:errcheck // It has served its one file.
+	go func() { _ = server.Serve(l) }()
+	fmt.Fprintf(&script, "set -- %s %s %s %s http://%s/kubelet\n%s", name, j.Address, j.Gateway, j.Cgroup, l.Addr(), nodeScript)
+	_, err = n.Shell(script.String())
+	return err
+}
+
+// Shell runs a script as root, and returns its output.
+func (n *Node) Shell(script string) (string, error) {
+	session, err := n.root.NewSession()
+	if err != nil {
+		return "", err
+	}
+	out, err := session.CombinedOutput("set -e\n" + script)
+	if err != nil {
+		return "", fmt.Errorf("a script failed on the node: %w: %s", err, tail(out))
+	}
+	return string(out), nil
+}
