@@ -3,6 +3,7 @@
 package launch
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -62,7 +63,7 @@ func run(args []string) error {
 func up(ctx context.Context, box *container.Container, node string) error {
 	m := thisMachine(ctx, box)
 	chosen, err := m.choose(node)
-	if err != nil {
+	if err := cmp.Or(ctx.Err(), err); err != nil { // An interrupt at the question is no answer.
 		return err
 	}
 	if chosen != inDocker && box.Started() {

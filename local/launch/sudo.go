@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -70,5 +71,5 @@ func sudoArguments(environ []string, self string, args []string) []string {
 	if len(names) > 0 {
 		flags = []string{"--preserve-env=" + strings.Join(names, ",")}
 	}
-	return append(append(append(flags, set...), self, asCaller), args...)
+	return slices.Concat(flags, set, []string{self, asCaller}, args)
 }

@@ -64,10 +64,11 @@ func (p *Platform) ApplyClaims(ctx context.Context, path string, within time.Dur
 	if err != nil {
 		return nil, err
 	}
-	return p.applyAll(ctx, todo, within)
+	return p.applyAll(ctx, todo, within, addressTimeout)
 }
 
-func (p *Platform) applyAll(ctx context.Context, todo []*unstructured.Unstructured, within time.Duration) ([]Claim, error) {
+// applyAll gives the claims within to be ready, and of that time at most forAddresses to get their addresses.
+func (p *Platform) applyAll(ctx context.Context, todo []*unstructured.Unstructured, within, forAddresses time.Duration) ([]Claim, error) {
 	if err := p.fill(ctx, todo); err != nil {
 		return nil, err
 	}
@@ -83,7 +84,7 @@ func (p *Platform) applyAll(ctx context.Context, todo []*unstructured.Unstructur
 		claims = p.states(ctx, claims, obstacle)
 		p.sayChanges(claims, obstacle, said)
 		if len(todo) == 0 && !slices.ContainsFunc(claims, func(c Claim) bool { return !c.Ready }) {
-			return p.withAddresses(ctx, claims), nil
+			return p.withAddresses(ctx, claims, forAddresses), nil
 		}
 		select {
 		case <-ctx.Done():
@@ -93,9 +94,9 @@ func (p *Platform) applyAll(ctx context.Context, todo []*unstructured.Unstructur
 	}
 }
 
-// withAddresses waits a little for the addresses of ready claims, and returns their states.
-func (p *Platform) withAddresses(ctx context.Context, claims []Claim) []Claim {
-	ctx, cancel := context.WithTimeout(ctx, addressTimeout)
+// withAddresses waits for the addresses of ready claims, and returns their states.
+func (p *Platform) withAddresses(ctx context.Context, claims []Claim, within time.Duration) []Claim {
+	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
 	for p.ingress != nil && slices.ContainsFunc(claims, func(c Claim) bool { return c.exposing }) {
 		select {

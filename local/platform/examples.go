@@ -53,7 +53,7 @@ func (p *Platform) applyFirst(ctx context.Context, path string, within time.Dura
 	if err != nil {
 		return nil, err
 	}
-	claims, err := p.applyAll(ctx, withTenants(all, len(own)), within)
+	claims, err := p.applyAll(ctx, withTenants(all, len(own)), within, within) // The first address waits for the gate to start.
 	for _, c := range claims {
 		if c.URL != "" {
 			p.say("== the first link is ready: " + c.URL)
