@@ -21,7 +21,7 @@ import (
 // ours are the programs of Steading that the first link needs. The gate is missing, because it is compiled with a tag.
 var ours = []string{
 	"./local/cmd/steading-local", "./functions/cmd", "./providers/.../cmd", "./providers/engine/process/shim",
-	"./package/images/agent", "./package/images/devops", "./package/images/guest", "./package/images/setup", "./package/images/unit",
+	"./package/images/agent", "./package/images/devops", "./package/images/setup", "./package/images/unit",
 }
 
 // forTests are the tools of make test. A suite that compiled one itself would wait for it in silence, starved by other suites.

@@ -30,7 +30,7 @@ func TestItReportsBeforeGoHasAnyModule(t *testing.T) {
 func TestOursArePrograms(t *testing.T) {
 	cmd := exec.Command("go", append([]string{"list", "-C", "../..", "-find", "-f", "{{.Name}}"}, ours...)...)
 	out, err := cmd.CombinedOutput()
-	if err != nil || strings.Contains(string(out), "matched no packages") || strings.Count(string(out), "main\n") < len(ours) {
+	if err != nil || strings.ReplaceAll(string(out), "main\n", "") != "" {
 		t.Errorf("got error %v, want a program for each of %q:\n%s", err, ours, out)
 	}
 }
