@@ -91,6 +91,15 @@ login: {}
   # ingressClassName: traefik          # or gatewayRef: {namespace: gateways, name: public}
   # tlsSecretName: login-tls           # the Ingress's certificate, in steading-system
 
+# Objects for cert-manager, which has to be installed first: docs/operate/addresses.md.
+certificates: {}
+  # acme:   # the ClusterIssuer "steading", which answers HTTP-01 challenges through an ingress controller
+  #   server: https://acme-v02.api.letsencrypt.org/directory
+  #   ingressClassName: traefik
+  #   email: ops@example.com
+  #   caBundle: ""   # certificates as PEM that verify the server; default: the public ones
+  # loginIssuer: steading   # the ClusterIssuer that fills the Secret login.tlsSecretName
+
 monitoring:
   # Installs PodMonitors, alert rules and a dashboard ConfigMap for Grafana's sidecar. It needs the Prometheus operator's
   # CRDs.

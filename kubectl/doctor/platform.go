@@ -57,11 +57,15 @@ type runtimeSettings struct {
 			MemoryPercent int `json:"memoryPercent"`
 		} `json:"requests"`
 		Classes       []class           `json:"classes"`
-		Certificates  *struct{}         `json:"certificates"`
+		Certificates  *certificates     `json:"certificates"`
 		PullSecretRef *struct{}         `json:"pullSecretRef"`
 		AllowedImages []string          `json:"allowedImages"`
 		Outbound      steading.Outbound `json:"outbound"`
 	} `json:"spec"`
+}
+
+type certificates struct {
+	Challenge string `json:"challenge"`
 }
 
 type class struct {

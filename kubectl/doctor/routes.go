@@ -19,7 +19,7 @@ func (c cluster) checkCertificates(_ context.Context, s *runtimeSettings) findin
 		return good("new environments share the controller's certificate for *.%s", e.Zone)
 	case s.Spec.Certificates == nil:
 		return absent("hosts have none: "+remedy, e.Zone)
-	case e.Ingress.WildcardRecord:
+	case e.Ingress.WildcardRecord && s.Spec.Certificates.Challenge != "HTTP01":
 		return doubtful("an environment's hosts do not resolve by wildcardRecord while its certificate is issued or renewed: "+remedy, e.Zone)
 	default:
 		return doubtful("each environment orders its own, and Let's Encrypt allows a domain 50 a week. For previews, "+remedy, e.Zone)

@@ -45,12 +45,12 @@ type NameServer struct {
 	zone, config string
 }
 
-// StartNameServer runs one until the test ends. It needs root.
-func StartNameServer(t *testing.T, zone string) *NameServer {
+// StartNameServer runs one until the test ends. Records are further lines of its zone. It needs root.
+func StartNameServer(t *testing.T, zone string, records ...string) *NameServer {
 	t.Helper()
 	databases.Install(t, map[string]string{knotd: "knot"})
 	dir, port := t.TempDir(), databases.Port(t)
-	write(t, dir, "zone", []byte(emptyZone))
+	write(t, dir, "zone", []byte(emptyZone+strings.Join(records, "\n")+"\n"))
 	s := &NameServer{Address: "127.0.0.1:" + port, zone: zone, config: write(t, dir, "knot.conf", fmt.Appendf(nil, knotConfig, port, dir, zone))}
 	databases.Serve(t, func(ctx context.Context) error {
 		_, err := s.Lookup(ctx, "ns."+zone)

@@ -23,7 +23,7 @@ const (
 )
 
 const pebbleConfig = `{"pebble": {"listenAddress": %[1]q, "managementListenAddress": %[2]q, "certificate": %[3]q, "privateKey": %[3]q,
-  "retryAfter": {"authz": 1, "order": 1}, "profiles": {"` + Brief + `": {"validityPeriod": 300}, "` + Lasting + `": {"validityPeriod": 86400}}}}`
+  "httpPort": 80, "retryAfter": {"authz": 1, "order": 1}, "profiles": {"` + Brief + `": {"validityPeriod": 300}, "` + Lasting + `": {"validityPeriod": 86400}}}}`
 
 // predictable turns off the delays and refusals that Pebble adds at random.
 var predictable = []string{"PEBBLE_VA_NOSLEEP=1", "PEBBLE_WFE_NONCEREJECT=0", "PEBBLE_AUTHZREUSE=0"}

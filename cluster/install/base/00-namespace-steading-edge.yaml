@@ -1,5 +1,6 @@
-# DNS records and certificates of exposed services, for external-dns and cert-manager to look at. No workload runs here, and
-# no tenant has any rights here. Uninstalling the chart leaves this namespace and what it holds.
+# DNS records and certificates of exposed services, for external-dns and cert-manager to look at. Only the solvers of
+# HTTP-01 challenges run here, and no tenant has any rights here.
+# Uninstalling the chart leaves this namespace and what it holds.
 apiVersion: v1
 kind: Namespace
 metadata:

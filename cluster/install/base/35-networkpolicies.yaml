@@ -18,3 +18,27 @@ metadata:
 spec:
   podSelector: {}
   policyTypes: [Ingress, Egress]
+---
+# The exception: cert-manager answers an HTTP-01 challenge from a pod beside the Certificate. The ingress controller has to reach it.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: acme-solvers
+  namespace: steading-edge
+  labels: {app.kubernetes.io/part-of: steading}
+spec:
+  podSelector: {matchLabels: {acme.cert-manager.io/http01-solver: "true"}}
+  policyTypes: [Ingress]
+  ingress: [{ports: [{port: 8089}]}]
+---
+# The same for the certificate of the login.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: acme-solvers
+  namespace: steading-system
+  labels: {app.kubernetes.io/part-of: steading}
+spec:
+  podSelector: {matchLabels: {acme.cert-manager.io/http01-solver: "true"}}
+  policyTypes: [Ingress]
+  ingress: [{ports: [{port: 8089}]}]

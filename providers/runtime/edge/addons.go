@@ -197,8 +197,7 @@ func environmentOf(obj client.Object) (string, bool) {
 		return "", false
 	}
 	if u, ok := obj.(*unstructured.Unstructured); ok {
-		domain, _, _ := unstructured.NestedString(u.Object, "spec", "dnsName")
-		first, _, _ := strings.Cut(domain, ".")
+		first, _, _ := strings.Cut(challengedDomain(u), ".")
 		return first, true
 	}
 	l := obj.GetLabels()

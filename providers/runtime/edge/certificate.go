@@ -1,6 +1,7 @@
 package edge
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -33,7 +34,7 @@ type issue struct {
 
 // observeCertificate plans changes to the Certificate and reports the progress of issuance. An existing Certificate stays if the issuer
 // is unset, because issuers limit reissuing. None is requested for a domain that is taken.
-func (e *external) observeCertificate(ctx context.Context, mg *v1alpha1.Edge, taken *problem) (*issue, error) {
+func (e *external) observeCertificate(ctx context.Context, mg *v1alpha1.Edge, services []v1alpha1.ExposedService, taken *problem) (*issue, error) {
 	p := mg.Spec.ForProvider
 	if p.Exposure.Flat() {
 		return e.observeShared(ctx, p)
@@ -44,10 +45,9 @@ func (e *external) observeCertificate(ctx context.Context, mg *v1alpha1.Edge, ta
 		return nil, err
 	}
 	kind, key := kit.ConfigRef(mg)
-	issuer := v1alpha1.IssuerReference{}
-	if c := config.Certificates; c != nil {
-		issuer, is.asked = c.IssuerRef, true
-	}
+	settings := cmp.Or(config.Certificates, &v1alpha1.Certificates{})
+	byHTTP := settings.Challenge == v1alpha1.ChallengeHTTP01
+	is.asked = config.Certificates != nil && (!byHTTP || onPlatform(mg))
 	installed, err := e.addons.Installed(ctx, certificateKind)
 	if err != nil {
 		return nil, err
@@ -55,10 +55,14 @@ func (e *external) observeCertificate(ctx context.Context, mg *v1alpha1.Edge, ta
 	switch {
 	case !is.asked && onLocalhost(p):
 		is.problem = problemf(steading.ReasonNotExposed, "hosts in localhost need no certificate")
+	case !is.asked && byHTTP:
+		is.problem = problemf(steading.ReasonNoCertificate, "the platform gets certificates by HTTP-01, which only its own cluster can answer: give the ingress controller of context %s a certificate for *.%s, and set ingress.wildcardCertificate", p.Context, p.Exposure.Zone)
 	case !is.asked:
 		is.problem = problemf(steading.ReasonNoCertificate, "nobody issues certificates, so services are reached by http: the operator sets spec.certificates.issuerRef of %s %s to an issuer of cert-manager", kind, key.Name)
 	case !installed:
 		is.problem = problemf(steading.ReasonOperatorMissing, "cert-manager is not installed on the control plane (kind Certificate of cert-manager.io is not served): the operator installs it, or takes spec.certificates out of %s %s", kind, key.Name)
+	case byHTTP && len(services) == 0:
+		is.problem = problemf(steading.ReasonNotExposed, "no host is routed, so none needs a certificate")
 	}
 	if why := refuseName("*."+domainOf(p), "certificate"); why != "" {
 		is.problem = first(is.problem, &problem{steading.ReasonNameRefused, why})
@@ -67,7 +71,7 @@ func (e *external) observeCertificate(ctx context.Context, mg *v1alpha1.Edge, ta
 	if err := e.findSource(ctx, p, is); err != nil || !installed {
 		return is, err
 	}
-	return is, e.compareCertificate(ctx, p, issuer, is)
+	return is, e.compareCertificate(ctx, p, certificate(p, settings, services), is)
 }
 
 // observeShared is for hosts that use the ingress controller's certificate, which Steading never sees. It plans to delete the Certificate
@@ -98,8 +102,7 @@ func (e *external) findSource(ctx context.Context, p v1alpha1.EdgeParameters, is
 	return nil
 }
 
-func (e *external) compareCertificate(ctx context.Context, p v1alpha1.EdgeParameters, issuer v1alpha1.IssuerReference, is *issue) error {
-	want := certificate(p, issuer)
+func (e *external) compareCertificate(ctx context.Context, p v1alpha1.EdgeParameters, want *unstructured.Unstructured, is *issue) error {
 	have, exists, err := keep.Find(ctx, e.system, want)
 	if err != nil {
 		return err
@@ -191,7 +194,8 @@ func (e *external) pending(ctx context.Context, p v1alpha1.EdgeParameters) ([]st
 	challenges, err := challengesOf(ctx, e.system, domainOf(p))
 	for i := range challenges {
 		if why, _, _ := unstructured.NestedString(challenges[i].Object, "status", "reason"); why != "" {
-			out = append(out, fmt.Sprintf("challenge for %s: %s", domainOf(p), why))
+			host, _, _ := unstructured.NestedString(challenges[i].Object, "spec", "dnsName")
+			out = append(out, fmt.Sprintf("challenge for %s: %s", host, why))
 		}
 	}
 	return out, err
@@ -210,11 +214,20 @@ func challengesOf(ctx context.Context, from client.Reader, domain string) ([]uns
 	}
 	var out []unstructured.Unstructured
 	for i := range l.Items {
-		if name, _, _ := unstructured.NestedString(l.Items[i].Object, "spec", "dnsName"); name == domain {
+		if challengedDomain(&l.Items[i]) == domain {
 			out = append(out, l.Items[i])
 		}
 	}
 	return out, nil
+}
+
+// challengedDomain returns the environment's domain that a challenge is for. One by HTTP-01 names a host of that domain.
+func challengedDomain(challenge *unstructured.Unstructured) string {
+	name, _, _ := unstructured.NestedString(challenge.Object, "spec", "dnsName")
+	if by, _, _ := unstructured.NestedString(challenge.Object, "spec", "type"); by == "HTTP-01" {
+		_, name, _ = strings.Cut(name, ".")
+	}
+	return name
 }
 
 // A condition of an object of any kind.

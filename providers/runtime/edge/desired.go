@@ -88,9 +88,17 @@ func dnsEndpoint(p v1alpha1.EdgeParameters, services []v1alpha1.ExposedService) 
 	return u
 }
 
-// certificate returns a wildcard Certificate. Listing hosts would force a reissue for each new service, and issuers have rate limits.
-// The common name is omitted, because it is limited to 64 characters.
-func certificate(p v1alpha1.EdgeParameters, issuer v1alpha1.IssuerReference) *unstructured.Unstructured {
+// certificate returns a wildcard Certificate, unless the challenge is HTTP-01, which cannot prove one. A list of hosts is issued again
+// for each new service, and issuers have rate limits. The common name is omitted, because it is limited to 64 characters.
+func certificate(p v1alpha1.EdgeParameters, settings *v1alpha1.Certificates, services []v1alpha1.ExposedService) *unstructured.Unstructured {
+	hosts := []string{"*." + domainOf(p)}
+	if settings.Challenge == v1alpha1.ChallengeHTTP01 {
+		hosts = nil
+		for _, s := range services {
+			hosts = append(hosts, s.Host)
+		}
+	}
+	issuer := settings.IssuerRef
 	kind := issuer.Kind
 	if kind == "" {
 		kind = "ClusterIssuer"
@@ -99,7 +107,7 @@ func certificate(p v1alpha1.EdgeParameters, issuer v1alpha1.IssuerReference) *un
 	kit.Stamp(u, p.Identity)
 	u.Object["spec"] = map[string]any{
 		"secretName": p.CertificateSecret,
-		"dnsNames":   []any{"*." + domainOf(p)},
+		"dnsNames":   sorted(hosts),
 		"issuerRef":  map[string]any{"group": certificateKind.Group, "kind": kind, "name": issuer.Name},
 		"privateKey": map[string]any{"algorithm": "ECDSA", "size": int64(256), "rotationPolicy": "Always"},
 		"secretTemplate": map[string]any{

@@ -67,7 +67,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Edge) (kit.State, e
 	if err != nil {
 		return kit.Unknown, err
 	}
-	is, err := e.observeCertificate(ctx, mg, taken)
+	is, err := e.observeCertificate(ctx, mg, services, taken)
 	if err != nil {
 		return kit.Unknown, err
 	}

@@ -185,6 +185,9 @@ func foreignRoutes(ctx context.Context, pl *place, p v1alpha1.EdgeParameters) ([
 		if obj.GetNamespace() == p.Namespace || obj.GetNamespace() == names.GateNamespace && id == p.Identity || len(hosts) == 0 {
 			return
 		}
+		if obj.GetNamespace() == names.EdgeNamespace { // cert-manager routes the path of an HTTP-01 challenge there.
+			return
+		}
 		r := foreignRoute{hosts: hosts, by: keep.Describe(obj) + ", which was not made by Steading"}
 		if stamped {
 			r.by, r.environments = "environment "+id.Tenant+"/"+id.Environment, true

@@ -86,7 +86,8 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 		o.Grant = d.Granted.Grant.DeepCopy()
 	}
 	o.Exposure = p.exposure(o.Grant)
-	o.Certificates = o.Exposure != nil && p.config != nil && p.config.Certificates != nil
+	o.Certificates = o.Exposure != nil && p.config != nil && p.config.Certificates != nil &&
+		(p.config.Certificates.Challenge != v1alpha1.ChallengeHTTP01 || o.Grant.Context == steading.PlatformContext)
 	if p.home != nil {
 		s, before := p.home.Spec.ForProvider.Settings, o.Tenant
 		o.Tenant = &v1alpha1.TenantSettings{Owners: s.Owners, Registry: s.Registry, Operations: s.Operations, WhileStopped: p.state.Policy.WhileStopped}

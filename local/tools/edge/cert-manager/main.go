@@ -1,14 +1,16 @@
 // Command cert-manager runs those controllers of cert-manager that get certificates from a ClusterIssuer by ACME. The project's own
 // command is not a part of its Go module. Challenges are checked at the given name server alone.
 //
-//	cert-manager KUBECONFIG NAMESERVER
+//	cert-manager KUBECONFIG NAMESERVER [SOLVER-IMAGE]
+//
+// With flags instead, it is the program of that image, which answers one HTTP-01 challenge.
 package main
 
 import (
 	"context"
+	"flag"
 	"fmt"
 	"log"
-	"os"
 	"time"
 
 	"github.com/cert-manager/cert-manager/pkg/controller"
@@ -24,23 +26,38 @@ import (
 	_ "github.com/cert-manager/cert-manager/pkg/controller/certificates/trigger"
 	_ "github.com/cert-manager/cert-manager/pkg/controller/clusterissuers"
 	_ "github.com/cert-manager/cert-manager/pkg/issuer/acme"
+	"github.com/cert-manager/cert-manager/pkg/issuer/acme/http/solver"
+	"github.com/cert-manager/cert-manager/pkg/logs"
 )
 
 // workers is cert-manager's default for each controller.
 const workers = 5
 
 func main() {
-	if len(os.Args) != 3 {
-		log.Fatal("usage: cert-manager KUBECONFIG NAMESERVER")
+	s := &solver.HTTP01Solver{}
+	flag.IntVar(&s.ListenPort, "listen-port", 0, "port of the solver")
+	flag.StringVar(&s.Domain, "domain", "", "host of the challenge")
+	flag.StringVar(&s.Token, "token", "", "token of the challenge")
+	flag.StringVar(&s.Key, "key", "", "answer to the challenge")
+	flag.Parse()
+	if s.ListenPort != 0 {
+		log.Fatal(s.Listen(logs.Log))
 	}
-	log.Fatal(run(context.Background(), os.Args[1], os.Args[2]))
+	if flag.NArg() < 2 {
+		log.Fatal("usage: cert-manager KUBECONFIG NAMESERVER [SOLVER-IMAGE]")
+	}
+	log.Fatal(run(context.Background(), flag.Arg(0), flag.Arg(1), flag.Arg(2)))
 }
 
-func run(ctx context.Context, kubeconfig, nameserver string) error {
+func run(ctx context.Context, kubeconfig, nameserver, solverImage string) error {
+	challenges := controller.ACMEOptions{
+		DNS01Nameservers: []string{nameserver}, DNS01CheckRetryPeriod: time.Second,
+		HTTP01SolverNameservers: []string{nameserver}, HTTP01SolverImage: solverImage, ACMEHTTP01SolverRunAsNonRoot: true,
+	}
 	factory, err := controller.NewContextFactory(ctx, controller.ContextOptions{
 		Kubeconfig:         kubeconfig,
 		IssuerOptions:      controller.IssuerOptions{ClusterResourceNamespace: "kube-system"},
-		ACMEOptions:        controller.ACMEOptions{DNS01Nameservers: []string{nameserver}, DNS01CheckRetryPeriod: time.Second},
+		ACMEOptions:        challenges,
 		CertificateOptions: controller.CertificateOptions{CertificateRequestMinimumBackoffDuration: time.Hour},
 		SchedulerOptions:   controller.SchedulerOptions{MaxConcurrentChallenges: 60},
 	})
