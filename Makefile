@@ -212,6 +212,15 @@ packages: ## Build packages, charts and image for REGISTRY, VERSION and PLATFORM
 publish: ## Build the same and push it to REGISTRY.
 	$(GO) run ./package/cmd/build --registry '$(REGISTRY)' --flat='$(FLAT)' --version '$(VERSION)' --base='$(BASE)' --platform '$(PLATFORMS)' push
 
+# Flags of kubectl steading install, such as INSTALLFLAGS='--zone dev.example.com --tenant acme'.
+INSTALLFLAGS ?=
+
+.PHONY: install
+install: publish ## Publish to REGISTRY, go install the plugin, and install the platform on the cluster of your kubeconfig.
+	$(GO) install -tags steading_plugin -ldflags='-X main.version=$(VERSION)' ./kubectl/cmd/kubectl-steading
+	bin=$$($(GO) env GOBIN); "$${bin:-$$($(GO) env GOPATH)/bin}/kubectl-steading" install --registry '$(REGISTRY)' --version '$(VERSION)' \
+		$(if $(filter true,$(FLAT)),--chart 'oci://$(REGISTRY)/steading-chart') $(INSTALLFLAGS)
+
 .PHONY: settings
 settings: ## Print the ClusterProviderConfig that points at what publish pushes to REGISTRY.
 	@$(GO) run ./package/cmd/build --registry '$(REGISTRY)' --flat='$(FLAT)' --version '$(VERSION)' settings

@@ -15,6 +15,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/doctor"
 	"github.com/steading-dev/steading/kubectl/enter"
 	"github.com/steading-dev/steading/kubectl/habits"
+	"github.com/steading-dev/steading/kubectl/install"
 	"github.com/steading-dev/steading/kubectl/invite"
 	"github.com/steading-dev/steading/kubectl/lifecycle"
 	"github.com/steading-dev/steading/kubectl/login"
@@ -63,6 +64,7 @@ func Command(pluginVersion string) *cobra.Command {
 	add(root, groupAct, lifecycle.StopCommand(c), lifecycle.StartCommand(c), lifecycle.RestartCommand(c))
 	add(root, groupAct, lifecycle.UpdateCommand(c), share.Command(c), share.HandOverCommand(c), lifecycle.DeleteCommand(c))
 	add(root, groupData, append(backups.Commands(c), lifecycle.CloneCommand(c))...)
+	add(root, groupSetUp, install.Command(c), install.UninstallCommand(c))
 	add(root, groupSetUp, doctor.Command(c), invite.Command(c), sealing.Command(), bundles.Command(c.Config))
 	root.AddCommand(completionCommand(), optionsCommand())
 	habits.Add(root)

@@ -40,6 +40,8 @@ type Ref struct {
 	DryRun bool
 	// UID keeps a deletion from hitting a later object of the same name.
 	UID types.UID
+	// Foreground lets a deleted object stay until what it owns is gone.
+	Foreground bool
 }
 
 // Path on the API server, without the selectors.
@@ -97,8 +99,14 @@ func (c *Caller) Delete(ctx context.Context, ref Ref) error {
 		return fmt.Errorf("cannot delete %s without a name", ref.Resource.Resource)
 	}
 	var options any
-	if ref.UID != "" {
-		only := metav1.NewPreconditionDeleteOptions(string(ref.UID))
+	if ref.UID != "" || ref.Foreground {
+		only := &metav1.DeleteOptions{}
+		if ref.UID != "" {
+			only = metav1.NewPreconditionDeleteOptions(string(ref.UID))
+		}
+		if ref.Foreground {
+			only.PropagationPolicy = new(metav1.DeletePropagationForeground)
+		}
 		if ref.DryRun { // The API server ignores the query of a deletion that has a body.
 			only.DryRun = []string{metav1.DryRunAll}
 		}

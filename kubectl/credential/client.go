@@ -25,22 +25,25 @@ var ErrNoLogin = errors.New("it is no login of Steading, or its operator has not
 var client = &http.Client{
 	Timeout:       time.Minute + 15*time.Second,
 	CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-	Transport: &http.Transport{
-		Proxy: func(r *http.Request) (*url.URL, error) {
-			if site.Local(r.URL.Hostname()) {
-				return nil, nil //nolint:nilnil // That means no proxy.
-			}
-			return http.ProxyFromEnvironment(r)
-		},
-		// As in a browser, a name below localhost is this computer, whatever the resolver says.
-		DialContext: func(ctx context.Context, network, address string) (net.Conn, error) {
-			if host, port, _ := net.SplitHostPort(address); site.Local(host) {
-				address = net.JoinHostPort("127.0.0.1", port)
-			}
-			return (&net.Dialer{Timeout: 10 * time.Second}).DialContext(ctx, network, address)
-		},
-		TLSHandshakeTimeout: 10 * time.Second, DisableKeepAlives: true,
+	Transport:     Transport,
+}
+
+// Transport reaches the hosts of a platform as a browser does.
+var Transport = &http.Transport{
+	Proxy: func(r *http.Request) (*url.URL, error) {
+		if site.Local(r.URL.Hostname()) {
+			return nil, nil //nolint:nilnil // That means no proxy.
+		}
+		return http.ProxyFromEnvironment(r)
 	},
+	// As in a browser, a name below localhost is this computer, whatever the resolver says.
+	DialContext: func(ctx context.Context, network, address string) (net.Conn, error) {
+		if host, port, _ := net.SplitHostPort(address); site.Local(host) {
+			address = net.JoinHostPort("127.0.0.1", port)
+		}
+		return (&net.Dialer{Timeout: 10 * time.Second}).DialContext(ctx, network, address)
+	},
+	TLSHandshakeTimeout: 10 * time.Second, DisableKeepAlives: true,
 }
 
 // Describe asks a login how to reach its platform.

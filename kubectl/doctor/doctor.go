@@ -4,6 +4,7 @@ package doctor
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 
@@ -65,23 +66,28 @@ type cluster struct {
 	kubernetes string
 }
 
-// Examine makes all checks. It fails only if the cluster does not answer.
-func Examine(ctx context.Context, c *caller.Caller) ([]version.Check, error) {
+type question struct {
+	name  string
+	check func(context.Context) finding
+}
+
+// Examine makes the checks of the given names, or else all. It fails only if the cluster does not answer.
+func Examine(ctx context.Context, c *caller.Caller, only ...string) ([]version.Check, error) {
 	kubernetes, err := version.Kubernetes(ctx, c)
 	if err != nil {
 		return nil, err
 	}
 	at := cluster{Caller: c, kubernetes: kubernetes}
-	all := []struct {
-		name  string
-		check func(context.Context) finding
-	}{
+	all := []question{
 		{"Kubernetes", at.checkKubernetes}, {"Crossplane", at.checkCrossplane}, {"Storage", at.checkStorage},
 		{"Network policies", at.checkPolicies}, {"Packages", at.checkPackages}, {"Settings", at.checkSettings},
 		{"Relay", at.checkRelay}, {"Ingress", at.checkIngress}, {"Bucket", at.checkBucket}, {"Recovery kit", at.checkKit},
 		{"Nodes", at.withSettings(at.checkNodes)}, {"Certificates", at.withSettings(at.checkCertificates)}, {"Routes", at.withSettings(at.checkRoutes)},
 		{"Gate", at.withSettings(at.checkGate)}, {"Login", at.withSettings(at.checkLogin)}, {"Registries", at.withSettings(at.checkRegistries)},
 		{"Proxy and CA", at.withSettings(at.checkOutbound)}, {"People", at.checkPeople},
+	}
+	if len(only) > 0 {
+		all = slices.DeleteFunc(all, func(q question) bool { return !slices.Contains(only, q.name) })
 	}
 	checks := make([]version.Check, len(all))
 	var running sync.WaitGroup

@@ -9,6 +9,9 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
 
+// NewKeys returns the entries of a Secret with new keys for backups.
+func NewKeys() (map[string][]byte, error) { return bundle.GenerateKeys() }
+
 type keysCommand struct {
 	Name string
 }

@@ -1,0 +1,189 @@
+package install
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// Addresses say where environments get their host names. An empty field keeps what is installed, or else is looked for.
+type Addresses struct {
+	Zone, IngressClass string
+	// Gateway is NAMESPACE/NAME.
+	Gateway string
+	// Targets are the IP addresses, or the one host name, of the ingress controller.
+	Targets []string
+	Port    int32
+}
+
+type ingressClass struct {
+	metav1.ObjectMeta `json:"metadata"`
+	Spec              struct {
+		Controller string `json:"controller"`
+	} `json:"spec"`
+}
+
+type gateway struct {
+	metav1.ObjectMeta `json:"metadata"`
+	Spec              struct {
+		Listeners []listener `json:"listeners"`
+	} `json:"spec"`
+	Status struct {
+		Addresses []struct {
+			Value string `json:"value"`
+		} `json:"addresses"`
+	} `json:"status"`
+}
+
+type listener struct {
+	Hostname string `json:"hostname"`
+	Protocol string `json:"protocol"`
+}
+
+func (a Addresses) given() bool {
+	return a.Zone+a.IngressClass+a.Gateway != "" || len(a.Targets) > 0 || a.Port != 0
+}
+
+// choose completes the exposure of the platform's cluster, if it has a zone.
+func (a Addresses) choose(s *runtimeSettings, at *cluster) error {
+	if s.PlatformCluster.Exposure == nil && !a.given() {
+		return nil
+	}
+	x := cmp.Or(s.PlatformCluster.Exposure, &exposure{})
+	s.PlatformCluster.Exposure = x
+	x.Zone = cmp.Or(strings.ToLower(strings.TrimSuffix(strings.TrimPrefix(a.Zone, "*."), ".")), x.Zone)
+	if len(validation.IsDNS1123Subdomain(x.Zone)) > 0 {
+		return terminal.UsageError("addresses need a domain of yours, such as --zone dev.example.com")
+	}
+	before := through(x.Ingress)
+	if err := a.chooseController(&x.Ingress, at); err != nil {
+		return err
+	}
+	x.Ingress.WildcardRecord = x.Ingress.WildcardRecord || before == ""
+	x.Ingress.Port = cmp.Or(a.Port, x.Ingress.Port)
+	switch {
+	case len(a.Targets) > 0:
+		x.Ingress.Addresses = a.Targets
+	case len(x.Ingress.Addresses) == 0, before != "" && before != through(x.Ingress):
+		x.Ingress.Addresses = at.addressesOf(x.Ingress)
+	}
+	if len(x.Ingress.Addresses) == 0 && site.Local(x.Zone) {
+		x.Ingress.Addresses = []string{"127.0.0.1"}
+	}
+	if len(x.Ingress.Addresses) == 0 {
+		return fmt.Errorf("cannot tell at which address %s answers: pass it with --address", through(x.Ingress))
+	}
+	return nil
+}
+
+func (a Addresses) chooseController(in *steading.ContextIngress, at *cluster) error {
+	class, gateway := a.IngressClass, a.Gateway
+	if class+gateway == "" {
+		if through(*in) != "" {
+			return nil
+		}
+		class, gateway = at.onlyController()
+	}
+	if i := slices.IndexFunc(at.classes, func(c ingressClass) bool { return c.Name == class }); i >= 0 {
+		if in.ClassName != class && in.Annotations == nil {
+			in.Annotations = tunings[at.classes[i].Spec.Controller]
+		}
+		in.ClassName, in.GatewayRef = class, nil
+		return nil
+	}
+	namespace, name, _ := strings.Cut(gateway, "/")
+	if ref := (&steading.GatewayReference{Namespace: namespace, Name: name}); at.gateway(ref) != nil {
+		in.ClassName, in.GatewayRef = "", ref
+		return nil
+	}
+	var offers []string
+	for _, c := range at.classes {
+		offers = append(offers, "--ingress-class "+c.Name)
+	}
+	for _, g := range at.gateways {
+		offers = append(offers, "--gateway "+g.Namespace+"/"+g.Name)
+	}
+	if len(offers) == 0 {
+		return errors.New("the cluster has no IngressClass and no Gateway: install an ingress controller such as Traefik, or leave --zone out")
+	}
+	return fmt.Errorf("choose what serves the addresses: %s", strings.Join(offers, " or "))
+}
+
+// tunings are the annotations of routes, for controllers whose defaults get in the way.
+var tunings = map[string]map[string]string{
+	"k8s.io/ingress-nginx": {"nginx.ingress.kubernetes.io/proxy-body-size": "0"},
+}
+
+// onlyController returns the default IngressClass, the only one, or else the only Gateway.
+func (at *cluster) onlyController() (class, gateway string) {
+	for _, c := range at.classes {
+		if len(at.classes) == 1 || c.Annotations["ingressclass.kubernetes.io/is-default-class"] == "true" {
+			return c.Name, ""
+		}
+	}
+	if len(at.classes) == 0 && len(at.gateways) == 1 {
+		return "", at.gateways[0].Namespace + "/" + at.gateways[0].Name
+	}
+	return "", ""
+}
+
+// gateway returns nil if there is none of that name.
+func (at *cluster) gateway(ref *steading.GatewayReference) *gateway {
+	if i := slices.IndexFunc(at.gateways, func(g gateway) bool { return ref != nil && g.Namespace == ref.Namespace && g.Name == ref.Name }); i >= 0 {
+		return &at.gateways[i]
+	}
+	return nil
+}
+
+// addressesOf a controller. Nothing ties an IngressClass to its load balancer, so this goes by the name of the Service.
+func (at *cluster) addressesOf(in steading.ContextIngress) (found []string) {
+	if g := at.gateway(in.GatewayRef); g != nil {
+		for _, a := range g.Status.Addresses {
+			found = append(found, a.Value)
+		}
+		return found
+	}
+	balancers := slices.DeleteFunc(slices.Clone(at.services), func(s corev1.Service) bool { return !strings.Contains(s.Name, in.ClassName) })
+	if len(balancers) != 1 {
+		return nil
+	}
+	for _, a := range balancers[0].Status.LoadBalancer.Ingress {
+		if a.IP == "" {
+			return []string{a.Hostname}
+		}
+		found = append(found, a.IP)
+	}
+	const most = 16 // The settings take no more. k3s lists each node.
+	return found[:min(len(found), most)]
+}
+
+// through names what serves the routes, or is empty.
+func through(in steading.ContextIngress) string {
+	switch {
+	case in.GatewayRef != nil:
+		return "Gateway " + in.GatewayRef.Namespace + "/" + in.GatewayRef.Name
+	case in.ClassName != "":
+		return "IngressClass " + in.ClassName
+	}
+	return ""
+}
+
+func describeAddresses(x *exposure) string {
+	switch {
+	case x == nil:
+		return "off: --zone dev.example.com turns them on"
+	case site.Local(x.Zone) || !x.Ingress.WildcardRecord:
+		return "below " + x.Zone + ", through " + through(x.Ingress)
+	}
+	return fmt.Sprintf("the DNS record *.%s has to lead to %s, which is at %s", x.Zone, through(x.Ingress), strings.Join(x.Ingress.Addresses, " and "))
+}

@@ -1,0 +1,93 @@
+package install
+
+import (
+	"cmp"
+	"errors"
+	"net/url"
+	"os"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/terminal"
+	bundles "github.com/steading-dev/steading/providers/backup/cli"
+)
+
+// Backups name the bucket. Its credential comes from the variables of the AWS CLI.
+type Backups struct {
+	// Bucket is a URL: https://SERVER/BUCKET, and optionally a folder.
+	Bucket, Region string
+}
+
+// backupSettings repeats a part of provider-backup's ClusterProviderConfig.
+type backupSettings struct {
+	Destination struct {
+		Endpoint    string                        `json:"endpoint,omitempty"`
+		Region      string                        `json:"region,omitempty"`
+		Bucket      string                        `json:"bucket,omitempty"`
+		Prefix      string                        `json:"prefix,omitempty"`
+		PodIdentity bool                          `json:"podIdentity,omitempty"`
+		Credentials steading.LocalSecretReference `json:"credentialsSecretRef,omitzero"`
+	} `json:"destination,omitzero"`
+	Keys steading.LocalSecretReference `json:"keysSecretRef,omitzero"`
+}
+
+func (s backupSettings) on() bool { return s.Destination.Bucket != "" }
+
+func (b Backups) choose(s *backupSettings, at *cluster) error {
+	d := &s.Destination
+	if b.Bucket != "" {
+		u, err := url.Parse(b.Bucket)
+		if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.User != nil || strings.Trim(u.Path, "/") == "" {
+			return terminal.UsageError("write --bucket as https://SERVER/BUCKET, such as https://s3.eu-central-1.amazonaws.com/acme-backups")
+		}
+		d.Endpoint = u.Scheme + "://" + u.Host
+		d.Bucket, d.Prefix, _ = strings.Cut(strings.Trim(u.Path, "/"), "/")
+		s.Keys.Name = cmp.Or(s.Keys.Name, at.backups.Keys.Name, "backup-keys")
+		if !d.PodIdentity && !at.backups.Destination.PodIdentity {
+			d.Credentials.Name = cmp.Or(d.Credentials.Name, at.backups.Destination.Credentials.Name, "backup-bucket")
+		}
+	}
+	if b.Region != "" && !s.on() {
+		return terminal.UsageError("--bucket-region needs --bucket")
+	}
+	d.Region = cmp.Or(b.Region, d.Region)
+	return nil
+}
+
+// secrets returns those that the bucket needs. Keys that exist are never replaced, since backups are encrypted to them.
+func (b Backups) secrets(s backupSettings, at *cluster) (all []*corev1.Secret, _ error) {
+	if b.Bucket == "" { // Secrets that only the values name are the operator's to bring, as after a disaster.
+		return nil, nil
+	}
+	if at.secret(s.Keys.Name) == nil {
+		keys, err := bundles.NewKeys()
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, newSecret(s.Keys.Name, keys))
+	}
+	name, id, key := s.Destination.Credentials.Name, os.Getenv("AWS_ACCESS_KEY_ID"), os.Getenv("AWS_SECRET_ACCESS_KEY")
+	switch {
+	case name == "", at.secret(name) != nil: // The variables may be the caller's own, for the cluster.
+		return all, nil
+	case id == "" || key == "":
+		return nil, errors.New("the bucket needs a credential: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")
+	case os.Getenv("AWS_SESSION_TOKEN") != "":
+		return nil, errors.New("AWS_SESSION_TOKEN is set, so the credential would expire: give the bucket a lasting key")
+	}
+	return append(all, newSecret(name, map[string][]byte{"accessKeyID": []byte(id), "secretAccessKey": []byte(key)})), nil
+}
+
+// nightlyBackups are those of a tenant on a platform with a bucket.
+func nightlyBackups() *steading.TenantBackup {
+	return &steading.TenantBackup{Schedule: "0 3 * * *", KeepDeleted: "30d"}
+}
+
+func describeBackups(s backupSettings) string {
+	if !s.on() {
+		return "off: --bucket https://SERVER/BUCKET turns them on"
+	}
+	return "to the bucket " + s.Destination.Bucket + " at " + s.Destination.Endpoint
+}

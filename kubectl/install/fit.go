@@ -1,0 +1,120 @@
+package install
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+const gibibyte = 1 << 30
+
+// operatorGroups are those that the admission policies know without a value.
+var operatorGroups = []string{"steading:operators", "system:masters", "kubeadm:cluster-admins"}
+
+// publicRegistries have the images that most compose files and dev containers name.
+var publicRegistries = []string{"docker.io", "ghcr.io", "mcr.microsoft.com", "quay.io"}
+
+// fit gives a new platform the values that suit its cluster, unless the operator has given others.
+func (at *cluster) fit(v *values) {
+	runtime := &v.Settings.Runtime
+	if runtime.AllowedImages == nil {
+		runtime.AllowedImages = slices.Clone(publicRegistries)
+	}
+	for _, port := range at.apiPorts {
+		if !slices.Contains(append([]int32{443, 6443}, v.APIServerPorts...), port) {
+			v.APIServerPorts = append(v.APIServerPorts, port)
+		}
+	}
+	switch oneServer := len(at.nodes) == 1 && at.cloud() == ""; {
+	case oneServer && v.Runtimes == nil: // A second replica on the same server only costs memory.
+		v.Runtimes = map[string]process{}
+		for _, name := range processes {
+			v.Runtimes[name] = process{Replicas: 1}
+		}
+	case !oneServer && runtime.Requests.MemoryPercent == nil: // The scheduler and autoscalers count only requests.
+		runtime.Requests.MemoryPercent = new(50)
+	}
+}
+
+// processes are the function and the providers, by the names of their packages.
+var processes = []string{function, names.ProviderBackup, names.ProviderEngine, names.ProviderForgejo, names.ProviderRuntime}
+
+const function = "function-steading"
+
+// admitCaller makes the caller an operator. The administrator of a managed cluster is in none of the usual groups.
+func (at *cluster) admitCaller(v *values) {
+	groups := slices.Concat(operatorGroups, v.Operators.Groups)
+	if !slices.Contains(v.Operators.Users, at.user.Username) && !slices.ContainsFunc(at.user.Groups, func(g string) bool { return slices.Contains(groups, g) }) {
+		v.Operators.Users = append(v.Operators.Users, at.user.Username)
+	}
+}
+
+// cloud names the managed Kubernetes that the cluster is, or is empty.
+func (at *cluster) cloud() string {
+	switch {
+	case strings.Contains(at.kubernetes, "-eks-"):
+		return "EKS"
+	case strings.Contains(at.kubernetes, "-gke."):
+		return "GKE"
+	case slices.ContainsFunc(at.nodes, func(n corev1.Node) bool { return n.Labels["kubernetes.azure.com/cluster"] != "" }):
+		return "AKS"
+	}
+	return ""
+}
+
+// room is CPUs and bytes of memory.
+type room struct{ cpu, memory int64 }
+
+// room returns that of the largest node which takes any pod, and that of all such nodes.
+func (at *cluster) room() (largest, all room) {
+	for _, n := range at.nodes {
+		if n.Spec.Unschedulable || slices.ContainsFunc(n.Spec.Taints, func(t corev1.Taint) bool { return t.Effect != corev1.TaintEffectPreferNoSchedule }) {
+			continue
+		}
+		one := room{n.Status.Allocatable.Cpu().Value(), n.Status.Allocatable.Memory().Value()}
+		all = room{all.cpu + one.cpu, all.memory + one.memory}
+		if one.memory > largest.memory {
+			largest = one
+		}
+	}
+	return largest, all
+}
+
+// quota is for a new tenant. An environment without a size gets the most that one may have, so that is half a node at most. Few
+// environments use their limits at once, so together they may have twice the cluster's memory.
+func (at *cluster) quota() steading.Quota {
+	const storage, leastCount = 20, 10
+	largest, all := at.room()
+	if largest.memory == 0 { // An autoscaler has yet to add the first node.
+		largest = room{4, 8 * gibibyte}
+		all = largest
+	}
+	cpu, memory := min(max(largest.cpu/2, 1), 4), min(max(largest.memory/2/gibibyte, 1), 8)
+	running := max(2*all.memory/(memory*gibibyte), 2)
+	count := min(max(running, leastCount), 1000)
+	return steading.Quota{
+		MaxEnvironments: new(int32(count)), //nolint:gosec,nolintlint // At most 1000.
+		PerEnvironment:  size(cpu, memory, storage),
+		Total:           size(running*cpu, running*memory, count*storage),
+	}
+}
+
+// size takes memory and storage in Gi.
+func size(cpu, memory, storage int64) *steading.Resources {
+	return &steading.Resources{
+		CPU:     *resource.NewQuantity(cpu, resource.DecimalSI),
+		Memory:  *resource.NewQuantity(memory*gibibyte, resource.BinarySI),
+		Storage: *resource.NewQuantity(storage*gibibyte, resource.BinarySI),
+	}
+}
+
+func (at *cluster) String() string {
+	_, all := at.room()
+	return strings.TrimSpace(fmt.Sprintf("%s %s at %s, with %d CPUs and %.1fGi for pods", at.cloud(), at.kubernetes, at.config.Host, all.cpu, float64(all.memory)/gibibyte))
+}

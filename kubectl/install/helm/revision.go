@@ -1,0 +1,131 @@
+package helm
+
+import (
+	"bytes"
+	"cmp"
+	"compress/gzip"
+	"context"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	jsonpatch "gopkg.in/evanphx/json-patch.v4"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+const (
+	statusDeployed = "deployed"
+	statusFailed   = "failed"
+	// entry is the key of a revision's record in its Secret.
+	entry = "release"
+)
+
+var secrets = corev1.SchemeGroupVersion.WithResource("secrets")
+
+// A Revision is the newest record of a release. It is read from Helm's Secret, so that planning needs no helm.
+type Revision struct {
+	Name, Namespace string
+	// Status is empty if there is no such release.
+	Status string
+	// Version and ChartAnnotations are those of the chart.
+	Version          string
+	ChartAnnotations map[string]string
+	// Values are those that were given, as a JSON object.
+	Values []byte
+	// Secret has the labels of the release.
+	Secret metav1.ObjectMeta
+
+	record []byte
+}
+
+// Last reads the newest revision of a release.
+func Last(ctx context.Context, c *caller.Caller, namespace, name string) (Revision, error) {
+	r := Revision{Name: name, Namespace: namespace, Values: []byte("{}")}
+	all, err := caller.List[corev1.Secret](ctx, c, caller.Ref{Resource: secrets, Namespace: namespace, Labels: "owner=helm,name=" + name})
+	if err == nil && len(all) > 0 {
+		err = r.read(slices.MaxFunc(all, func(a, b corev1.Secret) int { return cmp.Compare(number(a), number(b)) }))
+	}
+	if err != nil {
+		return r, fmt.Errorf("cannot read the Helm release %s: %w", name, err)
+	}
+	return r, nil
+}
+
+func number(s corev1.Secret) int {
+	n, _ := strconv.Atoi(s.Labels["version"]) // Helm writes it.
+	return n
+}
+
+func (r *Revision) read(s corev1.Secret) error {
+	unzipped, err := gzip.NewReader(base64.NewDecoder(base64.StdEncoding, bytes.NewReader(s.Data[entry])))
+	if err != nil {
+		return err
+	}
+	r.record, err = io.ReadAll(unzipped)
+	if err != nil {
+		return err
+	}
+	var record struct {
+		Info struct {
+			Status string `json:"status"`
+		} `json:"info"`
+		Chart struct {
+			Metadata struct {
+				Version     string            `json:"version"`
+				Annotations map[string]string `json:"annotations"`
+			} `json:"metadata"`
+		} `json:"chart"`
+		Config json.RawMessage `json:"config"`
+	}
+	if err := json.Unmarshal(r.record, &record); err != nil {
+		return err
+	}
+	r.Secret, r.Status = s.ObjectMeta, record.Info.Status
+	r.Version, r.ChartAnnotations = record.Chart.Metadata.Version, record.Chart.Metadata.Annotations
+	if bytes.HasPrefix(record.Config, []byte("{")) {
+		r.Values = record.Config
+	}
+	return nil
+}
+
+// Exists reports whether there is such a release, in any state.
+func (r Revision) Exists() bool { return r.Status != "" }
+
+// Unfinished reports whether Helm still works on the revision, or was killed while it did.
+func (r Revision) Unfinished() bool { return strings.HasPrefix(r.Status, "pending-") }
+
+// Uninstalling reports whether the release's removal has begun.
+func (r Revision) Uninstalling() bool { return r.Status == "uninstalling" }
+
+// GiveUp marks an unfinished revision as failed, as Helm does when it is interrupted in time. Until then Helm refuses to upgrade.
+func (r Revision) GiveUp(ctx context.Context, c *caller.Caller) error {
+	record, err := jsonpatch.MergePatch(r.record, []byte(`{"info": {"status": "`+statusFailed+`", "description": "Interrupted"}}`))
+	if err != nil {
+		return err
+	}
+	var zipped bytes.Buffer
+	w := gzip.NewWriter(&zipped)
+	_, _ = w.Write(record) // A buffer takes everything.
+	_ = w.Close()
+	// The resourceVersion keeps the record of a Helm that has finished meanwhile.
+	return c.Patch(ctx, r.ref(), corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{ResourceVersion: r.Secret.ResourceVersion, Labels: map[string]string{"status": statusFailed}},
+		Data:       map[string][]byte{entry: base64.StdEncoding.AppendEncode(nil, zipped.Bytes())},
+	})
+}
+
+// Annotate notes something about this revision alone.
+func (r Revision) Annotate(ctx context.Context, c *caller.Caller, key, value string) error {
+	return c.Patch(ctx, r.ref(), corev1.Secret{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{key: value}}})
+}
+
+func (r Revision) ref() caller.Ref {
+	return caller.Ref{Resource: secrets, Namespace: r.Namespace, Name: r.Secret.Name}
+}

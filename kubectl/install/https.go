@@ -1,0 +1,163 @@
+package install
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// Values of --https.
+const (
+	byACME     = "acme"
+	byWildcard = "wildcard"
+	httpsOff   = "off"
+)
+
+const (
+	letsEncrypt = "https://acme-v02.api.letsencrypt.org/directory"
+	// ownIssuer is the ClusterIssuer of the chart's value certificates.acme, and ownAccount is the Secret with its key.
+	ownIssuer, ownAccount = "steading", "steading-acme-account"
+	http01                = "HTTP01"
+)
+
+// HTTPS says where certificates come from. Empty fields keep what is installed, or else choose what suits the cluster.
+type HTTPS struct {
+	// Mode is a value of --https.
+	Mode string
+	// ClusterIssuer names one of cert-manager's that exists.
+	ClusterIssuer     string
+	ACMEServer, Email string
+}
+
+type certificates struct {
+	IssuerRef struct {
+		Kind string `json:"kind,omitempty"`
+		Name string `json:"name"`
+	} `json:"issuerRef"`
+	Challenge string `json:"challenge,omitempty"`
+}
+
+type acmeIssuer struct {
+	Server           string `json:"server,omitempty"`
+	IngressClassName string `json:"ingressClassName,omitempty"`
+	Email            string `json:"email,omitempty"`
+}
+
+type clusterIssuer struct {
+	metav1.ObjectMeta `json:"metadata"`
+	Spec              struct {
+		ACME struct {
+			Solvers []solver `json:"solvers"`
+		} `json:"acme"`
+	} `json:"spec"`
+}
+
+type solver struct {
+	HTTP01 *struct{} `json:"http01"`
+}
+
+func (i clusterIssuer) byHTTP01() bool {
+	return slices.ContainsFunc(i.Spec.ACME.Solvers, func(s solver) bool { return s.HTTP01 != nil })
+}
+
+// choose gives the hosts certificates. Without flags, it does so only for a zone that is new.
+func (h HTTPS) choose(v *values, at *cluster, newZone bool) error {
+	s := &v.Settings.Runtime
+	x := s.PlatformCluster.Exposure
+	if h == (HTTPS{}) && x != nil && newZone && !s.secure() {
+		h = at.usualHTTPS(x)
+	}
+	if h.ACMEServer+h.Email != "" {
+		if cmp.Or(h.Mode, byACME) != byACME || h.ClusterIssuer != "" {
+			return terminal.UsageError("--acme-server and --email are for --https acme")
+		}
+		h.Mode = byACME
+	}
+	switch {
+	case h == HTTPS{}:
+	case x == nil:
+		return terminal.UsageError("certificates need addresses: pass --zone too")
+	case h.Mode == httpsOff, h.Mode == byWildcard:
+		x.Ingress.WildcardCertificate = h.Mode == byWildcard
+		if h.Mode == httpsOff { // With a wildcard, hosts that exist keep their issuer.
+			s.Certificates, v.Certificates.ACME = nil, nil
+		}
+	case x.Ingress.GatewayRef != nil:
+		return fmt.Errorf("%s takes no certificates from Steading: give it an HTTPS listener for *.%s, or pass --https off", through(x.Ingress), x.Zone)
+	default:
+		return h.useIssuer(v, at)
+	}
+	if a := v.Certificates.ACME; a != nil && x != nil {
+		a.IngressClassName = cmp.Or(x.Ingress.ClassName, a.IngressClassName)
+	}
+	return nil
+}
+
+// usualHTTPS takes what the cluster has, and otherwise Let's Encrypt.
+func (at *cluster) usualHTTPS(x *exposure) HTTPS {
+	if site.Local(x.Zone) {
+		return HTTPS{}
+	}
+	wildcard := func(l listener) bool { return l.Protocol == "HTTPS" && l.Hostname == "*."+x.Zone }
+	if g := at.gateway(x.Ingress.GatewayRef); g != nil && slices.ContainsFunc(g.Spec.Listeners, wildcard) {
+		return HTTPS{Mode: byWildcard}
+	}
+	if len(at.issuers) == 1 && at.issuers[0].byHTTP01() {
+		return HTTPS{ClusterIssuer: at.issuers[0].Name}
+	}
+	return HTTPS{Mode: byACME}
+}
+
+func (h HTTPS) useIssuer(v *values, at *cluster) error {
+	s, c := &v.Settings.Runtime, &certificates{Challenge: http01}
+	ingress := &s.PlatformCluster.Exposure.Ingress
+	c.IssuerRef.Name = cmp.Or(h.ClusterIssuer, ownIssuer)
+	s.Certificates, ingress.WildcardCertificate = c, false
+	if h.ClusterIssuer == "" {
+		a := cmp.Or(v.Certificates.ACME, &acmeIssuer{})
+		v.Certificates.ACME = &acmeIssuer{Server: cmp.Or(h.ACMEServer, a.Server, letsEncrypt), Email: cmp.Or(h.Email, a.Email), IngressClassName: ingress.ClassName}
+		return nil
+	}
+	i := slices.IndexFunc(at.issuers, func(i clusterIssuer) bool { return i.Name == h.ClusterIssuer })
+	if i < 0 {
+		return fmt.Errorf("the cluster has no ClusterIssuer %s: create it, or leave --cluster-issuer out", h.ClusterIssuer)
+	}
+	if !at.issuers[i].byHTTP01() {
+		c.Challenge = ""
+	}
+	if h.ClusterIssuer != ownIssuer {
+		v.Certificates.ACME = nil
+	}
+	return nil
+}
+
+// secure reports whether new hosts have a certificate.
+func (s *runtimeSettings) secure() bool {
+	x := s.PlatformCluster.Exposure
+	return x != nil && (x.Ingress.WildcardCertificate || s.Certificates != nil)
+}
+
+// carriesLogin reports whether browsers accept the login's cookies at the hosts.
+func (s *runtimeSettings) carriesLogin() bool {
+	return s.secure() || s.PlatformCluster.Exposure != nil && site.Local(s.PlatformCluster.Exposure.Zone)
+}
+
+func describeHTTPS(v *values) string {
+	s := &v.Settings.Runtime
+	switch x, acme := s.PlatformCluster.Exposure, v.Certificates.ACME; {
+	case !s.secure():
+		return "off: --https acme or --https wildcard turns it on"
+	case x.Ingress.WildcardCertificate:
+		return "by the certificate for *." + x.Zone + " that you have given " + through(x.Ingress)
+	case acme != nil && acme.Server == letsEncrypt:
+		return "by Let's Encrypt, whose subscriber agreement you accept. It has to reach port 80, and issues 50 certificates a week, one for each environment. For more, use --https wildcard"
+	case acme != nil:
+		return "by " + acme.Server + ", which has to reach port 80"
+	}
+	return "by the issuer " + s.Certificates.IssuerRef.Name
+}

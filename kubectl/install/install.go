@@ -1,0 +1,283 @@
+// Package install takes a cluster to a platform with a first tenant, and back. It is no second way to install: it looks at the
+// cluster, chooses the chart's values, and has Helm apply them. The values of the Helm release are all that it remembers.
+package install
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/doctor"
+	"github.com/steading-dev/steading/kubectl/install/helm"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// Values of --print.
+const (
+	printValues = "values"
+	printTenant = "tenant"
+)
+
+// Install has the options of the command install.
+type Install struct {
+	terminal.Streams
+	Caller *caller.Caller
+	Helm   helm.Program
+
+	Source    Source
+	Addresses Addresses
+	HTTPS     HTTPS
+	SignIn    SignIn
+	Backups   Backups
+	Team      Team
+	// AllowedImages replace those of the settings.
+	AllowedImages []string
+	// ValueFiles go over the installed values, and the other options over both.
+	ValueFiles []string
+
+	// Print is a value of --print. Like DryRun, it changes nothing.
+	Print                  string
+	DryRun, Yes, SkipProof bool
+
+	progress *progress
+}
+
+// A plan is the platform that the options and the cluster lead to.
+type plan struct {
+	at     *cluster
+	values *values
+	// releases end with Steading's.
+	releases []helm.Release
+}
+
+func (p *plan) steading() helm.Release { return p.releases[len(p.releases)-1] }
+
+// Run shows what the cluster lacks of that platform, asks, and adds it.
+func (o *Install) Run(ctx context.Context) error {
+	o.progress = &progress{out: o.Err, timeout: o.Helm.Timeout}
+	p, err := o.plan(ctx)
+	if err != nil {
+		return err
+	}
+	if o.Print != "" {
+		return o.print(p)
+	}
+	doubts, err := o.examine(ctx, p.at)
+	if err != nil {
+		return err
+	}
+	steps, err := o.steps(p)
+	if err != nil {
+		return err
+	}
+	if err := present(o.Out, append(o.facts(p), doubts...), steps); err != nil {
+		return err
+	}
+	if len(steps) == 0 {
+		terminal.Say(o.Out, "The platform is installed like this. Nothing was changed.")
+	}
+	if len(steps) == 0 || o.DryRun {
+		return nil
+	}
+	if err := o.check(ctx, p); err != nil {
+		return err
+	}
+	if err := confirm(ctx, o.Streams, o.Yes); err != nil {
+		return err
+	}
+	if err := o.progress.run(ctx, steps); err != nil {
+		return err
+	}
+	o.sayNext(p)
+	return nil
+}
+
+func (o *Install) plan(ctx context.Context) (*plan, error) {
+	if err := o.Team.check(); err != nil {
+		return nil, err
+	}
+	at, err := survey(ctx, o.Caller)
+	if err != nil {
+		return nil, err
+	}
+	if at.steading.Uninstalling() {
+		return nil, errors.New("the platform is being uninstalled: finish that with kubectl steading uninstall")
+	}
+	p, ours := &plan{at: at}, helm.Release{Last: at.steading}
+	ours.Values, err = mergeFiles(at.steading.Values, o.ValueFiles...)
+	if err != nil {
+		return nil, err
+	}
+	ours.Values, p.values, err = edit(ours.Values, func(v *values) error { return o.choose(v, at) })
+	if err != nil {
+		return nil, err
+	}
+	ours.Chart, err = o.Source.chart(ctx, o.Helm, p.values, at.steading)
+	if err != nil {
+		return nil, err
+	}
+	p.releases, err = o.Source.prerequisites(ctx, o.Helm, p.values, at)
+	p.releases = append(p.releases, ours)
+	return p, err
+}
+
+// choose applies the options to the values. A platform that exists gets nothing that no option asks for.
+func (o *Install) choose(v *values, at *cluster) error {
+	s, first := &v.Settings.Runtime, !at.steading.Exists()
+	if len(o.AllowedImages) > 0 {
+		s.AllowedImages = o.AllowedImages
+	}
+	if first {
+		at.fit(v)
+	}
+	at.admitCaller(v)
+	o.Source.choose(v, at)
+
+	newZone := first || s.PlatformCluster.Exposure == nil
+	// A login that the operator has put elsewhere stays there.
+	hadLogin, loginFollows := v.Login.URL != "", v.Login.URL == "" || v.Login.URL == loginURL(s)
+	if err := o.Addresses.choose(s, at); err != nil {
+		return err
+	}
+	if err := o.HTTPS.choose(v, at, newZone); err != nil {
+		return err
+	}
+	asked := first || o.Addresses.given() || o.HTTPS != HTTPS{} || !hadLogin && o.SignIn.given()
+	if asked && loginFollows {
+		placeLogin(v)
+	}
+	return errors.Join(o.SignIn.choose(v, at, !hadLogin, o.Team.namesGroups()), o.Backups.choose(&v.Settings.Backup, at))
+}
+
+// examine makes those of doctor's checks that concern what install does not bring. It returns the doubts.
+func (o *Install) examine(ctx context.Context, at *cluster) (doubts terminal.Rows, _ error) {
+	const policies = "Network policies"
+	asked := []string{"Kubernetes", "Storage", policies}
+	if !at.bringsCrossplane() {
+		asked = append(asked, "Crossplane")
+	}
+	checks, err := doctor.Examine(ctx, o.Caller, asked...)
+	var lacks []string
+	for _, c := range checks {
+		switch {
+		case c.State == chain.Broken && c.Name != policies: // That check goes by names. The proof sends a packet.
+			lacks = append(lacks, c.State.Mark()+" "+c.Name+": "+c.Message)
+		case c.State != chain.Good:
+			doubts.Add(c.State.Mark()+" "+c.Name, c.Message)
+		}
+	}
+	if len(lacks) > 0 {
+		return nil, errors.New("the cluster lacks something that install does not bring, so nothing was changed:\n" + strings.Join(lacks, "\n"))
+	}
+	return doubts, err
+}
+
+// steps returns what is left to do.
+func (o *Install) steps(p *plan) (steps []step, _ error) {
+	for _, r := range p.releases {
+		if r.Due() {
+			steps = append(steps, o.releaseStep(r))
+		}
+	}
+	wanted, err := o.secrets(p)
+	if err != nil {
+		return nil, err
+	}
+	tenants, err := o.tenantSteps(p.values, p.at)
+	steps = slices.Concat(steps, o.secretSteps(wanted, p.at), tenants)
+	if !o.SkipProof && (p.steading().Due() || p.at.steading.Secret.Annotations[annotationProved] == "") {
+		steps = append(steps, proof{Caller: o.Caller, progress: o.progress, plan: p}.step())
+	}
+	return steps, err
+}
+
+func (o *Install) secrets(p *plan) ([]*corev1.Secret, error) {
+	login, err1 := o.SignIn.secrets(p.values.Login, p.at)
+	bucket, err2 := o.Backups.secrets(p.values.Settings.Backup, p.at)
+	builds, err3 := o.Team.secrets()
+	return slices.Concat(login, bucket, builds), errors.Join(err1, err2, err3)
+}
+
+// check has Helm fetch the charts and judge the values, so that a mistake in them leaves the cluster as it is.
+func (o *Install) check(ctx context.Context, p *plan) error {
+	for _, r := range p.releases {
+		if !r.Due() {
+			continue
+		}
+		if err := o.Helm.Check(ctx, r, p.at.kubernetes); err != nil {
+			return fmt.Errorf("cannot use the chart %s, so nothing was changed: %w", r.Chart.Ref, err)
+		}
+	}
+	return nil
+}
+
+func (o *Install) facts(p *plan) (rows terminal.Rows) {
+	v := *p.values
+	s := &v.Settings
+	if s.Runtime.PlatformCluster.Exposure == nil { // The operator may have set it by hand.
+		s.Runtime.PlatformCluster, s.Runtime.Certificates = p.at.runtime.PlatformCluster, p.at.runtime.Certificates
+	}
+	rows.Add("Cluster", p.at.String())
+	rows.Add("Addresses", describeAddresses(s.Runtime.PlatformCluster.Exposure))
+	rows.Add("https", describeHTTPS(&v))
+	rows.Add("Sign-in", describeSignIn(p.values.Login))
+	if images := s.Runtime.AllowedImages; len(images) > 0 {
+		rows.Add("Images", "from "+strings.Join(images, ", ")+"; --allow-images changes that")
+	}
+	rows.Add("Backups", describeBackups(cmp.Or(s.Backup, p.at.backups)))
+	if o.Team.Name != "" {
+		rows.Add("Builds", o.Team.describeBuilds(p.at))
+	}
+	return rows
+}
+
+// print writes what Helm, Argo CD or kubectl need to reach the same platform.
+func (o *Install) print(p *plan) error {
+	if o.Print == printTenant {
+		if o.Team.Name == "" {
+			return terminal.UsageError("--print tenant needs --tenant")
+		}
+		return terminal.Encode(o.Out, terminal.YAML, newTenant(o.Team.Name, o.Team.firstSpec(p.values, p.at)))
+	}
+	for _, r := range p.releases[:len(p.releases)-1] {
+		if r.Due() {
+			terminal.Sayf(o.Out, "# First install %s %s, with the values %s", r.Last.Name, r.Chart.Version, r.Values)
+		}
+	}
+	terminal.Sayf(o.Out, "# helm upgrade --install steading %s --namespace %s --timeout 15m --values FILE",
+		strings.Join(p.steading().Chart.Args(), " "), names.CrossplaneNamespace)
+	return terminal.Encode(o.Out, terminal.YAML, json.RawMessage(p.steading().Values))
+}
+
+func (o *Install) sayNext(p *plan) {
+	login, tenant := p.values.Login, o.Team.Name
+	terminal.Sayf(o.Out, "Steading v%s is ready.", p.steading().Chart.Version)
+	if keys := p.values.Settings.Backup.Keys.Name; o.Backups.Bucket != "" && p.at.secret(keys) == nil {
+		terminal.Say(o.Out, "No backup opens without its keys. Keep a copy outside the cluster:")
+		terminal.Sayf(o.Out, "  kubectl get secret %s -n %s -o yaml >backup-keys.yaml", keys, names.SystemNamespace)
+	}
+	switch {
+	case tenant == "" && len(p.at.tenants) > 0:
+	case tenant == "":
+		terminal.Say(o.Out, "Next, give a team its tenant:")
+		terminal.Say(o.Out, "  kubectl steading install --tenant NAME")
+	case login.URL == "" || login.APIServer.URL == "":
+		terminal.Say(o.Out, "Next, in a folder with a compose file:")
+		terminal.Say(o.Out, "  kubectl steading up -n "+names.TenantNamespace(tenant))
+	case login.Issuer != "" && len(o.Team.Owners)+len(o.Team.Members) > 0:
+		terminal.Say(o.Out, "Next, each of the tenant's people runs:")
+		terminal.Say(o.Out, "  kubectl steading login "+login.URL)
+	default:
+		terminal.Say(o.Out, "Next, invite somebody:")
+		terminal.Say(o.Out, "  kubectl steading invite ada@example.com --tenant "+tenant)
+	}
+}

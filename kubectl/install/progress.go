@@ -1,0 +1,99 @@
+package install
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// quiet is the shortest time between two lines about one wait.
+const quiet = 10 * time.Second
+
+// A step is one change of the cluster. It may be done again at any time.
+type step struct {
+	// what is an order, such as "Install Crossplane 2.4.0".
+	what string
+	do   func(context.Context) error
+}
+
+// progress tells the user what a command does, and what it waits for.
+type progress struct {
+	out     io.Writer
+	began   time.Time
+	timeout time.Duration
+}
+
+func (p *progress) sayf(format string, args ...any) {
+	terminal.Sayf(p.out, "%6s  %s", duration.HumanDuration(time.Since(p.began)), fmt.Sprintf(format, args...))
+}
+
+// run does the steps in turn.
+func (p *progress) run(ctx context.Context, steps []step) error {
+	p.began = time.Now()
+	for i, s := range steps {
+		p.sayf("%d/%d %s", i+1, len(steps), s.what)
+		if err := s.do(ctx); err != nil {
+			return fmt.Errorf("%w\nThe same command goes on from step %d", err, i+1)
+		}
+	}
+	return nil
+}
+
+// A finalError ends a wait, since it will not go away.
+type finalError struct{ error }
+
+// await repeats a check until it passes. The check's error says what is in the way, which is shown if it lasts.
+func (p *progress) await(ctx context.Context, what string, check func(context.Context) error) error {
+	var obstacle error
+	said, shown := time.Now(), ""
+	err := caller.Poll(ctx, p.timeout, func() (bool, error) {
+		obstacle = check(ctx)
+		if obstacle == nil || errors.As(obstacle, new(finalError)) {
+			return true, obstacle
+		}
+		if ctx.Err() == nil && obstacle.Error() != shown && time.Since(said) >= quiet {
+			said, shown = time.Now(), obstacle.Error()
+			p.sayf("    waiting for %s: %s", what, shown)
+		}
+		return false, nil
+	})
+	if errors.Is(err, caller.ErrTimeout) {
+		return fmt.Errorf("gave up waiting for %s after %s: %w", what, p.timeout, obstacle)
+	}
+	return err
+}
+
+// present shows some facts and the steps.
+func present(to io.Writer, facts terminal.Rows, steps []step) error {
+	var numbered terminal.Rows
+	for i, s := range steps {
+		numbered.Add(fmt.Sprintf("%d.", i+1), s.what)
+	}
+	s := terminal.NewScreen(to)
+	s.Block(terminal.Wrap, facts)
+	s.Block(terminal.Wrap, numbered)
+	s.Gap()
+	return s.Flush()
+}
+
+// confirm asks a person. A script has to say --yes, since it may talk to another cluster than its author thinks.
+func confirm(ctx context.Context, s terminal.Streams, yes bool) error {
+	if yes {
+		return nil
+	}
+	if !terminal.Is(s.In) {
+		return errors.New("nothing was changed: pass --yes to go ahead without a terminal")
+	}
+	yes, err := s.Confirm(ctx, "Go ahead?")
+	if err == nil && !yes {
+		return errors.New("nothing was changed")
+	}
+	return err
+}

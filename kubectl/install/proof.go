@@ -1,0 +1,214 @@
+package install
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"strings"
+	"time"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/credential"
+	"github.com/steading-dev/steading/kubectl/install/helm"
+	"github.com/steading-dev/steading/kubectl/manifest"
+)
+
+const (
+	// annotationProved is on the record of the Helm revision that has passed the proof.
+	annotationProved = "steading.dev/proved"
+	// The proof has a tenant of its own, so that it needs nobody's quota and gets no last backup.
+	proofTenant, proofTenantName = "steadingproof", "The proof of kubectl steading install"
+	// The default image has this host, and answers at this path.
+	proofHost, proofPath = "mcp", "/mcp"
+)
+
+// A proof tries the platform with one small environment.
+type proof struct {
+	*caller.Caller
+	*progress
+	plan *plan
+}
+
+func (p proof) step() step {
+	return step{"Prove it with a small environment, and remove that", func(ctx context.Context) error {
+		if err := p.run(ctx); err != nil {
+			return fmt.Errorf("the platform is installed, but its proof failed: %w\n"+
+				"Its environment stays until the next run: see kubectl steading status -n %s. --skip-proof leaves the proof out", err, names.TenantNamespace(proofTenant))
+		}
+		return nil
+	}}
+}
+
+func (p proof) run(ctx context.Context) error {
+	s := &runtimeSettings{}
+	if err := settingsInto(p.Caller, s, "runtime")(ctx); err != nil {
+		return err
+	}
+	if err := p.remove(ctx); err != nil {
+		return err
+	}
+	e := p.environment(s)
+	if err := p.start(ctx, e); err != nil {
+		return err
+	}
+	if err := p.blocksPackets(ctx, e, s); err != nil {
+		return err
+	}
+	if err := p.answers(ctx, e, s); err != nil {
+		return err
+	}
+	if err := p.remove(ctx); err != nil {
+		return err
+	}
+	p.sayf("    ✓ it is removed")
+	installed, err := helm.Last(ctx, p.Caller, p.plan.at.steading.Namespace, p.plan.at.steading.Name)
+	if err != nil {
+		return err
+	}
+	return installed.Annotate(ctx, p.Caller, annotationProved, "true")
+}
+
+// environment runs the default image. Its name is new each time, since Let's Encrypt certifies the same host only five times a week.
+func (p proof) environment(s *runtimeSettings) *steading.Environment {
+	e := &steading.Environment{
+		ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(proofTenant), Name: "t" + strings.ToLower(rand.Text()[:5])},
+		Spec: steading.EnvironmentSpec{
+			Type: steading.TypeRuntime, Version: "v" + p.plan.steading().Chart.Version, Runtime: &steading.Runtime{},
+			Size: steading.MustResources("500m", "512Mi", "4Gi"),
+		},
+	}
+	switch {
+	case s.PlatformCluster.Exposure == nil:
+		e.Spec.Expose.Enabled = new(false)
+	case s.Gate != nil && s.carriesLogin():
+		// The public path shows that requests reach the environment, without a person who signs in.
+		e.Spec.Expose = steading.Expose{
+			Services: []string{proofHost}, Access: steading.AccessOwners,
+			Routes: []steading.Route{{Host: proofHost, Path: proofPath, Access: steading.AccessPublic}},
+		}
+	}
+	return e
+}
+
+func (p proof) start(ctx context.Context, e *steading.Environment) error {
+	tenant := newTenant(proofTenant, steading.TenantSpec{DisplayName: proofTenantName, DeletionPolicy: steading.DeletionDelete})
+	if err := createTenant(ctx, p.Caller, p.progress, tenant); err != nil {
+		return err
+	}
+	err := p.await(ctx, "the environment", func(ctx context.Context) error {
+		has, err := caller.Get[steading.Environment](ctx, p.Caller, caller.RefOf(e))
+		if kerrors.IsNotFound(err) {
+			return cmp.Or(refusal(p.Create(ctx, caller.RefOf(e), manifest.Of(e))), errJustCreated)
+		}
+		if err != nil {
+			return err
+		}
+		return unmet(has.Status.GetCondition(xpv2.TypeReady), has.Status.Message)
+	})
+	if err == nil {
+		p.sayf("    ✓ the environment runs")
+	}
+	return err
+}
+
+// answers visits the environment's address and the login from this computer, as a developer's browser will.
+func (p proof) answers(ctx context.Context, e *steading.Environment, s *runtimeSettings) error {
+	if s.PlatformCluster.Exposure == nil {
+		return nil
+	}
+	link, err := p.awaitLink(ctx, e, s.secure())
+	if err != nil {
+		return err
+	}
+	err = p.await(ctx, link, func(ctx context.Context) error {
+		if err := visit(ctx, link+proofPath, `{"jsonrpc": "2.0", "id": 1, "method": "ping"}`, http.StatusOK); err != nil || !e.Spec.Expose.Access.NeedsLogin() {
+			return err
+		}
+		return visit(ctx, link, "", http.StatusUnauthorized)
+	})
+	if err != nil {
+		return err
+	}
+	if !e.Spec.Expose.Access.NeedsLogin() {
+		p.sayf("    ✓ %s answers", link)
+		return nil
+	}
+	p.sayf("    ✓ %s answers, and asks for a login", link)
+	if s.Gate.LoginURL == "" {
+		return nil
+	}
+	// The login refuses to begin without an address to return to, which no ingress controller would say.
+	err = p.await(ctx, s.Gate.LoginURL, func(ctx context.Context) error {
+		return visit(ctx, s.Gate.LoginURL+site.StartPath, "", http.StatusBadRequest)
+	})
+	if err == nil {
+		p.sayf("    ✓ %s answers", s.Gate.LoginURL)
+	}
+	return err
+}
+
+func (p proof) awaitLink(ctx context.Context, e *steading.Environment, certified bool) (link string, _ error) {
+	err := p.await(ctx, "its address", func(ctx context.Context) error {
+		has, err := caller.Get[steading.Environment](ctx, p.Caller, caller.RefOf(e))
+		if err != nil {
+			return err
+		}
+		link = has.Status.URL
+		if err := unmet(has.Status.GetCondition(steading.ConditionExposed), ""); err != nil || !certified {
+			return err
+		}
+		return unmet(has.Status.GetCondition(steading.ConditionCertificateReady), "")
+	})
+	return link, err
+}
+
+// visit sends a GET, or with a body a POST, and expects a status.
+func visit(ctx context.Context, link, body string, want int) error {
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+	method := http.MethodGet
+	if body != "" {
+		method = http.MethodPost
+	}
+	request, err := http.NewRequestWithContext(ctx, method, link, strings.NewReader(body))
+	if err != nil {
+		return finalError{err}
+	}
+	request.Header = http.Header{"Accept": {"application/json, text/event-stream"}, "Content-Type": {"application/json"}}
+	response, err := credential.Transport.RoundTrip(request)
+	if errors.As(err, new(*net.DNSError)) {
+		return fmt.Errorf("this computer finds no address for %s: add the zone's wildcard record", request.URL.Hostname())
+	}
+	if err != nil {
+		return err
+	}
+	_ = response.Body.Close() // Only the status counts.
+	if response.StatusCode != want {
+		return fmt.Errorf("%s answers %s", link, response.Status)
+	}
+	return nil
+}
+
+// remove takes away what this proof has made, or an earlier one that was interrupted.
+func (p proof) remove(ctx context.Context) error {
+	ref := named(tenants, names.SystemNamespace, proofTenant)
+	has, err := caller.Get[steading.Tenant](ctx, p.Caller, ref)
+	if err != nil && !kerrors.IsNotFound(err) {
+		return err
+	}
+	if err == nil && has.Spec.DisplayName != proofTenantName {
+		return fmt.Errorf("somebody else's tenant is called %s", proofTenant)
+	}
+	return remove(ctx, p.Caller, p.progress, named(namespaces, "", probeNamespace), ref)
+}

@@ -1,0 +1,175 @@
+package install
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	utilversion "k8s.io/apimachinery/pkg/util/version"
+
+	"github.com/steading-dev/steading/kubectl/install/helm"
+)
+
+const (
+	publicRegistry = "ghcr.io/steading-dev"
+	certManager    = "cert-manager"
+	// labelPartOf marks the releases that install has brought. It upgrades and removes no others.
+	labelPartOf, partOf = "app.kubernetes.io/part-of", "steading"
+)
+
+// The charts that Steading needs, in their tested versions.
+var (
+	crossplaneChart  = helm.Chart{Ref: "crossplane", Repository: "https://charts.crossplane.io/stable", Version: "2.4.0"}
+	certManagerChart = helm.Chart{Ref: certManager, Repository: "https://charts.jetstack.io", Version: "v1.20.0"}
+)
+
+// Source says where the charts and packages come from. An empty field keeps what is installed.
+type Source struct {
+	// Plugin is the plugin's own version, which is the default of Version.
+	Plugin                   string
+	Registry, Version, Chart string
+	PlainHTTP                bool
+	// CrossplaneChart and CrossplaneValues are for a Crossplane that install brings.
+	CrossplaneChart  string
+	CrossplaneValues []string
+}
+
+func brought(r helm.Revision) bool { return r.Secret.Labels[labelPartOf] == partOf }
+
+// registryOf returns where a platform's artifacts are.
+func registryOf(v *values, installed helm.Revision) string {
+	return cmp.Or(v.Registry, installed.ChartAnnotations["steading.dev/built-for"], publicRegistry)
+}
+
+func hostOf(registry string) string {
+	host, _, _ := strings.Cut(registry, "/")
+	return host
+}
+
+func (s Source) choose(v *values, at *cluster) {
+	v.Packages.Install = true
+	v.Registry = cmp.Or(strings.TrimSuffix(strings.TrimPrefix(s.Registry, "oci://"), "/"), v.Registry)
+	if host, plain := hostOf(registryOf(v, at.steading)), &v.Settings.Runtime.InsecureRegistries; s.PlainHTTP && !slices.Contains(*plain, host) {
+		*plain = append(*plain, host)
+	}
+}
+
+// chart returns Steading's.
+func (s Source) chart(ctx context.Context, h helm.Program, v *values, installed helm.Revision) (c helm.Chart, err error) {
+	registry := registryOf(v, installed)
+	c = helm.Chart{Ref: s.Chart, PlainHTTP: slices.Contains(v.Settings.Runtime.InsecureRegistries, hostOf(registry))}
+	switch {
+	case c.Ref != "" && !strings.HasPrefix(c.Ref, "oci://"):
+		c.Version, err = h.Version(ctx, c)
+		return c, err
+	case c.Ref != "":
+	case strings.HasSuffix("."+hostOf(registry), ".docker.io"), installed.ChartAnnotations["steading.dev/flat"] == "true":
+		c.Ref = "oci://" + registry + "/steading-chart"
+	default:
+		c.Ref = "oci://" + registry + "/charts/steading"
+	}
+	c.Version = strings.TrimPrefix(s.Version, "v")
+	if c.Version == "" && released.MatchString(s.Plugin) && !older(s.Plugin, installed.Version) {
+		c.Version = s.Plugin[1:]
+	}
+	c.Version = cmp.Or(c.Version, installed.Version)
+	if c.Version == "" {
+		return c, errors.New("this plugin is of no release, so there is nothing published for it: run make install REGISTRY=... in its clone, or pass --version")
+	}
+	return c, nil
+}
+
+// released matches the version of a release, and not one that Go has made up for a commit.
+var released = regexp.MustCompile(`^v\d+\.\d+\.\d+(-[a-z]+\.?\d*)?$`)
+
+// older is false if either is no version.
+func older(a, b string) bool {
+	first, err := utilversion.ParseSemantic(a)
+	second, err2 := utilversion.ParseSemantic(b)
+	return err == nil && err2 == nil && first.LessThan(second)
+}
+
+// prerequisites returns the releases that come before Steading's. It leaves alone what somebody else has installed.
+func (s Source) prerequisites(ctx context.Context, h helm.Program, v *values, at *cluster) (all []helm.Release, _ error) {
+	if at.bringsCrossplane() {
+		r, err := s.crossplane(ctx, h, at)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, r)
+	} else if s.CrossplaneChart != "" || len(s.CrossplaneValues) > 0 {
+		return nil, errors.New("this cluster's Crossplane is not one that install has brought, so it stays as it is: leave --crossplane-chart and --crossplane-values out")
+	}
+	if v.Certificates.ACME != nil && (brought(at.certManager) || !at.servesIssuers && !at.certManager.Exists()) {
+		all = append(all, prerequisite(at.certManager, certManagerChart, `{"crds": {"enabled": true, "keep": false}}`))
+	}
+	return all, nil
+}
+
+func (at *cluster) bringsCrossplane() bool {
+	return brought(at.crossplane) || len(at.crossplanes) == 0 && !at.crossplane.Exists()
+}
+
+func (s Source) crossplane(ctx context.Context, h helm.Program, at *cluster) (r helm.Release, err error) {
+	first := "{}"
+	if len(at.nodes) == 1 { // The default of 100 overloads the API server of one machine.
+		first = `{"args": ["--max-reconcile-rate=20"]}`
+	}
+	r = prerequisite(at.crossplane, crossplaneChart, first)
+	if s.CrossplaneChart != "" {
+		r.Chart = helm.Chart{Ref: s.CrossplaneChart}
+		r.Chart.Version, err = h.Version(ctx, r.Chart)
+		if err != nil {
+			return r, err
+		}
+	}
+	r.Values, err = mergeFiles(r.Values, s.CrossplaneValues...)
+	return r, err
+}
+
+// prerequisite keeps the values of a release that exists, and a version that somebody has raised.
+func prerequisite(last helm.Revision, chart helm.Chart, firstValues string) helm.Release {
+	r := helm.Release{Last: last, Chart: chart, Values: last.Values, Flags: []string{"--wait", "--labels", labelPartOf + "=" + partOf}}
+	if !last.Exists() {
+		r.Values = []byte(firstValues)
+	}
+	if older(chart.Version, last.Version) {
+		r.Chart.Version = last.Version
+	}
+	return r
+}
+
+// describeRelease says what Helm will do.
+func describeRelease(r helm.Release) string {
+	name, from := r.Last.Name, cmp.Or(r.Chart.Repository, r.Chart.Ref)
+	switch {
+	case !r.Last.Exists():
+		return fmt.Sprintf("Install %s %s from %s", name, r.Chart.Version, from)
+	case r.Last.Unfinished():
+		return fmt.Sprintf("Install %s %s from %s, in place of a run of Helm that has not finished", name, r.Chart.Version, from)
+	case r.Last.Version != r.Chart.Version:
+		return fmt.Sprintf("Take %s from %s to %s, from %s", name, r.Last.Version, r.Chart.Version, from)
+	}
+	return fmt.Sprintf("Apply %s %s again, with the values of this plan", name, r.Chart.Version)
+}
+
+// releaseStep installs or upgrades a release.
+func (o *Install) releaseStep(r helm.Release) step {
+	return step{describeRelease(r), func(ctx context.Context) error {
+		if r.Last.Unfinished() {
+			if err := r.Last.GiveUp(ctx, o.Caller); err != nil {
+				return fmt.Errorf("cannot take over from the run of Helm that has not finished: %w", err)
+			}
+		}
+		stop := o.follow(ctx, r.Last.Namespace)
+		defer stop()
+		if err := o.Helm.Apply(ctx, r); err != nil {
+			return fmt.Errorf("cannot install %s: %w", r.Last.Name, err)
+		}
+		return nil
+	}}
+}

@@ -1,0 +1,62 @@
+package install
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+)
+
+// A leaving object says why it is still there.
+type leaving struct {
+	Status xpv2.ConditionedStatus `json:"status"`
+}
+
+func (l leaving) obstacle() error {
+	for _, t := range []xpv2.ConditionType{steading.ConditionDeletionBlocked, "Terminating", xpv2.ConditionType(corev1.NamespaceFinalizersRemaining)} {
+		if c := l.Status.GetCondition(t); c.Status == corev1.ConditionTrue {
+			return errors.New(cmp.Or(c.Message, string(c.Reason)))
+		}
+	}
+	return errors.New("it is being deleted")
+}
+
+// remove deletes objects together, and waits until they are gone. They may be gone already.
+func remove(ctx context.Context, c *caller.Caller, p *progress, refs ...caller.Ref) error {
+	for _, ref := range refs {
+		if err := c.Delete(ctx, ref); err != nil {
+			return fmt.Errorf("cannot delete %s/%s: %w", ref.Resource.Resource, ref.Name, err)
+		}
+	}
+	for _, ref := range refs {
+		err := p.await(ctx, ref.Resource.Resource+"/"+ref.Name, func(ctx context.Context) error {
+			switch l, err := caller.Get[leaving](ctx, c, ref); {
+			case kerrors.IsNotFound(err):
+				return nil
+			case err != nil:
+				return err
+			default:
+				return l.obstacle()
+			}
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// refsOf returns those of some objects of a kind.
+func refsOf(kind caller.Ref, all []object) (refs []caller.Ref) {
+	for _, o := range all {
+		refs = append(refs, caller.Ref{Resource: kind.Resource, Namespace: o.Namespace, Name: o.Name})
+	}
+	return refs
+}

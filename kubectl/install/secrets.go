@@ -1,0 +1,31 @@
+package install
+
+import (
+	"bytes"
+	"context"
+	"maps"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+)
+
+// newSecret returns one of Steading's namespace. Secrets are no values, so that printed values can go into git.
+func newSecret(name string, data map[string][]byte) *corev1.Secret {
+	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: name}, Data: data}
+}
+
+// secretSteps write those Secrets that the cluster lacks, or has with other data.
+func (o *Install) secretSteps(wanted []*corev1.Secret, at *cluster) (steps []step) {
+	for _, s := range wanted {
+		ref := named(secrets, s.Namespace, s.Name)
+		switch has := at.secret(s.Name); {
+		case has == nil:
+			steps = append(steps, step{"Create the Secret " + s.Name, func(ctx context.Context) error { return o.Caller.Create(ctx, ref, s) }})
+		case !maps.EqualFunc(has.Data, s.Data, bytes.Equal):
+			steps = append(steps, step{"Change the Secret " + s.Name, func(ctx context.Context) error { return o.Caller.Patch(ctx, ref, s) }})
+		}
+	}
+	return steps
+}

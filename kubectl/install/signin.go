@@ -1,0 +1,201 @@
+package install
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"net"
+	"net/netip"
+	"net/url"
+	"os"
+	"regexp"
+	"strconv"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// SignIn says how people get in. Without an issuer they come by invitation.
+type SignIn struct {
+	Issuer, ClientID, ClientSecretFile string
+	Scopes                             []string
+	// APIServer is the URL at which people's computers reach the cluster.
+	APIServer string
+}
+
+type loginValues struct {
+	URL              string                     `json:"url,omitempty"`
+	IngressClassName string                     `json:"ingressClassName,omitempty"`
+	GatewayRef       *steading.GatewayReference `json:"gatewayRef,omitempty"`
+	TLSSecretName    string                     `json:"tlsSecretName,omitempty"`
+	APIServer        apiServer                  `json:"apiServer,omitzero"`
+
+	Issuer           string   `json:"issuer,omitempty"`
+	ClientID         string   `json:"clientID,omitempty"`
+	ClientSecretName string   `json:"clientSecretName,omitempty"`
+	Scopes           []string `json:"scopes,omitempty"`
+	UsernameClaim    string   `json:"usernameClaim,omitempty"`
+	GroupsClaim      string   `json:"groupsClaim,omitempty"`
+}
+
+type apiServer struct {
+	URL          string `json:"url,omitempty"`
+	CA           string `json:"ca,omitempty"`
+	ServerName   string `json:"serverName,omitempty"`
+	TrustsIssuer *bool  `json:"trustsIssuer,omitempty"`
+}
+
+// loginURL is where install puts the login. It is empty if browsers could not sign in there.
+func loginURL(s *runtimeSettings) string {
+	if !s.carriesLogin() {
+		return ""
+	}
+	x := s.PlatformCluster.Exposure
+	u, usual := url.URL{Scheme: "http", Host: "login." + x.Zone}, int32(80)
+	if s.secure() {
+		u.Scheme = "https"
+		usual = 443
+	}
+	if port := x.Ingress.Port; port != 0 && port != usual {
+		u.Host = net.JoinHostPort(u.Host, strconv.Itoa(int(port)))
+	}
+	return u.String()
+}
+
+// placeLogin puts the login beside the environments' hosts, and gives it the same kind of certificate.
+func placeLogin(v *values) {
+	s, login := &v.Settings.Runtime, &v.Login
+	login.URL, login.TLSSecretName, v.Certificates.LoginIssuer = loginURL(s), "", ""
+	if login.URL == "" {
+		return
+	}
+	ingress := s.PlatformCluster.Exposure.Ingress
+	login.IngressClassName, login.GatewayRef = ingress.ClassName, ingress.GatewayRef
+	if c := s.Certificates; c != nil && !ingress.WildcardCertificate {
+		login.TLSSecretName = "steading-login-tls"
+		v.Certificates.LoginIssuer = c.IssuerRef.Name
+	}
+}
+
+func (s SignIn) given() bool {
+	return s.Issuer+s.ClientID+s.ClientSecretFile+s.APIServer != "" || len(s.Scopes) > 0
+}
+
+// choose completes the login. With accounts, it also gives people kubeconfigs.
+func (s SignIn) choose(v *values, at *cluster, accounts, groups bool) error {
+	login := &v.Login
+	if login.URL == "" {
+		if s.given() {
+			return terminal.UsageError("signing in needs addresses with https: pass --zone, and leave --https off out")
+		}
+		return nil
+	}
+	if s.APIServer != "" {
+		if u, err := url.Parse(s.APIServer); err != nil || u.Scheme != "https" || u.Host == "" {
+			return terminal.UsageError("write --api-server as https://HOST:PORT")
+		}
+		login.APIServer.URL = s.APIServer
+	}
+	if accounts && login.APIServer.URL == "" {
+		login.APIServer = at.apiServer(v.Settings.Runtime.PlatformCluster.Exposure, login.APIServer)
+	}
+	if s.Issuer != "" && login.Issuer == "" {
+		login.ClientSecretName = cmp.Or(login.ClientSecretName, "steading-login")
+		login.UsernameClaim = cmp.Or(login.UsernameClaim, "email")
+		login.GroupsClaim = cmp.Or(login.GroupsClaim, "groups")
+		login.APIServer.TrustsIssuer = cmp.Or(login.APIServer.TrustsIssuer, new(false))
+		if login.Scopes == nil {
+			login.Scopes = scopesFor(s.Issuer, groups)
+		}
+	}
+	login.Issuer = cmp.Or(s.Issuer, login.Issuer)
+	login.ClientID = cmp.Or(s.ClientID, login.ClientID)
+	if len(s.Scopes) > 0 {
+		login.Scopes = s.Scopes
+	}
+	if (login.Issuer == "") != (login.ClientID == "") || login.Issuer == "" && s.ClientSecretFile != "" {
+		return terminal.UsageError("a provider needs --issuer, --client-id and --client-secret-file. Register its client with the redirect URI " + login.URL + "/callback")
+	}
+	return nil
+}
+
+// The issuers that refuse a scope.
+var (
+	refusesOffline = regexp.MustCompile(`^https://accounts\.google\.com`)
+	refusesGroups  = regexp.MustCompile(`^https://(accounts\.google\.com|login\.microsoftonline\.com)|/realms/`)
+)
+
+func scopesFor(issuer string, groups bool) []string {
+	scopes := []string{"email", "profile"}
+	if !refusesOffline.MatchString(issuer) {
+		scopes = append(scopes, "offline_access")
+	}
+	if groups && !refusesGroups.MatchString(issuer) {
+		scopes = append(scopes, "groups")
+	}
+	return scopes
+}
+
+// apiServer fills in how others reach the cluster. The kubeconfig on a server says 127.0.0.1, but there the zone's wildcard record
+// leads to the API server too. Every API server has a certificate for the name kubernetes.
+func (at *cluster) apiServer(x *exposure, a apiServer) apiServer {
+	a.URL = at.config.Host
+	a.ServerName = cmp.Or(a.ServerName, at.config.ServerName)
+	if at.config.CAFile == "" && len(at.config.CAData) == 0 && !at.config.Insecure {
+		a.CA = cmp.Or(a.CA, "system")
+	}
+	u, err := url.Parse(a.URL)
+	if err != nil || x == nil || site.Local(x.Zone) || len(at.apiPorts) == 0 {
+		return a
+	}
+	if ip, _ := netip.ParseAddr(u.Hostname()); ip.IsLoopback() || site.Local(u.Hostname()) {
+		a.URL = "https://" + net.JoinHostPort("kubernetes."+x.Zone, strconv.Itoa(int(at.apiPorts[0])))
+		a.ServerName = "kubernetes"
+	}
+	return a
+}
+
+// secrets returns that of the provider's client, if the flags give one.
+func (s SignIn) secrets(login loginValues, at *cluster) ([]*corev1.Secret, error) {
+	if s.ClientSecretFile == "" {
+		if s.Issuer != "" && at.secret(login.ClientSecretName) == nil {
+			return nil, terminal.UsageError("--issuer needs --client-secret-file")
+		}
+		return nil, nil
+	}
+	text, err := os.ReadFile(s.ClientSecretFile)
+	if err != nil {
+		return nil, fmt.Errorf("cannot read the client's secret: %w", err)
+	}
+	text = bytes.TrimSpace(text)
+	if len(text) == 0 {
+		return nil, fmt.Errorf("%s is empty: put the client's secret there", s.ClientSecretFile)
+	}
+	return []*corev1.Secret{newSecret(login.ClientSecretName, map[string][]byte{"clientSecret": text})}, nil
+}
+
+// prefix is what the API server has in front of the names of people who sign in.
+func (l loginValues) prefix() string {
+	if a := l.APIServer; l.URL == "" || a.URL == "" || a.TrustsIssuer != nil && *a.TrustsIssuer {
+		return ""
+	}
+	return names.AccountPrefix
+}
+
+func describeSignIn(l loginValues) string {
+	by := "by invitation; --issuer connects your OIDC provider"
+	if l.Issuer != "" {
+		by = "through " + l.Issuer + ", whose client needs the redirect URI " + l.URL + "/callback"
+	}
+	switch {
+	case l.URL == "":
+		return "off: it comes with --zone and https"
+	case l.APIServer.URL == "":
+		return "for links at " + l.URL + "; --api-server gives people kubeconfigs too"
+	}
+	return "at " + l.URL + ", " + by + ". People's computers have to reach " + l.APIServer.URL
+}

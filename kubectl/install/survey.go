@@ -1,0 +1,205 @@
+package install
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+
+	authenticationv1 "k8s.io/api/authentication/v1"
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/rest"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/install/helm"
+	"github.com/steading-dev/steading/kubectl/version"
+)
+
+// A cluster is what install has found, before it changes anything.
+type cluster struct {
+	config     *rest.Config
+	kubernetes string
+	user       authenticationv1.UserInfo
+	// apiPorts are those that the API server itself listens on.
+	apiPorts []int32
+	nodes    []corev1.Node
+
+	classes  []ingressClass
+	gateways []gateway
+	services []corev1.Service
+	// servesIssuers is whether cert-manager's kinds exist.
+	servesIssuers bool
+	issuers       []clusterIssuer
+
+	steading, crossplane, certManager helm.Revision
+	// crossplanes are the Deployments of Crossplane, whoever has installed them.
+	crossplanes []object
+	// about is the ConfigMap that every installation of Steading has, also one without Helm.
+	about   []object
+	tenants []steading.Tenant
+	// runtime and backups are the settings in force, which an operator may have written without the chart.
+	runtime runtimeSettings
+	backups backupSettings
+	// secrets are those of Steading's namespace.
+	secrets []corev1.Secret
+}
+
+// An object is one of any kind.
+type object = metav1.PartialObjectMetadata
+
+func kind(group, version, resource string) caller.Ref {
+	return caller.Ref{Resource: schema.GroupVersionResource{Group: group, Version: version, Resource: resource}}
+}
+
+func named(r caller.Ref, namespace, name string) caller.Ref {
+	r.Namespace, r.Name = namespace, name
+	return r
+}
+
+func selected(r caller.Ref, labels, fields string) caller.Ref {
+	r.Labels, r.Fields = labels, fields
+	return r
+}
+
+var (
+	secrets        = kind("", "v1", "secrets")
+	namespaces     = kind("", "v1", "namespaces")
+	pods           = kind("", "v1", "pods")
+	clusterIssuers = kind("cert-manager.io", "v1", "clusterissuers")
+	tenants        = caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace}
+)
+
+// list takes a kind that the cluster does not serve for one without objects.
+func list[T any](ctx context.Context, c *caller.Caller, ref caller.Ref) ([]T, error) {
+	all, err := caller.List[T](ctx, c, ref)
+	if err != nil && !kerrors.IsNotFound(err) {
+		return nil, fmt.Errorf("cannot list %s: %w", ref.Resource.GroupResource(), err)
+	}
+	return all, nil
+}
+
+func into[T any](c *caller.Caller, to *[]T, ref caller.Ref) func(context.Context) error {
+	return func(ctx context.Context) (err error) {
+		*to, err = list[T](ctx, c, ref)
+		return err
+	}
+}
+
+func configsOf(provider string) caller.Ref {
+	return kind(provider+".steading.dev", "v1alpha1", "clusterproviderconfigs")
+}
+
+// settingsInto reads the spec of a provider's ClusterProviderConfig, if there is one.
+func settingsInto[T any](c *caller.Caller, to *T, provider string) func(context.Context) error {
+	return func(ctx context.Context) error {
+		type config struct {
+			Spec T `json:"spec"`
+		}
+		all, err := list[config](ctx, c, selected(configsOf(provider), "", "metadata.name="+names.DefaultProviderConfig))
+		if len(all) > 0 {
+			*to = all[0].Spec
+		}
+		return err
+	}
+}
+
+func survey(ctx context.Context, c *caller.Caller) (*cluster, error) {
+	at := &cluster{}
+	if err := at.connect(ctx, c); err != nil {
+		return nil, err
+	}
+	release := func(to *helm.Revision, namespace, name string) func(context.Context) error {
+		return func(ctx context.Context) (err error) {
+			*to, err = helm.Last(ctx, c, namespace, name)
+			return err
+		}
+	}
+	reads := []func(context.Context) error{
+		release(&at.steading, names.CrossplaneNamespace, "steading"),
+		release(&at.crossplane, names.CrossplaneNamespace, "crossplane"),
+		release(&at.certManager, certManager, certManager),
+		into(c, &at.nodes, kind("", "v1", "nodes")),
+		into(c, &at.classes, kind("networking.k8s.io", "v1", "ingressclasses")),
+		into(c, &at.gateways, kind("gateway.networking.k8s.io", "v1", "gateways")),
+		into(c, &at.services, selected(kind("", "v1", "services"), "", "spec.type=LoadBalancer")),
+		into(c, &at.crossplanes, selected(kind("apps", "v1", "deployments"), "app=crossplane", "")),
+		into(c, &at.about, selected(named(kind("", "v1", "configmaps"), names.SystemNamespace, ""), "", "metadata.name="+names.About)),
+		into(c, &at.tenants, tenants),
+		settingsInto(c, &at.runtime, "runtime"),
+		settingsInto(c, &at.backups, "backup"),
+		into(c, &at.secrets, named(secrets, names.SystemNamespace, "")),
+		func(ctx context.Context) error { return at.readIssuers(ctx, c) },
+		func(ctx context.Context) error { return at.readPorts(ctx, c) },
+	}
+	errs := make([]error, len(reads))
+	var reading sync.WaitGroup
+	for i, read := range reads {
+		reading.Go(func() { errs[i] = read(ctx) })
+	}
+	reading.Wait()
+	if err := errors.Join(errs...); err != nil {
+		return nil, err
+	}
+	if len(at.about) > 0 && !at.steading.Exists() {
+		return nil, errors.New("this platform was installed without Helm's release steading, as by Argo CD or kustomize: change it there, or see docs/reference/installation.md")
+	}
+	return at, nil
+}
+
+// connect finds out whose cluster it is, and refuses a caller who could only do a part of the work.
+func (at *cluster) connect(ctx context.Context, c *caller.Caller) (err error) {
+	at.config, err = c.Config()
+	if err != nil {
+		return err
+	}
+	at.kubernetes, err = version.Kubernetes(ctx, c)
+	if err != nil {
+		return err
+	}
+	at.user, err = c.User(ctx)
+	if err != nil {
+		return err
+	}
+	administrator, err := c.May(ctx, "*", kind("*", "", "*"))
+	if err == nil && !administrator {
+		return fmt.Errorf("%s is no administrator of the cluster at %s: use the kubeconfig of one", at.user.Username, at.config.Host)
+	}
+	return err
+}
+
+func (at *cluster) readIssuers(ctx context.Context, c *caller.Caller) (err error) {
+	at.issuers, err = caller.List[clusterIssuer](ctx, c, clusterIssuers)
+	if kerrors.IsNotFound(err) {
+		return nil
+	}
+	at.servesIssuers = true
+	return err
+}
+
+func (at *cluster) readPorts(ctx context.Context, c *caller.Caller) error {
+	type endpointSlice struct {
+		Ports []corev1.EndpointPort `json:"ports"`
+	}
+	ref := selected(named(kind("discovery.k8s.io", "v1", "endpointslices"), metav1.NamespaceDefault, ""), "kubernetes.io/service-name=kubernetes", "")
+	all, err := list[endpointSlice](ctx, c, ref)
+	for _, slice := range all {
+		for _, p := range slice.Ports {
+			at.apiPorts = append(at.apiPorts, p.Port)
+		}
+	}
+	return err
+}
+
+// secret returns one of Steading's namespace, or nil.
+func (at *cluster) secret(name string) *corev1.Secret {
+	if i := slices.IndexFunc(at.secrets, func(s corev1.Secret) bool { return s.Name == name }); i >= 0 {
+		return &at.secrets[i]
+	}
+	return nil
+}

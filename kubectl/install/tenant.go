@@ -1,0 +1,258 @@
+package install
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	jsonpatch "gopkg.in/evanphx/json-patch.v4"
+	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// Team describes a tenant. One that exists keeps its quota and its people, and gets what is named here in addition.
+type Team struct {
+	Name string
+	// Owners and Members are NAME or group:NAME.
+	Owners, Members []string
+	// Builds is the registry and path to which the cluster pushes what it builds.
+	Builds string
+	// PushConfig and PullConfig are files of docker login, for that registry.
+	PushConfig, PullConfig string
+}
+
+const groupMark = "group:"
+
+// A tenantManifest is a Tenant as it belongs in git.
+type tenantManifest struct {
+	metav1.TypeMeta `json:",inline"`
+	Metadata        metav1.ObjectMeta   `json:"metadata"`
+	Spec            steading.TenantSpec `json:"spec"`
+}
+
+func newTenant(name string, spec steading.TenantSpec) *tenantManifest {
+	return &tenantManifest{
+		TypeMeta: metav1.TypeMeta{APIVersion: steading.GroupVersion.String(), Kind: "Tenant"},
+		Metadata: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: name}, Spec: spec,
+	}
+}
+
+// The API server has the same rules for a tenant's name, but could only say so minutes later.
+var (
+	tenantName    = regexp.MustCompile(`^[a-z][a-z0-9]{0,19}$`)
+	reservedNames = []string{"argocd", "cert", "crossplane", "default", "kube", "steading", "tenant", proofTenant}
+)
+
+func (t Team) check() error {
+	switch {
+	case t.Builds == "" && t.PushConfig+t.PullConfig != "":
+		return terminal.UsageError("--push-config and --pull-config need --builds")
+	case t.Name == "" && (t.Builds != "" || len(t.Owners)+len(t.Members) > 0):
+		return terminal.UsageError("--owner, --member and --builds need --tenant")
+	case t.Name != "" && !tenantName.MatchString(t.Name):
+		return terminal.UsageError("a tenant's name has up to 20 lower-case letters and digits, and begins with a letter")
+	case slices.Contains(reservedNames, t.Name):
+		return terminal.UsageError("the name " + t.Name + " is reserved: give the tenant that of your team")
+	}
+	return nil
+}
+
+func (t Team) namesGroups() bool {
+	return slices.ContainsFunc(slices.Concat(t.Owners, t.Members), func(s string) bool { return strings.HasPrefix(s, groupMark) })
+}
+
+// firstSpec is that of a new tenant: it fits the cluster, and its addresses need a login.
+func (t Team) firstSpec(v *values, at *cluster) steading.TenantSpec {
+	spec := steading.TenantSpec{
+		Quota: at.quota(),
+		Environments: &steading.EnvironmentPolicy{
+			WhileStopped: steading.StoppedGiveBack,
+			Expose:       &steading.ExposePolicy{Access: steading.AccessTeam},
+		},
+	}
+	if v.Settings.Backup.on() || at.backups.on() {
+		spec.Backup = nightlyBackups()
+	}
+	t.addTo(&spec, v)
+	return spec
+}
+
+func (t Team) addTo(spec *steading.TenantSpec, v *values) {
+	spec.Owners = withPeople(spec.Owners, t.Owners, v.Login.prefix())
+	spec.Members = withPeople(spec.Members, t.Members, v.Login.prefix())
+	if t.Builds == "" {
+		return
+	}
+	spec.Registry = cmp.Or(spec.Registry, &steading.Registry{})
+	spec.Registry.Prefix = t.Builds
+	spec.Builds = cmp.Or(spec.Builds, &steading.Builds{})
+	if t.PullConfig != "" {
+		spec.Registry.PullSecretRef = &steading.LocalSecretReference{Name: t.Name + "-pull"}
+	}
+	if t.PushConfig != "" {
+		spec.Builds.PushSecretRef = &steading.LocalSecretReference{Name: t.Name + "-push"}
+	}
+}
+
+func withPeople(all []steading.Subject, people []string, prefix string) []steading.Subject {
+	for _, person := range people {
+		s := steading.Subject{Kind: rbacv1.UserKind}
+		name, isGroup := strings.CutPrefix(person, groupMark)
+		if isGroup {
+			s.Kind = rbacv1.GroupKind
+		}
+		s.Name = prefix + strings.TrimPrefix(name, prefix)
+		if !slices.Contains(all, s) {
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
+// secrets returns the credentials for the registry of builds.
+func (t Team) secrets() (all []*corev1.Secret, _ error) {
+	for _, c := range []struct{ file, suffix string }{{t.PullConfig, "-pull"}, {t.PushConfig, "-push"}} {
+		if c.file == "" {
+			continue
+		}
+		text, err := os.ReadFile(c.file)
+		if err != nil {
+			return nil, fmt.Errorf("cannot read the credential for builds: %w", err)
+		}
+		var config struct {
+			Auths map[string]json.RawMessage `json:"auths"`
+			Store string                     `json:"credsStore"`
+		}
+		if json.Unmarshal(text, &config) != nil || len(config.Auths) == 0 || config.Store != "" {
+			return nil, fmt.Errorf(`%s has no credential: write {"auths": {"%s": {"username": "...", "password": "..."}}}`, c.file, hostOf(t.Builds))
+		}
+		s := newSecret(t.Name+c.suffix, map[string][]byte{corev1.DockerConfigJsonKey: text})
+		s.Type = corev1.SecretTypeDockerConfigJson
+		all = append(all, s)
+	}
+	return all, nil
+}
+
+// tenantSteps create or change the named tenant. With --bucket, they also give backups to the tenants that have none.
+func (o *Install) tenantSteps(v *values, at *cluster) (steps []step, _ error) {
+	for _, has := range at.tenants {
+		want := has.DeepCopy()
+		var gains []string
+		if has.Name == o.Team.Name {
+			o.Team.addTo(&want.Spec, v)
+		}
+		if !equality.Semantic.DeepEqual(has.Spec, want.Spec) {
+			gains = append(gains, "what the flags name")
+		}
+		if o.Backups.Bucket != "" && want.Spec.Backup == nil && has.Name != proofTenant {
+			want.Spec.Backup = nightlyBackups()
+			gains = append(gains, backupsText)
+		}
+		if len(gains) == 0 {
+			continue
+		}
+		patch, err := tenantPatch(&has, want)
+		if err != nil {
+			return nil, err
+		}
+		steps = append(steps, step{"Give the tenant " + has.Name + " " + strings.Join(gains, ", and "), func(ctx context.Context) error {
+			return o.Caller.Patch(ctx, caller.RefOf(want), patch)
+		}})
+	}
+	if o.Team.Name == "" || at.tenant(o.Team.Name) != nil {
+		return steps, nil
+	}
+	first := newTenant(o.Team.Name, o.Team.firstSpec(v, at))
+	return append(steps, step{describeTenant(first), func(ctx context.Context) error { return createTenant(ctx, o.Caller, o.progress, first) }}), nil
+}
+
+// tenantPatch has only the changes, since the Tenant may have fields that this plugin does not know.
+func tenantPatch(has, want *steading.Tenant) (json.RawMessage, error) {
+	before, err := json.Marshal(has)
+	if err != nil {
+		return nil, err
+	}
+	after, err := json.Marshal(want)
+	if err != nil {
+		return nil, err
+	}
+	return jsonpatch.CreateMergePatch(before, after)
+}
+
+// createTenant waits until the tenant is ready.
+func createTenant(ctx context.Context, c *caller.Caller, p *progress, t *tenantManifest) error {
+	ref := named(tenants, names.SystemNamespace, t.Metadata.Name)
+	return p.await(ctx, "the tenant "+ref.Name, func(ctx context.Context) error {
+		has, err := caller.Get[steading.Tenant](ctx, c, ref)
+		if kerrors.IsNotFound(err) {
+			return cmp.Or(refusal(c.Create(ctx, ref, new(*t))), errJustCreated)
+		}
+		if err != nil {
+			return err
+		}
+		return unmet(has.Status.GetCondition(xpv2.TypeReady), has.Status.Message)
+	})
+}
+
+var errJustCreated = errors.New("it has just been created")
+
+// refusal marks the answer to a write that would be the same the next time.
+func refusal(err error) error {
+	if (kerrors.IsInvalid(err) || kerrors.IsBadRequest(err) || kerrors.IsForbidden(err)) && !caller.QuotaIsBusy(err) {
+		return finalError{err}
+	}
+	return err
+}
+
+// unmet says why a condition is not true.
+func unmet(c xpv2.Condition, message string) error {
+	if c.Status == corev1.ConditionTrue {
+		return nil
+	}
+	return errors.New(cmp.Or(message, c.Message, "it is not "+string(c.Type)+" yet"))
+}
+
+// tenant returns nil if there is none of that name.
+func (at *cluster) tenant(name string) *steading.Tenant {
+	if i := slices.IndexFunc(at.tenants, func(t steading.Tenant) bool { return t.Name == name }); i >= 0 {
+		return &at.tenants[i]
+	}
+	return nil
+}
+
+const backupsText = "a backup each night, and one before a deletion"
+
+func describeTenant(t *tenantManifest) string {
+	each, all := t.Spec.Quota.PerEnvironment, t.Spec.Quota.Total
+	text := fmt.Sprintf("Create the tenant %s. An environment gets up to %s CPU and %s, and those that run %s together. Their addresses need a login",
+		t.Metadata.Name, &each.CPU, &each.Memory, &all.Memory)
+	if t.Spec.Backup != nil {
+		text += ". They get " + backupsText
+	}
+	return text
+}
+
+func (t Team) describeBuilds(at *cluster) string {
+	if has := at.tenant(t.Name); t.Builds == "" && has != nil && has.Spec.Builds != nil && has.Spec.Registry != nil {
+		t.Builds = has.Spec.Registry.Prefix
+	}
+	if t.Builds == "" {
+		return "on people's computers; --builds REGISTRY/PATH moves them into the cluster"
+	}
+	return "in the cluster, to " + t.Builds
+}

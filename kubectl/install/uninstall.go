@@ -1,0 +1,259 @@
+package install
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/yaml"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/install/helm"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// Uninstall has the options of the command uninstall.
+type Uninstall struct {
+	terminal.Streams
+	Caller      *caller.Caller
+	Helm        helm.Program
+	DryRun, Yes bool
+
+	progress *progress
+}
+
+var (
+	workloads = kind("engine.steading.dev", "v1alpha1", "workloads")
+	// accounts own roles, which would stay if their kind went first.
+	accounts = kind("runtime.steading.dev", "v1alpha1", "accounts")
+	// ownNamespaces are those of the chart, which Helm keeps so that it never deletes a claim.
+	ownNamespaces = selected(namespaces, labelPartOf+"="+partOf, "")
+	// madeNamespaces are those that providers have made. One of an environment could only be another platform's.
+	madeNamespaces = selected(namespaces, names.LabelManagedBy+" in ("+names.ManagedBy+",steading-gate),!"+names.LabelEnvironment, "")
+)
+
+// Run removes the platform, in the order in which the providers can clean up before they go.
+func (o *Uninstall) Run(ctx context.Context) error {
+	o.progress = &progress{out: o.Err, timeout: o.Helm.Timeout}
+	at, err := survey(ctx, o.Caller)
+	if err != nil {
+		return err
+	}
+	if err := o.refuseData(ctx); err != nil {
+		return err
+	}
+	steps, err := o.steps(ctx, at)
+	if err != nil {
+		return err
+	}
+	if len(steps) == 0 {
+		terminal.Say(o.Out, "Steading is not installed on the cluster at "+at.config.Host+".")
+		return nil
+	}
+	if err := present(o.Out, terminal.Rows{{"Cluster", at.String()}, {"Backups", "stay in their bucket"}}, steps); err != nil || o.DryRun {
+		return err
+	}
+	if err := helm.Find(); err != nil {
+		return err
+	}
+	if err := confirm(ctx, o.Streams, o.Yes); err != nil {
+		return err
+	}
+	if err := o.refuseData(ctx); err != nil { // The question may have been open for long.
+		return err
+	}
+	if err := o.progress.run(ctx, steps); err != nil {
+		return err
+	}
+	terminal.Say(o.Out, "Steading is uninstalled.")
+	return nil
+}
+
+// refuseData fails while anything exists that has somebody's files.
+func (o *Uninstall) refuseData(ctx context.Context) error {
+	environments, err1 := list[object](ctx, o.Caller, caller.Ref{Resource: caller.Environments})
+	onMachines, err2 := list[object](ctx, o.Caller, selected(workloads, "!"+names.LabelTenant, ""))
+	var commands []string
+	for _, e := range environments {
+		if tenant := caller.TenantOf(&e); tenant != proofTenant {
+			commands = append(commands, "  kubectl steading delete "+tenant+"/"+e.Name)
+		}
+	}
+	for _, w := range onMachines {
+		commands = append(commands, "  kubectl delete "+workloads.Resource.GroupResource().String()+" "+w.Name+" -n "+w.Namespace)
+	}
+	if len(commands) > 0 {
+		return errors.New("environments exist, so nothing was changed. Delete them first, which deletes their data:\n" + strings.Join(commands, "\n"))
+	}
+	return errors.Join(err1, err2)
+}
+
+func (o *Uninstall) steps(ctx context.Context, at *cluster) (steps []step, _ error) {
+	ours, others, err1 := o.packages(ctx)
+	left, err2 := list[object](ctx, o.Caller, ownNamespaces)
+	if err := errors.Join(err1, err2); err != nil {
+		return nil, err
+	}
+	if len(ours) > 0 {
+		steps = append(keySteps(at),
+			step{describeTenants(at), o.removeClaims},
+			step{"Delete the settings and the packages, and with them the records of usage", func(ctx context.Context) error { return o.removePackages(ctx, ours) }})
+	}
+	if at.steading.Exists() || len(left) > 0 {
+		steps = append(steps, step{"Uninstall the chart, and delete its namespaces with their Secrets", func(ctx context.Context) error { return o.removeChart(ctx, at) }})
+	}
+	more, err := o.prerequisiteSteps(ctx, at, others)
+	return append(steps, more...), err
+}
+
+func describeTenants(at *cluster) string {
+	if len(at.tenants) == 0 {
+		return "Delete the namespaces that the platform has made"
+	}
+	var all []string
+	for _, t := range at.tenants {
+		all = append(all, t.Name)
+	}
+	return "Delete the tenants " + strings.Join(all, ", ") + ", with their Secrets, Contexts and RunnerPools"
+}
+
+// keySteps write the keys of backups to a file, since nothing in the bucket opens without them.
+func keySteps(at *cluster) []step {
+	has := at.secret(at.backups.Keys.Name)
+	if has == nil {
+		return nil
+	}
+	s := newSecret(has.Name, has.Data)
+	s.TypeMeta = metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"}
+	file := has.Name + time.Now().UTC().Format("-20060102-150405") + ".yaml"
+	return []step{{"Write the keys that open the backups to " + file, func(context.Context) error {
+		text, err := yaml.Marshal(s)
+		if err != nil {
+			return err
+		}
+		return os.WriteFile(file, text, 0o600)
+	}}}
+}
+
+// removeAll deletes the objects of some kinds together.
+func (o *Uninstall) removeAll(ctx context.Context, kinds ...caller.Ref) error {
+	var refs []caller.Ref
+	for _, kind := range kinds {
+		all, err := list[object](ctx, o.Caller, kind)
+		if err != nil {
+			return err
+		}
+		refs = append(refs, refsOf(kind, all)...)
+	}
+	return remove(ctx, o.Caller, o.progress, refs...)
+}
+
+func (o *Uninstall) removeClaims(ctx context.Context) error {
+	var machines []caller.Ref
+	for _, resource := range []string{"executions", "imagebuilds", "rawoperations", "enginegroups", "enginenodes"} {
+		machines = append(machines, kind(workloads.Resource.Group, "v1alpha1", resource))
+	}
+	for _, kinds := range [][]caller.Ref{{{Resource: caller.RunnerPools}, {Resource: caller.Contexts}}, {tenants, accounts}, machines, {madeNamespaces}} {
+		if err := o.removeAll(ctx, kinds...); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// packages returns Steading's in the order of their removal, and counts the others. The function comes last: its name is Steading's
+// alone, so its registry tells our providers from others of their names.
+func (o *Uninstall) packages(ctx context.Context) (ours []caller.Ref, others int, _ error) {
+	type installed struct {
+		Metadata metav1.ObjectMeta `json:"metadata"`
+		Spec     struct {
+			Package string `json:"package"`
+		} `json:"spec"`
+	}
+	var registries []string
+	for _, resource := range []string{"functions", "providers", "configurations"} {
+		ref := kind("pkg.crossplane.io", "v1", resource)
+		all, err := list[installed](ctx, o.Caller, ref)
+		if err != nil {
+			return nil, 0, err
+		}
+		for _, p := range all {
+			registry, name := path.Split(p.Spec.Package)
+			name = name[:strings.IndexAny(name+":", ":@")]
+			if name == function {
+				registries = append(registries, registry)
+			}
+			if name != "configuration-steading" && (!slices.Contains(processes, name) || !slices.Contains(registries, registry)) {
+				others++
+				continue
+			}
+			ours = slices.Insert(ours, 0, named(ref, "", p.Metadata.Name))
+		}
+	}
+	return ours, others, nil
+}
+
+func (o *Uninstall) removePackages(ctx context.Context, packages []caller.Ref) error {
+	if err := o.removeHook(ctx); err != nil {
+		return err
+	}
+	if err := o.removeAll(ctx, configsOf("runtime"), configsOf("forgejo"), configsOf("engine"), configsOf("backup")); err != nil {
+		return err
+	}
+	for _, ref := range packages {
+		ref.Foreground = true
+		if err := remove(ctx, o.Caller, o.progress, ref); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// removeHook deletes what Helm leaves of a hook that has failed or was interrupted. Its Job could install packages again.
+func (o *Uninstall) removeHook(ctx context.Context) error {
+	job := named(kind("batch", "v1", "jobs"), names.CrossplaneNamespace, setup)
+	job.Foreground = true
+	return remove(ctx, o.Caller, o.progress, job,
+		named(kind("", "v1", "configmaps"), names.CrossplaneNamespace, setup), named(kind("", "v1", "serviceaccounts"), names.CrossplaneNamespace, setup),
+		named(kind(rbacv1.GroupName, "v1", "clusterrolebindings"), "", setup), named(kind(rbacv1.GroupName, "v1", "clusterroles"), "", setup))
+}
+
+func (o *Uninstall) removeChart(ctx context.Context, at *cluster) error {
+	if err := o.removeHook(ctx); err != nil {
+		return err
+	}
+	if at.steading.Exists() {
+		if err := o.Helm.Uninstall(ctx, at.steading); err != nil {
+			return fmt.Errorf("cannot uninstall the chart: %w", err)
+		}
+	}
+	return o.removeAll(ctx, selected(secrets, "", "metadata.name="+ownAccount), ownNamespaces)
+}
+
+// prerequisiteSteps remove the releases that install has brought, unless something else has come to use them.
+func (o *Uninstall) prerequisiteSteps(ctx context.Context, at *cluster, otherPackages int) (steps []step, _ error) {
+	certificates, err1 := list[object](ctx, o.Caller, kind(clusterIssuers.Resource.Group, "v1", "certificates"))
+	issuers, err2 := list[object](ctx, o.Caller, kind(clusterIssuers.Resource.Group, "v1", "issuers"))
+	definitions, err3 := list[object](ctx, o.Caller, kind("apiextensions.crossplane.io", "v2", "compositeresourcedefinitions"))
+	certifiesOthers := slices.ContainsFunc(at.issuers, func(i clusterIssuer) bool { return i.Name != ownIssuer }) ||
+		slices.ContainsFunc(slices.Concat(certificates, issuers), func(o object) bool { return !strings.HasPrefix(o.Namespace, "steading-") })
+	composesOthers := otherPackages > 0 || slices.ContainsFunc(definitions, func(o object) bool { return !strings.HasSuffix(o.Name, "."+steading.Group) })
+	if brought(at.certManager) && !certifiesOthers {
+		steps = append(steps, step{"Uninstall cert-manager, which came with Steading", func(ctx context.Context) error { return o.Helm.Uninstall(ctx, at.certManager) }})
+	}
+	if brought(at.crossplane) && !composesOthers {
+		steps = append(steps, step{"Uninstall Crossplane, which came with Steading. Helm leaves its CRDs and its namespace", func(ctx context.Context) error {
+			return o.Helm.Uninstall(ctx, at.crossplane)
+		}})
+	}
+	return steps, errors.Join(err1, err2, err3)
+}

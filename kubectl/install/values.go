@@ -1,0 +1,112 @@
+package install
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"os"
+
+	jsonpatch "gopkg.in/evanphx/json-patch.v4"
+	"sigs.k8s.io/yaml"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// values are those of the chart that install chooses or reads. All others pass through as they are.
+type values struct {
+	Registry string `json:"registry,omitempty"`
+	Packages struct {
+		Install bool `json:"install,omitempty"`
+	} `json:"packages,omitzero"`
+	Settings struct {
+		Runtime runtimeSettings `json:"runtime,omitzero"`
+		Backup  backupSettings  `json:"backup,omitzero"`
+	} `json:"settings,omitzero"`
+	Runtimes  map[string]process `json:"runtimes,omitempty"`
+	Operators struct {
+		Groups []string `json:"groups,omitempty"`
+		Users  []string `json:"users,omitempty"`
+	} `json:"operators,omitzero"`
+	APIServerPorts []int32     `json:"apiServerPorts,omitempty"`
+	Login          loginValues `json:"login,omitzero"`
+	Certificates   struct {
+		ACME        *acmeIssuer `json:"acme,omitempty"`
+		LoginIssuer string      `json:"loginIssuer,omitempty"`
+	} `json:"certificates,omitzero"`
+}
+
+type process struct {
+	Replicas int `json:"replicas,omitempty"`
+}
+
+// runtimeSettings repeats a part of provider-runtime's ClusterProviderConfig, whose package would make the plugin larger.
+type runtimeSettings struct {
+	RuntimeChart struct {
+		Version string `json:"version,omitempty"`
+	} `json:"runtimeChart,omitzero"`
+	AgentImage         string   `json:"agentImage,omitempty"`
+	AllowedImages      []string `json:"allowedImages,omitzero"`
+	InsecureRegistries []string `json:"insecureRegistries,omitempty"`
+	Requests           struct {
+		MemoryPercent *int `json:"memoryPercent,omitempty"`
+	} `json:"requests,omitzero"`
+	PlatformCluster struct {
+		Exposure *exposure `json:"exposure,omitempty"`
+	} `json:"platformCluster,omitzero"`
+	Certificates *certificates `json:"certificates,omitempty"`
+	Gate         *struct {
+		LoginURL string `json:"loginURL,omitempty"`
+	} `json:"gate,omitempty"`
+}
+
+type exposure struct {
+	Zone    string                  `json:"zone"`
+	Ingress steading.ContextIngress `json:"ingress"`
+}
+
+// mergeFiles lays files of values over a JSON object, as Helm does.
+func mergeFiles(all []byte, files ...string) ([]byte, error) {
+	for _, file := range files {
+		text, err := os.ReadFile(file) //nolint:gosec // The user names it.
+		if err == nil {
+			text, err = yaml.YAMLToJSON(text)
+		}
+		switch {
+		case err != nil:
+		case string(text) == "null":
+		case !bytes.HasPrefix(text, []byte("{")):
+			return nil, fmt.Errorf("%s has no values: write them as YAML, such as registry: ghcr.io/acme", file)
+		default:
+			all, err = jsonpatch.MergePatch(all, text)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("cannot read the values in %s: %w", file, err)
+		}
+	}
+	return all, nil
+}
+
+// edit lets change work on the typed view of some values, and returns them with just its changes.
+func edit(all []byte, change func(*values) error) ([]byte, *values, error) {
+	v := &values{}
+	if err := json.Unmarshal(all, v); err != nil {
+		return nil, nil, fmt.Errorf("the values do not fit the chart: %w", err)
+	}
+	before, err := json.Marshal(v)
+	if err != nil {
+		return nil, nil, err
+	}
+	if err := change(v); err != nil {
+		return nil, nil, err
+	}
+	after, err := json.Marshal(v)
+	if err != nil {
+		return nil, nil, err
+	}
+	patch, err := jsonpatch.CreateMergePatch(before, after)
+	if err != nil {
+		return nil, nil, err
+	}
+	all, err = jsonpatch.MergePatch(all, patch)
+	return all, v, err
+}
