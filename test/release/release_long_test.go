@@ -83,14 +83,6 @@ func start(t *testing.T, dir string) shell {
 	}}
 }
 
-const tenant = `kubectl apply -f - <<EOF
-apiVersion: steading.dev/v1alpha1
-kind: Tenant
-metadata: {name: globex, namespace: steading-system}
-spec: {owners: [{kind: Group, name: globex-admins}]}
-EOF
-kubectl wait tenants.steading.dev/globex -n steading-system --for=condition=Ready --timeout=5m`
-
 // shop gets a variable from one of kustomize's generators.
 const shop = `mkdir -p shop; cp first/kustomize-names.yaml shop; cd shop
 cat >kustomization.yaml <<EOF
@@ -124,13 +116,11 @@ tar xzf first/kubectl-steading_*.tar.gz; ls first`, ".cdx.json", "notes.md")
 	s.run(t, "grep -o 'pkg:golang/helm.sh/[^@]*' first/*.cdx.json", "helm/v3")
 	s.run(t, "kubectl steading doctor", "✓ Crossplane 2.", "✓ Storage", "✓ Network policies", "Steading is not installed yet")
 
-	const helm = "steading oci://$REGISTRY/charts/steading --plain-http --namespace crossplane-system --timeout 15m --version "
-	s.run(t, "helm install "+helm+version[1:]+`-rc.1 --set packages.install=true --set registry=$REGISTRY \
-  --set "settings.runtime.insecureRegistries={$HOST}" --set "settings.runtime.allowedImages={$HOST}"`, "takes claims")
+	s.run(t, "kubectl steading install --yes --chart first/steading-"+version[1:]+`-rc.1.tgz --registry $REGISTRY --plain-http \
+  --allow-images $HOST --tenant globex --owner group:globex-admins`, "takes claims", "blocks a packet", version+"-rc.1 is ready")
 	s.run(t, "kubectl steading doctor", "✓ Packages all are healthy, at "+version+"-rc.1", "✓ Settings", "✓ Relay", "- Bucket")
 	s.run(t, "! kubectl get clusterrole steading-setup", "NotFound")
 
-	s.run(t, tenant)
 	harness.Eventually(t, "the tenant's quota knows the kinds of claims", func(ctx context.Context) error {
 		_, err := s.try(ctx, shop)
 		return err
@@ -140,7 +130,10 @@ tar xzf first/kubectl-steading_*.tar.gz; ls first`, ".cdx.json", "notes.md")
 	const container = "kubectl get pods -n globex-shop -o jsonpath='{..containerStatuses[*].containerID}'"
 	before := s.run(t, container, "containerd://")
 
-	s.run(t, "helm upgrade "+helm+version[1:]+" --reset-then-reuse-values --set runtimes.provider-engine.replicas=1")
+	// The newer plugin would upgrade. Helm does that with the values that it prints, and leaves it nothing to do.
+	s.run(t, "tar xzf second/kubectl-steading_*.tar.gz; kubectl steading install --dry-run", "Take steading from "+version[1:]+"-rc.1 to "+version[1:])
+	s.run(t, `kubectl steading install --print values >values.yaml; $(sed -n 's/^# helm/helm/; s/FILE$/values.yaml/p' values.yaml)`, "takes claims")
+	s.run(t, "kubectl steading install --skip-proof", "Nothing was changed")
 	s.run(t, "kubectl steading doctor", "✓ Packages all are healthy, at "+version+" ")
 	s.run(t, container, before)
 	s.run(t, "kubectl steading restart globex/shop; kubectl steading exec globex/shop -- env", "GREETING=hello")

@@ -39,6 +39,7 @@ var parts = []part{
 	{name: "third-release", tests: []selection{{dir: "test/upgrade", flag: "-from=v0.3.0"}}},
 	{name: "second-release", tests: []selection{{dir: "test/upgrade", flag: "-from=v0.2.0"}}},
 	{name: "first-release", tests: []selection{{dir: "test/upgrade", flag: "-first"}}},
+	{name: "install", tests: []selection{{dir: "test/install"}}},
 	{name: "release", tests: []selection{{dir: "test/release"}}},
 	{name: "reproducible", tests: []selection{{dir: "package/build"}}},
 	{name: "scale", tests: []selection{{dir: "test/kubectl/scale"}}},

@@ -1,0 +1,186 @@
+//go:build node && long
+
+package install
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+
+	"helm.sh/helm/v3/pkg/chart/loader"
+	"helm.sh/helm/v3/pkg/chartutil"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/yaml"
+
+	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/platform"
+	"github.com/steading-dev/steading/local/toolchain"
+	"github.com/steading-dev/steading/package/build"
+	"github.com/steading-dev/steading/test/acme"
+	"github.com/steading-dev/steading/test/databases"
+	"github.com/steading-dev/steading/test/fakes/edgeoperators"
+	"github.com/steading-dev/steading/test/harness"
+)
+
+const (
+	// zone needs no DNS on this machine.
+	zone    = "dev.localhost"
+	version = "v0.999.0"
+)
+
+// A cluster has DNS, a default storage class and Traefik. Its registry has Steading, and Crossplane's image.
+type cluster struct {
+	harness.Suite
+	// dir is the operator's folder and home, outside the clone, and env has the variables of their shell.
+	dir string
+	env []string
+	// flags of install lead it to this machine's registry and Traefik.
+	flags string
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func newCluster(t *testing.T) *cluster {
+	t.Helper()
+	say := func(line string) { t.Log(line) }
+	if err := local.CanRunNode(t.Context(), say); err != nil {
+		if os.Getenv("CI") == "true" {
+			t.Fatal(err)
+		}
+		t.Skip(err)
+	}
+	tools, err := local.BuildTools(t.Context(), say, local.Kubectl, local.Crossplane)
+	must(t, err)
+	c, helm := &cluster{dir: t.TempDir()}, databases.Conda(t, "kubernetes-helm=4.2.0")
+	plane, err := local.Start(t.Context(), local.Options{Name: "install", Node: local.NodeContainerd, Progress: say, Meanwhile: func(ctx context.Context, p *local.Plane) error {
+		return local.Together(func() error { return publish(ctx, p.Registry(), say) }, func() error { return c.mirrorCrossplane(ctx, p.Registry(), tools) })
+	}})
+	must(t, err)
+	t.Cleanup(func() { must(t, plane.Stop()) })
+	c.Suite = harness.Suite{Platform: &platform.Platform{Plane: plane, Registry: plane.Registry()}, Admin: plane.Client()}
+	path := []string{filepath.Dir(c.PluginUser(t, "nobody").Program), helm, filepath.Dir(tools.Path(local.Kubectl)), "/usr/bin", "/bin"}
+	c.env = []string{"PATH=" + strings.Join(path, ":"), "HOME=" + c.dir, "KUBECONFIG=" + plane.Kubeconfig(), "HOST=" + c.Registry.Host()}
+	c.flags = " --registry $HOST/steading-dev --plain-http --version " + version + " --allow-images $HOST" +
+		" --crossplane-chart crossplane-*.tgz --crossplane-values crossplane.yaml"
+	return c
+}
+
+// publish does what make publish does.
+func publish(ctx context.Context, r *local.Registry, say func(string)) error {
+	source, err := local.ModuleDir(ctx)
+	if err != nil {
+		return err
+	}
+	base, err := r.PushPrograms(ctx, say, "local/busybox:1")
+	if err != nil {
+		return err
+	}
+	_, err = build.PushAll(ctx, build.Options{
+		RepoDir: source, Registry: r.Host(), Repository: "steading-dev", Version: version, Base: base, BuildFlags: toolchain.BuildFlags(), Uncompressed: true,
+	})
+	return err
+}
+
+// mirrorCrossplane pushes its image, and writes its chart and values as an operator without the internet would have them.
+func (c *cluster) mirrorCrossplane(ctx context.Context, r *local.Registry, tools *local.Toolchain) error {
+	image, err := build.ProgramImage(r.Host()+"/local", build.Program{Name: "crossplane", File: tools.Path(local.Crossplane), Folders: map[string]string{
+		"/crds": tools.Asset(local.Crossplane, "cluster/crds"), "/webhookconfigurations": tools.Asset(local.Crossplane, "cluster/webhookconfigurations"),
+	}})
+	if err != nil {
+		return err
+	}
+	chart, err := loader.LoadDir(tools.Asset(local.Crossplane, "cluster/charts/crossplane"))
+	if err != nil {
+		return err
+	}
+	chart.Metadata.Version = toolchain.CrossplaneVersion[1:] // The source has a placeholder.
+	chart.Metadata.AppVersion = chart.Metadata.Version
+	if _, err := chartutil.Save(chart, c.dir); err != nil {
+		return err
+	}
+	values := fmt.Appendf(nil, "image: {repository: %q, ignoreTag: true}", image.Pinned())
+	if err := os.WriteFile(filepath.Join(c.dir, "crossplane.yaml"), values, 0o600); err != nil {
+		return err
+	}
+	return build.Push(ctx, image)
+}
+
+// startTraefik also gives it a Service with an address, as k3s does.
+func (c *cluster) startTraefik(t *testing.T, flags ...string) {
+	t.Helper()
+	c.flags += " --port " + strconv.Itoa(int(c.StartTraefik(t, flags...).ByIngress.Port))
+	s := &corev1.Service{
+		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "traefik"},
+		Spec:       corev1.ServiceSpec{Type: corev1.ServiceTypeLoadBalancer, Ports: []corev1.ServicePort{{Port: 443}}},
+	}
+	must(t, c.Admin.Create(t.Context(), s))
+	s.Status.LoadBalancer.Ingress = []corev1.LoadBalancerIngress{{IP: "127.0.0.1", IPMode: new(corev1.LoadBalancerIPModeProxy)}}
+	must(t, c.Admin.Status().Update(t.Context(), s))
+}
+
+// startWithCertificates starts Traefik with https, cert-manager, and Pebble in place of Let's Encrypt.
+func (c *cluster) startWithCertificates(t *testing.T) {
+	t.Helper()
+	// A challenge is always at port 80, so it gets a loopback address that no other test has.
+	unique, err := c.Plane.ReservePort()
+	must(t, err)
+	address := fmt.Sprintf("127.80.%d.%d", unique/256, unique%256)
+	c.startTraefik(t, "--entrypoints.web.http.tls=true", "--entrypoints.plain.address="+address+":80")
+	dns := acme.StartNameServer(t, zone, "* 60 A "+address)
+	pebble := acme.StartPebble(t, dns)
+
+	tools, err := local.BuildTools(t.Context(), func(line string) { t.Log(line) }, toolchain.CertManager)
+	must(t, err)
+	program := tools.Path(toolchain.CertManager)
+	solver := c.PushImage(t, build.Program{Name: "acmesolver", File: program}, "acmesolver", "1")
+	c.Define(t, edgeoperators.WholeCertificateModule)
+	must(t, c.Plane.Supervisor.Start(t.Context(), local.Component{Name: "cert-manager", Path: program, Args: []string{c.Plane.Kubeconfig(), dns.Address, solver.Pinned()}}))
+
+	values, err := yaml.Marshal(map[string]any{"certificates": map[string]any{"acme": map[string]string{"caBundle": string(pebble.DirectoryCA)}}})
+	must(t, err)
+	must(t, os.WriteFile(filepath.Join(c.dir, "pebble.yaml"), values, 0o600))
+	root := filepath.Join(c.dir, "root.pem")
+	must(t, os.WriteFile(root, pebble.Root, 0o600))
+	c.env = append(c.env, "SSL_CERT_FILE="+root, "CURL_CA_BUNDLE="+root)
+	c.flags += " --acme-server " + pebble.Directory + " --values pebble.yaml"
+}
+
+// command returns a script of the operator's shell, whose output goes into the test's log as it comes.
+func (c *cluster) command(t *testing.T, script string) (*exec.Cmd, *strings.Builder) {
+	t.Helper()
+	t.Log("$ " + script)
+	cmd, out := exec.CommandContext(t.Context(), "bash", "-euo", "pipefail", "-c", script), &strings.Builder{}
+	cmd.Dir, cmd.Env = c.dir, c.env
+	cmd.Stdout = io.MultiWriter(out, t.Output())
+	cmd.Stderr = cmd.Stdout
+	return cmd, out
+}
+
+// run runs a script, whose output has to have the phrases.
+func (c *cluster) run(t *testing.T, script string, phrases ...string) string {
+	t.Helper()
+	cmd, out := c.command(t, script)
+	if err := cmd.Run(); err != nil {
+		state, _ := c.command(t, "kubectl get pods,ingresses -A; kubectl get pkg,environments,challenges -A -o wide; kubectl get events -A --field-selector type=Warning")
+		_ = state.Run()
+		t.Fatal(err)
+	}
+	for _, phrase := range phrases {
+		if !strings.Contains(strings.Join(strings.Fields(out.String()), " "), phrase) {
+			t.Errorf("%s: want %q in its output", script, phrase)
+		}
+	}
+	return out.String()
+}
