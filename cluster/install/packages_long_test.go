@@ -51,7 +51,7 @@ type site struct {
 }
 
 // TestConfigurationAloneInstallsThePlatform on a bare Crossplane that has what the chart installs: with all that it depends
-// on, run as the chart says. Then all of it is removed again, in the order that docs/operate/uninstall.md gives, and installed once
+// on, run as the chart says. Then all of it is removed again, in the order that docs/reference/installation.md gives, and installed once
 // more as if from where releases are, by rewriting images. From there the commands of that page remove it, and those for kustomize
 // do and undo what the chart does.
 // The pods are KWOK's: they are scheduled and said to run, and nothing runs in them.
@@ -98,18 +98,18 @@ func TestConfigurationAloneInstallsThePlatform(t *testing.T) {
 		s.checkFunctionIsCalled(t)
 		s.checkProcesses(t)
 	})
-	const pages = "../../docs/operate/"
+	const page = "../../docs/reference/installation.md"
 	isKustomize := func(command string) bool {
 		return strings.Contains(command, " -k cluster/install") && !strings.Contains(command, "monitoring")
 	}
-	uninstalling := harness.Documented(t, pages+"uninstall.md", "# Uninstalling")
+	uninstalling := harness.Documented(t, page, "## Uninstalling by hand")
 	t.Run("uninstalled as documented", func(t *testing.T) {
 		s.reader.Run(t, slices.DeleteFunc(slices.Clone(uninstalling), isKustomize)...)
 		harness.WantNothingOfOurs(t, s.plane.Config())
 	})
 	t.Run("kustomize as documented", func(t *testing.T) {
 		keep := func(command string) bool { return !isKustomize(command) }
-		installing := slices.DeleteFunc(slices.Concat(harness.Documented(t, pages+"install.md", "## With kustomize"), uninstalling), keep)
+		installing := slices.DeleteFunc(slices.Concat(harness.Documented(t, page, "## With kustomize"), uninstalling), keep)
 		if len(installing) != 2 {
 			t.Fatalf("installs and uninstalls by %q", installing)
 		}

@@ -23,14 +23,14 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// uninstallAsDocumented does what docs/operate/uninstall.md says, with tenants of both policies, and nothing of ours is left. So this
+// uninstallAsDocumented does what docs/reference/installation.md says, with tenants of both policies, and nothing of ours is left. So this
 // version takes off the release's finalizers, and finds all that the release made.
 func uninstallAsDocumented(t *testing.T) {
 	web, dev := suite.CompositeUID(t, "globex", "web"), suite.CompositeUID(t, "acme", "dev")
 	setDeletionPolicy(t, "acme", steading.DeletionDelete)
 	setDeletionPolicy(t, "globex", steading.DeletionRetain)
 	reader := harness.Reader{Top: thisTree, Kubectl: suite.Kubectl(), Kubeconfig: suite.Plane.Kubeconfig()}
-	commands := harness.Documented(t, filepath.Join(reader.Top, "docs", "operate", "uninstall.md"), "# Uninstalling")
+	commands := harness.Documented(t, filepath.Join(reader.Top, "docs", "reference", "installation.md"), "## Uninstalling by hand")
 	commands = slices.DeleteFunc(commands, func(c string) bool { return strings.Contains(c, " -k ") })
 
 	// What is deleted before what uses it says what it waits for.
