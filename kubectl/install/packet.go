@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -22,7 +23,7 @@ const (
 	// probeNamespace stands for a neighbour of the proof's environment.
 	probeNamespace = "steading-proof"
 	// closedPort is where the default image answers the kubelet, and nobody from another namespace.
-	closedPort = "9100"
+	closedPort = 9100
 	// The containers of the probe. The open one shows that the pod has a network at all.
 	toOpen, toClosed = "open", "closed"
 )
@@ -61,6 +62,13 @@ func (p proof) blocksPackets(ctx context.Context, e *steading.Environment, s *ru
 	return err
 }
 
+// listens reports whether a pod serves the closed port, so that only a policy can keep a packet from it.
+func listens(pod corev1.Pod) bool {
+	return pod.Status.Phase == corev1.PodRunning && slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
+		return slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.ContainerPort == closedPort })
+	})
+}
+
 // makeNeighbour creates the probe's namespace, with the pull Secrets of the environment's pod.
 func (p proof) makeNeighbour(ctx context.Context, target *corev1.Pod) error {
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: probeNamespace, Labels: map[string]string{labelPartOf: partOf}}}
@@ -96,7 +104,7 @@ func probePod(ref caller.Ref, image string, target *corev1.Pod) *corev1.Pod {
 		ObjectMeta: metav1.ObjectMeta{Name: ref.Name},
 		Spec: corev1.PodSpec{
 			InitContainers: connect(toOpen, "$(KUBERNETES_SERVICE_HOST)", "$(KUBERNETES_SERVICE_PORT)"),
-			Containers:     connect(toClosed, target.Status.PodIP, closedPort),
+			Containers:     connect(toClosed, target.Status.PodIP, strconv.Itoa(closedPort)),
 			RestartPolicy:  corev1.RestartPolicyNever, AutomountServiceAccountToken: new(false), ImagePullSecrets: target.Spec.ImagePullSecrets,
 			SecurityContext: &corev1.PodSecurityContext{RunAsNonRoot: new(true), SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault}},
 		},

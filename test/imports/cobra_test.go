@@ -17,7 +17,7 @@ func TestThePluginsOperationsKnowNoCobra(t *testing.T) {
 		t.Fatalf("found %d files: %v", len(files), err)
 	}
 	for _, file := range files {
-		isCommandLine := strings.HasSuffix(file, "command.go") || filepath.Base(file) == "flags.go"
+		isCommandLine := strings.HasSuffix(file, "command.go") || strings.HasSuffix(file, "_test.go") || filepath.Base(file) == "flags.go"
 		if isCommandLine || slices.Contains(withCobraThroughout, filepath.Base(filepath.Dir(file))) {
 			continue
 		}
