@@ -138,6 +138,8 @@ schema:
               - Failed
               - Skipped
               type: string
+            queued:
+              type: boolean
             reason:
               type: string
             startedAt:
@@ -295,6 +297,8 @@ schema:
               - Failed
               - Skipped
               type: string
+            queued:
+              type: boolean
             reason:
               type: string
             restarted:

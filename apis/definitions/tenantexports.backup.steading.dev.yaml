@@ -144,6 +144,8 @@ schema:
                 - Failed
                 - Skipped
                 type: string
+              queued:
+                type: boolean
               reason:
                 type: string
               restarted:

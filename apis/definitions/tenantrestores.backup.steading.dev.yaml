@@ -155,6 +155,8 @@ schema:
                 - Failed
                 - Skipped
                 type: string
+              queued:
+                type: boolean
               reason:
                 type: string
               safetyExport:
@@ -249,6 +251,8 @@ schema:
           - Failed
           - Skipped
           type: string
+        queued:
+          type: boolean
         reason:
           type: string
         safety:
@@ -326,6 +330,8 @@ schema:
               - Failed
               - Skipped
               type: string
+            queued:
+              type: boolean
             reason:
               type: string
             restarted:

@@ -39,6 +39,9 @@ type Progress struct {
 	// Message says what happens now, or what went wrong.
 	// +optional
 	Message string `json:"message,omitempty"`
+	// Queued is true while an export waits for other exports to end.
+	// +optional
+	Queued bool `json:"queued,omitempty"`
 	// Bundle is the bundle's folder in the bucket.
 	// +optional
 	Bundle string `json:"bundle,omitempty"`

@@ -338,6 +338,10 @@ spec:
                       - Failed
                       - Skipped
                       type: string
+                    queued:
+                      description: Queued is true while an export waits for other
+                        exports to end.
+                      type: boolean
                     reason:
                       description: Reason for the phase.
                       type: string

@@ -378,6 +378,10 @@ spec:
                       - Failed
                       - Skipped
                       type: string
+                    queued:
+                      description: Queued is true while an export waits for other
+                        exports to end.
+                      type: boolean
                     reason:
                       description: Reason for the phase.
                       type: string
@@ -548,6 +552,10 @@ spec:
                 - Failed
                 - Skipped
                 type: string
+              queued:
+                description: Queued is true while an export waits for other exports
+                  to end.
+                type: boolean
               reason:
                 description: Reason for the phase.
                 type: string
@@ -696,6 +704,10 @@ spec:
                     - Failed
                     - Skipped
                     type: string
+                  queued:
+                    description: Queued is true while an export waits for other exports
+                      to end.
+                    type: boolean
                   reason:
                     description: Reason for the phase.
                     type: string

@@ -146,7 +146,7 @@ func TestAnExportWaitsForItsTurn(t *testing.T) {
 	other.Spec.ForProvider.Purpose = "TenantExport theirs"
 	w.must(w.api.Create(t.Context(), other))
 	export := w.newExport("next")
-	w.until(export, func() bool { return strings.Contains(export.Status.Message, run.WaitingForTurn) })
+	w.until(export, func() bool { return len(export.Status.Environments) > 0 && export.Status.Environments[0].Queued })
 	w.must(w.api.Delete(t.Context(), other))
 	w.finish(export, &export.Status.Phase)
 	w.want(export.Status.Environments[0].Progress, v1alpha1.Complete)

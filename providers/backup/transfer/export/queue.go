@@ -15,7 +15,6 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
@@ -40,7 +39,7 @@ func nextInLine(exports []v1alpha1.TenantExport) (next []reconcile.Request) {
 	})
 	called := map[string]bool{}
 	for _, x := range exports {
-		if strings.Contains(x.Status.Message, run.WaitingForTurn) {
+		if slices.ContainsFunc(x.Status.Environments, func(e v1alpha1.EnvironmentExport) bool { return e.Queued }) {
 			if len(called) == 2 || called[x.Namespace] {
 				continue
 			}

@@ -7,7 +7,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
-	"github.com/steading-dev/steading/providers/backup/transfer/run"
 )
 
 func TestAFreePlaceGoesToTheOldestExports(t *testing.T) {
@@ -17,7 +16,7 @@ func TestAFreePlaceGoesToTheOldestExports(t *testing.T) {
 		Summarize(&x)
 		return x
 	}
-	queued := v1alpha1.Progress{Phase: v1alpha1.Pending, Message: run.WaitingForTurn}
+	queued := v1alpha1.Progress{Phase: v1alpha1.Pending, Queued: true}
 	next := nextInLine([]v1alpha1.TenantExport{
 		export("a", 10, queued), export("c", 12, queued), export("b", 11, queued), export("a", 9, queued),
 		export("c", 1, v1alpha1.Progress{Phase: v1alpha1.Complete}),

@@ -17,9 +17,6 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// WaitingForTurn begins the message of an export that waits for other exports.
-const WaitingForTurn = "waiting for its turn"
-
 const listing = "listing volumes and databases"
 
 // Queued reports whether the transfer has to wait, because its environment has another Task or the limit of concurrent exports is
@@ -49,7 +46,8 @@ func (r *Run) Queued(ctx context.Context, from client.Reader) (bool, error) {
 	}
 	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, r.Client, r.Owner)
 	if err == nil && r.Kind == v1alpha1.TenantExportKind && (exports >= config.MaxConcurrent || own >= max(1, config.MaxConcurrent-1)) {
-		r.Status.Wait(fmt.Sprintf("%s: the platform runs %d exports at a time", WaitingForTurn, config.MaxConcurrent))
+		r.Status.Queued = true
+		r.Status.Wait(fmt.Sprintf("waiting for its turn: the platform runs %d exports at a time", config.MaxConcurrent))
 		return true, nil
 	}
 	return false, client.IgnoreNotFound(err)

@@ -57,6 +57,7 @@ func (r *Run) Advance(ctx context.Context, step func(context.Context) error) tim
 	status := r.Status
 	status.Phase = cmp.Or(status.Phase, v1alpha1.Pending)
 	status.Reason = ""
+	status.Queued = false
 	err := step(ctx)
 	if err == nil && r.Task != nil {
 		err = r.Task.write(ctx)
