@@ -106,7 +106,7 @@ func errandOf(p procfs.Proc, stat procfs.ProcStat) string {
 	switch {
 	case strings.HasPrefix(stat.Comm, "runc:["), stat.Comm == "agent" && len(args) == 0:
 		return "passing"
-	case len(args) > 1 && args[0] == program && !slices.Contains([]string{"session", "sshd", "init"}, args[1]):
+	case len(args) > 1 && args[0] == program && !slices.Contains([]string{"session", "sshd", "init", "build"}, args[1]):
 		return args[1]
 	default:
 		return ""

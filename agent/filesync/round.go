@@ -22,6 +22,7 @@ type round struct {
 	volume, data, incoming string
 	lock                   *os.File
 	record                 *record
+	folderMode             fs.FileMode
 	// folders are known to be folders, and to be reached through no link.
 	folders map[string]bool
 
@@ -33,7 +34,7 @@ type round struct {
 }
 
 // beginRound takes the lock under which services fill volumes, so none starts in the middle of a round.
-func beginRound(volume string, record *record) (*round, error) {
+func beginRound(volume string, folderMode fs.FileMode, record *record) (*round, error) {
 	lock, err := os.Open(volume) //nolint:gosec // The pod's mount.
 	if err != nil {
 		return nil, err
@@ -41,10 +42,10 @@ func beginRound(volume string, record *record) (*round, error) {
 	// Some network file systems have no locks.
 	_ = syscall.Flock(int(lock.Fd()), syscall.LOCK_EX)
 	r := &round{
-		volume: volume, data: filepath.Join(volume, dataFolder), incoming: filepath.Join(volume, ownFolder, "incoming"), lock: lock, record: record,
-		folders: map[string]bool{".": true}, revisions: readRevisions(volume), revision: strings.ToLower(rand.Text()[:12]),
+		volume: volume, data: DataOf(volume), incoming: filepath.Join(volume, ownFolder, "incoming"), lock: lock, record: record,
+		folderMode: folderMode, folders: map[string]bool{".": true}, revisions: readRevisions(volume), revision: strings.ToLower(rand.Text()[:12]),
 	}
-	if err := makeFolder(r.data); err != nil && !errors.Is(err, fs.ErrExist) {
+	if err := r.makeFolder(r.data); err != nil && !errors.Is(err, fs.ErrExist) {
 		return nil, errors.Join(err, lock.Close())
 	}
 	if err := errors.Join(os.MkdirAll(filepath.Dir(r.incoming), 0o700), os.RemoveAll(r.incoming)); err != nil {

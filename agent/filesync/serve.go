@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -24,15 +25,32 @@ type server struct {
 	buffer []byte
 	// keepsAlive is set once the client has asked for it.
 	keepsAlive bool
+	folderMode fs.FileMode
 }
 
 // Serve applies a [Client]'s requests to the volume that is mounted at a path, until the input ends or falls silent.
 func Serve(volume string, in io.Reader, out io.Writer) error {
+	err := serve(volume, 0o777, in, out) // Every service may write, whatever its user.
+	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
+		return errors.New("the project's volume is full: delete files in it, or set a larger x-steading.size at the top of the compose file and run up")
+	}
+	return err
+}
+
+// ServeContexts is [Serve] for the contexts of a build, whose folders go into an image with their modes.
+func ServeContexts(volume string, in io.Reader, out io.Writer) error {
+	return serve(volume, 0o755, in, out)
+}
+
+// DataOf returns the folder of a volume that has what was sent.
+func DataOf(volume string) string { return filepath.Join(volume, dataFolder) }
+
+func serve(volume string, folderMode fs.FileMode, in io.Reader, out io.Writer) error {
 	heard := untilSilent(in)
 	defer heard.Close() //nolint:errcheck // It cannot fail.
 	s := &server{
 		volume: volume, in: decompressing(heard), out: compressing(out), record: record{file: filepath.Join(volume, ownFolder, "record")},
-		buffer: make([]byte, 64<<10),
+		buffer: make([]byte, 64<<10), folderMode: folderMode,
 	}
 	if version := s.in.number(1 << 20); s.in.err == nil && version != protocol {
 		return errors.New("the plugin and the platform differ in how they send files: install the plugin of the platform's version")
@@ -46,9 +64,6 @@ func Serve(volume string, in io.Reader, out io.Writer) error {
 	}
 	if s.round != nil {
 		err = errors.Join(err, s.round.end())
-	}
-	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
-		return errors.New("the project's volume is full: delete files in it, or set a larger x-steading.size at the top of the compose file and run up")
 	}
 	return err
 }
@@ -110,7 +125,7 @@ func (s *server) answer(request int64) error {
 
 func (s *server) begin() (err error) {
 	stop := s.keepAlive()
-	s.round, err = beginRound(s.volume, &s.record)
+	s.round, err = beginRound(s.volume, s.folderMode, &s.record)
 	stop()
 	if err != nil {
 		return err

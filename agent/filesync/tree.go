@@ -48,18 +48,18 @@ func (r *round) ensureFolder(name string) error {
 		return err
 	}
 	r.folders[name] = true
-	if err := makeFolder(r.path(name)); !errors.Is(err, fs.ErrExist) { // A program may be quicker.
+	if err := r.makeFolder(r.path(name)); !errors.Is(err, fs.ErrExist) { // A program may be quicker.
 		return err
 	}
 	return nil
 }
 
-func makeFolder(folder string) error {
+func (r *round) makeFolder(folder string) error {
 	if err := os.Mkdir(folder, 0o700); err != nil {
 		return err
 	}
 	_ = os.Lchown(folder, owner, owner) // Some network file systems refuse every change of owner.
-	return os.Chmod(folder, 0o777)      //nolint:gosec // Every service may write, whatever its user.
+	return os.Chmod(folder, r.folderMode)
 }
 
 // clear makes room at a path. Only what is as it was sent is deleted.

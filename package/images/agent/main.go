@@ -25,10 +25,12 @@
 //	agent as USER COMMAND        becomes the command, as a user of the image
 //	agent rest                   does nothing until it is stopped
 //	agent sync                   receives a project's files on standard input, for kubectl steading up and sync
+//	agent builder BYTES HOST...  runs BuildKit in a builder, and keeps its cache within the volume
+//	agent build STEP IMAGE       receives contexts, builds, or hands the image over, on standard input and output
 //	agent note-jobs              notes what people have left running, for the login after a stop
 //	agent session [AUTHOR...]    runs a command for kubectl steading exec
 //	agent sshd [AUTHOR...]       serves SSH on standard input and output, for kubectl steading ssh
-//	agent hang-up                ends every session, sshd and sync, since somebody has lost access
+//	agent hang-up                ends every session, sshd, sync and build, since somebody has lost access
 package main
 
 import (
@@ -46,6 +48,7 @@ import (
 
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/activity"
+	"github.com/steading-dev/steading/agent/builder"
 	"github.com/steading-dev/steading/agent/clone"
 	"github.com/steading-dev/steading/agent/filesync"
 	"github.com/steading-dev/steading/agent/freeze"
@@ -138,10 +141,16 @@ func run(ctx context.Context, args []string) error {
 		return service.As(args[1], args[2:])
 	case len(args) == 1 && args[0] == filesync.Command:
 		return filesync.Serve(filesync.Mount, os.Stdin, os.Stdout)
+	case len(args) > 1 && args[0] == builder.DaemonCommand:
+		return runBuilder(ctx, args[1], args[2:])
+	case len(args) == 3 && args[0] == builder.Command:
+		return builder.Here().Serve(ctx, builder.Step(args[1]), args[2], os.Stdin, os.Stdout)
 	case len(args) == 1 && args[0] == service.RestCommand:
 		return rest(ctx)
 	case len(args) == 1 && args[0] == agent.HangUp:
-		return process.SignalAgents(self, map[string]syscall.Signal{"session": session.Revoke, "sshd": session.Revoke, filesync.Command: syscall.SIGTERM})
+		return process.SignalAgents(self, map[string]syscall.Signal{
+			"session": session.Revoke, "sshd": session.Revoke, filesync.Command: syscall.SIGTERM, builder.Command: syscall.SIGTERM,
+		})
 	case len(args) > 0 && args[0] == "session":
 		_ = session.ParseAuthor(args[1:]).Introduce() // Git then asks for a name, as it does anywhere.
 		return session.Serve(ctx)

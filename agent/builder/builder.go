@@ -1,0 +1,88 @@
+// Package builder is the agent's work in a builder's pod. It keeps BuildKit within its volume, receives contexts, runs builds for the
+// plugin, and hands finished images to provider-runtime, which pushes them. Nothing in the pod can push.
+//
+// The volume holds:
+//
+//	cache/buildkit          BuildKit's own state
+//	cache/images/NAME       a synced volume with the contexts of one image
+//	cache/images/NAME/oci   the blobs of its last build
+//	full                    a cache that has outgrown the volume, until the next start
+//
+// The plugin holds the lock of an image's synced volume until the image is pushed, so two builds of one image take turns.
+package builder
+
+import "github.com/steading-dev/steading/agent"
+
+const (
+	// DaemonCommand is the agent's command that runs BuildKit.
+	DaemonCommand = "builder"
+	// Command is the agent's command that serves one [Step].
+	Command = "build"
+	// Mount is where the pod has the volume. BuildKit's image declares a VOLUME there.
+	Mount = "/home/user/.local/share/buildkit"
+	// ExitFull is the container's exit code after the cache has outgrown the volume. It is the number of ENOSPC.
+	ExitFull = 28
+	// Base is the name under which a [Job] finds the image's last build, as oci-layout://base@DIGEST.
+	Base = "base"
+)
+
+// A Step is what one connection to the builder does.
+type Step string
+
+// The steps of a build, in order.
+const (
+	// Receive serves a filesync.Client.
+	Receive Step = "receive"
+	// Run serves [Ask].
+	Run Step = "run"
+	// Export serves [Blobs].
+	Export Step = "export"
+)
+
+// CommandFor returns the command that serves the step for an image.
+func (s Step) CommandFor(image string) []string {
+	return []string{agent.Program, Command, string(s), image}
+}
+
+// A Job is one run of buildctl.
+type Job struct {
+	// Args are flags of buildctl build. Their paths are those that were sent.
+	Args []string `json:"args"`
+	// Dockerfile is nil if a remote context has it.
+	Dockerfile []byte `json:"dockerfile"`
+	// Secrets by their IDs. They stay in memory, and only during the job.
+	Secrets map[string][]byte `json:"secrets,omitempty"`
+	// SSH has the IDs of the agents that the client serves.
+	SSH []string `json:"ssh,omitempty"`
+}
+
+// A Result is the end of a job.
+type Result struct {
+	// Digest of the image. It is empty if the job has failed.
+	Digest string `json:"digest,omitempty"`
+	// User that the image runs as.
+	User string `json:"user,omitempty"`
+	// Limit is the one that a failed job has met, if any.
+	Limit Limit `json:"limit,omitempty"`
+}
+
+// A Limit is a part of a builder's size.
+type Limit string
+
+// Limits that a job can meet.
+const (
+	Memory  Limit = "memory"
+	Storage Limit = "storage"
+)
+
+// A message is one line of JSON from the builder, with one field set. The client sends the job, and then only the answers of SSH agents.
+type message struct {
+	Output []byte      `json:"output,omitempty"`
+	SSH    *sshRequest `json:"ssh,omitempty"`
+	Result *Result     `json:"result,omitempty"`
+}
+
+type sshRequest struct {
+	ID     string `json:"id"`
+	Packet []byte `json:"packet"`
+}

@@ -1,0 +1,62 @@
+//go:build linux
+
+package builder
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"time"
+)
+
+// keepUnused is how long the contexts and blobs of an image stay after its last build.
+const keepUnused = 7 * 24 * time.Hour
+
+// ErrFull means that the cache has outgrown the volume. The container has to end with [ExitFull], since only that stops every step.
+var ErrFull = errors.New("the cache has outgrown its volume, and is emptied")
+
+// Daemon runs BuildKit until it ends or the cache is full. It has to run in BuildKit's user namespace, where it can read the files of
+// all steps. The size is that of the volume, and the hosts are registries that speak plain HTTP.
+func (p Pod) Daemon(ctx context.Context, size int64, plainHosts []string) error {
+	config := filepath.Join(p.Memory, "buildkitd.toml")
+	err := errors.Join(os.RemoveAll(p.full()), p.forgetUnused(), os.RemoveAll(p.Memory), os.MkdirAll(p.Memory, 0o700), os.MkdirAll(p.cache(), 0o700),
+		os.WriteFile(config, configuration(size, plainHosts), 0o600))
+	if err != nil {
+		return fmt.Errorf("cannot prepare the builder's volume: %w", err)
+	}
+	// A pod cannot mount a /proc for each step, so the steps see BuildKit's processes. They are all one person's.
+	cmd := exec.CommandContext(ctx, "buildkitd", "--config="+config, "--addr=unix://"+p.Socket, //nolint:gosec // The pod's own paths.
+		"--root="+filepath.Join(p.cache(), "buildkit"), "--oci-worker-no-process-sandbox")
+	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
+	ended := make(chan error, 2)
+	go func() { ended <- fmt.Errorf("buildkitd has ended: %w", cmp.Or(cmd.Run(), errors.New("exit status 0"))) }()
+	go func() { ended <- awaitFull(ctx, p.cache(), size) }()
+	if err := <-ended; !errors.Is(err, ErrFull) {
+		return err
+	}
+	// A new name needs no room.
+	return errors.Join(ErrFull, os.Rename(p.cache(), p.full()))
+}
+
+// configuration has BuildKit trim its cache to half of the volume between builds. The rest is for contexts, images and the next build.
+func configuration(size int64, plainHosts []string) []byte {
+	text := fmt.Appendf(nil, "[worker.containerd]\nenabled = false\n[worker.oci]\nreservedSpace = %d\nmaxUsedSpace = %d\n", size/4, size/2)
+	for _, host := range plainHosts {
+		text = fmt.Appendf(text, "[registry.%q]\nhttp = true\n", host)
+	}
+	return text
+}
+
+func (p Pod) forgetUnused() (err error) {
+	all, _ := os.ReadDir(p.images()) // It is missing before the first build.
+	for _, image := range all {
+		if info, _ := image.Info(); info != nil && time.Since(info.ModTime()) > keepUnused {
+			err = errors.Join(err, os.RemoveAll(filepath.Join(p.images(), image.Name())))
+		}
+	}
+	return err
+}

@@ -1,0 +1,136 @@
+//go:build linux
+
+package builder
+
+import (
+	"bufio"
+	"encoding/binary"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"time"
+)
+
+// maxSilence ends an export whose provider has gone. The end of a connection does not always reach a pod.
+const maxSilence = 5 * time.Minute
+
+// A layout is a folder with an image, as the OCI specifies it. BuildKit adds only the blobs that it lacks.
+type layout string
+
+var sha256Digest = regexp.MustCompile(`^sha256:[0-9a-f]{64}$`)
+
+func (l layout) blobs() string { return filepath.Join(string(l), "blobs", "sha256") }
+
+func (l layout) open(digest string) (*os.File, error) {
+	if !sha256Digest.MatchString(digest) {
+		return nil, fmt.Errorf("%.100q is no digest", digest)
+	}
+	return os.Open(filepath.Join(l.blobs(), strings.TrimPrefix(digest, "sha256:"))) //nolint:gosec // The digest is checked.
+}
+
+// A document has what is read of an index, a manifest or a configuration.
+type document struct {
+	Manifests []descriptor `json:"manifests"`
+	Layers    []descriptor `json:"layers"`
+	Config    struct {
+		descriptor
+
+		User string `json:"User"`
+	} `json:"config"`
+}
+
+type descriptor struct {
+	Digest string `json:"digest"`
+}
+
+// read returns the zero value for a blob that is missing.
+func (l layout) read(digest string) (d document) {
+	if f, err := l.open(digest); err == nil {
+		_ = json.NewDecoder(f).Decode(&d)
+		_ = f.Close()
+	}
+	return d
+}
+
+// user returns that of an image, or of the first image of an index.
+func (l layout) user(digest string) string {
+	d := l.read(digest)
+	if len(d.Manifests) > 0 {
+		d = l.read(d.Manifests[0].Digest)
+	}
+	return l.read(d.Config.Digest).Config.User
+}
+
+// prune keeps only the last image, most of which the next one will need.
+func (l layout) prune() error {
+	var index document
+	raw, _ := os.ReadFile(filepath.Join(string(l), "index.json")) // Without an index, no image is whole.
+	_ = json.Unmarshal(raw, &index)
+	used := map[string]bool{}
+	l.mark(index, used)
+	all, _ := os.ReadDir(l.blobs()) // It is missing before the first build.
+	err := os.RemoveAll(filepath.Join(string(l), "ingest"))
+	for _, blob := range all {
+		if !used["sha256:"+blob.Name()] {
+			err = errors.Join(err, os.Remove(filepath.Join(l.blobs(), blob.Name())))
+		}
+	}
+	return err
+}
+
+func (l layout) mark(d document, used map[string]bool) {
+	for _, blob := range append(d.Layers, d.Config.descriptor) {
+		used[blob.Digest] = true
+	}
+	for _, m := range d.Manifests {
+		if !used[m.Digest] {
+			used[m.Digest] = true
+			l.mark(l.read(m.Digest), used)
+		}
+	}
+}
+
+// export answers [Blobs].
+func (l layout) export(in io.Reader, out io.Writer) error {
+	requests := make(chan string)
+	go func() {
+		defer close(requests)
+		for lines := bufio.NewScanner(in); lines.Scan(); {
+			requests <- lines.Text()
+		}
+	}()
+	for {
+		select {
+		case digest, more := <-requests:
+			if !more {
+				return nil
+			}
+			if err := l.send(digest, out); err != nil {
+				return err
+			}
+		case <-time.After(maxSilence):
+			return errors.New("the provider has fallen silent")
+		}
+	}
+}
+
+func (l layout) send(digest string, out io.Writer) error {
+	f, err := l.open(digest)
+	if err != nil {
+		return fmt.Errorf("the builder has no blob %.71s", digest)
+	}
+	defer f.Close() //nolint:errcheck // It was only read.
+	info, err := f.Stat()
+	if err == nil {
+		err = binary.Write(out, binary.BigEndian, info.Size())
+	}
+	if err == nil {
+		_, err = io.CopyN(out, f, info.Size())
+	}
+	return err
+}
