@@ -27,6 +27,7 @@ func Emit(e *observed.Environment, behindLogin bool, out *compose.Output) error 
 		Namespace:   e.OwnNamespace(),
 		Caps:        *g.Caps,
 		Docker:      g.Docker,
+		Builder:     g.Builder != nil,
 		Class:       g.Class,
 		Network:     network(e),
 		Purge:       purge(e),

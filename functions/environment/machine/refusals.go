@@ -21,6 +21,7 @@ func ClusterOnly(e *observed.Environment) (fields []string) {
 		set  bool
 	}{
 		{"spec.backup", spec.Backup != nil},
+		{"spec.builder", spec.Builder != nil},
 		{"spec.class", spec.Class != ""},
 		{"spec.from", spec.From != nil},
 		{"spec.network.isolated", spec.Network != nil && spec.Network.Isolated},

@@ -32,6 +32,7 @@ func Emit(e *observed.Environment, parts Parts, out *compose.Output) error {
 		Size:        e.Spec.Size,
 		Class:       e.Spec.Class,
 		Docker:      e.Spec.Docker.Enabled,
+		Builder:     e.Spec.Builder != nil,
 		Components:  parts.Components,
 		Workspace:   parts.Workspace,
 		Schedule:    parts.Schedule,

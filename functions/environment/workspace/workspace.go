@@ -100,6 +100,10 @@ func (w Workspace) Undecided() bool {
 func (w Workspace) claimed(g *runtimev1.GrantedWorkspace) *runtimev1.Workspace {
 	spec := w.env.Spec
 	claimed := &runtimev1.Workspace{Runtime: spec.Runtime, Repository: spec.Repository, Share: g.Share}
+	if grant := w.env.Grant(); grant != nil && grant.Builder != nil {
+		claimed.Builder = grant.Builder
+		claimed.Runtime = &steading.Runtime{Image: grant.Builder.Image}
+	}
 	if hasStack(spec) {
 		claimed.Stack = &runtimev1.Stack{Services: spec.Services, Volumes: spec.Volumes, Shares: g.GetServices(), Alone: spec.ServicesAlone()}
 	}

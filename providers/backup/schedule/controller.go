@@ -71,6 +71,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.BackupSchedule) (ki
 	if err := cmp.Or(e.client.List(ctx, claims, in), e.client.List(ctx, exports, in)); err != nil {
 		return kit.Unknown, err
 	}
+	claims.Items = slices.DeleteFunc(claims.Items, func(c steading.Environment) bool { return c.Spec.Builder != nil }) // They hold only caches.
 	p.settings, p.since, p.now = mg.Spec.ForProvider.Settings, mg.CreationTimestamp.Time, e.o.Clock.Now()
 	e.exports = exports.Items
 	again := e.o.Poll.Ready

@@ -48,21 +48,27 @@ type reconciler struct {
 	endpoints  cluster.Endpoints
 	relays     bool
 	// busy has the namespaces with a request in progress. A tenant's slow cluster thus occupies one worker.
-	busy sync.Map
+	busy   sync.Map
+	pushes pushes
 }
 
 // Reconcile answers a request once, and later deletes it. A failure is reported in the answer, because a user is waiting.
 func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	q := &v1alpha1.AccessRequest{}
 	if err := r.client.Get(ctx, req.NamespacedName, q); err != nil || q.DeletionTimestamp != nil {
+		r.pushes.end(req.NamespacedName)
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
-	left := relay.RequestLife - r.clock.Since(q.CreationTimestamp.Time)
+	left := lifeOf(q) - r.clock.Since(q.CreationTimestamp.Time)
 	if left <= 0 {
 		return reconcile.Result{}, client.IgnoreNotFound(r.client.Delete(ctx, q, client.Preconditions{UID: &q.UID}))
 	}
 	if q.Status.Answered() {
 		return reconcile.Result{RequeueAfter: left}, nil
+	}
+	if q.Spec.Type == v1alpha1.AccessImage {
+		r.answerImage(ctx, q)
+		return reconcile.Result{RequeueAfter: answerAgain}, nil
 	}
 	if _, busy := r.busy.LoadOrStore(q.Namespace, true); busy {
 		return reconcile.Result{RequeueAfter: retry}, nil

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -23,14 +24,19 @@ func (r *reconciler) checkRequester(ctx context.Context, p *v1alpha1.Placement, 
 	if err != nil {
 		return err
 	}
-	switch people, err := r.people(ctx, id); {
-	case err != nil:
+	people, err := r.people(ctx, id)
+	if err != nil {
 		return err
-	case !gating.Subjects(tenant.Members).Include(who.User, who.Groups):
-		return fmt.Errorf("you are not a member of tenant %s: ask the operator to add you to its spec.members", id.Tenant)
-	default:
-		return people.CheckWork(id.Environment, who)
 	}
+	return cmp.Or(checkMember(tenant, id.Tenant, who), people.CheckWork(id.Environment, who))
+}
+
+// checkMember refuses a viewer. A nil requester is an owner.
+func checkMember(tenant *steading.TenantSpec, name string, who *steading.Requester) error {
+	if who == nil || gating.Subjects(tenant.Members).Include(who.User, who.Groups) {
+		return nil
+	}
+	return fmt.Errorf("you are not a member of tenant %s: ask the operator to add you to its spec.members", name)
 }
 
 func (r *reconciler) tenant(ctx context.Context, id v1alpha1.Identity) (*steading.TenantSpec, error) {

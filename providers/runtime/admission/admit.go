@@ -26,16 +26,16 @@ func (d *decider) limit(a Applicant, v *verdict) *v1alpha1.Refusal {
 	if a.Granted != nil {
 		return nil
 	}
-	most := int(*d.Quota.MaxEnvironments)
-	if d.environments >= most {
+	has, most := *d.counted(a), int(*d.Quota.MaxEnvironments)
+	if has >= most {
 		return refuse(steading.ReasonEnvironmentLimit,
-			"tenant %s has %d of at most %d environments%s: delete one, or ask the operator to raise the Tenant's spec.quota.maxEnvironments",
-			d.Tenant, d.environments, most, d.beingDeleted("not counting"))
+			"tenant %s has %d of at most %d %s%s: delete one, or ask the operator to raise the Tenant's spec.quota.maxEnvironments",
+			d.Tenant, has, most, a.sort(), d.beingDeleted("not counting"))
 	}
 	if r := d.personLimit(a); r != nil {
 		return r
 	}
-	v.step("admit as environment %d of %d of tenant %s", d.environments+1, most, d.Tenant)
+	v.step("admit as environment %d of %d of tenant %s", has+1, most, d.Tenant)
 	return nil
 }
 

@@ -54,8 +54,8 @@ func Decide(s State) []Decision {
 // A decider applies the rules of admission, and tracks the tenant's usage while it does.
 type decider struct {
 	State
-	// environments that count against the limit.
-	environments int
+	// environments and builders that count against the limit.
+	environments, builders int
 	// leaving environments are being deleted and do not count against the limit.
 	leaving int
 	// places counts environments by context.
@@ -80,7 +80,7 @@ func newDecider(s State) *decider {
 			continue
 		}
 		if !a.Leaving {
-			d.environments++
+			*d.counted(a)++
 		}
 		d.take(a.Granted)
 		d.held[a.UID] = a.Granted
@@ -89,7 +89,7 @@ func newDecider(s State) *decider {
 }
 
 func (d *decider) take(h *Allocation) {
-	if at := h.Grant.Context; at != "" {
+	if at := h.Grant.Context; at != "" && h.Grant.Builder == nil {
 		d.places[at]++
 	}
 	if counts := h.Counts(); counts != nil {
@@ -102,7 +102,7 @@ func (d *decider) take(h *Allocation) {
 }
 
 func (d *decider) giveBack(h *Allocation) {
-	if at := h.Grant.Context; at != "" {
+	if at := h.Grant.Context; at != "" && h.Grant.Builder == nil {
 		d.places[at]--
 	}
 	if counts := h.Counts(); counts != nil {
@@ -117,7 +117,7 @@ func (d *decider) giveBack(h *Allocation) {
 // replace swaps the applicant's current allocation for h.
 func (d *decider) replace(a Applicant, h *Allocation) {
 	if a.Granted == nil {
-		d.environments++
+		*d.counted(a)++
 	} else {
 		d.giveBack(a.Granted)
 	}
@@ -230,10 +230,13 @@ func (d *decider) judge(a Applicant) verdict {
 		v.follow(a, d.place, d.limit, needsCluster, d.allowImage, d.resources, container)
 		return v
 	}
-	v.follow(a, d.allowClass, d.place, d.class)
+	v.follow(a, d.allowBuilder, d.allowClass, d.place, d.class)
 	v.follow(a.in(v.grant.Class),
 		d.limit, d.docker, d.chartFeatures, d.workspace, d.services, d.components, d.resources, d.extendedResources, d.defaultMemory,
 		d.share, d.chart, d.classNeedsStop)
+	if a.Request.Builder && v.refusal != nil {
+		v.refusal.Message = builderFields.Replace(v.refusal.Message)
+	}
 	return v
 }
 

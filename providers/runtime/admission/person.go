@@ -23,14 +23,15 @@ func (d *decider) personLimit(a Applicant) *v1alpha1.Refusal {
 		return nil
 	}
 	return refuse(steading.ReasonPersonLimit,
-		"%s has %d of at most %d environments: delete one, or ask the operator to raise the Tenant's spec.quota.perPerson.maxEnvironments",
-		a.Request.Person, has, *most)
+		"%s has %d of at most %d %s: delete one, or ask the operator to raise the Tenant's spec.quota.perPerson.maxEnvironments",
+		a.Request.Person, has, *most, a.sort())
 }
 
 // personTotal refuses growth beyond perPerson.total. Stopped environments count in full, so no start has to wait for this limit.
+// Builders do not count, since the operator sets their size.
 func (d *decider) personTotal(a Applicant, want steading.Resources) *v1alpha1.Refusal {
 	budget := d.quotaOfPerson(a).Total
-	if budget == nil {
+	if budget == nil || a.Request.Builder {
 		return nil
 	}
 	sum := want
@@ -63,7 +64,8 @@ func (d *decider) othersOfPerson(a Applicant) iter.Seq2[Applicant, *Allocation] 
 	return func(yield func(Applicant, *Allocation) bool) {
 		for _, other := range d.Applicants {
 			held := d.held[other.UID]
-			if held != nil && held != a.Granted && other.Request.Person == a.Request.Person && !yield(other, held) {
+			same := other.Request.Person == a.Request.Person && other.Request.Builder == a.Request.Builder
+			if held != nil && held != a.Granted && same && !yield(other, held) {
 				return
 			}
 		}

@@ -55,7 +55,7 @@ func (d *decider) placeAt(name string, v *verdict) *v1alpha1.Refusal {
 	case own[i].Drain:
 		return placing(steading.ReasonContextNotRunning,
 			"context %q is draining and takes no more environments: set its spec.drain to false, or name another in spec.contextRef.name", name)
-	case !d.room(own[i]):
+	case !d.room(own[i], v):
 		return placing(steading.ReasonContextFull,
 			"context %q is full: it holds %d of at most %d environments; delete one of them, raise its spec.maxEnvironments, or name another in spec.contextRef.name",
 			name, d.places[name], *own[i].Max)
@@ -79,7 +79,7 @@ func (d *decider) choose(a Applicant, v *verdict) *v1alpha1.Refusal {
 		}
 		running++
 		switch {
-		case !d.room(c):
+		case !d.room(c, v):
 		case a.Offers[c.Name].Lacks != "":
 			lacking = append(lacking, c)
 		default:
@@ -113,7 +113,7 @@ func (d *decider) placeOnPlatform(platform *Context, own int, reason steading.Pl
 			"tenant %s may use the platform's own cluster only while it has no context, and it has %d: leave out spec.contextRef, or %s", d.Tenant, own, raise)
 	case platform == nil:
 		return placing(steading.ReasonPlatformDenied, "the platform's own cluster takes no environments: apply a Context")
-	case !d.room(*platform):
+	case !d.room(*platform, v):
 		return placing(steading.ReasonContextFull,
 			"the platform's own cluster is full for tenant %s: it holds %d of at most %d environments; delete one of them, apply a Context, or ask the operator to raise platformCluster.maxEnvironments",
 			d.Tenant, d.places[platform.Name], *platform.Max)
@@ -131,7 +131,9 @@ func (d *decider) put(c Context, reason steading.PlacementReason, v *verdict) {
 	v.step("place on context %q (%s), environment %d of %d there", c.Name, reason, d.places[c.Name]+1, *c.Max)
 }
 
-func (d *decider) room(c Context) bool { return c.Max == nil || d.places[c.Name] < int(*c.Max) }
+func (d *decider) room(c Context, v *verdict) bool {
+	return c.Max == nil || d.places[c.Name] < int(*c.Max) || v.grant.Builder != nil && *c.Max > 0
+}
 
 // contexts returns the tenant's clusters, sorted by name, and the platform's.
 func (d *decider) contexts() (own []Context, platform *Context) {

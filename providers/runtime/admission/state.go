@@ -24,6 +24,9 @@ type State struct {
 	Quota steading.Quota
 	// Docker is the tenant's policy for the docker sidecar.
 	Docker steading.DockerPolicy
+	// Builds is nil unless the tenant may have builders, and Builder is what they run.
+	Builds  *steading.Builds
+	Builder v1alpha1.GrantedBuilder
 	// Platform is the tenant's policy for the platform's own cluster.
 	Platform steading.PlatformClusterPolicy
 	// Policy for the hours, idleness and expiry of the tenant's environments.
@@ -105,6 +108,8 @@ type Applicant struct {
 	// Seen is what its runtime's Release reports.
 	Seen v1alpha1.WorkspaceObservation
 
+	// builder is what it should run as a builder, or nil.
+	builder *v1alpha1.GrantedBuilder
 	// overhead is what its class adds to each pod.
 	overhead steading.Resources
 	// minVolume is the size to which its class raises a smaller volume.
@@ -199,6 +204,7 @@ func (a Applicant) pending() bool {
 			a.Request.Docker != a.Granted.Request.Docker ||
 			a.Request.Class != a.Granted.Request.Class ||
 			a.workspacePending() ||
+			a.builderPending() ||
 			a.Granted.Grant.OnMachine() && len(a.Request.ClusterOnly) > 0 ||
 			!sameComponents(a.Request.Components, a.Granted.Grant.Components) ||
 			!sameSize(a.Request.Size, a.Granted.Request.Size)

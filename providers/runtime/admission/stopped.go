@@ -24,7 +24,7 @@ func (s *State) StopAndStart() {
 		case a.Stopped() && a.Down:
 			// Work on a copy. The Ledger shares these pointers, and is later compared with the result.
 			g := a.Granted.Grant.DeepCopy()
-			g.GivenBack = g.GivenBack || s.Policy.WhileStopped == steading.StoppedGiveBack
+			g.GivenBack = g.GivenBack || s.PolicyFor(a.Request).WhileStopped == steading.StoppedGiveBack
 			if w := g.Workspace; w != nil && w.NextShare != nil {
 				w.Share, w.NextShare = *w.NextShare, nil
 			}

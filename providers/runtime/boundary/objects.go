@@ -36,15 +36,15 @@ const (
 	podSecurityWarn    = "pod-security.kubernetes.io/warn"
 )
 
-// namespace returns the desired namespace. Pod Security enforces baseline and warns at restricted. Only the docker sidecar, which the
-// operator allows per tenant, needs privileged.
+// namespace returns the desired namespace. Pod Security enforces baseline and warns at restricted. Only the docker sidecar and a builder,
+// which the operator allows per tenant, need privileged.
 func namespace(p v1alpha1.BoundaryParameters) *corev1.Namespace {
 	ns := &corev1.Namespace{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Namespace"},
 		ObjectMeta: metav1.ObjectMeta{Name: p.Namespace, Labels: map[string]string{}},
 	}
 	enforce, warn := "baseline", "restricted"
-	if p.Docker {
+	if p.Docker || p.Builder {
 		enforce, warn = "privileged", "baseline"
 	}
 	ns.Labels[podSecurityEnforce], ns.Labels[podSecurityAudit], ns.Labels[podSecurityWarn] = enforce, warn, warn

@@ -111,9 +111,13 @@ func binding(m metav1.ObjectMeta, to rbacv1.RoleRef, subjects []steading.Subject
 func quotaOf(h *v1alpha1.Home, u unadmitted) *corev1.ResourceQuota {
 	p := h.Spec.ForProvider
 	limit := *p.Settings.Quota.WithDefaults().MaxEnvironments
+	claims := int64(limit)
+	if p.Settings.Builds != nil {
+		claims *= 2 // There may be as many builders.
+	}
 	hard := corev1.ResourceList{}
 	for name, most := range map[corev1.ResourceName]int64{
-		quotaOfEnvironments: int64(limit) + backstop + u.room(),
+		quotaOfEnvironments: claims + backstop + u.room(),
 		quotaOfContexts:     20,
 		quotaOfRunnerPools:  50,
 		quotaOfRequests:     200,

@@ -23,6 +23,9 @@ func (p *reconciliation) allowImages(now, before *v1alpha1.TenantSettings) {
 		all = append(all, strings.TrimSuffix(place, "/"))
 	}
 	own := []string{p.config.CanonicalImage, names.UnitImage(p.state.Chart.Repository, p.state.Chart.Version)}
+	if p.state.Builds != nil {
+		own = append(own, p.state.Builder.Image)
+	}
 	for _, image := range append(own, p.chartImages...) {
 		if name, valid := repository.Of(image); valid {
 			all = append(all, name)

@@ -92,7 +92,7 @@ func (p *reconciliation) exposure(g *v1alpha1.Grant) *v1alpha1.Exposure {
 func (p *reconciliation) staleUsage() map[client.Object]steading.ContextUse {
 	used := map[string]int32{}
 	for _, d := range p.decisions {
-		if d.Granted != nil {
+		if d.Granted != nil && d.Granted.Grant.Builder == nil {
 			used[d.Granted.Grant.Context]++
 		}
 	}

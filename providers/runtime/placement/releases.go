@@ -31,7 +31,7 @@ func (p *reconciliation) releases(ctx context.Context) (map[types.UID][]*v1alpha
 // observe copies the Releases' status into the applicant and evaluates its schedule. Gated may be nil.
 func (p *reconciliation) observe(a *admission.Applicant, pl *v1alpha1.Placement, releases []*v1alpha1.Release, gated *v1alpha1.Edge) {
 	t := admission.Timetable{
-		Request: a.Request, Policy: p.state.Policy, Before: pl.Status.AtProvider.Schedule,
+		Request: a.Request, Policy: p.state.PolicyFor(a.Request), Before: pl.Status.AtProvider.Schedule,
 		Changed: pl.Generation != pl.Status.AtProvider.DecidedGeneration, Created: pl.CreationTimestamp.Time, Now: p.clock.Now(),
 	}
 	if gated != nil {

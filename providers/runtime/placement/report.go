@@ -141,6 +141,7 @@ func (p *reconciliation) observation(ctx context.Context) (v1alpha1.HomeObservat
 
 func counted(c *steading.EnvironmentCounts, a admission.Applicant, d admission.Decision) {
 	switch {
+	case a.Request.Builder:
 	case a.Leaving:
 		c.TearingDown++
 	case d.Granted == nil && d.Refusal != nil:

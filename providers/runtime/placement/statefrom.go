@@ -57,6 +57,7 @@ func (p *reconciliation) settings() {
 	}
 	p.state.Quota = settings.Quota.WithDefaults()
 	p.state.Docker = settings.Docker
+	p.state.Builds = settings.Builds
 	p.state.Policy = *cmp.Or(settings.Environments, &steading.EnvironmentPolicy{})
 	p.state.TenantClasses = *cmp.Or(settings.Classes, &steading.TenantClasses{})
 	if settings.Registry != nil {
@@ -84,6 +85,9 @@ func (p *reconciliation) readConfig(ctx context.Context) error {
 	if err == nil {
 		p.config, p.state.MachineFloor, p.state.Classes = &config, config.MachineFloor, config.Classes
 		p.state.AllowedImages = append(p.state.AllowedImages, config.AllowedImages...)
+		p.state.Builder = v1alpha1.GrantedBuilder{
+			Image: cmp.Or(config.BuilderImage, v1alpha1.DefaultBuilderImage), InsecureRegistries: config.InsecureRegistries,
+		}
 	}
 	return client.IgnoreNotFound(err)
 }
@@ -154,6 +158,7 @@ func (p *reconciliation) applicants(ctx context.Context) error {
 			Paused:      meta.IsPaused(pl),
 			Granted:     granted[pl.UID],
 		}
+		p.state.CompleteBuilder(&a)
 		p.observe(&a, pl, releases[fp.Identity.UID], edges[fp.Identity.UID])
 		p.state.Applicants = append(p.state.Applicants, a)
 	}
@@ -230,5 +235,6 @@ func recovered(pl *v1alpha1.Placement, g v1alpha1.Grant) *admission.Allocation {
 func requestOf(g v1alpha1.Grant) v1alpha1.Request {
 	return v1alpha1.Request{
 		Type: steading.TypeRuntime, Version: g.Version, Context: g.Context, Size: g.Caps, Docker: g.Docker, Class: g.Class.GetName(),
+		Builder: g.Builder != nil,
 	}
 }

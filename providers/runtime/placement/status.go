@@ -90,10 +90,11 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 		(p.config.Certificates.Challenge != v1alpha1.ChallengeHTTP01 || o.Grant.Context == steading.PlatformContext)
 	if p.home != nil {
 		s, before := p.home.Spec.ForProvider.Settings, o.Tenant
-		o.Tenant = &v1alpha1.TenantSettings{Owners: s.Owners, Registry: s.Registry, Operations: s.Operations, WhileStopped: p.state.Policy.WhileStopped}
+		o.Tenant = &v1alpha1.TenantSettings{Owners: s.Owners, Registry: s.Registry, Operations: s.Operations}
+		o.Tenant.WhileStopped = p.state.PolicyFor(pl.Spec.ForProvider.Request).WhileStopped
 		o.Tenant.Expose, o.Tenant.Reserved = p.state.Policy.Expose, class.Reserved(p.state.Classes)
 		o.Tenant.Team = s.Team()
-		if s.Backup != nil {
+		if s.Backup != nil && !pl.Spec.ForProvider.Request.Builder {
 			o.Tenant.KeepDeleted = s.Backup.KeepDeleted
 		}
 		p.allowImages(o.Tenant, before)

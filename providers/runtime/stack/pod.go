@@ -53,9 +53,12 @@ func (b builder) pod(c steading.Container) (*pod, error) {
 	}
 	p.mountFiles()
 	p.spec = p.commonSpec()
-	if c.IsRuntime() {
+	switch {
+	case b.buildsImages():
+		p.completeBuilder()
+	case c.IsRuntime():
 		p.completeRuntime()
-	} else {
+	default:
 		p.completeService()
 	}
 	p.fitSite()

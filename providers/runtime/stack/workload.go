@@ -128,6 +128,8 @@ func (p *pod) preparation() string {
 // obstacle says why the pod always needs its init containers, or returns "".
 func (p *pod) obstacle() string {
 	switch {
+	case p.env.buildsImages():
+		return "a builder prepares its volume at each start"
 	case len(p.link) > 0:
 		return "localhost, and an alias with _ or a dot, need a sidecar"
 	case p.env.mountsWholeHome(): // The runtime could change the agent that is kept there.

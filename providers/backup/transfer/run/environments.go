@@ -20,7 +20,9 @@ func (p *Platform) Environments(ctx context.Context, namespace string) ([]steadi
 		return nil, errors.Wrap(err, "cannot list the environments")
 	}
 	schedule, err := p.readSchedule(ctx, namespace)
-	return slices.DeleteFunc(claims.Items, func(c steading.Environment) bool { return meta.WasDeleted(&c) || schedule.IsScratch(c.Name) }), err
+	return slices.DeleteFunc(claims.Items, func(c steading.Environment) bool {
+		return meta.WasDeleted(&c) || schedule.IsScratch(c.Name) || c.Spec.Builder != nil
+	}), err
 }
 
 // ReadRehearsal finds out whether the environment is the scratch one of its tenant's schedule.

@@ -139,6 +139,8 @@ func (r *Run) ClosedTo(who *steading.Requester) error {
 // WithoutData says why the environment has no data to copy or to replace.
 func (r *Run) WithoutData() error {
 	switch {
+	case r.Claim.Spec.Builder != nil:
+		return failure.New(failure.NoData, "it is a builder, which has only a cache")
 	case r.Runtime.Name == "" && r.Claim.Status.Power != "":
 		return failure.New(failure.NotOnKubernetes, "it runs on a machine without Kubernetes, which backups do not reach")
 	case r.Runtime.Name == "":

@@ -1,0 +1,108 @@
+package access
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/agent/builder"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/clusterclient"
+	"github.com/steading-dev/steading/providers/runtime/oci"
+)
+
+// image looks a builder's image up, or pushes it. The repository follows from the claim's person, which admission has checked.
+func (r *reconciler) image(ctx context.Context, q *v1alpha1.AccessRequest) (*v1alpha1.BuiltImage, error) {
+	tenant, _ := names.TenantOf(q.Namespace)
+	home, claim := &v1alpha1.Home{}, &steading.Environment{}
+	if err := r.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Home(tenant)}, home); err != nil {
+		return nil, fmt.Errorf("cannot read the settings of tenant %s: %w", tenant, err)
+	}
+	if err := r.uncached.Get(ctx, client.ObjectKey{Namespace: q.Namespace, Name: q.Spec.Environment}, claim); err != nil {
+		return nil, fmt.Errorf("cannot read the builder: %w", err)
+	}
+	settings := home.Spec.ForProvider.Settings
+	switch {
+	case settings.Builds == nil || settings.Registry == nil:
+		return nil, fmt.Errorf("tenant %s may not build in the cluster: ask the operator to set the Tenant's spec.builds", tenant)
+	case claim.Spec.Builder == nil:
+		return nil, errors.New("it is no builder")
+	case q.Spec.Requester != nil && q.Spec.Requester.User != claim.Spec.Person:
+		return nil, fmt.Errorf("it builds only for %s", claim.Spec.Person)
+	}
+	if err := checkMember(&settings, tenant, q.Spec.Requester); err != nil {
+		return nil, err
+	}
+	registry, err := r.registry(ctx, home)
+	if err != nil {
+		return nil, err
+	}
+	asked := q.Spec.Image
+	repository := names.BuilderRepository(settings.Registry.Prefix, tenant, claim.Spec.Person, claim.Spec.Builder.Scope, asked.Name)
+	if asked.Digest == "" {
+		digest, _ := registry.Digest(ctx, repository+":"+asked.Tag) // Many registries deny what they lack. The push reports a real fault.
+		return &v1alpha1.BuiltImage{Repository: repository, Digest: digest}, nil
+	}
+	upload, err := r.upload(ctx, q)
+	if err == nil {
+		err = registry.Push(ctx, repository+":"+asked.Tag, upload)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("cannot push to %s: %w", repository, err)
+	}
+	return &v1alpha1.BuiltImage{Repository: repository, Digest: asked.Digest}, nil
+}
+
+// registry returns a client with the tenant's credential for pushes.
+func (r *reconciler) registry(ctx context.Context, home *v1alpha1.Home) (oci.Client, error) {
+	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, r.client, home)
+	c, ref := oci.Client{Insecure: config.InsecureRegistries}, home.Spec.ForProvider.Settings.Builds.PushSecretRef
+	if err != nil || ref == nil {
+		return c, err
+	}
+	secret := &corev1.Secret{}
+	if err = r.uncached.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: ref.Name}, secret); err == nil {
+		c.Credentials, err = oci.ParseCredentials(secret.Data[corev1.DockerConfigJsonKey])
+	}
+	if err != nil {
+		return c, fmt.Errorf("cannot use the Secret for pushes (%w): ask the operator to check the Tenant's spec.builds.pushSecretRef", err)
+	}
+	return c, nil
+}
+
+// upload returns the image as the builder's agent serves it, until ctx ends.
+func (r *reconciler) upload(ctx context.Context, q *v1alpha1.AccessRequest) (oci.Upload, error) {
+	p, err := r.placement(ctx, q)
+	if err != nil {
+		return oci.Upload{}, err
+	}
+	id, grant := p.Spec.ForProvider.Identity, p.Status.AtProvider.Grant
+	if grant.Builder == nil {
+		return oci.Upload{}, errors.New("the builder is not admitted: see its message")
+	}
+	on, err := r.clusterSet.Get(ctx, clusterclient.NameOf(id.Tenant, grant.Context))
+	if err != nil {
+		return oci.Upload{}, err
+	}
+	pods := &corev1.PodList{}
+	if err := on.Client.List(ctx, pods, client.InNamespace(names.EnvironmentNamespace(id.Tenant, id.Environment))); err != nil {
+		return oci.Upload{}, fmt.Errorf("cannot find the builder's pod: %w", err)
+	}
+	i := slices.IndexFunc(pods.Items, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodRunning && p.DeletionTimestamp == nil })
+	if i < 0 {
+		return oci.Upload{}, errors.New("the builder has stopped: run up again")
+	}
+	pod := pods.Items[i]
+	blobs := &builder.Blobs{Dial: func() (io.ReadWriteCloser, error) {
+		return on.Stream(ctx, pod.Namespace, pod.Name, names.RuntimeContainer, builder.Export.CommandFor(q.Spec.Image.Name))
+	}}
+	return oci.Upload{Digest: q.Spec.Image.Digest, Open: blobs.Open, MaxSize: grant.Caps.Storage.Value()}, nil
+}

@@ -1,0 +1,61 @@
+package access
+
+import (
+	"cmp"
+	"errors"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+func TestABuildersImagesAreOnlyItsPersons(t *testing.T) {
+	registry := httptest.NewServer(http.NotFoundHandler())
+	defer registry.Close()
+	host := registry.Listener.Addr().String()
+	scheme := runtime.NewScheme()
+	if err := errors.Join(v1alpha1.AddToScheme(scheme), steading.AddToScheme(scheme)); err != nil {
+		t.Fatal(err)
+	}
+	for name, tc := range map[string]struct {
+		user string
+		edit func(*steading.TenantSpec, *steading.EnvironmentSpec)
+		want string
+	}{
+		"its person":     {want: names.BuilderRepository(host, "acme", "ada", "pr-1", "web")},
+		"a colleague":    {user: "bob", want: "builds only for ada"},
+		"no more member": {edit: func(s *steading.TenantSpec, _ *steading.EnvironmentSpec) { s.Members = nil }, want: "not a member"},
+		"builds are off": {edit: func(s *steading.TenantSpec, _ *steading.EnvironmentSpec) { s.Builds = nil }, want: "may not build"},
+		"no builder":     {edit: func(_ *steading.TenantSpec, e *steading.EnvironmentSpec) { e.Builder = nil }, want: "is no builder"},
+		"a missing login": {edit: func(s *steading.TenantSpec, _ *steading.EnvironmentSpec) {
+			s.Builds.PushSecretRef = &steading.LocalSecretReference{Name: "gone"}
+		}, want: "pushSecretRef"},
+	} {
+		home := &v1alpha1.Home{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: names.Home("acme")}}
+		home.Spec.ForProvider.Settings = steading.TenantSpec{
+			Members: []steading.Subject{{Kind: "User", Name: "ada"}, {Kind: "User", Name: "bob"}}, Registry: &steading.Registry{Prefix: host}, Builds: &steading.Builds{},
+		}
+		claim := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "any"}}
+		claim.Spec = steading.EnvironmentSpec{Builder: &steading.Builder{Scope: "pr-1"}, People: steading.People{Person: "ada"}}
+		if tc.edit != nil {
+			tc.edit(&home.Spec.ForProvider.Settings, &claim.Spec)
+		}
+		config := &v1alpha1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}}
+		config.Spec.InsecureRegistries = []string{host}
+		c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(home, claim, config).Build()
+		image, err := (&reconciler{client: c, uncached: c}).image(t.Context(), &v1alpha1.AccessRequest{ObjectMeta: claim.ObjectMeta, Spec: v1alpha1.AccessRequestSpec{
+			Environment: claim.Name, Image: &v1alpha1.ImageRequest{Name: "web", Tag: "1"}, Requester: &steading.Requester{User: cmp.Or(tc.user, "ada")},
+		}})
+		if err == nil && *image != (v1alpha1.BuiltImage{Repository: tc.want}) || err != nil && !strings.Contains(err.Error(), tc.want) {
+			t.Errorf("%s: got %+v and %v, want %q", name, image, err, tc.want)
+		}
+	}
+}

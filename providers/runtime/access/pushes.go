@@ -1,0 +1,109 @@
+package access
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/relay"
+)
+
+const (
+	pushTimeout = 30 * time.Minute
+	// pushesAtOnce is how many images of one tenant pass through the provider at the same time.
+	pushesAtOnce = 4
+	// answerAgain is when a request about an image is begun again, if its answer could not be written.
+	answerAgain = 10 * time.Second
+)
+
+// lifeOf leaves a push the time that it may take.
+func lifeOf(q *v1alpha1.AccessRequest) time.Duration {
+	if isPush(q) {
+		return pushTimeout + relay.RequestLife
+	}
+	return relay.RequestLife
+}
+
+func isPush(q *v1alpha1.AccessRequest) bool { return q.Spec.Image != nil && q.Spec.Image.Digest != "" }
+
+// pushes has the requests about images, which are answered beside the controller's workers, since a push can take minutes.
+type pushes struct {
+	mu sync.Mutex
+	// begun has a request until it is deleted, since the cache may show it without its answer.
+	begun map[types.NamespacedName]begun
+	// turns has a semaphore for each namespace.
+	turns map[string]chan struct{}
+}
+
+type begun struct {
+	uid    types.UID
+	cancel context.CancelFunc
+}
+
+// answerImage answers a request in the background, unless it is at work on it.
+func (r *reconciler) answerImage(ctx context.Context, q *v1alpha1.AccessRequest) {
+	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	turn, first := r.pushes.begin(q, cancel)
+	if !first {
+		cancel()
+		return
+	}
+	go func() {
+		defer cancel()
+		var err error
+		if q.Status.Image, err = r.inTurn(ctx, q, turn); err != nil {
+			q.Status.Refusal = fmt.Sprintf("%.1000s", err)
+		}
+		if r.client.Status().Update(ctx, q) != nil {
+			r.pushes.end(client.ObjectKeyFromObject(q))
+		}
+	}()
+}
+
+func (r *reconciler) inTurn(ctx context.Context, q *v1alpha1.AccessRequest, turn chan struct{}) (*v1alpha1.BuiltImage, error) {
+	ctx, cancel := context.WithTimeout(ctx, pushTimeout)
+	defer cancel()
+	if isPush(q) {
+		select {
+		case turn <- struct{}{}:
+			defer func() { <-turn }()
+		case <-ctx.Done():
+			return nil, fmt.Errorf("the tenant's other pushes have taken %s: run up again", pushTimeout)
+		}
+	}
+	return r.image(ctx, q)
+}
+
+// begin notes a request, and returns the semaphore of its namespace.
+func (p *pushes) begin(q *v1alpha1.AccessRequest, cancel context.CancelFunc) (turn chan struct{}, first bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.begun == nil {
+		p.begun = map[types.NamespacedName]begun{}
+		p.turns = map[string]chan struct{}{}
+	}
+	key := client.ObjectKeyFromObject(q)
+	if earlier, found := p.begun[key]; found && earlier.uid == q.UID {
+		return nil, false
+	}
+	p.begun[key] = begun{q.UID, cancel}
+	if p.turns[q.Namespace] == nil {
+		p.turns[q.Namespace] = make(chan struct{}, pushesAtOnce)
+	}
+	return p.turns[q.Namespace], true
+}
+
+// end forgets a request, and ends its push.
+func (p *pushes) end(key types.NamespacedName) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if b, found := p.begun[key]; found {
+		b.cancel()
+		delete(p.begun, key)
+	}
+}

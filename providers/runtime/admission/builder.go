@@ -1,0 +1,74 @@
+package admission
+
+import (
+	"cmp"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// CompleteBuilder adds what the operator decides to the request of a builder. The usual rules then apply to it.
+func (s *State) CompleteBuilder(a *Applicant) {
+	if !a.Request.Builder {
+		return
+	}
+	builds := cmp.Or(s.Builds, &steading.Builds{})
+	size := builds.SizeWithin(*s.Quota.PerEnvironment).Max(steading.Resources{Storage: capsOf(*a).Storage})
+	workspace, schedule := a.asked(), *cmp.Or(a.Request.Schedule, &v1alpha1.ScheduleRequest{})
+	workspace.Home = &size.Storage
+	schedule.StopAfterIdle = builds.IdlePeriod()
+	a.Request.Size = &size
+	a.Request.Class = builds.Class
+	a.Request.Workspace = &workspace
+	a.Request.Schedule = &schedule
+	a.builder = &s.Builder
+}
+
+// PolicyFor returns the tenant's policy for a request. A builder has no hours, and counts only while it runs.
+func (s *State) PolicyFor(r v1alpha1.Request) steading.EnvironmentPolicy {
+	if r.Builder {
+		return steading.EnvironmentPolicy{WhileStopped: steading.StoppedGiveBack}
+	}
+	return s.Policy
+}
+
+// builderPending reports whether the operator has changed what a builder runs.
+func (a Applicant) builderPending() bool {
+	return !equality.Semantic.DeepEqual(a.builder, a.Granted.Grant.Builder)
+}
+
+// allowBuilder refuses a builder where the operator did not allow it.
+func (d *decider) allowBuilder(a Applicant, v *verdict) *v1alpha1.Refusal {
+	if !a.Request.Builder {
+		return nil
+	}
+	if d.Builds == nil {
+		return refuse(steading.ReasonBuildsDenied,
+			"tenant %s may not build in the cluster: build with up --builder docker, or ask the operator to set the Tenant's spec.builds", d.Tenant)
+	}
+	v.grant.Builder = new(*a.builder)
+	v.step("run BuildKit from image %s", a.builder.Image)
+	return nil
+}
+
+// builderFields has a refusal name the settings that a builder has in place of its claim's.
+var builderFields = strings.NewReplacer("spec.size.", "the Tenant's spec.builds.size.", "spec.class ", "the Tenant's spec.builds.class ")
+
+// counted returns how many there are of the applicant's sort. Builders have the limits of environments, and take none of their places.
+func (d *decider) counted(a Applicant) *int {
+	if a.Request.Builder {
+		return &d.builders
+	}
+	return &d.environments
+}
+
+// sort names the applicant's sort, for a message.
+func (a Applicant) sort() string {
+	if a.Request.Builder {
+		return "builders"
+	}
+	return "environments"
+}

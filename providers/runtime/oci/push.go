@@ -1,0 +1,170 @@
+package oci
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/google/go-containerregistry/pkg/authn"
+	"github.com/google/go-containerregistry/pkg/name"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
+	"github.com/google/go-containerregistry/pkg/v1/partial"
+	"github.com/google/go-containerregistry/pkg/v1/remote"
+	"github.com/google/go-containerregistry/pkg/v1/types"
+	"golang.org/x/sync/errgroup"
+)
+
+const (
+	// uploadsAtOnce is how many layers of one image travel at the same time.
+	uploadsAtOnce = 3
+	// maxParts bounds the layers of an image, and the images of an index.
+	maxParts = 256
+)
+
+// An Upload is an image, or an index of images, from a source that is not trusted.
+type Upload struct {
+	Digest string
+	// Open returns the blob of a digest.
+	Open func(digest string) (io.ReadCloser, error)
+	// MaxSize bounds the sum of its blobs, in bytes.
+	MaxSize int64
+}
+
+// Push writes an image under a tag. It writes to no other repository, and fetches nothing that the image names.
+func (c Client) Push(ctx context.Context, image string, u Upload) error {
+	repo, tag, err := c.tag(image)
+	if err != nil {
+		return err
+	}
+	s, err := c.session(ctx, repo, maxManifest)
+	if err != nil {
+		return explain(err)
+	}
+	auth := authn.Anonymous
+	if logins := c.Credentials.For(repo.RegistryStr(), repo.RepositoryStr()); len(logins) > 0 {
+		auth = authn.FromConfig(authn.AuthConfig{Username: logins[0].Username, Password: logins[0].Password})
+	}
+	pusher, err := remote.NewPusher(remote.WithAuth(auth), remote.WithTransport(s.guard))
+	if err != nil {
+		return err
+	}
+	p := &push{Upload: u, pusher: pusher, left: u.MaxSize}
+	switch err := p.manifest(ctx, repo.Tag(tag), u.Digest); {
+	case denied(err):
+		return errors.New("the registry denies it: ask the operator to check the Tenant's spec.builds.pushSecretRef")
+	case statusOf(err) != 0: // The registry says why, as ECR does for a repository that nobody has created.
+		return err
+	case err != nil:
+		return explain(err)
+	default:
+		return nil
+	}
+}
+
+type push struct {
+	Upload
+
+	pusher *remote.Pusher
+	// left is how many more bytes the blobs may have.
+	left int64
+}
+
+// manifest pushes what a manifest names, and then the manifest. Only the one that gets the tag may be an index.
+func (p *push) manifest(ctx context.Context, ref name.Reference, digest string) error {
+	m, err := p.read(digest)
+	if err != nil {
+		return err
+	}
+	if _, tagged := ref.(name.Tag); !m.Type.IsImage() && (!tagged || !m.Type.IsIndex()) || len(m.Layers)+len(m.Manifests) > maxParts {
+		return fmt.Errorf("%s is no image, or has more than %d parts", digest, maxParts)
+	}
+	for _, part := range m.Manifests {
+		if err := p.manifest(ctx, ref.Context().Digest(part.Digest.String()), part.Digest.String()); err != nil {
+			return err
+		}
+	}
+	if m.Type.IsImage() {
+		if err := p.blobs(ctx, ref.Context(), append(m.Layers, m.Config)); err != nil {
+			return err
+		}
+	}
+	return p.pusher.Put(ctx, ref, m)
+}
+
+func (p *push) read(digest string) (*builtManifest, error) {
+	blob, err := p.Open(digest)
+	if err != nil {
+		return nil, err
+	}
+	defer blob.Close() //nolint:errcheck // It was only read.
+	m := &builtManifest{}
+	if m.raw, err = io.ReadAll(io.LimitReader(blob, maxManifest)); err != nil {
+		return nil, err
+	}
+	if got, _, _ := v1.SHA256(bytes.NewReader(m.raw)); got.String() != digest || json.Unmarshal(m.raw, m) != nil {
+		return nil, fmt.Errorf("%s is no image", digest)
+	}
+	// An image's list of manifests means nothing, and could lead on for ever.
+	if m.Type.IsImage() {
+		m.Manifests = nil
+	}
+	return m, nil
+}
+
+func (p *push) blobs(ctx context.Context, repo name.Repository, all []v1.Descriptor) error {
+	for _, d := range all {
+		if d.Size < 0 || d.Size > p.left {
+			return fmt.Errorf("the image has more than %d bytes", p.MaxSize)
+		}
+		p.left -= d.Size
+	}
+	uploads, ctx := errgroup.WithContext(ctx)
+	uploads.SetLimit(uploadsAtOnce)
+	for _, d := range all {
+		uploads.Go(func() error {
+			layer, err := partial.CompressedToLayer(builtBlob{described: d, open: p.Open})
+			if err != nil {
+				return err
+			}
+			return p.pusher.Upload(ctx, repo, layer)
+		})
+	}
+	return uploads.Wait()
+}
+
+// A builtManifest is that of an image or an index, as a [remote.Taggable].
+type builtManifest struct {
+	Type      types.MediaType `json:"mediaType"`
+	Manifests []v1.Descriptor `json:"manifests"`
+	Config    v1.Descriptor   `json:"config"`
+	Layers    []v1.Descriptor `json:"layers"`
+
+	raw []byte
+}
+
+func (m *builtManifest) RawManifest() ([]byte, error)        { return m.raw, nil }
+func (m *builtManifest) MediaType() (types.MediaType, error) { return m.Type, nil }
+
+// A builtBlob is a [partial.CompressedLayer]. The registry checks its digest.
+type builtBlob struct {
+	described v1.Descriptor
+	open      func(digest string) (io.ReadCloser, error)
+}
+
+func (b builtBlob) Digest() (v1.Hash, error)            { return b.described.Digest, nil }
+func (b builtBlob) Size() (int64, error)                { return b.described.Size, nil }
+func (b builtBlob) MediaType() (types.MediaType, error) { return b.described.MediaType, nil }
+
+func (b builtBlob) Compressed() (io.ReadCloser, error) {
+	blob, err := b.open(b.described.Digest.String())
+	if err != nil {
+		return nil, err
+	}
+	return struct {
+		io.Reader
+		io.Closer
+	}{io.LimitReader(blob, b.described.Size), blob}, nil
+}

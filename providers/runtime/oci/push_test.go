@@ -1,0 +1,83 @@
+package oci
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"log"
+	"maps"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	ggcr "github.com/google/go-containerregistry/pkg/registry"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
+	"github.com/google/go-containerregistry/pkg/v1/empty"
+	"github.com/google/go-containerregistry/pkg/v1/mutate"
+	"github.com/google/go-containerregistry/pkg/v1/random"
+)
+
+// builtBlobs has what a builder would serve.
+type builtBlobs map[string][]byte
+
+func (b builtBlobs) add(content []byte, _ error) string {
+	digest, _, _ := v1.SHA256(bytes.NewReader(content))
+	b[digest.String()] = content
+	return digest.String()
+}
+
+func (b builtBlobs) open(digest string) (io.ReadCloser, error) {
+	if b[digest] == nil {
+		return nil, errors.New("no such blob")
+	}
+	return io.NopCloser(bytes.NewReader(b[digest])), nil
+}
+
+func TestAPushTakesOnlyAWholeImageOfABoundedSize(t *testing.T) {
+	blobs := builtBlobs{}
+	image, err := random.Image(1000, 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	layers, _ := image.Layers()
+	compressed, _ := layers[0].Compressed()
+	layer, config, manifest := blobs.add(io.ReadAll(compressed)), blobs.add(image.RawConfigFile()), blobs.add(image.RawManifest())
+	inner := mutate.AppendManifests(empty.Index, mutate.IndexAddendum{Add: image})
+	index, nested := blobs.add(inner.RawManifest()), blobs.add(mutate.AppendManifests(empty.Index, mutate.IndexAddendum{Add: inner}).RawManifest())
+
+	for name, tc := range map[string]struct {
+		digest, password, swapped, want string
+		room                            int64
+	}{
+		"an image":            {digest: manifest},
+		"an index":            {digest: index},
+		"an index of indexes": {digest: nested, want: "is no image"},
+		"no manifest":         {digest: config, want: "is no image"},
+		"another manifest":    {digest: manifest, swapped: manifest, want: "is no image"},
+		"another layer":       {digest: manifest, swapped: layer, want: "digest"},
+		"too large":           {digest: manifest, room: -9500, want: "more than 500 bytes"},
+		"a wrong password":    {digest: manifest, password: "wrong", want: "spec.builds.pushSecretRef"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inner := ggcr.New(ggcr.Logger(log.New(io.Discard, "", 0)))
+			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				if _, password, _ := r.BasicAuth(); password != "secret" {
+					w.Header().Set("WWW-Authenticate", `Basic realm="registry"`)
+					w.WriteHeader(http.StatusUnauthorized)
+					return
+				}
+				inner.ServeHTTP(w, r)
+			}))
+			defer server.Close()
+			host, served := server.Listener.Addr().String(), maps.Clone(blobs)
+			served[tc.swapped] = bytes.Repeat([]byte("x"), len(served[tc.swapped]))
+			c := Client{Insecure: []string{host}, Credentials: Credentials{host: {Username: "builds", Password: "secret" + tc.password}}}
+			err := c.Push(t.Context(), host+"/acme/web:1", Upload{Digest: tc.digest, Open: served.open, MaxSize: 10_000 + tc.room})
+			got, _ := c.Digest(t.Context(), host+"/acme/web:1")
+			if tc.want == "" && (err != nil || got != tc.digest) || tc.want != "" && (err == nil || got != "" || !strings.Contains(err.Error(), tc.want)) {
+				t.Errorf("the tag has %q, and the error is %v; want %q", got, err, tc.want)
+			}
+		})
+	}
+}

@@ -1,0 +1,67 @@
+package stack
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/steading-dev/steading/agent"
+	buildagent "github.com/steading-dev/steading/agent/builder"
+	"github.com/steading-dev/steading/apis/names"
+)
+
+const (
+	// buildUser is the one user for which BuildKit's image has a range of further IDs.
+	buildUser = 1000
+	// pullVolume holds the credential for base images, at pullFolder.
+	pullVolume, pullFolder = "pull", "/.steading/pull"
+)
+
+func (b builder) buildsImages() bool { return b.Workspace != nil && b.Workspace.Builder != nil }
+
+// completeBuilder makes the runtime's pod a builder's. Its container has no root and no added capability. It has to do without seccomp
+// and AppArmor, whose default profiles forbid user namespaces and mounts, and it may gain privileges, as newuidmap does.
+func (p *pod) completeBuilder() {
+	w := p.env.Workspace
+	cache := corev1.VolumeMount{Name: homeVolume, MountPath: buildagent.Mount}
+	daemon := []string{agent.Program, buildagent.DaemonCommand, strconv.FormatInt(w.Share.Storage.Value(), 10)}
+	main := corev1.Container{
+		Name: names.RuntimeContainer, Image: p.env.Image, Resources: *p.resources.DeepCopy(),
+		Command:                  literal(slices.Concat([]string{agent.Program, "init", "1", "rootlesskit"}, daemon, w.Builder.InsecureRegistries)...),
+		VolumeMounts:             []corev1.VolumeMount{cache, agentMount()},
+		TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
+		SecurityContext: &corev1.SecurityContext{
+			RunAsUser: new(int64(buildUser)), RunAsGroup: new(int64(buildUser)), RunAsNonRoot: new(true),
+			SeccompProfile:  &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeUnconfined},
+			AppArmorProfile: &corev1.AppArmorProfile{Type: corev1.AppArmorProfileTypeUnconfined},
+		},
+	}
+	// A build may well take all of its memory, so the node has to have it. A step can also write outside the volume.
+	main.Resources.Requests[corev1.ResourceMemory] = w.Share.Memory
+	main.Resources.Requests[corev1.ResourceEphemeralStorage] = resource.MustParse("64Mi")
+	main.Resources.Limits[corev1.ResourceEphemeralStorage] = resource.MustParse("1Gi")
+	if len(p.env.PullSecrets) > 0 {
+		main.Env = []corev1.EnvVar{{Name: "DOCKER_CONFIG", Value: pullFolder}}
+		main.VolumeMounts = append(main.VolumeMounts, corev1.VolumeMount{Name: pullVolume, MountPath: pullFolder, ReadOnly: true})
+		p.spec.Volumes = append(p.spec.Volumes, corev1.Volume{Name: pullVolume, VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{
+			SecretName: names.PullSecret, Items: []corev1.KeyToPath{{Key: corev1.DockerConfigJsonKey, Path: "config.json"}},
+		}}})
+	}
+	p.spec.InitContainers = append(p.spec.InitContainers, p.handOverCache())
+	p.spec.Containers = []corev1.Container{main}
+}
+
+// handOverCache gives the volume to BuildKit's user. An fsGroup would give all cached layers to that group.
+func (p *pod) handOverCache() corev1.Container {
+	return corev1.Container{
+		Name: "prepare-cache", Image: p.env.Image, Command: []string{"chown", fmt.Sprintf("%d:%[1]d", buildUser), "/cache"}, Resources: p.resources,
+		VolumeMounts: []corev1.VolumeMount{{Name: homeVolume, MountPath: "/cache"}},
+		SecurityContext: &corev1.SecurityContext{
+			RunAsUser: new(int64(0)), AllowPrivilegeEscalation: new(false), ReadOnlyRootFilesystem: new(true), SeccompProfile: seccomp(),
+			Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}, Add: []corev1.Capability{"CHOWN"}},
+		},
+	}
+}
