@@ -25,10 +25,13 @@ type Builder struct {
 	Platforms []string
 	// Afresh builds also what the registry has, from the newest base images.
 	Afresh bool
-	// Log gets docker's output, each line after its recipe's name.
+	// Cluster builds in place of the local docker, if it is set.
+	Cluster *Cluster
+	// Log gets the output of the builds, each line after its recipe's name.
 	Log io.Writer
 
-	mu sync.Mutex
+	mu   sync.Mutex
+	sums sums
 }
 
 // Build returns the image of each recipe, by its name. The first failure ends the other builds.
@@ -68,20 +71,25 @@ func (b *Builder) Tags(ctx context.Context, recipes []Recipe) (map[string]string
 }
 
 func (b *Builder) ensure(ctx context.Context, r Recipe, log io.Writer) (string, error) {
+	r.sums = &b.sums
 	tag, err := r.Tag(ctx, b.Platforms)
 	if err != nil {
 		return "", err
 	}
 	tagged := r.Repository + ":" + tag
 	if !b.Afresh && !r.Always && !r.remote() {
-		if digest := digestOf(ctx, tagged); digest != "" {
+		digest, err := b.digestOf(ctx, r, tag)
+		if err != nil {
+			return "", fmt.Errorf("cannot build %s: %w", r.Name, err)
+		}
+		if digest != "" {
 			_, _ = fmt.Fprintln(log, "unchanged:", tagged)
 			return r.Repository + "@" + digest, nil
 		}
 	}
 	_, _ = fmt.Fprintln(log, "building", tagged, "for", strings.Join(b.Platforms, " and "))
 	r.sayKeys(ctx, log)
-	digest, err := b.push(ctx, r, tagged, log)
+	digest, err := b.push(ctx, r, tag, log)
 	if err != nil {
 		return "", fmt.Errorf("cannot build %s: %w", r.Name, err)
 	}
@@ -95,8 +103,23 @@ func (b *Builder) ensure(ctx context.Context, r Recipe, log io.Writer) (string, 
 	return r.Repository + "@" + digest, nil
 }
 
+// digestOf returns "" unless the registry has the image.
+func (b *Builder) digestOf(ctx context.Context, r Recipe, tag string) (string, error) {
+	if b.inCluster(r) {
+		return b.Cluster.digestOf(ctx, r, tag)
+	}
+	return digestOf(ctx, r.Repository+":"+tag), nil
+}
+
 // push returns the digest, or "" if neither docker nor the registry tells it.
-func (b *Builder) push(ctx context.Context, r Recipe, tagged string, log io.Writer) (digest string, err error) {
+func (b *Builder) push(ctx context.Context, r Recipe, tag string, log io.Writer) (string, error) {
+	if b.inCluster(r) {
+		return remoteJob{Recipe: r, cluster: b.Cluster, platforms: b.Platforms, afresh: b.Afresh, log: log}.run(ctx, tag)
+	}
+	return b.pushByDocker(ctx, r, r.Repository+":"+tag, log)
+}
+
+func (b *Builder) pushByDocker(ctx context.Context, r Recipe, tagged string, log io.Writer) (digest string, err error) {
 	if _, err := exec.LookPath("docker"); err != nil {
 		return "", errors.New("docker is not on your PATH: install it, or name an image that CI has built with --image " + r.Name + "=IMAGE")
 	}

@@ -67,7 +67,7 @@ func (j job) build(ctx context.Context, image string) error {
 	}
 	for _, name := range slices.Sorted(maps.Keys(j.Contexts)) {
 		if strings.HasPrefix(j.Contexts[name], "service:") {
-			return fmt.Errorf("its context %s is another service's image: make that a stage of the Dockerfile, or pass --image %s=IMAGE", name, j.Name)
+			return errOtherService(name, j.Name)
 		}
 		args = append(args, "--build-context="+name+"="+j.Contexts[name])
 	}
@@ -83,6 +83,10 @@ func (j job) build(ctx context.Context, image string) error {
 	cmd := j.command(ctx, "docker", append(args, "--", cmp.Or(j.Context, "-"))...)
 	cmd.Stdin = strings.NewReader(text)
 	return j.explain(cmd.Run())
+}
+
+func errOtherService(contextName, service string) error {
+	return fmt.Errorf("its context %s is another service's image: make that a stage of the Dockerfile, or pass --image %s=IMAGE", contextName, service)
 }
 
 func (j job) explain(err error) error {

@@ -1,4 +1,4 @@
-// Package build makes images with the caller's docker, and pushes them under a tag that is made from their content.
+// Package build makes images with the caller's builder in the cluster or with the local docker, under a tag that is made from their content.
 //
 // A tag that the registry has is not built again. A claim names the image by its digest. So a change that docker's cache finds
 // unused restarts nothing, and no node runs an earlier image of the same tag.
@@ -24,6 +24,8 @@ import (
 type Recipe struct {
 	// Name is for people, and Repository is where the image goes.
 	Name, Repository string
+	// Image names it among those of a builder in the cluster.
+	Image string
 
 	// From is the image to start with, if there is no Context.
 	From string
@@ -45,6 +47,8 @@ type Recipe struct {
 	Copies []Copy
 	// Views are those of the services that run the image. Without any, every file of the context counts for the tag.
 	Views []compose.View
+
+	sums *sums
 }
 
 // A Copy puts a file or folder of the working tree into an image.
@@ -65,7 +69,7 @@ func (r Recipe) Tag(ctx context.Context, platforms []string) (string, error) {
 		describe(sum, c.To)
 		files, err := c.files(ctx)
 		if err == nil {
-			err = describeFiles(sum, files)
+			err = r.sums.describeFiles(sum, files)
 		}
 		if err != nil {
 			return "", fmt.Errorf("cannot read the files for %s: %w", r.Name, err)
@@ -81,7 +85,7 @@ func (r Recipe) describeContexts(to io.Writer) error {
 		}
 		// Local features lie beside the file.
 		if folder := filepath.Dir(r.DevContainer); folder != r.Workspace {
-			if err := describeContext(to, folder, ""); err != nil {
+			if err := r.sums.describeContext(to, folder, ""); err != nil {
 				return err
 			}
 		}
@@ -96,7 +100,7 @@ func (r Recipe) describeContexts(to io.Writer) error {
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.Contexts)) {
 		describe(to, name)
-		if err := describeContext(to, r.Contexts[name], ""); err != nil {
+		if err := r.sums.describeContext(to, r.Contexts[name], ""); err != nil {
 			return err
 		}
 	}
@@ -106,7 +110,7 @@ func (r Recipe) describeContexts(to io.Writer) error {
 // describeOwnContext leaves out the files that a mount hides.
 func (r Recipe) describeOwnContext(to io.Writer) error {
 	if !filepath.IsAbs(r.Context) {
-		return describeContext(to, r.Context, "")
+		return r.sums.describeContext(to, r.Context, "")
 	}
 	files, err := contextFiles(r.Context, r.dockerfile()+".dockerignore")
 	if err != nil {
@@ -117,7 +121,7 @@ func (r Recipe) describeOwnContext(to io.Writer) error {
 	if len(files) < all { // The image does not suit a service with other mounts.
 		describe(to, r.Views)
 	}
-	return describeFiles(to, files)
+	return r.sums.describeFiles(to, files)
 }
 
 func (r Recipe) dockerfile() string {
@@ -137,7 +141,7 @@ func (r Recipe) remote() bool {
 // describe writes values so that no two lists look alike.
 func describe(to io.Writer, values ...any) { _, _ = fmt.Fprintf(to, "%q\n", values) }
 
-func describeContext(to io.Writer, folder, ownIgnores string) error {
+func (s *sums) describeContext(to io.Writer, folder, ownIgnores string) error {
 	if !filepath.IsAbs(folder) {
 		describe(to, folder)
 		return nil
@@ -146,25 +150,26 @@ func describeContext(to io.Writer, folder, ownIgnores string) error {
 	if err != nil {
 		return err
 	}
-	return describeFiles(to, files)
+	return s.describeFiles(to, files)
 }
 
-func describeFiles(to io.Writer, files []file) error {
+func (s *sums) describeFiles(to io.Writer, files []file) error {
 	for _, f := range files {
 		describe(to, f.name, f.mode().String(), f.link)
 		if f.info.Mode().IsRegular() {
-			if err := describeFile(to, f.path); err != nil {
+			sum, err := s.of(f)
+			if err != nil {
 				return err
 			}
+			describe(to, sum[:])
 		}
 	}
 	return nil
 }
 
 func describeFile(to io.Writer, path string) error {
-	sum := sha256.New()
-	err := copyFile(sum, path)
-	describe(to, sum.Sum(nil))
+	sum, err := sumOf(path)
+	describe(to, sum[:])
 	return err
 }
 

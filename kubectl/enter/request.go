@@ -17,8 +17,12 @@ import (
 	"github.com/steading-dev/steading/kubectl/caller"
 )
 
-// patience outlasts a change of a provider's leader.
-const patience = time.Minute
+const (
+	// patience outlasts a change of a provider's leader.
+	patience = time.Minute
+	// pushTimeout is when the provider gives a push up.
+	pushTimeout = 30 * time.Minute
+)
 
 var accessRequests = schema.GroupVersionResource{Group: "runtime.steading.dev", Version: "v1alpha1", Resource: "accessrequests"}
 
@@ -37,13 +41,15 @@ type requestSpec struct {
 	Type        string              `json:"type"`
 	Recipient   string              `json:"recipient,omitempty"`
 	Ticket      *ticketRequest      `json:"ticket,omitempty"`
+	Image       *ImageRequest       `json:"image,omitempty"`
 	Requester   *steading.Requester `json:"requester,omitempty"`
 }
 
 type requestStatus struct {
-	Token   *token `json:"token"`
-	Relay   string `json:"relay"`
-	Refusal string `json:"refusal"`
+	Token   *token      `json:"token"`
+	Relay   string      `json:"relay"`
+	Image   *BuiltImage `json:"image"`
+	Refusal string      `json:"refusal"`
 }
 
 // A token opens the environment's namespace.
@@ -108,20 +114,33 @@ func requestAccess(ctx context.Context, c *caller.Caller, namespace, subject str
 		return nil, fmt.Errorf("cannot ask for access to %s: %w", subject, err)
 	}
 	ref.Name = q.Name
-	err = caller.Poll(ctx, patience, func() (_ bool, err error) {
+	timeout := patience
+	if spec.Image != nil && spec.Image.Digest != "" {
+		timeout += pushTimeout
+	}
+	err = caller.Poll(ctx, timeout, func() (_ bool, err error) {
 		q, err = caller.Get[accessRequest](ctx, c, ref)
 		return err == nil && q.Status != requestStatus{}, err
 	})
 	if err != nil || q.Status.Relay == "" {
-		_ = c.Delete(ctx, ref) // The provider deletes it otherwise.
+		withdraw(ctx, c, ref)
 	}
 	switch {
 	case errors.Is(err, caller.ErrTimeout):
-		return nil, fmt.Errorf("provider-runtime did not answer within %s: ask the platform's operator whether it runs", patience)
+		return nil, fmt.Errorf("provider-runtime did not answer within %s: ask the platform's operator whether it runs", timeout)
 	case err != nil:
 		return nil, err
+	case q.Status.Refusal != "" && spec.Image != nil:
+		return nil, fmt.Errorf("builder %s: %s", spec.Environment, q.Status.Refusal)
 	case q.Status.Refusal != "":
 		return nil, fmt.Errorf("no access to %s: %s", subject, q.Status.Refusal)
 	}
 	return &q.Status, nil
+}
+
+// withdraw deletes a request, also after an interrupt, since that ends a push.
+func withdraw(ctx context.Context, c *caller.Caller, ref caller.Ref) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Second)
+	defer cancel()
+	_ = c.Delete(ctx, ref) // The provider deletes it otherwise.
 }

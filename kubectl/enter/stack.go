@@ -100,15 +100,18 @@ func (s *Stack) Sync(ctx context.Context) (io.ReadWriteCloser, error) {
 	if !p.runs(names.SyncContainer) || p.DeletionTimestamp != nil {
 		return nil, s.lacks("running pod that receives files")
 	}
+	return p.converse(ctx, names.SyncContainer, []string{agent.ProgramInItsImage, filesync.Command}), nil
+}
+
+// converse runs a command, and returns its input and output. Their error is what the command has complained of.
+func (p pod) converse(ctx context.Context, container string, command []string) io.ReadWriteCloser {
 	ctx, cancel := context.WithCancel(ctx)
 	input, toAgent := io.Pipe()
 	fromAgent, output := io.Pipe()
 	context.AfterFunc(ctx, func() { output.CloseWithError(ctx.Err()) }) // On a dead connection the exec may not end.
 	go func() {
 		said := &beginning{}
-		query := url.Values{
-			"container": {names.SyncContainer}, "command": {agent.ProgramInItsImage, filesync.Command}, "stdin": {"true"}, "stdout": {"true"}, "stderr": {"true"},
-		}
+		query := url.Values{"container": {container}, "command": command, "stdin": {"true"}, "stdout": {"true"}, "stderr": {"true"}}
 		err := p.execInBulk(ctx, query, remotecommand.StreamOptions{Stdin: input, Stdout: output, Stderr: said})
 		if errors.As(err, new(exec.CodeExitError)) && said.text != "" {
 			err = errors.New(strings.TrimSpace(said.text))
@@ -120,7 +123,7 @@ func (s *Stack) Sync(ctx context.Context) (io.ReadWriteCloser, error) {
 	return struct {
 		io.Reader
 		io.WriteCloser
-	}{fromAgent, hangingUp{toAgent, cancel}}, nil
+	}{fromAgent, hangingUp{toAgent, cancel}}
 }
 
 // Exec runs a command in a service, without input.

@@ -29,7 +29,19 @@ type Build struct {
 	Afresh bool
 	// Never keeps the images that the environment has.
 	Never bool
+	// Builder is [InCluster] or [ByDocker]. Default: the cluster, if the Tenant allows that and no registry is named.
+	Builder string
+	// Scope chooses another of the caller's builders, with its own cache and repositories.
+	Scope string
+	// Untrusted builds get no secrets and no SSH agents, and never run on this computer.
+	Untrusted bool
 }
+
+// The values of --builder.
+const (
+	InCluster = "cluster"
+	ByDocker  = "docker"
+)
 
 // keepBuiltImages adds the images of the stored claim for all services that --no-build keeps from being built.
 func (o *Options) keepBuiltImages(p *project.Project, e *steading.Environment, images map[string]string) error {
@@ -63,6 +75,13 @@ func (o *Options) build(ctx context.Context, p *project.Project, e *steading.Env
 		}
 		return nil, fmt.Errorf("%s needs a build%s, but %w, or pass --image %[1]s=IMAGE", builds[0].Service, purpose, err)
 	}
+	builder := &build.Builder{Platforms: b.Platforms, Afresh: b.Afresh, Log: o.Err}
+	if b.Builder == InCluster {
+		var err error
+		if builder.Cluster, err = o.cluster(ctx, e); err != nil {
+			return nil, err
+		}
+	}
 	var recipes []build.Recipe
 	for _, one := range builds {
 		r := build.RecipeOf(one, p.Compose)
@@ -71,9 +90,11 @@ func (o *Options) build(ctx context.Context, p *project.Project, e *steading.Env
 			r.DevContainer = p.DevContainer.Path
 			r.Workspace = p.DevContainer.Workspace
 		}
+		if err := o.assign(builder.Cluster, b.Registry, p.Name, &r); err != nil {
+			return nil, err
+		}
 		recipes = append(recipes, r)
 	}
-	builder := &build.Builder{Platforms: b.Platforms, Afresh: b.Afresh, Log: o.Err}
 	if !o.IsDryRun() || b.Afresh {
 		return builder.Build(ctx, recipes)
 	}
@@ -92,6 +113,9 @@ func (o *Options) askTenant(ctx context.Context, b *Build, e *steading.Environme
 		if tenant, err = caller.Get[steading.Tenant](ctx, o.Caller, ref); err != nil {
 			return fmt.Errorf("the Tenant cannot be read (%w): pass --registry and --platform", err)
 		}
+	}
+	if err := b.chooseBuilder(tenant); err != nil {
+		return err
 	}
 	b.Registry = strings.TrimSuffix(cmp.Or(b.Registry, cmp.Or(tenant.Spec.Registry, &steading.Registry{}).Prefix), "/")
 	if b.Registry == "" {

@@ -78,7 +78,8 @@ Bind mounts show a copy of this folder. With --watch, each edit arrives there at
 	cmd.MarkFlagsMutuallyExclusive("build", "no-build")
 	cmdline.ChoiceFlag(cmd, &o.Pull, "pull", "", "Run the newest image of each tag (default: as each service's pull_policy says)", pullPolicies...)
 	f.Lookup("pull").NoOptDefVal = PullAlways
-	f.StringVar(&o.Build.Registry, "registry", "", "`PREFIX` to push built images to, such as ghcr.io/acme (default: the Tenant's)")
+	cmdline.ChoiceFlag(cmd, &o.Build.Builder, "builder", "", "What builds images (default: the cluster if the Tenant allows it, or else docker)", InCluster, ByDocker)
+	f.StringVar(&o.Build.Registry, "registry", "", "`PREFIX` that docker pushes built images to, such as ghcr.io/acme (default: the Tenant's)")
 	f.StringSliceVar(&o.Build.Platforms, "platform", nil, "`PLATFORM` to build for, such as linux/arm64 (default: the nodes'; repeatable)")
 	o.Files.AddDevContainerFlags(cmd)
 	o.Settings.AddEnvironmentFlags(cmd, c)

@@ -111,7 +111,8 @@ func (o *Options) run(ctx context.Context, p *project.Project) error {
 	if err != nil {
 		return err
 	}
-	if err := o.apply(e.DeepCopy(), p, stack); err != nil { // A wrong flag should not cost a build.
+	applied := e.DeepCopy()
+	if err := o.apply(applied, p, stack); err != nil { // A wrong flag should not cost a build.
 		return err
 	}
 	builds := slices.DeleteFunc(slices.Clone(p.Builds()), func(b compose.Build) bool {
@@ -130,7 +131,7 @@ func (o *Options) run(ctx context.Context, p *project.Project) error {
 		return err
 	}
 	if len(builds) > 0 {
-		built, err := o.build(ctx, p, e, builds)
+		built, err := o.build(ctx, p, applied, builds)
 		if err != nil {
 			return err
 		}

@@ -1,0 +1,175 @@
+package build
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/steading-dev/steading/agent/builder"
+)
+
+// Folders in the builder, below that of the image.
+const contextFolder, namedFolder, copiesFolder = "context", "named", "copies"
+
+// job says what docker build would do, in the words of buildctl.
+func (j remoteJob) job() (builder.Job, sshAgents, error) {
+	t := &translation{remoteJob: j, lists: map[string][]string{}, agents: sshAgents{}}
+	t.Secrets = map[string][]byte{}
+	t.option("platform", strings.Join(j.platforms, ","))
+	if j.afresh {
+		t.option("image-resolve-mode", "pull")
+	}
+	if err := t.contexts(); err != nil {
+		return builder.Job{}, nil, err
+	}
+	for _, flag := range slices.Concat(j.Settings, j.Aids) {
+		name, value, _ := strings.Cut(flag, "=")
+		if err := t.flag(name, value); err != nil {
+			return builder.Job{}, nil, err
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(t.lists)) {
+		t.option(name, strings.Join(t.lists[name], ","))
+	}
+	return t.Job, t.agents, nil
+}
+
+// layerJob lays the copies over the image of the first job.
+func (j remoteJob) layerJob(base builder.Result) builder.Job {
+	t := &translation{remoteJob: j}
+	t.Dockerfile = copyingDockerfile(builder.Base, base.User, j.Copies)
+	t.option("platform", strings.Join(j.platforms, ","))
+	t.option("context:"+builder.Base, "oci-layout://"+builder.Base+"@"+base.Digest)
+	t.option("contextkey", t.local(copiesFolder))
+	return t.Job
+}
+
+type translation struct {
+	builder.Job
+
+	remoteJob remoteJob
+	// lists are the options that take several values at once.
+	lists  map[string][]string
+	agents sshAgents
+}
+
+func (t *translation) option(name, value string) { t.Args = append(t.Args, "--opt="+name+"="+value) }
+
+// local names a folder that was sent. BuildKit keeps one copy for each name, so the images must not share them.
+func (t *translation) local(folder string) string {
+	name := t.remoteJob.Image + "." + strings.ReplaceAll(folder, "/", ".")
+	t.Args = append(t.Args, "--local="+name+"="+folder)
+	return name
+}
+
+func (t *translation) contexts() (err error) {
+	r := t.remoteJob.Recipe
+	for i, name := range slices.Sorted(maps.Keys(r.Contexts)) {
+		switch source := r.Contexts[name]; {
+		case strings.HasPrefix(source, "service:"):
+			return errOtherService(name, r.Name)
+		case strings.HasPrefix(source, "oci-layout:"):
+			return fmt.Errorf("its context %s is an image on this computer: push that image, or pass --builder docker", name)
+		case filepath.IsAbs(source):
+			t.option("context:"+name, "local:"+t.local(namedFolder+"/"+strconv.Itoa(i)))
+		default:
+			t.option("context:"+name, source)
+		}
+	}
+	if r.Context == "" || filepath.IsAbs(r.Context) {
+		t.option("contextkey", t.local(contextFolder))
+	} else {
+		t.option("context", r.Context)
+	}
+	switch {
+	case r.Context == "":
+		t.Dockerfile = []byte("FROM " + r.From + "\n")
+	case r.Inline != "":
+		t.Dockerfile = []byte(r.Inline)
+	case filepath.IsAbs(r.dockerfile()):
+		t.Dockerfile, err = os.ReadFile(r.dockerfile())
+	default:
+		t.option("filename", cmp.Or(r.Dockerfile, "Dockerfile"))
+	}
+	return err
+}
+
+// flag takes one of those that [RecipeOf] writes.
+func (t *translation) flag(name, value string) error {
+	switch name {
+	case "--target", "--shm-size":
+		t.option(name[2:], value)
+	case "--build-arg", "--label":
+		t.Args = append(t.Args, "--opt="+name[2:]+":"+value)
+	case "--no-cache":
+		t.lists["no-cache"] = []string{} // An empty list stands for all stages.
+	case "--no-cache-filter":
+		t.lists["no-cache"] = append(t.lists["no-cache"], value)
+	case "--pull":
+		t.option("image-resolve-mode", "pull")
+	case "--ulimit":
+		t.lists["ulimit"] = append(t.lists["ulimit"], value)
+	case "--add-host":
+		t.lists["add-hosts"] = append(t.lists["add-hosts"], strings.Replace(value, ":", "=", 1))
+	case "--cache-from":
+		if !strings.Contains(value, "=") {
+			value = "type=registry,ref=" + value
+		}
+		t.Args = append(t.Args, "--import-cache="+value)
+	case "--cache-to":
+		t.leaveOut("cache_to, since the builder keeps its own cache")
+	case "--network":
+		if value == "none" { // Any other network is the builder's.
+			t.option("force-network-mode", value)
+		}
+	case "--secret":
+		return t.secret(value)
+	case "--ssh":
+		return t.ssh(value)
+	default:
+		return fmt.Errorf("the builder in the cluster cannot do %s %s: remove that from the build, or pass --builder docker", name, value)
+	}
+	return nil
+}
+
+func (t *translation) leaveOut(what string) { _, _ = fmt.Fprintln(t.remoteJob.log, "left out:", what) }
+
+// secret takes id=ID,src=FILE or id=ID,env=VARIABLE.
+func (t *translation) secret(text string) (err error) {
+	id, file, inFile := strings.Cut(strings.TrimPrefix(text, "id="), ",src=")
+	id, variable, _ := strings.Cut(id, ",env=")
+	switch {
+	case t.remoteJob.cluster.Untrusted:
+		t.leaveOut("secret " + id + ", since this build is not trusted")
+	case inFile:
+		if t.Secrets[id], err = os.ReadFile(file); err != nil { //nolint:gosec // A file of the caller's project.
+			return fmt.Errorf("cannot read secret %s: %w", id, err)
+		}
+	default:
+		for _, entry := range t.remoteJob.Env {
+			if value, found := strings.CutPrefix(entry, variable+"="); found {
+				t.Secrets[id] = []byte(value)
+			}
+		}
+	}
+	return err
+}
+
+// ssh takes ID or ID=PATH.
+func (t *translation) ssh(text string) (err error) {
+	id, paths, _ := strings.Cut(text, "=")
+	if t.remoteJob.cluster.Untrusted {
+		t.leaveOut("ssh " + id + ", since this build is not trusted")
+		return nil
+	}
+	if t.agents[id], err = sshAgentOf(paths); err != nil {
+		return fmt.Errorf("cannot give the build ssh %s: %w", id, err)
+	}
+	t.SSH = append(t.SSH, id)
+	return nil
+}

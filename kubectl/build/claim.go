@@ -1,0 +1,129 @@
+package build
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"sync"
+	"time"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/enter"
+)
+
+// keepUnused is how long a builder's cache outlives its last start.
+const keepUnused = 30 * 24 * time.Hour
+
+// A Cluster is one person's builder on the platform. It is created and started when an image needs it.
+type Cluster struct {
+	Caller *caller.Caller
+	// Namespace is the tenant's.
+	Namespace string
+	// Person is the caller's name, and Scope tells that person's builders apart.
+	Person, Scope string
+	// Network and Context are those of the environment that the images are for. Either may be nil.
+	Network *steading.Network
+	Context *steading.ContextReference
+	// Untrusted builds get no secrets and no SSH agents.
+	Untrusted bool
+	// Timeout bounds the wait for the builder. Zero is no limit.
+	Timeout time.Duration
+	// Log gets what the builder waits for.
+	Log io.Writer
+
+	// mu lets the builds of several images share the rest.
+	mu    sync.Mutex
+	claim *steading.Environment
+	stack *enter.Stack
+	pod   *enter.BuilderPod
+}
+
+// Repository returns where the platform pushes an image, in a tenant with this registry.
+func (c *Cluster) Repository(prefix, image string) string {
+	tenant, _ := names.TenantOf(c.Namespace)
+	return names.BuilderRepository(prefix, tenant, c.Person, c.Scope, image)
+}
+
+func (c *Cluster) ref() caller.Ref {
+	return caller.Ref{Resource: caller.Environments, Namespace: c.Namespace, Name: names.Builder(c.Person, c.Scope)}
+}
+
+// ownClaim returns the builder's claim as it was last read. It creates one that is missing, and replaces one that has expired.
+func (c *Cluster) ownClaim(ctx context.Context) (*steading.Environment, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.claim != nil {
+		return c.claim, nil
+	}
+	err := caller.Poll(ctx, c.Timeout, func() (bool, error) {
+		e, err := caller.Get[steading.Environment](ctx, c.Caller, c.ref())
+		if kerrors.IsNotFound(err) {
+			e, err = c.create(ctx)
+		}
+		switch {
+		case kerrors.IsAlreadyExists(err), caller.QuotaIsBusy(err):
+			return false, nil
+		case err != nil:
+			return false, err
+		case e.Spec.Builder == nil || e.Spec.Builder.Scope != c.Scope || e.Spec.Person != c.Person:
+			return false, errors.New("another environment has its name: ask an owner of the tenant to delete that one")
+		case e.DeletionTimestamp != nil:
+			return false, nil
+		case e.Status.Phase == steading.EnvironmentExpired:
+			return false, c.Caller.Delete(ctx, caller.Ref{Resource: caller.Environments, Namespace: e.Namespace, Name: e.Name, UID: e.UID})
+		}
+		c.claim = e
+		return true, nil
+	})
+	if err != nil {
+		return nil, fmt.Errorf("cannot get builder %s: %w", c.ref().Name, err)
+	}
+	return c.claim, nil
+}
+
+func (c *Cluster) create(ctx context.Context) (*steading.Environment, error) {
+	e := &steading.Environment{
+		TypeMeta:   metav1.TypeMeta{APIVersion: steading.GroupVersion.String(), Kind: steading.EnvironmentKind},
+		ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: c.ref().Name},
+		Spec: steading.EnvironmentSpec{
+			Type: steading.TypeRuntime, Builder: &steading.Builder{Scope: c.Scope}, People: steading.People{Person: c.Person},
+			Network: c.Network, ContextRef: c.Context, ExpireAt: nextExpiry(),
+		},
+	}
+	return e, c.Caller.Create(ctx, c.ref(), e)
+}
+
+func nextExpiry() *metav1.Time { return &metav1.Time{Time: time.Now().Add(keepUnused)} }
+
+// ScopeFor returns the scope of the builder for an environment. One with a context or an isolated network gets a builder that has the
+// same, so that a step reaches no more than the environment's own code.
+func ScopeFor(scope string, on *steading.ContextReference, network *steading.Network) string {
+	isolation := ""
+	if network != nil && network.Isolated {
+		isolation = fmt.Sprintf("isolated%.3x", sha256.Sum256(fmt.Append(nil, network.Allow)))
+	}
+	if on == nil && isolation == "" {
+		return scope
+	}
+	return names.BuilderScope(scope, "in", cmp.Or(on, &steading.ContextReference{}).Name, isolation)
+}
+
+// RemoveBuilders deletes the caller's builders of a scope, with their caches. Their images stay in the registry.
+func RemoveBuilders(ctx context.Context, c *caller.Caller, namespace, scope string) error {
+	all, err := caller.List[steading.Environment](ctx, c, caller.Ref{Resource: caller.Environments, Namespace: namespace})
+	for _, e := range all {
+		b := e.Spec.Builder
+		if b != nil && e.Spec.Person == c.UserName(ctx) && b.Scope == ScopeFor(scope, e.Spec.ContextRef, e.Spec.Network) {
+			err = errors.Join(err, c.Delete(ctx, caller.RefOf(&e)))
+		}
+	}
+	return err
+}

@@ -1,0 +1,116 @@
+package build
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/steading-dev/steading/agent/builder"
+	"github.com/steading-dev/steading/agent/filesync"
+	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// inCluster reports whether the builder in the cluster makes a recipe's image. Features need the reference CLI, and so docker.
+func (b *Builder) inCluster(r Recipe) bool { return b.Cluster != nil && r.DevContainer == "" }
+
+// digestOf returns "" unless the registry has the image. It starts no builder that has stopped.
+func (c *Cluster) digestOf(ctx context.Context, r Recipe, tag string) (string, error) {
+	claim, err := c.ownClaim(ctx)
+	if err != nil {
+		return "", err
+	}
+	found, err := enter.AskForImage(ctx, c.Caller, claim, enter.ImageRequest{Name: r.Image, Tag: tag})
+	return found.Digest, err
+}
+
+// A remoteJob makes one image in the builder, for all platforms.
+type remoteJob struct {
+	Recipe
+
+	cluster   *Cluster
+	pod       enter.BuilderPod
+	platforms []string
+	afresh    bool
+	log       io.Writer
+}
+
+var errStepFailed = errors.New("the build failed: see its output above")
+
+// run sends the contexts, builds, and has the platform push. It returns the digest.
+func (j remoteJob) run(ctx context.Context, tag string) (digest string, err error) {
+	job, agents, err := j.job()
+	if err != nil {
+		return "", err
+	}
+	if j.pod, err = j.cluster.runningPod(ctx); err != nil {
+		return "", err
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	// Both connections open side by side.
+	files, runner := filesync.NewClient(j.open(ctx, builder.Receive)), j.open(ctx, builder.Run)
+	defer files.Close()  //nolint:errcheck // It holds only the lock by then.
+	defer runner.Close() //nolint:errcheck // The same.
+	if err := j.send(ctx, files); err != nil {
+		return "", err
+	}
+	result, err := j.ask(ctx, runner, job, agents)
+	if err == nil && len(j.Copies) > 0 {
+		layer := j.open(ctx, builder.Run)
+		defer layer.Close() //nolint:errcheck // The same.
+		result, err = j.ask(ctx, layer, j.layerJob(result), nil)
+	}
+	if err != nil {
+		return "", err
+	}
+	return result.Digest, j.push(ctx, tag, result.Digest)
+}
+
+func (j remoteJob) open(ctx context.Context, step builder.Step) io.ReadWriteCloser {
+	return j.pod.Run(ctx, step.CommandFor(j.Image))
+}
+
+// send leaves a round open, whose lock keeps another build of the image from replacing the files.
+func (j remoteJob) send(ctx context.Context, files *filesync.Client) error {
+	wanted, err := j.wanted(ctx)
+	if err != nil {
+		return err
+	}
+	began := time.Now()
+	sent, err := mirror(files, wanted)
+	if errors.Is(err, filesync.ErrUnread) {
+		return err
+	}
+	if err != nil {
+		return j.cluster.lost(ctx, j.pod, err)
+	}
+	_, _ = fmt.Fprintf(j.log, "sent %d of %d files (%s) in %.1fs\n", sent.files, sent.of, terminal.Bytes(sent.bytes), time.Since(began).Seconds())
+	return nil
+}
+
+func (j remoteJob) ask(ctx context.Context, conn io.ReadWriter, job builder.Job, agents sshAgents) (builder.Result, error) {
+	result, err := builder.Ask(conn, job, j.log, agents.answer)
+	switch {
+	case err != nil:
+		return result, j.cluster.lost(ctx, j.pod, err)
+	case result.Limit != "":
+		return result, j.cluster.overLimit(result.Limit)
+	case result.Digest == "":
+		return result, errStepFailed
+	default:
+		return result, nil
+	}
+}
+
+func (j remoteJob) push(ctx context.Context, tag, digest string) error {
+	claim, err := j.cluster.ownClaim(ctx)
+	if err != nil {
+		return err
+	}
+	_, _ = fmt.Fprintln(j.log, "pushing to", j.Repository)
+	_, err = enter.AskForImage(ctx, j.cluster.Caller, claim, enter.ImageRequest{Name: j.Image, Tag: tag, Digest: digest})
+	return err
+}

@@ -1,0 +1,170 @@
+package build
+
+import (
+	"context"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strconv"
+
+	"github.com/steading-dev/steading/agent/filesync"
+)
+
+// A wanted file is one that the builder should have.
+type wanted struct {
+	filesync.Entry
+
+	// from is a file's path on this computer, or a link's target.
+	from string
+}
+
+// wanted returns all that a build reads, by its path in the builder.
+func (r Recipe) wanted(ctx context.Context) (map[string]wanted, error) {
+	all := map[string]wanted{contextFolder: {Entry: filesync.Entry{Kind: filesync.Folder}}}
+	contexts := map[string]string{contextFolder: r.Context}
+	for i, name := range slices.Sorted(maps.Keys(r.Contexts)) {
+		contexts[namedFolder+"/"+strconv.Itoa(i)] = r.Contexts[name]
+	}
+	for folder, source := range contexts {
+		if !filepath.IsAbs(source) {
+			continue
+		}
+		ownIgnores := ""
+		if folder == contextFolder {
+			ownIgnores = r.dockerfile() + ".dockerignore"
+		}
+		files, err := contextFiles(source, ownIgnores)
+		if err == nil {
+			err = r.sums.want(all, folder, files, contextMode)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	for i, c := range r.Copies {
+		files, err := c.files(ctx)
+		if err == nil {
+			err = r.sums.want(all, copiesFolder+"/"+strconv.Itoa(i), files, file.mode)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	if len(all) > filesync.MaxFiles {
+		return nil, fmt.Errorf("it reads %d files, and the builder takes %d: list more in .dockerignore", len(all), filesync.MaxFiles)
+	}
+	return all, nil
+}
+
+// contextMode is the one that docker sends. Windows has no modes, so every file can be run.
+func contextMode(f file) fs.FileMode {
+	if runtime.GOOS == "windows" {
+		return 0o755
+	}
+	return f.info.Mode() | 0o400
+}
+
+// want adds files below a folder, and the folders on their way.
+func (s *sums) want(all map[string]wanted, folder string, files []file, mode func(file) fs.FileMode) error {
+	for _, f := range files {
+		w := wanted{Entry: filesync.Entry{Kind: filesync.KindOf(f.info.Mode())}}
+		switch {
+		case f.link != "":
+			w.from = filepath.ToSlash(f.link)
+			w.Entry = filesync.Entry{Kind: filesync.Link, Sum: filesync.SumOfLink(w.from)}
+		case w.Kind == filesync.File:
+			sum, err := s.of(f)
+			if err != nil {
+				return err
+			}
+			w.from = f.path
+			w.Entry = filesync.Entry{Kind: filesync.File, Mode: mode(f).Perm(), Size: f.info.Size(), Sum: filesync.Sum(sum[:])}
+		}
+		name := path.Join(folder, f.name)
+		all[name] = w
+		for above := path.Dir(name); above != "." && all[above].Kind == 0; above = path.Dir(above) {
+			all[above] = wanted{Entry: filesync.Entry{Kind: filesync.Folder}}
+		}
+	}
+	return nil
+}
+
+// sent counts the regular files that have travelled, of all.
+type sent struct {
+	files, of int
+	bytes     int64
+}
+
+// mirror makes the builder's files those that are wanted. It returns within a round in which they are.
+func mirror(c *filesync.Client, all map[string]wanted) (total sent, _ error) {
+	for _, w := range all {
+		if w.Kind == filesync.File {
+			total.of++
+		}
+	}
+	if err := c.Begin(); err != nil {
+		return total, err
+	}
+	for {
+		reads := c.Reads
+		if err := putChanges(c, all, &total); err != nil {
+			return total, err
+		}
+		// Only a commit says that the changes have arrived.
+		if _, err := c.Commit(nil); err != nil {
+			return total, err
+		}
+		if err := c.Begin(); err != nil || c.Reads == reads {
+			return total, err
+		}
+	}
+}
+
+func putChanges(c *filesync.Client, all map[string]wanted, total *sent) error {
+	var gone, changed []string
+	for name, has := range c.Record {
+		if all[name].Kind != has.Kind {
+			gone = append(gone, name)
+		}
+	}
+	for name, w := range all {
+		if c.Record[name] != w.Entry {
+			changed = append(changed, name)
+		}
+	}
+	slices.Sort(gone)
+	slices.Sort(changed)
+	for _, name := range slices.Backward(gone) {
+		c.Remove(name)
+	}
+	for _, name := range changed {
+		switch w := all[name]; w.Kind {
+		case filesync.Folder:
+			c.PutFolder(name)
+		case filesync.Link:
+			c.PutLink(name, w.from)
+		default:
+			if err := putFile(c, name, w); err != nil {
+				return err
+			}
+			total.files++
+			total.bytes += w.Size
+		}
+	}
+	return nil
+}
+
+func putFile(c *filesync.Client, name string, w wanted) error {
+	f, err := os.Open(w.from)
+	if err != nil {
+		return fmt.Errorf("%w: %w", filesync.ErrUnread, err)
+	}
+	defer f.Close() //nolint:errcheck // It was only read.
+	_, err = c.PutFile(name, w.Mode, false, f)
+	return err
+}

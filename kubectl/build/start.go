@@ -1,0 +1,202 @@
+package build
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/agent/builder"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/power"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+const (
+	// awake lets an idle builder start. From then on the build keeps it running.
+	awake = time.Minute
+	// learnEnd is how long the kubelet may take to tell why a container has ended.
+	learnEnd = 15 * time.Second
+)
+
+// passing are the refusals that end by themselves, such as when another builder stops.
+var passing = []xpv2.ConditionReason{
+	steading.ReasonPendingDecision, steading.ReasonWaitingForPlacement, steading.ReasonNotAdmitted, steading.ReasonOverTenantTotal,
+}
+
+// runningPod starts the builder if it has to, and waits until BuildKit's container runs.
+func (c *Cluster) runningPod(ctx context.Context) (enter.BuilderPod, error) {
+	if _, err := c.ownClaim(ctx); err != nil {
+		return enter.BuilderPod{}, err
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.pod != nil {
+		return *c.pod, nil
+	}
+	s := &start{Cluster: c}
+	err := caller.Poll(ctx, c.Timeout, func() (bool, error) { return s.step(ctx) })
+	if errors.Is(err, caller.ErrTimeout) {
+		err = fmt.Errorf("it is not up after %s", c.Timeout)
+	}
+	if err != nil {
+		return enter.BuilderPod{}, fmt.Errorf("cannot start builder %s: %w. Run kubectl steading why %s, or build with --builder docker",
+			c.claim.Name, err, caller.NameOf(c.claim))
+	}
+	return *c.pod, nil
+}
+
+// A start is one wait for a builder.
+type start struct {
+	*Cluster
+
+	// woken and restarted say what was asked of the builder already.
+	woken, restarted bool
+	said             string
+}
+
+// step reports whether the builder runs.
+func (s *start) step(ctx context.Context) (bool, error) {
+	e, err := caller.Get[steading.Environment](ctx, s.Caller, s.ref())
+	if err != nil {
+		return false, err
+	}
+	s.claim = e
+	if power.Asleep(e) || e.Spec.State == steading.StateStopped {
+		s.say("")
+		return false, s.wake(ctx)
+	}
+	if err := refusal(e); err != nil {
+		return false, err
+	}
+	if e.Status.Namespace == "" || e.AwaitsRestart() {
+		s.say(e.Status.Message)
+		return false, nil
+	}
+	pod, err := s.findPod(ctx)
+	switch {
+	case err != nil && !enter.Lacks(err):
+		return false, err
+	case err == nil && pod.Container.State.Running != nil && pod.DeletionTimestamp == nil:
+		s.pod = &pod
+		return true, nil
+	case pod.Container.State.Waiting != nil && endOf(pod).ContainerID != "" && pod.DeletionTimestamp == nil:
+		return false, s.restart(ctx, fmt.Errorf("BuildKit ends: %s", lastLine(endOf(pod).Message)))
+	case e.Status.Phase == steading.EnvironmentFailed:
+		return false, s.restart(ctx, errors.New(e.Status.Message))
+	default:
+		s.say(e.Status.Message)
+		return false, nil
+	}
+}
+
+// say tells once that the builder starts, and then only what it lacks room for.
+func (s *start) say(message string) {
+	if s.said == "" {
+		s.said = "Starting builder " + caller.NameOf(s.claim)
+		terminal.Say(s.Log, s.said)
+	}
+	waits := s.claim.Status.Schedule.Is(steading.ScheduleWaitingForRoom) ||
+		s.claim.Status.GetCondition(steading.ConditionAdmitted).Reason == steading.ReasonOverTenantTotal ||
+		s.claim.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonUnschedulable
+	if waits && message != "" && message != s.said {
+		s.said = message
+		terminal.Say(s.Log, "The build waits for room: "+message)
+	}
+}
+
+// wake also puts the expiry off.
+func (s *start) wake(ctx context.Context) error {
+	if s.woken {
+		return nil
+	}
+	s.woken = true
+	change := power.Change{State: steading.StateRunning, Awake: awake}
+	patch := change.Edit(s.claim.DeepCopy())
+	return s.Caller.Patch(ctx, s.ref(), map[string]any{
+		"metadata": patch.Metadata, "spec": map[string]any{"state": steading.StateRunning, "expireAt": nextExpiry()},
+	})
+}
+
+// restart asks for a new pod, since the kubelet waits ever longer after each end of a container. The second time it returns the cause.
+func (s *start) restart(ctx context.Context, cause error) error {
+	if s.restarted {
+		return cause
+	}
+	s.restarted = true
+	s.say("")
+	change := power.Change{State: steading.StateRunning, Restart: true}
+	return s.Caller.Patch(ctx, s.ref(), change.Edit(s.claim.DeepCopy()))
+}
+
+// refusal returns why a builder that was never placed will not be. One that is placed runs on as it was granted.
+func refusal(e *steading.Environment) error {
+	for _, kind := range []xpv2.ConditionType{steading.ConditionAdmitted, steading.ConditionPlaced} {
+		if c := e.Status.GetCondition(kind); e.Status.Context == nil && c.Status == corev1.ConditionFalse && !slices.Contains(passing, c.Reason) {
+			return errors.New(c.Message)
+		}
+	}
+	return nil
+}
+
+func (c *Cluster) findPod(ctx context.Context) (_ enter.BuilderPod, err error) {
+	if c.stack == nil {
+		if c.stack, err = enter.OpenStack(ctx, c.Caller, c.claim, c.Log); err != nil {
+			return enter.BuilderPod{}, err
+		}
+	}
+	return c.stack.BuilderPod(ctx)
+}
+
+// endOf returns how BuildKit's container has last ended, or the zero value.
+func endOf(pod enter.BuilderPod) corev1.ContainerStateTerminated {
+	return *cmp.Or(pod.Container.State.Terminated, pod.Container.LastTerminationState.Terminated, &corev1.ContainerStateTerminated{})
+}
+
+func lastLine(text string) string {
+	text = strings.TrimSpace(text)
+	return text[strings.LastIndex(text, "\n")+1:]
+}
+
+// lost explains a connection that has ended in the middle of a build.
+func (c *Cluster) lost(ctx context.Context, was enter.BuilderPod, cause error) error {
+	var end corev1.ContainerStateTerminated
+	_ = caller.Poll(ctx, learnEnd, func() (bool, error) { // Without an answer, the cause has to do.
+		now, err := c.stack.BuilderPod(ctx)
+		if err != nil || now.UID != was.UID || now.DeletionTimestamp != nil {
+			return true, err
+		}
+		if endOf(now).ContainerID == was.Container.ContainerID {
+			end = endOf(now)
+		}
+		return end.ContainerID != "", nil
+	})
+	switch {
+	case ctx.Err() != nil:
+		return ctx.Err()
+	case end.Reason == "OOMKilled":
+		return c.overLimit(builder.Memory)
+	case end.ExitCode == builder.ExitFull:
+		return c.overLimit(builder.Storage)
+	default:
+		return fmt.Errorf("builder %s has stopped in the middle (%w): run up again", c.ref().Name, cause)
+	}
+}
+
+func (c *Cluster) overLimit(limit builder.Limit) error {
+	size := cmp.Or(c.claim.Status.Caps, &steading.Resources{})
+	if limit == builder.Memory {
+		return fmt.Errorf("the builder has run out of its %s of memory: let the steps take less, or ask the operator to raise the Tenant's spec.builds.size.memory",
+			&size.Memory)
+	}
+	return fmt.Errorf("the builder has run out of its %s of storage, and has emptied its cache: "+
+		"run up again, let the steps write less, or ask the operator to raise the Tenant's spec.builds.size.storage", &size.Storage)
+}

@@ -1,0 +1,63 @@
+package up
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/build"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// chooseBuilder sets the default of --builder, and checks it. The Tenant is empty if the flags say all that docker needs.
+func (b *Build) chooseBuilder(tenant *steading.Tenant) error {
+	if b.Untrusted || b.Builder == "" && b.Registry == "" && tenant.Spec.Builds != nil {
+		b.Builder = InCluster
+	}
+	switch {
+	case b.Builder != InCluster:
+		return nil
+	case b.Registry != "":
+		return errors.New("the cluster pushes only to the Tenant's registry: leave out --registry")
+	case tenant.Spec.Builds == nil:
+		return fmt.Errorf("tenant %s may not build in the cluster: ask an operator to set spec.builds of the Tenant", tenant.Name)
+	default:
+		return nil
+	}
+}
+
+// cluster returns the caller's builder for an environment, as that is about to be written.
+func (o *Options) cluster(ctx context.Context, e *steading.Environment) (*build.Cluster, error) {
+	c := &build.Cluster{
+		Caller: o.Caller, Namespace: e.Namespace, Person: o.Caller.UserName(ctx), Untrusted: o.Build.Untrusted, Timeout: o.Timeout, Log: o.Err,
+	}
+	if c.Person == "" {
+		return nil, errors.New("the API server does not say who you are, and a builder is one person's: pass --builder docker")
+	}
+	if n := e.Spec.Network; n != nil && n.Isolated {
+		c.Network = n
+	}
+	if e.Spec.ContextRef != nil && !o.onMachine(ctx, e) {
+		c.Context = e.Spec.ContextRef
+	}
+	c.Scope = build.ScopeFor(o.Build.Scope, c.Context, c.Network)
+	return c, nil
+}
+
+// assign gives a recipe to the builder in the cluster, if there is one that can build it.
+func (o *Options) assign(to *build.Cluster, registry, project string, r *build.Recipe) error {
+	switch {
+	case to == nil:
+	case r.DevContainer == "":
+		r.Image = names.BuilderScope(cmp.Or(names.ServiceImage(project, r.Name), "image")) // It has the same form.
+		r.Repository = to.Repository(registry, r.Image)
+	case to.Untrusted || o.Build.Builder == InCluster:
+		return fmt.Errorf("%s has features, which only docker can build: install them in a Dockerfile, or pass --image %[1]s=IMAGE", r.Name)
+	default:
+		terminal.Sayf(o.Err, "%s has features, so the docker of this computer builds it", r.Name)
+	}
+	return nil
+}
