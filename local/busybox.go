@@ -43,6 +43,18 @@ func (r *Registry) PushBusybox(ctx context.Context, progress func(string)) error
 
 // PushPrograms makes an image from the machine's BusyBox and further programs, and returns its whole name.
 func (r *Registry) PushPrograms(ctx context.Context, progress func(string), as string, programs ...Program) (string, error) {
+	image, err := programImage(ctx, progress, as, programs)
+	if err != nil {
+		return "", err
+	}
+	tag, err := name.NewTag(r.host + "/" + as)
+	if err != nil {
+		return "", err
+	}
+	return tag.String(), PushIndex(ctx, tag, image)
+}
+
+func programImage(ctx context.Context, progress func(string), as string, programs []Program) (v1.Image, error) {
 	programs = append([]Program{{File: busybox, Debian: busyboxNeed.debian}}, programs...)
 	var needs []need
 	for _, p := range programs {
@@ -51,31 +63,24 @@ func (r *Registry) PushPrograms(ctx context.Context, progress func(string), as s
 		}
 	}
 	if err := provide(ctx, progress, "the image "+as, needs); err != nil {
-		return "", err
+		return nil, err
 	}
 	files, err := programArchive(ctx, programs)
 	if err != nil {
-		return "", fmt.Errorf("cannot make the image %s: %w", as, err)
+		return nil, fmt.Errorf("cannot make the image %s: %w", as, err)
 	}
 	image, err := mutate.ConfigFile(empty.Image, &v1.ConfigFile{
 		OS: "linux", Architecture: runtime.GOARCH, RootFS: v1.RootFS{Type: "layers"},
 		Config: v1.Config{Cmd: []string{"sh"}, Env: []string{"PATH=/usr/local/bin:/usr/sbin:/usr/bin:/bin"}},
 	})
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	layer, err := tarball.LayerFromOpener(func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(files)), nil }, tarball.WithCompressedCaching)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
-	if image, err = mutate.AppendLayers(image, layer); err != nil {
-		return "", err
-	}
-	tag, err := name.NewTag(r.host + "/" + as)
-	if err != nil {
-		return "", err
-	}
-	return tag.String(), PushIndex(ctx, tag, image)
+	return mutate.AppendLayers(image, layer)
 }
 
 // libraryOfLdd finds the paths in the output of ldd.

@@ -65,6 +65,8 @@ type Options struct {
 	Providers []string
 	// Backups starts an S3 server and makes it the destination of backups. On a real node only.
 	Backups bool
+	// Builds has [Platform.Complete] turn on builds in the cluster, for the tenant globex. On a real node only.
+	Builds bool
 	// Uplink lets a real node and its pods reach what this machine reaches.
 	Uplink bool
 	// Addresses exposes environments at http://SERVICE.TENANT-NAME.localhost:PORT, and turns the gate on. On a real node only.

@@ -22,6 +22,7 @@ var later = []step{
 	{name: "the login", wanted: func(*Platform) bool { return true }, run: (*Platform).StartLogin},
 	{name: "network policies", wanted: (*Platform).real, run: func(p *Platform, ctx context.Context) error { return p.Plane.EnforcePolicies(ctx) }},
 	{name: "backups", wanted: func(p *Platform) bool { return p.real() && p.options.Backups }, run: (*Platform).ensureBackups},
+	{name: "the builder", wanted: func(p *Platform) bool { return p.real() && p.options.Builds }, run: (*Platform).ensureBuilds},
 }
 
 // Complete follows [Start] with Options.Gradual, or [Platform.Install]. It applies the first examples and says their addresses. Then it

@@ -27,7 +27,7 @@ import (
 )
 
 type options struct {
-	Only    string         `enum:",environments,burst,images,runners,forge,engines,backups,buckets,pauses,night,ssh,login,page,gate,stack,changes,sync,usage" default:"" help:"Measure only the environments, one burst of them, images, ssh, a stack, its changes or the sync on a real node, the login, the hosted page, the gate, the runners, their jobs on a real forge, the engines, the sums of usage, the backups, those of a bucket or their pauses alone, or a night of backups, and leave what was measured of the others as it is."`
+	Only    string         `enum:",environments,burst,images,runners,forge,engines,backups,buckets,pauses,night,ssh,login,page,gate,stack,changes,sync,builds,usage" default:"" help:"Measure only the environments, one burst of them, images, ssh, a stack, its changes, the sync or builds on a real node, the login, the hosted page, the gate, the runners, their jobs on a real forge, the engines, the sums of usage, the backups, those of a bucket or their pauses alone, or a night of backups, and leave what was measured of the others as it is."`
 	Rounds  int            `default:"20" help:"Rounds of each latency."`
 	Idle    []int          `default:"0,100" help:"How many idle environments there are while one at a time is measured, a step each, rising."`
 	Burst   int            `default:"100" help:"How many environments are made at once. The API server of a small machine does not answer in time beyond 100."`
@@ -40,6 +40,7 @@ type options struct {
 	Stack   stackOptions   `embed:""`
 	Changes changesOptions `embed:""`
 	Sync    syncOptions    `embed:""`
+	Builds  buildsOptions  `embed:""`
 	Gate    gateOptions    `embed:""`
 	Runners runnersOptions `embed:""`
 	Forge   forgeOptions   `embed:""`
@@ -60,6 +61,7 @@ const (
 	onlyStack        = "stack"
 	onlyChanges      = "changes"
 	onlySync         = "sync"
+	onlyBuilds       = "builds"
 	onlyForge        = "forge"
 	onlyGate         = "gate"
 	onlyRunners      = "runners"
@@ -153,6 +155,11 @@ func (o *options) run(ctx context.Context) error {
 			return err
 		}
 	}
+	if o.Only == "" || o.Only == onlyBuilds {
+		if err := o.measureBuilds(ctx, before); err != nil {
+			return err
+		}
+	}
 	if o.Only == "" || o.Only == onlyForge {
 		if err := o.measureForge(ctx, before); err != nil {
 			return err
@@ -163,7 +170,7 @@ func (o *options) run(ctx context.Context) error {
 			return err
 		}
 	}
-	if slices.Contains([]string{onlyForge, onlyGate, onlySSH, onlyLogin, onlyPage, onlyStack, onlyChanges, onlySync, onlyImages, onlyEngines, onlyBackups, onlyBuckets, onlyPauses, onlyNight, onlyUsage}, o.Only) {
+	if slices.Contains([]string{onlyForge, onlyGate, onlySSH, onlyLogin, onlyPage, onlyStack, onlyChanges, onlySync, onlyBuilds, onlyImages, onlyEngines, onlyBackups, onlyBuckets, onlyPauses, onlyNight, onlyUsage}, o.Only) {
 		return before.Write(o.Out)
 	}
 	r := &figures.Run{Runners: before.Runners, Engines: before.Engines, Backups: before.Backups, Night: before.Night, Images: before.Images}
@@ -172,6 +179,7 @@ func (o *options) run(ctx context.Context) error {
 	r.Changes = before.Changes
 	r.Login = before.Login
 	r.Page = before.Page
+	r.Builds = before.Builds
 	if o.Only == onlyRunners || o.Only == onlyBurst {
 		r = before
 	} else {

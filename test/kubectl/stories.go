@@ -12,6 +12,7 @@ var Shared = harness.Stories{
 	testPlansAndDryRunsChangeNothing,
 	testRestartAndDeleteRespectGit,
 	testUpAndDown,
+	testEachMemberHasABuilder,
 	testConnect,
 	testUsageIsSummedForOwnersAndOperators,
 	testTheReportCanBeReadBeforeAndAfterItIsSent,

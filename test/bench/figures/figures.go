@@ -42,6 +42,8 @@ type Run struct {
 	Images *Images `json:"images,omitempty"`
 	// Sync is what was measured of a project's folder.
 	Sync *Sync `json:"sync,omitempty"`
+	// Builds is what was measured of builds in the cluster.
+	Builds *Builds `json:"builds,omitempty"`
 	// Stack is what was measured of a compose file.
 	Stack *Stack `json:"stack,omitempty"`
 	// Changes is what was measured of changing, stopping and cloning a stack.

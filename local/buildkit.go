@@ -1,0 +1,96 @@
+package local
+
+import (
+	"archive/tar"
+	"bytes"
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"os"
+
+	"github.com/google/go-containerregistry/pkg/name"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
+	"github.com/google/go-containerregistry/pkg/v1/mutate"
+	"github.com/google/go-containerregistry/pkg/v1/static"
+	"github.com/google/go-containerregistry/pkg/v1/types"
+
+	"github.com/steading-dev/steading/local/toolchain"
+)
+
+// idMappers are the programs that give a user namespace its IDs, with the number of the capability that each needs. With the setuid
+// bit they would need CAP_SYS_ADMIN too.
+var idMappers = []struct {
+	file       string
+	capability uint
+}{{"/usr/bin/newgidmap", 6}, {"/usr/bin/newuidmap", 7}}
+
+// PushBuildKit makes an image that is laid out as BuildKit's rootless one, and returns its whole name. It has no git and no emulators.
+func (r *Registry) PushBuildKit(ctx context.Context, progress func(string)) (string, error) {
+	tools, err := BuildTools(ctx, progress, toolchain.BuildKit, toolchain.Buildctl)
+	if err != nil {
+		return "", err
+	}
+	programs := []Program{
+		{File: tools.Path(toolchain.BuildKit), As: "/usr/bin/buildkitd"}, {File: tools.Path(toolchain.Buildctl), As: "/usr/bin/buildctl"},
+		{File: "/usr/bin/rootlesskit", Debian: "rootlesskit"}, {File: "/usr/sbin/runc", Debian: "runc"},
+		{File: "/etc/ssl/certs/ca-certificates.crt", Debian: "ca-certificates"},
+	}
+	for _, m := range idMappers {
+		programs = append(programs, Program{File: m.file, Debian: "uidmap"})
+	}
+	const as = "local/buildkit:rootless"
+	image, err := programImage(ctx, progress, as, programs)
+	if err != nil {
+		return "", err
+	}
+	if image, err = withRootlessUser(image); err != nil {
+		return "", fmt.Errorf("cannot make the image %s: %w", as, err)
+	}
+	tag, err := name.NewTag(r.host + "/" + as)
+	if err != nil {
+		return "", err
+	}
+	return tag.String(), PushIndex(ctx, tag, image)
+}
+
+func withRootlessUser(image v1.Image) (v1.Image, error) {
+	files, err := rootlessFiles()
+	if err != nil {
+		return nil, err
+	}
+	if image, err = mutate.AppendLayers(image, static.NewLayer(files, types.DockerUncompressedLayer)); err != nil {
+		return nil, err
+	}
+	return mutate.Config(image, v1.Config{
+		User: "1000:1000", Entrypoint: []string{"rootlesskit", "buildkitd"}, Volumes: map[string]struct{}{"/home/user/.local/share/buildkit": {}},
+		Env: []string{"PATH=/usr/sbin:/usr/bin:/bin", "HOME=/home/user", "USER=user", "XDG_RUNTIME_DIR=/run/user/1000", "TMPDIR=/home/user/.local/tmp"},
+	})
+}
+
+// rootlessFiles returns a tar file with the user, its folders and its range of IDs.
+func rootlessFiles() (_ []byte, err error) {
+	var b bytes.Buffer
+	w := tar.NewWriter(&b)
+	add := func(h tar.Header, content string) { // Close returns the first error.
+		h.Size = int64(len(content))
+		_ = w.WriteHeader(&h)
+		_, _ = w.Write([]byte(content))
+	}
+	add(tar.Header{Name: "etc/passwd", Mode: 0o644}, "root:x:0:0::/:/bin/sh\nuser:x:1000:1000::/home/user:/bin/sh\n")
+	add(tar.Header{Name: "etc/group", Mode: 0o644}, "root:x:0:\nuser:x:1000:\n")
+	add(tar.Header{Name: "etc/subuid", Mode: 0o644}, "user:100000:65536\n")
+	add(tar.Header{Name: "etc/subgid", Mode: 0o644}, "user:100000:65536\n")
+	for _, folder := range []string{"run/user/1000/", "home/user/", "home/user/.local/", "home/user/.local/tmp/", "home/user/.local/share/"} {
+		add(tar.Header{Name: folder, Mode: 0o755, Uid: 1000, Gid: 1000}, "")
+	}
+	for _, m := range idMappers {
+		// This is a vfs_cap_data of revision 2, in which the capability is permitted and effective.
+		permitted, _ := binary.Append(nil, binary.LittleEndian, [5]uint32{0x02000001, 1 << m.capability})
+		program, unread := os.ReadFile(m.file)
+		err = errors.Join(err, unread)
+		add(tar.Header{Name: m.file[1:], Mode: 0o755, PAXRecords: map[string]string{"SCHILY.xattr.security.capability": string(permitted)}}, string(program))
+	}
+	err = errors.Join(err, w.Close())
+	return b.Bytes(), err
+}

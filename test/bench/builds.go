@@ -1,0 +1,82 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/steading-dev/steading/test/bench/figures"
+)
+
+type buildsOptions struct {
+	Rounds int `name:"builds-rounds" default:"5" help:"How often an image is built again."`
+	Files  int `name:"builds-files" default:"50000" help:"How many files the larger context has."`
+}
+
+// builtFile has a step that follows the source, as a compiler would.
+const builtFile = "FROM IMAGE\nCOPY src /src\nCOPY main /main\nRUN sha256sum /main >/sum\n"
+
+// buildOnly builds and pushes, and writes no claim.
+const buildOnly = "up stack/NAME --cpu 1 --memory 1Gi --storage 5Gi --build --dry-run=client -o name"
+
+var sentFiles = regexp.MustCompile(`sent (\d+) of \d+ files`)
+
+func (o *options) measureBuilds(ctx context.Context, r *figures.Run) error {
+	if o.Builds.Rounds < 1 || o.Builds.Files < 100 {
+		return errors.New("cannot measure builds: give at least one round and 100 files")
+	}
+	return o.withStackTools(ctx, onlyBuilds, func(t stackTools) (err error) {
+		if err := errors.Join(t.platform.StartBuilds(ctx), t.platform.AllowBuilds(ctx, stackTenant)); err != nil {
+			return err
+		}
+		b := &figures.Builds{Circumstances: t.circumstances, Rounds: o.Builds.Rounds}
+		if b.Small, err = t.measureRebuilds(ctx, 100, b.Rounds); err != nil {
+			return err
+		}
+		if b.Large, err = t.measureRebuilds(ctx, o.Builds.Files, b.Rounds); err != nil {
+			return err
+		}
+		b.Machine.LoadAtEnd = loadAverage()
+		r.Builds = b
+		return nil
+	})
+}
+
+// measureRebuilds changes one file, and runs the same up with either builder. The first round fills their caches.
+func (t stackTools) measureRebuilds(ctx context.Context, files, rounds int) (figures.Rebuilds, error) {
+	folder, project := filepath.Join(t.platform.Plane.Dir(), "built"+strconv.Itoa(files)), sourceFiles(files)
+	project["compose.yaml"] = "services: {app: {build: .}}"
+	project["Dockerfile"] = strings.ReplaceAll(builtFile, "IMAGE", t.image)
+	if err := writeFiles(folder, project); err != nil {
+		return figures.Rebuilds{}, err
+	}
+	// Docker gets its own BuildKit, which also keeps a context.
+	tool := &stackTool{program: t.ours.program, env: slices.Concat(t.ours.env, []string{"DOCKER_BUILDKIT=1"})}
+	measured, took := figures.Rebuilds{Files: files}, map[string][]time.Duration{}
+	for round := range rounds + 1 {
+		for _, builder := range []string{"cluster", "docker"} {
+			if err := writeFiles(folder, map[string]string{"main": builder + strconv.Itoa(round)}); err != nil {
+				return measured, err
+			}
+			began := time.Now()
+			said, err := tool.command(ctx, folder, buildOnly+" --platform linux/"+runtime.GOARCH+" --builder "+builder).CombinedOutput()
+			if err != nil {
+				return measured, fmt.Errorf("cannot build by %s: %w: %s", builder, err, said)
+			}
+			took[builder] = append(took[builder], time.Since(began))
+			say("%s: %d files are built and pushed after %.2fs", builder, files, time.Since(began).Seconds())
+			if found := sentFiles.FindSubmatch(said); found != nil {
+				measured.Sent, _ = strconv.Atoi(string(found[1])) // They are digits.
+			}
+		}
+	}
+	measured.Took = figures.LatencyOf(0, took["cluster"][1:], took["docker"][1:])
+	return measured, nil
+}
