@@ -44,7 +44,8 @@ func (r *Registry) PushBuildKit(ctx context.Context, progress func(string)) (str
 	if err != nil {
 		return "", err
 	}
-	if image, err = withRootlessUser(image); err != nil {
+	image, err = withRootlessUser(image)
+	if err != nil {
 		return "", fmt.Errorf("cannot make the image %s: %w", as, err)
 	}
 	tag, err := name.NewTag(r.host + "/" + as)
@@ -59,7 +60,8 @@ func withRootlessUser(image v1.Image) (v1.Image, error) {
 	if err != nil {
 		return nil, err
 	}
-	if image, err = mutate.AppendLayers(image, static.NewLayer(files, types.DockerUncompressedLayer)); err != nil {
+	image, err = mutate.AppendLayers(image, static.NewLayer(files, types.DockerUncompressedLayer))
+	if err != nil {
 		return nil, err
 	}
 	return mutate.Config(image, v1.Config{

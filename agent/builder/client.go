@@ -16,7 +16,8 @@ func Ask(conn io.ReadWriter, job Job, log io.Writer, ssh func(id string, packet 
 	err := out.Encode(job)
 	for err == nil {
 		var m message
-		switch err = in.Decode(&m); {
+		err = in.Decode(&m)
+		switch {
 		case err != nil:
 		case m.Result != nil:
 			return *m.Result, nil
@@ -46,7 +47,8 @@ func (b *Blobs) Open(digest string) (io.ReadCloser, error) {
 		return nil, err
 	}
 	var size int64
-	if _, err = fmt.Fprintln(conn, digest); err == nil {
+	_, err = fmt.Fprintln(conn, digest)
+	if err == nil {
 		err = binary.Read(conn, binary.BigEndian, &size)
 	}
 	if err != nil {

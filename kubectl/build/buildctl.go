@@ -147,7 +147,8 @@ func (t *translation) secret(text string) (err error) {
 	case t.remoteJob.cluster.Untrusted:
 		t.leaveOut("secret " + id + ", since this build is not trusted")
 	case inFile:
-		if t.Secrets[id], err = os.ReadFile(file); err != nil { //nolint:gosec // A file of the caller's project.
+		t.Secrets[id], err = os.ReadFile(file)
+		if err != nil { //nolint:gosec // A file of the caller's project.
 			return fmt.Errorf("cannot read secret %s: %w", id, err)
 		}
 	default:
@@ -167,7 +168,8 @@ func (t *translation) ssh(text string) (err error) {
 		t.leaveOut("ssh " + id + ", since this build is not trusted")
 		return nil
 	}
-	if t.agents[id], err = sshAgentOf(paths); err != nil {
+	t.agents[id], err = sshAgentOf(paths)
+	if err != nil {
 		return fmt.Errorf("cannot give the build ssh %s: %w", id, err)
 	}
 	t.SSH = append(t.SSH, id)

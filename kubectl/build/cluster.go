@@ -45,7 +45,8 @@ func (j remoteJob) run(ctx context.Context, tag string) (digest string, err erro
 	if err != nil {
 		return "", err
 	}
-	if j.pod, err = j.cluster.runningPod(ctx); err != nil {
+	j.pod, err = j.cluster.runningPod(ctx)
+	if err != nil {
 		return "", err
 	}
 	ctx, cancel := context.WithCancel(ctx)

@@ -149,7 +149,8 @@ func refusal(e *steading.Environment) error {
 
 func (c *Cluster) findPod(ctx context.Context) (_ enter.BuilderPod, err error) {
 	if c.stack == nil {
-		if c.stack, err = enter.OpenStack(ctx, c.Caller, c.claim, c.Log); err != nil {
+		c.stack, err = enter.OpenStack(ctx, c.Caller, c.claim, c.Log)
+		if err != nil {
 			return enter.BuilderPod{}, err
 		}
 	}

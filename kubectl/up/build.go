@@ -78,7 +78,8 @@ func (o *Options) build(ctx context.Context, p *project.Project, e *steading.Env
 	builder := &build.Builder{Platforms: b.Platforms, Afresh: b.Afresh, Log: o.Err}
 	if b.Builder == InCluster {
 		var err error
-		if builder.Cluster, err = o.cluster(ctx, e); err != nil {
+		builder.Cluster, err = o.cluster(ctx, e)
+		if err != nil {
 			return nil, err
 		}
 	}

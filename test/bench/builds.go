@@ -37,10 +37,12 @@ func (o *options) measureBuilds(ctx context.Context, r *figures.Run) error {
 			return err
 		}
 		b := &figures.Builds{Circumstances: t.circumstances, Rounds: o.Builds.Rounds}
-		if b.Small, err = t.measureRebuilds(ctx, 100, b.Rounds); err != nil {
+		b.Small, err = t.measureRebuilds(ctx, 100, b.Rounds)
+		if err != nil {
 			return err
 		}
-		if b.Large, err = t.measureRebuilds(ctx, o.Builds.Files, b.Rounds); err != nil {
+		b.Large, err = t.measureRebuilds(ctx, o.Builds.Files, b.Rounds)
+		if err != nil {
 			return err
 		}
 		b.Machine.LoadAtEnd = loadAverage()

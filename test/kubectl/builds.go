@@ -35,7 +35,8 @@ func testEachMemberHasABuilder(t *testing.T) {
 	suite.WaitFor(t, builder, "stopped", func(e *steading.Environment) bool { return e.Status.Power == steading.PowerStopped })
 
 	tag, err := name.NewTag(regexp.MustCompile(`\S+--shop-web:\w+`).FindString(said))
-	if err = errors.Join(err, remote.Write(tag, empty.Image)); err != nil {
+	err = errors.Join(err, remote.Write(tag, empty.Image))
+	if err != nil {
 		t.Fatal(err)
 	}
 	ada.Want(t, up, 0, "unchanged: "+tag.String())

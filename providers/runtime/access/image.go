@@ -69,7 +69,8 @@ func (r *reconciler) registry(ctx context.Context, home *v1alpha1.Home) (oci.Cli
 		return c, err
 	}
 	secret := &corev1.Secret{}
-	if err = r.uncached.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: ref.Name}, secret); err == nil {
+	err = r.uncached.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: ref.Name}, secret)
+	if err == nil {
 		c.Credentials, err = oci.ParseCredentials(secret.Data[corev1.DockerConfigJsonKey])
 	}
 	if err != nil {

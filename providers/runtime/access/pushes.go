@@ -56,7 +56,8 @@ func (r *reconciler) answerImage(ctx context.Context, q *v1alpha1.AccessRequest)
 	go func() {
 		defer cancel()
 		var err error
-		if q.Status.Image, err = r.inTurn(ctx, q, turn); err != nil {
+		q.Status.Image, err = r.inTurn(ctx, q, turn)
+		if err != nil {
 			q.Status.Refusal = fmt.Sprintf("%.1000s", err)
 		}
 		if r.client.Status().Update(ctx, q) != nil {

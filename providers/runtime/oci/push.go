@@ -101,7 +101,8 @@ func (p *push) read(digest string) (*builtManifest, error) {
 	}
 	defer blob.Close() //nolint:errcheck // It was only read.
 	m := &builtManifest{}
-	if m.raw, err = io.ReadAll(io.LimitReader(blob, maxManifest)); err != nil {
+	m.raw, err = io.ReadAll(io.LimitReader(blob, maxManifest))
+	if err != nil {
 		return nil, err
 	}
 	if got, _, _ := v1.SHA256(bytes.NewReader(m.raw)); got.String() != digest || json.Unmarshal(m.raw, m) != nil {
