@@ -54,11 +54,10 @@ FROM scratch AS unused
 RUN false
 `
 
-// search prints each marker that a step can find: in its own files, and in the files and the variables of BuildKit's processes.
-const search = `RUN --mount=type=cache,target=/cache for p in /proc/[0-9]*; do grep -q '^/.steading/bin/agent.builder' $p/cmdline && root=$p/root; done; \
-    (cat /proc/[0-9]*/environ; find /cache /run $root/.steading $root/home $root/run $root/dev/shm $root/etc $root/var -type f -size -200k -exec cat {} +) \
-    2>/dev/null | grep -ao 'marker-of-[a-z]*' | sort -u | sed s/marker-of-/found:/; echo searched in $root; false
-`
+// search prints each marker in the variables and the files that it can read, also by way of other processes.
+const search = `(cat /proc/[0-9]*/environ; for root in "" /proc/[0-9]*/root; do ` +
+	`find $root/cache $root/.steading $root/home $root/run $root/dev/shm $root/etc $root/var -type f -size -100k -exec cat {} +; done) ` +
+	`2>/dev/null | tr '\0' '\n' | grep -o 'marker-of-[a-z]*' | sort -u | sed s/marker-of-/found:/; echo $((1+1)) ends`
 
 // A developer is a member who has a checkout, and no program but the plugin.
 type developer struct {
@@ -178,11 +177,14 @@ func TestBuildsInTheCluster(t *testing.T) {
 	endBuilds(ada)
 
 	ada.step("RUN --mount=type=cache,target=/cache echo marker-of-ada | tee /cache/note /note", 0)
-	ada.step(search, 1, "found:ada") // The search would find a cache that was shared.
+	const searching = "RUN --mount=type=cache,target=/cache " + search + "; false"
+	ada.step(searching, 1, "found:ada") // The search would find a cache that was shared.
 	harness.Change(t, &suite, tenant, func(tenant *steading.Tenant) { tenant.Spec.Builds.StopAfterIdle = "20s" })
-	found := bob.step(search, 1, "The build waits for room", "searched in /proc/", "found:pulls")
-	if strings.Contains(found, "found:pushes") || strings.Contains(found, "found:ada") {
-		t.Error("a step has found the credential that pushes, or a colleague's files")
+	found := bob.step(searching, 1, "The build waits for room", "2 ends")
+	// A step that breaks out of BuildKit's sandbox has what its person has.
+	found += bob.Run(t, "exec", "builds/"+bob.builder().Name, "--", "sh", "-c", search)
+	if !strings.Contains(found, "found:pulls") || strings.Contains(found, "found:pushes") || strings.Contains(found, "found:ada") {
+		t.Errorf("want only the credential that pulls, got:\n%s", found)
 	}
 	ada.up("", 0, "unchanged:")
 	if power := harness.Get(t, &suite, ada.builder()).Status.Power; power != steading.PowerStopped {
