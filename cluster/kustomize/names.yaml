@@ -16,6 +16,7 @@ nameReference:
   - {group: steading.dev, kind: RunnerPool, path: spec/forgejo/tokenSecretRef/name}
   - {group: steading.dev, kind: RunnerPool, path: spec/gitea/tokenSecretRef/name}
   - {group: steading.dev, kind: Tenant, path: spec/registry/pullSecretRef/name}
+  - {group: steading.dev, kind: Tenant, path: spec/builds/pushSecretRef/name}
 - kind: ConfigMap
   version: v1
   fieldSpecs:
