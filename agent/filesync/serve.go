@@ -30,7 +30,7 @@ type server struct {
 
 // Serve applies a [Client]'s requests to the volume that is mounted at a path, until the input ends or falls silent.
 func Serve(volume string, in io.Reader, out io.Writer) error {
-	err := serve(volume, 0o777, in, out) // Every service may write, whatever its user.
+	err := receive(volume, 0o777, in, out) // Every service may write, whatever its user.
 	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
 		return errors.New("the project's volume is full: delete files in it, or set a larger x-steading.size at the top of the compose file and run up")
 	}
@@ -39,13 +39,13 @@ func Serve(volume string, in io.Reader, out io.Writer) error {
 
 // ServeContexts is [Serve] for the contexts of a build, whose folders go into an image with their modes.
 func ServeContexts(volume string, in io.Reader, out io.Writer) error {
-	return serve(volume, 0o755, in, out)
+	return receive(volume, 0o755, in, out)
 }
 
 // DataOf returns the folder of a volume that has what was sent.
 func DataOf(volume string) string { return filepath.Join(volume, dataFolder) }
 
-func serve(volume string, folderMode fs.FileMode, in io.Reader, out io.Writer) error {
+func receive(volume string, folderMode fs.FileMode, in io.Reader, out io.Writer) error {
 	heard := untilSilent(in)
 	defer heard.Close() //nolint:errcheck // It cannot fail.
 	s := &server{
