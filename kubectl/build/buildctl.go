@@ -42,10 +42,13 @@ func (j remoteJob) job() (builder.Job, sshAgents, error) {
 // layerJob lays the copies over the image of the first job.
 func (j remoteJob) layerJob(base builder.Result) builder.Job {
 	t := &translation{remoteJob: j}
-	t.Dockerfile = copyingDockerfile(builder.Base, base.User, j.Copies)
+	t.Dockerfile = copyingDockerfile(builder.Base, base.User, "--from="+copiesFolder+" ", j.Copies)
 	t.option("platform", strings.Join(j.platforms, ","))
 	t.option("context:"+builder.Base, "oci-layout://"+builder.Base+"@"+base.Digest)
-	t.option("contextkey", t.local(copiesFolder))
+	// BuildKit keeps one copy of the main context, which these files should not replace.
+	t.local(copiesFolder, copiesFolder)
+	t.option("context:"+copiesFolder, "local:"+copiesFolder)
+	t.local("context", contextFolder)
 	return t.Job
 }
 
@@ -60,12 +63,8 @@ type translation struct {
 
 func (t *translation) option(name, value string) { t.Args = append(t.Args, "--opt="+name+"="+value) }
 
-// local names a folder that was sent. BuildKit keeps one copy for each name, so the images must not share them.
-func (t *translation) local(folder string) string {
-	name := t.remoteJob.Image + "." + strings.ReplaceAll(folder, "/", ".")
-	t.Args = append(t.Args, "--local="+name+"="+folder)
-	return name
-}
+// local gives a name to a folder that was sent.
+func (t *translation) local(name, folder string) { t.Args = append(t.Args, "--local="+name+"="+folder) }
 
 func (t *translation) contexts() (err error) {
 	r := t.remoteJob.Recipe
@@ -76,13 +75,14 @@ func (t *translation) contexts() (err error) {
 		case strings.HasPrefix(source, "oci-layout:"):
 			return fmt.Errorf("its context %s is an image on this computer: push that image, or pass --builder docker", name)
 		case filepath.IsAbs(source):
-			t.option("context:"+name, "local:"+t.local(namedFolder+"/"+strconv.Itoa(i)))
+			t.local(namedFolder+strconv.Itoa(i), namedFolder+"/"+strconv.Itoa(i))
+			t.option("context:"+name, "local:"+namedFolder+strconv.Itoa(i))
 		default:
 			t.option("context:"+name, source)
 		}
 	}
 	if r.Context == "" || filepath.IsAbs(r.Context) {
-		t.option("contextkey", t.local(contextFolder))
+		t.local("context", contextFolder)
 	} else {
 		t.option("context", r.Context)
 	}

@@ -33,8 +33,8 @@ func TestEachKeyOfABuildReachesBuildctl(t *testing.T) {
 	j := remoteJob{Recipe: r, cluster: &Cluster{}, platforms: []string{"linux/amd64", "linux/arm64"}, log: io.Discard}
 	job, agents, err := j.job()
 	must(0, err)
-	want := strings.Fields(`--opt=platform=linux/amd64,linux/arm64 --local=web.named.0=named/0 --opt=context:assets=local:web.named.0
-		--opt=context:base=docker-image://b --local=web.context=context --opt=contextkey=web.context --opt=target=server --opt=build-arg:A=1,b=2
+	want := strings.Fields(`--opt=platform=linux/amd64,linux/arm64 --local=named0=named/0 --opt=context:assets=local:named0
+		--opt=context:base=docker-image://b --local=context=context --opt=target=server --opt=build-arg:A=1,b=2
 		--opt=label:team=x --import-cache=type=registry,ref=r/cache --opt=force-network-mode=none --opt=image-resolve-mode=pull --opt=shm-size=64
 		--opt=add-hosts=db=fd00::1 --opt=no-cache=a,b --opt=ulimit=nofile=9:9`)
 	if !slices.Equal(job.Args, want) || string(job.Dockerfile) != "FROM a" {

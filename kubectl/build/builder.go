@@ -160,7 +160,7 @@ func (l *lines) Write(p []byte) (int, error) {
 		if end < 0 {
 			return len(p), nil
 		}
-		if line := colors.ReplaceAllString(string(l.rest[:end]), ""); strings.TrimSpace(line) != "" {
+		if line := colors.ReplaceAllString(string(l.rest[:end]), ""); strings.TrimSpace(line) != "" && !strings.Contains(line, needless) {
 			_, _ = fmt.Fprintf(l.builder.Log, "%s | %s\n", l.name, terminal.Plain(line))
 		}
 		l.rest = l.rest[end+1:]
@@ -170,3 +170,6 @@ func (l *lines) Write(p []byte) (int, error) {
 func (l *lines) flush() { _, _ = l.Write([]byte("\n")) }
 
 var colors = regexp.MustCompile("\x1b\\[[0-9;]*m")
+
+// needless is in a warning that buildctl prints at each build, on most file systems.
+const needless = `msg="failed check for fsverity support"`

@@ -16,21 +16,21 @@ import (
 var plainUser = regexp.MustCompile(`^[\w.-]+(:[\w.-]+)?$`)
 
 // copyingDockerfile lays the copies over an image. They belong to its user, who may want to change them.
-func copyingDockerfile(image, user string, copies []Copy) []byte {
-	dockerfile, owner := []byte("FROM "+image+"\n"), ""
+func copyingDockerfile(image, user, copyFlags string, copies []Copy) []byte {
+	dockerfile := []byte("FROM " + image + "\n")
 	if plainUser.MatchString(user) {
-		owner = "--chown=" + user + " "
+		copyFlags += "--chown=" + user + " "
 	}
 	for i, c := range copies {
 		paths, _ := json.Marshal([]string{strconv.Itoa(i), literal.Replace(c.To)}) //nolint:errchkjson // They are text.
-		dockerfile = fmt.Appendf(dockerfile, "COPY %s%s\n", owner, paths)
+		dockerfile = fmt.Appendf(dockerfile, "COPY %s%s\n", copyFlags, paths)
 	}
 	return dockerfile
 }
 
 // writeCopies writes the context of such a build for docker.
 func writeCopies(ctx context.Context, to io.Writer, image, user string, copies []Copy) error {
-	archive, dockerfile := tar.NewWriter(to), copyingDockerfile(image, user, copies)
+	archive, dockerfile := tar.NewWriter(to), copyingDockerfile(image, user, "", copies)
 	// Docker takes its input for an archive only if that begins with a plain header.
 	if err := archive.WriteHeader(&tar.Header{Name: "Dockerfile", Mode: 0o644, Size: int64(len(dockerfile))}); err != nil {
 		return err
