@@ -1,0 +1,127 @@
+package forge
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+)
+
+// maxPages of 100 comments are searched.
+const maxPages = 100
+
+// A Comment is one that is edited, and never repeated.
+type Comment struct {
+	// Key tells it from the token's other comments. Readers do not see it.
+	Key string
+	// Text is Markdown.
+	Text string
+	// OnlyEdit leaves a pull request alone that has no such comment yet.
+	OnlyEdit bool
+}
+
+func (c Comment) marker() string { return "<!-- " + c.Key + " -->\n" }
+
+type storedComment struct {
+	ID   int64  `json:"id"`
+	Body string `json:"body"`
+	// GitLab has Author, and the others User.
+	User   user `json:"user"`
+	Author user `json:"author"`
+}
+
+type user struct {
+	ID   int64  `json:"id"`
+	Type string `json:"type"`
+}
+
+type commentBody struct {
+	Body string `json:"body"`
+}
+
+// SetComment writes the comment. If two jobs have each added one, the first stays.
+func (p *PullRequest) SetComment(ctx context.Context, c Comment) error {
+	if err := p.setComment(ctx, c); err != nil {
+		return fmt.Errorf("cannot comment on %s: %w", p.URL(), err)
+	}
+	return nil
+}
+
+func (p *PullRequest) setComment(ctx context.Context, c Comment) error {
+	body := commentBody{c.marker() + c.Text}
+	own, err := p.ownComments(ctx, c.marker())
+	if err == nil && len(own) == 0 && !c.OnlyEdit {
+		own, err = p.addComment(ctx, c.marker(), body)
+	}
+	if err != nil || len(own) == 0 {
+		return err
+	}
+	for _, extra := range own[1:] {
+		_, err := p.send(ctx, http.MethodDelete, p.path(p.dialect.comment, p.Number, extra.ID), nil, nil)
+		if err != nil && !hasStatus(err, http.StatusNotFound) {
+			return err
+		}
+	}
+	if strings.TrimSpace(own[0].Body) != strings.TrimSpace(body.Body) {
+		_, err = p.send(ctx, p.dialect.edit, p.path(p.dialect.comment, p.Number, own[0].ID), body, nil)
+	}
+	return err
+}
+
+// addComment returns the token's comments afterwards. It takes one back that the next job would not know for its own.
+func (p *PullRequest) addComment(ctx context.Context, marker string, body commentBody) ([]storedComment, error) {
+	var added storedComment
+	if _, err := p.send(ctx, http.MethodPost, p.path(p.dialect.comments, p.Number), body, &added); err != nil {
+		return nil, err
+	}
+	isOwn, err := p.recognizer(ctx)
+	if err == nil && !isOwn(cmp.Or(added.User, added.Author)) {
+		_, err = p.send(ctx, http.MethodDelete, p.path(p.dialect.comment, p.Number, added.ID), nil, nil)
+		err = errors.Join(errors.New("the token may not ask whose it is: give the job one that "+p.dialect.rights), err)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return p.ownComments(ctx, marker)
+}
+
+// ownComments returns those of the token that begin with a marker, oldest first. Anybody can write the marker, and would otherwise own a
+// comment whose link reviewers trust.
+func (p *PullRequest) ownComments(ctx context.Context, marker string) ([]storedComment, error) {
+	isOwn, err := p.recognizer(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var own []storedComment
+	for page := 1; page <= maxPages; page++ {
+		var some []storedComment
+		header, err := p.send(ctx, http.MethodGet, p.path(p.dialect.comments+"?per_page=100&page=%d", p.Number, page), nil, &some)
+		if err != nil {
+			return nil, err
+		}
+		for _, c := range some {
+			if strings.HasPrefix(c.Body, strings.TrimSpace(marker)) && isOwn(cmp.Or(c.User, c.Author)) {
+				own = append(own, c)
+			}
+		}
+		if !strings.Contains(header.Get("Link"), `rel="next"`) {
+			slices.SortFunc(own, func(a, b storedComment) int { return cmp.Compare(a.ID, b.ID) })
+			return own, nil
+		}
+	}
+	return nil, errors.New("it has too many comments")
+}
+
+// recognizer tells whether a user is the token's.
+func (p *PullRequest) recognizer(ctx context.Context) (func(user) bool, error) {
+	var me user
+	_, err := p.send(ctx, http.MethodGet, "/user", nil, &me)
+	if p.dialect != gitLab && hasStatus(err, http.StatusForbidden) {
+		// A job's own token may not ask. It writes as a bot on GitHub, and as the user -2 on Gitea and Forgejo.
+		return func(u user) bool { return u.Type == "Bot" || u.ID == -2 }, nil
+	}
+	return func(u user) bool { return u.ID == me.ID }, err
+}

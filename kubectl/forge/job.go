@@ -1,0 +1,124 @@
+// Package forge finds the pull request of a CI job, and reads and writes it on Forgejo, Gitea, GitHub or GitLab.
+//
+// It needs seven requests of each, so it uses none of their large client libraries.
+package forge
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/url"
+	"os"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+// A Job is one run of CI for a pull request.
+type Job struct {
+	*PullRequest
+	// Commit is the one that the job was started for. Empty: the newest.
+	Commit string
+	// Log is the address of the job's output, or empty.
+	Log string
+	// Stops is true if the job is to remove the preview, even of an open pull request.
+	Stops bool
+	// ObeysOutput is true if the runner takes some lines of the job's output for commands.
+	ObeysOutput bool
+}
+
+// FindJob reads the variables of CI. The address names the pull request where they do not, and is otherwise empty.
+func FindJob(address string, getenv func(string) string) (j Job, err error) {
+	switch {
+	case address != "":
+		j.PullRequest, err = parseAddress(address)
+	case getenv("GITLAB_CI") != "":
+		j, err = gitLabJob(getenv)
+	case getenv("GITHUB_EVENT_PATH") != "":
+		j, err = actionsJob(getenv)
+	default:
+		err = errors.New("this is no job of Forgejo, Gitea, GitHub or GitLab: give the pull request's URL")
+	}
+	if err != nil {
+		return Job{}, err
+	}
+	j.ObeysOutput = getenv("GITHUB_ACTIONS") != ""
+	for _, variable := range j.dialect.tokens {
+		j.token = cmp.Or(j.token, strings.TrimSpace(getenv(variable)))
+	}
+	if j.token == "" {
+		return Job{}, fmt.Errorf("%s is not set: give the job a token that %s", j.dialect.tokens[0], j.dialect.rights)
+	}
+	return j, nil
+}
+
+// actionsJob serves Forgejo and Gitea too, whose runners set GitHub's variables.
+func actionsJob(getenv func(string) string) (Job, error) {
+	var event struct {
+		PullRequest hubPull `json:"pull_request"`
+	}
+	text, err := os.ReadFile(getenv("GITHUB_EVENT_PATH"))
+	if err == nil {
+		err = json.Unmarshal(text, &event)
+	}
+	if err != nil {
+		return Job{}, fmt.Errorf("cannot read the job's event: %w", err)
+	}
+	if event.PullRequest.Number == 0 {
+		return Job{}, fmt.Errorf("the event %q has no pull request: run the workflow on pull_request_target, or give the pull request's URL", getenv("GITHUB_EVENT_NAME"))
+	}
+	p := &PullRequest{
+		Repository: getenv("GITHUB_REPOSITORY"), Number: event.PullRequest.Number,
+		dialect: gitHub, server: strings.TrimSuffix(getenv("GITHUB_SERVER_URL"), "/"), api: getenv("GITHUB_API_URL"),
+	}
+	run := getenv("GITHUB_RUN_ID")
+	if strings.HasSuffix(p.api, gitea.apiPath) {
+		p.dialect = gitea
+		p.api = p.server + gitea.apiPath
+		run = getenv("GITHUB_RUN_NUMBER")
+	}
+	return Job{PullRequest: p, Commit: event.PullRequest.Head.SHA, Log: p.server + "/" + p.Repository + "/actions/runs/" + run}, nil
+}
+
+func gitLabJob(getenv func(string) string) (Job, error) {
+	number, err := strconv.Atoi(getenv("CI_MERGE_REQUEST_IID"))
+	if err != nil {
+		return Job{}, errors.New("this pipeline has no merge request: give the job the rule `if: $CI_MERGE_REQUEST_IID`, or give the merge request's URL")
+	}
+	p := &PullRequest{
+		Repository: getenv("CI_MERGE_REQUEST_PROJECT_PATH"), Number: number, dialect: gitLab, server: getenv("CI_SERVER_URL"), api: getenv("CI_API_V4_URL"),
+	}
+	// A pipeline for merged results runs on a commit of its own.
+	commit := cmp.Or(getenv("CI_MERGE_REQUEST_SOURCE_BRANCH_SHA"), getenv("CI_COMMIT_SHA"))
+	if commit == getenv("CI_COMMIT_SHA") {
+		p.pipeline.id, _ = strconv.ParseInt(getenv("CI_PIPELINE_ID"), 10, 64) // Without one, GitLab chooses.
+		p.pipeline.commit = commit
+	}
+	return Job{PullRequest: p, Commit: commit, Log: getenv("CI_JOB_URL"), Stops: getenv("CI_ENVIRONMENT_ACTION") == "stop"}, nil
+}
+
+var (
+	hubAddress = regexp.MustCompile(`^((?:/[\w.-]+)*?)/([\w.-]+/[\w.-]+)/(pulls?)/([1-9][0-9]{0,8})(?:/[a-z]*)?$`)
+	labAddress = regexp.MustCompile(`^()/([\w.-]+(?:/[\w.-]+)+)/(-/merge_requests)/([1-9][0-9]{0,8})(?:/[a-z]*)?$`)
+)
+
+// parseAddress tells the forges apart by how they write a pull request's URL.
+func parseAddress(address string) (*PullRequest, error) {
+	u, err := url.Parse(address)
+	if err == nil && u.Host != "" && u.User == nil && (u.Scheme == "https" || u.Scheme == "http") {
+		for _, d := range []*dialect{gitLab, gitHub, gitea} {
+			if m := d.address.FindStringSubmatch(u.Path); m != nil && m[3] == d.page {
+				p := &PullRequest{Repository: m[2], dialect: d, server: u.Scheme + "://" + u.Host + m[1]}
+				p.Number, _ = strconv.Atoi(m[4]) // It has matched.
+				p.api = p.server + d.apiPath
+				if p.server == "https://github.com" {
+					p.api = "https://api.github.com"
+				}
+				return p, nil
+			}
+		}
+	}
+	// The address is not quoted, since it may have a password.
+	return nil, errors.New("give the pull request's URL as your browser shows it, such as https://github.com/acme/shop/pull/7")
+}

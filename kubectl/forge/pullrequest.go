@@ -1,0 +1,112 @@
+package forge
+
+import (
+	"context"
+	"encoding/base64"
+	"fmt"
+	"net/http"
+	"regexp"
+)
+
+// A PullRequest is one on a forge, with a token for it. GitLab calls it a merge request.
+type PullRequest struct {
+	// Repository is OWNER/NAME, and on GitLab may have further groups.
+	Repository string
+	Number     int
+	// Client defaults to one that trusts this computer's certificates.
+	Client *http.Client
+
+	dialect            *dialect
+	server, api, token string
+	// pipeline is the one of GitLab to which a commit's status belongs.
+	pipeline struct {
+		id     int64
+		commit string
+	}
+}
+
+// URL is the pull request's page.
+func (p *PullRequest) URL() string { return p.URLOf(p.Number) }
+
+// URLOf is the page of any pull request of the same repository.
+func (p *PullRequest) URLOf(number int) string {
+	return fmt.Sprintf("%s/%s/%s/%d", p.server, p.Repository, p.dialect.page, number)
+}
+
+// A Remote tells git how to fetch a pull request.
+type Remote struct {
+	URL string
+	// Header has the token.
+	Header string
+}
+
+// Remote is the repository that the pull request is for, which also has the commits of forks.
+func (p *PullRequest) Remote() Remote {
+	return Remote{
+		URL:    p.server + "/" + p.Repository + ".git",
+		Header: "Authorization: Basic " + base64.StdEncoding.EncodeToString([]byte("x-access-token:"+p.token)),
+	}
+}
+
+// State is what a pull request is like at one moment.
+type State struct {
+	// Head is its newest commit.
+	Head string
+	// Closed is also true once it is merged.
+	Closed bool
+	// Fork is true if its author needed no right to push to the repository. It may be wrong once the pull request is closed.
+	Fork bool
+}
+
+var commitID = regexp.MustCompile(`^[0-9a-f]{40,64}$`)
+
+// State asks the forge.
+func (p *PullRequest) State(ctx context.Context) (State, error) {
+	var answer interface{ state() State } = &hubPull{}
+	if p.dialect == gitLab {
+		answer = &labPull{}
+	}
+	if _, err := p.send(ctx, http.MethodGet, p.path(p.dialect.pull, p.Number), nil, answer); err != nil {
+		return State{}, fmt.Errorf("cannot read %s: %w", p.URL(), err)
+	}
+	s := answer.state()
+	if !s.Closed && !commitID.MatchString(s.Head) {
+		return State{}, fmt.Errorf("%s has no commit: push one", p.URL())
+	}
+	return s, nil
+}
+
+// An Outcome is how a check of a commit stands.
+type Outcome int
+
+// The outcomes.
+const (
+	Pending Outcome = iota
+	Success
+	Failure
+	Canceled
+)
+
+// A Status is a line among the checks of a commit. It replaces an earlier one of the same name.
+type Status struct {
+	Name, Description, URL string
+	Outcome                Outcome
+}
+
+// SetStatus writes a commit's status.
+func (p *PullRequest) SetStatus(ctx context.Context, commit string, s Status) error {
+	body := struct {
+		State       string `json:"state"`
+		Context     string `json:"context"`
+		Description string `json:"description"`
+		URL         string `json:"target_url,omitempty"`
+		Pipeline    int64  `json:"pipeline_id,omitempty"`
+	}{State: p.dialect.states[s.Outcome], Context: s.Name, Description: s.Description, URL: s.URL}
+	if commit == p.pipeline.commit {
+		body.Pipeline = p.pipeline.id
+	}
+	if _, err := p.send(ctx, http.MethodPost, p.path("/statuses/%s", commit), body, nil); err != nil {
+		return fmt.Errorf("cannot set the status of commit %.7s: %w", commit, err)
+	}
+	return nil
+}

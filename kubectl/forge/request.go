@@ -1,0 +1,110 @@
+package forge
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/util/retry"
+)
+
+const (
+	requestTimeout = time.Minute
+	// maxAnswer has room for a page of the longest comments.
+	maxAnswer = 128 << 20
+)
+
+// attempts outlast the restart of a forge.
+var attempts = wait.Backoff{Steps: 5, Duration: time.Second, Factor: 2.5}
+
+// A refusalError is an answer other than a success.
+type refusalError struct {
+	status  int
+	message string
+}
+
+func (e refusalError) Error() string { return e.message }
+
+func hasStatus(err error, status int) bool {
+	refusal, ok := errors.AsType[refusalError](err)
+	return ok && refusal.status == status
+}
+
+// path returns one below the repository's in the API.
+func (p *PullRequest) path(format string, args ...any) string {
+	if p.dialect == gitLab {
+		return "/projects/" + url.PathEscape(p.Repository) + fmt.Sprintf(format, args...)
+	}
+	return "/repos/" + p.Repository + fmt.Sprintf(format, args...)
+}
+
+// send tries again while the forge fails, unless that could add something twice. Body and answer are JSON, and may be nil.
+func (p *PullRequest) send(ctx context.Context, method, path string, body, answer any) (header http.Header, _ error) {
+	passes := func(err error) bool {
+		refusal, refused := errors.AsType[refusalError](err)
+		return method != http.MethodPost && ctx.Err() == nil && refused && refusal.status >= http.StatusInternalServerError
+	}
+	err := retry.OnError(attempts, passes, func() (err error) {
+		header, err = p.sendOnce(ctx, method, path, body, answer)
+		return err
+	})
+	return header, cmp.Or(ctx.Err(), err)
+}
+
+func (p *PullRequest) sendOnce(ctx context.Context, method, path string, body, answer any) (http.Header, error) {
+	var content bytes.Buffer
+	if body != nil {
+		if err := json.NewEncoder(&content).Encode(body); err != nil {
+			return nil, err
+		}
+	}
+	r, err := http.NewRequestWithContext(ctx, method, p.api+path, &content)
+	if err != nil {
+		return nil, err
+	}
+	r.Header.Set("Authorization", "Bearer "+p.token)
+	r.Header.Set("Content-Type", "application/json")
+	r.Header.Set("User-Agent", "kubectl-steading")
+	client := *cmp.Or(p.Client, http.DefaultClient)
+	client.Timeout = requestTimeout
+	client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse } // It would turn a write into a read.
+	response, err := client.Do(r)
+	if err != nil {
+		return nil, err
+	}
+	defer response.Body.Close() //nolint:errcheck // It was only read.
+	text := json.NewDecoder(io.LimitReader(response.Body, maxAnswer))
+	if response.StatusCode >= http.StatusMultipleChoices {
+		return nil, p.refusal(response, text)
+	}
+	if answer != nil {
+		if err := text.Decode(answer); err != nil {
+			return nil, fmt.Errorf("%s does not answer as a forge's API does: %w", p.api, err)
+		}
+	}
+	return response.Header, nil
+}
+
+func (p *PullRequest) refusal(response *http.Response, text *json.Decoder) error {
+	var said struct {
+		Message string `json:"message"`
+	}
+	message := "the forge answers " + response.Status
+	if text.Decode(&said) == nil && said.Message != "" {
+		message += fmt.Sprintf(" (%.300s)", said.Message)
+	}
+	switch response.StatusCode {
+	case http.StatusUnauthorized, http.StatusForbidden, http.StatusNotFound:
+		message += ": give the job a token that " + p.dialect.rights
+	default:
+	}
+	return refusalError{response.StatusCode, message}
+}
