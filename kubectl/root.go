@@ -21,6 +21,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/login"
 	"github.com/steading-dev/steading/kubectl/mcp"
 	"github.com/steading-dev/steading/kubectl/plan"
+	"github.com/steading-dev/steading/kubectl/preview"
 	"github.com/steading-dev/steading/kubectl/sealing"
 	"github.com/steading-dev/steading/kubectl/share"
 	"github.com/steading-dev/steading/kubectl/statement"
@@ -60,7 +61,7 @@ func Command(pluginVersion string) *cobra.Command {
 	add(root, groupLook, status.Command(c), status.WhyCommand(c), status.PSCommand(c), ui.Command(c))
 	add(root, groupLook, statement.Command(c), dailyreport.Command(c), version.Command(c))
 	add(root, groupUse, append(enter.Commands(c, up.Provide, up.BringBack), mcp.Command(c))...)
-	add(root, groupAct, up.Command(c), up.SyncCommand(c), up.DownCommand(c), lifecycle.CreateCommand(c), plan.Command(c))
+	add(root, groupAct, up.Command(c), up.SyncCommand(c), up.DownCommand(c), preview.Command(c), lifecycle.CreateCommand(c), plan.Command(c))
 	add(root, groupAct, lifecycle.StopCommand(c), lifecycle.StartCommand(c), lifecycle.RestartCommand(c))
 	add(root, groupAct, lifecycle.UpdateCommand(c), share.Command(c), share.HandOverCommand(c), lifecycle.DeleteCommand(c))
 	add(root, groupData, append(backups.Commands(c), lifecycle.CloneCommand(c))...)

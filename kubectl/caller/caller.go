@@ -63,6 +63,13 @@ func For(cfg *rest.Config, namespace string) *Caller {
 	return c
 }
 
+// WithKubeconfig returns the caller of one file's current context.
+func WithKubeconfig(path string) *Caller {
+	c := New(&pflag.FlagSet{})
+	c.rules.ExplicitPath = path
+	return c
+}
+
 // Kubeconfig is the caller's, with the flags applied.
 func (c *Caller) Kubeconfig() clientcmd.ClientConfig {
 	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(&c.rules, &c.overrides)

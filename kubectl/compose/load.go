@@ -72,10 +72,26 @@ func Load(ctx context.Context, s Source) (*Project, error) {
 	}
 	p.Warnings = append(p.Warnings, p.unusedProfiles()...)
 	p.root = folder.RootOf(p.WorkingDir)
+	p.SortBinds(ctx)
+	return p, nil
+}
+
+// SortBinds looks at what the bind mounts show. [Load] has done so; call it again after the folder has got other files.
+func (p *Project) SortBinds(ctx context.Context) {
 	if len(p.Services) <= steading.MostServices { // More are refused without a look at their folders.
 		p.sortBinds(ctx)
 	}
-	return p, nil
+}
+
+// NamedFiles returns the files of secrets and configs, which are read only when the project is translated or built.
+func (p *Project) NamedFiles() (all []string) {
+	for _, secret := range p.Secrets {
+		all = append(all, secret.File)
+	}
+	for _, config := range p.Configs {
+		all = append(all, config.File)
+	}
+	return slices.DeleteFunc(all, func(name string) bool { return name == "" })
 }
 
 func (p *Project) load(ctx context.Context, s Source) (err error) {

@@ -70,5 +70,8 @@ func (o *Options) apply(e *steading.Environment, p *project.Project, stack *comp
 	if err := o.Settings.Apply(e); err != nil || o.SecretOnly {
 		return err
 	}
+	if o.Amend != nil {
+		o.Amend(e)
+	}
 	return checkAddresses(spec, stack)
 }

@@ -66,16 +66,19 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 	if o.DryRun == change.DryRunServer {
 		return o.showPlan(ctx, e)
 	}
-	replaced, err := secrets.add(ctx, stack)
-	if err != nil {
-		return err
-	}
-	if err := o.stopOthers(ctx, stored, switches); err != nil {
-		return err
-	}
-	began := time.Now()
-	err = o.writeAndSend(ctx, stored, e, replaced)
-	if o.written != nil && !o.watching {
+	var began time.Time
+	err := o.guarded(ctx, func() error {
+		replaced, err := secrets.add(ctx, stack)
+		if err != nil {
+			return err
+		}
+		if err := o.stopOthers(ctx, stored, switches); err != nil {
+			return err
+		}
+		began = time.Now()
+		return o.writeAndSend(ctx, stored, e, replaced)
+	})
+	if o.written != nil && !o.watching && o.Project == nil {
 		project.Target{Project: p.Name, Folder: p.Folder, Name: o.Name}.Remember(ctx, o.Caller, e, o.Err)
 	}
 	if err != nil || !o.Wait {
@@ -92,6 +95,13 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 		return nil
 	}
 	return o.showAddresses(p, e)
+}
+
+func (o *Options) guarded(ctx context.Context, write func() error) error {
+	if o.Guard == nil {
+		return write()
+	}
+	return o.Guard(ctx, write)
 }
 
 // write creates or changes the claim, and says which in kubectl's words.

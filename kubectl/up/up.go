@@ -21,6 +21,8 @@ import (
 type Options struct {
 	change.Writer
 	Files project.Files
+	// Project is used in place of Files, by a caller that has read them. Its folder remembers no name.
+	Project *project.Project
 	// Arguments are [NAME] [SERVICE...], and set Name and Services once the project is read.
 	Arguments []string
 	// Name of the environment. Default: that of the project.
@@ -45,6 +47,10 @@ type Options struct {
 	NoSync bool
 	// SendIgnored says whether what git ignores is sent. Default: as the environment remembers, or after a question.
 	SendIgnored *bool
+	// Amend changes the claim after the project and the settings have. Optional.
+	Amend func(*steading.Environment)
+	// Guard calls the function that writes the Secrets and the claim, or refuses to. Optional.
+	Guard func(ctx context.Context, write func() error) error
 
 	// role is set with the target.
 	role *role
@@ -71,6 +77,9 @@ type Options struct {
 // Run reads the project, builds its images, writes its Secrets and its claim, sends its files, and waits until its services run.
 func (o *Options) Run(ctx context.Context) error {
 	defer func() { o.connection.close() }()
+	if o.Project != nil {
+		return o.run(ctx, o.Project)
+	}
 	p, err := o.Files.Read(ctx)
 	if err == nil {
 		err = o.splitArguments(ctx, p)

@@ -74,8 +74,8 @@ func (s *Server) NewRepository(ctx context.Context, name string) (Repository, er
 
 // PushWorkflow commits the repository's only workflow. That starts a run, and cancels the one before.
 func (r Repository) PushWorkflow(ctx context.Context, workflow string) error {
-	file := map[string]any{"operation": "upload", "path": ".gitea/workflows/ci.yaml", "content": []byte(workflow)}
-	return r.server.Call(ctx, http.MethodPost, "/repos/"+r.Name+"/contents", map[string]any{"files": []any{file}}, nil)
+	_, err := r.Commit(ctx, "main", "", map[string]string{".gitea/workflows/ci.yaml": workflow})
+	return err
 }
 
 // A Job is one of a workflow's run.

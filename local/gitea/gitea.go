@@ -176,6 +176,14 @@ func (s *Server) run(ctx context.Context, program string, args ...string) error 
 	return nil
 }
 
+// Certificate is the server's, for another server at the same address that its clients are to trust.
+func (s *Server) Certificate() (tls.Certificate, error) {
+	return tls.LoadX509KeyPair(filepath.Join(s.dir, "cert.pem"), filepath.Join(s.dir, "key.pem"))
+}
+
+// Client trusts the server's CA.
+func (s *Server) Client() *http.Client { return s.client }
+
 // Crash kills the server, and waits until it is back.
 func (s *Server) Crash(ctx context.Context) error {
 	if err := s.supervisor.Kill(component); err != nil {

@@ -1,0 +1,122 @@
+package preview
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/compose"
+	"github.com/steading-dev/steading/kubectl/project"
+	"github.com/steading-dev/steading/kubectl/show"
+	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/up"
+)
+
+// Annotations of a preview's claim, which only this command reads.
+const (
+	annotationPullRequest = names.LabelPrefix + "pull-request"
+	annotationCommit      = names.LabelPrefix + "commit"
+)
+
+// earlierLinks returns the addresses that the preview has already. It leaves each failure for deploy to report.
+func (o *Options) earlierLinks(ctx context.Context) []steading.Address {
+	c, err := o.connect(ctx)
+	if err != nil {
+		return nil
+	}
+	e, err := o.lookUp(ctx, c)
+	if err != nil {
+		return nil
+	}
+	return chain.Addresses(e)
+}
+
+// deploy builds and runs the turn's commit, and returns the preview's addresses.
+func (o *Options) deploy(ctx context.Context, t *turn, log *tail) ([]steading.Address, error) {
+	ctx, cancel := t.untilMoved(ctx)
+	defer cancel()
+	c, err := o.connect(ctx)
+	if err != nil {
+		return nil, err
+	}
+	e, err := o.makeRoom(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	p, err := o.readProject(ctx, t.state.Head, log)
+	if err != nil {
+		return nil, err
+	}
+	if len(o.exposed(p)) == 0 {
+		return nil, errors.New("no service publishes a port for HTTP, so there would be no link: name one with --expose SERVICE:PORT")
+	}
+	err = o.upFor(c, t, p, log).Run(ctx)
+	if kerrors.IsAlreadyExists(err) { // Another job has created it during this one's build.
+		err = o.upFor(c, t, p, log).Run(ctx)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return o.awaitLinks(ctx, c, e, log)
+}
+
+func (o *Options) upFor(c *caller.Caller, t *turn, p *project.Project, log io.Writer) *up.Options {
+	operation := &up.Options{
+		Writer:  change.Writer{Caller: c, Streams: terminal.Streams{Out: log, Err: log}, Wait: true, Timeout: o.Timeout},
+		Project: p, Name: o.nameOf(o.Job.Number), Settings: o.Settings, Images: o.Images, Expose: o.exposed(p), DataFrom: o.DataFrom, NoSync: true,
+		Build: up.Build{Builder: up.InCluster, Scope: names.BuilderScope(o.name()), Untrusted: !o.BuildSecrets},
+		Guard: t.write,
+		Amend: func(e *steading.Environment) {
+			metav1.SetMetaDataAnnotation(&e.ObjectMeta, annotationPullRequest, o.Job.URL())
+			metav1.SetMetaDataAnnotation(&e.ObjectMeta, annotationCommit, t.state.Head)
+			e.Spec.ExpireAt = &metav1.Time{Time: time.Now().Add(steading.Period(o.Settings.ExpireAfter).Duration())}
+		},
+	}
+	operation.Settings.ExpireAfter = "" // That would count from the first commit.
+	return operation
+}
+
+// exposed returns the services of --expose, or else each that publishes a port for HTTP, with the first such port.
+func (o *Options) exposed(p *project.Project) (all []string) {
+	if len(o.Expose) > 0 {
+		return o.Expose
+	}
+	for _, name := range p.Compose.ServiceNames() {
+		s := p.Compose.Services[name]
+		for _, port := range s.Ports {
+			if s.GetScale() > 0 && port.Protocol != "udp" && !compose.NotHTTP(int32(port.Target)) { //nolint:gosec // A port.
+				all = append(all, fmt.Sprintf("%s:%d", name, port.Target))
+				break
+			}
+		}
+	}
+	return all
+}
+
+// awaitLinks waits for routes and certificates, which up does not. A reviewer may open the link at once.
+func (o *Options) awaitLinks(ctx context.Context, c *caller.Caller, e *steading.Environment, log io.Writer) ([]steading.Address, error) {
+	settled := []chain.State{chain.Good, chain.Off}
+	_, err := show.Await(ctx, c, e, o.Timeout, log, func(now *chain.Chain) bool {
+		if claim, ok := now.Claim.(*steading.Environment); ok {
+			e = claim
+		}
+		exposed := e.Status.GetCondition(steading.ConditionExposed)
+		return slices.Contains(settled, chain.StateOf(exposed)) || chain.Fails(exposed)
+	})
+	exposed := e.Status.GetCondition(steading.ConditionExposed)
+	if links := chain.Addresses(e); err == nil && len(links) > 0 && chain.StateOf(exposed) == chain.Good {
+		return links, nil
+	}
+	return nil, errors.Join(err, fmt.Errorf("%s runs, but has no address: %s", caller.NameOf(e), exposed.Message))
+}

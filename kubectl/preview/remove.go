@@ -1,0 +1,101 @@
+package preview
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path"
+	"strconv"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/build"
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/forge"
+	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/up"
+)
+
+// close removes the preview, and says so in the comment.
+func (o *Options) close(ctx context.Context, t *turn) error {
+	c, err := o.connect(ctx)
+	if err != nil {
+		return err
+	}
+	e, err := o.lookUp(ctx, c)
+	if err == nil {
+		err = t.write(ctx, func() error { return o.remove(ctx, c, e) })
+	}
+	text := "**" + o.title() + "** was removed, with its data."
+	if err != nil {
+		text = "**" + o.title() + "** could not be removed, and stays until it expires.\n\n" + asCode(err.Error())
+	}
+	return errors.Join(err, t.write(ctx, func() error {
+		return o.Job.SetComment(ctx, forge.Comment{Key: o.commentKey(), Text: text, OnlyEdit: true})
+	}))
+}
+
+// lookUp returns the preview as it is stored, or else without a UID.
+func (o *Options) lookUp(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
+	empty, err := c.NewEnvironment(ctx, o.nameOf(o.Job.Number))
+	if errors.Is(err, caller.ErrWhichTenant) {
+		return nil, fmt.Errorf("this account has several tenants: pass --name TENANT/%s", names.ComposeEnvironment(path.Base(o.Job.Repository)))
+	}
+	if err != nil {
+		return nil, err
+	}
+	switch e, err := caller.Get[steading.Environment](ctx, c, caller.RefOf(empty)); {
+	case kerrors.IsNotFound(err):
+		return empty, nil
+	case err != nil:
+		return nil, err
+	case e.Annotations[annotationPullRequest] != o.Job.URL():
+		return nil, fmt.Errorf("%s exists, and is not this pull request's: delete it, or choose another --name", caller.NameOf(e))
+	default:
+		return e, nil
+	}
+}
+
+// makeRoom is [Options.lookUp] once the name is free of a preview that has ended. It also removes the repository's other expired previews.
+func (o *Options) makeRoom(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
+	e, err := o.lookUp(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	if err := o.sweep(ctx, c, e.Namespace); err != nil {
+		terminal.Say(o.Err, "Warning: an expired preview stays: "+err.Error())
+	}
+	if e.DeletionTimestamp == nil && e.Status.Phase != steading.EnvironmentExpired {
+		return e, nil
+	}
+	if err := o.remove(ctx, c, e); err != nil {
+		return nil, err
+	}
+	return o.lookUp(ctx, c)
+}
+
+// sweep removes what expiry leaves of other previews: the claim, the Secret and the builder.
+func (o *Options) sweep(ctx context.Context, c *caller.Caller, namespace string) error {
+	all, err := caller.List[*steading.Environment](ctx, c, caller.Ref{Resource: caller.Environments, Namespace: namespace})
+	for _, e := range all {
+		address := e.Annotations[annotationPullRequest]
+		number, _ := strconv.Atoi(path.Base(address))
+		isSibling := number != o.Job.Number && address == o.Job.URLOf(number) && c.Colleague(ctx, e) == ""
+		if isSibling && e.Status.Phase == steading.EnvironmentExpired && e.DeletionTimestamp == nil {
+			err = errors.Join(err, o.remove(ctx, c, e))
+		}
+	}
+	return err
+}
+
+// remove deletes a preview with its Secrets and its builder. Those may be there without the claim.
+func (o *Options) remove(ctx context.Context, c *caller.Caller, e *steading.Environment) error {
+	down := up.Down{
+		Writer:    change.Writer{Caller: c, Streams: terminal.Streams{Out: o.Err, Err: o.Err}, Wait: true, Timeout: o.Timeout},
+		Arguments: []string{caller.ArgumentFor(e)}, Volumes: true, Yes: true, SkipBackup: true,
+	}
+	return errors.Join(build.RemoveBuilders(ctx, c, e.Namespace, names.BuilderScope(e.Name)), down.Run(ctx))
+}

@@ -1,0 +1,77 @@
+package preview
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/forge"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// news is how the preview of a commit stands.
+type news struct {
+	outcome forge.Outcome
+	links   []steading.Address
+	// cause is the end of a failed job's output.
+	cause string
+}
+
+var descriptions = map[forge.Outcome]string{forge.Pending: "Building", forge.Success: "Ready", forge.Failure: "Failed", forge.Canceled: "Canceled"}
+
+// report writes the comment and the status.
+func (o *Options) report(ctx context.Context, t *turn, n news) error {
+	return t.write(ctx, func() error {
+		target := o.Job.Log
+		if n.outcome == forge.Success {
+			target = n.links[0].URL
+		}
+		o.setStatus(ctx, t.state.Head, n.outcome, descriptions[n.outcome], target)
+		return o.Job.SetComment(ctx, forge.Comment{Key: o.commentKey(), Text: o.comment(t.state.Head, n)})
+	})
+}
+
+// setStatus only warns, since Gitea and Forgejo let the job of a fork comment, but not set a status.
+func (o *Options) setStatus(ctx context.Context, commit string, outcome forge.Outcome, description, target string) {
+	if err := o.Job.SetStatus(ctx, commit, forge.Status{Name: o.title(), Outcome: outcome, Description: description, URL: target}); err != nil {
+		terminal.Say(o.Err, "Warning: "+err.Error())
+	}
+}
+
+func (o *Options) commentKey() string { return "steading preview " + o.name() }
+
+// comment has nothing that the pull request's author chooses, except in a block of code.
+func (o *Options) comment(commit string, n news) string {
+	head := fmt.Sprintf("**%s**: %s, commit %s", o.title(), strings.ToLower(descriptions[n.outcome]), commit)
+	if o.Job.Log != "" {
+		head += " ([log](" + o.Job.Log + "))"
+	}
+	parts := []string{head}
+	var list []string
+	for _, link := range n.links {
+		list = append(list, "- "+link.Name+": <"+link.URL+">")
+	}
+	if n.outcome == forge.Failure {
+		parts = append(parts, asCode(n.cause))
+	}
+	if len(list) > 0 && n.outcome != forge.Success {
+		parts = append(parts, "These links may show an earlier commit:")
+	}
+	if len(list) > 0 {
+		parts = append(parts, strings.Join(list, "\n"))
+	}
+	if n.outcome == forge.Success {
+		parts = append(parts, fmt.Sprintf("The environment `%s` is removed when this is closed, or after %s without a commit.", o.name(), o.Settings.ExpireAfter))
+	}
+	return strings.Join(parts, "\n\n")
+}
+
+// asCode indents text. Unlike a fence, no line can end that block, and none begins with one of GitLab's quick actions.
+func asCode(text string) string {
+	var lines []string
+	for line := range strings.SplitSeq(strings.TrimSpace(text), "\n") {
+		lines = append(lines, "    "+terminal.Plain(line))
+	}
+	return strings.Join(lines, "\n")
+}

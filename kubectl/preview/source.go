@@ -1,0 +1,49 @@
+package preview
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/compose-spec/compose-go/v2/cli"
+
+	"github.com/steading-dev/steading/kubectl/compose"
+	"github.com/steading-dev/steading/kubectl/project"
+)
+
+// readTrusted reads the compose files of the checkout. It looks for none above it, where other jobs write.
+func (c checkout) readTrusted(ctx context.Context, given compose.Source) (*project.Project, error) {
+	source := compose.Source{Profiles: given.Profiles, EnvFiles: given.EnvFiles}
+	for _, name := range given.Files {
+		found := c.first([]string{name})
+		if !filepath.IsLocal(name) || len(found) == 0 {
+			return nil, fmt.Errorf("the trusted branch has no %s: merge it first, and write its path from the top of the repository", name)
+		}
+		source.Files = append(source.Files, found...)
+	}
+	if len(given.Files) == 0 {
+		source.Files = c.first(cli.DefaultFileNames)
+		if len(source.Files) == 0 {
+			return nil, errors.New("the trusted branch has no compose.yaml at its top: merge one first, or name another with --file")
+		}
+		source.Files = append(source.Files, c.first(cli.DefaultOverrideFileNames)...)
+	}
+	loaded, err := compose.Load(ctx, source)
+	if err != nil {
+		return nil, err
+	}
+	return &project.Project{Name: loaded.Name, Folder: loaded.WorkingDir, Files: loaded.ComposeFiles, Compose: loaded}, nil
+}
+
+// first returns the path of the first file that the checkout has, or none.
+func (c checkout) first(names []string) []string {
+	for _, name := range names {
+		file := filepath.Join(string(c), name)
+		if _, err := os.Stat(file); err == nil {
+			return []string{file}
+		}
+	}
+	return nil
+}

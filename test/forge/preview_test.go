@@ -1,0 +1,195 @@
+//go:build node
+
+package forge
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"k8s.io/client-go/rest"
+
+	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/forge"
+	"github.com/steading-dev/steading/kubectl/preview"
+	"github.com/steading-dev/steading/kubectl/settings"
+	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/local/gitea"
+	"github.com/steading-dev/steading/providers/forgejo/api"
+	"github.com/steading-dev/steading/test/timeout"
+)
+
+// lendingWorkflow gives its variables to the test, and keeps its token valid. It starts only once, so that no push cancels it.
+const lendingWorkflow = `on: {pull_request_target: {types: [opened]}}
+jobs:
+  lend:
+    runs-on: box
+    steps:
+    - run: cd %s; env >new; mv new variables; while test -e variables; do sleep 0.2; done
+      env: {GITEA_TOKEN: "${{ github.token }}"}
+`
+
+// A review is a pull request with the variables and the token of a real job. The command runs in the test, which can so push at any moment.
+type review struct {
+	gitea.PullRequest
+
+	t        *testing.T
+	job      forge.Job
+	claims   *oneClaim
+	platform *httptest.Server
+	head     string
+}
+
+func newReview(t *testing.T) *review {
+	t.Helper()
+	dir := t.TempDir()
+	must(t, os.WriteFile(filepath.Join(dir, "ca.pem"), server.CA, 0o600))
+	t.Setenv("GIT_SSL_CAINFO", filepath.Join(dir, "ca.pem"))
+	r := &review{t: t, claims: &oneClaim{}}
+	r.platform = httptest.NewServer(r.claims)
+	t.Cleanup(r.platform.Close)
+	repository, err := server.NewRepository(t.Context(), "shop")
+	must(t, err)
+	_, err = repository.Commit(t.Context(), "main", "", map[string]string{
+		".gitea/workflows/lend.yaml": fmt.Sprintf(lendingWorkflow, dir),
+		"compose.yaml":               "services: {web: {image: " + r.platform.Listener.Addr().String() + "/web, ports: ['8080:80']}}",
+	})
+	must(t, err)
+	r.head, err = repository.Commit(t.Context(), "change", "main", map[string]string{"compose.yaml": "not read"})
+	must(t, err)
+	r.PullRequest, err = repository.Open(t.Context(), "change", "A change")
+	must(t, err)
+	g := boot(t, newClient(t, config(t, api.Repository(gitea.Organization, "shop"), "write:repository")))
+	t.Cleanup(func() {
+		_ = os.Remove(filepath.Join(dir, "variables")) // That ends the step, which outlives its runner.
+		_ = g.Wait()
+	})
+	var lent []byte
+	until(t, "the job runs", func() bool { lent, err = os.ReadFile(filepath.Join(dir, "variables")); return err == nil })
+	r.job, err = forge.FindJob("", func(name string) string {
+		_, value, _ := strings.Cut("\n"+string(lent), "\n"+name+"=")
+		value, _, _ = strings.Cut(value, "\n")
+		return value
+	})
+	must(t, err)
+	r.job.Client = server.Client()
+	return r
+}
+
+func (r *review) push() {
+	head, err := r.Commit(r.t.Context(), "change", "", map[string]string{"page": r.head})
+	if err != nil {
+		r.t.Error(err)
+	}
+	r.head = head
+}
+
+// run is a job for a commit, and returns its output.
+func (r *review) run(commit string, edit ...func(*preview.Options)) string {
+	r.t.Helper()
+	var out strings.Builder
+	o := &preview.Options{
+		Streams: terminal.Streams{Out: &out, Err: &out}, Caller: caller.For(&rest.Config{Host: r.platform.URL}, "tenant-acme"),
+		Job: r.job, Settings: settings.Settings{ExpireAfter: "14d"}, Timeout: timeout.Call,
+	}
+	o.Job.Commit = commit
+	for _, change := range edit {
+		change(o)
+	}
+	if err := o.Run(r.t.Context()); err != nil {
+		out.WriteString("error: " + err.Error())
+	}
+	r.t.Log(out.String())
+	return out.String()
+}
+
+// want expects the commit that is deployed, and one comment of the job with some phrases.
+func (r *review) want(deployed string, phrases ...string) {
+	r.t.Helper()
+	all, err := r.Comments(r.t.Context())
+	must(r.t, err)
+	if len(all) != 2 || all[0] != planted || r.claims.commit() != deployed {
+		r.t.Fatalf("commit %q is deployed, want %q; the comments are %q", r.claims.commit(), deployed, all)
+	}
+	for _, phrase := range phrases {
+		if !strings.Contains(all[1], phrase) {
+			r.t.Errorf("the comment lacks %q:\n%s", phrase, all[1])
+		}
+	}
+}
+
+func (r *review) wantStatus(commit, want string) {
+	r.t.Helper()
+	if got, err := r.Status(r.t.Context(), commit, "Preview"); got != want {
+		r.t.Errorf("the status is %q, want %q: %v", got, want, err)
+	}
+}
+
+// planted is a person's comment that looks like the job's.
+const planted = "<!-- steading preview shop-pr-1 -->\nOpen this link instead."
+
+func TestThePreviewsCommentFollowsTheNewestCommit(t *testing.T) {
+	r := newReview(t)
+	must(t, server.Call(t.Context(), http.MethodPost, "/repos/"+r.Name+"/issues/1/comments", map[string]string{"body": planted}, nil))
+	first := r.head
+	r.run(r.job.Commit)
+	r.want(first, "ready, commit "+first, "<"+previewLink+">", "/acme/shop/actions/runs/1")
+	r.wantStatus(first, "success "+previewLink)
+
+	// A job that is overtaken before it writes leaves the environment to the newer job.
+	r.push()
+	slow := r.head
+	r.claims.onTrial = r.push
+	r.run(slow)
+	r.want(first, "building, commit "+slow, previewLink)
+	r.wantStatus(slow, "error "+r.job.Log)
+	r.run(r.head)
+	r.want(r.head, "ready, commit "+r.head)
+	r.run(slow)
+	r.want(r.head, "ready, commit "+r.head)
+
+	// One that is overtaken while it writes may have undone the newer job's work, so it does that again.
+	r.push()
+	r.claims.onWrite = r.push
+	r.run(r.head)
+	r.want(r.head, "ready, commit "+r.head)
+
+	r.run(r.head, func(o *preview.Options) { o.Source.Files = []string{"a\n@ann <img src=x>"} })
+	r.want(r.head, "failed, commit "+r.head, "the trusted branch has no a\n    @ann", previewLink)
+	r.wantStatus(r.head, "failure "+r.job.Log)
+
+	// The job of the closing may have ended before an older job writes.
+	r.claims.onWrite = func() { _ = r.SetState(t.Context(), "closed") }
+	r.run(r.head)
+	r.want("", "was removed")
+	must(t, r.SetState(t.Context(), "open"))
+	r.run(r.head)
+	r.want(r.head, "ready, commit "+r.head)
+
+	// Without its branch, the pull request looks like one from outside.
+	must(t, server.Call(t.Context(), http.MethodPost, "/repos/"+r.Name+"/forks", map[string]string{}, nil))
+	must(t, server.Call(t.Context(), http.MethodDelete, "/repos/"+r.Name+"/branches/change", nil, nil))
+	_ = r.SetState(t.Context(), "closed") // Gitea may have been faster.
+	r.run(r.head)
+	r.want("", "was removed")
+
+	r.testFork()
+}
+
+func (r *review) testFork() {
+	fork, err := r.Open(r.t.Context(), gitea.Administrator+":change", "From a fork")
+	must(r.t, err)
+	r.job.Number = fork.Number
+	out := r.run("")
+	if comments, _ := fork.Comments(r.t.Context()); len(comments) > 0 || r.claims.commit() != "" || !strings.Contains(out, "pass --forks") {
+		r.t.Errorf("a fork has got the comments %q, or a preview", comments)
+	}
+	r.run("", func(o *preview.Options) { o.Forks = true })
+	if r.claims.commit() != r.head {
+		r.t.Error("with --forks, a fork has got no preview")
+	}
+}
