@@ -7,6 +7,7 @@ import (
 	"net/http"
 
 	"github.com/steading-dev/steading/local/gitea"
+	"github.com/steading-dev/steading/local/platform"
 )
 
 type forgeCommand struct{}
@@ -32,6 +33,9 @@ Gitea: %s/%s/actions
 Sign in as %s with the password %s. Its certificate is self-signed, so your browser will warn you.
 Edit .gitea/workflows/ci.yaml there, and watch: kubectl get runnerpools -n tenant-demo -w`
 
+const forgePreview = `
+To get a preview, open this pull request. Its link appears in a comment: %s/%s/compare/main...%s`
+
 // addForge does the work of forge and returns the response's final message.
 func (s *supervisor) addForge(ctx context.Context) message {
 	s.busy.Lock()
@@ -46,6 +50,9 @@ func (s *supervisor) addForge(ctx context.Context) message {
 	}
 	if f := p.Forge; f != nil {
 		m.Line = fmt.Sprintf(forgeAccess, f.URL, f.Example.Name, gitea.Administrator, f.Password)
+		if f.Shop.Name != "" {
+			m.Line += fmt.Sprintf(forgePreview, f.URL, f.Shop.Name, platform.ShopBranch)
+		}
 	}
 	return m
 }

@@ -7,6 +7,7 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -33,10 +34,23 @@ type Forge struct {
 	Example gitea.Repository
 	// Image has the runner, BusyBox, git and curl.
 	Image string
+	// Shop is the repository whose pull requests get previews. It has no name before [Platform.StartPreviews].
+	Shop gitea.Repository
+
+	// front is nil until then.
+	front *http.Server
+}
+
+// Stop the server, and remove its data.
+func (f *Forge) Stop() {
+	if f.front != nil {
+		_ = f.front.Close() // It holds no data.
+	}
+	f.Server.Stop()
 }
 
 // StartForge starts a Gitea, applies a pool for it, pushes a workflow and waits until its jobs have passed. A later call only
-// waits for the jobs that are there.
+// waits for the jobs that are there. A platform with builds also gets [Platform.StartPreviews].
 func (p *Platform) StartForge(ctx context.Context) error {
 	if !p.real() {
 		return errors.New("cannot run jobs on simulated pods: run `make down`, and then `make up NODE=containerd`")
@@ -55,7 +69,10 @@ func (p *Platform) StartForge(ctx context.Context) error {
 		}
 		p.Forge = f
 	}
-	return p.followJobs(ctx, p.Forge.Example)
+	if err := p.followJobs(ctx, p.Forge.Example); err != nil || !p.options.Builds {
+		return err
+	}
+	return p.StartPreviews(ctx)
 }
 
 // equip gives a new server its pool and its example.

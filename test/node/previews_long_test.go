@@ -1,0 +1,164 @@
+//go:build node && long
+
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/local/gitea"
+	"github.com/steading-dev/steading/local/platform"
+	"github.com/steading-dev/steading/test/harness"
+)
+
+// TestAPullRequestGetsAPreview follows make forge: the manual's workflow runs in a pool, signs in by invitation, and builds in the cluster.
+func TestAPullRequestGetsAPreview(t *testing.T) {
+	beginLong(t)
+	must(t, suite.StartBuilds(t.Context()))
+	typed(t, "platform forge")
+	must(t, suite.StartPreviews(t.Context()))
+	typed(t, "platform forge", "/acme/shop/compare/main..."+platform.ShopBranch)
+	opened, err := suite.Forge.Shop.Open(t.Context(), platform.ShopBranch, "$(reboot) @ann")
+	must(t, err)
+	p := &pullRequest{T: t, PullRequest: opened}
+
+	link := regexp.MustCompile(`<(http://.*)>`).FindStringSubmatch(p.want(1, "success", "**Preview**: ready"))[1]
+	p.serves(link, "Hello from a pull request")
+	p.serves(link+"/data/orders.txt", "3 teapots")
+
+	dockerfile := "FROM " + suite.Registry.Host() + "/local/busybox:1\nCOPY index.html /www/\n"
+	p.push(map[string]string{"index.html": "slow", "Dockerfile": dockerfile + "RUN sleep 7777"})
+	harness.Eventually(t, "the slow commit is being built", func(ctx context.Context) error { return p.has(ctx, "building, commit "+p.head) })
+	p.push(map[string]string{"index.html": "quick", "Dockerfile": dockerfile, "compose.yaml": "services: {web: {image: other}}"})
+	p.want(3, "success", "ready, commit "+p.head, link)
+	p.wantStatus("success " + link)
+	p.serves(link, "quick")
+
+	p.push(map[string]string{"Dockerfile": dockerfile + "RUN echo the $((1+1)) causes; false"})
+	p.want(4, "failure", "failed, commit "+p.head, "the 2 causes", link)
+	p.wantStatus("failure " + suite.Forge.URL)
+	p.serves(link, "quick")
+
+	p.push(map[string]string{"index.html": "mended", "Dockerfile": dockerfile})
+	p.want(5, "success", "ready, commit "+p.head, link)
+	p.serves(link, "mended")
+	p.serves(link+"/data/orders.txt", "3 teapots")
+
+	must(t, p.SetState(t.Context(), "closed"))
+	p.want(6, "success", "was removed")
+	harness.Eventually(t, "only the seed is left", onlyTheSeed)
+}
+
+type pullRequest struct {
+	*testing.T
+	gitea.PullRequest
+
+	head string
+	// logged is the number of jobs whose output the test has shown.
+	logged int
+}
+
+func (p *pullRequest) push(files map[string]string) {
+	p.Helper()
+	var err error
+	p.head, err = p.Commit(p.Context(), platform.ShopBranch, "", files)
+	must(p.T, err)
+}
+
+// has expects one comment, with some phrases.
+func (p *pullRequest) has(ctx context.Context, phrases ...string) error {
+	all, err := p.Comments(ctx)
+	if err != nil || len(all) != 1 || slices.ContainsFunc(phrases, func(phrase string) bool { return !strings.Contains(all[0], phrase) }) {
+		return errors.Join(err, fmt.Errorf("the comments are %q, want one with %q", all, phrases))
+	}
+	return nil
+}
+
+// want waits until a number of jobs have ended, and returns the comment.
+func (p *pullRequest) want(n int, conclusion string, phrases ...string) string {
+	p.Helper()
+	var jobs []gitea.Job
+	harness.Eventually(p.T, fmt.Sprintf("%d jobs have ended", n), func(ctx context.Context) (err error) {
+		jobs, err = p.Jobs(ctx)
+		if err != nil || len(jobs) < n || slices.ContainsFunc(jobs, func(j gitea.Job) bool { return j.Conclusion == "" }) {
+			return errors.Join(err, fmt.Errorf("the jobs are %+v", jobs))
+		}
+		return nil
+	})
+	for _, j := range jobs[p.logged:] {
+		log, _ := p.PullRequest.Log(p.Context(), j) // One that was canceled may have none.
+		p.Logf("%+v:\n%s", j, log)
+	}
+	p.logged = len(jobs)
+	if last := jobs[len(jobs)-1]; last.Conclusion != conclusion {
+		p.Fatalf("the last job's conclusion is %s, want %s", last.Conclusion, conclusion)
+	}
+	must(p.T, p.has(p.Context(), phrases...))
+	all, _ := p.Comments(p.Context())
+	p.Logf("the comment:\n%s", all[0])
+	return all[0]
+}
+
+func (p *pullRequest) wantStatus(beginning string) {
+	p.Helper()
+	if got, err := p.Status(p.Context(), p.head, "Preview"); !strings.HasPrefix(got, beginning) {
+		p.Errorf("the status is %q, want %s: %v", got, beginning, err)
+	}
+}
+
+func (p *pullRequest) serves(link, text string) {
+	p.Helper()
+	to, err := url.Parse(link)
+	must(p.T, err)
+	harness.Eventually(p.T, link+" has "+text, func(ctx context.Context) error {
+		r, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://127.0.0.1:"+to.Port()+to.Path, nil)
+		if err != nil {
+			return err
+		}
+		r.Host = to.Host
+		response, err := http.DefaultClient.Do(r)
+		if err != nil {
+			return err
+		}
+		defer response.Body.Close() //nolint:errcheck // It was only read.
+		if body, _ := io.ReadAll(response.Body); !strings.Contains(string(body), text) {
+			return fmt.Errorf("it has %s", body)
+		}
+		return nil
+	})
+}
+
+func onlyTheSeed(ctx context.Context) error {
+	c, in := suite.Plane.Client(), client.InNamespace("tenant-demo")
+	claims, secrets, namespaces := &steading.EnvironmentList{}, &corev1.SecretList{}, &corev1.NamespaceList{}
+	var left []string
+	err := errors.Join(c.List(ctx, claims, in), c.List(ctx, secrets, in), c.List(ctx, namespaces))
+	for _, e := range claims.Items {
+		left = append(left, "environment "+e.Name)
+	}
+	for _, s := range secrets.Items {
+		left = append(left, "secret "+s.Name)
+	}
+	for _, n := range namespaces.Items {
+		left = append(left, "namespace "+n.Name)
+	}
+	left = slices.DeleteFunc(left, func(name string) bool {
+		return !strings.Contains(name, "shop-pr") && !strings.Contains(name, "builder-previews")
+	})
+	if len(left) > 0 {
+		return fmt.Errorf("there is still %s", strings.Join(left, ", "))
+	}
+	return err
+}
