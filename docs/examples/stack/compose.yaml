@@ -1,4 +1,4 @@
-# An application with a migration and a database. preview.yaml runs it for each pull request.
+# An application with a migration and a database. The workflows beside it run it for each pull request.
 name: shop
 services:
   web:
