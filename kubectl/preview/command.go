@@ -39,7 +39,8 @@ It signs in with ` + login.Variable + `, and writes with FORGEJO_TOKEN, GITEA_TO
 			if len(args) > 1 {
 				return terminal.UsageError("give at most one pull request")
 			}
-			if o.Job, err = forge.FindJob(cmp.Or(args...), os.Getenv); err != nil {
+			o.Job, err = forge.FindJob(cmp.Or(args...), os.Getenv)
+			if err != nil {
 				return terminal.UsageError(err.Error())
 			}
 			o.Streams = cmdline.Streams(cmd)

@@ -62,7 +62,8 @@ func (o *Options) Run(ctx context.Context) (err error) {
 	if err := o.check(); err != nil {
 		return err
 	}
-	if o.scratch, err = os.MkdirTemp("", "steading-preview-"); err != nil {
+	o.scratch, err = os.MkdirTemp("", "steading-preview-")
+	if err != nil {
 		return err
 	}
 	defer o.cleanUp()
