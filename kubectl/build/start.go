@@ -77,7 +77,7 @@ func (s *start) step(ctx context.Context) (bool, error) {
 	if err := refusal(e); err != nil {
 		return false, err
 	}
-	if e.Status.Namespace == "" || e.AwaitsRestart() {
+	if e.Status.GetCondition(steading.ConditionBoundaryReady).Status != corev1.ConditionTrue && e.Status.Power == "" || e.AwaitsRestart() {
 		s.say(e.Status.Message)
 		return false, nil
 	}

@@ -47,13 +47,13 @@ type BuilderPod struct {
 	// Container is BuildKit's. It is zero until the kubelet tells of it.
 	Container corev1.ContainerStatus
 
-	via *caller.Caller
+	login func(context.Context) (*caller.Caller, error)
 }
 
 // BuilderPod fails with an error of [Lacks] while there is none.
 func (s *Stack) BuilderPod(ctx context.Context) (BuilderPod, error) {
 	p, err := s.memberPod(ctx, "")
-	found := BuilderPod{Pod: &p.Pod, via: p.via}
+	found := BuilderPod{Pod: &p.Pod, login: s.login}
 	for _, c := range p.Status.ContainerStatuses {
 		if c.Name == names.RuntimeContainer {
 			found.Container = c
@@ -64,5 +64,16 @@ func (s *Stack) BuilderPod(ctx context.Context) (BuilderPod, error) {
 
 // Run connects to a command of the agent. The connection lasts until it is closed or ctx ends.
 func (b BuilderPod) Run(ctx context.Context, command []string) io.ReadWriteCloser {
-	return pod{Pod: *b.Pod, via: b.via}.converse(ctx, names.RuntimeContainer, command)
+	via, err := b.login(ctx) // A build can outlast a token.
+	if err != nil {
+		return brokenConn{err}
+	}
+	return pod{Pod: *b.Pod, via: via}.converse(ctx, names.RuntimeContainer, command)
 }
+
+// A brokenConn tells its error as an exec does that cannot begin.
+type brokenConn struct{ err error }
+
+func (b brokenConn) Read([]byte) (int, error)  { return 0, b.err }
+func (b brokenConn) Write([]byte) (int, error) { return 0, b.err }
+func (b brokenConn) Close() error              { return nil }

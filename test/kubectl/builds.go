@@ -29,7 +29,7 @@ func testEachMemberHasABuilder(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	said := ada.Want(t, up, 1, "Starting builder builders/builder-builders-ada-", "only simulates pods")
+	said := ada.Want(t, up, 1, "cannot start builder builder-builders-ada-", "only simulates pods")
 	builder := harness.Environment("builders", names.Builder("builders-ada", ""))
 	harness.Change(t, suite, builder, func(e *steading.Environment) { e.Spec.State = steading.StateStopped })
 	suite.WaitFor(t, builder, "stopped", func(e *steading.Environment) bool { return e.Status.Power == steading.PowerStopped })
@@ -43,5 +43,5 @@ func testEachMemberHasABuilder(t *testing.T) {
 	if harness.Get(t, suite, builder).Spec.State != steading.StateStopped {
 		t.Error("the builder was started for an image that exists")
 	}
-	bob.Want(t, up+" --dry-run=client -o yaml", 0, names.BuilderRepository(suite.Registry.Host()+"/builders", "builders", "builders-bob", "", "shop-web"))
+	bob.Want(t, up+" builders/bobs --dry-run=client -o yaml", 0, names.BuilderRepository(suite.Registry.Host()+"/builders", "builders", "builders-bob", "", "shop-web"))
 }
