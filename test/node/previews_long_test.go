@@ -141,7 +141,7 @@ func (p *pullRequest) serves(link, text string) {
 }
 
 func onlyTheSeed(ctx context.Context) error {
-	c, in := suite.Plane.Client(), client.InNamespace("tenant-demo")
+	c, in := suite.Admin, client.InNamespace("tenant-demo")
 	claims, secrets, namespaces := &steading.EnvironmentList{}, &corev1.SecretList{}, &corev1.NamespaceList{}
 	var left []string
 	err := errors.Join(c.List(ctx, claims, in), c.List(ctx, secrets, in), c.List(ctx, namespaces))
