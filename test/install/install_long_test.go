@@ -61,7 +61,8 @@ const asAda = "export HOME=$PWD/ada; unset KUBECONFIG; mkdir -p ada/shop; cd ada
 func (c *cluster) wantALink(t *testing.T) {
 	t.Helper()
 	c.run(t, "kubectl steading invite ada@example.com --tenant acme >invitation")
-	c.run(t, asAda+`kubectl steading login "$(cat ../../invitation)"`)
+	c.run(t, asAda+`kubectl steading login "$(cat ../../invitation)"
+timeout 300 sh -c 'until kubectl auth can-i create environments; do sleep 1; done'`)
 	c.run(t, asAda+`cat >compose.yaml <<EOF
 services:
   web:
