@@ -27,11 +27,7 @@ type BuiltImage struct {
 
 // AskForImage has provider-runtime look an image of a builder up, or push it. Only a push needs a builder that runs.
 func AskForImage(ctx context.Context, c *caller.Caller, builder *steading.Environment, image ImageRequest) (BuiltImage, error) {
-	v, err := new(choice).visitOf(c, builder, io.Discard)
-	if err != nil {
-		return BuiltImage{}, err
-	}
-	answer, err := v.request(ctx, requestSpec{Type: "Image", Image: &image})
+	answer, err := requestAccess(ctx, c, builder.Namespace, "builder "+builder.Name, requestSpec{Environment: builder.Name, Type: "Image", Image: &image})
 	if err != nil {
 		return BuiltImage{}, err
 	}
