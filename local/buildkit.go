@@ -31,9 +31,13 @@ func (r *Registry) PushBuildKit(ctx context.Context, progress func(string)) (str
 	if err != nil {
 		return "", err
 	}
+	runc := "/usr/sbin/runc"
+	if !exists(runc) && exists("/usr/bin/runc") { // Docker's own packages have it there.
+		runc = "/usr/bin/runc"
+	}
 	programs := []Program{
 		{File: tools.Path(toolchain.BuildKit), As: "/usr/bin/buildkitd"}, {File: tools.Path(toolchain.Buildctl), As: "/usr/bin/buildctl"},
-		{File: "/usr/bin/rootlesskit", Debian: "rootlesskit"}, {File: "/usr/sbin/runc", Debian: "runc"},
+		{File: "/usr/bin/rootlesskit", Debian: "rootlesskit"}, {File: runc, Debian: "runc"},
 		{File: "/etc/ssl/certs/ca-certificates.crt", Debian: "ca-certificates"},
 	}
 	for _, m := range idMappers {
