@@ -139,7 +139,7 @@ func Begin(ctx context.Context, c *caller.Caller, e *steading.Environment) error
 		if len(x.Status.Environments) > 0 {
 			last = x.Status.Environments[0].progress
 		}
-		if last.Phase == "" || last.Reason == steading.ReasonNoDestination {
+		if last.Phase == "" || last.Phase == phasePending && (last.Message == "" || last.Reason == steading.ReasonNoDestination) {
 			return last
 		}
 		return progress{Phase: phaseComplete} // That ends the wait.

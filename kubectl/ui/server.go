@@ -89,7 +89,7 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request, req request) {
 		if ctx.Err() == nil {
 			read.Err = err
 		}
-		read.Refusal = s.mayChange(ctx, read.Chain)
+		read.Refusal = s.mayChange(r.Context(), read.Chain)
 		read.Usage = s.readUsage(ctx, req)
 		read.Log = s.readLog(r.Context(), req)
 	}

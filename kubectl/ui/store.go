@@ -11,6 +11,7 @@ import (
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/steading-dev/steading/gate/signin"
 	"github.com/steading-dev/steading/kubectl/caller"
 )
 
@@ -89,7 +90,7 @@ func (s *store) run(ctx context.Context, c *caller.Caller) {
 
 // isRefusal tells a caller without rights from an API server that does not answer.
 func isRefusal(err error) bool {
-	return errors.Is(err, caller.ErrNoTenant) || kerrors.IsUnauthorized(err) || kerrors.IsForbidden(err)
+	return errors.Is(err, caller.ErrNoTenant) || errors.As(err, new(signin.RefusedError)) || kerrors.IsUnauthorized(err) || kerrors.IsForbidden(err)
 }
 
 func (s *store) watchScope(ctx context.Context, c *caller.Caller, scope caller.Scope) context.CancelFunc {
