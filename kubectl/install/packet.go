@@ -35,9 +35,7 @@ func (p proof) blocksPackets(ctx context.Context, e *steading.Environment, s *ru
 	if err != nil {
 		return err
 	}
-	i := slices.IndexFunc(running, func(pod corev1.Pod) bool {
-		return pod.Status.Phase == corev1.PodRunning && pod.DeletionTimestamp == nil
-	})
+	i := slices.IndexFunc(running, func(pod corev1.Pod) bool { return listens(pod) && pod.DeletionTimestamp == nil })
 	if i < 0 {
 		return errors.New("its environment is ready, but has no pod that runs")
 	}
