@@ -6,10 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	"filippo.io/age"
+	"golang.org/x/time/rate"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -29,6 +32,27 @@ var (
 	accounts = v1alpha1.GroupVersion.WithResource("accounts")
 	signIns  = v1alpha1.GroupVersion.WithResource("signins")
 )
+
+// limits keep one user from occupying provider-runtime. The burst is for the jobs of CI, which share a name.
+type limits struct {
+	mu     sync.Mutex
+	byUser map[string]*rate.Limiter
+}
+
+func (l *limits) wait(ctx context.Context, user string) error {
+	const perSecond, burst = 1, 50
+	l.mu.Lock()
+	maps.DeleteFunc(l.byUser, func(name string, rested *rate.Limiter) bool { return name != user && rested.Tokens() >= burst })
+	if l.byUser == nil {
+		l.byUser = map[string]*rate.Limiter{}
+	}
+	if l.byUser[user] == nil {
+		l.byUser[user] = rate.NewLimiter(perSecond, burst)
+	}
+	limiter := l.byUser[user]
+	l.mu.Unlock()
+	return limiter.Wait(ctx)
+}
 
 func (p *platform) watchAccounts(ctx context.Context) (err error) {
 	p.accounts, err = watch(ctx, p.client.Resource(accounts), "", cache.InformerOptions{
@@ -84,6 +108,9 @@ func (p *platform) Invited(digest string) *v1alpha1.Account {
 func (p *platform) SignIn(ctx context.Context, who v1alpha1.SignInSpec) (signin.Grant, error) {
 	ctx, cancel := context.WithTimeout(ctx, signInTimeout)
 	defer cancel()
+	if err := p.limits.wait(ctx, who.User); err != nil {
+		return signin.Grant{}, fmt.Errorf("%s asks for too many tokens: %w", who.User, err)
+	}
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
 		return signin.Grant{}, err
@@ -156,7 +183,8 @@ func (p *platform) Record(ctx context.Context, of *v1alpha1.Account, change func
 		if err := change(&a.Status); err != nil {
 			return err
 		}
-		if u.Object["status"], err = runtime.DefaultUnstructuredConverter.ToUnstructured(&a.Status); err != nil {
+		u.Object["status"], err = runtime.DefaultUnstructuredConverter.ToUnstructured(&a.Status)
+		if err != nil {
 			return err
 		}
 		_, err = client.UpdateStatus(ctx, u, metav1.UpdateOptions{})

@@ -92,6 +92,7 @@ func (l Login) handler(ctx context.Context, p *platform, log *slog.Logger) (http
 type platform struct {
 	client                   dynamic.Interface
 	edges, tenants, accounts cache.Store
+	limits                   limits
 }
 
 // An edge and a tenant repeat the parts of those kinds that the login keeps in memory.

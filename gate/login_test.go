@@ -1,8 +1,10 @@
 package gate
 
 import (
+	"context"
 	"strings"
 	"testing"
+	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/tools/cache"
@@ -46,5 +48,24 @@ func TestTheLoginFindsAHostsEnvironmentByItsName(t *testing.T) {
 		if got := strings.Join(env.Team.Among(user, strings.Fields(groups)), " "); got != want {
 			t.Errorf("the ticket of %s has the groups %q, want %q", user, got, want)
 		}
+	}
+}
+
+func TestOneUserDoesNotUseUpTheTokensOfOthers(t *testing.T) {
+	// A wait that would outlast its deadline fails at once.
+	wait := func(l *limits, user string) error {
+		ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
+		defer cancel()
+		return l.wait(ctx, user)
+	}
+	l := &limits{}
+	if err := wait(l, "ada"); err != nil {
+		t.Fatal(err)
+	}
+	for range 10000 {
+		l.byUser["ada"].Reserve()
+	}
+	if ada, ben := wait(l, "ada"), wait(l, "ben"); ada == nil || ben != nil {
+		t.Errorf("Ada gets %v, and Ben %v", ada, ben)
 	}
 }

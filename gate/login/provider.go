@@ -129,7 +129,8 @@ func (c *client) refresh(ctx context.Context, s session, groups string) (vouched
 	case raw == "":
 		v.claims = info
 	default:
-		if v, _, err = c.verify(ctx, token); err != nil {
+		v, _, err = c.verify(ctx, token)
+		if err != nil {
 			return v, err
 		}
 	}

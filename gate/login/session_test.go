@@ -128,7 +128,7 @@ func withoutProvider(o *Options) { o.Provider = Provider{} }
 // ask expects a problem with the phrase, or none if the phrase is empty.
 func (u *user) ask(path string, q signin.Request, phrase string) (a signin.Answer) {
 	u.Helper()
-	body, _ := json.Marshal(q)
+	body, _ := json.Marshal(q)                                                            //nolint:errchkjson // Strings cannot fail.
 	got := u.read(u.client.Post(u.login+path, "application/json", bytes.NewReader(body))) //nolint:bodyclose // It is closed by read.
 	if err := json.Unmarshal([]byte(got.body), &a); err != nil || (phrase == "") != (a.Problem == "") || !strings.Contains(a.Problem, phrase) {
 		u.Fatalf("%s answers %d %s, want the problem %q", path, got.status, got.body, phrase)

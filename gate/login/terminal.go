@@ -98,7 +98,7 @@ func writeJSON(w http.ResponseWriter, status int, value any) {
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
 	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(value) // It fails only if the client has left.
+	_ = json.NewEncoder(w).Encode(value) //nolint:errchkjson // It fails only if the client has left.
 }
 
 // begin answers an invitation or a code with a session and its first token.
@@ -107,10 +107,12 @@ func (l *Login) begin(ctx context.Context, q signin.Request, a *signin.Answer) e
 	if err != nil {
 		return err
 	}
-	if a.Session, err = l.sealer.seal(ctx, inTerminal, s); err != nil {
+	a.Session, err = l.sealer.seal(ctx, inTerminal, s)
+	if err != nil {
 		return err
 	}
-	a.Grant, a.Invited = g, s.invited()
+	a.Grant = g
+	a.Invited = s.invited()
 	a.Tenants, _ = l.platform.Tenants(s.User, s.Groups)
 	l.signIns.ok.Inc()
 	l.log.Info("Signed a terminal in", "user", s.User)
@@ -164,7 +166,8 @@ func (l *Login) token(ctx context.Context, q signin.Request, a *signin.Answer) e
 		return err
 	}
 	s, failed := l.renew(ctx, s)
-	if a.Session, err = l.sealer.seal(ctx, inTerminal, s); err != nil || failed != nil {
+	a.Session, err = l.sealer.seal(ctx, inTerminal, s)
+	if err != nil || failed != nil {
 		return errors.Join(failed, err)
 	}
 	a.Grant, err = l.grant(ctx, &s)

@@ -44,7 +44,8 @@ func (t transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	_ = response.Body.Close()
 	r = r.Clone(r.Context())
 	if r.GetBody != nil {
-		if r.Body, err = r.GetBody(); err != nil {
+		r.Body, err = r.GetBody()
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -60,7 +60,7 @@ func newLaptop(t *testing.T) *laptop {
 	t.Cleanup(server.Close)
 	mux := http.NewServeMux()
 	mux.HandleFunc(signin.PlatformPath, func(w http.ResponseWriter, _ *http.Request) {
-		_ = json.NewEncoder(w).Encode(signin.Platform{Server: server.URL, CA: pemOf(server), Provider: true})
+		l.write(w, signin.Platform{Server: server.URL, CA: pemOf(server), Provider: true})
 	})
 	mux.HandleFunc("/session/", l.serveSession)
 	l.login = httptest.NewServer(mux)
@@ -89,13 +89,19 @@ func (l *laptop) serveSession(w http.ResponseWriter, r *http.Request) {
 	var q signin.Request
 	if json.NewDecoder(r.Body).Decode(&q) != nil || q.Invitation != "right" && q.Code != "right" && q.Session != fmt.Sprint("session-", l.answered) {
 		w.WriteHeader(http.StatusForbidden)
-		_ = json.NewEncoder(w).Encode(signin.Answer{Problem: "refused"})
+		l.write(w, signin.Answer{Problem: "refused"})
 		return
 	}
 	l.answered++
-	_ = json.NewEncoder(w).Encode(signin.Answer{Session: fmt.Sprint("session-", l.answered), Tenants: []string{"acme"}, Grant: signin.Grant{
+	l.write(w, signin.Answer{Session: fmt.Sprint("session-", l.answered), Tenants: []string{"acme"}, Grant: signin.Grant{
 		User: "login:ada", Groups: l.groups, Token: fmt.Sprint("token-", l.answered), Impersonates: true, Seconds: 600,
 	}})
+}
+
+func (l *laptop) write(w io.Writer, answer any) {
+	if err := json.NewEncoder(w).Encode(answer); err != nil {
+		l.Error(err)
+	}
 }
 
 func (l *laptop) check(err error) {

@@ -220,7 +220,7 @@ func (c *company) left(t *testing.T) {
 	harness.Change(t, suite, c.tenant, func(x *steading.Tenant) { x.Spec.Members = nil })
 	harness.Eventually(t, "the API server and the gate refuse her", func(context.Context) error {
 		c.Open(t, c.address)
-		output, _ := c.ada.Try(t, "status") //nolint:contextcheck // It uses the test's context.
+		output, _ := c.ada.Try(t, "status")
 		if title := c.Eval(t, `document.querySelector("h1").textContent`); !strings.Contains(output, "Forbidden") || !strings.Contains(title, "not open to you") {
 			return fmt.Errorf("%s: %s", title, output)
 		}

@@ -73,7 +73,7 @@ func (p *person) as(group string) steading.Subject {
 func (p *person) arrive(t *testing.T, login *joining.Login) {
 	t.Helper()
 	var came joining.Person
-	switch p.arrival { //nolint:exhaustive // The last is the default.
+	switch p.arrival {
 	case byProvider:
 		came = login.FromProvider(t, p.account)
 	case byInvitation:
