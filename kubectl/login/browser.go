@@ -44,7 +44,7 @@ func (o *Login) inBrowser(ctx context.Context, login string, platform signin.Pla
 	}
 	server := &http.Server{Handler: receiver(challenge, redeem, outcomes), ReadHeaderTimeout: time.Minute}
 	go func() { _ = server.Serve(l) }() // A pasted code works without it.
-	defer server.Close()                //nolint:errcheck // Its last answer is sent.
+	defer finish(ctx, server)
 
 	link := signin.TerminalLink(login, challenge, int(netip.MustParseAddrPort(l.Addr().String()).Port()))
 	o.prompt(link, platform)
@@ -58,6 +58,14 @@ func (o *Login) inBrowser(ctx context.Context, login string, platform signin.Pla
 	case result := <-outcomes:
 		return result.answer, result.err
 	}
+}
+
+// finish lets the browser have its page before the program ends. A connection that it has only opened in advance holds nothing up for long.
+func finish(ctx context.Context, server *http.Server) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
+	defer cancel()
+	_ = server.Shutdown(ctx) // Close ends what is left.
+	_ = server.Close()
 }
 
 func (o *Login) prompt(link string, platform signin.Platform) {
@@ -94,13 +102,10 @@ func receiver(challenge string, redeem func(string) outcome, outcomes chan<- out
 			p = page.Page{Status: http.StatusForbidden, Tone: page.Locked, Title: "You are not signed in", Text: "The login failed: " + result.err.Error() + "."}
 		}
 		p.Write(w, r)
-		// The request's context ends once the whole page is sent.
-		context.AfterFunc(r.Context(), func() {
-			select {
-			case outcomes <- result:
-			default:
-			}
-		})
+		select {
+		case outcomes <- result:
+		default:
+		}
 	})
 	return mux
 }

@@ -149,6 +149,13 @@ func (c *company) signInTerminal(t *testing.T, u harness.PluginUser, atProvider 
 	})
 }
 
+// kubectl returns all that plain kubectl prints for Ada.
+func (c *company) kubectl(t *testing.T, args ...string) string {
+	t.Helper()
+	output, _ := exec.CommandContext(t.Context(), suite.Kubectl(), append(args, "--kubeconfig", c.ada.Kubeconfig, "--cache-dir", t.TempDir())...).CombinedOutput()
+	return string(output)
+}
+
 func (c *company) member(t *testing.T) {
 	c.signInTerminal(t, c.ada, func() {
 		c.Eval(t, `document.querySelector("#user_name").focus()`)
@@ -158,8 +165,8 @@ func (c *company) member(t *testing.T) {
 		c.click(t, "#authorize-app")
 	})
 	c.ada.Want(t, "whoami", 0, "Name "+ada+" Groups "+developers+" TENANT ROLE wonka member")
-	if output, err := exec.CommandContext(t.Context(), suite.Kubectl(), "--kubeconfig", c.ada.Kubeconfig, "auth", "whoami").CombinedOutput(); !strings.Contains(string(output), ada) {
-		t.Errorf("plain kubectl: %v: %s", err, output)
+	if output := c.kubectl(t, "auth", "whoami"); !strings.Contains(output, ada) {
+		t.Errorf("plain kubectl says: %s", output)
 	}
 
 	folder, name := t.TempDir(), names.PersonalEnvironment("shop", ada)
@@ -220,7 +227,7 @@ func (c *company) left(t *testing.T) {
 	harness.Change(t, suite, c.tenant, func(x *steading.Tenant) { x.Spec.Members = nil })
 	harness.Eventually(t, "the API server and the gate refuse her", func(context.Context) error {
 		c.Open(t, c.address)
-		output, _ := c.ada.Try(t, "status")
+		output := c.kubectl(t, "get", "environments")
 		if title := c.Eval(t, `document.querySelector("h1").textContent`); !strings.Contains(output, "Forbidden") || !strings.Contains(title, "not open to you") {
 			return fmt.Errorf("%s: %s", title, output)
 		}
@@ -247,6 +254,6 @@ func (c *company) reviewer(t *testing.T) {
 		return nil
 	})
 	rita := joining.Laptop(t)
-	c.signInTerminal(t, rita, func() { c.shoot(t, "terminal") })
+	c.signInTerminal(t, rita, func() {})
 	rita.Want(t, "whoami", 0, "Name login:rita TENANT ROLE wonka viewer")
 }

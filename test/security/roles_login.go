@@ -138,7 +138,9 @@ func (c *crew) ci(t *testing.T) {
 	owner.Want(t, "backup crew/dev --name seed", 0, "is complete")
 	job.await(t, runs("backups crew/dev --path ."), true)
 	for _, line := range []string{"exec crew/dev -- true", "exec crew/demo -- true", "stop crew/dev", "restore crew/dev --from seed"} {
-		job.await(t, runs(line), false)
+		if err := wantAnswer(runs(line)(t, job), false); err != nil {
+			t.Errorf("%s: %v", line, err)
+		}
 	}
 
 	stolen := keptToken(t, job)
