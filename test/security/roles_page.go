@@ -42,7 +42,7 @@ func (c *crew) askPage(t *testing.T, p *person, path, action string) (string, er
 		return "", errDenied
 	case answer.StatusCode >= http.StatusBadRequest && !nothingInside.MatchString(text):
 		return "", failureOf(answer.Status + " " + text)
-	case strings.Contains(text, "Waiting for the cluster"): // The machine is busy.
+	case strings.Contains(text, "Waiting for the cluster"), strings.Contains(text, "context deadline exceeded"): // The machine is busy.
 		return c.askPage(t, p, path, action)
 	default:
 		return text, err
