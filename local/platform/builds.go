@@ -38,7 +38,7 @@ func (p *Platform) AllowBuilds(ctx context.Context, tenant string) error {
 // ensureBuilds is the step of make up. Other examples may lack the tenant.
 func (p *Platform) ensureBuilds(ctx context.Context) error {
 	if err := p.StartBuilds(ctx); err != nil {
-		return fmt.Errorf("%w; to do without builds, run make down and then make up STEADING_BUILDS=false", err)
+		return fmt.Errorf("%w; to do without builds, run make down and then make up without STEADING_BUILDS", err)
 	}
 	return client.IgnoreNotFound(p.AllowBuilds(ctx, buildingTenant))
 }
