@@ -18,6 +18,7 @@ import (
 )
 
 // A kubeconfig is the caller's, in one file or several. It is changed as kubectl config does it, so other entries stay as they are.
+// Paths stay absolute: a plugin beside the file would otherwise become a bare name, which clients look for on the PATH.
 type kubeconfig struct{ clientcmd.ConfigAccess }
 
 // openKubeconfig makes sure that a session and its context can be written.
@@ -92,7 +93,7 @@ func (k kubeconfig) add(login string, p signin.Platform, a signin.Answer) (crede
 	user.LocationOfOrigin = s.Kubeconfig
 	config.AuthInfos[s.Context] = user
 	setContext(config, s.Context, p, a.Tenants)
-	return s, clientcmd.ModifyConfig(k, *config, true)
+	return s, clientcmd.ModifyConfig(k, *config, false)
 }
 
 func setContext(config *api.Config, name string, p signin.Platform, tenants []string) {
@@ -139,7 +140,7 @@ func (k kubeconfig) remove(name, previous string) error {
 			config.CurrentContext = previous
 		}
 	}
-	return clientcmd.ModifyConfig(k, *config, true)
+	return clientcmd.ModifyConfig(k, *config, false)
 }
 
 // current returns the name and the session of the caller's context.
@@ -176,5 +177,5 @@ func followGroups(file credential.File, s credential.Session) (lost bool, _ erro
 	if !changed {
 		return false, nil
 	}
-	return lost, clientcmd.ModifyConfig(k, *config, true)
+	return lost, clientcmd.ModifyConfig(k, *config, false)
 }
