@@ -19,8 +19,8 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/child"
 )
 
-// timeout is how long Forbidden is retried in the job namespace, since a new RoleBinding takes a moment to work.
-const timeout = 30 * time.Second
+// bindingTimeout is how long Forbidden is retried in the job namespace, since a new RoleBinding takes a moment to work.
+const bindingTimeout = 30 * time.Second
 
 // soon is the requeue delay after creation, usually enough for the caches. The next reconcile records the child.
 const soon = 20 * time.Millisecond
@@ -208,7 +208,7 @@ func (e *external) final(ctx context.Context, mg *v1alpha1.RunnerInstance, err e
 	case kerrors.IsInvalid(err), kerrors.IsBadRequest(err), kerrors.IsNotFound(err), kerrors.IsRequestEntityTooLargeError(err), meta.IsNoMatchError(err),
 		kerrors.HasStatusCause(err, corev1.NamespaceTerminatingCause):
 		return e.fail(ctx, mg, err)
-	case kerrors.IsForbidden(err) && (strings.Contains(err.Error(), "exceeded quota") || e.o.Clock.Since(mg.CreationTimestamp.Time) > timeout):
+	case kerrors.IsForbidden(err) && (strings.Contains(err.Error(), "exceeded quota") || e.o.Clock.Since(mg.CreationTimestamp.Time) > bindingTimeout):
 		return e.fail(ctx, mg, err)
 	default:
 		return err

@@ -701,7 +701,7 @@ func TestARightThatIsNewTakesAMoment(t *testing.T) {
 	if st := w.status(); st.Reason != "" {
 		t.Fatalf("too early: %+v", st)
 	}
-	w.clock.Step(timeout + time.Second)
+	w.clock.Step(bindingTimeout + time.Second)
 	_, _ = w.reconcile()
 	if diff := cmp.Diff(v1alpha1.CreateFailed, w.status().Reason); diff != "" {
 		t.Errorf("but not for ever: -want, +got:\n%s", diff)
