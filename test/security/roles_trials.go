@@ -35,9 +35,9 @@ const (
 	anyVerb    = "get list watch " + writeVerbs
 )
 
-var denial = regexp.MustCompile(`\(Forbidden\)|is forbidden|it belongs to|you are not a member|is somebody else's`)
+var denial = regexp.MustCompile(`\(Forbidden\)|is forbidden|[Ii]t belongs to|you are not a member|is somebody else's`)
 
-var nothingInside = regexp.MustCompile(`simulates pods|nothing of it is deployed`)
+var nothingInside = regexp.MustCompile(`simulates pods|[Nn]othing of it is deployed`)
 
 func failureOf(message string) error {
 	if denial.MatchString(message) {
