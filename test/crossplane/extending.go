@@ -144,15 +144,9 @@ func tokenIn(t *testing.T, e *steading.Environment) string {
 	key := client.ObjectKey{Namespace: names.EnvironmentNamespace("acme", e.Name), Name: names.Release("acme")}
 	d, secret := &appsv1.Deployment{}, &corev1.Secret{}
 	must(t, suite.Admin.Get(t.Context(), key, d))
-	for _, variable := range d.Spec.Template.Spec.Containers[0].Env {
-		if variable.Name == "JOBS_TOKEN" {
-			from := variable.ValueFrom.SecretKeyRef
-			must(t, suite.Admin.Get(t.Context(), client.ObjectKey{Namespace: key.Namespace, Name: from.Name}, secret))
-			return string(secret.Data[from.Key])
-		}
-	}
-	t.Fatalf("the container has no JOBS_TOKEN: %+v", d.Spec.Template.Spec.Containers[0])
-	return ""
+	key.Name = d.Spec.Template.Spec.Containers[0].EnvFrom[0].SecretRef.Name
+	must(t, suite.Admin.Get(t.Context(), key, secret))
+	return string(secret.Data["JOBS_TOKEN"])
 }
 
 // userOfJobs returns whose token it is on the cluster for jobs, or nothing if it is void.
