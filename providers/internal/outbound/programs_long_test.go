@@ -1,6 +1,6 @@
 //go:build long
 
-package outbound
+package outbound_test
 
 import (
 	"context"
@@ -19,6 +19,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/outbound"
+	"github.com/steading-dev/steading/test/authority"
 	"github.com/steading-dev/steading/test/databases"
 )
 
@@ -69,23 +71,26 @@ func startProxy(t *testing.T) string {
 }
 
 // environ is what the kubelet makes of the settings, with the volume in a folder of the test.
-func environ(t *testing.T, s Settings) []string {
+func environ(t *testing.T, s outbound.Settings) []string {
 	t.Helper()
 	dir, c := t.TempDir(), &corev1.Container{}
-	if err := os.WriteFile(filepath.Join(dir, Key), Bundle(s.CABundle), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, outbound.Key), outbound.Bundle(s.CABundle), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	s.AddTo(&corev1.PodSpec{}, c)
 	all := []string{"PATH=/usr/bin", "HOME=" + dir}
 	for _, v := range c.Env {
-		all = append(all, v.Name+"="+strings.NewReplacer(folder, dir, "$(KUBERNETES_SERVICE_HOST)", "10.96.0.1").Replace(v.Value))
+		all = append(all, v.Name+"="+strings.NewReplacer(c.VolumeMounts[0].MountPath, dir, "$(KUBERNETES_SERVICE_HOST)", "10.96.0.1").Replace(v.Value))
 	}
 	return all
 }
 
 func TestProgramsUseTheProxyAndTheCA(t *testing.T) {
 	databases.Install(t, map[string]string{"/usr/bin/tinyproxy": "tinyproxy-bin", "/usr/bin/git": "git", "/usr/bin/curl": "curl", "/usr/bin/python3": "python3"})
-	ca := newAuthority(t)
+	ca, err := authority.New("company")
+	if err != nil {
+		t.Fatal(err)
+	}
 	certificate, err := ca.Server(outside, neighbour)
 	if err != nil {
 		t.Fatal(err)
@@ -109,7 +114,7 @@ func TestProgramsUseTheProxyAndTheCA(t *testing.T) {
 			{"outside without the CA", far, steading.Outbound{Proxy: both.Proxy}, false},
 		} {
 			cmd := exec.CommandContext(t.Context(), command[0], append(command[1:], tc.url)...)
-			cmd.Env, cmd.Dir = environ(t, Settings{Outbound: tc.with, Direct: []string{neighbour}}), "/"
+			cmd.Env, cmd.Dir = environ(t, outbound.Settings{Outbound: tc.with, Direct: []string{neighbour}}), "/"
 			if out, err := cmd.CombinedOutput(); (err == nil && strings.Contains(string(out), refs)) != tc.works {
 				t.Errorf("%s to %s: %v\n%s", name, tc.what, err, out)
 			}
