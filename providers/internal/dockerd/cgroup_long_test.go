@@ -1,6 +1,6 @@
 //go:build node && long
 
-package dockerd
+package dockerd_test
 
 import (
 	"errors"
@@ -12,6 +12,7 @@ import (
 	"golang.org/x/crypto/ssh"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/steading-dev/steading/providers/internal/dockerd"
 	"github.com/steading-dev/steading/test/hosts"
 )
 
@@ -72,18 +73,18 @@ func (m machine) want(code int, script string) string {
 }
 
 // start replaces the daemon's container as a node does: privileged, in the node's cgroup namespace, probed by exec, and anew if it fails.
-func (m machine) start(d Daemon) {
+func (m machine) start(d dockerd.Daemon) {
 	m.Helper()
 	c := d.Container()
 	words := []string{"docker run --detach --name=sidecar --privileged --cgroupns=host --network=none --memory=300m --volume=/usr:/usr:ro --volume=/dd.tar:/dd.tar"}
 	for _, v := range c.VolumeMounts {
 		words = append(words, "--volume="+v.Name+":"+v.MountPath)
 	}
-	words = append(words, "--env=DOCKER_HOST="+Host(d.Socket), "node")
+	words = append(words, "--env=DOCKER_HOST="+dockerd.Host(d.Socket), "node")
 	for _, word := range slices.Concat([]string{"sh", "-c", asKubelet, "sh"}, c.Command, c.Args, []string{"--iptables=false", "--bridge=none"}) {
 		words = append(words, "'"+strings.ReplaceAll(word, "'", `'\''`)+"'")
 	}
-	probe := "docker exec sidecar " + strings.Join(Answers().Exec.Command, " ")
+	probe := "docker exec sidecar " + strings.Join(dockerd.Answers().Exec.Command, " ")
 	// A probe during the start would take the one processor from containerd, which has 15 seconds.
 	m.want(0, `for try in 1 2 3; do
 		docker rm --force sidecar 2>/dev/null || true
@@ -97,7 +98,7 @@ func (m machine) start(d Daemon) {
 func TestContainersStayWithinTheDaemonsLimitsOnCgroupV2(t *testing.T) {
 	const docker, run = "docker exec -i sidecar docker ", "docker exec sidecar docker run --rm --network=none "
 	m := newMachine(t)
-	daemon := Daemon{Name: "images", Socket: corev1.VolumeMount{Name: "socket", MountPath: "/run/docker"}, Group: 2375}
+	daemon := dockerd.Daemon{Name: "images", Socket: corev1.VolumeMount{Name: "socket", MountPath: "/run/docker"}, Group: 2375}
 	m.start(daemon)
 	m.want(0, docker+"import /dd.tar dd")
 	m.want(137, run+"dd "+hog)

@@ -80,7 +80,7 @@ func environ(t *testing.T, s outbound.Settings) []string {
 	s.AddTo(&corev1.PodSpec{}, c)
 	all := []string{"PATH=/usr/bin", "HOME=" + dir}
 	for _, v := range c.Env {
-		all = append(all, v.Name+"="+strings.NewReplacer(c.VolumeMounts[0].MountPath, dir, "$(KUBERNETES_SERVICE_HOST)", "10.96.0.1").Replace(v.Value))
+		all = append(all, v.Name+"="+strings.NewReplacer("/.steading/trust", dir, "$(KUBERNETES_SERVICE_HOST)", "10.96.0.1").Replace(v.Value))
 	}
 	return all
 }
