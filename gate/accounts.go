@@ -30,7 +30,7 @@ const signInTimeout = 30 * time.Second
 
 var (
 	accounts = v1alpha1.GroupVersion.WithResource("accounts")
-	signIns  = v1alpha1.GroupVersion.WithResource("signins")
+	signIns  = v1alpha1.GroupVersion.WithResource("signins") //nolint:misspell // The plural of SignIn.
 )
 
 // limits keep one user from occupying provider-runtime. The burst is for the jobs of CI, which share a name.

@@ -84,7 +84,7 @@ func TestAJobEndsWithItsClient(t *testing.T) {
 		t.Fatal(err)
 	}
 	must(t, conn.Close())
-	<-ended
+	<-ended //nolint:errcheck // Only that it ends counts.
 }
 
 func TestOnlyTheLastImageIsKeptAndExported(t *testing.T) {

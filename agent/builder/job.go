@@ -138,7 +138,7 @@ func provide(ctx context.Context, job Job, scratch string, c *client) (flags []s
 	for id, secret := range job.Secrets {
 		file := filepath.Join(scratch, fmt.Sprint("secret", len(flags)))
 		flags = append(flags, `--secret="id=`+strings.ReplaceAll(id, `"`, `""`)+`",src=`+file) // It is CSV.
-		err = errors.Join(err, os.WriteFile(file, secret, 0o600))
+		err = errors.Join(err, os.WriteFile(file, secret, 0o600))                              //nolint:gosec // The name of the file is ours.
 	}
 	for _, id := range job.SSH {
 		socket := filepath.Join(scratch, fmt.Sprint("ssh", len(flags)))
@@ -179,7 +179,7 @@ var oomKills = regexp.MustCompile(`(?m)^oom_kill \d+$`)
 func (p Pod) memoryKills() (line string) {
 	for _, name := range []string{"memory.events", "memory/memory.oom_control"} {
 		raw, _ := os.ReadFile(filepath.Join(p.Cgroups, name)) //nolint:gosec // Only one of them exists.
-		line += string(oomKills.Find(raw))
+		line += string(oomKills.Find(raw))                    //nolint:perfsprint // Two rounds.
 	}
 	return line
 }

@@ -30,7 +30,7 @@ func (l layout) open(digest string) (*os.File, error) {
 	if !sha256Digest.MatchString(digest) {
 		return nil, fmt.Errorf("%.100q is no digest", digest)
 	}
-	return os.Open(filepath.Join(l.blobs(), strings.TrimPrefix(digest, "sha256:"))) //nolint:gosec // The digest is checked.
+	return os.Open(filepath.Join(l.blobs(), strings.TrimPrefix(digest, "sha256:")))
 }
 
 // A document has what is read of an index, a manifest or a configuration.

@@ -61,7 +61,7 @@ func measure(folder string) (bytes int64) {
 				linked[s.Ino] = true
 			}
 		}
-		return nil
+		return nil //nolint:nilerr // A file that has gone takes no room.
 	})
 	return bytes
 }

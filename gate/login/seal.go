@@ -43,7 +43,7 @@ func (s *sealer) seal(ctx context.Context, u use, what session) (string, error) 
 		return "", err
 	}
 	plain, err := json.Marshal(what)
-	return base64.RawURLEncoding.EncodeToString(c.Seal(nil, nil, plain, []byte(u))), err
+	return base64.RawURLEncoding.EncodeToString(c.Seal(nil, nil, plain, []byte(u))), err //nolint:gosec // This cipher draws its own nonce.
 }
 
 // open fails with errEnded for any text that this platform has not sealed for the use.

@@ -147,8 +147,8 @@ func (t *translation) secret(text string) (err error) {
 	case t.remoteJob.cluster.Untrusted:
 		t.leaveOut("secret " + id + ", since this build is not trusted")
 	case inFile:
-		t.Secrets[id], err = os.ReadFile(file)
-		if err != nil { //nolint:gosec // A file of the caller's project.
+		t.Secrets[id], err = os.ReadFile(file) //nolint:gosec // A file of the caller's project.
+		if err != nil {
 			return fmt.Errorf("cannot read secret %s: %w", id, err)
 		}
 	default:

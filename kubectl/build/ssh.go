@@ -43,7 +43,7 @@ func sshAgentOf(paths string) (sshAgent, error) {
 	if paths == "" {
 		return nil, errors.New("SSH_AUTH_SOCK is not set: start ssh-agent, or name a key file as in default=~/.ssh/id_ed25519")
 	}
-	if info, err := os.Stat(paths); err == nil && info.Mode().Type() == fs.ModeSocket {
+	if info, err := os.Stat(paths); err == nil && info.Mode().Type() == fs.ModeSocket { //nolint:gosec // The caller names their own agent or key.
 		return func(request []byte) ([]byte, error) { return askSocket(paths, request) }, nil
 	}
 	keys := agent.NewKeyring()
@@ -71,7 +71,7 @@ func sshAgentOf(paths string) (sshAgent, error) {
 }
 
 func askSocket(socket string, request []byte) ([]byte, error) {
-	conn, err := net.Dial("unix", socket) //nolint:noctx // It returns at once.
+	conn, err := net.Dial("unix", socket) //nolint:gosec,noctx // The caller's own agent, which answers at once.
 	if err != nil {
 		return nil, err
 	}

@@ -89,7 +89,7 @@ func TestGitHubDescribesEachRequest(t *testing.T) {
 	archive := strings.TrimSpace(string(output(t, dir, "npm", "pack", "--silent", gitHubDescription)))
 	d := openAPI{decode(t, output(t, dir, "tar", "-xzOf", archive, "package/generated/api.github.com.json"))}
 	routes, parameter := map[string]any{}, regexp.MustCompile(`\{\w+\}`)
-	for path, operations := range d.at(d.root, "paths").(map[string]any) {
+	for path, operations := range d.at(d.root, "paths").(map[string]any) { //nolint:forcetypeassert // Every description has paths.
 		routes[parameter.ReplaceAllString(path, "{}")] = operations
 	}
 	f, p := newFakeForge(t, false)
@@ -127,7 +127,7 @@ type goClient struct {
 func readClient(t *testing.T) goClient {
 	t.Helper()
 	var module struct{ Dir string }
-	must(t, json.Unmarshal(output(t, t.TempDir(), "go", "mod", "download", "-json", gitLabClient), &module)) //nolint:musttag // As Go prints it.
+	must(t, json.Unmarshal(output(t, t.TempDir(), "go", "mod", "download", "-json", gitLabClient), &module))
 	files, err := filepath.Glob(filepath.Join(module.Dir, "*.go"))
 	must(t, err)
 	c := goClient{functions: map[string]string{}, structs: map[string]*ast.StructType{}}
@@ -159,7 +159,7 @@ func (c goClient) schema(name string, depth int) map[string]any {
 			kind, _ := field.Type.(*ast.Ident)
 			switch {
 			case len(field.Names) == 0:
-				maps.Copy(properties, c.schema(kind.String(), depth)["properties"].(map[string]any))
+				maps.Copy(properties, c.schema(kind.String(), depth)["properties"].(map[string]any)) //nolint:forcetypeassert // Made above.
 			case field.Tag != nil:
 				key, _, _ := strings.Cut(reflect.StructTag(strings.Trim(field.Tag.Value, "`")).Get("json"), ",")
 				properties[key] = c.schema(kind.String(), depth-1)

@@ -141,7 +141,7 @@ func helmVariables(f *pflag.FlagSet, c *caller.Caller) (env []string, _ error) {
 	if config, err := c.Kubeconfig().RawConfig(); err == nil && !f.Changed("context") { // The first request reports a bad kubeconfig.
 		env = append(env, "HELM_KUBECONTEXT="+config.CurrentContext)
 	}
-	for name, variable := range map[string]string{
+	for name, variable := range map[string]string{ //nolint:gosec // Names of variables.
 		"kubeconfig": "KUBECONFIG", "context": "HELM_KUBECONTEXT", "server": "HELM_KUBEAPISERVER", "token": "HELM_KUBETOKEN", "as": "HELM_KUBEASUSER",
 		"certificate-authority": "HELM_KUBECAFILE", "tls-server-name": "HELM_KUBETLS_SERVER_NAME", "insecure-skip-tls-verify": "HELM_KUBEINSECURE_SKIP_TLS_VERIFY",
 	} {

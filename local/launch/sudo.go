@@ -39,7 +39,7 @@ func agreesToSudo(ctx context.Context) bool {
 }
 
 func isYes(answer string) bool {
-	return strings.HasPrefix("yes", strings.ToLower(strings.TrimSpace(answer)))
+	return strings.HasPrefix("yes", strings.ToLower(strings.TrimSpace(answer))) //nolint:gocritic // Any beginning of yes.
 }
 
 // kept matches the variables that Go, the toolchain and the installers read. Sudo drops all that it is not told to keep.

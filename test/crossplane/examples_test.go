@@ -157,7 +157,8 @@ func TestCompositionsRender(t *testing.T) {
 
 func TestRenderAsDocumented(t *testing.T) {
 	commands := harness.Documented(t, filepath.Join(top, "docs/operate/crossplane.md"), "## Render without a cluster")
-	args := append(strings.Fields(commands[1])[1:], "--function-annotations=render.crossplane.io/runtime-development-target=dns:///"+serving(t))
+	args := strings.Fields(commands[1])[1:]
+	args = append(args, "--function-annotations=render.crossplane.io/runtime-development-target=dns:///"+serving(t))
 	t.Chdir(top)
 	if out := crank(t, args...); !strings.Contains(out, "kind: Placement") || strings.Contains(out, "kind: Release") {
 		t.Errorf("want only a Placement:\n%s", out)

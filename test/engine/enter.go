@@ -22,7 +22,7 @@ func testAnOperatorEntersAWorkload(t *testing.T) {
 	operator.Run(t, "cp", sent, name+":/note")
 	equal(t, "the copy", ask(t, w, "/read?/note"), "a note")
 	operator.Run(t, "cp", name+":/note", fetched)
-	back, err := os.ReadFile(fetched) //nolint:gosec // A file of the test.
+	back, err := os.ReadFile(fetched)
 	must(t, err)
 	equal(t, "the fetched file", string(back), "a note")
 

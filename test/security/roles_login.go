@@ -33,7 +33,7 @@ func (c *crew) lostLogin(t *testing.T) {
 		"read other Secrets": asks(try.Read("Secret.v1 tenant-crew/" + c.secret.Name)),
 		"list Secrets":       holds(names.SystemNamespace, "list watch "+writeVerbs, inGroup("", "configmaps pods secrets")),
 		"change a Tenant":    holds(names.SystemNamespace, writeVerbs, inGroup("steading.dev", "environments tenants")),
-		"invite":             holds(names.SystemNamespace, writeVerbs, inGroup("runtime.steading.dev", "accounts clusterproviderconfigs signins/status")),
+		"invite":             holds(names.SystemNamespace, writeVerbs, inGroup("runtime.steading.dev", "accounts clusterproviderconfigs signins/status")), //nolint:misspell // SignIns.
 		"make a token":       holds(names.AccountsNamespace, anyVerb, inGroup("", "pods secrets serviceaccounts serviceaccounts/token")),
 		"impersonate":        holds(names.SystemNamespace, "impersonate", inGroup("", "groups serviceaccounts users")),
 		"write RBAC":         holds(names.SystemNamespace, writeVerbs, inGroup("rbac.authorization.k8s.io", "clusterrolebindings clusterroles rolebindings roles")),

@@ -100,7 +100,7 @@ func ownKinds() []string {
 		inGroup(names.MachineRelay, "workloads/exec workloads/log"),
 		inGroup("engine.steading.dev", configs+"enginegroups enginenodes executions imagebuilds rawoperations workloads"),
 		inGroup("forgejo.steading.dev", configs+"runnerinstances runners"),
-		inGroup("runtime.steading.dev", configs+"accounts boundaries clusters edgeremainders edges homes ledgers placements releases signins tasks updaters usageevents usagesamples"),
+		inGroup("runtime.steading.dev", configs+"accounts boundaries clusters edgeremainders edges homes ledgers placements releases signins tasks updaters usageevents usagesamples"), //nolint:misspell // SignIns.
 		inGroup("steading.dev", "xcontexts xenvironments xrunnerpools xtenants"),
 	)
 }

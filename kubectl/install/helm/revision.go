@@ -30,7 +30,7 @@ const (
 var secrets = corev1.SchemeGroupVersion.WithResource("secrets")
 
 // A Revision is the newest record of a release. It is read from Helm's Secret, so that planning needs no helm.
-type Revision struct {
+type Revision struct { //nolint:recvcheck // Only read changes it.
 	Name, Namespace string
 	// Status is empty if there is no such release.
 	Status string

@@ -32,7 +32,7 @@ import (
 
 const (
 	reasonSidecars event.Reason = "SidecarsInjected"
-	labelInstance               = "app.kubernetes.io/instance"
+	labelInstance  string       = "app.kubernetes.io/instance"
 )
 
 // mostForSidecars bounds the room for one pod's sidecars, which no Tenant's quota counts. Istio's proxy has 2 CPUs and 1Gi.

@@ -2,6 +2,7 @@ package figures
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 )
 
@@ -31,6 +32,6 @@ func (l *Login) goals(t *strings.Builder) {
 func (l *Login) details(t *strings.Builder) {
 	if l != nil {
 		t.WriteString("\n## Signing in\n")
-		l.circumstances(t, fmt.Sprint(l.Rounds))
+		l.circumstances(t, strconv.Itoa(l.Rounds))
 	}
 }
