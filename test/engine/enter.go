@@ -16,12 +16,16 @@ func testAnOperatorEntersAWorkload(t *testing.T) {
 	name, operator := "workload/"+w.Name, suite.PluginUser(t, "olga", "steading:operators")
 	operator.Want(t, "exec "+name+" -- "+guest.Path+" echo hello", 0, "hello")
 	operator.Want(t, "exec "+name+" -- "+guest.Path+" exit 7", 7)
+}
 
+func testAnOperatorCopiesFilesAndReadsLogs(t *testing.T) {
+	w := deploy(t, connect(t, "copied").Name, "web")
+	name, operator := "workload/"+w.Name, suite.PluginUser(t, "olga", "steading:operators")
 	sent, fetched := filepath.Join(t.TempDir(), "note"), filepath.Join(t.TempDir(), "note")
 	must(t, os.WriteFile(sent, []byte("a note"), 0o600))
-	operator.Run(t, "cp", sent, name+":/note")
-	equal(t, "the copy", ask(t, w, "/read?/note"), "a note")
-	operator.Run(t, "cp", name+":/note", fetched)
+	operator.Run(t, "cp", sent, name+":/dev/shm/note")
+	equal(t, "the copy", ask(t, w, "/read?/dev/shm/note"), "a note")
+	operator.Run(t, "cp", name+":/dev/shm/note", fetched)
 	back, err := os.ReadFile(fetched)
 	must(t, err)
 	equal(t, "the fetched file", string(back), "a note")

@@ -54,6 +54,7 @@ var Exclusive = harness.Stories{
 
 // Long are the rarer stories that run beside others.
 var Long = harness.Stories{
+	testAnOperatorCopiesFilesAndReadsLogs,
 	testATakenPortIsExchanged,
 	testAContainerGetsItsNetworkBack,
 	testATenantsWorkloadRunsOnce,
