@@ -34,10 +34,9 @@ func testAnOperatorCopiesFilesAndReadsLogs(t *testing.T) {
 	operator.Want(t, "logs "+name+" --previous", 1, "--previous is for environments")
 	suite.PluginUser(t, "stranger").Want(t, "logs "+name, 1, "only operators")
 
+	ask(t, w, "/print?farewell")
 	change(t, w, func(p *parameters) { p.State = v1alpha1.WorkloadStopped })
 	ready(t, w)
 	operator.Want(t, "exec "+name+" -- "+guest.Path+" echo hello", 1, "does not run")
-	if operator.Run(t, "logs", name) == "" {
-		t.Error("a stopped Workload has no log")
-	}
+	operator.Want(t, "logs "+name, 0, "farewell")
 }
