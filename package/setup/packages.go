@@ -29,6 +29,9 @@ func (p Package) resource(suffix string) schema.GroupVersionResource {
 	return schema.GroupVersionResource{Group: "pkg.crossplane.io", Version: "v1", Resource: strings.ToLower(p.Kind) + suffix}
 }
 
+// shortName is such as provider-runtime.
+func (p Package) shortName() string { return path.Base(repositoryOf(p.Source)) }
+
 func repositoryOf(source string) string {
 	source, _, _ = strings.Cut(source, "@")
 	folder, last := path.Split(source)
@@ -63,7 +66,7 @@ func (s Setup) adopt(ctx context.Context, planned []Package) ([]Package, error) 
 }
 
 func (s Setup) install(ctx context.Context, p Package, pullSecrets []string) error {
-	s.Say("installing " + p.Source + " as " + p.Name)
+	s.Say("installing " + p.Source)
 	spec := map[string]any{"package": p.Source}
 	if len(pullSecrets) > 0 {
 		var secrets []any
@@ -91,11 +94,14 @@ func (s Setup) unhealthy(ctx context.Context, p Package) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	why := cmp.Or(unmet(revision, "RevisionHealthy"), unmet(o, "Healthy"))
+	why := unmet(revision, "RevisionHealthy")
 	if p.Kind != configurationKind {
 		why = cmp.Or(why, unmet(revision, "RuntimeHealthy"))
 	}
-	return why, nil
+	if strings.Contains(why, "package deployment") { // Crossplane words this as a hook that has failed.
+		why = "its pods are not ready yet"
+	}
+	return cmp.Or(why, unmet(o, "Healthy")), nil
 }
 
 // touch makes Crossplane read a package's DeploymentRuntimeConfig again. It does not watch one that an ImageConfig names.

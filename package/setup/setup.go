@@ -19,6 +19,8 @@ import (
 const (
 	fieldManager = "steading-chart"
 	pause        = time.Second
+	// quiet is how long an obstacle lasts before it is worth a line. Each package meets several that sound alarming and pass.
+	quiet = 10 * time.Second
 	// writeTimeout outlasts the moments in which the API server does not know a new kind, field or role yet.
 	writeTimeout = 30 * time.Second
 )
@@ -35,7 +37,7 @@ type Plan struct {
 // A Setup carries a plan out. It may run again at any time.
 type Setup struct {
 	Client dynamic.Interface
-	// Say gets a line for each step, and for each new reason to wait.
+	// Say gets a line for each step, and for each reason to wait that lasts.
 	Say func(string)
 }
 
@@ -51,12 +53,13 @@ func (s Setup) Run(ctx context.Context, plan Plan) error {
 		}
 	}
 	for _, p := range packages {
-		if err := s.await(ctx, p.Source, func(ctx context.Context) (string, error) { return s.unhealthy(ctx, p) }); err != nil {
+		if err := s.await(ctx, p.shortName(), func(ctx context.Context) (string, error) { return s.unhealthy(ctx, p) }); err != nil {
 			return err
 		}
 		if err := s.touch(ctx, p); err != nil {
 			return err
 		}
+		s.Say(p.shortName() + " is healthy")
 	}
 	for _, settings := range plan.Settings {
 		if err := s.configure(ctx, settings); err != nil {
@@ -72,7 +75,8 @@ func (s Setup) Run(ctx context.Context, plan Plan) error {
 
 // await asks until there is no obstacle. It gives up early only when its rights are gone, as they are after Helm's timeout.
 func (s Setup) await(ctx context.Context, what string, obstacle func(context.Context) (string, error)) error {
-	var last string
+	var last, said string
+	var since time.Time
 	err := wait.PollUntilContextCancel(ctx, pause, true, func(ctx context.Context) (bool, error) {
 		now, err := obstacle(ctx)
 		if kerrors.IsForbidden(err) || kerrors.IsUnauthorized(err) || ctx.Err() != nil {
@@ -81,10 +85,13 @@ func (s Setup) await(ctx context.Context, what string, obstacle func(context.Con
 		if err != nil {
 			now = err.Error()
 		}
-		if now != "" && now != last {
+		if now != last {
+			last, since = now, time.Now()
+		}
+		if now != "" && now != said && time.Since(since) >= quiet {
+			said = now
 			s.Say("waiting for " + what + ": " + now)
 		}
-		last = now
 		return now == "", nil
 	})
 	if err != nil {
