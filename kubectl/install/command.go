@@ -83,6 +83,7 @@ func (o *Install) platformFlags(f *pflag.FlagSet) {
 	f.StringVar(&o.SignIn.ClientSecretFile, "client-secret-file", "", "File with that client's secret")
 	f.StringSliceVar(&o.SignIn.Scopes, "scopes", nil, "Scopes to ask the provider for (default: those that it is known to take)")
 	f.StringVar(&o.SignIn.APIServer, "api-server", "", "URL at which people's computers reach the cluster (default: from your kubeconfig)")
+	f.StringArrayVar(&o.Operators, "operator", nil, "An operator of the platform besides you, as NAME or group:NAME")
 	f.StringVar(&o.Backups.Bucket, "bucket", "", "Back up to the S3 bucket at `https://SERVER/BUCKET`")
 	f.StringVar(&o.Backups.Region, "bucket-region", "", "Region of that bucket")
 	f.StringSliceVar(&o.AllowedImages, "allow-images", nil, "Registries or paths that environments' images may come from (default: the large public ones)")

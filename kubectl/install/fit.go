@@ -14,9 +14,6 @@ import (
 
 const gibibyte = 1 << 30
 
-// operatorGroups are those that the admission policies know without a value.
-var operatorGroups = []string{"steading:operators", "system:masters", "kubeadm:cluster-admins"}
-
 // publicRegistries have the images that most compose files and dev containers name.
 var publicRegistries = []string{"docker.io", "ghcr.io", "mcr.microsoft.com", "quay.io"}
 
@@ -46,14 +43,6 @@ func (at *cluster) fit(v *values) {
 var processes = []string{function, names.ProviderBackup, names.ProviderEngine, names.ProviderForgejo, names.ProviderRuntime}
 
 const function = "function-steading"
-
-// admitCaller makes the caller an operator. The administrator of a managed cluster is in none of the usual groups.
-func (at *cluster) admitCaller(v *values) {
-	groups := slices.Concat(operatorGroups, v.Operators.Groups)
-	if !slices.Contains(v.Operators.Users, at.user.Username) && !slices.ContainsFunc(at.user.Groups, func(g string) bool { return slices.Contains(groups, g) }) {
-		v.Operators.Users = append(v.Operators.Users, at.user.Username)
-	}
-}
 
 // cloud names the managed Kubernetes that the cluster is, or is empty.
 func (at *cluster) cloud() string {

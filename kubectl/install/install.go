@@ -39,6 +39,8 @@ type Install struct {
 	SignIn    SignIn
 	Backups   Backups
 	Team      Team
+	// Operators are NAME or group:NAME. They join those that the platform has.
+	Operators []string
 	// AllowedImages replace those of the settings.
 	AllowedImages []string
 	// ValueFiles go over the installed values, and the other options over both.
@@ -139,7 +141,12 @@ func (o *Install) choose(v *values, at *cluster) error {
 	if first {
 		at.fit(v)
 	}
-	at.admitCaller(v)
+	for _, who := range o.Operators {
+		v.Operators.add(who)
+	}
+	if err := v.Operators.admitCaller(at); err != nil {
+		return err
+	}
 	o.Source.choose(v, at)
 
 	newZone := first || s.PlatformCluster.Exposure == nil
@@ -230,6 +237,9 @@ func (o *Install) facts(p *plan) (rows terminal.Rows) {
 	rows.Add("Addresses", describeAddresses(s.Runtime.PlatformCluster.Exposure))
 	rows.Add("https", describeHTTPS(&v))
 	rows.Add("Sign-in", describeSignIn(p.values.Login))
+	if named := v.Operators.String(); named != "" {
+		rows.Add("Operators", named+"; --operator adds others")
+	}
 	if images := s.Runtime.AllowedImages; len(images) > 0 {
 		rows.Add("Images", "from "+strings.Join(images, ", ")+"; --allow-images changes that")
 	}

@@ -177,6 +177,18 @@ func TestPeopleGetTheNamesOfTheLogin(t *testing.T) {
 	k3s.want(t, "install --tenant acme"+people, "kind: Group name: dev")
 }
 
+func TestTheSessionOfARoleIsNotMadeAnOperator(t *testing.T) {
+	as := func(session, groups string) answers {
+		return k3s.with(answers{whoami: "status: {userInfo: {username: 'arn:aws:sts::1:assumed-role/admin/" + session + "', groups: ['system:authenticated', " + groups + "]}}"})
+	}
+	const plan = first + " --dry-run"
+	as("ada", "").want(t, plan, "Operators arn:aws:sts::1:assumed-role/admin/ada;")
+	as("EKSGetTokenAuth", "").want(t, plan, "error: ", "not one person", "add the group steading:operators", "!--operator")
+	as("botocore-session-1767000000", "admins").want(t, plan, "error: ", "pass --operator group:admins, or")
+	as("botocore-session-1767000000", "admins").want(t, plan+" --operator group:admins", "Operators group:admins;", "!botocore")
+	as("EKSGetTokenAuth", "'steading:operators'").want(t, plan, "!error", "!Operators")
+}
+
 func TestWhatIsInTheWayIsNamedBeforeAnyChange(t *testing.T) {
 	t.Setenv("AWS_ACCESS_KEY_ID", "")
 	t.Setenv("PATH", "")

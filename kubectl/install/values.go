@@ -22,13 +22,10 @@ type values struct {
 		Runtime runtimeSettings `json:"runtime,omitzero"`
 		Backup  backupSettings  `json:"backup,omitzero"`
 	} `json:"settings,omitzero"`
-	Runtimes  map[string]process `json:"runtimes,omitempty"`
-	Operators struct {
-		Groups []string `json:"groups,omitempty"`
-		Users  []string `json:"users,omitempty"`
-	} `json:"operators,omitzero"`
-	APIServerPorts []int32     `json:"apiServerPorts,omitempty"`
-	Login          loginValues `json:"login,omitzero"`
+	Runtimes       map[string]process `json:"runtimes,omitempty"`
+	Operators      operators          `json:"operators,omitzero"`
+	APIServerPorts []int32            `json:"apiServerPorts,omitempty"`
+	Login          loginValues        `json:"login,omitzero"`
 	Certificates   struct {
 		ACME        *acmeIssuer `json:"acme,omitempty"`
 		LoginIssuer string      `json:"loginIssuer,omitempty"`

@@ -1,0 +1,56 @@
+package install
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/steading-dev/steading/apis/names"
+)
+
+// operatorGroups are those that the admission policies know without a value.
+var operatorGroups = []string{"steading:operators", "system:masters", "kubeadm:cluster-admins"}
+
+type operators struct {
+	Groups []string `json:"groups,omitempty"`
+	Users  []string `json:"users,omitempty"`
+}
+
+// add takes NAME or group:NAME.
+func (o *operators) add(who string) {
+	all := &o.Users
+	name, isGroup := strings.CutPrefix(who, groupMark)
+	if isGroup {
+		all = &o.Groups
+	}
+	if !slices.Contains(*all, name) {
+		*all = append(*all, name)
+	}
+}
+
+// admitCaller makes the caller an operator, since the administrator of a managed cluster is in none of the usual groups. It does not
+// choose the name of a role's session, which others share or the next request no longer has.
+func (o *operators) admitCaller(at *cluster) error {
+	name, groups := at.user.Username, slices.Concat(operatorGroups, o.Groups)
+	if slices.Contains(o.Users, name) || slices.ContainsFunc(at.user.Groups, func(g string) bool { return slices.Contains(groups, g) }) {
+		return nil
+	}
+	if !regexp.MustCompile(names.NotOnePerson).MatchString(name) {
+		o.add(name)
+		return nil
+	}
+	advice := "add the group " + operatorGroups[0] + " to the role's access entry (aws eks update-access-entry --kubernetes-groups)"
+	if own := slices.DeleteFunc(slices.Clone(at.user.Groups), func(g string) bool { return strings.HasPrefix(g, "system:") }); len(own) > 0 {
+		advice = "pass --operator " + groupMark + strings.Join(own, " or --operator "+groupMark) + ", or " + advice
+	}
+	return fmt.Errorf("%s is the session of a role and not one person, so it is not made an operator, and nothing was changed: %s", name, advice)
+}
+
+func (o *operators) String() string {
+	all := slices.Clone(o.Users)
+	for _, g := range o.Groups {
+		all = append(all, groupMark+g)
+	}
+	return strings.Join(all, ", ")
+}
