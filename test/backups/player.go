@@ -116,9 +116,14 @@ func (p Player) play(ctx context.Context, pod *corev1.Pod) error {
 	report := u.Run(ctx)
 	line, err := json.Marshal(report)
 	patch, end := client.MergeFrom(pod.DeepCopy()), &corev1.ContainerStateTerminated{Message: string(line)}
-	pod.Status.Phase, pod.Status.ContainerStatuses[0].State = corev1.PodSucceeded, corev1.ContainerState{Terminated: end}
+	// The unit's container is the last. One that was injected before it runs on, and so does the pod.
+	containers, phase := pod.Status.ContainerStatuses, corev1.PodSucceeded
+	containers[len(containers)-1].State = corev1.ContainerState{Terminated: end}
 	if !report.Done {
-		pod.Status.Phase, end.ExitCode = corev1.PodFailed, 1
+		phase, end.ExitCode = corev1.PodFailed, 1
+	}
+	if len(containers) == 1 {
+		pod.Status.Phase = phase
 	}
 	return cmp.Or(err, p.Cluster.Status().Patch(ctx, pod, patch))
 }

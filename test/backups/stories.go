@@ -39,6 +39,7 @@ var LongShared = harness.Stories{
 	testDeletionWaitsForItsExport,
 	testExpiredEnvironmentIsCloned,
 	testBackupsFollowTheirMember,
+	testInjectedSidecars,
 }
 
 // LongExclusive are the rare and slow stories that need the platform to themselves.
