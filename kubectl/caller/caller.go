@@ -70,6 +70,13 @@ func WithKubeconfig(path string) *Caller {
 	return c
 }
 
+// InContext returns the caller of another context of the same kubeconfig, without the flags.
+func (c *Caller) InContext(name string) *Caller {
+	other := WithKubeconfig(c.rules.ExplicitPath)
+	other.overrides.CurrentContext = name
+	return other
+}
+
 // Kubeconfig is the caller's, with the flags applied.
 func (c *Caller) Kubeconfig() clientcmd.ClientConfig {
 	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(&c.rules, &c.overrides)

@@ -7,8 +7,11 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"slices"
 	"strings"
+	"time"
 
+	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/gate/signin"
 	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/kubectl/caller"
@@ -18,6 +21,9 @@ import (
 
 // Variable has the address where no argument gives it. CI keeps its invitation there, out of the list of processes.
 const Variable = "STEADING_LOGIN"
+
+// rolesTimeout limits the wait for a new person's roles, which take about a second.
+const rolesTimeout = 20 * time.Second
 
 // Login has the options of the command login.
 type Login struct {
@@ -58,6 +64,9 @@ func (o *Login) Run(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("cannot keep your session: %w", err)
 	}
+	if to.invitation != "" {
+		awaitRoles(ctx, o.Caller.InContext(s.Context), answer.Tenants)
+	}
 	terminal.Sayf(o.Out, "Signed in as %s. The current context is now %s.", s.Grant.User, s.Context)
 	if s.Previous != "" {
 		terminal.Sayf(o.Err, "To switch back: kubectl config use-context %s", s.Previous)
@@ -66,6 +75,22 @@ func (o *Login) Run(ctx context.Context) error {
 		terminal.Say(o.Err, "To sign in your browser too: kubectl steading login --link")
 	}
 	return nil
+}
+
+// awaitRoles gives a Tenant time to bind its roles to somebody whom it has named a moment ago. The session is kept already, so
+// whatever else goes wrong is left for the next command to report.
+func awaitRoles(ctx context.Context, c *caller.Caller, tenants []string) {
+	ctx, cancel := context.WithTimeout(ctx, rolesTimeout)
+	defer cancel()
+	for _, tenant := range tenants {
+		_ = caller.Poll(ctx, 0, func() (bool, error) {
+			own, err := c.OwnTenants(ctx)
+			if err != nil || !slices.Contains(own, tenant) {
+				return false, err
+			}
+			return c.May(ctx, "list", caller.Ref{Resource: caller.Environments, Namespace: names.TenantNamespace(tenant)})
+		})
+	}
 }
 
 // A destination is where an address may lead.

@@ -9,6 +9,7 @@ import (
 	"net/http/httptest"
 	"net/url"
 	"os"
+	"path"
 	"path/filepath"
 	"runtime"
 	"slices"
@@ -41,6 +42,8 @@ type laptop struct {
 	// seen is the token and the groups of each request to the API server, which refuses the token revoked.
 	seen    []string
 	revoked string
+	// refusals is how many access reviews still fail.
+	refusals int
 }
 
 var quiet = terminal.Streams{Out: io.Discard, Err: io.Discard}
@@ -75,6 +78,15 @@ func pemOf(s *httptest.Server) string {
 func (l *laptop) serveAPI(w http.ResponseWriter, r *http.Request) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	switch path.Base(r.URL.Path) {
+	case "selfsubjectrulesreviews":
+		_, _ = io.WriteString(w, `{"status": {"resourceRules": [{"apiGroups": ["steading.dev"], "resources": ["tenants"], "resourceNames": ["acme"]}]}}`)
+		return
+	case "selfsubjectaccessreviews":
+		_, _ = fmt.Fprintf(w, `{"status": {"allowed": %t}}`, l.refusals == 0)
+		l.refusals = max(0, l.refusals-1)
+		return
+	}
 	token := strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer ")
 	l.seen = append(l.seen, fmt.Sprint(token, " ", r.Header.Get("Impersonate-User"), " ", r.Header.Values("Impersonate-Group")))
 	if token == l.revoked {
@@ -260,4 +272,13 @@ func FuzzOnlyLocalhostLacksTLS(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestAnInvitedPersonWaitsForHerRoles(t *testing.T) {
+	l := newLaptop(t)
+	l.refusals = 3
+	l.signIn()
+	if l.refusals != 0 {
+		t.Errorf("login has returned %d answers before the roles were bound", l.refusals)
+	}
 }
