@@ -75,7 +75,7 @@ func TestAWatchSendsItsFilesAgainAfterARestore(t *testing.T) {
 	backup := filepath.Join(t.TempDir(), "backup")
 	s.must(os.CopyFS(backup, os.DirFS(s.volume)))
 	s.write(s.here, map[string]string{"code": "newer"})
-	s.prints("Sent code (")
+	s.prints("Sent code (5B)") // The watch may see the file empty first.
 
 	s.withoutPods(func() {
 		s.must(os.RemoveAll(s.volume))
