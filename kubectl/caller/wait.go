@@ -15,7 +15,12 @@ const recheckEvery = 5 * time.Second
 // Poll calls done until that returns true or an error. The pauses grow to a second, since most answers take milliseconds. A timeout of
 // zero is no limit.
 func Poll(ctx context.Context, timeout time.Duration, done func() (bool, error)) error {
-	return until(ctx, timeout, nil, time.Second, done)
+	return PollEvery(ctx, time.Second, timeout, done)
+}
+
+// PollEvery is [Poll] with another longest pause.
+func PollEvery(ctx context.Context, pause, timeout time.Duration, done func() (bool, error)) error {
+	return until(ctx, timeout, nil, pause, done)
 }
 
 // Await is [Poll] for what can be watched. It calls done whenever the objects of ref may have changed, and every five seconds.

@@ -1,6 +1,7 @@
 package chain
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -16,7 +17,7 @@ import (
 type reading struct {
 	Chain
 	caller *caller.Caller
-	// sources are what was read, and has to be watched to keep the chain current.
+	// sources are what was read beside the claim, and has to be watched to keep the chain current.
 	sources []caller.Ref
 }
 
@@ -27,7 +28,7 @@ func Read(ctx context.Context, c *caller.Caller, claim caller.Claim) (*Chain, er
 
 func read(ctx context.Context, c *caller.Caller, claim caller.Claim) *reading {
 	s, status := summarize(claim)
-	r := &reading{Chain: Chain{Summary: s, Claim: claim}, caller: c, sources: []caller.Ref{caller.RefOf(claim)}}
+	r := &reading{Chain: Chain{Summary: s, Claim: claim}, caller: c}
 	conditions := unfold(claim, s, conditionParts(status, claim.GetDeletionTimestamp() != nil))
 	if i := slices.IndexFunc(conditions, func(p Part) bool { return p.Name == string(steading.ConditionDeployed) }); i >= 0 && checkIsOverdue(claim) {
 		conditions[i].State = Broken
@@ -67,7 +68,7 @@ func list[T any](ctx context.Context, r *reading, ref caller.Ref) []T {
 	return items
 }
 
-// followPause bounds how often a busy chain is read.
+// followPause bounds how often a chain is read for changes of its parts. The claim does not wait for it, since it has the result.
 const followPause = 400 * time.Millisecond
 
 // Follow calls show with a claim's chain, at once and whenever it may have changed, until show returns true or the context ends.
@@ -75,7 +76,14 @@ const followPause = 400 * time.Millisecond
 func Follow(ctx context.Context, c *caller.Caller, ref caller.Ref, show func(*Chain) (done bool)) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	changed, watched := make(chan struct{}, 1), map[caller.Ref]bool{}
+	claimChanged, partChanged := make(chan struct{}, 1), make(chan struct{}, 1)
+	watched := map[caller.Ref]bool{}
+	watch := func(source caller.Ref, changed chan<- struct{}) {
+		if !watched[source] {
+			watched[source] = true
+			go c.Notify(ctx, source, changed)
+		}
+	}
 	for {
 		claim, err := c.Claim(ctx, ref)
 		if err != nil {
@@ -88,15 +96,18 @@ func Follow(ctx context.Context, c *caller.Caller, ref caller.Ref, show func(*Ch
 		if err := ctx.Err(); err != nil || show(&r.Chain) {
 			return err
 		}
+		watch(caller.RefOf(claim), claimChanged)
 		for _, source := range r.sources {
-			if !watched[source] {
-				watched[source] = true
-				go c.Notify(ctx, source, changed)
-			}
+			watch(source, partChanged)
 		}
-		time.Sleep(followPause)
 		select {
-		case <-changed:
+		case <-claimChanged:
+			continue
+		case <-time.After(followPause):
+		}
+		select {
+		case <-claimChanged:
+		case <-partChanged:
 		case <-pollOf(claim):
 		case <-ctx.Done():
 			return ctx.Err()
@@ -104,19 +115,21 @@ func Follow(ctx context.Context, c *caller.Caller, ref caller.Ref, show func(*Ch
 	}
 }
 
-// maxAttempts, a second apart, outlast a restart of the API server.
-const maxAttempts = 60
+// maxOutage outlasts a restart of the API server.
+const maxOutage = time.Minute
 
 // Until is [Follow], which it tries again after errors that may pass.
 func Until(ctx context.Context, c *caller.Caller, ref caller.Ref, done func(*Chain) bool) error {
-	for attempt := 1; ; attempt++ {
+	var failingSince time.Time
+	return caller.Poll(ctx, 0, func() (bool, error) {
 		err := Follow(ctx, c, ref, func(now *Chain) bool {
-			attempt = 0
+			failingSince = time.Time{}
 			return done(now)
 		})
-		if err == nil || ctx.Err() != nil || attempt == maxAttempts || kerrors.IsNotFound(err) || kerrors.IsForbidden(err) || kerrors.IsUnauthorized(err) {
-			return err
+		failingSince = cmp.Or(failingSince, time.Now())
+		if err == nil || time.Since(failingSince) > maxOutage || kerrors.IsNotFound(err) || kerrors.IsForbidden(err) || kerrors.IsUnauthorized(err) {
+			return true, err
 		}
-		time.Sleep(time.Second)
-	}
+		return false, nil
+	})
 }

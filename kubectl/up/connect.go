@@ -5,6 +5,8 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/steading-dev/steading/agent/filesync"
@@ -108,48 +110,37 @@ func (c *connection) await(ctx context.Context) error {
 	if err := c.dial(ctx); !errors.Is(err, errNoReceiver) {
 		return err
 	}
-	following, stop := context.WithCancel(ctx)
-	seen, ended := make(chan *chain.Chain), make(chan error, 1)
-	go func(e *steading.Environment) {
-		defer close(ended)
-		_, err := show.Await(following, c.Caller, e, c.Timeout, c.Err, func(now *chain.Chain) bool {
-			select {
-			case seen <- now:
-			case <-following.Done():
-			}
-			return false
-		})
-		ended <- err
-	}(c.env)
-	defer func() {
-		stop()
-		<-ended //nolint:errcheck // It was stopped, and writes to the same stream as what follows.
-	}()
-	var giveUp <-chan time.Time
-	for {
-		select {
-		case err := <-ended:
-			return err
-		case <-giveUp:
-			return errNoReceiver
-		case <-time.After(dialEvery):
-		case now := <-seen:
-			if e, ok := now.Claim.(*steading.Environment); ok {
-				c.env = e
-			}
-			switch {
-			case refusesChange(c.env), now.BundleRefused(), c.env.Spec.State != steading.StateRunning, c.env.Status.Rollback != nil && now.Failed():
-				giveUp = time.After(0)
-			case !now.Failed():
-				giveUp = nil
-			case giveUp == nil:
-				giveUp = time.After(afterFailure)
-			}
+	var (
+		latest  atomic.Pointer[chain.Chain]
+		showing sync.WaitGroup
+	)
+	following, stop := context.WithCancelCause(ctx)
+	defer showing.Wait() // It writes to the same stream as what follows.
+	defer stop(nil)
+	claim, soundAt := c.env, time.Now()
+	showing.Go(func() {
+		_, err := show.Await(following, c.Caller, claim, c.Timeout, c.Err, func(now *chain.Chain) bool { latest.Store(now); return false })
+		stop(err)
+	})
+	return caller.PollEvery(ctx, dialEvery, 0, func() (bool, error) {
+		now := latest.Load()
+		if now != nil {
+			c.env, _ = now.Claim.(*steading.Environment)
 		}
-		if err := c.dial(ctx); !errors.Is(err, errNoReceiver) {
-			return err
+		if now == nil || !now.Failed() {
+			soundAt = time.Now()
 		}
-	}
+		err := c.dial(ctx)
+		if !errors.Is(err, errNoReceiver) || now != nil && c.neverReceives(now) || time.Since(soundAt) > afterFailure {
+			return true, err
+		}
+		return false, context.Cause(following)
+	})
+}
+
+// neverReceives reports whether waiting for that pod is in vain.
+func (c *connection) neverReceives(now *chain.Chain) bool {
+	return refusesChange(c.env) || now.BundleRefused() || c.env.Spec.State != steading.StateRunning || c.env.Status.Rollback != nil && now.Failed()
 }
 
 // attempt waits for a connection, and runs a round. After a failure it connects again.
