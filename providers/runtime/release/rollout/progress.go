@@ -70,7 +70,7 @@ func (w Workloads) judge(expected int, power steading.Power, now time.Time) (Pro
 	if err != nil {
 		return Progress{}, err
 	}
-	if power == steading.PowerStopped && waiting == "" && len(w.pods) > 0 {
+	if power == steading.PowerStopped && waiting == "" && slices.ContainsFunc(w.pods, alive) {
 		waiting = "pods are stopping"
 	}
 	if i := slices.IndexFunc(w.stopped, w.stopping); i >= 0 && waiting == "" {

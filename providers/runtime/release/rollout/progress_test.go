@@ -43,6 +43,7 @@ func TestJudge(t *testing.T) {
 		"Unseen":   {reason: "the controller has not seen the change yet, so that its status is of the one before", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment(unseen)}}, want: Progress{Reason: steading.ReasonRollingOut, Message: "Deployment acme-devops is rolling out"}},
 		"Stopped":  {reason: "scaled to zero with no pod left", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment(fixture.ScaledToZero)}}, power: steading.PowerStopped, want: done},
 		"Stopping": {reason: "a pod is left", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment(fixture.ScaledToZero)}, replicaSets: two, pods: []corev1.Pod{fixture.Pod("new", corev1.PodStatus{})}}, power: steading.PowerStopped, want: Progress{Reason: steading.ReasonRollingOut, Message: "pods are stopping"}},
+		"Ended":    {reason: "the pod that is left has no process", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment(fixture.ScaledToZero)}, replicaSets: two, pods: []corev1.Pod{fixture.Pod("new", corev1.PodStatus{Phase: corev1.PodFailed})}}, power: steading.PowerStopped, want: done},
 		"Pull": {
 			reason: "the kubelet's own word", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment()}, replicaSets: two, pods: []corev1.Pod{fixture.Pod("new", fixture.WaitingFor("ErrImagePull", "r:2: not found", nil))}},
 			want: Progress{Failing: true, Reason: steading.ReasonImagePull, Message: "container devops: cannot pull image r:2: not found"},

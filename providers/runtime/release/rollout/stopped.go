@@ -12,9 +12,13 @@ import (
 
 // stopping reports whether a service that is stopped by itself still has a pod.
 func (w Workloads) stopping(service string) bool {
-	return slices.Contains(w.stopped, service) && slices.ContainsFunc(podsOf(w.pods, service), func(p corev1.Pod) bool {
-		return p.Status.Phase != corev1.PodFailed && p.Status.Phase != corev1.PodSucceeded
-	})
+	return slices.Contains(w.stopped, service) && slices.ContainsFunc(podsOf(w.pods, service), alive)
+}
+
+// alive reports whether a pod may still have a process. A stop does not wait for the removal of one that has ended: that takes the kubelet
+// another second, and nobody removes an evicted pod.
+func alive(p corev1.Pod) bool {
+	return p.Status.Phase != corev1.PodFailed && p.Status.Phase != corev1.PodSucceeded
 }
 
 // needsStopped reports whether a Deployment depends on a service that is stopped. It may then wait or fail for good, which is what was
