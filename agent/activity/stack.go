@@ -40,29 +40,29 @@ func (in Inside) has(peer net.IP, local, remote uint64) bool {
 	return slices.Contains(in.Pods, peer.String()) || peer.IsLoopback() && (slices.Contains(in.Forwarded, local) || slices.Contains(in.Forwarded, remote))
 }
 
-// A Member is one pod of an environment with services, at two moments.
-type Member struct {
+// A Pod is one pod of an environment with services, at two moments.
+type Pod struct {
 	Before, Now Sample
 	Check       Check
 }
 
 // UseOf returns the use of all pods together. The kernel counts connections without their peers, so short ones show only where the pods
 // have accepted more than they have opened.
-func UseOf(members []Member, elapsed time.Duration) (use Use) {
+func UseOf(pods []Pod, elapsed time.Duration) (use Use) {
 	var accepted, explained uint64
-	for _, m := range members {
-		if m.Now.Accepted < m.Before.Accepted || m.Now.Dialed < m.Before.Dialed {
+	for _, p := range pods {
+		if p.Now.Accepted < p.Before.Accepted || p.Now.Dialed < p.Before.Dialed {
 			return Use{Connections: true} // As for a single container.
 		}
-		accepted += m.Now.Accepted - m.Before.Accepted
-		explained += m.Now.Dialed - m.Before.Dialed
-		if m.Check.Period > 0 && !m.Check.Command {
-			explained += uint64(elapsed/m.Check.Period) + 1 //nolint:gosec // Time does not go back.
+		accepted += p.Now.Accepted - p.Before.Accepted
+		explained += p.Now.Dialed - p.Before.Dialed
+		if p.Check.Period > 0 && !p.Check.Command {
+			explained += uint64(elapsed/p.Check.Period) + 1 //nolint:gosec // Time does not go back.
 		}
-		own := m.Now.UseSince(m.Before, elapsed, m.Check)
+		own := p.Now.UseSince(p.Before, elapsed, p.Check)
 		use.Sessions, use.CPU = use.Sessions || own.Sessions, use.CPU || own.CPU
 		use.Jobs = use.Jobs || own.Jobs
-		use.Connections = use.Connections || m.Before.Connections+m.Now.Connections+m.Now.Traces > 0
+		use.Connections = use.Connections || p.Before.Connections+p.Now.Connections+p.Now.Traces > 0
 	}
 	use.Connections = use.Connections || accepted > explained
 	return use

@@ -18,7 +18,7 @@ func TestServicesDoNotKeepEachOtherAwake(t *testing.T) {
 		"a shell is open":     {Sample{}, Sample{Sessions: 1}, Use{Sessions: true}},
 		"the database labors": {Sample{}, Sample{CPU: 5 * time.Second}, Use{CPU: true}},
 	} {
-		if got := UseOf([]Member{{Now: tc.web, Check: checked}, {Now: tc.db}}, time.Minute); got != tc.want {
+		if got := UseOf([]Pod{{Now: tc.web, Check: checked}, {Now: tc.db}}, time.Minute); got != tc.want {
 			t.Errorf("%s: %+v, want %+v", name, got, tc.want)
 		}
 	}

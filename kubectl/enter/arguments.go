@@ -66,7 +66,7 @@ func explainService(ctx context.Context, c *caller.Caller, command string, err e
 func commandsFor(claims []caller.Claim, command, service string) (lines []string) {
 	for _, claim := range claims {
 		if env, ok := claim.(*steading.Environment); ok && len(env.Spec.Services) > 0 {
-			if _, found := memberCalled(env, service); found {
+			if _, found := serviceCalled(env, service); found {
 				lines = append(lines, fmt.Sprintf("kubectl steading %s %s/%s %s", command, caller.TenantOf(env), env.Name, service))
 			}
 		}

@@ -48,7 +48,7 @@ type BuilderPod struct {
 
 // BuilderPod fails with an error of [Lacks] while there is none.
 func (s *Stack) BuilderPod(ctx context.Context) (BuilderPod, error) {
-	p, err := s.memberPod(ctx, "")
+	p, err := s.servicePod(ctx, "")
 	found := BuilderPod{Pod: &p.Pod, login: s.login}
 	for _, c := range p.Status.ContainerStatuses {
 		if c.Name == names.RuntimeContainer {

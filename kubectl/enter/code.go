@@ -45,7 +45,7 @@ func codeCommand(c *caller.Caller) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if s.InFolder && len(s.Rest) > 0 && (len(s.Rest) > 1 || project.HasMember(s.Environment, s.Rest[0])) {
+			if s.InFolder && len(s.Rest) > 0 && (len(s.Rest) > 1 || project.HasService(s.Environment, s.Rest[0])) {
 				ch.service, s.Rest = s.Rest[0], s.Rest[1:]
 			}
 			v, err := ch.visitOf(c, s.Environment, cmd.ErrOrStderr())

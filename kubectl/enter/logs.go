@@ -93,7 +93,7 @@ func (ch *choice) printLogs(cmd *cobra.Command, c *caller.Caller, s project.Subj
 	if len(s.Rest) < 2 || !onCluster {
 		return p.logs(cmd.Context(), query, cmd.OutOrStdout())
 	}
-	services, err := Members(s.Environment, s.Rest)
+	services, err := ContainerNames(s.Environment, s.Rest)
 	if err != nil {
 		return err
 	}

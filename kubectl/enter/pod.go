@@ -42,7 +42,7 @@ func (n *namespace) chosenPod(ctx context.Context) (pod, error) {
 		if err != nil {
 			return pod{}, err
 		}
-		return n.memberPod(ctx, s.Name)
+		return n.servicePod(ctx, s.Name)
 	}
 	var known []string
 	for _, c := range n.env.Spec.Components {
@@ -54,8 +54,8 @@ func (n *namespace) chosenPod(ctx context.Context) (pod, error) {
 	return n.pod(ctx, labels.Set{names.LabelComponent: n.component}.String())
 }
 
-// memberPod returns a pod of a service, or of the runtime. They share one release.
-func (n *namespace) memberPod(ctx context.Context, service string) (pod, error) {
+// servicePod returns a pod of a service, or of the runtime. They share one release.
+func (n *namespace) servicePod(ctx context.Context, service string) (pod, error) {
 	if service != "" && service != names.RuntimeContainer {
 		return n.pod(ctx, names.LabelService+"="+service+",!"+names.LabelComponent)
 	}
@@ -70,10 +70,10 @@ func (n *namespace) memberPod(ctx context.Context, service string) (pod, error) 
 func (n *namespace) agentPod(ctx context.Context) (pod, error) {
 	for _, s := range n.env.Spec.Services {
 		if n.env.Spec.ServicesAlone() && !s.Once && (n.service == "" || n.service == s.Name) {
-			return n.memberPod(ctx, s.Name)
+			return n.servicePod(ctx, s.Name)
 		}
 	}
-	return n.memberPod(ctx, "")
+	return n.servicePod(ctx, "")
 }
 
 func listOf(items []string) string { return cmp.Or(strings.Join(items, ", "), "none") }
@@ -117,7 +117,7 @@ func best(pods []corev1.Pod) corev1.Pod {
 }
 
 func (n *namespace) containerOf(p pod) string {
-	if _, isService := memberCalled(n.env, p.Labels[names.LabelService]); isService && p.Labels[names.LabelService] != names.RuntimeContainer {
+	if _, isService := serviceCalled(n.env, p.Labels[names.LabelService]); isService && p.Labels[names.LabelService] != names.RuntimeContainer {
 		return cmp.Or(n.container, names.ServiceContainer)
 	}
 	return cmp.Or(n.container, p.Annotations["kubectl.kubernetes.io/default-container"], p.Spec.Containers[0].Name)

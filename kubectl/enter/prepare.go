@@ -41,23 +41,23 @@ func (p preparation) run(ctx context.Context, w change.Writer, s project.Subject
 		return e, nil
 	}
 	p.Service = s.Rest[0]
-	if s.InFolder && (e == nil || p.Build || !project.HasMember(e, p.Service)) {
+	if s.InFolder && (e == nil || p.Build || !project.HasService(e, p.Service)) {
 		e, err = p.provide(ctx, w, p.Need)
 		if err != nil {
 			return nil, err
 		}
 	}
-	member, found := memberCalled(e, p.Service)
+	service, found := serviceCalled(e, p.Service)
 	if !found || !s.InFolder && stopped(e) { // The visit says what is wrong.
 		return e, nil
 	}
-	return p.startOthers(ctx, w, e, member.Name)
+	return p.startOthers(ctx, w, e, service.Name)
 }
 
-func (p preparation) startOthers(ctx context.Context, w change.Writer, e *steading.Environment, member string) (*steading.Environment, error) {
+func (p preparation) startOthers(ctx context.Context, w change.Writer, e *steading.Environment, service string) (*steading.Environment, error) {
 	var others []string
 	if !p.noDeps {
-		others = slices.Delete(power.Needed(e.Spec, []string{member}), 0, 1)
+		others = slices.Delete(power.Needed(e.Spec, []string{service}), 0, 1)
 	}
 	switches, start := power.Starting(e, others), power.Change{State: steading.StateRunning}
 	if len(switches) == 0 && e.Spec.State != steading.StateStopped && !power.Asleep(e) {

@@ -33,7 +33,7 @@ type RestartOptions struct {
 
 // Restart gives services new pods, and runs the one-off services among them again.
 func Restart(ctx context.Context, c *caller.Caller, env *steading.Environment, o RestartOptions) error {
-	containers, err := Members(env, o.Services)
+	containers, err := ContainerNames(env, o.Services)
 	if err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func (n *namespace) awaitPod(ctx context.Context, container string, timeout time
 	})
 	defer slow.Stop()
 	err := caller.Poll(ctx, timeout, func() (_ bool, err error) {
-		p, err = n.memberPod(ctx, container)
+		p, err = n.servicePod(ctx, container)
 		switch {
 		case errors.As(err, new(lackError)):
 			return false, nil

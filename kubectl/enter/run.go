@@ -144,13 +144,13 @@ func (o *oneOff) run(ctx context.Context, v *visit) error {
 		return err
 	}
 	all := v.env.Spec.Containers()
-	member := all[slices.IndexFunc(all, func(c steading.Container) bool { return c.Name == cmp.Or(chosen.Name, names.RuntimeContainer) })]
+	spec := all[slices.IndexFunc(all, func(c steading.Container) bool { return c.Name == cmp.Or(chosen.Name, names.RuntimeContainer) })]
 	n, err := v.inNamespace(ctx)
 	if err != nil {
 		return err
 	}
-	p, err := n.memberPod(ctx, member.Name)
-	hasNone := Lacks(err) && power.IsStopped(v.env, member.Name)
+	p, err := n.servicePod(ctx, spec.Name)
+	hasNone := Lacks(err) && power.IsStopped(v.env, spec.Name)
 	if err != nil && !hasNone {
 		return err
 	}
@@ -161,19 +161,19 @@ func (o *oneOff) run(ctx context.Context, v *visit) error {
 	if !hasNone && !p.takesSettings(container) {
 		return fmt.Errorf("environment %s runs without an agent that can do this: use exec, or if it has services, stop and start it once", v.env.Name)
 	}
-	if err := o.complete(ctx, n, member); err != nil {
+	if err := o.complete(ctx, n, spec); err != nil {
 		return err
 	}
 	switch status := p.status(container); {
-	case p.takesCommands(container, member, v.env.Annotations[names.AnnotationHoldOf(member.Name)]):
+	case p.takesCommands(container, spec, v.env.Annotations[names.AnnotationHoldOf(spec.Name)]):
 		if v.env.Status.Rollback != nil {
 			v.say("The last change was rolled back, so this runs in the version before it.")
 		}
-	case member.Once && status.State.Running != nil && status.RestartCount == 0 && p.Annotations[names.AnnotationHeld] == "":
-		return fmt.Errorf("the task %s is running, and would be interrupted: wait until it has ended", member.Name)
+	case spec.Once && status.State.Running != nil && status.RestartCount == 0 && p.Annotations[names.AnnotationHeld] == "":
+		return fmt.Errorf("the task %s is running, and would be interrupted: wait until it has ended", spec.Name)
 	default:
-		defer n.release(ctx, member.Name)
-		if p, err = n.hold(ctx, member.Name); err != nil {
+		defer n.release(ctx, spec.Name)
+		if p, err = n.hold(ctx, spec.Name); err != nil {
 			return err
 		}
 	}
@@ -181,7 +181,7 @@ func (o *oneOff) run(ctx context.Context, v *visit) error {
 }
 
 // takesCommands reports whether a container will stay while a command runs in it. Held is what the claim asks of it.
-func (p pod) takesCommands(container string, member steading.Container, held string) bool {
+func (p pod) takesCommands(container string, spec steading.Container, held string) bool {
 	status := p.status(container)
 	switch {
 	case status.State.Running == nil, p.DeletionTimestamp != nil, p.Annotations[names.AnnotationHeld] != held:
@@ -189,20 +189,20 @@ func (p pod) takesCommands(container string, member steading.Container, held str
 	case held != "":
 		return status.RestartCount == 0
 	default:
-		return !member.Once && (status.RestartCount == 0 || p.rests(container) || time.Since(status.State.Running.StartedAt.Time) > steadyAfter)
+		return !spec.Once && (status.RestartCount == 0 || p.rests(container) || time.Since(status.State.Running.StartedAt.Time) > steadyAfter)
 	}
 }
 
 // complete adds the entrypoint and the command that the caller has left to the service.
-func (o *oneOff) complete(ctx context.Context, n *namespace, member steading.Container) error {
+func (o *oneOff) complete(ctx context.Context, n *namespace, spec steading.Container) error {
 	if o.ownEntrypoint {
 		return nil
 	}
-	entrypoint, args := member.Command, member.Args
-	listed := slices.Contains(strings.Fields(n.env.Annotations[names.AnnotationEntrypoints]), member.Name)
+	entrypoint, args := spec.Command, spec.Args
+	listed := slices.Contains(strings.Fields(n.env.Annotations[names.AnnotationEntrypoints]), spec.Name)
 	switch {
 	case len(entrypoint) == 0:
-		image, err := n.imageOf(ctx, member)
+		image, err := n.imageOf(ctx, spec)
 		if err != nil {
 			return err
 		}
@@ -215,7 +215,7 @@ func (o *oneOff) complete(ctx context.Context, n *namespace, member steading.Con
 	if o.Entrypoint = entrypoint; len(o.command) == 0 {
 		o.Entrypoint = slices.Concat(entrypoint, args)
 	}
-	for _, v := range member.Env {
+	for _, v := range spec.Env {
 		if v.From != nil && strings.Contains(strings.Join(o.Entrypoint, " "), "$("+v.Name+")") {
 			o.Expand = append(o.Expand, v.Name)
 		}
@@ -230,13 +230,13 @@ type image struct {
 	Cmd        []string `json:"cmd"`
 }
 
-func (n *namespace) imageOf(ctx context.Context, member steading.Container) (i image, _ error) {
+func (n *namespace) imageOf(ctx context.Context, spec steading.Container) (i image, _ error) {
 	c, err := n.login(ctx)
 	if err != nil {
 		return i, err
 	}
-	ref := caller.Ref{Resource: appsv1.SchemeGroupVersion.WithResource("deployments"), Namespace: n.namespace(), Name: names.ServiceWorkload(n.tenant, member.Name)}
-	if member.IsRuntime() {
+	ref := caller.Ref{Resource: appsv1.SchemeGroupVersion.WithResource("deployments"), Namespace: n.namespace(), Name: names.ServiceWorkload(n.tenant, spec.Name)}
+	if spec.IsRuntime() {
 		ref.Name = names.Release(n.tenant)
 	}
 	d, err := caller.Get[metav1.PartialObjectMetadata](ctx, c, ref)
@@ -249,31 +249,31 @@ func (n *namespace) imageOf(ctx context.Context, member steading.Container) (i i
 	return i, nil
 }
 
-// hold has a member's pod replaced by one whose command waits, and returns that pod.
-func (n *namespace) hold(ctx context.Context, member string) (pod, error) {
+// hold has a service's pod replaced by one whose command waits, and returns that pod.
+func (n *namespace) hold(ctx context.Context, name string) (pod, error) {
 	since := time.Now().UTC().Format(time.RFC3339Nano)
-	if err := n.annotate(ctx, map[string]*string{names.AnnotationHoldOf(member): &since}, false); err != nil {
+	if err := n.annotate(ctx, map[string]*string{names.AnnotationHoldOf(name): &since}, false); err != nil {
 		return pod{}, err
 	}
-	n.say("%s does not run, so it gets a new pod for this command.", member)
-	power.SayFollowers(n.stderr, n.env, []string{member})
+	n.say("%s does not run, so it gets a new pod for this command.", name)
+	power.SayFollowers(n.stderr, n.env, []string{name})
 	held := func(p pod) bool { return p.Annotations[names.AnnotationHeld] == since }
-	p, err := n.awaitPod(ctx, member, holdTimeout, held, func(p pod) bool {
+	p, err := n.awaitPod(ctx, name, holdTimeout, held, func(p pod) bool {
 		status := p.status(n.containerOf(p))
 		return status.State.Running != nil || status.State.Terminated != nil
 	})
 	if err == nil && !p.runs(n.containerOf(p)) {
-		return p, fmt.Errorf("%s cannot wait, since the registry has not told its image's command: give the service a command or an entrypoint", member)
+		return p, fmt.Errorf("%s cannot wait, since the registry has not told its image's command: give the service a command or an entrypoint", name)
 	}
 	return p, err
 }
 
 // release has the pod of a hold replaced, also after an interrupt.
-func (n *namespace) release(ctx context.Context, member string) {
+func (n *namespace) release(ctx context.Context, name string) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), patience)
 	defer cancel()
-	if err := n.annotate(ctx, map[string]*string{names.AnnotationHoldOf(member): nil}, false); err != nil {
-		n.say("Warning: %s goes on only in a minute, since its annotation %s stays: %v", member, names.AnnotationHoldOf(member), err)
+	if err := n.annotate(ctx, map[string]*string{names.AnnotationHoldOf(name): nil}, false); err != nil {
+		n.say("Warning: %s goes on only in a minute, since its annotation %s stays: %v", name, names.AnnotationHoldOf(name), err)
 	}
 }
 

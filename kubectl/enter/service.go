@@ -17,11 +17,11 @@ import (
 
 // backend returns the pod and the port number that a connection goes to now.
 func (n *namespace) backend(ctx context.Context, service, port string) (pod, string, error) {
-	if member, number, err := serviceTarget(n.env, service, port); n.component == "" && (member != "" || err != nil) {
+	if name, number, err := serviceTarget(n.env, service, port); n.component == "" && (name != "" || err != nil) {
 		if err != nil {
 			return pod{}, "", err
 		}
-		p, err := n.memberPod(ctx, member)
+		p, err := n.servicePod(ctx, name)
 		return p, number, err
 	}
 	if service == "" {

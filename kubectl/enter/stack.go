@@ -93,7 +93,7 @@ func (s *Stack) untilDropped(ctx context.Context) (context.Context, context.Canc
 
 // Sync connects to the pod of the synced volume. The connection lasts until it is closed or ctx ends.
 func (s *Stack) Sync(ctx context.Context) (io.ReadWriteCloser, error) {
-	p, err := s.memberPod(ctx, names.SyncService)
+	p, err := s.servicePod(ctx, names.SyncService)
 	if err != nil {
 		return nil, err
 	}

@@ -38,7 +38,7 @@ func (o *Power) Run(ctx context.Context) error {
 		return err
 	}
 	e := s.Environment
-	services, err := enter.Members(e, s.Rest)
+	services, err := enter.ContainerNames(e, s.Rest)
 	if err != nil {
 		return err
 	}

@@ -49,7 +49,7 @@ func (f *Files) Find(ctx context.Context, c *caller.Caller, args []string, notes
 	s, err := named(ctx, c, args)
 	if !isOwn(ctx, c, s.Environment) {
 		// The environment may have services that these files lack, as after up -f.
-		if e, _ := p.Environment(ctx, c); e != nil && HasMember(e, args[0]) {
+		if e, _ := p.Environment(ctx, c); e != nil && HasService(e, args[0]) {
 			return Subject{Environment: e, Rest: args, InFolder: true}, nil
 		}
 	}
@@ -107,8 +107,8 @@ func (p *Project) MeansService(ctx context.Context, c *caller.Caller, word strin
 // Has reports whether the compose file has a service, whatever its profiles.
 func (p *Project) Has(service string) bool { return slices.Contains(p.Services(), service) }
 
-// HasMember reports whether a service or the runtime of an environment has a name or an alias.
-func HasMember(e *steading.Environment, name string) bool {
+// HasService reports whether a service or the runtime of an environment has a name or an alias.
+func HasService(e *steading.Environment, name string) bool {
 	return slices.ContainsFunc(e.Spec.Members(), func(m steading.Service) bool { return m.Name == name || slices.Contains(m.Aliases, name) })
 }
 

@@ -52,7 +52,7 @@ func (o *Options) forwardPorts(ctx context.Context, p *project.Project, c *conne
 		switch {
 		case port.service == p.Runtime(), service == names.RuntimeContainer:
 			service = ""
-		case !project.HasMember(c.env, service), containerOf(c.env, service).Once:
+		case !project.HasService(c.env, service), containerOf(c.env, service).Once:
 			continue
 		}
 		address, err := c.stack.Forward(ctx, service, port.target, port.local)

@@ -67,7 +67,7 @@ func (o *Options) enableProfiles(ctx context.Context, p *project.Project, e *ste
 	}
 	var profiles []string
 	for name, s := range p.Compose.DisabledServices {
-		if slices.Contains(o.Services, name) || project.HasMember(e, name) {
+		if slices.Contains(o.Services, name) || project.HasService(e, name) {
 			profiles = append(profiles, s.Profiles...)
 		}
 	}
@@ -113,7 +113,7 @@ func (o *Options) narrow(stack *compose.Stack, stored *steading.Environment) err
 		return isService && !s.has(name)
 	})
 	if stack.Sync != nil {
-		stack.Sync.Triggers = slices.DeleteFunc(stack.Sync.Triggers, func(t compose.Trigger) bool { return !s.has(t.Service) && !project.HasMember(stored, t.Service) })
+		stack.Sync.Triggers = slices.DeleteFunc(stack.Sync.Triggers, func(t compose.Trigger) bool { return !s.has(t.Service) && !project.HasService(stored, t.Service) })
 		if steading.SyncedVolume(s.whole.Volumes) != nil && steading.SyncedVolume(spec.Volumes) == nil {
 			stack.Sync = nil
 		}
@@ -191,7 +191,7 @@ func (o *Options) switches(stored, e *steading.Environment) power.Switches {
 	case o.forRun: // What is added stays stopped, and the command run then starts what it needs.
 		switches, ofRuntime := power.Starting(e, nil), power.Needed(e.Spec, []string{names.RuntimeContainer})
 		for _, name := range s.needed {
-			if !project.HasMember(stored, name) && !slices.Contains(ofRuntime, name) {
+			if !project.HasService(stored, name) && !slices.Contains(ofRuntime, name) {
 				switches[name] = false
 			}
 		}

@@ -30,20 +30,20 @@ func sampledOf(w *v1alpha1.Workspace, running []corev1.Pod) (all []sampled) {
 			addresses = append(addresses, ip.IP)
 		}
 	}
-	members := w.Containers()
-	for _, m := range members {
-		s, label := sampled{container: names.ServiceContainer, inside: activity.Inside{Pods: addresses}}, m.Name
-		if m.Name == names.RuntimeContainer {
-			s.container, label = m.Name, ""
+	containers := w.Containers()
+	for _, c := range containers {
+		s, label := sampled{container: names.ServiceContainer, inside: activity.Inside{Pods: addresses}}, c.Name
+		if c.Name == names.RuntimeContainer {
+			s.container, label = c.Name, ""
 		}
 		i := slices.IndexFunc(running, func(p corev1.Pod) bool { return p.Labels[names.LabelService] == label })
-		if i < 0 || m.Once {
+		if i < 0 || c.Once {
 			continue
 		}
-		s.pod, s.check = &running[i], checkOf(m.Ready)
-		for _, other := range members {
+		s.pod, s.check = &running[i], checkOf(c.Ready)
+		for _, other := range containers {
 			for _, port := range other.Ports {
-				if slices.Contains(m.Localhost, other.Name) {
+				if slices.Contains(c.Localhost, other.Name) {
 					s.inside.Forwarded = append(s.inside.Forwarded, uint64(port)) //nolint:gosec // A port is positive.
 				}
 			}
@@ -69,7 +69,7 @@ func (e *external) measureAll(ctx context.Context, mg *v1alpha1.Release, running
 	if before.pod == m.pod && elapsed < every {
 		return before
 	}
-	var members []activity.Member
+	var used []activity.Pod
 	for _, s := range all {
 		now, err := e.cluster.sample(ctx, s.pod, s.container, s.inside)
 		if err != nil {
@@ -78,10 +78,11 @@ func (e *external) measureAll(ctx context.Context, mg *v1alpha1.Release, running
 			}
 			break
 		}
-		m.samples[s.pod.UID], members = now, append(members, activity.Member{Before: before.samples[s.pod.UID], Now: now, Check: s.check})
+		m.samples[s.pod.UID] = now
+		used = append(used, activity.Pod{Before: before.samples[s.pod.UID], Now: now, Check: s.check})
 	}
 	if m.follows(before) {
-		m.count(before, activity.UseOf(members, elapsed))
+		m.count(before, activity.UseOf(used, elapsed))
 	}
 	e.meters.byRelease.Store(keyOf(mg), m)
 	return m

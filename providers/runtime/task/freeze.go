@@ -104,9 +104,9 @@ func (e *external) noteFreeze(a answer) error {
 	return nil
 }
 
-// thaw ends freezes. It reports whether all that it has ended have held until now, also if it cannot end the others.
-func (e *external) thaw(ctx context.Context, freezes []*v1alpha1.FreezeObservation) (held bool, err error) {
-	held = true
+// thaw ends freezes. It reports whether all that it has ended have lasted until now, also if it cannot end the others.
+func (e *external) thaw(ctx context.Context, freezes []*v1alpha1.FreezeObservation) (lasted bool, err error) {
+	lasted = true
 	frozen := slices.DeleteFunc(freezes, func(f *v1alpha1.FreezeObservation) bool { return f.Pod == "" })
 	for _, a := range e.askAgents(ctx, frozen, freeze.ThawCommand(string(e.task.UID))) {
 		if a.err != nil && e.mayBeFrozen(ctx, a.freeze) {
@@ -116,9 +116,9 @@ func (e *external) thaw(ctx context.Context, freezes []*v1alpha1.FreezeObservati
 		a.freeze.Pod = ""
 		a.freeze.Milliseconds = max(a.Milliseconds, 0)
 		e.seen.Still = ""
-		held = held && a.Held
+		lasted = lasted && a.Held
 	}
-	return held, err
+	return lasted, err
 }
 
 // mayBeFrozen reports whether a pod still runs, and its timer has not ended.
@@ -164,11 +164,11 @@ func (e *external) askAgents(ctx context.Context, freezes []*v1alpha1.FreezeObse
 
 // resume lifts a hold that the Task no longer asks for, while its step goes on.
 func (e *external) resume(ctx context.Context) error {
-	held, err := e.thaw(ctx, e.seen.Freezes())
-	if !held {
+	lasted, err := e.thaw(ctx, e.seen.Freezes())
+	if !lasted {
 		e.end(v1alpha1.ReasonInterrupted, lapsed)
 	}
-	if err != nil || !held {
+	if err != nil || !lasted {
 		return err
 	}
 	back, err := e.lift(ctx)

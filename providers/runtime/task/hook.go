@@ -166,7 +166,7 @@ func (h hook) noteError(ctx context.Context, c *command) {
 func (h hook) commandLine() (container string, line []string) {
 	c, _ := h.workload.container(h.declared.Container) // Without one, the cluster refuses the command.
 	for _, v := range c.Env {
-		if v.Name == service.UserVariable && slices.ContainsFunc(c.VolumeMounts, holdsAgent) {
+		if v.Name == service.UserVariable && slices.ContainsFunc(c.VolumeMounts, mountsAgent) {
 			line = []string{agent.Program, service.AsCommand, v.Value}
 		}
 	}

@@ -20,7 +20,7 @@ func (h hook) log() *corev1.ConfigMap {
 	return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.boundary.Namespace, Name: names.HookLog}}
 }
 
-// keepLog stores the output of a hook that has failed, in place of the last one. A log that cannot be stored does not hold the Task up.
+// keepLog stores the output of a hook that has failed, in place of the last one. A log that cannot be stored does not delay the Task.
 func (h hook) keepLog(ctx context.Context, output string) {
 	title := fmt.Sprintf("# %s failed at %s: %s\n", h.state.Describe(), h.now.UTC().Format(time.RFC3339), h.state.Message)
 	log := h.log()

@@ -134,13 +134,13 @@ func (w *world) hang() {
 }
 
 // outliveHook reconciles until a condition holds. The hanging command begins the maintenance again and again, for as long as its pod is there.
-func (w *world) outliveHook(what string, holds func() bool) {
+func (w *world) outliveHook(what string, done func() bool) {
 	w.Helper()
 	w.until(what, func() bool {
 		if pod := w.node.pods[runtimePod]; pod != nil && pod.UID == w.app.hangsIn {
 			w.app.maintenance = true
 		}
-		return holds()
+		return done()
 	})
 }
 

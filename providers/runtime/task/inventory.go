@@ -25,7 +25,7 @@ import (
 // maxStores bounds an inventory, and with it the status of Tasks and exports.
 const maxStores = 64
 
-// contents holds the objects of an environment's namespace.
+// contents are the objects of an environment's namespace.
 type contents struct {
 	tenant      string
 	environment string

@@ -40,7 +40,7 @@ func (e stepJob) job(all workloads, unitImage string) (*batchv1.Job, error) {
 	var like workload
 	for _, w := range all {
 		uses := s.Workload == "" && componentOf(w) == s.Component && (s.VolumeClaim == "" || w.volumeOf(s.VolumeClaim) != "")
-		// Of the members that share a volume, one that runs tells its node.
+		// Of the workloads that share a volume, one that runs tells its node.
 		better := cmp.Or(cmp.Compare(w.replicas, like.replicas), cmp.Compare(w.ready, like.ready))
 		if w.ref() == s.Workload || uses && (like.Object == nil || better > 0 || better == 0 && !w.isService()) {
 			like = w

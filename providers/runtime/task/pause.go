@@ -64,7 +64,7 @@ func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 	if e.want.Hold.Freeze != "" {
 		all = all.where(e.scaled)
 	}
-	all, err = e.spareHolders(ctx, all)
+	all, err = e.stoppable(ctx, all)
 	if err != nil || e.seen.Ended != nil {
 		return pausing, err
 	}

@@ -25,7 +25,7 @@ func (w *world) inject(pod *corev1.Pod, state corev1.ContainerState) {
 }
 
 // After CrunchyData/postgres-operator#2945.
-func TestAnInjectedSidecarHoldsNoStepUp(t *testing.T) {
+func TestAnInjectedSidecarDelaysNoStep(t *testing.T) {
 	w, running := newWorld(t, &lossy.Line{}), corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}
 	w.inject(w.node.pods[runtimePod], running)
 	frozen := hold()

@@ -99,8 +99,9 @@ func (in contents) nameMissing(found *v1alpha1.Inventory) {
 	found.Stores = kept
 }
 
-// spareHolders returns the workloads that a pause may stop. A backup goes on beside the others, and a restore ends.
-func (e *external) spareHolders(ctx context.Context, all workloads) (workloads, error) {
+// stoppable returns the workloads that a pause may stop: all but those that use a volume that is being deleted.
+// A backup goes on beside the others, and a restore ends.
+func (e *external) stoppable(ctx context.Context, all workloads) (workloads, error) {
 	stops := func(w workload) bool { return w.replicas > 0 && !e.up(w) }
 	if !slices.ContainsFunc(all, stops) {
 		return all, nil
@@ -109,11 +110,11 @@ func (e *external) spareHolders(ctx context.Context, all workloads) (workloads, 
 	if err := e.list(ctx, claims); err != nil {
 		return nil, err
 	}
-	holds := func(w workload) bool { return stops(w) && w.deletingOf(claims.Items) != "" }
-	if i := slices.IndexFunc(all, holds); i >= 0 && e.want.Hold.Closed {
+	pins := func(w workload) bool { return stops(w) && w.deletingOf(claims.Items) != "" }
+	if i := slices.IndexFunc(all, pins); i >= 0 && e.want.Hold.Closed {
 		e.refuseToStop(all[i].deletingOf(claims.Items))
 	}
-	return slices.DeleteFunc(slices.Clone(all), holds), nil
+	return slices.DeleteFunc(slices.Clone(all), pins), nil
 }
 
 // markReplacements tells the Releases which lost volumes the restore has brought back, as files or by a dump.

@@ -213,10 +213,10 @@ func (w *world) reconcile() {
 	}
 }
 
-func (w *world) until(what string, holds func() bool) {
+func (w *world) until(what string, done func() bool) {
 	w.Helper()
 	for range 30 {
-		if w.reconcile(); holds() {
+		if w.reconcile(); done() {
 			return
 		}
 	}

@@ -46,7 +46,7 @@ func choose(s *stack, found survey, need corev1.ResourceList) (c choice) {
 
 // decide is for a stack with waiting pods.
 func decide(s *stack, found survey) decision {
-	need := requestsOf(s.members()...)
+	need := requestsOf(s.movable()...)
 	c := choose(s, found, need)
 	switch {
 	case len(s.placed) > 0 && c.own == nil: // Kubernetes is about to delete the pods of a node that is gone.

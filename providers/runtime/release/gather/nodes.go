@@ -81,7 +81,7 @@ func sum(lists ...corev1.ResourceList) corev1.ResourceList {
 
 // takeSurvey reads all nodes and pods of a cluster, so it is for stacks that are stuck.
 func takeSurvey(ctx context.Context, c Cluster, s *stack) (survey, error) {
-	found, members := survey{nodes: map[string]*node{}}, s.members()
+	found, movable := survey{nodes: map[string]*node{}}, s.movable()
 	err := eachPage(ctx, c.Live, func(l *corev1.NodeList) {
 		for _, n := range l.Items {
 			found.nodes[n.Name] = &node{labels: n.Labels, spec: n.Spec, allocatable: n.Status.Allocatable}
@@ -93,7 +93,7 @@ func takeSurvey(ctx context.Context, c Cluster, s *stack) (survey, error) {
 	err = eachPage(ctx, c.Live, func(l *corev1.PodList) {
 		for _, pod := range l.Items {
 			n, ended := found.nodes[pod.Spec.NodeName], pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
-			own := slices.ContainsFunc(members, func(m corev1.Pod) bool { return m.Name == pod.Name && m.Namespace == pod.Namespace })
+			own := slices.ContainsFunc(movable, func(m corev1.Pod) bool { return m.Name == pod.Name && m.Namespace == pod.Namespace })
 			if n != nil && !ended && !own {
 				n.taken = sum(n.taken, requestsOf(pod))
 			}
@@ -102,7 +102,7 @@ func takeSurvey(ctx context.Context, c Cluster, s *stack) (survey, error) {
 	if err != nil {
 		return found, errors.Wrap(err, "cannot list the nodes' pods")
 	}
-	found.volumes, err = boundVolumes(ctx, c, members)
+	found.volumes, err = boundVolumes(ctx, c, movable)
 	return found, errors.Wrap(err, "cannot read where the volumes are")
 }
 

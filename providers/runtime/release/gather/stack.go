@@ -24,10 +24,10 @@ type stack struct {
 func (s *stack) add(pods ...corev1.Pod) {
 	for _, pod := range pods {
 		owner := metav1.GetControllerOf(&pod)
-		member := pod.DeletionTimestamp == nil && owner != nil && owner.Kind == "ReplicaSet"
+		movable := pod.DeletionTimestamp == nil && owner != nil && owner.Kind == "ReplicaSet"
 		switch hasNode := pod.Spec.NodeName != ""; {
-		case pod.Status.Phase == corev1.PodSucceeded, pod.Status.Phase == corev1.PodFailed, !member && !hasNode:
-		case !member:
+		case pod.Status.Phase == corev1.PodSucceeded, pod.Status.Phase == corev1.PodFailed, !movable && !hasNode:
+		case !movable:
 			s.holding = append(s.holding, pod)
 		case hasNode:
 			s.placed = append(s.placed, pod)
@@ -48,7 +48,7 @@ func condition(pod corev1.Pod, kind corev1.PodConditionType) corev1.PodCondition
 	return corev1.PodCondition{}
 }
 
-func (s *stack) members() []corev1.Pod { return slices.Concat(s.waiting, s.placed, s.undecided) }
+func (s *stack) movable() []corev1.Pod { return slices.Concat(s.waiting, s.placed, s.undecided) }
 
 // waitsSince returns when the first of the waiting pods was refused. There has to be one.
 func (s *stack) waitsSince() time.Time {

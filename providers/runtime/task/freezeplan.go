@@ -16,30 +16,30 @@ import (
 	"github.com/steading-dev/steading/providers/internal/pods"
 )
 
-// This file decides which members of an environment are frozen, stopped, or left alone. It goes by their pods, which may be older
+// This file decides whether the runtime and each service are frozen, stopped, or left alone. It goes by their pods, which may be older
 // than this provider.
 
 const notAlone = " cannot be frozen, and other stores have to show the same moment"
 
-// isMember reports whether a workload is the runtime or a service. Members have the home, and run on one node.
-func (w workload) isMember(tenant string) bool {
+// isRuntimeOrService reports whether a workload is the runtime or a service. Those have the home, and run on one node.
+func (w workload) isRuntimeOrService(tenant string) bool {
 	return w.isService() || componentOf(w) == names.RuntimeContainer && w.volumeOf(names.HomeClaim(tenant)) != ""
 }
 
-// freezeOf returns the freeze of a member, or nil.
-func (e *external) freezeOf(member workload) *v1alpha1.FreezeObservation {
+// freezeOf returns the freeze of a workload, or nil.
+func (e *external) freezeOf(w workload) *v1alpha1.FreezeObservation {
 	for _, f := range e.seen.Freezes() {
-		if f.Service == member.service() {
+		if f.Service == w.service() {
 			return f
 		}
 	}
 	return nil
 }
 
-// awaitsFreeze reports whether a workload is a member that could change the backup, and has no freeze yet. A service without a
+// awaitsFreeze reports whether the runtime or a service could change the backup, and has no freeze yet. A service without a
 // volume could do that only through a server or a bucket that is dumped.
 func (e *external) awaitsFreeze(w workload) bool {
-	if !w.isMember(e.want.Identity.Tenant) || e.freezeOf(w) != nil || e.up(w) || w.rests() || w.isStopped() {
+	if !w.isRuntimeOrService(e.want.Identity.Tenant) || e.freezeOf(w) != nil || e.up(w) || w.rests() || w.isStopped() {
 		return false
 	}
 	outside := slices.ContainsFunc(e.seen.Inventory.Stores, func(s v1alpha1.FoundStore) bool { return s.Declaration.External() })
@@ -48,7 +48,7 @@ func (e *external) awaitsFreeze(w workload) bool {
 
 // scaled reports whether a hold that freezes sets a workload's replicas.
 func (e *external) scaled(w workload) bool {
-	if !w.isMember(e.want.Identity.Tenant) {
+	if !w.isRuntimeOrService(e.want.Identity.Tenant) {
 		// A hold that lets processes run is for the home alone, so components may run too.
 		return e.want.Hold.Freeze == v1alpha1.FreezeAll || !e.seen.Frozen()
 	}
@@ -70,7 +70,7 @@ func (all workloads) awaitsStopped(w workload) bool {
 	return slices.ContainsFunc(all, func(other workload) bool { return other.isStopped() && slices.Contains(needed, other.ref()) })
 }
 
-// rests reports whether a member's pod has done its work, and only waits: a one-off service, or the pod that keeps the clone.
+// rests reports whether a workload's pod has done its work, and only waits: a one-off service, or the pod that keeps the clone.
 func (w workload) rests() bool {
 	containers := w.template.Spec.Containers
 	if w.ready == 0 || len(containers) != 1 {
@@ -95,13 +95,13 @@ func (w workload) writesVolume() bool {
 	})
 }
 
-// planFreezes names the pod of each member, or says why it is stopped instead. That reaches the status before anything is frozen.
-func (e *external) planFreezes(ctx context.Context, members workloads) error {
+// planFreezes names the pod of each workload, or says why it is stopped instead. That reaches the status before anything is frozen.
+func (e *external) planFreezes(ctx context.Context, due workloads) error {
 	running, err := e.runningPods(ctx)
 	if err != nil {
 		return err
 	}
-	for _, w := range members {
+	for _, w := range due {
 		f := e.planFreeze(w, slices.DeleteFunc(slices.Clone(running), func(p corev1.Pod) bool { return !w.owns(p) }))
 		if !w.isService() {
 			e.seen.Freeze = &f
@@ -124,7 +124,7 @@ func (e *external) planFreeze(w workload, own []corev1.Pod) v1alpha1.FreezeObser
 	return f
 }
 
-// refusal says why a member with these pods cannot be frozen, or is "".
+// refusal says why a workload with these pods cannot be frozen, or is "".
 func (e *external) refusal(w workload, own []corev1.Pod) string {
 	if len(own) != 1 || own[0].Status.Phase != corev1.PodRunning || own[0].DeletionTimestamp != nil {
 		return "it is starting or stopping"
@@ -140,7 +140,7 @@ func (e *external) refusal(w workload, own []corev1.Pod) string {
 	switch {
 	case down >= 0:
 		return "its store " + e.seen.Inventory.Stores[down].Name + " is dumped while it is down"
-	case !slices.ContainsFunc(main.VolumeMounts, holdsAgent):
+	case !slices.ContainsFunc(main.VolumeMounts, mountsAgent):
 		return "it has no agent, which comes with spec.runtime"
 	case main.LivenessProbe != nil && (len(main.Command) > 0 || ptr.Deref(pod.ShareProcessNamespace, false)):
 		return "its liveness probe would fail while it is frozen"
@@ -151,7 +151,7 @@ func (e *external) refusal(w workload, own []corev1.Pod) string {
 	}
 }
 
-func holdsAgent(m corev1.VolumeMount) bool {
+func mountsAgent(m corev1.VolumeMount) bool {
 	program, folder := agent.Program+"/", m.MountPath+"/"
 	return strings.HasPrefix(program, folder)
 }
@@ -159,6 +159,6 @@ func holdsAgent(m corev1.VolumeMount) bool {
 // shared reports whether a further pod can read a volume while its users run. That pod has to know their node.
 func (in contents) shared(c corev1.PersistentVolumeClaim, users workloads) bool {
 	ready := users.where(func(w workload) bool { return w.replicas == 1 && w.ready == 1 && !w.ofFurtherReplica(c.Name) })
-	oneNode := len(users) == 1 || len(users.where(func(w workload) bool { return w.isMember(in.tenant) })) == len(users)
+	oneNode := len(users) == 1 || len(users.where(func(w workload) bool { return w.isRuntimeOrService(in.tenant) })) == len(users)
 	return len(ready) > 0 && oneNode && !slices.Contains(c.Spec.AccessModes, corev1.ReadWriteOncePod)
 }

@@ -54,8 +54,8 @@ func serviceNames(env *steading.Environment) []string {
 	return all
 }
 
-// memberCalled finds a service or the runtime by its name or an alias, since people know it by the name in their compose file.
-func memberCalled(env *steading.Environment, name string) (steading.Service, bool) {
+// serviceCalled finds a service or the runtime by its name or an alias, since people know it by the name in their compose file.
+func serviceCalled(env *steading.Environment, name string) (steading.Service, bool) {
 	for _, m := range env.Spec.Members() {
 		if slices.ContainsFunc(append([]string{m.Name}, m.Aliases...), func(host string) bool { return strings.EqualFold(host, name) }) {
 			return m, true
@@ -66,7 +66,7 @@ func memberCalled(env *steading.Environment, name string) (steading.Service, boo
 
 // resolveService replaces the service that was asked for by its own name, or by "" for the runtime.
 func (v *visit) resolveService() error {
-	switch m, found := memberCalled(v.env, v.service); {
+	switch m, found := serviceCalled(v.env, v.service); {
 	case v.service == "":
 	case v.component != "":
 		return errors.New("name a service or a component, not both")
@@ -85,7 +85,7 @@ func (v *visit) resolveService() error {
 // chosenService returns the service to enter. Its name is empty for the runtime.
 func (v *visit) chosenService() (steading.Service, error) {
 	if v.service != "" || !v.env.Spec.ServicesAlone() {
-		m, _ := memberCalled(v.env, v.service)
+		m, _ := serviceCalled(v.env, v.service)
 		return m, nil
 	}
 	lasting := slices.DeleteFunc(slices.Clone(v.env.Spec.Services), func(s steading.Service) bool { return s.Once })
@@ -111,8 +111,8 @@ func Service(env *steading.Environment, name string) (steading.Service, error) {
 	return v.chosenService()
 }
 
-// Members returns the names in the claim of services that are given by their names or aliases. The runtime is among them as devops.
-func Members(env *steading.Environment, services []string) (all []string, _ error) {
+// ContainerNames returns the names in the claim of services that are given by their names or aliases. The runtime is among them as devops.
+func ContainerNames(env *steading.Environment, services []string) (all []string, _ error) {
 	for _, name := range services {
 		if name == "" {
 			return nil, errors.New("a service's name is empty")
@@ -128,7 +128,7 @@ func Members(env *steading.Environment, services []string) (all []string, _ erro
 
 // checkLasting refuses a service that leaves no container to enter.
 func (v *visit) checkLasting() error {
-	if s, _ := memberCalled(v.env, v.service); s.Once {
+	if s, _ := serviceCalled(v.env, v.service); s.Once {
 		return fmt.Errorf("service %s runs once and ends, so it cannot be entered: run kubectl steading logs %s %[1]s, or kubectl steading run %[2]s %[1]s -- COMMAND", s.Name, v.name())
 	}
 	return nil
@@ -136,7 +136,7 @@ func (v *visit) checkLasting() error {
 
 // serviceTarget returns the service and the port that a target of open means. The name is empty if it means none.
 func serviceTarget(env *steading.Environment, service, port string) (name, number string, _ error) {
-	m, found := memberCalled(env, service)
+	m, found := serviceCalled(env, service)
 	if service == "" && env.Spec.ServicesAlone() {
 		having := slices.DeleteFunc(slices.Clone(env.Spec.Services), func(s steading.Service) bool {
 			return len(env.Spec.Services) > 1 && !slices.ContainsFunc(s.Ports, func(p int32) bool { return strconv.Itoa(int(p)) == port })
