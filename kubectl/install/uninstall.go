@@ -170,8 +170,11 @@ func (o *Uninstall) removeClaims(ctx context.Context) error {
 	return nil
 }
 
-// packages returns Steading's in the order of their removal, and counts the others. The function comes last: its name is Steading's
-// alone, so its registry tells our providers from others of their names.
+// packageKinds are read in this order, and removed in the reverse. The function's name is Steading's alone, so its registry tells our
+// providers from others of their names.
+var packageKinds = []string{"functions", "providers", "configurations"}
+
+// packages returns Steading's, and counts the others.
 func (o *Uninstall) packages(ctx context.Context) (ours []caller.Ref, others int, _ error) {
 	type installed struct {
 		Metadata metav1.ObjectMeta `json:"metadata"`
@@ -180,8 +183,9 @@ func (o *Uninstall) packages(ctx context.Context) (ours []caller.Ref, others int
 		} `json:"spec"`
 	}
 	var registries []string
-	for _, resource := range []string{"functions", "providers", "configurations"} {
+	for _, resource := range packageKinds {
 		ref := kind("pkg.crossplane.io", "v1", resource)
+		ref.Foreground = true
 		all, err := list[installed](ctx, o.Caller, ref)
 		if err != nil {
 			return nil, 0, err
@@ -196,7 +200,7 @@ func (o *Uninstall) packages(ctx context.Context) (ours []caller.Ref, others int
 				others++
 				continue
 			}
-			ours = slices.Insert(ours, 0, named(ref, "", p.Metadata.Name))
+			ours = append(ours, named(ref, "", p.Metadata.Name))
 		}
 	}
 	return ours, others, nil
@@ -209,9 +213,9 @@ func (o *Uninstall) removePackages(ctx context.Context, packages []caller.Ref) e
 	if err := o.removeAll(ctx, configsOf("runtime"), configsOf("forgejo"), configsOf("engine"), configsOf("backup")); err != nil {
 		return err
 	}
-	for _, ref := range packages {
-		ref.Foreground = true
-		if err := remove(ctx, o.Caller, o.progress, ref); err != nil {
+	for _, resource := range slices.Backward(packageKinds) {
+		alike := slices.DeleteFunc(slices.Clone(packages), func(ref caller.Ref) bool { return ref.Resource.Resource != resource })
+		if err := remove(ctx, o.Caller, o.progress, alike...); err != nil {
 			return err
 		}
 	}
