@@ -30,7 +30,7 @@ func TestAnEmptyClusterGetsAPlatformAndLosesIt(t *testing.T) {
 
 	c.run(t, install+c.flags, "1. Install steading", "has not finished", "blocks a packet", "answers, and asks for a login", "kubectl steading invite")
 	c.wantNoWrite(t)
-	c.wantALink(t)
+	c.wantALink(t, "Exposed", "http")
 	c.wantUninstall(t)
 }
 
@@ -38,7 +38,7 @@ func TestCertificatesComeByHTTP01(t *testing.T) {
 	c := newCluster(t)
 	c.startWithCertificates(t)
 	c.run(t, install+c.flags, "✓ https://mcp.", "✓ https://login."+zone)
-	c.wantALink(t)
+	c.wantALink(t, "CertificateReady", "https")
 	c.wantUninstall(t)
 }
 
@@ -57,8 +57,8 @@ func (c *cluster) wantNoWrite(t *testing.T) {
 // asAda is the shell of a developer, who has no kubeconfig yet.
 const asAda = "export HOME=$PWD/ada; unset KUBECONFIG; mkdir -p ada/shop; cd ada/shop; "
 
-// wantALink follows the quick start.
-func (c *cluster) wantALink(t *testing.T) {
+// wantALink follows the quick start. The link has the scheme once the environment has the condition.
+func (c *cluster) wantALink(t *testing.T, condition, scheme string) {
 	t.Helper()
 	c.run(t, "kubectl steading invite ada@example.com --tenant acme >invitation")
 	c.run(t, asAda+`kubectl steading login "$(cat ../../invitation)"
@@ -71,10 +71,10 @@ services:
     ports: ["8080:8080"]
 EOF
 kubectl steading up --expose web`)
-	c.run(t, asAda+`kubectl wait environments --all --for=condition=Exposed --timeout=5m
+	c.run(t, asAda+`kubectl wait environments --all --for=condition=`+condition+` --timeout=5m
 url=$(kubectl get environments -o jsonpath='{.items[0].status.url}')
 curl --silent --show-error --fail --retry 100 --retry-delay 2 --retry-all-errors --header "Steading-Token: $(kubectl steading token)" "$url"
-curl --silent --output /dev/null --write-out 'a stranger gets %{http_code}' "$url"`, "hello", "a stranger gets 401")
+curl --silent --output /dev/null --write-out 'a stranger gets %{http_code} at %{url}' "$url"`, "hello", "a stranger gets 401 at "+scheme+"://web.")
 }
 
 func (c *cluster) wantUninstall(t *testing.T) {

@@ -117,7 +117,7 @@ tar xzf first/kubectl-steading_*.tar.gz; ls first`, ".cdx.json", "notes.md")
 	s.run(t, "kubectl steading doctor", "✓ Crossplane 2.", "✓ Storage", "✓ Network policies", "Steading is not installed yet")
 
 	s.run(t, "kubectl steading install --yes --chart first/steading-"+version[1:]+`-rc.1.tgz --registry $REGISTRY --plain-http \
-  --allow-images $HOST --tenant globex --owner group:globex-admins`, "takes claims", "blocks a packet", version+"-rc.1 is ready")
+  --allow-images $HOST --tenant globex --owner group:globex-admins`, "function-steading is healthy", "blocks a packet", version+"-rc.1 is ready")
 	s.run(t, "kubectl steading doctor", "✓ Packages all are healthy, at "+version+"-rc.1", "✓ Settings", "✓ Relay", "- Bucket")
 	s.run(t, "! kubectl get clusterrole steading-setup", "NotFound")
 
