@@ -99,3 +99,8 @@ func PublicNote(e *steading.Environment) string {
 		return "Everybody can open its addresses: they are public. --access Owners puts them behind the login."
 	}
 }
+
+// AwaitsCertificate reports whether an environment has addresses whose certificate is on its way.
+func AwaitsCertificate(e *steading.Environment) bool {
+	return len(Addresses(e)) > 0 && e.Status.GetCondition(steading.ConditionCertificateReady).Reason == steading.ReasonIssuing
+}

@@ -28,7 +28,7 @@ func (s *service) ports() {
 		if cmp.Or(port.Protocol, "tcp") != "tcp" {
 			s.changed("ports", "UDP answers only within the environment")
 		} else if !s.options.Forwarded {
-			s.changed("ports", "not published on this computer: reach them with --watch or open, or give one an address with --expose")
+			s.changed("ports", "not published on this computer: --watch or open reach them, and --expose gives one an address")
 		}
 	}
 	for _, text := range s.in.Expose {

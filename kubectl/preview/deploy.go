@@ -112,10 +112,11 @@ func (o *Options) awaitLinks(ctx context.Context, c *caller.Caller, e *steading.
 			e = claim
 		}
 		exposed := e.Status.GetCondition(steading.ConditionExposed)
-		return slices.Contains(settled, chain.StateOf(exposed)) || chain.Fails(exposed)
+		return slices.Contains(settled, chain.StateOf(exposed)) && !chain.AwaitsCertificate(e) || chain.Fails(exposed)
 	})
 	exposed := e.Status.GetCondition(steading.ConditionExposed)
-	if links := chain.Addresses(e); err == nil && len(links) > 0 && chain.StateOf(exposed) == chain.Good {
+	late := ctx.Err() == nil && chain.AwaitsCertificate(e) // That is no reason to keep the links back.
+	if links := chain.Addresses(e); (err == nil || late) && len(links) > 0 && chain.StateOf(exposed) == chain.Good {
 		return links, nil
 	}
 	return nil, errors.Join(err, fmt.Errorf("%s runs, but has no address: %s", caller.NameOf(e), exposed.Message))
