@@ -33,9 +33,11 @@ const (
 	// zone needs no DNS on this machine.
 	zone    = "dev.localhost"
 	version = "v0.999.0"
+
+	oldestHelm, newestHelm = "3.14.4", "4.2.0"
 )
 
-// A cluster has DNS, a default storage class and Traefik. Its registry has Steading, and Crossplane's image.
+// A cluster has DNS, a default storage class and Traefik. Its registry has Crossplane's image.
 type cluster struct {
 	harness.Suite
 	// dir is the operator's folder and home, outside the clone, and env has the variables of their shell.
@@ -52,7 +54,14 @@ func must(t *testing.T, err error) {
 	}
 }
 
+// newCluster has Steading in its registry.
 func newCluster(t *testing.T) *cluster {
+	t.Helper()
+	return newClusterWith(t, newestHelm, publish)
+}
+
+// newClusterWith gives the operator a version of Helm, and lets fill push to the registry.
+func newClusterWith(t *testing.T, helmVersion string, fill func(context.Context, *local.Registry, func(string)) error) *cluster {
 	t.Helper()
 	say := func(line string) { t.Log(line) }
 	if err := local.CanRunNode(t.Context(), say); err != nil {
@@ -63,9 +72,9 @@ func newCluster(t *testing.T) *cluster {
 	}
 	tools, err := local.BuildTools(t.Context(), say, local.Kubectl, local.Crossplane)
 	must(t, err)
-	c, helm := &cluster{dir: t.TempDir()}, databases.Conda(t, "kubernetes-helm=4.2.0")
+	c, helm := &cluster{dir: t.TempDir()}, databases.Conda(t, "kubernetes-helm="+helmVersion)
 	plane, err := local.Start(t.Context(), local.Options{Name: "install", Node: local.NodeContainerd, Progress: say, Meanwhile: func(ctx context.Context, p *local.Plane) error {
-		return local.Together(func() error { return publish(ctx, p.Registry(), say) }, func() error { return c.mirrorCrossplane(ctx, p.Registry(), tools) })
+		return local.Together(func() error { return fill(ctx, p.Registry(), say) }, func() error { return c.mirrorCrossplane(ctx, p.Registry(), tools) })
 	}})
 	must(t, err)
 	t.Cleanup(func() { must(t, plane.Stop()) })

@@ -1,0 +1,33 @@
+//go:build node && long
+
+package install
+
+import (
+	"context"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+
+	"github.com/steading-dev/steading/local"
+)
+
+func TestMakeInstallsAClone(t *testing.T) {
+	c := newClusterWith(t, oldestHelm, func(context.Context, *local.Registry, func(string)) error { return nil })
+	clone, err := local.ModuleDir(t.Context())
+	must(t, err)
+	goProgram, err := exec.LookPath("go")
+	must(t, err)
+	// The operator has the developer's Go, with its caches.
+	settings, err := exec.CommandContext(t.Context(), "go", "env", "GOCACHE", "GOMODCACHE", "GOPROXY", "GOFLAGS").Output()
+	must(t, err)
+	s := strings.Split(string(settings), "\n")
+	c.env = append(c.env, "GOCACHE="+s[0], "GOMODCACHE="+s[1], "GOPROXY="+s[2], "GOFLAGS="+s[3], "CLONE="+clone, "PLATFORMS=linux/"+runtime.GOARCH)
+
+	c.run(t, "PATH="+filepath.Dir(goProgram)+`:$PATH make -C "$CLONE" install REGISTRY=$HOST/you BASE= \
+  INSTALLFLAGS="--yes --tenant acme --plain-http --crossplane-chart $(echo $PWD/crossplane-*.tgz) --crossplane-values $PWD/crossplane.yaml"`,
+		"/you/charts/steading", "blocks a packet", "is ready")
+	c.run(t, "go/bin/kubectl-steading install", "Nothing was changed")
+	c.run(t, "go/bin/kubectl-steading uninstall --dry-run", "Uninstall Crossplane")
+}
