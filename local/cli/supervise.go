@@ -228,7 +228,7 @@ func (s *supervisor) startOrUpdate(ctx context.Context, wanted local.Node) error
 	p, err := s.start(ctx, platform.Options{
 		Name: s.state.name, Dir: s.state.platform(), Node: node, Gradual: true, Edge: s.edge, Backups: true, Uplink: true, Addresses: true, Progress: s.tell,
 		Providers:  []string{platform.Provider, platform.RunnersProvider, platform.EngineProvider},
-		Builds:     os.Getenv("STEADING_BUILDS") == "true",
+		Builds:     os.Getenv("STEADING_BUILDS") != "false",
 		FixedPorts: s.state.isDefault() && toolchain.FixedPortsFree(ctx), Outside: outside,
 	})
 	s.mu.Lock()

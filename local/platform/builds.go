@@ -25,7 +25,11 @@ func (p *Platform) StartBuilds(ctx context.Context) error {
 		return err
 	}
 	config := runtimev1.GroupVersion.WithKind(runtimev1.ClusterProviderConfigKind)
-	return p.patchSpec(ctx, config, metav1.ObjectMeta{Name: names.DefaultProviderConfig}, fmt.Sprintf(`{"builderImage": %q}`, image))
+	if err := p.patchSpec(ctx, config, metav1.ObjectMeta{Name: names.DefaultProviderConfig}, fmt.Sprintf(`{"builderImage": %q}`, image)); err != nil {
+		return err
+	}
+	p.canBuild.Store(true)
+	return nil
 }
 
 // AllowBuilds gives a tenant small builders, and a path in this platform's registry.
@@ -38,7 +42,7 @@ func (p *Platform) AllowBuilds(ctx context.Context, tenant string) error {
 // ensureBuilds is the step of make up. Other examples may lack the tenant.
 func (p *Platform) ensureBuilds(ctx context.Context) error {
 	if err := p.StartBuilds(ctx); err != nil {
-		return fmt.Errorf("%w; to do without builds, run make down and then make up without STEADING_BUILDS", err)
+		return err
 	}
 	return client.IgnoreNotFound(p.AllowBuilds(ctx, buildingTenant))
 }

@@ -34,10 +34,10 @@ type Forge struct {
 	Example gitea.Repository
 	// Image has the runner, BusyBox, git and curl.
 	Image string
-	// Shop is the repository whose pull requests get previews. It has no name before [Platform.StartPreviews].
+	// Shop is the repository whose pull requests get previews. It has no name on a platform without builds.
 	Shop gitea.Repository
 
-	// front is nil until then.
+	// front is nil there too.
 	front *http.Server
 }
 
@@ -50,7 +50,7 @@ func (f *Forge) Stop() {
 }
 
 // StartForge starts a Gitea, applies a pool for it, pushes a workflow and waits until its jobs have passed. A later call only
-// waits for the jobs that are there. A platform with builds also gets [Platform.StartPreviews].
+// waits for the jobs that are there. A platform with builds also gets previews.
 func (p *Platform) StartForge(ctx context.Context) error {
 	if !p.real() {
 		return errors.New("cannot run jobs on simulated pods: run `make down`, and then `make up NODE=containerd`")
@@ -69,10 +69,10 @@ func (p *Platform) StartForge(ctx context.Context) error {
 		}
 		p.Forge = f
 	}
-	if err := p.followJobs(ctx, p.Forge.Example); err != nil || !p.options.Builds {
+	if err := p.followJobs(ctx, p.Forge.Example); err != nil || !p.canBuild.Load() {
 		return err
 	}
-	return p.StartPreviews(ctx)
+	return p.startPreviews(ctx)
 }
 
 // equip gives a new server its pool and its example.

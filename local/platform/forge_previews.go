@@ -26,9 +26,9 @@ const (
 	shopPage = "<h1>%s</h1>\n<p><a href=\"data/orders.txt\">The orders</a> are a copy of those in shop-main.</p>\n"
 )
 
-// StartPreviews gives the forge a repository whose pull requests get previews, by the steps and the workflow of the manual. It needs
+// startPreviews gives the forge a repository whose pull requests get previews, by the steps and the workflow of the manual. It needs
 // builds, backups and the login. A later call does nothing.
-func (p *Platform) StartPreviews(ctx context.Context) error {
+func (p *Platform) startPreviews(ctx context.Context) error {
 	f := p.Forge
 	if f.Shop.Name != "" {
 		return nil

@@ -123,6 +123,8 @@ type Platform struct {
 	say     func(string)
 	left    atomic.Int32 // steps up to the end of Complete
 
+	canBuild atomic.Bool // set by StartBuilds
+
 	pagePort int
 	ingress  *ingress // nil without Options.Addresses
 

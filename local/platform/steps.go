@@ -14,6 +14,8 @@ type step struct {
 	name   string
 	wanted func(*Platform) bool
 	run    func(*Platform, context.Context) error
+	// optional is true if no example needs the step. Its failure is then only a warning.
+	optional bool
 }
 
 // later lists what the first link does not need. These steps run side by side, and each gets its own tools.
@@ -22,7 +24,7 @@ var later = []step{
 	{name: "the login", wanted: func(*Platform) bool { return true }, run: (*Platform).StartLogin},
 	{name: "network policies", wanted: (*Platform).real, run: func(p *Platform, ctx context.Context) error { return p.Plane.EnforcePolicies(ctx) }},
 	{name: "backups", wanted: func(p *Platform) bool { return p.real() && p.options.Backups }, run: (*Platform).ensureBackups},
-	{name: "the builder", wanted: func(p *Platform) bool { return p.real() && p.options.Builds }, run: (*Platform).ensureBuilds},
+	{name: "the builder", wanted: func(p *Platform) bool { return p.real() && p.options.Builds }, run: (*Platform).ensureBuilds, optional: true},
 }
 
 // Complete follows [Start] with Options.Gradual, or [Platform.Install]. It applies the first examples and says their addresses. Then it
@@ -35,18 +37,33 @@ func (p *Platform) Complete(ctx context.Context, examples string, within time.Du
 		p.done("the first example")
 	}
 	var claims []Claim
-	steps := []func() error{func() (err error) { claims, err = p.applyRest(ctx, examples, within); return err }}
-	for _, s := range p.laterSteps() {
-		steps = append(steps, func() error {
-			if err := s.run(p, ctx); err != nil {
+	err := p.runBeside(ctx, p.laterSteps(), func() (err error) { claims, err = p.applyRest(ctx, examples, within); return err })
+	return claims, err
+}
+
+// runBeside runs steps side by side with other work. Warnings come last, so that no progress hides them.
+func (p *Platform) runBeside(ctx context.Context, steps []step, work func() error) error {
+	all, warnings := []func() error{work}, make(chan string, len(steps))
+	for _, s := range steps {
+		all = append(all, func() error {
+			switch err := s.run(p, ctx); {
+			case err == nil:
+				p.done(s.name)
+			case s.optional:
+				p.left.Add(-1)
+				warnings <- fmt.Sprintf("warning: cannot start %s: %v\nThe platform works without %[1]s, and the next `make up` tries again.", s.name, err)
+			default:
 				return fmt.Errorf("cannot start %s: %w", s.name, err)
 			}
-			p.done(s.name)
 			return nil
 		})
 	}
-	err := local.Together(steps...)
-	return claims, err
+	err := local.Together(all...)
+	close(warnings)
+	for warning := range warnings {
+		p.say(warning)
+	}
+	return err
 }
 
 // applyRest starts the edge, which some examples register, and applies all of them.

@@ -1,6 +1,8 @@
 package platform
 
 import (
+	"context"
+	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -41,5 +43,17 @@ func TestStepsCountDownToTheLastOne(t *testing.T) {
 	p.done("all examples")
 	if last := (*said)[len(*said)-2:]; !strings.HasSuffix(last[0], "; 1 step left") || !strings.HasSuffix(last[1], "ready: all examples") {
 		t.Errorf("it said %q", *said)
+	}
+}
+
+func TestAnOptionalStepThatFailsIsAWarningAtTheEnd(t *testing.T) {
+	fail := func(*Platform, context.Context) error { return errors.New("no network") }
+	for _, optional := range []bool{false, true} {
+		p, said := listening(t)
+		err := p.runBeside(t.Context(), []step{{name: "the builder", run: fail, optional: optional}}, func() error { p.say("examples"); return nil })
+		warned := strings.Contains((*said)[len(*said)-1], "warning: cannot start the builder: no network")
+		if warned != optional || (err == nil) != optional {
+			t.Errorf("optional is %t: it said %q, and returned %v", optional, *said, err)
+		}
 	}
 }

@@ -27,8 +27,6 @@ import (
 func TestAPullRequestGetsAPreview(t *testing.T) {
 	beginLong(t)
 	must(t, suite.StartBuilds(t.Context()))
-	typed(t, "platform forge")
-	must(t, suite.StartPreviews(t.Context()))
 	typed(t, "platform forge", "/acme/shop/compare/main..."+platform.ShopBranch)
 	opened, err := suite.Forge.Shop.Open(t.Context(), platform.ShopBranch, "$(reboot) @ann")
 	must(t, err)
