@@ -52,3 +52,10 @@ func TestOnlyASyncedMountHidesTheImage(t *testing.T) {
 		}
 	}
 }
+
+func TestThePathOfAnSSHKeyHidesNoVerdict(t *testing.T) {
+	p := load(t, files{"Dockerfile": "", "compose.yaml": `services: {web: {build: {context: ., ssh: [default=/key], tags: [a]}, dns: [192.0.2.1]}}`}.write(t))
+	stack := Translate(p, Options{Tenant: "acme", Name: "shop"})
+	stack.want(t, Changed, "web build: its key tags has no effect")
+	stack.want(t, Changed, "web dns: has no effect")
+}

@@ -39,7 +39,7 @@ func (s *service) build() {
 		return
 	}
 	s.addressesInBuild()
-	for _, key := range keysOf(s.in.Build) {
+	for _, key := range keysOf(*s.in.Build) {
 		if !slices.Contains(buildKeys, key) {
 			s.changed("build", "its key %s has no effect%s", key, insteadOfBuildKeys[key])
 		}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -83,14 +84,19 @@ func (s *service) otherKeys() {
 
 const unknownKey = "Steading does not know this key: remove it"
 
-// keysOf returns the keys that a service, or a part of one, sets.
-func keysOf(part any) []string {
-	var keys map[string]json.RawMessage
-	if raw, err := json.Marshal(part); err != nil || json.Unmarshal(raw, &keys) != nil {
-		return []string{"cpus"} // Only a number can be what JSON cannot say.
+// keysOf returns the keys that a service, or a part of one, sets. It reads the tags, since the library's JSON fails for some values, such as
+// the path of an SSH key.
+func keysOf(part any) (keys []string) {
+	for _, field := range reflect.VisibleFields(reflect.TypeOf(part)) {
+		value := reflect.ValueOf(part).FieldByIndex(field.Index)
+		key, options, _ := strings.Cut(field.Tag.Get("json"), ",")
+		empty := (value.Kind() == reflect.Slice || value.Kind() == reflect.Map) && value.Len() == 0 && options == "omitempty"
+		if !field.Anonymous && key != "-" && !value.IsZero() && !empty {
+			keys = append(keys, key)
+		}
 	}
-	maps.DeleteFunc(keys, func(_ string, value json.RawMessage) bool { return string(value) == "null" })
-	return slices.Sorted(maps.Keys(keys))
+	slices.Sort(keys)
+	return keys
 }
 
 var (
