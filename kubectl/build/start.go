@@ -183,10 +183,10 @@ func (c *Cluster) lost(ctx context.Context, was enter.BuilderPod, cause error) e
 	switch {
 	case ctx.Err() != nil:
 		return ctx.Err()
+	case end.ExitCode == builder.ExitFull: // A container is also OOMKilled if only a step of an earlier build was.
+		return c.overLimit(builder.Storage)
 	case end.Reason == "OOMKilled":
 		return c.overLimit(builder.Memory)
-	case end.ExitCode == builder.ExitFull:
-		return c.overLimit(builder.Storage)
 	default:
 		return fmt.Errorf("builder %s has stopped in the middle (%w): run up again", c.ref().Name, cause)
 	}

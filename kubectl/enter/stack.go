@@ -113,8 +113,8 @@ func (p pod) converse(ctx context.Context, container string, command []string) i
 		said := &beginning{}
 		query := url.Values{"container": {container}, "command": command, "stdin": {"true"}, "stdout": {"true"}, "stderr": {"true"}}
 		err := p.execInBulk(ctx, query, remotecommand.StreamOptions{Stdin: input, Stdout: output, Stderr: said})
-		if errors.As(err, new(exec.CodeExitError)) && said.text != "" {
-			err = errors.New(strings.TrimSpace(said.text))
+		if errors.As(err, new(exec.CodeExitError)) { // Such an error would end the plugin silently, with the agent's exit code.
+			err = errors.New(cmp.Or(strings.TrimSpace(said.text), err.Error()))
 		}
 		err = cmp.Or(err, errors.New("the connection has ended"))
 		_ = input.CloseWithError(err) // It cannot fail.
