@@ -12,6 +12,7 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/steading-dev/steading/kubectl/forge"
@@ -70,12 +71,18 @@ func fetch(ctx context.Context, scratch, name string, from forge.Remote, branch,
 		trusted = "refs/heads/" + branch
 	}
 	// The token is in no argument and no file. This command alone reads the job's settings of git, for a proxy or a CA.
-	login := []string{"GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=http." + from.URL + ".extraHeader", "GIT_CONFIG_VALUE_0=" + from.Header, "GIT_TERMINAL_PROMPT=0"}
+	login := append(furtherSetting("http."+from.URL+".extraHeader", from.Header), "GIT_TERMINAL_PROMPT=0")
 	err = c.git(ctx, login, "fetch", "--quiet", "--depth=1", "--no-tags", "--no-recurse-submodules", "--", from.URL, trusted+":"+trustedRef, commit)
 	if err != nil {
 		return "", err
 	}
 	return c, c.git(ctx, withoutSettings, "checkout", "--quiet", "--detach", trustedRef)
+}
+
+// furtherSetting returns the variables that add a setting of git to those in the job's variables, where a pool names its CA.
+func furtherSetting(key, value string) []string {
+	n, _ := strconv.Atoi(os.Getenv("GIT_CONFIG_COUNT")) // Without it there are none.
+	return []string{fmt.Sprintf("GIT_CONFIG_COUNT=%d", n+1), fmt.Sprintf("GIT_CONFIG_KEY_%d=%s", n, key), fmt.Sprintf("GIT_CONFIG_VALUE_%d=%s", n, value)}
 }
 
 // withoutSettings keeps a pull request's .gitattributes from starting the job's filters.

@@ -61,8 +61,12 @@ func TestAPullRequestGivesOnlySource(t *testing.T) {
 	commit := strings.TrimSpace(string(out))
 	must(t, os.WriteFile(filepath.Join(job, "gitconfig"), []byte("[filter \"job\"]\nsmudge = echo private\n"), 0o600))
 	t.Setenv("GIT_CONFIG_GLOBAL", filepath.Join(job, "gitconfig"))
+	// The job's variables have a setting without which the fetch fails, as a pool's CA is.
+	t.Setenv("GIT_CONFIG_COUNT", "1")
+	t.Setenv("GIT_CONFIG_KEY_0", "url.file://"+origin+".insteadOf")
+	t.Setenv("GIT_CONFIG_VALUE_0", "file:///forge")
 
-	c, err := fetch(t.Context(), t.TempDir(), "shop", forge.Remote{URL: "file://" + origin}, "", commit)
+	c, err := fetch(t.Context(), t.TempDir(), "shop", forge.Remote{URL: "file:///forge"}, "", commit)
 	must(t, err)
 	p, err := c.readTrusted(t.Context(), compose.Source{})
 	must(t, err)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/compose-spec/compose-go/v2/cli"
 
@@ -34,7 +35,11 @@ func (c checkout) readTrusted(ctx context.Context, given compose.Source) (*proje
 	if err != nil {
 		return nil, err
 	}
-	return &project.Project{Name: loaded.Name, Folder: loaded.WorkingDir, Files: loaded.ComposeFiles, Compose: loaded}, nil
+	p := &project.Project{Name: loaded.Name, Folder: loaded.WorkingDir, Compose: loaded}
+	for _, file := range loaded.ComposeFiles { // They are only shown, to readers who know the repository and not the job's folder.
+		p.Files = append(p.Files, strings.TrimPrefix(file, string(c)+string(filepath.Separator)))
+	}
+	return p, nil
 }
 
 // first returns the path of the first file that the checkout has, or none.
