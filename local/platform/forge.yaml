@@ -34,4 +34,7 @@ spec:
     template:
       spec:
         containers:
-        - {name: job, image: "${IMAGE}"}
+        - name: job
+          image: ${IMAGE}
+          # Previews fetch the plugin from a server with Gitea's certificate.
+          env: [{name: CURL_CA_BUNDLE, value: /steading/credentials/ca/ca.crt}]

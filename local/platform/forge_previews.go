@@ -22,7 +22,7 @@ const (
 	// ShopBranch has a change for which no pull request is open yet.
 	ShopBranch = "new-greeting"
 	// shopSize is that of the seed and of each preview.
-	shopSize = "--cpu 200m --memory 128Mi --storage 3Gi"
+	shopSize = "--cpu 200m --memory 128Mi --storage 4Gi"
 	shopPage = "<h1>%s</h1>\n<p><a href=\"data/orders.txt\">The orders</a> are a copy of those in shop-main.</p>\n"
 )
 
