@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"sync"
 
 	"github.com/google/go-containerregistry/pkg/authn"
 	"github.com/google/go-containerregistry/pkg/name"
@@ -20,6 +21,8 @@ import (
 const (
 	// uploadsAtOnce is how many layers of one image travel at the same time.
 	uploadsAtOnce = 3
+	// smallBlob is the size up to which a blob is read sooner than a further connection to its source opens.
+	smallBlob = 1 << 20
 	// maxParts bounds the layers of an image, and the images of an index.
 	maxParts = 256
 )
@@ -70,6 +73,8 @@ type push struct {
 	pusher *remote.Pusher
 	// left is how many more bytes the blobs may have.
 	left int64
+	// reading lets small blobs take turns.
+	reading sync.Mutex
 }
 
 // manifest pushes what a manifest names, and then the manifest. Only the one that gets the tag may be an index.
@@ -126,7 +131,7 @@ func (p *push) blobs(ctx context.Context, repo name.Repository, all []v1.Descrip
 	uploads.SetLimit(uploadsAtOnce)
 	for _, d := range all {
 		uploads.Go(func() error {
-			layer, err := partial.CompressedToLayer(builtBlob{described: d, open: p.Open})
+			layer, err := partial.CompressedToLayer(builtBlob{described: d, of: p})
 			if err != nil {
 				return err
 			}
@@ -152,7 +157,7 @@ func (m *builtManifest) MediaType() (types.MediaType, error) { return m.Type, ni
 // A builtBlob is a [partial.CompressedLayer]. The registry checks its digest.
 type builtBlob struct {
 	described v1.Descriptor
-	open      func(digest string) (io.ReadCloser, error)
+	of        *push
 }
 
 func (b builtBlob) Digest() (v1.Hash, error)            { return b.described.Digest, nil }
@@ -160,7 +165,22 @@ func (b builtBlob) Size() (int64, error)                { return b.described.Siz
 func (b builtBlob) MediaType() (types.MediaType, error) { return b.described.MediaType, nil }
 
 func (b builtBlob) Compressed() (io.ReadCloser, error) {
-	blob, err := b.open(b.described.Digest.String())
+	if b.described.Size > smallBlob {
+		return b.open()
+	}
+	b.of.reading.Lock()
+	defer b.of.reading.Unlock()
+	blob, err := b.open()
+	if err != nil {
+		return nil, err
+	}
+	defer blob.Close() //nolint:errcheck // It was only read.
+	content, err := io.ReadAll(blob)
+	return io.NopCloser(bytes.NewReader(content)), err
+}
+
+func (b builtBlob) open() (io.ReadCloser, error) {
+	blob, err := b.of.Open(b.described.Digest.String())
 	if err != nil {
 		return nil, err
 	}

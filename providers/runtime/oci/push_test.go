@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	ggcr "github.com/google/go-containerregistry/pkg/registry"
@@ -79,5 +80,40 @@ func TestAPushTakesOnlyAWholeImageOfABoundedSize(t *testing.T) {
 				t.Errorf("the tag has %q, and the error is %v; want %q", got, err, tc.want)
 			}
 		})
+	}
+}
+
+// countedBlob tells when it is closed.
+type countedBlob struct {
+	io.Reader
+
+	open *atomic.Int32
+}
+
+func (b countedBlob) Close() error { b.open.Add(-1); return nil }
+
+func TestOnlyLargeBlobsAreReadSideBySide(t *testing.T) {
+	server := httptest.NewServer(ggcr.New(ggcr.Logger(log.New(io.Discard, "", 0))))
+	defer server.Close()
+	for size, streamed := range map[int64]bool{1000: false, 2 * smallBlob: true} {
+		blobs := builtBlobs{}
+		image, _ := random.Image(size, 6)
+		layers, _ := image.Layers()
+		for _, layer := range layers {
+			compressed, _ := layer.Compressed()
+			blobs.add(io.ReadAll(compressed))
+		}
+		blobs.add(image.RawConfigFile())
+		var open atomic.Int32
+		u := Upload{Digest: blobs.add(image.RawManifest()), MaxSize: 1 << 30, Open: func(digest string) (io.ReadCloser, error) {
+			if open.Add(1) > 1 && !streamed {
+				t.Error("a small blob needs a second connection")
+			}
+			return countedBlob{bytes.NewReader(blobs[digest]), &open}, nil
+		}}
+		host := server.Listener.Addr().String()
+		if err := (Client{Insecure: []string{host}}).Push(t.Context(), host+"/acme/web:1", u); err != nil {
+			t.Errorf("layers of %d bytes: %v", size, err)
+		}
 	}
 }
