@@ -16,6 +16,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/steading-dev/steading/kubectl/compose"
 )
@@ -178,7 +179,12 @@ func copyFile(to io.Writer, path string) error {
 	if err != nil {
 		return err
 	}
-	defer f.Close() //nolint:errcheck // It was only read.
-	_, err = io.Copy(to, f)
+	defer f.Close()                           //nolint:errcheck // It was only read.
+	buffer := buffers.Get().(*[32 << 10]byte) //nolint:forcetypeassert // The pool has nothing else.
+	defer buffers.Put(buffer)
+	_, err = io.CopyBuffer(to, struct{ io.Reader }{f}, buffer[:]) // A file's own WriteTo would take a new buffer.
 	return err
 }
+
+// buffers spare a context of many small files most of its garbage.
+var buffers = sync.Pool{New: func() any { return new([32 << 10]byte) }}
