@@ -12,7 +12,12 @@ import (
 	"strings"
 	"time"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/test/bench/figures"
+	"github.com/steading-dev/steading/test/harness"
 )
 
 type buildsOptions struct {
@@ -24,7 +29,7 @@ type buildsOptions struct {
 const builtFile = "FROM IMAGE\nCOPY src /src\nCOPY main /main\nRUN sha256sum /main >/sum\n"
 
 // buildOnly builds and pushes, and writes no claim.
-const buildOnly = "up stack/NAME --cpu 1 --memory 1Gi --storage 5Gi --build --dry-run=client -o name"
+const buildOnly = "up stack/NAME --cpu 1 --memory 1Gi --storage 5Gi --build --dry-run=client"
 
 var sentFiles = regexp.MustCompile(`sent (\d+) of \d+ files`)
 
@@ -33,7 +38,7 @@ func (o *options) measureBuilds(ctx context.Context, r *figures.Run) error {
 		return errors.New("cannot measure builds: give at least one round and 100 files")
 	}
 	return o.withStackTools(ctx, onlyBuilds, func(t stackTools) (err error) {
-		if err := errors.Join(t.platform.StartBuilds(ctx), t.platform.AllowBuilds(ctx, stackTenant)); err != nil {
+		if err := t.allowBuilds(ctx); err != nil {
 			return err
 		}
 		b := &figures.Builds{Circumstances: t.circumstances, Rounds: o.Builds.Rounds}
@@ -51,6 +56,19 @@ func (o *options) measureBuilds(ctx context.Context, r *figures.Run) error {
 	})
 }
 
+// allowBuilds returns once the provider has the tenant's new settings.
+func (t stackTools) allowBuilds(ctx context.Context) error {
+	admin, err := harness.Client(t.platform.Plane.Config())
+	if err := errors.Join(err, t.platform.AllowBuilds(ctx, stackTenant), t.platform.StartBuilds(ctx)); err != nil {
+		return err
+	}
+	return eventually(ctx, "the tenant may build", func(ctx context.Context) (bool, error) {
+		home := &runtimev1.Home{}
+		err := admin.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Home(stackTenant)}, home)
+		return home.Spec.ForProvider.Settings.Builds != nil, err
+	})
+}
+
 // measureRebuilds changes one file, and runs the same up with either builder. The first round fills their caches.
 func (t stackTools) measureRebuilds(ctx context.Context, files, rounds int) (figures.Rebuilds, error) {
 	folder, project := filepath.Join(t.platform.Plane.Dir(), "built"+strconv.Itoa(files)), sourceFiles(files)
@@ -59,8 +77,8 @@ func (t stackTools) measureRebuilds(ctx context.Context, files, rounds int) (fig
 	if err := writeFiles(folder, project); err != nil {
 		return figures.Rebuilds{}, err
 	}
-	// Docker gets its own BuildKit, which also keeps a context.
-	tool := &stackTool{program: t.ours.program, env: slices.Concat(t.ours.env, []string{"DOCKER_BUILDKIT=1"})}
+	// Docker gets its own BuildKit, which also keeps a context. The client that came with the daemon needs no buildx for it.
+	tool := &stackTool{program: t.ours.program, env: slices.Concat(t.ours.env, []string{"DOCKER_BUILDKIT=1", "PATH=/usr/bin"})}
 	measured, took := figures.Rebuilds{Files: files}, map[string][]time.Duration{}
 	for round := range rounds + 1 {
 		for _, builder := range []string{"cluster", "docker"} {

@@ -172,13 +172,13 @@ func (h *Docker) ping(ctx context.Context) error {
 func (h *Docker) Stop() error { return h.sandbox.Stop() }
 
 // ShareRegistry lets the host pull from the node's registry, and push to it. Both registries are on this machine, each at its end of
-// another veth pair.
+// another veth pair. The daemon's BuildKit reads no ranges of addresses, so the registry is also named.
 func (h *Docker) ShareRegistry(ctx context.Context, registry *local.Registry) error {
 	const script = `ip route add "$1" via "$2"
-sed -i "s|\"insecure-registries\": \[|&\"$1/32\", |" /mnt/daemon.json`
+sed -i "s|\"insecure-registries\": \[|&\"$1/32\", \"http://$3\", |" /mnt/daemon.json`
 	address, _, _ := net.SplitHostPort(registry.Host()) // Both are those of listeners.
 	gateway, _, _ := net.SplitHostPort(h.Registry.Host())
-	if _, err := h.Shell(ctx, script, address, gateway); err != nil {
+	if _, err := h.Shell(ctx, script, address, gateway, registry.Host()); err != nil {
 		return err
 	}
 	if err := h.Supervisor.Stop(Dockerd); err != nil {
