@@ -257,14 +257,15 @@ func (e stepJob) openEgress(ctx context.Context, order *corev1.Secret) error {
 	}))
 }
 
-// follow notes the last report of a pod that has started. The step ends with its own container, whatever the cluster has added.
+// follow notes the last report of a pod that has started. The step ends with its own container: the pod takes another second or
+// two, and never ends if the cluster has added a container.
 func (e stepJob) follow(ctx context.Context, pod corev1.Pod, template corev1.PodSpec) (waiting string) {
 	note := func(report string) {
 		e.state.Report = strings.ToValidUTF8(report[:min(len(report), maxReport)], "")
 	}
-	over := ended(pod) || pods.Outlived(pod, template)
 	pod = pods.WithoutInjected(pod, template)
-	if !over {
+	exited := slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Terminated != nil })
+	if !exited && !ended(pod) {
 		options := &corev1.PodLogOptions{Container: template.Containers[0].Name, TailLines: new(int64(1)), LimitBytes: new(int64(maxReport))}
 		// Without logs there is no progress to show, but the result still arrives.
 		line, err := e.logs.CoreV1().Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx)
