@@ -25,6 +25,9 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
+// Each new message is a state of the claim, which costs Crossplane three writes. So a step of some milliseconds has none of its own.
+const awaitsVolumes = "the bundle is intact; waiting for the environment's volumes"
+
 // A clone is the restore into a new environment, during one reconcile.
 type clone struct {
 	*run.Run
@@ -86,7 +89,11 @@ func (c clone) accept(ctx context.Context) error {
 	if err := secrets.HandToReleases(ctx, c.Run, from.Bundle, c.origin); err != nil {
 		return err
 	}
-	return load.Accept(ctx, c.Run, from)
+	if err := load.Accept(ctx, c.Run, from); err != nil {
+		return err
+	}
+	c.Status.Message = awaitsVolumes
+	return nil
 }
 
 // begin waits until the runtime and every component of the claim are deployed.
@@ -98,7 +105,7 @@ func (c clone) begin(ctx context.Context, door *overwrite.Door) error {
 	}
 	unready := slices.ContainsFunc(releases.Items, func(r runtimev1.Release) bool { return !kit.IsReady(&r) })
 	if unready || c.Runtime.Spec.ForProvider.Identity != id || len(releases.Items) != 1+len(c.Claim.Spec.Components) {
-		c.Status.Wait("the bundle is intact; waiting for the environment's volumes")
+		c.Status.Wait(awaitsVolumes)
 		return nil
 	}
 	if err := c.checkChange(ctx); err != nil {
@@ -124,7 +131,7 @@ func (c clone) markHome() error {
 		c.Status.Finish(v1alpha1.Complete, steading.ReasonDataKept, "the environment was adopted with its data, so nothing was restored")
 	default:
 		c.Task.Want().RestoredFrom = c.mark()
-		c.Status.Wait("recording that the restore begins")
+		c.Task.AwaitInventory() // The mark keeps the message of the listing.
 	}
 	return nil
 }
