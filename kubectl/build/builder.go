@@ -89,12 +89,16 @@ func (b *Builder) ensure(ctx context.Context, r Recipe, log io.Writer) (string, 
 	}
 	_, _ = fmt.Fprintln(log, "building", tagged, "for", strings.Join(b.Platforms, " and "))
 	r.sayKeys(ctx, log)
-	digest, err := b.push(ctx, r, tag, log)
+	// A file that is saved before the build has read it may or may not be in the image, and the next build must not rely on the tag.
+	changed := sync.OnceValue(func() bool {
+		after, err := r.Tag(ctx, b.Platforms)
+		return err == nil && after != tag
+	})
+	digest, err := b.push(ctx, r, tag, log, func() { go changed() })
 	if err != nil {
 		return "", fmt.Errorf("cannot build %s: %w", r.Name, err)
 	}
-	// A file that was saved during the build may or may not be in the image, and the next build must not rely on the tag.
-	if after, err := r.Tag(ctx, b.Platforms); err == nil && after != tag {
+	if changed() {
 		_, _ = fmt.Fprintln(log, "files changed during the build: run up again, with --build if you undo that change")
 	}
 	if digest == "" {
@@ -111,10 +115,10 @@ func (b *Builder) digestOf(ctx context.Context, r Recipe, tag string) (string, e
 	return digestOf(ctx, r.Repository+":"+tag), nil
 }
 
-// push returns the digest, or "" if neither docker nor the registry tells it.
-func (b *Builder) push(ctx context.Context, r Recipe, tag string, log io.Writer) (string, error) {
+// push returns the digest, or "" if neither docker nor the registry tells it. It calls onSent once a builder in the cluster has all files.
+func (b *Builder) push(ctx context.Context, r Recipe, tag string, log io.Writer, onSent func()) (string, error) {
 	if b.inCluster(r) {
-		return remoteJob{Recipe: r, cluster: b.Cluster, platforms: b.Platforms, afresh: b.Afresh, log: log}.run(ctx, tag)
+		return remoteJob{Recipe: r, cluster: b.Cluster, platforms: b.Platforms, afresh: b.Afresh, log: log}.run(ctx, tag, onSent)
 	}
 	return b.pushByDocker(ctx, r, r.Repository+":"+tag, log)
 }

@@ -40,7 +40,7 @@ type remoteJob struct {
 var errStepFailed = errors.New("the build failed: see its output above")
 
 // run sends the contexts, builds, and has the platform push. It returns the digest.
-func (j remoteJob) run(ctx context.Context, tag string) (digest string, err error) {
+func (j remoteJob) run(ctx context.Context, tag string, onSent func()) (digest string, err error) {
 	job, agents, err := j.job()
 	if err != nil {
 		return "", err
@@ -58,6 +58,7 @@ func (j remoteJob) run(ctx context.Context, tag string) (digest string, err erro
 	if err := j.send(ctx, files); err != nil {
 		return "", err
 	}
+	onSent()
 	result, err := j.ask(ctx, runner, job, agents)
 	if err == nil && len(j.Copies) > 0 {
 		layer := j.open(ctx, builder.Run)
@@ -76,11 +77,16 @@ func (j remoteJob) open(ctx context.Context, step builder.Step) io.ReadWriteClos
 
 // send leaves a round open, whose lock keeps another build of the image from replacing the files.
 func (j remoteJob) send(ctx context.Context, files *filesync.Client) error {
+	begun := make(chan error, 1)
+	go func() { begun <- files.Begin() }() // The builder's list of files arrives while ours is made.
 	wanted, err := j.wanted(ctx)
 	if err != nil {
 		return err
 	}
 	began := time.Now()
+	if err := <-begun; err != nil {
+		return j.cluster.lost(ctx, j.pod, err)
+	}
 	sent, err := mirror(files, wanted)
 	if errors.Is(err, filesync.ErrUnread) {
 		return err

@@ -100,15 +100,12 @@ type sent struct {
 	bytes     int64
 }
 
-// mirror makes the builder's files those that are wanted. It returns within a round in which they are.
+// mirror makes the builder's files those that are wanted. It is called within a round, and returns within one in which they are.
 func mirror(c *filesync.Client, all map[string]wanted) (total sent, _ error) {
 	for _, w := range all {
 		if w.Kind == filesync.File {
 			total.of++
 		}
-	}
-	if err := c.Begin(); err != nil {
-		return total, err
 	}
 	for {
 		reads := c.Reads

@@ -22,6 +22,7 @@ func TestTheBuilderGetsWhatDockerWouldAndOnlyOnce(t *testing.T) {
 		go func() { _ = filesync.ServeContexts(volume, theirs, theirs) }()
 		c := filesync.NewClient(ours)
 		defer c.Close() //nolint:errcheck // It ends the round.
+		must(0, c.Begin())
 		sent := must(mirror(c, must(Recipe{Context: folder}.wanted(t.Context()))))
 		modes := map[string]bool{}
 		for _, f := range must(walk(filepath.Join(filesync.DataOf(volume), contextFolder), func(string, bool) (bool, error) { return false, nil }))[1:] {
