@@ -111,8 +111,10 @@ spec:
         {{- range $claim, $value := $login.requiredClaims }}
         - {{ printf "--required-claim=%s=%s" $claim $value | quote }}
         {{- end }}
-        {{- if or $outbound.proxy $outbound.caBundle }}
         env:
+        # Below the limit, so that a full page collects its garbage before it is killed.
+        - {name: GOMEMLIMIT, value: 210MiB}
+        {{- if or $outbound.proxy $outbound.caBundle }}
         {{- include "steading.proxyVariables" $outbound | nindent 8 }}
         {{- if $outbound.caBundle }}
         - {name: SSL_CERT_DIR, value: /etc/steading/outbound}
