@@ -46,8 +46,9 @@ func TestAUserOfDockerFollowsTheTutorial(t *testing.T) {
 	_, err = ada.shell(prepareDocker, filepath.Join(debian13, "image.tar"), output(t, "go", "env", "GOCACHE"), tools, output(t, "go", "env", "GOMODCACHE"))
 	must(t, err)
 
-	ada.types("! STEADING_BASE_IMAGE=absent:1 make up", "cannot start a container from absent:1", "NODE=kwok")
-	up := ada.types("STEADING_BUILDS=false STEADING_BASE_IMAGE=base:13 make up", "pods: real containers, in the docker container steading-"+ordinary, "\npage: http://127.0.0.1:")
+	absent := daemon.Registry.Host() + "/absent:1"
+	ada.types("! STEADING_BASE_IMAGE="+absent+" make up", "cannot start a container from "+absent, "NODE=kwok")
+	up := ada.types("STEADING_BASE_IMAGE=base:13 make up", "pods: real containers, in the docker container steading-"+ordinary, "\npage: http://127.0.0.1:")
 	t.Log(up)
 	ada.types(visitHello(up), "Hello from Steading")
 	ada.types("curl -fsSL -b /dev/null '"+regexp.MustCompile(`page: (\S+)`).FindStringSubmatch(up)[1]+"'", "globex")
@@ -61,7 +62,7 @@ func TestAUserOfDockerFollowsTheTutorial(t *testing.T) {
 	tutorial.Judge(t, ada.types(exports(up)+tutorial.Script(t, strings.TrimSpace(postgres), strings.TrimSpace(busybox))))
 
 	ada.types("make down", "platform steading ended")
-	if left := ada.types("docker ps --all --quiet; docker volume ls --quiet; ls ~/.cache/steading"); left != "steading-cache\nsteading-modules\nplanes\n" {
+	if left := ada.types("docker ps --all --quiet; docker volume ls --quiet; find ~/.cache -xdev -name container"); left != "steading-cache\nsteading-modules\n" {
 		t.Errorf("make down has left:\n%s", left)
 	}
 }

@@ -17,7 +17,7 @@ const ordinary = "4242"
 // prepareHome fills the home $1 of the user $2 with a clone, and with a copy-on-write view of Go's cache $3. Without that, Go would
 // compile for a quarter of an hour.
 const prepareHome = `cd ../..
-mkdir -p "$1/clone" "$1/go/pkg/mod" "$1/.cache/go-build" "$1/compiled"
+mkdir -p "$1/clone" "$1/tmp" "$1/go/pkg/mod" "$1/.cache/go-build" "$1/compiled"
 git ls-files -z -co --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$1/clone"
 cd "$1"
 for folder in "$3"/??; do mkdir "compiled/${folder##*/}"; done
@@ -55,7 +55,7 @@ func (u person) types(lines string, texts ...string) string {
 	// The user has a name, which ssh and sudo need, in a file that only these lines see.
 	const become = `{ cat /etc/passwd; echo "ada:*:$1:$1::$2:/bin/bash"; } >"$2/passwd"
 exec unshare --mount sh -ec 'mount --bind "$2/passwd" /etc/passwd; mount --bind -o ro "$5" "$2/go/pkg/mod"; cd "$2/clone"
-exec setpriv --reuid="$1" --regid="$1" --clear-groups env -i HOME="$2" PATH="$3" bash -ec "$4"' sh "$@"`
+exec setpriv --reuid="$1" --regid="$1" --clear-groups env -i HOME="$2" TMPDIR="$2/tmp" PATH="$3" STEADING_SOURCES=conda,build bash -ec "$4"' sh "$@"`
 	path := filepath.Join(output(u.T, "go", "env", "GOROOT"), "bin") + ":/usr/local/bin:/usr/bin:/bin"
 	out, err := u.shell(become, ordinary, u.home, path, lines, output(u.T, "go", "env", "GOMODCACHE"))
 	if err != nil {
@@ -69,10 +69,16 @@ exec setpriv --reuid="$1" --regid="$1" --clear-groups env -i HOME="$2" PATH="$3"
 	return out
 }
 
+// foreignFiles lists what the user $2 does not own in the home $1. A file of the machine's cache $3 keeps its owner when Go touches it.
+const foreignFiles = `cd "$1"
+find . -xdev -path ./work -prune -o ! -user "$2" ! -path ./passwd -print | while read -r file; do
+	test -e "$3/${file#./compiled/}" || echo "$file"
+done`
+
 // wantOwnHome expects that the user owns all files in the home.
 func (u person) wantOwnHome() {
 	u.Helper()
-	if foreign := output(u.T, "find", u.home, "-xdev", "-path", u.home+"/work", "-prune", "-o", "!", "-user", ordinary, "!", "-name", "passwd", "-print"); foreign != "" {
+	if foreign := output(u.T, "sh", "-ec", foreignFiles, "sh", u.home, ordinary, output(u.T, "go", "env", "GOCACHE")); foreign != "" {
 		u.Errorf("these files are not the user's:\n%s", foreign)
 	}
 }

@@ -27,7 +27,7 @@ func TestAUserAgreesToSudo(t *testing.T) {
 	ada.types("mkdir -p ~/.cache/steading && ln -s " + tools + " ~/.cache/steading/tools")
 	t.Cleanup(func() { ada.types("make down") })
 
-	up := ada.types("echo y | STEADING_BUILDS=false STEADING_SOURCES=conda,build script -qec 'make up' "+os.DevNull,
+	up := ada.types("echo y | script -qec 'make up' "+os.DevNull,
 		"Use sudo? [Y/n]", "pods: real containers on this machine", "the first link is ready")
 	t.Log(up)
 	ada.types(visitHello(up), "Hello from Steading")

@@ -78,7 +78,7 @@ func TestSecondNode(t *testing.T) {
 			return
 		}
 		harness.Eventually(t, "the status says why the shell has ended", func(context.Context) error {
-			if status := user(t, "kubectl steading status far/shop || true"); !strings.Contains(status, "OOMKilled") {
+			if status := user(t, "kubectl steading status far/shop || true"); !strings.Contains(status, "it ran out of its 96Mi of memory") {
 				return errors.New(status)
 			}
 			return nil
