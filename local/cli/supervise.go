@@ -12,6 +12,9 @@ import (
 	"sync"
 	"time"
 
+	"k8s.io/klog/v2"
+	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
+
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/local/container"
 	"github.com/steading-dev/steading/local/platform"
@@ -60,6 +63,7 @@ type superviseCommand struct {
 
 // Run serves the platform until the down command or a signal stops it.
 func (c *superviseCommand) Run(ctx context.Context, s *state) error {
+	ctrllog.SetLogger(klog.Background()) // Without a logger, the ingress's cache writes a stack trace into the log.
 	return s.supervise(ctx, c.Edge, platform.Start)
 }
 
