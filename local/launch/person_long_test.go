@@ -55,7 +55,7 @@ func (u person) types(lines string, texts ...string) string {
 	// The user has a name, which ssh and sudo need, in a file that only these lines see.
 	const become = `{ cat /etc/passwd; echo "ada:*:$1:$1::$2:/bin/bash"; } >"$2/passwd"
 exec unshare --mount sh -ec 'mount --bind "$2/passwd" /etc/passwd; mount --bind -o ro "$5" "$2/go/pkg/mod"; cd "$2/clone"
-exec setpriv --reuid="$1" --regid="$1" --clear-groups env -i HOME="$2" TMPDIR="$2/tmp" PATH="$3" STEADING_SOURCES=conda,build bash -ec "$4"' sh "$@"`
+exec setpriv --reuid="$1" --regid="$1" --clear-groups env -i HOME="$2" TMPDIR="$2/tmp" PATH="$3" STEADING_SOURCES=conda,build STEADING_BUILDS=false bash -ec "$4"' sh "$@"`
 	path := filepath.Join(output(u.T, "go", "env", "GOROOT"), "bin") + ":/usr/local/bin:/usr/bin:/bin"
 	out, err := u.shell(become, ordinary, u.home, path, lines, output(u.T, "go", "env", "GOMODCACHE"))
 	if err != nil {
