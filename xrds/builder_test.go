@@ -39,3 +39,12 @@ func TestABuilderIsOnePersonsAndRunsNothingElse(t *testing.T) {
 		}
 	}
 }
+
+// Crossplane passes a claim on by server-side apply, which makes null of an object that loses its last field, unless that object is
+// atomic. builds: {} is a setting of its own.
+func TestBuildsCanLoseItsLastField(t *testing.T) {
+	builds := checkers(t)["Tenant"].schema.Properties["spec"].Properties["builds"]
+	if builds.XMapType == nil || *builds.XMapType != "atomic" {
+		t.Error("spec.builds is not atomic")
+	}
+}

@@ -275,6 +275,7 @@ spec:
                         such as 90m or 14d; for no limit, leave the field out
                       rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                 type: object
+                x-kubernetes-map-type: atomic
               classes:
                 description: 'Classes says which of the operator''s classes environments
                   may have, and which one they have by default. Default: none.'

@@ -84,7 +84,7 @@ type TenantSpec struct {
 
 	// Builds lets kubectl steading up build images in the cluster; {} is enough. Builders run without root, but also without seccomp
 	// and AppArmor. Default: none, and each developer's docker builds. After its removal nothing is pushed, and no builder is added.
-	// +optional
+	// +structType=atomic
 	Builds *Builds `json:"builds,omitempty"`
 
 	// PlatformCluster says whether environments may be placed on the platform's own cluster. Fallback: only while the tenant

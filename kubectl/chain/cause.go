@@ -29,6 +29,8 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 	switch xpv2.ConditionReason(cause.Reason) {
 	case steading.ReasonContainerCrashing, "CrashLoopBackOff", "Error":
 		cause.Advice = "Read its log: kubectl steading logs " + s.Tenant + "/" + s.Name + componentFlag(path)
+	case xpv2.ReasonReconcileError:
+		cause.Advice = cmp.Or(adviceForSync(cause.Message), cause.Advice)
 	case steading.ReasonRolledBack:
 		cause.Advice += " Read the failed version's log: kubectl steading logs " + s.Tenant + "/" + s.Name + componentFlag(path) + " --rolled-back"
 	case steading.ReasonSettingUp:

@@ -1,6 +1,7 @@
 package chain
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
@@ -122,5 +123,16 @@ func TestDuringARestoreTheAdviceIsToWait(t *testing.T) {
 		if !strings.HasPrefix(cause.Advice, tc.want) {
 			t.Errorf("%s: %s", name, cause.Advice)
 		}
+	}
+}
+
+func TestAFieldThatWasEmptiedIsNamed(t *testing.T) {
+	e := &steading.Environment{Status: steading.EnvironmentStatus{Phase: steading.EnvironmentRunning}}
+	e.Status.SetConditions(xpv2.ReconcileError(errors.New(
+		`XEnvironment.steading.dev "dev-54mxx" is invalid: [spec.runtime: Invalid value: "null": spec.runtime in body must be of type object]`)))
+	s, status := summarize(e)
+	conditions := conditionParts(status, false)
+	if cause := causeOf(s, conditions, Part{Name: "dev", State: s.State, Parts: conditions}); cause == nil || !strings.Contains(cause.Advice, "spec.runtime to {}") {
+		t.Errorf("the cause is %+v", cause)
 	}
 }

@@ -305,6 +305,7 @@ spec:
                                 field out
                               rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                         type: object
+                        x-kubernetes-map-type: atomic
                       classes:
                         description: 'Classes says which of the operator''s classes
                           environments may have, and which one they have by default.
