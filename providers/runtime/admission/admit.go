@@ -206,7 +206,7 @@ func (d *decider) lower(a Applicant, name string) string {
 	if a.Request.Size != nil {
 		return "lower spec.size." + name
 	}
-	return fmt.Sprintf("set spec.size.%s below the default of %s", name, show(amountOf(d.size(a), name)))
+	return fmt.Sprintf("set spec.size.%s (the plugin's --%[1]s) below the default of %s", name, show(amountOf(d.size(a), name)))
 }
 
 // others returns the tenant's usage without the applicant.
