@@ -1,6 +1,7 @@
 package share
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -33,7 +34,9 @@ func (o *HandOver) Run(ctx context.Context) error {
 	if !o.Force && caller.TrackedByArgo(e) {
 		return fmt.Errorf("git has %s, and Argo CD would undo a handover or fail on it: set spec.person in git, or pass --force", caller.NameOf(e))
 	}
-	terminal.Sayf(o.Err, "Its files and all Secrets that it names go along: %s can then read them.", o.To)
+	to := identify(ctx, &o.Writer, e, steading.MayWork, o.To)[0]
+	terminal.Sayf(o.Err, "%s goes from %s to %s.", caller.NameOf(e), cmp.Or(caller.PersonOf(e), "the tenant's owners"), to)
+	terminal.Sayf(o.Err, "Its files and all Secrets that it names go along: %s can then read them.", to)
 	if !o.Yes && !o.IsDryRun() && terminal.Is(o.In) {
 		switch yes, err := o.Confirm(ctx, "Hand "+o.Name+" over?"); {
 		case err != nil:
@@ -43,12 +46,11 @@ func (o *HandOver) Run(ctx context.Context) error {
 		}
 	}
 	e, err = write(ctx, &o.Writer, e, func(p *steading.People) error {
-		p.Person = o.To
+		p.Person = to
 		return nil
 	})
 	if err != nil {
 		return err
 	}
-	warnOfStrangers(ctx, &o.Writer, e, steading.MayWork, o.To)
 	return o.Report(e, "handed over")
 }

@@ -9,6 +9,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/client-go/util/retry"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
@@ -33,6 +34,10 @@ func (o *Share) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	o.Caller.Announce(ctx, o.Err, e)
+	if o.May != "" {
+		o.Users = identify(ctx, &o.Writer, e, o.May, o.Users...)
+	}
 	e, err = write(ctx, &o.Writer, e, o.edit)
 	switch {
 	case err != nil:
@@ -46,13 +51,15 @@ func (o *Share) Run(ctx context.Context) error {
 	default:
 		terminal.Sayf(o.Err, "If they are members or viewers of %s, they pass the login of its addresses.", caller.TenantOf(e))
 	}
-	warnOfStrangers(ctx, &o.Writer, e, o.May, o.Users...)
 	return o.Report(e, "shared")
 }
 
 func (o *Share) edit(p *steading.People) error {
 	for _, c := range slices.Concat(o.colleagues(rbacv1.UserKind, o.Users), o.colleagues(rbacv1.GroupKind, o.Groups)) {
-		i := slices.IndexFunc(p.SharedWith, func(old steading.Colleague) bool { return old.Kind == c.Kind && old.Name == c.Name })
+		i := indexOf(p.SharedWith, c.Kind, c.Name)
+		if o.May == "" && i < 0 && c.Kind == rbacv1.UserKind { // The name that has begun a sharing also ends it.
+			i = indexOf(p.SharedWith, c.Kind, names.AccountUser(c.Name))
+		}
 		switch {
 		case o.May == "" && i < 0: // A misspelled name must not look like a success.
 			return fmt.Errorf("it is not shared with %s %s: kubectl steading status %s shows with whom it is", c.Kind, c.Name, o.Name)
@@ -67,8 +74,12 @@ func (o *Share) edit(p *steading.People) error {
 	return nil
 }
 
-func (o *Share) colleagues(kind string, names []string) (all []steading.Colleague) {
-	for _, name := range names {
+func indexOf(all []steading.Colleague, kind, name string) int {
+	return slices.IndexFunc(all, func(c steading.Colleague) bool { return c.Kind == kind && c.Name == name })
+}
+
+func (o *Share) colleagues(kind string, named []string) (all []steading.Colleague) {
+	for _, name := range named {
 		all = append(all, steading.Colleague{Kind: kind, Name: name, May: o.May})
 	}
 	return all
@@ -76,7 +87,6 @@ func (o *Share) colleagues(kind string, names []string) (all []steading.Colleagu
 
 // write edits an environment's people. It starts anew after a conflict, so that it brings back nobody who was removed meanwhile.
 func write(ctx context.Context, w *change.Writer, e *steading.Environment, edit func(*steading.People) error) (*steading.Environment, error) {
-	w.Caller.Announce(ctx, w.Err, e)
 	ref, before := caller.RefOf(e), e.Spec.Invited()
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() (err error) {
 		if e, err = caller.Get[steading.Environment](ctx, w.Caller, ref); err != nil {

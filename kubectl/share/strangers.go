@@ -3,6 +3,7 @@ package share
 import (
 	"context"
 	"slices"
+	"strings"
 
 	rbacv1 "k8s.io/api/rbac/v1"
 
@@ -13,17 +14,46 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// warnOfStrangers names the users who cannot use what they were given, as after a typo. It is no error, since they may join later.
-func warnOfStrangers(ctx context.Context, w *change.Writer, e *steading.Environment, may steading.Permission, users ...string) {
+// identify returns the names to write for those that were typed. It warns of users who cannot use what they are given, as after a typo.
+// That is no error, since they may join later.
+func identify(ctx context.Context, w *change.Writer, e *steading.Environment, may steading.Permission, typed ...string) []string {
 	tenant, err := caller.Get[steading.Tenant](ctx, w.Caller, caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace, Name: caller.TenantOf(e)})
 	if err != nil {
-		return
+		return typed
 	}
-	for _, user := range users {
-		if isStranger(&tenant.Spec, may, user) {
+	var users []string
+	for _, name := range typed {
+		user, doubt := meant(&tenant.Spec, e.Spec.People, name)
+		switch {
+		case doubt:
+			terminal.Sayf(w.Err, "Warning: %s is not %s, whom the Tenant %s names. If you mean that person, write %[2]s.", user, names.AccountUser(user), tenant.Name)
+		case isStranger(&tenant.Spec, may, user):
 			terminal.Sayf(w.Err, "Warning: %s is no member of %s: check the spelling, or ask an operator to add them.", user, tenant.Name)
+		case user != name:
+			terminal.Sayf(w.Err, "%s is %s in %s.", name, user, tenant.Name)
 		}
+		users = append(users, user)
 	}
+	return users
+}
+
+// meant adds the login's prefix to a name that the Tenant has only with it. A name that may also be somebody else's stays as it is, in
+// doubt: the environment has it already, or it may be in one of the cluster's own groups.
+func meant(tenant *steading.TenantSpec, people steading.People, name string) (user string, doubt bool) {
+	all := slices.Concat(tenant.Owners, tenant.Members, tenant.Viewers)
+	has := func(user string) bool {
+		return slices.ContainsFunc(all, func(s steading.Subject) bool { return s.Kind == rbacv1.UserKind && s.Name == user })
+	}
+	foreignGroup := func(s steading.Subject) bool {
+		return s.Kind == rbacv1.GroupKind && !strings.HasPrefix(s.Name, names.AccountPrefix)
+	}
+	switch {
+	case has(name), !has(names.AccountUser(name)):
+		return name, false
+	case people.Person == name, indexOf(people.SharedWith, rbacv1.UserKind, name) >= 0, slices.ContainsFunc(all, foreignGroup):
+		return name, true
+	}
+	return names.AccountUser(name), false
 }
 
 // isStranger is false for a tenant with subjects other than users, since only the identity provider knows who is in a group.
