@@ -57,7 +57,8 @@ func FileFor(kubeconfig, context string) (File, error) {
 }
 
 // ErrSignedOut means that a session's file is gone or damaged.
-const ErrSignedOut signin.RefusedError = "you are signed out: run kubectl steading login ADDRESS"
+const ErrSignedOut signin.RefusedError = "you are signed out: give kubectl steading login the platform's address. " +
+	"If you were invited, you need a browser that is still signed in, or a new invitation"
 
 // Read returns the session.
 func (f File) Read() (s Session, _ error) {

@@ -76,7 +76,7 @@ func (o *Login) prompt(link string, platform signin.Platform) {
 		terminal.Say(o.Err, "Otherwise open this in the browser that is signed in:")
 	}
 	terminal.Say(o.Err, "  "+link)
-	terminal.Say(o.Err, "Waiting. If that browser is on another computer, paste its code here.")
+	terminal.Say(o.Err, "Waiting up to 15 minutes. If that browser is on another computer, paste its code here.")
 }
 
 // readCode redeems the first line that is not empty.

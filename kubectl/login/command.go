@@ -68,7 +68,7 @@ func logoutCommand(c *caller.Caller) *cobra.Command {
 		},
 	}
 	cmd.Flags().BoolVar(&o.Force, "force", false, "Forget the session even if the platform's login cannot end it")
-	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "Do not ask")
+	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "End the session of an invitation without asking")
 	return cmd
 }
 

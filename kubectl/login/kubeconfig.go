@@ -150,6 +150,9 @@ func current(c *caller.Caller) (string, credential.File, error) {
 		return "", "", fmt.Errorf("cannot use the kubeconfig: %w", err)
 	}
 	name := c.ContextName(config)
+	if name == "" {
+		return "", "", errors.New("you are not signed in, since there is no current context: sign in with kubectl steading login, or choose one with --context")
+	}
 	if context := config.Contexts[name]; context != nil && config.AuthInfos[context.AuthInfo] != nil {
 		if file, ok := credential.FileOf(config.AuthInfos[context.AuthInfo].Exec); ok {
 			return name, file, nil

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -100,9 +101,20 @@ type destination struct {
 	invitation string
 }
 
+// bareCode is an invitation's code without its link. As a host's name it would go to the resolver.
+var bareCode = regexp.MustCompile(`^(code=)?[A-Z2-7]{26}$`)
+
+// unwrap drops what shells, mail and chat add to a pasted link. No address has these characters.
+func unwrap(text string) string {
+	return strings.Trim(strings.ReplaceAll(strings.TrimSpace(text), `\`, ""), "\"'`<>“”‘’ ")
+}
+
 // parseAddress never quotes the text, which may be a secret.
 func parseAddress(text string) (destination, error) {
-	text = strings.TrimSpace(text)
+	text = unwrap(text)
+	if bareCode.MatchString(text) {
+		return destination{}, terminal.UsageError("this is only the code of an invitation: give its whole link, in quotes")
+	}
 	bare := !strings.Contains(text, "://")
 	if bare {
 		text = "https://" + text

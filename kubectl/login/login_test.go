@@ -1,6 +1,7 @@
 package login
 
 import (
+	"crypto/rand"
 	"encoding/json"
 	"encoding/pem"
 	"fmt"
@@ -257,6 +258,47 @@ func TestAddresses(t *testing.T) {
 		if diff := cmp.Diff(want, to.logins); diff != "" || (err == nil) != (want != nil) || strings.Contains(fmt.Sprint(err), "SECRET") {
 			t.Errorf("%q gives %v\n%s", text, err, diff)
 		}
+	}
+}
+
+func TestAPastedInvitation(t *testing.T) {
+	code := rand.Text()
+	link := signin.InvitationLink("https://login.example.com", code)
+	byZsh := strings.NewReplacer("?", `\?`, "=", `\=`).Replace(link)
+	for _, text := range []string{byZsh, "'" + link + "'", `"` + link + `"`, "<" + link + ">\n", "“" + link + "”"} {
+		if to, err := parseAddress(text); err != nil || to.invitation != code || !slices.Equal(to.logins, []string{"https://login.example.com"}) {
+			t.Errorf("%s gives %v: %v", text, to, err)
+		}
+	}
+	for _, text := range []string{code, "code=" + code} {
+		if _, err := parseAddress(text); err == nil || !strings.Contains(err.Error(), "whole link") || strings.Contains(err.Error(), code) {
+			t.Errorf("%s gives %v", text, err)
+		}
+	}
+}
+
+func TestAnInvitedPersonIsNotSignedOutUnasked(t *testing.T) {
+	l := newLaptop(t)
+	file := l.signIn()
+	s, err := file.Read()
+	l.check(err)
+	s.Invited = true
+	l.check(file.Write(s))
+	if err := (&Logout{Streams: quiet, Caller: l.caller()}).Run(t.Context()); err == nil || !strings.Contains(err.Error(), "--yes") || l.answered != 1 {
+		t.Errorf("have %v after %d answers", err, l.answered)
+	}
+	l.check((&Logout{Streams: quiet, Caller: l.caller(), Yes: true}).Run(t.Context()))
+}
+
+func TestWithoutASession(t *testing.T) {
+	l := newLaptop(t)
+	l.check(l.signIn().Remove())
+	if err := (&WhoAmI{Streams: quiet, Caller: l.caller()}).Run(t.Context()); err == nil || !strings.Contains(err.Error(), "a new invitation") {
+		t.Errorf("without its file: %v", err)
+	}
+	l.check(os.WriteFile(l.kubeconfig, nil, 0o600))
+	if err := (&Link{Streams: quiet, Caller: l.caller()}).Run(t.Context()); err == nil || !strings.Contains(err.Error(), "not signed in") {
+		t.Errorf("without a context: %v", err)
 	}
 }
 

@@ -17,7 +17,7 @@ type Logout struct {
 	Caller *caller.Caller
 	// Force forgets the session even if the login cannot end it.
 	Force bool
-	// Yes skips the question to an invited person.
+	// Yes skips the question to an invited person, who needs it without a terminal.
 	Yes bool
 }
 
@@ -42,8 +42,12 @@ func (o *Logout) Run(ctx context.Context) error {
 }
 
 func (o *Logout) end(ctx context.Context, s credential.Session) error {
-	if s.Invited && !o.Yes && terminal.Is(o.In) {
-		yes, err := o.Confirm(ctx, "To sign in again you need a browser that is signed in, or a new invitation. Sign out?")
+	if s.Invited && !o.Yes {
+		const need = "a browser that is signed in, or an invitation that still works"
+		if !terminal.Is(o.In) {
+			return errors.New("to sign in again you need " + need + ": pass --yes to sign out")
+		}
+		yes, err := o.Confirm(ctx, "To sign in again you need "+need+". Sign out?")
 		if err != nil {
 			return err
 		}

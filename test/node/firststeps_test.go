@@ -67,7 +67,7 @@ timeout 120 sh -c 'until kubectl get environment hello; do sleep 0.2; done'
 kubectl steading whoami
 kubectl steading config-ssh --ssh-config $XDG_CONFIG_HOME/ssh
 ssh -F $XDG_CONFIG_HOME/ssh globex.hello.steading 'echo $((6*7)) by ssh'
-kubectl steading logout
+kubectl steading logout --yes
 kubectl steading whoami`, "Signed in as login:ada", "member", "42 by ssh", "operator")
 	})
 	t.Run("an image of one's own", func(t *testing.T) {

@@ -153,7 +153,7 @@ func (c *crew) ci(t *testing.T) {
 		return nil
 	})
 	job.Want(t, "status", 1, "error: your invitation was revoked")
-	job.Want(t, "logout", 0, "Signed out")
+	job.Want(t, "logout --yes", 0, "Signed out")
 }
 
 // keptToken returns a connection with a person's token of now.
