@@ -29,6 +29,8 @@ func Command(c *caller.Caller) *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Streams = cmdline.Streams(cmd)
 			switch {
+			case (list || revoke) && o.Tenant != "":
+				return terminal.UsageError("--list and --revoke are for all Tenants: leave --tenant out")
 			case list && len(args) == 0:
 				return (&List{Streams: o.Streams, Caller: c}).Run(cmd.Context())
 			case list, len(args) != 1:
@@ -49,7 +51,7 @@ func Command(c *caller.Caller) *cobra.Command {
 	f.BoolVar(&o.Replace, "replace", false, "End the name's accepted invitation and its sessions")
 	f.BoolVar(&list, "list", false, "List the invitations")
 	f.BoolVar(&revoke, "revoke", false, "End the name's invitation, and remove the name from all Tenants")
-	for _, other := range []string{"tenant", "role", "expire-after", "ci", "seed", "replace"} {
+	for _, other := range []string{"role", "expire-after", "ci", "seed", "replace"} {
 		cmd.MarkFlagsMutuallyExclusive("list", "revoke", other)
 	}
 	return cmd

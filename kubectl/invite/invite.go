@@ -76,7 +76,7 @@ func (o *Invite) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	earlier, err := o.earlier(ctx, user)
+	earlier, err := o.earlier(ctx, user, tenant.Name)
 	if err != nil {
 		return err
 	}
@@ -132,7 +132,7 @@ func (o *Invite) loginURL(ctx context.Context) (string, error) {
 }
 
 // earlier returns the name's Account, if it has one that this invitation may replace.
-func (o *Invite) earlier(ctx context.Context, user string) (*v1alpha1.Account, error) {
+func (o *Invite) earlier(ctx context.Context, user, tenant string) (*v1alpha1.Account, error) {
 	a, err := caller.Get[v1alpha1.Account](ctx, o.Caller, caller.Ref{Resource: accounts, Name: names.Account(user)})
 	switch {
 	case kerrors.IsNotFound(err):
@@ -142,7 +142,9 @@ func (o *Invite) earlier(ctx context.Context, user string) (*v1alpha1.Account, e
 	case a.Spec.Invitation == nil:
 		return nil, fmt.Errorf("%s signs in at the identity provider: invite another name, or add this one to the Tenant", user)
 	case a.Status.AcceptedAt != nil && !o.Replace:
-		return nil, fmt.Errorf("%s has accepted an invitation: --replace ends its sessions, and gives the name to whoever gets the new link", user)
+		return nil, fmt.Errorf("%s has accepted an invitation, and needs no other for a role. Put the name among the owners, members or viewers:\n"+
+			"  kubectl edit tenant %s -n %s\n"+
+			"If they cannot sign in any more, --replace ends the name's sessions, and gives it to whoever gets the new link", user, tenant, names.SystemNamespace)
 	}
 	return a, nil
 }

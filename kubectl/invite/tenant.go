@@ -45,7 +45,11 @@ func (o *Invite) choose(tenants []steading.Tenant, user string) (*steading.Tenan
 	for i := range tenants[:min(len(tenants), 10)] {
 		some = append(some, tenants[i].Name)
 	}
-	return nil, terminal.UsageError("name a Tenant with --tenant, such as " + strings.Join(some, ", "))
+	advice := "name a Tenant with --tenant, such as " + strings.Join(some, ", ")
+	if o.Tenant != "" {
+		advice = fmt.Sprintf("the Tenant %q does not exist: %s", o.Tenant, advice)
+	}
+	return nil, terminal.UsageError(advice)
 }
 
 func add(spec *steading.TenantSpec, role, user string) {
