@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
@@ -67,11 +68,12 @@ func Audience(people steading.People, a steading.Address) string {
 
 // invited names those who pass a login for owners.
 func invited(people steading.People) string {
+	person := strings.TrimPrefix(people.Person, names.AccountPrefix) // It follows the word login.
 	switch shared := len(people.SharedWith) > 0; {
-	case people.Person != "" && shared:
-		return people.Person + ", those it is shared with, and owners"
-	case people.Person != "":
-		return people.Person + " and owners"
+	case person != "" && shared:
+		return person + ", those it is shared with, and owners"
+	case person != "":
+		return person + " and owners"
 	case shared:
 		return "owners and those it is shared with"
 	default:

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -113,6 +114,9 @@ func (s *server) act(w http.ResponseWriter, r *http.Request, ref caller.Ref) {
 		err = a.do(ctx, s.caller, e)
 	}
 	if err == nil {
+		if a == backUp { // The other buttons change the phase, or have a note of their own.
+			back += "?" + url.Values{a.Name: {time.Now().UTC().Format(time.RFC3339)}}.Encode()
+		}
 		http.Redirect(w, r, back, http.StatusSeeOther) //nolint:gosec // The path has matched an environment's.
 		return
 	}

@@ -10,6 +10,7 @@ import (
 	"runtime"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -28,6 +29,8 @@ const (
 type platform struct {
 	mu      sync.Mutex
 	patches []string
+	// removed takes every role away.
+	removed atomic.Bool
 }
 
 func (p *platform) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -36,6 +39,10 @@ func (p *platform) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		"spec": {"type": "runtime", "version": "1.0.0", "state": "Running", "person": "ada"}}`
 	switch {
 	case r.URL.Query().Has("watch"):
+	case p.removed.Load() && strings.HasSuffix(r.URL.Path, "reviews"):
+		_, _ = io.WriteString(w, "{}")
+	case strings.Contains(r.URL.Path, "/tenant-globex/"):
+		w.WriteHeader(http.StatusForbidden)
 	case strings.HasSuffix(r.URL.Path, "/environments"):
 		_, _ = io.WriteString(w, `{"items": [`+shop+`]}`)
 	case !strings.HasSuffix(r.URL.Path, "/environments/shop"):
@@ -93,6 +100,8 @@ func TestHosted(t *testing.T) {
 		"restart":                {user: "ada", path: shopPath, action: "restart", header: own, status: 303, patch: "steading.dev/restart"},
 		"keep awake":             {user: "ada", path: shopPath, action: "awake", header: own, status: 303, patch: "steading.dev/awake-until"},
 		"a colleague stops":      {user: "dan", path: shopPath, action: "stop", header: own, status: 403, says: "Cannot stop shop"},
+		"a backup has begun":     {user: "ada", path: shopPath + "?backup=2026-01-02T03:04:05Z", status: 200, says: "A backup began"},
+		"another tenant's":       {user: "ada", path: "/environments/globex/web", status: 403, says: "You have no role in its tenant"},
 		"no such button":         {user: "ada", path: shopPath, action: "delete", header: own, status: 400},
 		"an environment's form":  {user: "ada", path: shopPath, action: "stop", header: http.Header{"Origin": {environment}}, status: 403},
 		"a form without origin":  {user: "ada", path: shopPath, action: "stop", header: http.Header{"Origin": {"null"}}, status: 403},
@@ -122,6 +131,38 @@ func TestHosted(t *testing.T) {
 				t.Errorf("the patches are %q, want %q", p.patches, tc.patch)
 			}
 		})
+	}
+}
+
+func TestALoadedPageFollowsARemovalAtOnce(t *testing.T) {
+	p := &platform{}
+	api := httptest.NewServer(p)
+	t.Cleanup(api.Close)
+	s := newSite("", frame{Hosted: true}).open(t.Context(), caller.For(&rest.Config{Host: api.URL}, ""))
+	if now := s.store.loaded(t.Context()); len(now.claims[environments]) != 1 {
+		t.Fatalf("before the removal: %+v", now)
+	}
+	p.removed.Store(true)
+	for looked := false; !looked; { // The first lists can arrive before the first look has ended.
+		s.store.change(func() {
+			looked = !s.store.scopeAt.IsZero()
+			if looked {
+				s.store.scopeAt = s.store.scopeAt.Add(-scopeAge)
+			}
+		})
+	}
+	w := httptest.NewRecorder()
+	s.routes().ServeHTTP(w, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/environments", nil))
+	if page := w.Body.String(); strings.Contains(page, shopPath) || !strings.Contains(page, "You have no role here") {
+		t.Errorf("after the removal:\n%s", page)
+	}
+}
+
+func TestLateUsageIsNoError(t *testing.T) {
+	var page strings.Builder
+	late := &usageView{Err: fmt.Errorf("get: %w", context.DeadlineExceeded)}
+	if err := parseTemplates("").ExecuteTemplate(&page, "usage.html", late); err != nil || !strings.Contains(page.String(), "slow to answer") {
+		t.Errorf("%v:\n%s", err, &page)
 	}
 }
 

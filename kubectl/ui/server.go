@@ -42,7 +42,8 @@ func (s *server) routes() http.Handler {
 			pattern = k.Path() + "/{name}"
 		}
 		mux.HandleFunc("GET "+pattern, withClaim(k, func(w http.ResponseWriter, r *http.Request, ref caller.Ref) {
-			s.serve(w, r, request{kind: k, claim: &ref, log: r.URL.Query().Get(paramLog)})
+			began, _ := time.Parse(time.RFC3339, r.URL.Query().Get(backUp.Name)) // Most requests have none.
+			s.serve(w, r, request{kind: k, claim: &ref, log: r.URL.Query().Get(paramLog), backupBegan: began})
 		}))
 		if k == environments && s.frame.Changes {
 			mux.HandleFunc("POST "+pattern, withClaim(k, s.act))
@@ -58,6 +59,8 @@ type request struct {
 	claim  *caller.Ref
 	// log names the service of an environment whose log is asked for.
 	log string
+	// backupBegan is set on the page that the button leads to.
+	backupBegan time.Time
 }
 
 // withClaim reads the claim's name from the path.
@@ -92,6 +95,9 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request, req request) {
 		read.Refusal = s.mayChange(r.Context(), read.Chain)
 		read.Usage = s.readUsage(ctx, req)
 		read.Log = s.readLog(r.Context(), req)
+	}
+	if read.Chain == nil { // A chain was read with the caller's rights of this moment, and the store's claims were not.
+		s.store.recheck(ctx)
 	}
 	html, err := s.render(req, s.store.loaded(ctx), read)
 	if err != nil {

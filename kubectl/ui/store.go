@@ -20,15 +20,21 @@ const (
 	retryInterval = 2 * time.Second
 	// scopeInterval is how often the caller's tenants are looked up. Rights cannot be watched.
 	scopeInterval = 30 * time.Second
+	// scopeAge is how old that look may be for a page that is being loaded.
+	scopeAge = 2 * time.Second
 )
 
 // A store holds the claims that the caller may list.
 type store struct {
 	site *site
+	// due asks for a look at the caller's tenants ahead of time.
+	due chan struct{}
 
 	mu       sync.Mutex
 	sources  []*source
 	scopeErr error
+	// scopeAt is when the last look ended, and zero during the first.
+	scopeAt time.Time
 	// user is the caller's name, or "" until it is known.
 	user string
 	// outdated is closed and replaced at each change.
@@ -54,7 +60,9 @@ type snapshot struct {
 	outdated <-chan struct{}
 }
 
-func newStore(s *site) *store { return &store{site: s, outdated: make(chan struct{})} }
+func newStore(s *site) *store {
+	return &store{site: s, due: make(chan struct{}), outdated: make(chan struct{})}
+}
 
 // run keeps the store current until ctx ends.
 func (s *store) run(ctx context.Context, c *caller.Caller) {
@@ -75,7 +83,7 @@ func (s *store) run(ctx context.Context, c *caller.Caller) {
 			watched, stop = scope, s.watchScope(ctx, c, scope)
 		}
 		s.change(func() {
-			s.scopeErr = err
+			s.scopeErr, s.scopeAt = err, time.Now()
 			if isRefusal(err) {
 				s.sources = nil
 			}
@@ -83,7 +91,26 @@ func (s *store) run(ctx context.Context, c *caller.Caller) {
 		select {
 		case <-ctx.Done():
 			return
+		case <-s.due:
 		case <-time.After(pause):
+		}
+	}
+}
+
+// recheck returns once the caller's tenants have been looked up lately, or ctx has ended.
+func (s *store) recheck(ctx context.Context) {
+	since := time.Now().Add(-scopeAge)
+	for ctx.Err() == nil {
+		s.mu.Lock()
+		at, outdated := s.scopeAt, s.outdated
+		s.mu.Unlock()
+		if at.IsZero() || at.After(since) {
+			return
+		}
+		select {
+		case s.due <- struct{}{}:
+		case <-outdated:
+		case <-ctx.Done():
 		}
 	}
 }

@@ -3,6 +3,7 @@ package ui
 import (
 	"cmp"
 	"context"
+	"errors"
 	"path"
 	"slices"
 	"time"
@@ -33,6 +34,9 @@ type usageView struct {
 	More  int
 	Pools []poolHours
 }
+
+// Late reports whether the API server has not answered in time.
+func (v *usageView) Late() bool { return errors.Is(v.Err, context.DeadlineExceeded) }
 
 type poolHours struct{ Name, Hours string }
 

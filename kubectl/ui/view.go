@@ -2,6 +2,7 @@ package ui
 
 import (
 	"slices"
+	"time"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
@@ -49,6 +50,7 @@ func newView(f frame, req request, now snapshot, read reading) view {
 	switch {
 	case req.claim != nil:
 		v.Title, v.Detail = req.claim.Name, newDetail(read)
+		v.Detail.BackupBegan = req.backupBegan
 	case req.kind != nil:
 		v.Title, v.List = req.kind.Title, req.filter.apply(now.claims[req.kind])
 	default:
@@ -103,14 +105,16 @@ func head(claims []*claim, n int) (first []*claim, more int) {
 
 type detail struct {
 	reading
-	Gone bool
-	Root node
+	Gone, Forbidden bool
+	Root            node
+	// BackupBegan is zero unless its button has led here.
+	BackupBegan time.Time
 	// Workspace is nil for all but environments.
 	Workspace *workspace
 }
 
 func newDetail(read reading) *detail {
-	d := &detail{reading: read, Gone: kerrors.IsNotFound(read.Err)}
+	d := &detail{reading: read, Gone: kerrors.IsNotFound(read.Err), Forbidden: kerrors.IsForbidden(read.Err)}
 	if c := read.Chain; c != nil {
 		var path []chain.Part
 		if c.Cause != nil {

@@ -150,7 +150,8 @@ func (c *crew) leave(t *testing.T) {
 	}
 	want(ben, true)
 	ada.Want(t, "share dev --work --with "+vic.name, 0, "all Secrets that it names")
-	ada.Want(t, "status dev", 0, "User "+vic.name+" (may work)", "login for "+ada.name+", those it is shared with, and owners")
+	audience := "login for " + strings.TrimPrefix(ada.name, names.AccountPrefix) + ", those it is shared with, and owners"
+	ada.Want(t, "status dev", 0, "User "+vic.name+" (may work)", audience)
 	vic.await(t, opens, true)
 	vic.await(t, enters, false)
 	ada.Want(t, "share dev --with pair --end", 1, "not shared with User pair")
@@ -159,7 +160,7 @@ func (c *crew) leave(t *testing.T) {
 	ben.await(t, runs("backups crew/dev --path ."), false)
 
 	want(ada, true)
-	c.roles["owner"].Want(t, "hand-over dev --to "+dan.name, 0, "belongs to "+ada.name, "Secrets that it names go along")
+	c.roles["owner"].Want(t, "hand-over dev --to "+dan.name, 0, "goes from "+ada.name+" to "+dan.name, "Secrets that it names go along")
 	want(dan, true)
 	want(ada, false)
 
