@@ -8,6 +8,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/apis/names"
@@ -70,7 +71,8 @@ func Shorten(d *appsv1.Deployment, s Short) {
 	}
 }
 
-func isShortened(d *appsv1.Deployment) bool { return d.Annotations[annotationLeftOut] != "" }
+// IsShortened reports whether a Deployment's pods start quickly.
+func IsShortened(d metav1.Object) bool { return d.GetAnnotations()[annotationLeftOut] != "" }
 
 // Undo makes the Deployment's next start a full one, and reports whether that has changed it. A pod that runs is then replaced.
 func Undo(d *appsv1.Deployment) (changed bool) {

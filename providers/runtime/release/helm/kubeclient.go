@@ -118,7 +118,7 @@ func (c kubeClient) WatchUntilReady(l kube.ResourceList, _ time.Duration) error 
 	return nil
 }
 
-// Update replaces the Jobs whose pods change, which Kubernetes cannot update.
+// Update replaces the Jobs whose pods change, which Kubernetes cannot update, and takes back what a restore has added.
 func (c kubeClient) Update(original, target kube.ResourceList, force bool) (*kube.Result, error) {
 	if first := c.helm.beforeUpdate; first != nil {
 		if err := first(); err != nil {
@@ -132,6 +132,11 @@ func (c kubeClient) Update(original, target kube.ResourceList, force bool) (*kub
 			continue
 		}
 		if err := c.remove(kube.ResourceList{now}); err != nil {
+			return &kube.Result{}, err
+		}
+	}
+	if c.helm.component == "" {
+		if err := includeUndone(original); err != nil {
 			return &kube.Result{}, err
 		}
 	}
