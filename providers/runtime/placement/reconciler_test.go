@@ -317,7 +317,8 @@ func TestAPlacementGoesLast(t *testing.T) {
 	w.create(placementOf("next"))
 	w.reconcile()
 	p := w.placement("dev")
-	if c := p.GetCondition(xpv2.TypeReady); c.Reason != xpv2.ReasonDeleting || c.Message != "waiting until Boundary acme-dev are gone" {
+	if c := p.GetCondition(xpv2.TypeReady); c.Reason != xpv2.ReasonDeleting ||
+		c.Message != "waiting for the deletion of Boundary acme-dev, which is the namespace with its pods and volumes" {
 		t.Errorf("condition %+v", c)
 	}
 	if len(w.ledger().Entries) != 2 {

@@ -2,6 +2,7 @@ package placement
 
 import (
 	"context"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -110,8 +111,12 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 
 // markLeaving says what a deleted Placement waits for.
 func markLeaving(pl *v1alpha1.Placement, s kit.Standing) {
+	message := "waiting for the deletion of " + s.String()
+	if len(s) == 1 && strings.HasPrefix(s[0], v1alpha1.BoundaryKind+" ") {
+		message += ", which is the namespace with its pods and volumes"
+	}
 	pl.SetConditions(
-		xpv2.Deleting().WithMessage("waiting until "+s.String()+" are gone").WithObservedGeneration(pl.Generation),
+		xpv2.Deleting().WithMessage(message).WithObservedGeneration(pl.Generation),
 		xpv2.ReconcileSuccess().WithObservedGeneration(pl.Generation),
 	)
 }
