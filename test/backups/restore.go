@@ -135,7 +135,7 @@ func testStoppedIsCopiedCold(t *testing.T) {
 	w.wantData(t, e, "one")
 
 	newest := claim("cold", "copy", &steading.BackupSource{Environment: "dev"})
-	w.Run(t, newest, backupv1.Complete, "in export cold")
+	w.Run(t, newest, backupv1.Complete, "in backup cold")
 	w.wantData(t, newest, "two")
 }
 

@@ -66,7 +66,7 @@ func testScheduleAndRetention(t *testing.T) {
 	suite.WantGone(t, &backupv1.BackupSchedule{ObjectMeta: inSystem(w.tenant)})
 	harness.Get(t, suite, byHand)
 	again := claim(w.tenant, "dev", &steading.BackupSource{})
-	w.Run(t, again, backupv1.Complete, "in export dev-20")
+	w.Run(t, again, backupv1.Complete, "in backup dev-20")
 	w.wantData(t, again, "one")
 }
 

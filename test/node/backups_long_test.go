@@ -91,7 +91,7 @@ func TestRecovery(t *testing.T) {
 		suite.WantGone(t, lost)
 	}
 	e = again
-	d.Run(t, e, backupv1.Complete, "restored from environment dev in export first")
+	d.Run(t, e, backupv1.Complete, "restored from environment dev in backup first")
 	wantData("notes mine\nGrüße\n")
 
 	run("devops", "cd && echo changed >notes && : >later")

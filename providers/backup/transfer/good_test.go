@@ -101,7 +101,7 @@ func TestDamageThatARestoreFindsIsRemembered(t *testing.T) {
 	w.spoil(dump, truncate)
 	w.want(w.restore("finds", "").Progress, v1alpha1.Failed, "BundleDamaged", "no data was changed")
 	w.want(w.reviewed("second").Progress, v1alpha1.Failed, "BundleDamaged", dump)
-	w.want(w.restore("again", "").Progress, v1alpha1.Complete, "in export first", "backup second is passed over")
+	w.want(w.restore("again", "").Progress, v1alpha1.Complete, "in backup first", "backup second is passed over")
 
 	w.bucket.Put(intact)
 	w.want(w.restore("named", "second").Progress, v1alpha1.Complete)
@@ -165,7 +165,7 @@ func TestEveryRestoreTakesTheNewestGoodBackup(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := exported(t, &lossy.Line{}, before.bucket.Objects())
-			w.want(restore(w), v1alpha1.Complete, "in export good", "backup partial is passed over, since it has no volume cache", "the newest of 3")
+			w.want(restore(w), v1alpha1.Complete, "in backup good", "backup partial is passed over, since it has no volume cache", "the newest of 3")
 			w.wantData("good")
 		})
 	}
@@ -179,7 +179,7 @@ func TestWithoutAGoodBackupOnlyOneWithAllDataIsTaken(t *testing.T) {
 	w.want(w.restore("none", "").Progress, v1alpha1.Failed, "has no good backup", "backup partial", "--from", "no data was changed")
 	w.breakDatabase()
 	w.exportLater("broken")
-	w.want(w.restore("some", "").Progress, v1alpha1.Complete, "in export broken", "its server was broken then")
+	w.want(w.restore("some", "").Progress, v1alpha1.Complete, "in backup broken", "its server was broken then")
 }
 
 func TestOnlyTheSchedulesScratchEnvironmentIsLeftOut(t *testing.T) {

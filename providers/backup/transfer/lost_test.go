@@ -37,7 +37,7 @@ func TestARestoreOutlivesEachLostWrite(t *testing.T) {
 	lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
 		w := exported(t, line, first)
 		restore := w.restore("undo", "first")
-		w.want(restore.Progress, v1alpha1.Complete, "restored from environment dev in export first")
+		w.want(restore.Progress, v1alpha1.Complete, "restored from environment dev in backup first")
 		w.wantOnce("Reach", "Fit postgres db/rows", "Dump volume devops/home", "Dump volume db/data",
 			"Restore volume devops/home", "Restore postgres db/rows", "Check postgres db/rows")
 		w.wantLeft(2, "TenantRestore undo")

@@ -63,7 +63,7 @@ func TestEarlierBundlesAreFoundWhereTheyAre(t *testing.T) {
 	restore := w.restore("undo", "first")
 	w.want(restore.Progress, v1alpha1.Complete)
 	w.wantData("one")
-	w.want(w.restore("newest", "").Progress, v1alpha1.Complete, "in export second")
+	w.want(w.restore("newest", "").Progress, v1alpha1.Complete, "in backup second")
 	w.wantData("two")
 	if after := w.bucket.Objects(); len(after) != len(before) || w.own.Objects()[restore.Safety.Bundle+"/manifest.json.age"] == nil {
 		t.Errorf("the platform's bucket has %v, and the tenant's %v", slices.Collect(maps.Keys(after)), slices.Collect(maps.Keys(w.own.Objects())))

@@ -145,19 +145,39 @@ func (x LiveExport) partlyFrozen() bool {
 	return slices.ContainsFunc(x.Seen.Freezes(), func(f *runtimev1.FreezeObservation) bool { return f.Pod != "" && f.Running != "" })
 }
 
-// Restarts says which of the runtime and the services were stopped instead of frozen, and why. A runtime alone needs no name.
+// Restarts says which of the runtime and the services were stopped instead of frozen, and why. A runtime alone needs no name, and
+// services with the same cause are named together.
 func Restarts(seen runtimev1.TaskObservation, hasServices bool) string {
-	var all []string
+	var all, causes []string
+	services := map[string][]string{}
 	for _, f := range seen.Freezes() {
-		switch {
-		case f.Refused == "":
+		switch cause := withRemedy(f.Refused); {
+		case cause == "":
 		case f.Service != "":
-			all = append(all, "service "+f.Service+": "+f.Refused)
+			if services[cause] == nil {
+				causes = append(causes, cause)
+			}
+			services[cause] = append(services[cause], f.Service)
 		case hasServices:
-			all = append(all, "the runtime: "+f.Refused)
+			all = append(all, "the runtime: "+cause)
 		default:
-			all = append(all, f.Refused)
+			all = append(all, cause)
 		}
 	}
+	for _, cause := range causes {
+		who := "service "
+		if len(services[cause]) > 1 {
+			who = "each of the services "
+		}
+		all = append(all, who+strings.Join(services[cause], ", ")+": "+cause)
+	}
 	return strings.Join(all, "; ")
+}
+
+// withRemedy adds what the owner can do about a first process, which the agent names in these words.
+func withRemedy(cause string) string {
+	if strings.HasPrefix(cause, "its first process") {
+		return cause + " (to avoid the restart, set init: true)"
+	}
+	return cause
 }

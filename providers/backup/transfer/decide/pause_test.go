@@ -37,6 +37,18 @@ func TestRestartsNameOnlyWhatWasStopped(t *testing.T) {
 	}
 }
 
+func TestServicesWithOneCauseAreNamedTogether(t *testing.T) {
+	const shell = `its first process, "sh", cannot be frozen`
+	seen := frozen
+	seen.ServiceFreezes = &[]runtimev1.FreezeObservation{
+		{Service: "api", Refused: shell}, {Service: "db", Refused: "it is starting"}, {Service: "web", Refused: shell},
+	}
+	const want = "each of the services api, web: " + shell + " (to avoid the restart, set init: true); service db: it is starting"
+	if have := Restarts(seen, true); have != want {
+		t.Error(have)
+	}
+}
+
 func TestThePauseOfALiveExport(t *testing.T) {
 	const waiting, fixed = mover.Waiting, mover.Fixed
 	all := func(signal string) Pause { return Pause{Action: Hold, Freeze: runtimev1.FreezeAll, Signal: signal} }

@@ -29,7 +29,7 @@ func AsOf(ctx context.Context, r *run.Run) string {
 func (l Loader) finish(asOf string) {
 	status, in := l.Status, l.Inventory()
 	export, environment, _ := names.BundleOf(status.Bundle)
-	parts := []string{fmt.Sprintf("restored from environment %s in export %s%s", environment, export, asOf)}
+	parts := []string{fmt.Sprintf("restored from environment %s in backup %s%s", environment, export, asOf)}
 	for _, o := range status.NotIncluded {
 		if o.Reason == decide.ExternalBucket {
 			parts = append(parts, o.Name+" is not restored: "+o.Message)
