@@ -23,6 +23,7 @@ type backup struct {
 	caller        *caller.Caller
 	name, keepFor string
 	wait          bool
+	timeout       time.Duration
 	lock          lock
 }
 
@@ -44,6 +45,7 @@ func backupCommand(c *caller.Caller) *cobra.Command {
 	cmd.Flags().StringVar(&o.name, "name", "", "Name of the backup (default: the environment's, with the time in UTC)")
 	cmd.Flags().StringVar(&o.keepFor, "keep-for", "", "Delete the backup after this long, such as 14d (default: it stays)")
 	cmd.Flags().BoolVar(&o.wait, "wait", true, "Print progress until it is done")
+	cmd.Flags().DurationVar(&o.timeout, "timeout", 0, "How long to wait; the backup goes on after that (default: no limit)")
 	o.lock.flags(cmd, "passphrase-file")
 	return project.InFolder(c, cmd)
 }
@@ -69,6 +71,8 @@ func (o *backup) run(cmd *cobra.Command, args []string) error {
 		terminal.Sayf(cmd.OutOrStdout(), "Backup %s has begun", ref.Name)
 		return nil
 	}
+	ctx, cancel := within(ctx, o.timeout)
+	defer cancel()
 	lines := startSteps(stderr)
 	b, err := finish(ctx, o.caller, ref, stderr)
 	if err != nil {

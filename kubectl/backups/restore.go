@@ -6,6 +6,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -28,6 +29,7 @@ type restore struct {
 	service   string
 	overwrite bool
 	all       bool
+	timeout   time.Duration
 	consent   Consent
 	key       Key
 }
@@ -62,6 +64,7 @@ backup's version is put beside it. Without --path the environment is paused, a s
 	cmd.Flags().StringVar(&o.service, "service", "", "Restore only this service's dumps, and the volumes that it writes to")
 	cmd.Flags().BoolVar(&o.overwrite, "overwrite", false, "Replace what is at the path now, without a safety copy")
 	cmd.Flags().BoolVar(&o.all, "all", false, "Restore all environments of the tenant that NAME names, one after the other")
+	cmd.Flags().DurationVar(&o.timeout, "timeout", 0, "How long to wait at each step; the restore goes on after that (default: no limit)")
 	o.consent.Flags(cmd)
 	o.key.Flags(cmd)
 	return cmd
@@ -137,7 +140,9 @@ func (o *restore) carryOut(cmd *cobra.Command, e *steading.Environment, from ste
 		return nil, err
 	}
 	if r.Status.Phase == phaseComplete {
-		awaitResumed(cmd.Context(), o.caller, e, steading.Holder{Kind: "TenantRestore", Name: r.Name}, "the data is back", lines)
+		ctx, cancel := within(cmd.Context(), o.timeout)
+		defer cancel()
+		awaitResumed(ctx, o.caller, e, steading.Holder{Kind: "TenantRestore", Name: r.Name}, "the data is back", lines)
 	}
 	return &r.Status, err
 }
@@ -150,6 +155,8 @@ func (o *restore) submit(cmd *cobra.Command, namespace, name string, spec restor
 		return &tenantRestore{}, err
 	}
 	ref.Name = r.Name
+	ctx, cancel := within(ctx, o.timeout)
+	defer cancel()
 	said := spec.Path != "" // The result of a path names its backup soon enough.
 	r, err := follow(ctx, o.caller, ref, startSteps(cmd.ErrOrStderr()), func(r *tenantRestore) progress {
 		if r.Status.Bundle != "" && !said {

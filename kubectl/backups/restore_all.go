@@ -54,6 +54,8 @@ func (o *restore) runAll(cmd *cobra.Command, tenant string) error {
 	if err != nil {
 		return err
 	}
+	ctx, cancel := within(ctx, o.timeout)
+	defer cancel()
 	for _, restored := range r.Status.Environments {
 		if restored.Attempts > 0 {
 			e := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: restored.Name}}

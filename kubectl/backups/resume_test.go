@@ -2,11 +2,13 @@ package backups
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"strings"
 	"testing"
+	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/client-go/rest"
@@ -46,6 +48,20 @@ func TestABackupWaitsForTheEndOfItsOwnPause(t *testing.T) {
 		if got := out.String(); strings.Contains(got, "saved; waiting") != waits || strings.Contains(got, "why acme/dev") != waits {
 			t.Errorf("%s: want a wait to be %t, and got %q", status, waits, got)
 		}
+	}
+}
+
+func TestABackupOutlastsItsTimeout(t *testing.T) {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		_, _ = fmt.Fprint(w, `{"status": {"environments": [{"phase": "Running"}]}}`)
+	}))
+	defer server.Close()
+	ctx, cancel := within(t.Context(), time.Millisecond)
+	defer cancel()
+	out := &strings.Builder{}
+	_, err := finish(ctx, caller.For(&rest.Config{Host: server.URL}, dev.Namespace), caller.Ref{Resource: Exports, Namespace: dev.Namespace, Name: "slow"}, out)
+	if !errors.Is(err, caller.ErrTimeout) || !strings.Contains(out.String(), "The backup goes on") {
+		t.Errorf("got %v, and %q", err, out)
 	}
 }
 
