@@ -22,8 +22,11 @@ const reasonNotReady = "NotReady"
 
 // pods puts the most urgent pods below the parts that deployed them.
 func (r *reading) pods(ctx context.Context, e *steading.Environment) {
-	pods := list[*corev1.Pod](ctx, r, caller.Ref{Resource: caller.Pods, Namespace: e.Status.Namespace})
-	r.progress(e, pods)
+	ref := caller.Ref{Resource: caller.Pods, Namespace: e.Status.Namespace}
+	pods := list[*corev1.Pod](ctx, r, ref)
+	if slices.Contains(r.sources, ref) { // The caller may see them.
+		r.progress(e, pods)
+	}
 	// A service's own line says all about a pod that is well.
 	pods = slices.DeleteFunc(pods, func(pod *corev1.Pod) bool {
 		p := r.podWithStep(pod)

@@ -1,6 +1,7 @@
 package chain
 
 import (
+	"context"
 	"slices"
 	"strings"
 
@@ -9,11 +10,33 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/caller"
 )
+
+// ServicesOf returns the present states of an environment's services. It makes requests only while the claim may lag behind the pods.
+func ServicesOf(ctx context.Context, c *caller.Caller, e *steading.Environment) []steading.ServiceStatus {
+	if !isDeploying(e) && !lacksNode(e) {
+		return e.Status.Services
+	}
+	return read(ctx, c, e).Services
+}
+
+func isDeploying(e *steading.Environment) bool {
+	phase := phaseOf(e)
+	return phase == string(steading.EnvironmentProvisioning) || phase == Starting
+}
+
+// lacksNode is false for the brief waits that every start has.
+func lacksNode(e *steading.Environment) bool {
+	return e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonUnschedulable
+}
 
 // progress brings the services and their parts up to date with the pods.
 func (r *reading) progress(e *steading.Environment, pods []*corev1.Pod) {
 	r.Services = progressOf(e, pods)
+	if lacksNode(e) {
+		markUnscheduled(r.Services, pods)
+	}
 	for _, s := range r.Services {
 		if p := r.Root.find(KindService, s.Name); p != nil {
 			p.State = StateOfService(s.State)
@@ -27,7 +50,7 @@ func (r *reading) progress(e *steading.Environment, pods []*corev1.Pod) {
 // progress only if that lasts or fails.
 func progressOf(e *steading.Environment, pods []*corev1.Pod) []steading.ServiceStatus {
 	all := slices.Clone(e.Status.Services)
-	if phase := phaseOf(e); phase != string(steading.EnvironmentProvisioning) && phase != Starting {
+	if !isDeploying(e) {
 		return all
 	}
 	states := map[string]steading.ServiceState{}
@@ -37,6 +60,9 @@ func progressOf(e *steading.Environment, pods []*corev1.Pod) []steading.ServiceS
 	for i, claimed := range all {
 		j := slices.IndexFunc(e.Spec.Services, func(s steading.Service) bool { return s.Name == claimed.Name })
 		state, message := states[claimed.Name], ""
+		if state == "" && claimed.State == steading.ServiceRunning { // Its old pod is gone, and the new one is yet to come.
+			state = steading.ServiceStarting
+		}
 		if j < 0 || state == "" || claimed.State == steading.ServiceFailed || e.Annotations[names.AnnotationStopOf(claimed.Name)] != "" {
 			continue
 		}
@@ -50,6 +76,29 @@ func progressOf(e *steading.Environment, pods []*corev1.Pod) []steading.ServiceS
 		}
 	}
 	return all
+}
+
+// markUnscheduled says which services wait for a node. The claim names only what all of them need together.
+func markUnscheduled(all []steading.ServiceStatus, pods []*corev1.Pod) {
+	for i, s := range all {
+		if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
+			return pod.Labels[names.LabelService] == s.Name && podstate.Judge(pod).State == podstate.Unscheduled
+		}) {
+			all[i].Message = "no node takes its pod"
+		}
+	}
+}
+
+// Settles reports whether a deployment has ended, and only the claim's conditions have yet to say so.
+func (c *Chain) Settles() bool {
+	e, ok := c.Claim.(*steading.Environment)
+	if !ok || c.Behind || c.State != Waiting || e.Status.GetCondition(steading.ConditionDeployed).Reason != steading.ReasonRollingOut {
+		return false
+	}
+	underWay := func(s steading.ServiceStatus) bool {
+		return s.State == steading.ServiceStarting || s.State == steading.ServiceWaiting
+	}
+	return e.Status.Phase == steading.EnvironmentRunning || slices.ContainsFunc(e.Status.Services, underWay) && !slices.ContainsFunc(c.Services, underWay)
 }
 
 // stateByPods is empty for a service without a pod. It leaves failures to the platform, which reports them at once.

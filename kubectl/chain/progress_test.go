@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -35,6 +36,7 @@ func TestThePodsShowHowFarADeploymentIs(t *testing.T) {
 		"NoPodsYet":  {provisioning, steading.ServicePending, nil, "Pending, Pending"},
 		"FirstStart": {provisioning, steading.ServicePending, []*corev1.Pod{starting("db"), starting("web")}, "Starting, Waiting waiting for db"},
 		"Change":     {provisioning, steading.ServiceRunning, []*corev1.Pod{ready("db"), replaced}, "Running, Starting"},
+		"Between":    {provisioning, steading.ServiceRunning, []*corev1.Pod{ready("db")}, "Running, Starting"},
 		"Changed":    {provisioning, steading.ServiceRunning, []*corev1.Pod{ready("db"), replaced, ready("web")}, "Running, Running"},
 		"Failure":    {provisioning, steading.ServiceFailed, []*corev1.Pod{starting("db"), starting("web")}, "Failed, Failed"},
 		"AtRest":     {steading.EnvironmentRunning, steading.ServiceRunning, []*corev1.Pod{starting("db")}, "Running, Running"},
@@ -51,6 +53,41 @@ func TestThePodsShowHowFarADeploymentIs(t *testing.T) {
 		}
 		if got := strings.Join(shown, ", "); got != tc.want {
 			t.Errorf("%s: got %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+func TestTheServiceWithoutANodeIsNamed(t *testing.T) {
+	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{names.LabelService: "db"}}}
+	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse}}
+	for reason, want := range map[xpv2.ConditionReason]string{steading.ReasonUnschedulable: "no node takes its pod", steading.ReasonRollingOut: ""} {
+		e := &steading.Environment{Status: steading.EnvironmentStatus{Services: []steading.ServiceStatus{{Name: "db"}, {Name: "web"}}}}
+		e.Status.SetConditions(xpv2.Condition{Type: steading.ConditionDeployed, Reason: reason})
+		r := &reading{}
+		r.progress(e, []*corev1.Pod{pod})
+		if r.Services[0].Message != want || r.Services[1].Message != "" {
+			t.Errorf("%s: the services are %+v", reason, r.Services)
+		}
+	}
+}
+
+func TestADeploymentSettlesOnceOnlyItsConditionsLag(t *testing.T) {
+	const starting, running = steading.ServiceStarting, steading.ServiceRunning
+	for name, tc := range map[string]struct {
+		phase           steading.EnvironmentPhase
+		claimed, byPods steading.ServiceState
+		want            bool
+	}{
+		"NotBegun":   {steading.EnvironmentProvisioning, running, running, false},
+		"UnderWay":   {steading.EnvironmentProvisioning, starting, starting, false},
+		"PodsAhead":  {steading.EnvironmentProvisioning, starting, running, true},
+		"PhaseAhead": {steading.EnvironmentRunning, running, running, true},
+	} {
+		e := &steading.Environment{Status: steading.EnvironmentStatus{Phase: tc.phase, Services: []steading.ServiceStatus{{State: tc.claimed}}}}
+		e.Status.SetConditions(xpv2.Condition{Type: steading.ConditionDeployed, Reason: steading.ReasonRollingOut})
+		c := &Chain{Summary: Summary{State: Waiting}, Claim: e, Services: []steading.ServiceStatus{{State: tc.byPods}}}
+		if got := c.Settles(); got != tc.want {
+			t.Errorf("%s: got %t", name, got)
 		}
 	}
 }

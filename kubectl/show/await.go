@@ -33,11 +33,15 @@ func AwaitSince(
 ) (*chain.Chain, error) {
 	ctx, cancel := WithTimeout(ctx, timeout)
 	defer cancel()
-	var last *chain.Chain
+	var (
+		last  *chain.Chain
+		lines progressLines
+	)
 	err := chain.Until(ctx, c, caller.RefOf(claim), func(now *chain.Chain) bool {
-		if last == nil || Progress(now) != Progress(last) {
+		line := lines.next(now)
+		if line != "" {
 			s := terminal.NewScreen(steps)
-			s.Block(terminal.Cut, terminal.Rows{{fmt.Sprintf("%5s", s.Age(began)), Progress(now)}})
+			s.Block(terminal.Cut, terminal.Rows{{fmt.Sprintf("%5s", s.Age(began)), line}})
 			_ = s.Flush() // The command goes on without its progress.
 		}
 		last = now
@@ -47,24 +51,4 @@ func AwaitSince(
 		err = fmt.Errorf("timed out after %s; the platform keeps trying: kubectl steading why %s", timeout, chain.Summarize(claim).Argument())
 	}
 	return last, err
-}
-
-// Progress is the line that says where a claim stands.
-func Progress(c *chain.Chain) string {
-	if c.Behind {
-		return chain.Waiting.Mark() + " Changed: the platform has yet to answer"
-	}
-	line := c.State.Mark() + " " + c.Phase
-	switch {
-	case c.Cause == nil, c.Cause.Reason == "" && c.Message == "":
-		return line
-	case c.Cause.Reason == "" && c.Cause.State == chain.Waiting: // Between two steps, the message is a guess or an old note.
-		return line
-	case c.Phase == "Deleting": // The message is about what ran. What holds a deletion up has a phase of its own.
-		return line
-	case c.Phase == chain.Stopping && c.Cause.State != chain.Broken: // The message would repeat the phase.
-		return line
-	default:
-		return line + ": " + c.Cause.Message
-	}
 }

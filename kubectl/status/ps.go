@@ -48,7 +48,7 @@ func (o *PS) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	all := processesOf(subject.Environment)
+	all := processesOf(subject.Environment, chain.ServicesOf(ctx, o.Caller, subject.Environment))
 	chosen := all
 	if len(subject.Rest) > 0 {
 		chosen = nil
@@ -80,13 +80,13 @@ func (o *PS) Run(ctx context.Context) error {
 }
 
 // processesOf returns the services, and then the runtime if there is one.
-func processesOf(e *steading.Environment) []process {
+func processesOf(e *steading.Environment, services []steading.ServiceStatus) []process {
 	var all []process
 	for _, s := range e.Spec.Services {
 		p := process{Name: s.Name, State: string(steading.ServicePending), Image: s.Image, Ports: s.Ports, URL: chain.AddressOf(e, s.Name), aliases: s.Aliases}
-		if i := slices.IndexFunc(e.Status.Services, func(seen steading.ServiceStatus) bool { return seen.Name == s.Name }); i >= 0 {
-			p.State = string(e.Status.Services[i].State)
-			p.Message = e.Status.Services[i].Message
+		if i := slices.IndexFunc(services, func(seen steading.ServiceStatus) bool { return seen.Name == s.Name }); i >= 0 {
+			p.State = string(services[i].State)
+			p.Message = services[i].Message
 		}
 		all = append(all, p)
 	}

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
+
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/power"
@@ -36,18 +38,20 @@ func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environ
 		// Until a service starts, their states are still those of the version before.
 		begun := len(shown) > 0 || runs(c) ||
 			slices.ContainsFunc(c.Services, func(s steading.ServiceStatus) bool { return s.State == steading.ServiceStarting })
+		ends := runs(c) || c.Failed() || refusesChange(e) || c.BundleRefused()
 		s, table := terminal.NewScreen(o.Err), terminal.Rows{}
 		for _, service := range c.Services {
 			state, underWay := serviceMarks[service.State]
 			line := strings.TrimSuffix(fmt.Sprintf("  %s %s %s: %s", state.Mark(), service.Name, service.State, service.Message), ": ")
-			if underWay && begun && shown[service.Name] != line {
+			isNews := shown[service.Name] != "" || ends || !isOutdated(service, stored, e)
+			if underWay && begun && isNews && shown[service.Name] != line {
 				shown[service.Name] = line
 				table.Add(fmt.Sprintf("%5s", s.Age(began)), line)
 			}
 		}
 		s.Block(terminal.Cut, table)
 		_ = s.Flush() // The command goes on without its progress.
-		return runs(c) || c.Failed() || refusesChange(e) || c.BundleRefused()
+		return ends
 	})
 	if err != nil {
 		return nil, err
@@ -68,6 +72,19 @@ func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environ
 	}
 	s.Paragraph(inWordsOfFiles(e, last.Cause) + next)
 	return nil, errors.Join(s.Flush(), terminal.Exit(1))
+}
+
+// isOutdated reports whether a service still has the state that it had before a change, which is about to end that state.
+func isOutdated(now steading.ServiceStatus, stored, e *steading.Environment) bool {
+	same := slices.ContainsFunc(stored.Status.Services, func(s steading.ServiceStatus) bool { return s.Name == now.Name && s.State == now.State })
+	switch now.State {
+	case steading.ServiceFailed:
+		return same
+	case steading.ServiceRunning:
+		return same && !equality.Semantic.DeepEqual(containerOf(stored, now.Name), containerOf(e, now.Name))
+	default:
+		return false
+	}
 }
 
 // inWordsOfFiles explains the fields of the claim that a cause names, since the caller has written other files.

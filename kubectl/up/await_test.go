@@ -65,3 +65,26 @@ func TestOnlyAFailedChangeIsSaidToBeRolledBack(t *testing.T) {
 		}
 	}
 }
+
+func TestAStateFromBeforeTheChangeIsNotShown(t *testing.T) {
+	of := func(image string, state steading.ServiceState) *steading.Environment {
+		return &steading.Environment{
+			Spec:   steading.EnvironmentSpec{Services: []steading.Service{{Name: "web", Image: image}}},
+			Status: steading.EnvironmentStatus{Services: []steading.ServiceStatus{{Name: "web", State: state}}},
+		}
+	}
+	for name, tc := range map[string]struct {
+		stored, now *steading.Environment
+		want        bool
+	}{
+		"OldPod":     {of("old", steading.ServiceRunning), of("new", steading.ServiceRunning), true},
+		"Unchanged":  {of("old", steading.ServiceRunning), of("old", steading.ServiceRunning), false},
+		"OldFailure": {of("old", steading.ServiceFailed), of("new", steading.ServiceFailed), true},
+		"NewFailure": {of("old", steading.ServiceRunning), of("new", steading.ServiceFailed), false},
+		"Mended":     {of("old", steading.ServiceFailed), of("new", steading.ServiceRunning), false},
+	} {
+		if got := isOutdated(tc.now.Status.Services[0], tc.stored, tc.now); got != tc.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}

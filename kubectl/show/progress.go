@@ -1,0 +1,82 @@
+package show
+
+import (
+	"maps"
+
+	"github.com/steading-dev/steading/kubectl/chain"
+)
+
+// progressLines chooses the lines of one wait.
+type progressLines struct {
+	last string
+	// earlier are the parts that have been broken since before the wait. A change is about to replace them.
+	earlier map[string]bool
+}
+
+// next returns the line for a chain, or "" if that has no news.
+func (p *progressLines) next(c *chain.Chain) string {
+	broken := map[string]bool{}
+	addBroken(broken, c.Root)
+	if p.earlier == nil {
+		p.earlier = broken
+	}
+	maps.DeleteFunc(p.earlier, func(part string, _ bool) bool { return !broken[part] })
+	if c.State != chain.Broken && c.Cause != nil && c.Cause.State == chain.Broken && p.earlier[keyOf(culpritOf(c.Cause))] {
+		withoutCause := *c
+		withoutCause.Cause = nil
+		c = &withoutCause
+	}
+	line := Progress(c)
+	if line == p.last || p.last != "" && c.Settles() {
+		return ""
+	}
+	p.last = line
+	return line
+}
+
+// addBroken adds the broken services and pods.
+func addBroken(all map[string]bool, p chain.Part) {
+	if p.State == chain.Broken && (p.Kind == chain.KindService || p.Kind == "Pod") {
+		all[keyOf(p)] = true
+	}
+	for _, child := range p.Parts {
+		addBroken(all, child)
+	}
+}
+
+func keyOf(p chain.Part) string { return p.Kind + "/" + p.Name }
+
+func culpritOf(cause *chain.Cause) chain.Part {
+	if len(cause.Path) == 0 {
+		return chain.Part{}
+	}
+	return cause.Path[len(cause.Path)-1]
+}
+
+// blamesService reports whether a cause has the message of a service, which does not name that.
+func blamesService(cause *chain.Cause) bool {
+	culprit := culpritOf(cause)
+	return culprit.Kind == chain.KindService && culprit.State == chain.Broken && culprit.Message == cause.Message
+}
+
+// Progress is the line that says where a claim stands.
+func Progress(c *chain.Chain) string {
+	if c.Behind {
+		return chain.Waiting.Mark() + " Changed: the platform has yet to answer"
+	}
+	line := c.State.Mark() + " " + c.Phase
+	switch {
+	case c.Cause == nil, c.Cause.Reason == "" && c.Message == "":
+		return line
+	case c.Cause.Reason == "" && c.Cause.State == chain.Waiting: // Between two steps, the message is a guess or an old note.
+		return line
+	case c.Phase == "Deleting": // The message is about what ran. What holds a deletion up has a phase of its own.
+		return line
+	case c.Phase == chain.Stopping && c.Cause.State != chain.Broken: // The message would repeat the phase.
+		return line
+	case blamesService(c.Cause):
+		return line + ": service " + c.Cause.Service() + ": " + c.Cause.Message
+	default:
+		return line + ": " + c.Cause.Message
+	}
+}
