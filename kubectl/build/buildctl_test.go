@@ -24,9 +24,9 @@ func TestEachKeyOfABuildReachesBuildctl(t *testing.T) {
 		AdditionalContexts: types.Mapping{"assets": folder, "base": "docker-image://b"}, CacheFrom: []string{"r/cache"}, CacheTo: []string{"r/cache"},
 		NoCacheFilter: []string{"a", "b"}, Network: "none", ExtraHosts: types.HostsList{"db": {"fd00::1"}}, Pull: true, ShmSize: 64,
 		Ulimits: map[string]*types.UlimitsConfig{"nofile": {Single: 9}}, SSH: types.SSHConfig{{ID: "git", Path: filepath.Join(folder, "key")}},
-		Secrets: []types.ServiceSecretConfig{{Source: "file"}, {Source: "variable"}},
+		Secrets: []types.ServiceSecretConfig{{Source: "file"}, {Source: "variable"}, {Source: "unset"}},
 	}}, &compose.Project{Project: &types.Project{
-		Secrets:     types.Secrets{"file": {File: filepath.Join(folder, "token")}, "variable": {Environment: "TOKEN"}},
+		Secrets:     types.Secrets{"file": {File: filepath.Join(folder, "token")}, "variable": {Environment: "TOKEN"}, "unset": {Environment: "UNSET"}},
 		Environment: types.Mapping{"TOKEN": "in a variable"},
 	}})
 	r.Image = "web"
@@ -40,7 +40,7 @@ func TestEachKeyOfABuildReachesBuildctl(t *testing.T) {
 	if !slices.Equal(job.Args, want) || string(job.Dockerfile) != "FROM a" {
 		t.Errorf("got %q and %q, want %q", job.Dockerfile, job.Args, want)
 	}
-	if string(job.Secrets["file"]) != "in a file" || string(job.Secrets["variable"]) != "in a variable" {
+	if len(job.Secrets) != 2 || string(job.Secrets["file"]) != "in a file" || string(job.Secrets["variable"]) != "in a variable" {
 		t.Errorf("the secrets are %q", job.Secrets)
 	}
 	const removeAll = 19

@@ -58,8 +58,12 @@ func RecipeOf(b compose.Build, p *compose.Project) Recipe {
 			continue
 		}
 		// The value may be from .env, which docker does not read.
+		value, set := p.Environment[secret.Environment]
+		if !set { // The Dockerfile says whether it is required.
+			continue
+		}
 		variable := fmt.Sprintf("STEADING_SECRET_%d", len(r.Env))
-		r.Aids, r.Env = append(r.Aids, id+",env="+variable), append(r.Env, variable+"="+p.Environment[secret.Environment])
+		r.Aids, r.Env = append(r.Aids, id+",env="+variable), append(r.Env, variable+"="+value)
 	}
 	return r
 }

@@ -59,3 +59,8 @@ func TestThePathOfAnSSHKeyHidesNoVerdict(t *testing.T) {
 	stack.want(t, Changed, "web build: its key tags has no effect")
 	stack.want(t, Changed, "web dns: has no effect")
 }
+
+func TestABuildsSecretWithoutItsVariableIsNamed(t *testing.T) {
+	p := load(t, files{"Dockerfile": "", "compose.yaml": "services: {web: {build: {context: ., secrets: [npm]}}}\nsecrets: {npm: {environment: NEVER_SET}}"}.write(t))
+	Translate(p, Options{Tenant: "acme", Name: "shop"}).want(t, Changed, "web build: its secret npm is left out, since the variable NEVER_SET is not set")
+}
