@@ -31,7 +31,8 @@ func (o *Options) showAddresses(p *project.Project, e *steading.Environment) err
 	s.Block(terminal.Wrap, table)
 	if exposed := e.Status.GetCondition(steading.ConditionExposed); len(o.Expose) > 0 && chain.StateOf(exposed) != chain.Good {
 		s.Paragraph("No address answers yet: " + cmp.Or(exposed.Message, "the platform is working on it"))
-	} else if public := chain.PublicNote(e); public != "" {
+	}
+	if public := cmp.Or(chain.PublicNote(e), comingPublic(e)); public != "" {
 		s.Paragraph(public)
 	}
 	if chain.AwaitsCertificate(e) {
@@ -61,4 +62,12 @@ func checkAddresses(spec *steading.EnvironmentSpec, stack *compose.Stack) error 
 		}
 	}
 	return nil
+}
+
+// comingPublic warns of addresses that the status does not have yet. Until the platform has begun them, it lacks the tenant's default too.
+func comingPublic(e *steading.Environment) string {
+	if len(chain.Addresses(e)) > 0 || len(e.Spec.Expose.Hosts()) == 0 || cmp.Or(e.Status.Access, e.Spec.Expose.Access).NeedsLogin() {
+		return ""
+	}
+	return "Its addresses will be public, unless the tenant requires the login. --access Owners puts them behind it."
 }

@@ -1,6 +1,7 @@
 package up_test
 
 import (
+	"os"
 	"strings"
 	"testing"
 
@@ -27,4 +28,12 @@ services:
 			t.Errorf("%s: want %q in:\n%s", line, want, out)
 		}
 	}
+}
+
+func TestTheFirstUpSaysThatAnAddressWillBePublic(t *testing.T) {
+	s := newClaimStore(t)
+	if err := os.WriteFile("compose.yaml", []byte("{name: shop, services: {web: {image: x, command: [x], entrypoint: [x], ports: ['80']}}}"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s.want("up --expose web", "shop: web", "No address answers yet", "will be public")
 }
