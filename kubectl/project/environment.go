@@ -32,12 +32,15 @@ type Target struct {
 
 // Empty returns the environment without a spec and a UID. It does not look whether the environment exists.
 func (t Target) Empty(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
+	if t.Name == "" {
+		t.Name = t.recalled(ctx, c)
+	}
 	return c.NewEnvironment(ctx, t.name())
 }
 
 // locate is [Target.Empty], but a caller with several tenants need not name the one in which their environment of the project is.
 func (t Target) locate(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
-	empty, err := t.Empty(ctx, c)
+	empty, err := c.NewEnvironment(ctx, t.name())
 	if !errors.Is(err, caller.ErrWhichTenant) {
 		return empty, err
 	}

@@ -54,6 +54,7 @@ func TestTheCheckoutRemembersItsEnvironment(t *testing.T) {
 	s.want("up db", "shop: db")
 	s.want("up mine worker", "mine: worker shop: db", "commands without a name now mean acme/mine")
 	s.want("up", "mine: db web worker shop: db")
+	s.want("up --dry-run=client -o yaml", "mine: db web worker shop: db", "name: mine")
 	s.want("stop", "mine: (db) (web) (worker) shop: db")
 	s.want("why", "mine: (db) (web) (worker) shop: db", "mine")
 	s.want("share --with bob", "mine: (db) (web) (worker) shop: db", "mine")
