@@ -27,15 +27,21 @@ func (o *Options) close(ctx context.Context, t *turn) error {
 	}
 	e, err := o.lookUp(ctx, c)
 	if err == nil {
-		err = t.write(ctx, func() error { return o.remove(ctx, c, e) })
+		err = t.write(ctx, func() error {
+			_ = o.editComment(ctx, "**"+o.title()+"** is being removed.") // The links end long before the deletion. The last edit reports a failure.
+			return o.remove(ctx, c, e)
+		})
 	}
 	text := "**" + o.title() + "** was removed, with its data."
 	if err != nil {
 		text = "**" + o.title() + "** could not be removed, and stays until it expires.\n\n" + asCode(err.Error())
 	}
-	return errors.Join(err, t.write(ctx, func() error {
-		return o.Job.SetComment(ctx, forge.Comment{Key: o.commentKey(), Text: text, OnlyEdit: true})
-	}))
+	return errors.Join(err, t.write(ctx, func() error { return o.editComment(ctx, text) }))
+}
+
+// editComment leaves a pull request alone that has never had a preview.
+func (o *Options) editComment(ctx context.Context, text string) error {
+	return o.Job.SetComment(ctx, forge.Comment{Key: o.commentKey(), Text: text, OnlyEdit: true})
 }
 
 // lookUp returns the preview as it is stored, or else without a UID.
