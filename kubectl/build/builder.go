@@ -25,6 +25,8 @@ type Builder struct {
 	Platforms []string
 	// Afresh builds also what the registry has, from the newest base images.
 	Afresh bool
+	// Watched is true if the caller goes on to follow the files.
+	Watched bool
 	// Cluster builds in place of the local docker, if it is set.
 	Cluster *Cluster
 	// Log gets the output of the builds, each line after its recipe's name.
@@ -98,7 +100,11 @@ func (b *Builder) ensure(ctx context.Context, r Recipe, log io.Writer) (string, 
 	if err != nil {
 		return "", fmt.Errorf("cannot build %s: %w", r.Name, err)
 	}
-	if changed() {
+	switch {
+	case !changed():
+	case b.Watched:
+		_, _ = fmt.Fprintln(log, "files changed during the build, so this image may lack that change")
+	default:
 		_, _ = fmt.Fprintln(log, "files changed during the build: run up again, with --build if you undo that change")
 	}
 	if digest == "" {
@@ -125,7 +131,8 @@ func (b *Builder) push(ctx context.Context, r Recipe, tag string, log io.Writer,
 
 func (b *Builder) pushByDocker(ctx context.Context, r Recipe, tagged string, log io.Writer) (digest string, err error) {
 	if _, err := exec.LookPath("docker"); err != nil {
-		return "", errors.New("docker is not on your PATH: install it, or name an image that CI has built with --image " + r.Name + "=IMAGE")
+		return "", errors.New("docker is not on your PATH: install it, name an image that CI has built with --image " + r.Name + "=IMAGE, " +
+			"or build in the cluster, which an operator allows with the Tenant's spec.builds")
 	}
 	parts := map[string]string{}
 	for _, platform := range b.Platforms {

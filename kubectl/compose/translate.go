@@ -24,7 +24,7 @@ type Options struct {
 	Runtime string
 	// Expose names the services that get an address, each as SERVICE or SERVICE:PORT. Default: none.
 	Expose []string
-	// Forwarded is whether the caller puts all ports on localhost.
+	// Forwarded is whether the caller puts all ports on localhost, or has no use for them there.
 	Forwarded bool
 	// Inspect tells what an image says of itself. Default: nobody is asked.
 	Inspect Inspect

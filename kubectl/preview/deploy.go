@@ -74,7 +74,7 @@ func (o *Options) deploy(ctx context.Context, t *turn, log *tail) ([]steading.Ad
 func (o *Options) upFor(c *caller.Caller, t *turn, p *project.Project, log io.Writer) *up.Options {
 	operation := &up.Options{
 		Writer:  change.Writer{Caller: c, Streams: terminal.Streams{Out: log, Err: log}, Wait: true, Timeout: o.Timeout},
-		Project: p, Name: o.nameOf(o.Job.Number), Settings: o.Settings, Images: o.Images, Expose: o.exposed(p), DataFrom: o.DataFrom, NoSync: true,
+		Project: p, Name: o.nameOf(o.Job.Number), Settings: o.Settings, Images: o.Images, Expose: o.exposed(p), DataFrom: o.DataFrom, NoSync: true, InCI: true,
 		Build: up.Build{Builder: up.InCluster, Scope: names.BuilderScope(o.name()), Untrusted: !o.BuildSecrets},
 		Guard: t.write,
 		Amend: func(e *steading.Environment) {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -21,6 +22,9 @@ const (
 	// minSecret is the length of the shortest value that is masked. Shorter ones occur by chance.
 	minSecret = 4
 )
+
+// progress matches the lines with which up waits. They repeat the cause that follows them.
+var progress = regexp.MustCompile(`(?m)^ *(\d+[hms])+  .*\n`)
 
 // A tail passes a job's output on, and keeps the end of it.
 type tail struct {
@@ -68,6 +72,7 @@ func (t *tail) cause(failure error, secrets ...string) string {
 	if t.cut { // The first line may begin within a secret.
 		_, text, _ = strings.Cut(text, "\n")
 	}
+	text = progress.ReplaceAllString(text, "")
 	if !isSilent(failure) {
 		text += failure.Error()
 	}

@@ -66,7 +66,11 @@ func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environ
 	s.Gap()
 	show.Why(s, last)
 	s.Block(terminal.Cut, o.lastLines(ctx, e, last.Cause))
-	next := comingRollback(stored, e, last.Cause) + "The environment stays. Correct the cause, and run up again."
+	again := "run up again."
+	if o.InCI {
+		again = "push again."
+	}
+	next := comingRollback(stored, e, last.Cause) + "The environment stays. Correct the cause, and " + again
 	if o.Watch && !refusesChange(e) {
 		next = "The environment stays. An edit of its files may mend this; a change of its definition needs another up."
 	}

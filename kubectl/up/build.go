@@ -75,7 +75,7 @@ func (o *Options) build(ctx context.Context, p *project.Project, e *steading.Env
 		}
 		return nil, fmt.Errorf("%s needs a build%s, but %w, or pass --image %[1]s=IMAGE", builds[0].Service, purpose, err)
 	}
-	builder := &build.Builder{Platforms: b.Platforms, Afresh: b.Afresh, Log: o.Err}
+	builder := &build.Builder{Platforms: b.Platforms, Afresh: b.Afresh, Watched: o.Watch, Log: o.Err}
 	if b.Builder == InCluster {
 		var err error
 		builder.Cluster, err = o.cluster(ctx, e)

@@ -47,6 +47,8 @@ type Options struct {
 	NoSync bool
 	// SendIgnored says whether what git ignores is sent. Default: as the environment remembers, or after a question.
 	SendIgnored *bool
+	// InCI is true if a push has started this, and nobody sits at this computer.
+	InCI bool
 	// Amend changes the claim after the project and the settings have. Optional.
 	Amend func(*steading.Environment)
 	// Guard calls the function that writes the Secrets and the claim, or refuses to. Optional.
