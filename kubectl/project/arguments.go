@@ -136,8 +136,15 @@ func Named(ctx context.Context, c *caller.Caller, args []string) (string, error)
 // kubectl get.
 func Around(ctx context.Context, c *caller.Caller, args []string) (string, error) {
 	if name := strings.Join(args, "/"); len(args) > 0 {
-		if service, err := meansService(ctx, c, name); !service {
-			return name, err
+		p := projectFor(ctx, name)
+		if p == nil {
+			return name, nil
+		}
+		switch service, err := p.MeansService(ctx, c, name, io.Discard); {
+		case err != nil:
+			return "", err
+		case !service:
+			return Target{Project: p.Name, Folder: p.Folder}.withTenant(ctx, c, name), nil
 		}
 	}
 	e, err := new(Files).environment(ctx, c)
@@ -151,13 +158,6 @@ func Around(ctx context.Context, c *caller.Caller, args []string) (string, error
 func WholeOnly(service string) error {
 	return terminal.UsageError(fmt.Sprintf("%s is a service of this project, and this command takes a whole environment: "+
 		"leave the name out, or write TENANT/%[1]s for an environment of that name", service))
-}
-
-func meansService(ctx context.Context, c *caller.Caller, word string) (bool, error) {
-	if p := projectFor(ctx, word); p != nil {
-		return p.MeansService(ctx, c, word, io.Discard)
-	}
-	return false, nil
 }
 
 // projectFor returns the project of the current folder, or nil if there is none or it has no say in what a word means.

@@ -62,8 +62,10 @@ func TestTheCheckoutRemembersItsEnvironment(t *testing.T) {
 	s.want("delete", "mine: (db) (web) (worker) shop: db", "give a name")
 	s.want("down --volumes --yes --wait=false", "shop: db")
 	s.want("down --volumes --yes --wait=false", "shop: db", "There is no environment acme/mine")
-	if out, _ := plugintest.Execute(t.Context(), t, "clone mine mine --server "+s.server.URL); !strings.Contains(out, "not found in tenant acme") {
-		t.Errorf("a caller with several tenants is not led to the remembered one:\n%s", out)
+	for _, line := range []string{"clone mine mine", "status mine", "why mine"} {
+		if out, _ := plugintest.Execute(t.Context(), t, line+" --server "+s.server.URL); !strings.Contains(out, "not found in tenant acme") {
+			t.Errorf("%s: a caller with several tenants is not led to the remembered one:\n%s", line, out)
+		}
 	}
 
 	t.Chdir(t.TempDir()) // Another checkout of the project.
