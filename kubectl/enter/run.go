@@ -173,7 +173,8 @@ func (o *oneOff) run(ctx context.Context, v *visit) error {
 		return fmt.Errorf("the task %s is running, and would be interrupted: wait until it has ended", spec.Name)
 	default:
 		defer n.release(ctx, spec.Name)
-		if p, err = n.hold(ctx, spec.Name); err != nil {
+		p, err = n.hold(ctx, spec.Name)
+		if err != nil {
 			return err
 		}
 	}
