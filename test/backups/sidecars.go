@@ -65,7 +65,7 @@ func inject(t *testing.T, e *steading.Environment) {
 			return
 		}
 		review.Response = &admissionv1.AdmissionResponse{UID: review.Request.UID, Allowed: true, PatchType: new(admissionv1.PatchTypeJSONPatch), Patch: []byte(meshProxy)}
-		_ = json.NewEncoder(w).Encode(review) //nolint:errchkjson // The API server reports a failure.
+		_ = json.NewEncoder(w).Encode(review) // The API server reports a failure.
 	}))
 	t.Cleanup(webhook.Close)
 	tenant, _ := names.TenantOf(e.Namespace)
