@@ -46,6 +46,9 @@ func newCrew(t *testing.T, turn arrival) *crew {
 		"viewer":           expect(byInvitation+turn, "vic"),
 		"outsider":         expect(byProvider+turn, "oscar", "pair"),
 	}}
+	for _, earlier := range []string{"crew", "rivals"} { // The turn before has only begun to delete them.
+		suite.WantGone(t, harness.Tenant(earlier, steading.TenantSpec{}))
+	}
 	exposeOnLocalhost(t, c.login.URL)
 	backups.Offer(t, "crew")
 	c.gather(t)
