@@ -71,7 +71,7 @@ func (o *backup) run(cmd *cobra.Command, args []string) error {
 		terminal.Sayf(cmd.OutOrStdout(), "Backup %s has begun", ref.Name)
 		return nil
 	}
-	ctx, cancel := within(ctx, o.timeout)
+	ctx, cancel := caller.WithTimeout(ctx, o.timeout)
 	defer cancel()
 	lines := startSteps(stderr)
 	b, err := finish(ctx, o.caller, ref, stderr)

@@ -51,18 +51,10 @@ func follow[T any](ctx context.Context, c *caller.Caller, ref caller.Ref, lines 
 		}
 		return false, nil
 	})
-	if err != nil && errors.Is(context.Cause(ctx), caller.ErrTimeout) {
+	if err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		return nil, caller.ErrTimeout
 	}
 	return ended, err
-}
-
-// within ends a wait after --timeout, unless that is zero.
-func within(ctx context.Context, limit time.Duration) (context.Context, context.CancelFunc) {
-	if limit <= 0 {
-		return context.WithCancel(ctx)
-	}
-	return context.WithTimeoutCause(ctx, limit, caller.ErrTimeout)
 }
 
 func stuck(p progress, waited time.Duration) error {

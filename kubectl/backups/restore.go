@@ -140,7 +140,7 @@ func (o *restore) carryOut(cmd *cobra.Command, e *steading.Environment, from ste
 		return nil, err
 	}
 	if r.Status.Phase == phaseComplete {
-		ctx, cancel := within(cmd.Context(), o.timeout)
+		ctx, cancel := caller.WithTimeout(cmd.Context(), o.timeout)
 		defer cancel()
 		awaitResumed(ctx, o.caller, e, steading.Holder{Kind: "TenantRestore", Name: r.Name}, "the data is back", lines)
 	}
@@ -155,7 +155,7 @@ func (o *restore) submit(cmd *cobra.Command, namespace, name string, spec restor
 		return &tenantRestore{}, err
 	}
 	ref.Name = r.Name
-	ctx, cancel := within(ctx, o.timeout)
+	ctx, cancel := caller.WithTimeout(ctx, o.timeout)
 	defer cancel()
 	said := spec.Path != "" // The result of a path names its backup soon enough.
 	r, err := follow(ctx, o.caller, ref, startSteps(cmd.ErrOrStderr()), func(r *tenantRestore) progress {

@@ -54,7 +54,7 @@ func (o *restore) runAll(cmd *cobra.Command, tenant string) error {
 	if err != nil {
 		return err
 	}
-	ctx, cancel := within(ctx, o.timeout)
+	ctx, cancel := caller.WithTimeout(ctx, o.timeout)
 	defer cancel()
 	for _, restored := range r.Status.Environments {
 		if restored.Attempts > 0 {

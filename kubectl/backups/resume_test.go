@@ -56,7 +56,7 @@ func TestABackupOutlastsItsTimeout(t *testing.T) {
 		_, _ = fmt.Fprint(w, `{"status": {"environments": [{"phase": "Running"}]}}`)
 	}))
 	defer server.Close()
-	ctx, cancel := within(t.Context(), time.Millisecond)
+	ctx, cancel := caller.WithTimeout(t.Context(), time.Millisecond)
 	defer cancel()
 	out := &strings.Builder{}
 	_, err := finish(ctx, caller.For(&rest.Config{Host: server.URL}, dev.Namespace), caller.Ref{Resource: Exports, Namespace: dev.Namespace, Name: "slow"}, out)

@@ -12,6 +12,14 @@ var ErrTimeout = errors.New("timed out")
 // recheckEvery is the longest pause of [Caller.Await], so that done can also go by the clock.
 const recheckEvery = 5 * time.Second
 
+// WithTimeout takes zero for no limit.
+func WithTimeout(ctx context.Context, timeout time.Duration) (context.Context, context.CancelFunc) {
+	if timeout <= 0 {
+		return context.WithCancel(ctx)
+	}
+	return context.WithTimeout(ctx, timeout)
+}
+
 // Poll calls done until that returns true or an error. The pauses grow to a second, since most answers take milliseconds. A timeout of
 // zero is no limit.
 func Poll(ctx context.Context, timeout time.Duration, done func() (bool, error)) error {

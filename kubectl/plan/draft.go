@@ -14,7 +14,6 @@ import (
 	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/change"
-	"github.com/steading-dev/steading/kubectl/show"
 )
 
 const (
@@ -46,7 +45,7 @@ func Ask(ctx context.Context, c *caller.Caller, e *steading.Environment, timeout
 			err = fmt.Errorf("cannot delete the temporary environment %s in %s; delete it with kubectl: %w", draft.Name, draft.Namespace, failure)
 		}
 	}()
-	ctx, cancel := show.WithTimeout(ctx, timeout)
+	ctx, cancel := caller.WithTimeout(ctx, timeout)
 	defer cancel()
 	ignored := false
 	err = chain.Until(ctx, c, caller.RefOf(draft), func(now *chain.Chain) bool {

@@ -12,14 +12,6 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// WithTimeout takes zero for no limit.
-func WithTimeout(ctx context.Context, timeout time.Duration) (context.Context, context.CancelFunc) {
-	if timeout <= 0 {
-		return context.WithCancel(ctx)
-	}
-	return context.WithTimeout(ctx, timeout)
-}
-
 // Await follows a claim until done is true of its last change, and returns its last chain. Each step gets a line on steps.
 func Await(
 	ctx context.Context, c *caller.Caller, claim caller.Claim, timeout time.Duration, steps io.Writer, done func(*chain.Chain) bool,
@@ -31,7 +23,7 @@ func Await(
 func AwaitSince(
 	ctx context.Context, began time.Time, c *caller.Caller, claim caller.Claim, timeout time.Duration, steps io.Writer, done func(*chain.Chain) bool,
 ) (*chain.Chain, error) {
-	ctx, cancel := WithTimeout(ctx, timeout)
+	ctx, cancel := caller.WithTimeout(ctx, timeout)
 	defer cancel()
 	var (
 		last  *chain.Chain
