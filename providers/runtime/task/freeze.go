@@ -76,7 +76,7 @@ func (e *external) refusePartial(ctx context.Context) error {
 	}
 	partial := slices.DeleteFunc(e.seen.Freezes(), func(f *v1alpha1.FreezeObservation) bool { return f.Pod == "" || f.Running == "" })
 	for _, f := range partial {
-		f.Refused = f.Running + " cannot be frozen, and files of the home kept changing"
+		f.Refused = unfrozen(f.Running, restless)
 	}
 	_, err := e.thaw(ctx, partial)
 	return err
@@ -94,7 +94,7 @@ func (e *external) noteFreeze(a answer) error {
 		f.Pod = ""
 		f.Refused = "its agent cannot freeze it"
 		if running != "" {
-			f.Refused = running + notAlone
+			f.Refused = unfrozen(running, notAlone)
 		}
 	case a.err != nil && e.now.Sub(f.RenewedAt.Time) < thawAfter:
 		return a.err

@@ -115,4 +115,13 @@ func TestAFirstProcessRunsUntilTheHoldAsksForAll(t *testing.T) {
 	if have := fates(t, e, all, v1alpha1.Hold{Freeze: v1alpha1.FreezeAll}); have != "db:frozen bare:stopped" {
 		t.Error(have)
 	}
+	if cause := e.freezeOf(all[1]).Refused; !strings.HasPrefix(cause, "nginx ") || !strings.Contains(cause, "set init: true") {
+		t.Errorf("the cause is %q", cause)
+	}
+}
+
+func TestNoInitIsAdvisedForDocker(t *testing.T) {
+	if cause := unfrozen(dockerDaemon, notAlone); strings.Contains(cause, "init") {
+		t.Error(cause)
+	}
 }

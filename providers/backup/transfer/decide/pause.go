@@ -151,7 +151,7 @@ func Restarts(seen runtimev1.TaskObservation, hasServices bool) string {
 	var all, causes []string
 	services := map[string][]string{}
 	for _, f := range seen.Freezes() {
-		switch cause := withRemedy(f.Refused); {
+		switch cause := f.Refused; {
 		case cause == "":
 		case f.Service != "":
 			if services[cause] == nil {
@@ -172,12 +172,4 @@ func Restarts(seen runtimev1.TaskObservation, hasServices bool) string {
 		all = append(all, who+strings.Join(services[cause], ", ")+": "+cause)
 	}
 	return strings.Join(all, "; ")
-}
-
-// withRemedy adds what the owner can do about a first process, which the agent names in these words.
-func withRemedy(cause string) string {
-	if strings.HasPrefix(cause, "its first process") {
-		return cause + " (to avoid the restart, set init: true)"
-	}
-	return cause
 }

@@ -43,7 +43,7 @@ func TestServicesWithOneCauseAreNamedTogether(t *testing.T) {
 	seen.ServiceFreezes = &[]runtimev1.FreezeObservation{
 		{Service: "api", Refused: shell}, {Service: "db", Refused: "it is starting"}, {Service: "web", Refused: shell},
 	}
-	const want = "each of the services api, web: " + shell + " (to avoid the restart, set init: true); service db: it is starting"
+	const want = "each of the services api, web: " + shell + "; service db: it is starting"
 	if have := Restarts(seen, true); have != want {
 		t.Error(have)
 	}
