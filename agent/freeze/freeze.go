@@ -38,6 +38,8 @@ type Report struct {
 	Held bool `json:"held"`
 	// Running names a process that cannot be frozen and may write.
 	Running string `json:"running,omitempty"`
+	// NoInit says that the container's first process is one that cannot be frozen, which an init would change.
+	NoInit bool `json:"noInit,omitempty"`
 	// Milliseconds for which the freeze has lasted.
 	Milliseconds int64 `json:"milliseconds,omitempty"`
 }
@@ -56,7 +58,9 @@ func (c Container) Freeze(ctx context.Context, id string, timer time.Duration, a
 		if r.ID != id {
 			r.thaw(false) // An earlier freeze may be left.
 			*r = record{ID: id, Began: uptime()}
-			if report.Running = busyFirstProcess(); all && report.Running != "" {
+			report.Running = busyFirstProcess()
+			report.NoInit = report.Running != ""
+			if all && report.NoInit {
 				r.thaw(false)
 				return nil
 			}
@@ -100,7 +104,7 @@ func (c Container) Thaw(id string) (report Report, _ error) {
 		if r.ID == id {
 			// A container that was restarted has lost its timer, and has run since.
 			r.thaw(r.Timer.alive())
-			report = Report{Held: r.Held, Milliseconds: (r.Ended - r.Began).Milliseconds()}
+			report = Report{Held: r.Held, NoInit: busyFirstProcess() != "", Milliseconds: (r.Ended - r.Began).Milliseconds()}
 		}
 		return nil
 	})

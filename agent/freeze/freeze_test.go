@@ -109,7 +109,7 @@ func TestShellsAndStoppedJobsAreAsBefore(t *testing.T) {
 	check(t, job.Process.Signal(syscall.SIGSTOP))
 	eventually(t, "the job is stopped", func() bool { return count("sleep") == [2]int{0, 1} })
 
-	if r, err := c.Freeze(t.Context(), "all", time.Hour, true); r.Held || r.Running == "" || err != nil || count("cat")[1] > 0 {
+	if r, err := c.Freeze(t.Context(), "all", time.Hour, true); r.Held || r.Running == "" || !r.NoInit || err != nil || count("cat")[1] > 0 {
 		t.Errorf("with a first process that may write: %+v, %v", r, err)
 	}
 	for range 2 {
@@ -119,7 +119,7 @@ func TestShellsAndStoppedJobsAreAsBefore(t *testing.T) {
 	}
 	eventually(t, "all are stopped", func() bool { return count("cat") == [2]int{0, 1} && count("bash") == [2]int{0, 2} })
 	for range 2 {
-		if r, err := c.Thaw("one"); !r.Held || err != nil {
+		if r, err := c.Thaw("one"); !r.Held || !r.NoInit || err != nil {
 			t.Fatalf("got %+v, %v", r, err)
 		}
 	}

@@ -18,7 +18,8 @@ const (
 	execProtocol               = "v4.channel.k8s.io"
 	streamStdout, streamStatus = 1, 3
 
-	execTimeout = 10 * time.Second
+	// execTimeout lets an overloaded node start a command. A freeze that is not answered costs its container a restart.
+	execTimeout = 25 * time.Second
 	maxOutput   = 16 << 10
 )
 

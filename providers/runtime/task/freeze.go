@@ -76,7 +76,7 @@ func (e *external) refusePartial(ctx context.Context) error {
 	}
 	partial := slices.DeleteFunc(e.seen.Freezes(), func(f *v1alpha1.FreezeObservation) bool { return f.Pod == "" || f.Running == "" })
 	for _, f := range partial {
-		f.Refused = unfrozen(f.Running, restless)
+		f.Refused = f.Running + " cannot be frozen, and files of the home kept changing"
 	}
 	_, err := e.thaw(ctx, partial)
 	return err
@@ -84,18 +84,15 @@ func (e *external) refusePartial(ctx context.Context) error {
 
 // noteFreeze records an agent's answer to the first freeze, or to its renewal.
 func (e *external) noteFreeze(a answer) error {
-	f, running := a.freeze, kit.CleanMessage(fmt.Sprintf("%.100s", a.Running))
+	f := a.freeze
 	switch {
 	case a.Held:
 		f.RenewedAt = new(metav1.NewTime(e.now))
-		f.Running = cmp.Or(f.Running, running)
+		f.Running = cmp.Or(f.Running, a.running())
 	case f.RenewedAt == nil:
 		// The workload is stopped now, which also ends a freeze whose answer was lost.
 		f.Pod = ""
-		f.Refused = "its agent cannot freeze it"
-		if running != "" {
-			f.Refused = unfrozen(running, notAlone)
-		}
+		f.Refused = a.refusal()
 	case a.err != nil && e.now.Sub(f.RenewedAt.Time) < thawAfter:
 		return a.err
 	default:
@@ -112,6 +109,9 @@ func (e *external) thaw(ctx context.Context, freezes []*v1alpha1.FreezeObservati
 		if a.err != nil && e.mayBeFrozen(ctx, a.freeze) {
 			err = errors.Join(err, errors.Wrapf(a.err, "cannot thaw pod %s, which thaws by itself within a minute", a.freeze.Pod))
 			continue
+		}
+		if a.freeze.Refused != "" {
+			a.freeze.Refused += a.remedy()
 		}
 		a.freeze.Pod = ""
 		a.freeze.Milliseconds = max(a.Milliseconds, 0)
@@ -135,6 +135,29 @@ type answer struct {
 	freeze.Report
 	freeze *v1alpha1.FreezeObservation
 	err    error
+}
+
+// running names the process that the agent cannot freeze. The pod's owner can make up its name.
+func (a answer) running() string { return kit.CleanMessage(fmt.Sprintf("%.100s", a.Running)) }
+
+// refusal says why the agent has not frozen its container.
+func (a answer) refusal() string {
+	switch {
+	case a.Running != "":
+		return a.running() + notAlone + a.remedy()
+	case errors.Is(a.err, context.Canceled):
+		return "its agent did not answer in time, as on an overloaded node"
+	default:
+		return "its agent cannot freeze it"
+	}
+}
+
+// remedy is what the owner can do about a refusal, or "".
+func (a answer) remedy() string {
+	if !a.NoInit {
+		return ""
+	}
+	return " (to avoid the restart, set init: true)"
 }
 
 // askAgents runs a command in all pods at once, so that the pause does not grow with the number of services.

@@ -19,23 +19,7 @@ import (
 // This file decides whether the runtime and each service are frozen, stopped, or left alone. It goes by their pods, which may be older
 // than this provider.
 
-// Reasons why a process that cannot be frozen may not run on.
-const (
-	notAlone = "other stores have to show the same moment"
-	restless = "files of the home kept changing"
-)
-
-// dockerDaemon runs in a container that has no agent. The only other process that cannot be frozen is a container's first.
-const dockerDaemon = "docker"
-
-// unfrozen says why a process makes its workload restart, and what the owner can do about that.
-func unfrozen(process, reason string) string {
-	cause := process + " cannot be frozen, and " + reason
-	if process == dockerDaemon {
-		return cause
-	}
-	return cause + " (to avoid the restart, set init: true)"
-}
+const notAlone = " cannot be frozen, and other stores have to show the same moment"
 
 // isRuntimeOrService reports whether a workload is the runtime or a service. Those have the home, and run on one node.
 func (w workload) isRuntimeOrService(tenant string) bool {
@@ -134,7 +118,7 @@ func (e *external) planFreeze(w workload, own []corev1.Pod) v1alpha1.FreezeObser
 	if f.Refused == "" {
 		f.Pod = own[0].Name
 		if len(w.template.Spec.Containers) > 1 {
-			f.Running = dockerDaemon
+			f.Running = "docker"
 		}
 	}
 	return f
@@ -161,7 +145,7 @@ func (e *external) refusal(w workload, own []corev1.Pod) string {
 	case main.LivenessProbe != nil && (len(main.Command) > 0 || ptr.Deref(pod.ShareProcessNamespace, false)):
 		return "its liveness probe would fail while it is frozen"
 	case len(pod.Containers) > 1 && e.want.Hold.Freeze == v1alpha1.FreezeAll:
-		return unfrozen(dockerDaemon, notAlone)
+		return "docker" + notAlone
 	default:
 		return ""
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"os"
 	"path"
 	"slices"
 	"strings"
@@ -52,9 +53,9 @@ status: {phase: Running}`, namespace, name))
 // bareFirstProcess is the agent of each pod. That of the service bare has a first process that cannot be frozen.
 func bareFirstProcess(_ context.Context, _, pod, _ string, command []string) ([]byte, error) {
 	if pod == "bare" && command[1] == freeze.Freeze {
-		return json.Marshal(freeze.Report{Running: "nginx", Held: !slices.Equal(command, freeze.Command("", thawAfter, true))})
+		return json.Marshal(freeze.Report{Running: "nginx", NoInit: true, Held: !slices.Equal(command, freeze.Command("", thawAfter, true))})
 	}
-	return json.Marshal(freeze.Report{Held: true})
+	return json.Marshal(freeze.Report{Held: true, NoInit: pod == "bare"})
 }
 
 // fates lets a hold take effect, and says what has become of each service.
@@ -120,8 +121,15 @@ func TestAFirstProcessRunsUntilTheHoldAsksForAll(t *testing.T) {
 	}
 }
 
-func TestNoInitIsAdvisedForDocker(t *testing.T) {
-	if cause := unfrozen(dockerDaemon, notAlone); strings.Contains(cause, "init") {
-		t.Error(cause)
+func TestARefusalNamesItsCause(t *testing.T) {
+	for want, a := range map[string]answer{
+		"sh" + notAlone + " (to avoid the restart, set init: true)":  {Report: freeze.Report{Running: "sh", NoInit: true}},
+		"another user's sshd" + notAlone:                             {Report: freeze.Report{Running: "another user's sshd"}},
+		"its agent did not answer in time, as on an overloaded node": {err: context.Canceled},
+		"its agent cannot freeze it":                                 {err: os.ErrNotExist},
+	} {
+		if have := a.refusal(); have != want {
+			t.Errorf("have %q, want %q", have, want)
+		}
 	}
 }
