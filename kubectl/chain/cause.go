@@ -38,7 +38,7 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 	case steading.ReasonCheckFailing:
 		cause.Advice = "If it is not just starting, correct spec.runtime.ready or read its log: kubectl steading logs " + s.Tenant + "/" + s.Name
 	case steading.ReasonImagePull, "ErrImagePull", "ImagePullBackOff":
-		cause.Advice = "Check the image's name and tag (spec.runtime.image or spec.version), and whether its registry needs a login."
+		cause.Advice = "Check the image's name and tag (spec.runtime.image or spec.version), " + aboutTheRegistry
 	case "OOMKilled":
 		cause.Advice = "Raise spec.size.memory."
 	case steading.ReasonRollingOut:
@@ -56,6 +56,8 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 	adviseOnService(cause, s)
 	return cause
 }
+
+const aboutTheRegistry = "whether its registry needs a login, and whether the cluster reaches that registry."
 
 // adviseOnRestore replaces the advice on a crash while a restore pauses the environment. The cause may be nil.
 func adviseOnRestore(cause *Cause, status steading.EnvironmentStatus) {

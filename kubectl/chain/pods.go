@@ -59,10 +59,28 @@ func (r *reading) podWithStep(pod *corev1.Pod) Part {
 func answerOfCheck(pod *corev1.Pod, events []Event) string {
 	for _, e := range events {
 		if _, answer, ok := strings.Cut(e.Message, "probe failed: "); ok && e.Object == "Pod/"+pod.Name {
-			return "its check says: " + strings.Join(strings.Fields(answer), " ")
+			return "its check says: " + brief(answer)
 		}
 	}
 	return ""
+}
+
+// brief puts a check's output on one short line. One probe makes many attempts, which repeat their lines.
+func brief(output string) string {
+	const limit = 300
+	var words []string
+	seen := map[string]bool{}
+	for line := range strings.SplitSeq(output, "\n") {
+		if !seen[line] {
+			words = append(words, strings.Fields(line)...)
+		}
+		seen[line] = true
+	}
+	text := []rune(strings.Join(words, " "))
+	if len(text) > limit {
+		return string(text[:limit]) + "…"
+	}
+	return string(text)
 }
 
 func (p *Part) isPendingPod() bool { return p.Kind == "Pod" && p.Reason == string(corev1.PodPending) }

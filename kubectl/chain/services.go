@@ -61,7 +61,7 @@ func adviseOnService(cause *Cause, s Summary) {
 	case reason == string(steading.ReasonCheckFailing):
 		cause.Advice = "If service " + name + " is not just starting, correct its ready check or read its log: " + logs
 	case slices.Contains([]string{string(steading.ReasonImagePull), "ErrImagePull", "ImagePullBackOff"}, reason):
-		cause.Advice = "Check the name and tag of the image of service " + name + ", and whether its registry needs a login."
+		cause.Advice = "Check the name and tag of the image of service " + name + ", " + aboutTheRegistry
 	case reason == "OOMKilled":
 		cause.Advice = "Raise the memory of service " + name + ", or spec.size.memory."
 	}

@@ -35,9 +35,13 @@ func TestAServicesPodSaysWhatHoldsItUp(t *testing.T) {
 	if got := r.podWithStep(pod).Message; got != "pulling image postgres:17" {
 		t.Errorf("during the pull: %q", got)
 	}
-	pod.Status.Phase, r.Events[0].Message = corev1.PodRunning, "Startup probe failed: no response\n"
+	pod.Status.Phase, r.Events[0].Message = corev1.PodRunning, "Startup probe failed: "+strings.Repeat("no response\n", 20)
 	if got := r.podWithStep(pod).Message; got != "its check says: no response" {
 		t.Errorf("while its check fails: %q", got)
+	}
+	r.Events[0].Message = "Startup probe failed: " + strings.Repeat("ü", 1000)
+	if got := r.podWithStep(pod).Message; got != "its check says: "+strings.Repeat("ü", 300)+"…" {
+		t.Errorf("with a long answer: %q", got)
 	}
 	pod.Status.ContainerStatuses = []corev1.ContainerStatus{
 		{Name: names.ServiceContainer, State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 3}}},
