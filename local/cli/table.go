@@ -82,6 +82,9 @@ func printPrograms(w io.Writer, r *report) {
 		line(w, "edge cluster: "+r.Edge)
 	}
 	line(w, "kubectl of the same version: "+r.Kubectl)
+	if lacks("kubectl-steading") {
+		line(w, "the plugin: make up is still compiling it")
+	}
 	if lacks("crossplane") {
 		line(w, "the crossplane command: `make tools` compiles it, and the next `make up` puts it on the PATH below")
 	}

@@ -292,6 +292,10 @@ func notReady(claims []Claim, within time.Duration) error {
 func stateOf(u *unstructured.Unstructured) Claim {
 	c := Claim{GVK: u.GroupVersionKind(), Namespace: u.GetNamespace(), Name: u.GetName(), Created: u.GetCreationTimestamp().Time}
 	c.Phase, _, _ = unstructured.NestedString(u.Object, "status", "phase")
+	// A stopped environment keeps the phase Running, and the table has no column for its power.
+	if power, _, _ := unstructured.NestedString(u.Object, "status", "power"); c.Phase == "Running" && power == "Stopped" {
+		c.Phase = power
+	}
 	if link, _, _ := unstructured.NestedString(u.Object, "status", "url"); strings.Contains(link, ".localhost:") {
 		c.URL = link
 	}

@@ -74,3 +74,12 @@ func TestProgressFallsBackToTheStatusMessage(t *testing.T) {
 		t.Errorf("it says %q, want %q", have, want)
 	}
 }
+
+func TestAStoppedEnvironmentIsNotCalledRunning(t *testing.T) {
+	for power, want := range map[string]string{"Running": "Running", "Stopped": "Stopped"} {
+		u := &unstructured.Unstructured{Object: map[string]any{"status": map[string]any{"phase": "Running", "power": power}}}
+		if have := stateOf(u).Phase; have != want {
+			t.Errorf("with the power %s, it is %s", power, have)
+		}
+	}
+}

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// reportInterval is the time between two progress lines of a step.
-const reportInterval = 10 * time.Second
+// A long step reports less and less often, so that its lines do not bury the others.
+const firstReport, maxReportInterval = 10 * time.Second, 40 * time.Second
 
 func (c *Cache) say(name, format string, args ...any) {
 	if c.options.Progress == nil {
@@ -33,11 +33,11 @@ func (c *Cache) report(name string, state func() string) (stop func()) {
 	done := make(chan struct{})
 	var reporter sync.WaitGroup
 	reporter.Go(func() {
-		for {
+		for wait := firstReport; ; wait = min(2*wait, maxReportInterval) {
 			select {
 			case <-done:
 				return
-			case <-time.After(reportInterval):
+			case <-time.After(wait):
 				c.say(name, "%s", state())
 			}
 		}
