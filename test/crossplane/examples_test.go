@@ -157,7 +157,7 @@ func TestCompositionsRender(t *testing.T) {
 
 func TestRenderAsDocumented(t *testing.T) {
 	commands := harness.Documented(t, filepath.Join(top, "docs/operate/crossplane.md"), "## Render without a cluster")
-	args := strings.Fields(commands[1])[1:]
+	args := strings.Fields(commands[2])[1:]
 	args = append(args, "--function-annotations=render.crossplane.io/runtime-development-target=dns:///"+serving(t))
 	t.Chdir(top)
 	if out := crank(t, args...); !strings.Contains(out, "kind: Placement") || strings.Contains(out, "kind: Release") {
