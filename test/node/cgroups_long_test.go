@@ -29,6 +29,7 @@ const stackOnTheSecondNode = `services:
   web:
     image: %s/local/busybox:1
     command: [sh, -c, "echo from afar >/site/index.html; trap exit TERM; httpd -f -p 8080 -h /site & wait"]
+    init: true
     ports: ["8080"]
     volumes: ["site:/site"]
     mem_limit: 96m
