@@ -161,7 +161,8 @@ func restartsOf(pod *corev1.Pod, c corev1.ContainerStatus) string {
 	if c.RestartCount == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%s, restart %d: %s", containerOf(pod, c), c.RestartCount, exitOf(c.LastTerminationState.Terminated))
+	why := cmp.Or(exitOf(c.LastTerminationState.Terminated), "its node no longer says why")
+	return fmt.Sprintf("%s, restart %d: %s", containerOf(pod, c), c.RestartCount, why)
 }
 
 // containerOf names a container as people know it. That of every service has the same name.

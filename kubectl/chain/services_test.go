@@ -49,6 +49,10 @@ func TestAServicesPodSaysWhatHoldsItUp(t *testing.T) {
 	if got := r.podWithStep(pod).Message; got != "service db: exit code 3" {
 		t.Errorf("after a crash: %q", got)
 	}
+	forgotten := corev1.ContainerStatus{Name: names.ServiceContainer, RestartCount: 1}
+	if got := restartsOf(pod, forgotten); got != "service db, restart 1: its node no longer says why" {
+		t.Errorf("after the node has removed the container: %q", got)
+	}
 }
 
 func TestACheckFailsTheWaitOnceItsTimeIsUp(t *testing.T) {

@@ -79,7 +79,9 @@ func TestSecondNode(t *testing.T) {
 			return
 		}
 		harness.Eventually(t, "the status says why the shell has ended", func(context.Context) error {
-			if status := user(t, "kubectl steading status far/shop || true"); !strings.Contains(status, "it ran out of its 96Mi of memory") {
+			// The claim says the first while the service is down, and its pod the second from then on.
+			status := user(t, "kubectl steading status far/shop || true")
+			if !strings.Contains(status, "it ran out of its 96Mi of memory") && !strings.Contains(status, "OOMKilled") {
 				return errors.New(status)
 			}
 			return nil
