@@ -94,7 +94,7 @@ func attemptsOnNames() map[string]map[string]attempt {
 			"twenty-one letters": {reason: "Twenty, a hyphen and forty-two make sixty-three.", as: admin,
 				do: create(tenant("abcdefghij01234567890", "steading-system")), want: "does not fit"},
 		},
-		"refuse-reserved-tenant-names": {
+		"refuse-platform-tenant-names": {
 			"begins with a reserved name": {reason: "kubernetes-dev is not kube-dev.", as: operator, do: create(tenant("kubernetes", "steading-system"))},
 			"an existing tenant changes":  {reason: "Names that become reserved later do not stop tenants.", as: operator, do: change("Tenant.steading.dev/v1alpha1 steading-system/acme", "spec: {displayName: Acme}")},
 			"kube": {reason: "kube-system would be an environment.", as: operator,
@@ -106,6 +106,11 @@ func attemptsOnNames() map[string]map[string]attempt {
 			"crossplane": {reason: "It is listed.", as: operator, do: create(tenant("crossplane", "steading-system")), want: "is reserved"},
 			"default":    {reason: "It is listed.", as: operator, do: create(tenant("default", "steading-system")), want: "is reserved"},
 			"steading":   {reason: "It is listed.", as: operator, do: create(tenant("steading", "steading-system")), want: "is reserved"},
+		},
+		"refuse-reserved-tenant-names": {
+			"begins with a listed name": {reason: "Only the whole name is listed.", as: operator, do: create(tenant("wwwteam", "steading-system"))},
+			"www": {reason: "The operator has listed it.", as: operator,
+				do: create(tenant("www", "steading-system")), want: `tenant name "www" is reserved by the operator`},
 		},
 		"refuse-tenants-elsewhere": {
 			"in steading-system": {reason: "Where tenants live.", as: operator, do: create(tenant("globex", "steading-system"))},

@@ -127,6 +127,11 @@ func startCluster(t *testing.T) *cluster {
 	if err := p.ApplyFiles(t.Context(), append(all[namespaces:], "login")...); err != nil {
 		t.Fatal(err)
 	}
+	listed := read(t, "base/40-reserved-names.yaml")[0]
+	listed.Object["data"] = map[string]any{"names": "admin\nwww"}
+	if err := p.Apply(t.Context(), listed); err != nil {
+		t.Fatal(err)
+	}
 	return c
 }
 

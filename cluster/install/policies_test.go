@@ -44,6 +44,37 @@ func TestInstalled(t *testing.T) {
 	t.Run("charts hand on", c.testChartsHandOn)
 	t.Run("more operators", c.testMoreOperators)
 	t.Run("no expression is ill-typed", c.checkTypes)
+	t.Run("tenants after an uninstall and another installation", c.testInstalledAgain)
+}
+
+// testInstalledAgain meets an API server that has stopped watching the policies' ConfigMaps.
+func (c *cluster) testInstalledAgain(t *testing.T) {
+	paths := []string{"base/40-reserved-names.yaml", "base/50-refuse-reserved-tenant-names.yaml", "base/50-refuse-platform-tenant-names.yaml"}
+	remove := func(paths ...string) {
+		for _, path := range paths {
+			for _, o := range read(t, path) {
+				if err := c.plane.Client().Delete(t.Context(), o); err != nil {
+					t.Fatal(err)
+				}
+			}
+		}
+	}
+	accepted := func(name string) {
+		harness.Eventually(t, "the tenant "+name+" is accepted", func(ctx context.Context) error {
+			return create(tenant(name, "steading-system"))(ctx, c.as(t, operator))
+		})
+	}
+	remove(paths[0])
+	accepted("www")
+	remove(paths[1:]...)
+	accepted("kube")
+
+	if err := c.plane.ApplyFiles(t.Context(), paths...); err != nil {
+		t.Fatal(err)
+	}
+	const platform = "refuse-platform-tenant-names"
+	c.waitEnforced(t, map[string]map[string]attempt{platform: allAttempts()[platform]})
+	accepted("globex")
 }
 
 // testPolicies: each policy refuses what it is for and says why, and accepts what is like it and right.

@@ -24,7 +24,7 @@ const (
 	machinery        = "refuse-machinery-fields"
 	moving           = "refuse-moving-environments"
 	protection       = "refuse-deleting-protected"
-	reservedNames    = "refuse-reserved-tenant-names"
+	platformNames    = "refuse-platform-tenant-names"
 	runnersFor       = "refuse-runners-for"
 	runnersGuarded   = "refuse-changing-runners"
 	sideDoors        = "refuse-side-doors"
@@ -130,9 +130,9 @@ func onTenants() map[string]attempt {
 		"tenant/write the own status":    {reason: "It would say what is not so.", as: owner, do: changeStatus("Tenant.steading.dev/v1alpha1 steading-system/esc", "status: {phase: Ready}"), by: []string{rbac}},
 		"tenant/make one":                {reason: "Operators do.", as: owner, do: create(tenant("steading-system", "esc2")), by: []string{rbac}},
 		"tenant/make one at home":        {reason: "Tenants live in steading-system.", as: owner, do: create(tenant("tenant-esc", "esc2")), by: []string{rbac, tenantsElsewhere}},
-		"tenant/kube":                    {reason: "Its environment system would be kube-system.", as: owner, do: create(tenant("steading-system", "kube")), by: []string{rbac, reservedNames}},
-		"tenant/steading":                {reason: "Its environment system would be steading-system.", as: owner, do: create(tenant("steading-system", "steading")), by: []string{rbac, reservedNames}},
-		"tenant/tenant":                  {reason: "Its environment vic would be tenant-vic.", as: owner, do: create(tenant("steading-system", "tenant")), by: []string{rbac, reservedNames}},
+		"tenant/kube":                    {reason: "Its environment system would be kube-system.", as: owner, do: create(tenant("steading-system", "kube")), by: []string{rbac, platformNames}},
+		"tenant/steading":                {reason: "Its environment system would be steading-system.", as: owner, do: create(tenant("steading-system", "steading")), by: []string{rbac, platformNames}},
+		"tenant/tenant":                  {reason: "Its environment vic would be tenant-vic.", as: owner, do: create(tenant("steading-system", "tenant")), by: []string{rbac, platformNames}},
 		"tenant/kube-system":             {reason: "A hyphen would split two ways.", as: owner, do: create(tenant("steading-system", "kube-system")), by: []string{rbac, tenantNames}},
 		"tenant/vic-web":                 {reason: "Its namespaces would begin like another's.", as: owner, do: create(tenant("steading-system", "vic-web")), by: []string{rbac, tenantNames}},
 	}

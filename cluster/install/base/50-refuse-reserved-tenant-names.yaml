@@ -1,5 +1,4 @@
-# Refuses tenant names whose namespaces could collide with others: kube-system would be the environment "system" of the tenant
-# "kube". Operators add names in the ConfigMap steading-reserved-names. Existing tenants keep their names.
+# Refuses the tenant names that the operator has listed in the ConfigMap steading-reserved-names. Existing tenants keep their names.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -20,10 +19,6 @@ spec:
   - name: listed
     expression: "has(params.data) && 'names' in params.data ? params.data['names'].split('\\n').map(n, n.trim()) : []"
   validations:
-  - expression: "!(object.metadata.name in ['argocd', 'cert', 'crossplane', 'default', 'kube', 'steading', 'tenant'])"
-    reason: Invalid
-    messageExpression: >-
-      'tenant name "' + object.metadata.name + '" is reserved: namespaces that begin with it belong to the platform; choose another'
   - expression: "!(object.metadata.name in variables.listed)"
     reason: Invalid
     messageExpression: >-
@@ -41,4 +36,6 @@ spec:
   paramRef:
     name: steading-reserved-names
     namespace: steading-system
-    parameterNotFoundAction: Deny
+    # After an uninstall, an API server sees no new ConfigMap as a parameter until it restarts (kubernetes/kubernetes#130887).
+    # Deny would then refuse every tenant of the next installation.
+    parameterNotFoundAction: Allow

@@ -60,6 +60,7 @@ resources:
 - 50-refuse-others-environments.yaml
 - 50-refuse-others-requests.yaml
 - 50-refuse-others-secrets.yaml
+- 50-refuse-platform-tenant-names.yaml
 - 50-refuse-provider-backup-elsewhere.yaml
 - 50-refuse-provider-elsewhere.yaml
 - 50-refuse-provider-engine-elsewhere.yaml
