@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -64,6 +65,9 @@ func (a Addresses) choose(s *runtimeSettings, at *cluster) error {
 	x.Zone = cmp.Or(strings.ToLower(strings.TrimSuffix(strings.TrimPrefix(a.Zone, "*."), ".")), x.Zone)
 	if len(validation.IsDNS1123Subdomain(x.Zone)) > 0 {
 		return terminal.UsageError("addresses need a domain of yours, such as --zone dev.example.com")
+	}
+	if a.Port < 0 || a.Port > math.MaxUint16 {
+		return terminal.UsageError("--port takes a number from 1 to 65535")
 	}
 	before := through(x.Ingress)
 	if err := a.chooseController(&x.Ingress, at); err != nil {

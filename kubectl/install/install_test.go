@@ -155,6 +155,7 @@ func TestASecondRunDoesWhatIsLeft(t *testing.T) {
 	byHand.want(t, bucket, "!Secret backup-keys", "!Secret theirs")
 	at.want(t, "install --bucket https://s3.example.com/b --print values", "zone: dev.example.com", "bucket: b")
 	at.want(t, "install --dry-run --tenant acme --member ada", "1. Give the tenant acme", "!2.")
+	at.want(t, "install --port 99999 --dry-run", "from 1 to 65535")
 	at.want(t, "install --zone other.example.com --print values", "url: https://login.other.example.com")
 	at.want(t, "install --https wildcard --print values", "wildcardCertificate: true", "!loginIssuer", "!tlsSecretName")
 }
