@@ -36,7 +36,7 @@ func (o *Options) showAddresses(p *project.Project, e *steading.Environment) err
 		s.Paragraph(public)
 	}
 	if chain.AwaitsCertificate(e) {
-		s.Paragraph("The certificate has not been issued yet, so links may not work. They begin with https once it is, as this shows: kubectl steading status " + caller.NameOf(e))
+		s.Paragraph("The certificate has not been issued yet, so these links may not work. In a moment, get the https links with: kubectl steading status " + caller.NameOf(e))
 	}
 	if p.DevContainer != nil {
 		s.Paragraph("Open it in your editor: kubectl steading code " + caller.NameOf(e) + " " + p.DevContainer.Folder)

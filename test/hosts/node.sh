@@ -13,7 +13,7 @@ sh /mnt/cgroups.sh "$4"
 run() { systemd-run --quiet -p Delegate=yes -p Restart=always -p KillMode=process "$@"; }
 run --unit=containerd-node containerd --config=/mnt/containerd.toml
 # Each look at the containers is dear under emulation.
-# A container takes seconds to start here, in which the kubelet counts it as dead. With room for one, it would drop the one before, and its exit.
+# The kubelet counts a container that is slow to start as dead. It keeps two dead ones, so that the last exit code is not lost meanwhile.
 run --unit=kubelet --setenv=GOGC=400 /mnt/bin/kubelet --config=/mnt/kubelet.yaml --kubeconfig=/mnt/kubelet.kubeconfig --root-dir=/var/lib/kubelet \
 	--maximum-dead-containers-per-container=2 \
 	--hostname-override="$1" --node-ip="$2" --housekeeping-interval=2m

@@ -79,7 +79,7 @@ func TestSecondNode(t *testing.T) {
 			return
 		}
 		harness.Eventually(t, "the status says why the shell has ended", func(context.Context) error {
-			// The claim says the first while the service is down, and its pod the second from then on.
+			// The service's line names the limit while the service is down. After the restart, only the pod's line has the cause.
 			status := user(t, "kubectl steading status far/shop || true")
 			if !strings.Contains(status, "it ran out of its 96Mi of memory") && !strings.Contains(status, "OOMKilled") {
 				return errors.New(status)
